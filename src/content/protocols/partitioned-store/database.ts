@@ -225,6 +225,8 @@ export interface Disk {
   readonly epoch: number
   readonly catalog: Catalog
   readonly saved: Readonly<Record<number, SavedPartition>>
+  /** For each saved partition, the last epoch in which the host was a replica with that data. */
+  readonly savedIn: Readonly<Record<number, number>>
 }
 
 /** A snapshot of a partition and the calls that follow it, with no gaps or duplicates. */
@@ -260,10 +262,16 @@ export const replayCommandLog = ({ saved }: Disk, self: NodeId, config: RulesCon
     }, snapshot),
   )
 
-const mapPartitions = <From, To>(
+export const mapPartitions = <From, To>(
   record: Readonly<Record<number, From>>,
   transform: (value: From, partition: number) => To,
 ): Readonly<Record<number, To>> =>
   Object.fromEntries(
     Object.entries(record).map(([partition, value]) => [partition, transform(value, Number(partition))]),
   )
+
+export const filterPartitions = <T>(
+  record: Readonly<Record<number, T>>,
+  isKept: (partition: number) => boolean,
+): Readonly<Record<number, T>> =>
+  Object.fromEntries(Object.entries(record).filter(([partition]) => isKept(Number(partition))))

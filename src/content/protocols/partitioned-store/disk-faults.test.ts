@@ -66,6 +66,10 @@ const options: FaultTestOptions = {
 
 defineFaultToleranceTests('acknowledged writes survive a power outage', {
   ...options,
+  regressionSeeds: {
+    1798331779: 'n3 rejoined a cluster that lacked its shard, and discarded the last copy',
+    1798543343: 'the same, with four hosts',
+  },
   assertRun({ world }) {
     const hosts = world.nodes.filter(({ client }) => !client).map(({ state }) => state as NodeState<State>)
     const states = hosts.map((host) => host.leaf.path)

@@ -2,7 +2,9 @@ import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { crashAndRestart, partitionNetworkAt } from '../testing/intervention-builders.ts'
-import { voltSeatBookingTestOp, runVoltTestScenario } from './testing/harness.ts'
+import { findViolatedChecks } from '../testing/scenario-builders.ts'
+import { protocol } from './protocol.ts'
+import { voltSeatBookingTestOp, runVoltTestScenario, voltTestScenario } from './testing/harness.ts'
 
 const outage: readonly Intervention[] = ['n1', 'n2'].flatMap((node) => crashAndRestart(1500, node, 2000))
 const threeSales = [
@@ -77,4 +79,28 @@ test('a host that rejoins a running cluster replaces its disk data with the clus
   })
   expect(run.notes('restores', 'copies')).toEqual(['restores n2@3005', 'copies n2@3045'])
   expect(run.rows('n2', 'seat')).toBe('1·Ana 2·Ben')
+})
+
+describe.each([{ commandLog: 'sync' }, { snapshotEveryMs: 200 }])('a host that rejoins with %o', (knobs) => {
+  // n1 and n2 store the shard. n1 crashes while n2 rejoins, so n2 gets no copy, and n1 later rejoins a cluster without data.
+  const scenario = (script: readonly Intervention[]): Partial<Scenario> => ({
+    nodes: 5,
+    knobs: { partitions: 1, ...knobs },
+    workload: [voltSeatBookingTestOp(100, 'Ana'), voltSeatBookingTestOp(1500, 'Ben')],
+    script: [...crashAndRestart(505, 'n2', 2005), ...crashAndRestart(2040, 'n1', 2100), ...script],
+    endMs: 7000,
+  })
+
+  test('keeps the last copy of a shard on its disk', () => {
+    const run = runVoltTestScenario(scenario([]))
+    expect([run.notes('copies'), run.notes('admits').length]).toEqual([[], 2])
+    expect(findViolatedChecks(voltTestScenario(scenario([])), protocol)).not.toContain('acked-writes-survive')
+  })
+
+  test('restores that copy, and not an older one, when all hosts restart', () => {
+    const hosts = ['n1', 'n2', 'n3', 'n4', 'n5']
+    const run = runVoltTestScenario(scenario(hosts.flatMap((node) => crashAndRestart(6000, node, 6100))))
+    expect(run.states()).toEqual(hosts.map(() => 'serving 5'))
+    expect(['n1', 'n2'].map((id) => run.rows(id, 'seat'))).toEqual(['1·Ana 2·Ben', '1·Ana 2·Ben'])
+  })
 })

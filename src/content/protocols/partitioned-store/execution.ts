@@ -6,6 +6,7 @@ import {
   appendToCommandLog,
   EMPTY_MEMBERSHIP,
   executeCall,
+  filterPartitions,
   findFreeRow,
   formatHash,
   getPartitionForKey,
@@ -14,6 +15,7 @@ import {
   getPartitionHosts,
   getRows,
   getTable,
+  mapPartitions,
   replayCommandLog,
   reverseFreeRows,
   takeSnapshots,
@@ -165,6 +167,11 @@ export class Executor extends ProtocolNode<typeof spec> {
   /** The snapshots and command log on disk, or `null` if nothing has been saved. */
   disk = (this.boot.disk as Disk | null | undefined) ?? null
   replicas: ReplicasByPartition = this.disk ? replayCommandLog(this.disk, this.self, this.boot.config) : {}
+  /**
+   * The data from before a rejoin. It may be stale, so the host does not serve it. It may also be the last copy, so it
+   * stays on disk until newer data of the partition is saved.
+   */
+  oldReplicas: ReplicasByPartition = {}
   /** The calls executed since the command log was last flushed. */
   unlogged: UnloggedCalls = {}
   leaderState: Readonly<Record<number, LeaderState>> = {}
@@ -620,7 +627,7 @@ export class Executor extends ProtocolNode<typeof spec> {
 
   private flushCommandLog() {
     if (this.config.commandLog === 'off') return
-    this.save(appendToCommandLog(this.disk?.saved ?? {}, this.replicas, this.unlogged))
+    this.save(appendToCommandLog(this.getCurrentSaved(), this.replicas, this.unlogged))
   }
 
   /** Takes a snapshot on the first heartbeat of each snapshot interval, so all hosts do so at about the same time. */
@@ -636,16 +643,23 @@ export class Executor extends ProtocolNode<typeof spec> {
     this.note('saves', { calls: countWithNoun(calls, 'call') })
   }
 
-  /** Saves a new cluster membership to disk, and drops the saved partitions that the host no longer has. */
+  /** Saves a new cluster membership to disk. */
   protected saveMembership() {
     if (this.config.snapshotEveryMs === 0 && this.config.commandLog === 'off') return
     this.flushCommandLog()
-    const retained = Object.entries(this.disk?.saved ?? {}).filter(([partition]) => partition in this.replicas)
-    this.save(Object.fromEntries(retained))
+    this.save(this.getCurrentSaved())
   }
 
-  private save(saved: Disk['saved']) {
-    this.disk = { epoch: this.cluster.epoch, catalog: this.cluster.catalog, saved }
+  private getCurrentSaved() {
+    return filterPartitions(this.disk?.saved ?? {}, (partition) => !(partition in this.oldReplicas))
+  }
+
+  /** Saves the partitions in `current` under this epoch. The others keep their data and their earlier epoch. */
+  private save(current: Disk['saved']) {
+    const { epoch, catalog } = this.cluster
+    const saved = { ...this.disk?.saved, ...current }
+    this.disk = { epoch, catalog, saved, savedIn: { ...this.disk?.savedIn, ...mapPartitions(current, () => epoch) } }
+    this.oldReplicas = filterPartitions(this.oldReplicas, (partition) => !(partition in current))
     this.unlogged = {}
   }
 }

@@ -2,7 +2,8 @@ import type { Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts
 import { bootNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { countWithNoun } from '../../../lib/format-text.ts'
 import { areSameHosts, assignPartitions, coversAllPartitions, createHostId, createReplica } from './database.ts'
-import { formatHosts, isSurvivingSideOfSplit, toNodeId, type Disk, type HostId, type Membership } from './database.ts'
+import { filterPartitions, formatHosts, isSurvivingSideOfSplit, toNodeId } from './database.ts'
+import type { Disk, HostId, Membership } from './database.ts'
 import { Executor, getHostedPartitions, getProgress, isPartitionLeader } from './execution.ts'
 import { spec, type Message, type On } from './spec.ts'
 
@@ -257,7 +258,7 @@ class Host extends Executor {
 
   private createJoinRequest(): Message<'join'> {
     const { id, disk } = this
-    const saved = disk && { epoch: disk.epoch, partitions: Object.keys(disk.saved).map(Number) }
+    const saved = disk && { epoch: disk.epoch, savedIn: disk.savedIn }
     return { type: 'join', host: id, ...(saved && { saved }) }
   }
 
@@ -296,14 +297,15 @@ class Host extends Executor {
   }
 
   /**
-   * Adopts `cluster` and drops the host's data. If the whole cluster restarts from disk, the host keeps each partition for
-   * which its disk has the latest saved epoch.
+   * Adopts `cluster` and sets the host's data aside. If the whole cluster restarts from disk, the host goes on with each
+   * partition for which its disk has the latest saved epoch.
    */
   private adoptCluster(cluster: Membership) {
+    const restored = { ...this.oldReplicas, ...this.replicas }
+    const isLatest = (partition: number) => this.disk?.savedIn[partition] === cluster.savedIn?.[partition]
     this.cluster = cluster
-    this.replicas = Object.fromEntries(
-      Object.entries(this.replicas).filter(([partition]) => this.disk?.epoch === cluster.savedIn?.[Number(partition)]),
-    )
+    this.replicas = filterPartitions(restored, isLatest)
+    this.oldReplicas = filterPartitions(restored, (partition) => !isLatest(partition))
   }
 
   // After a total failure, the database restarts from disk once all hosts are back. Each partition is restored from the
@@ -332,8 +334,8 @@ class Host extends Executor {
     const joins = this.members.flatMap((member) => this.getJoinRequest(member) ?? [])
     const disks = joins.flatMap(({ saved }) => saved ?? [])
     const savedIn: Record<number, number> = {}
-    for (const { epoch, partitions } of disks)
-      for (const partition of partitions) savedIn[partition] = Math.max(savedIn[partition] ?? 0, epoch)
+    for (const [partition, epoch] of disks.flatMap((disk) => Object.entries(disk.savedIn)))
+      savedIn[Number(partition)] = Math.max(savedIn[Number(partition)] ?? 0, epoch)
     const lastEpoch = Math.max(...disks.map(({ epoch }) => epoch))
     this.adoptCluster({ epoch: lastEpoch, hosts: [], catalog: (this.disk as Disk).catalog, savedIn })
     this.resetContactTimes(this.members)

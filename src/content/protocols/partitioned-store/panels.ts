@@ -71,13 +71,14 @@ to change the membership                          @ line:propose
   propose the new members to each other           @ send:heartbeat
 once all proposed members agree                   @ note:goesOn | note:goesOnAlone | note:isTakenIn | note:startsFromDisks
   start the next epoch with them                  @ show:newEpoch
-shut down if told to, or if a shard’s data is lost   @ note:isToldToStop | note:stopsEmpty
+shut down if told to, or if no replica has a shard’s latest data   @ note:isToldToStop | note:stopsEmpty
 while shut down or joining, reject calls          @ do:rejectCall in:stopped | do:rejectCall in:joining
 on restart or reset, ask to join                  @ do:recoverFromDisk | do:discardDataAndRejoin
 while joining, repeat the request                 @ do:retryJoin routine
 on a join request                                 @ do:admitHost | do:recordJoinRequest routine
   with the lowest ID, admit the server            @ do:admitHost
 on an invitation, accept it                       @ do:acceptInvitation
+  keep each shard on disk until newer data replaces it: it may be the last copy   @ only:!commandLog=off
 
 ## Durability
 periodically write a snapshot to disk             @ note:saves only:snapshotEveryMs
@@ -85,7 +86,8 @@ write the buffered calls to the command log       @ do:flushAndAcknowledge only:
   only now ack them, or respond                   @ send:ran | send:response only:commandLog=sync
 on restart, load the snapshot                     @ note:restores
   replay the command log                          @ note:replays
-once all servers have restarted, propose a cluster with the data on their disks   @ do:restartCluster
+once all servers have restarted, propose a cluster   @ do:restartCluster
+  take each shard from the disks that saved it in the latest epoch
 `
 
 type Step<Type = string> = PseudocodeHandledEvent<State, On<Type>>

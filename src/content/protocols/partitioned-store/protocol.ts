@@ -102,14 +102,14 @@ interface StoredRow {
 /** Lists a host's rows and whether each is committed. Rows count as committed only while the host is serving. */
 function getStoredRows(node: NodeState<State>): readonly StoredRow[] {
   const { context } = node
-  return Object.entries(context.replicas).flatMap(([name, { tables }]) => {
+  return Object.entries({ ...context.oldReplicas, ...context.replicas }).flatMap(([name, { tables }]) => {
     const partition = Number(name)
     const committed = isPartitionLeader(context, partition) ? getLeaderState(context, partition).committed : Infinity
     return Object.entries(tables).flatMap(([key, table]) =>
       getRows(table).map((row): StoredRow => ({
         key,
         row,
-        isCommitted: isServing(node) && row.call <= committed,
+        isCommitted: isServing(node) && partition in context.replicas && row.call <= committed,
       })),
     )
   })
@@ -123,10 +123,10 @@ const getReplicaEntries = (node: NodeState<State>): readonly ReplicaEntry[] =>
     state: isCommitted ? 'committed' : 'stored',
   }))
 
-/** Returns whether the host has a replica of the partition of `key`, or of any partition if `key` is omitted. */
-const isReplica = ({ context: { cluster, replicas } }: NodeState<State>, key?: string): boolean =>
+/** Returns whether the host has a replica of the partition of `key`, or any data if `key` is omitted. */
+const isReplica = ({ context: { cluster, replicas, oldReplicas } }: NodeState<State>, key?: string): boolean =>
   key === undefined
-    ? Object.keys(replicas).length > 0
+    ? Object.keys({ ...oldReplicas, ...replicas }).length > 0
     : replicas[getPartitionForKey(cluster.catalog, key)] !== undefined
 
 /** Returns the number of replicas of the key's partition, or 0 on a crashed host, which no longer knows. */
@@ -142,7 +142,7 @@ const canCommitAlone = (node: NodeState<State>): boolean => isServing(node) && i
  */
 export const protocol = defineProtocol(spec, machine, {
   id: 'partitioned-store',
-  version: 2,
+  version: 3,
   title: 'Sharded in-memory database (VoltDB)',
   idLabels: { states: { leading: 'leader of shard 1', following: 'member' } },
   wallClockOps: ['stamp'],

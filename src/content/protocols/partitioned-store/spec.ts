@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
-import type { Call, HostId, Membership, Replica } from './database.ts'
+import type { Call, Disk, HostId, Membership, Replica } from './database.ts'
 
 export interface Progress {
   /** The number of stored procedure calls that the replica has executed, or -1 if it has no data yet. */
@@ -41,7 +41,7 @@ export const spec = defineSpec({
       next === null ? { text: '♥', routine: true } : `${next.length} ${cluster.savedIn ? 'restarted' : 'members'}`,
     ),
     /** `saved` summarizes the host's disk, unless the disk is empty. */
-    join: message<{ host: HostId; saved?: { epoch: number; partitions: readonly number[] } }>('join', () => 'join'),
+    join: message<{ host: HostId; saved?: Pick<Disk, 'epoch' | 'savedIn'> }>('join', () => 'join'),
     /** A partition leader's instruction to the other replicas to execute a call. */
     run: message<InPartition & { number: number; call: Call }>(
       'replicated call',
@@ -221,7 +221,8 @@ export const spec = defineSpec({
     stopsAsHalf:
       '{node}’s side of the partition has exactly half of the servers and does not include {lowest}, the server with the lowest ID. The other half may still be running, so {node} shuts down.',
     stopsIncomplete: 'At least one shard has no replica on the remaining servers, so {node} shuts down.',
-    stopsEmpty: '{node} shuts down because it is the leader of a shard whose replicas have all lost their data.',
+    stopsEmpty:
+      '{node} shuts down because it is the leader of a shard, and no replica in the cluster is known to have that shard’s latest data.',
 
     saves: '{node} writes a snapshot to disk, capturing its data as it was after {calls}.',
     restores: '{node} loads the snapshot from its disk, which restores its data as it was after {calls}.',
@@ -231,7 +232,7 @@ export const spec = defineSpec({
 
     comesBack: '{node} kept its data only in memory, so it restarts empty and asks to rejoin the cluster.',
     discards: 'An operator resets {node}, which discards all its data and asks to rejoin the cluster.',
-    admits: '{peer} has no data and asks to join, so {node} proposes adding it to the cluster.',
+    admits: '{peer} asks to join, so {node} proposes adding it to the cluster.',
     isTakenIn:
       'The servers agree on the new membership, so {node} joins epoch {epoch} as one of {hosts} servers and waits for its data.',
 
