@@ -200,7 +200,7 @@ export const protocol = defineProtocol(
         op: id,
         state: index <= disk.ackedIndex ? 'committed' : 'stored',
       })),
-    isReplica: ({ context }: NodeState<State>) => !isRunningMaster(context),
+    isReplica: ({ context }: NodeState<State>) => context.kind === 'server',
     whenDiskIsFull: 'refuse',
   },
 )

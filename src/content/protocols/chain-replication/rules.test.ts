@@ -135,3 +135,9 @@ describe('disabling a safety rule', () => {
     expect(violationsWith(overrides, 'tail-has-lease')).toContain('queries-see-acknowledged')
   })
 })
+
+test('the master is not a replica, even while it is down', () => {
+  const run = runChain({ script: [crashAt(500, 'n1')] })
+  const isReplica = (id: string) => protocol.isReplica?.(run.node(id).state)
+  expect(['n1', ...servers].filter(isReplica)).toEqual(servers)
+})

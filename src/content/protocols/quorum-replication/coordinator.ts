@@ -215,11 +215,9 @@ export class Coordinator extends ProtocolNode<typeof spec> {
   private write(task: Task, content: Pick<VersionedValue, 'value' | 'addedBy'>) {
     const highest = findNewest(getCopies(task))?.version.number ?? 0
     const own = this.getOwnCopy(task.key)?.version.number ?? 0
-    const version = { number: Math.max(highest, own, this.counter) + 1, by: this.incarnation }
-    this.line(
-      'newVersion',
-      () => `highest reply: ${highest}, own counter: ${this.counter}; version ${formatVersion(version)}`,
-    )
+    const local = Math.max(own, this.counter)
+    const version = { number: Math.max(highest, local) + 1, by: this.incarnation }
+    this.line('newVersion', () => `highest reply: ${highest}, own highest: ${local}; version ${formatVersion(version)}`)
     this.counter = version.number
     this.startWritePhase(task, { version, ...content, op: task.id }, 'write')
   }
@@ -299,7 +297,7 @@ export class Coordinator extends ProtocolNode<typeof spec> {
   onLateReply({ from, message: { task: id, stored } }: On<'got'>) {
     this.line('late')
     const task = this.tasks[id]
-    if (task?.phase !== 'linger' || this.isDuplicate(getRepliers(task), from)) return
+    if (task?.phase !== 'linger' || task.op !== 'read' || this.isDuplicate(getRepliers(task), from)) return
     this.awaitLateReplies({ ...task, replies: [...task.replies, { from, stored }] })
     this.updateTimers()
   }

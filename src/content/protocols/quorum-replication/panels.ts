@@ -26,7 +26,7 @@ function createCoordinatorText(role: 'client' | 'server') {
   const core = `
 on read(x) or write(x, v)                      @ ${where} on:${role === 'client' ? 'op' : 'request'} show:operation${role === 'client' ? '' : duplicates}
   send get(x) to all N replicas                @ send:get
-  for a write, skip get: put v with the local counter + 1 as its version   @ line:ownVersion show:ownVersion only:versionsFrom=own-count
+  for a write, skip get: put v with own highest + 1 as its version   @ line:ownVersion show:ownVersion only:versionsFrom=own-count
 collect the get replies${own}                  @ ${where} line:collectReplies
   count each replica only once                 @ line:duplicate show:duplicateReply rule:count-replicas-once
   if R replicas have replied                   @ line:hasReadQuorum
@@ -35,7 +35,7 @@ collect the get replies${own}                  @ ${where} line:collectReplies
     read: take the union of the lists          @ line:picked only:lists=join
     read: if fewer than W have it, write it back (ABD always does)   @ line:needsWriteBack only:repair=before-answer
     read: return the value                     @ line:returned
-    write: version := (highest + 1, own ID)    @ line:newVersion
+    write: version := (max(highest reply, own highest) + 1, own ID); ABD uses highest reply + 1   @ line:newVersion
     write: send put(x, v, version) to all      @ send:put set:counter
 collect the put acks${own}                     @ ${where} line:collectAcks
   count each replica only once                 @ line:duplicate show:duplicateAck rule:count-replicas-once

@@ -260,7 +260,7 @@ function getWritesLostToReadRepair(servers: readonly NodeState<State>[], config:
  */
 export const protocol = defineProtocol(spec, machine, {
   id: 'quorum',
-  version: 2,
+  version: 3,
   title: 'Read and write quorums',
   idLabels: {
     timers: { again: 'retry', handoff: 'hinted handoff', scrub: 'anti-entropy' },

@@ -109,6 +109,18 @@ describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
     expect(run.notes('handedOff')).toHaveLength(1)
   })
 
+  test('a late reply to the first phase of a write does not prevent its hint', () => {
+    const run = runQuorumScenario({
+      knobs: { handoffEveryMs: 100 },
+      workload: [workloadWriteOp(100, 1, { to: 'n1' })],
+      script: [
+        { atMs: 0, do: 'hold', from: 'n3', to: 'n1', type: 'got', nth: 1, forMs: 50 },
+        { atMs: 0, do: 'drop', from: 'n1', to: 'n3', type: 'put', nth: 1 },
+      ],
+    })
+    expect([run.copies(), run.notes('handedOff').length]).toEqual([['1 · v1', '1 · v1', '1 · v1'], 1])
+  })
+
   test('hints survive a coordinator crash', () => {
     const script = [partition, ...crashAndRestart(1000, 'n1', 1100), heal]
     const run = runQuorumScenario({ ...base, script })

@@ -88,8 +88,9 @@ class Controller extends Server {
     this.changeMap('leaves', shard, remaining)
   }
 
-  isRebuildCommand({ op }: On<'op'>) {
-    return op.op === 'remap'
+  /** A controller without other servers has no shards to map. */
+  isValidRebuild({ op }: On<'op'>) {
+    return op.op === 'remap' && this.disk.map.shards.length > 0
   }
 
   rebuildMap({ op: { key = '' } }: On<'op'>) {
@@ -155,7 +156,7 @@ export const controllerMachine = setup(spec, Controller).createMachine({
         op: [
           { guard: 'isValidJoin', target: 'changing', actions: 'addShard' },
           { guard: 'isValidLeave', target: 'changing', actions: 'removeShard' },
-          { guard: 'isRebuildCommand', target: 'changing', actions: 'rebuildMap' },
+          { guard: 'isValidRebuild', target: 'changing', actions: 'rebuildMap' },
           { actions: 'rejectChange' },
         ],
       },

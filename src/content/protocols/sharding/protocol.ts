@@ -95,7 +95,7 @@ export const protocol = defineProtocol(
   },
   {
     id: 'sharding',
-    version: 2,
+    version: 3,
     title: 'Sharding',
     idLabels: { states: { changing: 'resharding', settled: 'stable', moving: 'migrating' } },
     leaderTitle: null,

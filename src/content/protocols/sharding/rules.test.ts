@@ -190,3 +190,8 @@ describe('random tokens', () => {
     expect(betweenOldShare).toBe(0)
   })
 })
+
+test('a controller without shards refuses to rebuild the map, instead of waiting forever', () => {
+  const run = runShardingScenario({ nodes: 1, script: [shardMapChangeAt(101, 'remap')] })
+  expect([run.notes('remaps', 'refuses'), run.node('n1').state.leaf.path]).toEqual([['refuses n1@101'], 'idle'])
+})
