@@ -114,7 +114,7 @@ export const scenario: Scenario = {
       ],
       price: {
         measure: 'messagesSent',
-        says: 'Twice as many messages make disagreement less likely, but never impossible.',
+        says: 'The generals send twice as many messages. Disagreement is still possible, and it is less likely only if fewer than about 38% of the messages are lost.',
       },
     },
     {

@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest'
+import type { State } from '../../content/protocols/ben-or/server.ts'
+import type { FigureTestDriver } from './testing/figure-driver.ts'
 import { checkProseNumbers, phraseIf, type PhraseBuilder } from './testing/prose-numbers.ts'
+
+/** Returns the round of each node's decision. The metric `decidingRound` has only the first. */
+const getDecisionRounds = ({ snapshot: { run, moment } }: FigureTestDriver) =>
+  run.timeline.worldAt(moment).nodes.map(({ state }) => (state.context as State).decision?.round)
 
 const getPhrases: PhraseBuilder = async (figure) => {
   const cinema = await figure('cinema')
@@ -24,7 +30,10 @@ const getPhrases: PhraseBuilder = async (figure) => {
     `some of them to ${stuck.scenarioNumber('network.links.0.delayMs.0')} ms`,
     `falls back to ${fallback}`,
     `only S3 proposes ${proposal}`,
-    phraseIf(stalemate({ schedule: 'kind' }).count('decidingRound') === 2, 'decide in the second round'),
+    phraseIf(
+      getDecisionRounds(stalemate({ schedule: 'kind' })).join() === '3,3,2',
+      'S3 decides in the second round, the others in the third',
+    ),
     phraseIf(isDecidedAfterLastFlip, `As soon as S1 flips ${coin().count('decidedValue')}`),
     `match once in ${2 ** (coins().scenarioNumber('nodes') - 1)} rounds`,
     phraseIf(coins().snapshot.figure.over === 40, 'summarizes forty runs'),

@@ -43,6 +43,9 @@ test('a message that arrives exactly at dawn is in time', () => {
 
 test.each([
   { k: 4, p: 0.1, copies: 1, alone: 0.0729, joint: 0.6561 },
+  // Above 38% loss, a second copy makes disagreement more likely.
+  { k: 4, p: 0.5, copies: 1, alone: 0.0625, joint: 0.0625 },
+  { k: 4, p: 0.5, copies: 2, alone: 0.10546875, joint: 0.31640625 },
   { k: 2, p: 0.5, copies: 2, alone: 0.1875, joint: 0.5625 },
 ])(
   'with loss rate $p and $copies copies, the outcomes of $k messages match the formulas',
