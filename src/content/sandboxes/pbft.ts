@@ -12,8 +12,8 @@ export const algorithm: Algorithm = {
     PBFT: 'Practical Byzantine Fault Tolerance, a protocol in which 3f + 1 replicas order requests even if f of them are Byzantine',
     'pre-prepare': 'in PBFT, the primary’s message that assigns a sequence number to a request',
     'prepared certificate':
-      'in PBFT, a PRE-PREPARE and 2f matching PREPAREs, which prove that no other request prepared with that sequence number in that view',
-    'stable checkpoint': 'in PBFT, a checkpoint whose digest 2f + 1 replicas have signed',
+      'in PBFT, a PRE-PREPARE and matching PREPAREs from a quorum (2f + 1 of 3f + 1 replicas), which prove that no other request prepared with that sequence number in that view',
+    'stable checkpoint': 'in PBFT, a checkpoint whose digest a quorum of replicas has signed',
     'water mark':
       'in PBFT, a bound on the sequence numbers that a replica accepts; both bounds advance with each stable checkpoint',
   },

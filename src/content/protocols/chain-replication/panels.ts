@@ -42,7 +42,7 @@ redirect other requests to head or tail        @ do:redirectToHeadOrTail
 
 # Failures
 master: if a server’s heartbeats stop          @ note:removes show:silence
-  remove it, announce the new chain            @ show:chain
+  remove it, unless no up-to-date server would remain; announce the new chain   @ show:chain
 on a new chain from the master                 @ line:newChain show:chain
   as the new tail, clear Sent                  @ to:tail !in:alone | to:alone !in:tail
   resend Sent to a new successor               @ note:sendsAgain show:forwarded only:repairedBy=neighbour rule:resend-after-repair

@@ -60,7 +60,7 @@ on ELECTION from a lower id                 @ ${BULLY} on:election
 to start an election                        @ ${BULLY} do:startElection
   elected := ⊥
   if there is a higher id to ask            @ holds:!if:hasNoHigherId show:higher
-    send ELECTION to all higher ids
+    send ELECTION to all higher ids that it does not suspect
     start the answer timer                  @ show:answerTimeout
 if no higher id is left, or none answers    @ ${BULLY} do:becomeCoordinator show:whyCoordinator
   elected := own id                         @ show:elected

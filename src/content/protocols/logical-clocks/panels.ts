@@ -32,6 +32,10 @@ on receiving a message m                @ on:msg
   for all k: V[k] := max(V[k], m.V[k])  @ !note:discards show:mergedVector rule:merge-on-receive ${V}
   V[i] := V[i] + 1                      @ !note:discards show:vector only:receiveTicks ${V}
   deliver m                             @ !note:discards show:event
+  if the diagram sends a message in the same event   @ send:msg
+    L := L + 1                          @ show:lamport only:!receiveTicks ${L}
+    V[i] := V[i] + 1                    @ show:vector only:!receiveTicks ${V}
+    send it, as above
 
 # Checkpoints and recovery
 on a request for a checkpoint           @ note:checkpoints | note:startsCheckpoint only:!checkpointing=off

@@ -60,7 +60,7 @@ reject a malformed transfer                   @ ${COMMIT} do:rejectTransfer
 
 # Phase 1: once for all slots
 to become leader, such as on a timeout        @ do:startNewBallot
-  pick a unique ballot b above all seen       @ show:ballot
+  pick a unique ballot b above all seen; promised := b   @ show:ballot
   send PREPARE(b, first unchosen slot)        @ show:firstSlot
 before each command, repeat PREPARE           @ ${LOG} only:!stableLeader do:repeatPhase1 show:firstSlot
 acceptor, on PREPARE(b, from)                 @ on:prepare
@@ -105,7 +105,7 @@ apply the chosen records in order             @ ${COMMIT} note:executes show:exe
 on starting, wait for a leader                @ on:start !do:startNewBallot routine
 an idle leader sends HEARTBEAT(b, chosen slots)   @ do:sendHeartbeats routine
 on HEARTBEAT(b, …)                            @ on:heartbeat routine
-  if b ≥ promised, restart the timer          @ do:onHeartbeat routine
+  if b ≥ promised, then promised := b; restart the timer   @ do:onHeartbeat routine
   otherwise reply NACK                        @ send:nack
 on a higher ballot, become a follower         @ note:stepsDown show:higher
 resend an unanswered request                  @ do:resendAccepts send:accept | do:resendPrepare

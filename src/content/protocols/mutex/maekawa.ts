@@ -72,8 +72,8 @@ class Maekawa extends PermissionSeeker {
   }
 
   /** An INQUIRE can also cross the RELEASE. Links are FIFO, so it then arrives before the voter's next GRANT. */
-  answerWithRelease({ from: voter }: On<'inquire'>) {
-    this.note('answersWithRelease', { voter })
+  answerWithRelease(event: On<'inquire'>) {
+    this.note(this.holdsVote(event) ? 'answersWithRelease' : 'ignoresInquire', { voter: event.from })
   }
 
   onFailed({ from: voter }: On<'failed'>) {

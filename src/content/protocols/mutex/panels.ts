@@ -138,16 +138,17 @@ const maekawa = `
 # Requester
 to enter the critical section                     @ do:requestVotes
   state := WANTED
-  T := clock + 1                                  @ show:ownRequest only:deadlockHandling
+  clock := clock + 1; T := clock                  @ show:ownRequest only:deadlockHandling
   send REQUEST to its voting set Vᵢ               @ show:votingSet
   Vᵢ intersects every other voting set            @ show:disjointSet rule:sets-intersect
 on GRANT from j                                   @ do:onGrant
   if it has the votes of all of Vᵢ                @ line:permissions
     state := HELD                                 @ show:duration
 on INQUIRE from j                                 @ do:onInquire | do:answerWithRelease only:deadlockHandling
-  if it has entered, RELEASE is the answer        @ note:answersWithRelease
+  if it does not hold j’s vote, ignore it         @ note:ignoresInquire
+  else if it has entered, RELEASE is the answer   @ note:answersWithRelease
   else if a voter has sent FAILED or got its vote back, and has not voted for it since   @ line:hasFailed
-    send RELINQUISH to j
+    give up j’s vote: send RELINQUISH to j
   otherwise postpone the answer                   @ note:keepsVote
 on FAILED from j                                  @ do:onFailed only:deadlockHandling
   send RELINQUISH for every postponed INQUIRE     @ line:postponed
@@ -167,7 +168,7 @@ on RELEASE from the vote’s holder                 @ do:onRelease
     send GRANT to the first to arrive             @ line:votesNext only:!deadlockHandling
     send GRANT to the oldest request              @ line:votesNext only:deadlockHandling
   otherwise its vote is free                      @ !note:votesNext
-on RELINQUISH from j                              @ do:onRelinquish only:deadlockHandling
+on RELINQUISH from j, if j is the vote’s holder   @ do:onRelinquish only:deadlockHandling
   put j’s request back in the queue
   send GRANT to the oldest request                @ line:votesNext
 `

@@ -233,6 +233,7 @@ export const spec = defineSpec({
     getsFailed: '{node} gets FAILED from {voter}, so it knows that an older request is ahead of its own.',
     keepsVote: '{node} knows of no older request ahead of its own, so it keeps the vote from {voter} for now.',
     answersWithRelease: '{node} has already entered with the vote from {voter}, so its RELEASE answers the INQUIRE.',
+    ignoresInquire: '{node} no longer holds the vote from {voter}, so it ignores the INQUIRE.',
     relinquishes: '{node} must wait for the vote from {failedAt} anyway, so it sends RELINQUISH to {voter}.',
     requeues: '{node} gets its vote back from {from} and puts that request back in its queue.',
   },

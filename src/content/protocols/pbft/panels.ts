@@ -34,29 +34,32 @@ on PRE-PREPARE, PREPARE or COMMIT           @ on:prePrepare | on:prepare | on:co
     but reject a second m for (v, n)        @ note:conflicts show:conflict
 backup: on logging PRE-PREPARE(v, n, m) in view v   @ do:sendPrepare show:accepted
   send PREPARE(v, n, D(m)) to all others
-when it has the PRE-PREPARE and 2f matching PREPAREs from backups   @ do:sendCommit | do:logPrepare line:prepared show:prepares
+when a quorum agrees: the primary by its PRE-PREPARE, and backups by matching PREPAREs   @ do:sendCommit | do:logPrepare line:prepared show:prepares
   m is prepared                             @ do:sendCommit
-  the quorum is 2f + 1, with the primary    @ do:sendCommit show:quorum rule:large-quorums
+  a quorum of N replicas is ⌈(N + f + 1)/2⌉, which is 2f + 1 if N = 3f + 1   @ do:sendCommit show:quorum rule:large-quorums
   send COMMIT(v, n, D(m)) to all others     @ do:sendCommit only:commit-phase
-when m is prepared and has 2f + 1 matching COMMITs   @ do:markCommitted | do:logCommit | note:preparedOnly line:committed show:commits rule:commit-phase
+when m is prepared and has matching COMMITs from a quorum   @ do:markCommitted | do:logCommit | note:preparedOnly line:committed show:commits rule:commit-phase
   m is committed                            @ do:markCommitted | note:preparedOnly
 when n is committed and n − 1 is executed   @ do:execute show:executed
   execute m, unless it is null or a duplicate   @ note:executes
   send REPLY(result) to the client          @ note:executes show:result
 
 # View change
-while waiting for a request, or with 2f + 1 VIEW-CHANGEs   @ do:startViewTimer
+while waiting for a request, or with VIEW-CHANGEs from a quorum   @ do:startViewTimer
   run a timer, doubled for each failed view change   @ show:timeout
 on a timeout, or on VIEW-CHANGEs for later views from f + 1 replicas   @ do:suspectPrimary | do:abandonViewChange | do:joinViewChange show:whyLeaving
   leave the view; v := the later view       @ show:view
+  C := the proof of the stable checkpoint h
   P := the prepared certificates above h    @ line:certificates
-  send VIEW-CHANGE(v, h, P) to all others
-on VIEW-CHANGE, log it                      @ on:viewChange show:viewChanges
-primary of v: with 2f + 1 VIEW-CHANGEs V    @ do:sendNewView show:signers
+  send VIEW-CHANGE(v, h, C, P) to all others
+on VIEW-CHANGE(v, h, C, P)                  @ on:viewChange show:viewChanges
+  verify C and P (here, no invalid proof gets this far)   @ only:unforgeable-signatures
+  log it, if v is new for its sender        @ set:viewChanges | do:sendNewView
+primary of v: with VIEW-CHANGEs V from a quorum   @ do:sendNewView show:signers
   O := for each n after V’s last checkpoint, the m prepared in the highest view, or null   @ show:carried
   send NEW-VIEW(v, V, O); enter view v
 on NEW-VIEW(v, V, O) for a new view         @ else:isOutdatedNewView
-  if V has 2f + 1 VIEW-CHANGEs for v        @ line:hasViewChanges
+  if V has VIEW-CHANGEs for v from a quorum @ line:hasViewChanges
     and O follows from V                    @ check:check-new-view show:recomputed
       enter view v; log the PRE-PREPAREs in O   @ do:acceptNewView show:carried
 
@@ -64,7 +67,7 @@ on NEW-VIEW(v, V, O) for a new view         @ else:isOutdatedNewView
 after executing a multiple of K             @ do:takeCheckpoint show:checkpoint
   send CHECKPOINT(n, digest) to all others
 on CHECKPOINT, log it                       @ on:checkpoint
-with proof from 2f + 1 matching CHECKPOINTs   @ note:stabilizes
+with matching CHECKPOINTs from a quorum     @ note:stabilizes
   discard the log up to n; h := n; H := h + 2K   @ show:waterMarks
 
 ## Retransmission and state transfer
@@ -99,8 +102,9 @@ function countVotes(step: Step, phase: 'prepares' | 'commits', ...notes: readonl
   const isPreparing = phase === 'prepares'
   const count = getMatchingVoters(getSlot(after.log, message.seq)[phase], message).length
   const needed = getQuorumSize(after, config) - (isPreparing ? 1 : 0)
+  const unit = isPreparing ? 'PREPAREs' : 'COMMITs'
   const lack = isPreparing ? ', but no matching PRE-PREPARE' : ', but m is not prepared'
-  return `n = ${message.seq}, m = ${message.request.operation}: ${count} of ${needed}${count < needed ? '' : lack}`
+  return `n = ${message.seq}, m = ${message.request.operation}: ${count} of ${needed} ${unit}${count < needed ? '' : lack}`
 }
 
 export const pseudocode: Pseudocode = {
@@ -108,7 +112,7 @@ export const pseudocode: Pseudocode = {
     timing: 'asynchronous for safety; partially synchronous for liveness',
     links: 'lose, duplicate, reorder and alter messages; all messages are signed, so an altered one is discarded',
     failures:
-      'at most f of 3f + 1 replicas are Byzantine; a replica that crashes counts as one of them, even after a restart',
+      'at most f of N ≥ 3f + 1 replicas are Byzantine; a replica that crashes counts as one of them, even after a restart',
   }),
   text: listing,
   values: {
@@ -127,9 +131,7 @@ export const pseudocode: Pseudocode = {
     prepares: (step: Step) => countVotes(step, 'prepares', 'prepared', 'preparedOnly'),
     quorum({ after, event }: Step) {
       const { length } = after.members
-      const f = getFaultBound(length)
-      const size = getQuorumSize(after, event.config)
-      return size === 2 * f + 1 ? `f = ${f}, so ${size}` : `${length} replicas need ⌈(${length} + f + 1)/2⌉ = ${size}`
+      return `N = ${length} and f = ${getFaultBound(length)}, so ${getQuorumSize(after, event.config)}`
     },
     commits: (step: Step) => countVotes(step, 'commits', 'committed'),
     executed: formatNotes(formatSlot, 'executes', 'executesNull', 'skipsDuplicate'),

@@ -185,7 +185,7 @@ export const spec = defineSpec({
   },
   safety: {
     'large-quorums': {
-      title: 'A quorum has 2f + 1 replicas, not f + 1',
+      title: 'A quorum has at least 2f + 1 replicas, not f + 1',
       why: 'Two quorums of f + 1 need not share a correct replica, so two requests can commit with the same sequence number.',
       source: cite('§4.2'),
     },

@@ -47,7 +47,7 @@ on failure timeout                             @ on:detectTimeout show:silence
   take over at once                            @ ${AUTOMATIC} only:!majority-to-promote
 on an operator’s promote, take over            @ do:promoteByOperator only:failover=manual
 on a vote request, grant it if                 @ do:onVoteRequest ${AUTOMATIC}
-  the vote for that term is still free         @ line:isVoteFree
+  its term is not over, and the vote for that term is still free   @ line:isVoteFree
   and its log is at least as up to date        @ check:up-to-date-log-wins
 with votes from a majority, take over          @ in:candidate.election do:recordVote | do:winElection line:votes ${AUTOMATIC}
 to take over, in a new term                    @ to:primary !on:start show:newTerm

@@ -11,8 +11,8 @@ const text = `
 # Failure detector
 every protocol period                        @ on:periodTimeout routine
   if the last ping got no ack                @ line:unacked
-    mark its target suspect                  @ note:suspects rule:suspect-first
-    mark its target dead                     @ note:buries only:!suspect-first
+    if its target is listed as alive, mark it suspect   @ note:suspects rule:suspect-first
+    if its target is listed as alive, mark it dead   @ note:buries only:!suspect-first
   ping the next member, round-robin          @ send:ping show:nextTarget routine
     (a round includes one dead member, unlike in the paper)   @ line:deadTarget only:!deathIsFinal
 on ping, send an ack                         @ on:ping routine
@@ -35,7 +35,7 @@ on an update about another member            @ line:update routine
   if it overrides the entry: dead is final, then the higher incarnation wins, then suspect > alive   @ line:overrides only:deathIsFinal
     store the update, and gossip it
 on a new accusation against this member      @ line:accusation
-  raise incarnation, gossip alive            @ show:refuted
+  incarnation := the accused one + 1; gossip alive   @ show:refuted
 
 ## Joining
 on start, list the initial members as alive  @ on:start routine

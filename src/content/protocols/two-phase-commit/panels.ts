@@ -20,8 +20,8 @@ const threePhase = `# Phase 2: pre-commit
 coordinator, on a vote                            @ do:recordYesVote | do:sendPreCommits | do:abortOnNoVote ${only}
   if all participants have voted yes              @ line:allVotedYes show:votes
     log and send PRE-COMMIT to all
-  if the vote is no, send Abort to all            @ do:abortOnNoVote
-coordinator, on vote timeout, send Abort to all   @ do:abortOnVoteTimeout show:missingVotes ${only}
+  if the vote is no, send Abort to all, an error to the client   @ do:abortOnNoVote
+coordinator, on vote timeout, send Abort to all, an error to the client   @ do:abortOnVoteTimeout show:missingVotes ${only}
 participant, on PRE-COMMIT                        @ on:preCommit do:acceptPreDecision ${only}
   become pre-committed, send ACK
 
@@ -29,7 +29,7 @@ participant, on PRE-COMMIT                        @ on:preCommit do:acceptPreDec
 coordinator, after PRE-COMMIT                     @ on:ack do:recordResponder | do:commitAfterAcks | do:commitOnAckTimeout | do:noteTooFewAcks ${only}
   wait for all ACKs or the timeout                @ show:acks rule:wait-for-acks
   if no majority has sent an ACK, ask the participants for the decision   @ do:noteTooFewAcks only:requireMajority
-  commit: send Commit to all, OK to the client    @ do:commitAfterAcks | do:commitOnAckTimeout
+  log and send Commit to all, OK to the client    @ do:commitAfterAcks | do:commitOnAckTimeout
 participant, on the decision                      @ do:applyDecision ${only}
   on Commit, apply the change, send Ack           @ note:obeysCommit show:applied
   on Abort, discard the change                    @ note:obeysAbort
@@ -44,17 +44,17 @@ participant, on a state request                   @ on:stateRequest send:stateRe
   reply with its state
 new coordinator, record a state or an ACK         @ do:recordState ${only}
 with all states, or on timeout                    @ if:hasAbortedParticipant | else:hasAbortedParticipant show:states ${only}
-  if any aborted, abort                           @ if:hasAbortedParticipant
-  else if any committed, commit                   @ if:hasCommittedParticipant
+  if any aborted, abort, send Abort to all        @ if:hasAbortedParticipant
+  else if any committed, commit, send Commit to all   @ if:hasCommittedParticipant
   else if no majority replied, block              @ if:lacksMajority only:requireMajority
   else if any is pre-committed, send PRE-COMMIT to the uncertain ones   @ do:preCommitUncertain only:!requireMajority
-  else all are uncertain: abort                   @ do:abortBecauseAllUncertain only:!requireMajority
+  else all are uncertain: abort, send Abort to all   @ do:abortBecauseAllUncertain only:!requireMajority
   else if any is pre-committed, and a majority is pre-committed or uncertain, send PRE-COMMIT   @ do:preCommitUncertain only:requireMajority
   else if at least half are pre-aborted or uncertain, send PRE-ABORT; else block   @ else:canAbortWithoutPreAbort only:requireMajority
 uncertain participant, on PRE-ABORT, become pre-aborted, send ACK   @ on:preAbort do:acceptPreDecision ${only} only:requireMajority
 with all ACKs, or on timeout                      @ do:decideAfterAcks | else:hasAckQuorum ${only}
   commit, send Commit to all                      @ do:decideAfterAcks show:quorum only:!requireMajority
-  commit if a majority is pre-committed, abort if at least half are pre-aborted   @ do:decideAfterAcks show:quorum only:requireMajority
+  commit if a majority is pre-committed, abort if at least half are pre-aborted; send the decision to all   @ do:decideAfterAcks show:quorum only:requireMajority
   otherwise block                                 @ else:hasAckQuorum only:requireMajority`
 
 const threePhaseRecovery = `coordinator, after a restart with PRE-COMMIT logged or without enough ACKs   @ do:askParticipants | do:adoptDecision | on:inquiry do:recordResponder ${only}
@@ -83,9 +83,9 @@ coordinator, on a vote                            @ do:recordYesVote | do:decide
   if all participants have voted yes              @ line:allVotedYes show:votes
     write a commit record to disk                 @ rule:verdict-is-durable
     send Commit to all, OK to the client
-  if the vote is no, send Abort to all            @ do:abortOnNoVote
+  if the vote is no, send Abort to all, an error to the client   @ do:abortOnNoVote
 coordinator, on vote timeout                      @ do:abortOnVoteTimeout show:missingVotes only:algorithm=two-phase
-  send Abort to all
+  send Abort to all, an error to the client
 participant in doubt, on the decision             @ do:applyDecision only:algorithm=two-phase
   on Commit, apply the change, send Ack           @ note:obeysCommit show:applied
   on Abort, discard the change                    @ note:obeysAbort

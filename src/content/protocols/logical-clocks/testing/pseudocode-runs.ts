@@ -15,6 +15,7 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
   extraRuns: [
     { nodes: 1, workload: [{ node: 'n1', op: 'send' }] },
     ...['lamport', 'vector', 'both'].map((clock) => ({ knobs: { diagram, clock } })),
+    { knobs: { diagram: 'a; b; c; a>b b>c', clock: 'both', receiveTicks: false } },
     // The second message overtakes the marker, and the first arrives after its send was undone.
     {
       knobs: { checkpointing: 'coordinated' },

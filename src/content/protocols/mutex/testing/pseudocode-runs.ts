@@ -30,6 +30,15 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
       workload: [...requestMutexAt(0, 1), ...requestMutexAt(20, 3)],
     },
     { knobs: { algorithm: 'maekawa' }, workload: [...requestMutexAt(0, 1), ...requestMutexAt(20, 2)] },
+    // An INQUIRE crosses a RELEASE, and arrives when its receiver is waiting again.
+    {
+      knobs: { algorithm: 'maekawa', deadlockHandling: true, criticalSectionMs: 2 },
+      nodes: 7,
+      seed: 26,
+      endMs: 67,
+      network: { delayMs: [1, 40] },
+      workload: [1, 2, 3, 4, 5, 6, 7].map((i) => ({ node: `n${i}`, op: 'request', atMs: i, every: 15 })),
+    },
     {
       knobs: { algorithm: 'maekawa', deadlockHandling: true },
       workload: [1, 2, 3, 4, 5, 6, 7].map((i) => ({
