@@ -149,6 +149,20 @@ describe('a submission', async () => {
     expect(decodePracticeLink(requirements[0]?.link ?? '')).toMatchObject({ address: question?.address, answer: wrong })
   })
 
+  test('is not graded if a typed field cannot be read, and gets no link to that solution', async () => {
+    const withFirstEvent = (text: string) => handIn(assignment, ana, keys.with(0, { ...keys[0], a: text }))
+    expect(await grade(assignment, ana, withFirstEvent(`{${String(keys[0]?.['a'])}}`))).toMatchObject({ score: 1 })
+    const { requirements, ...result } = await grade(assignment, ana, withFirstEvent('1 or 2'))
+    expect(result).toMatchObject({ status: 'not-graded', score: null })
+    expect(result.summary).toMatch(/question 1 cannot be read.* 67%/)
+    expect(requirements.map(({ score, link: solution }) => [score, solution !== undefined])).toEqual([
+      [null, false],
+      [1, true],
+      [1, true],
+    ])
+    expect(requirements[0]?.feedback).toMatch(/^Event a on P\d: “1 or 2” cannot be read/)
+  })
+
   test('earns no points under a classmate’s id', async () => {
     expect(await grade(assignment, ben, link)).toMatchObject({ score: null, flags: [{ kind: 'other-student-id' }] })
   })
@@ -178,6 +192,18 @@ describe('a submission', async () => {
     const future = { ...assignment, types: [{ id: 'lamport', version: 99 }] }
     expect(await grade(future, ana, handIn(future, ana, [{}]))).toMatchObject({ status: 'not-graded' })
   })
+})
+
+test('an answer is well-formed only if it selects options that exist, each once', () => {
+  const options = ['a', 'b', 'c'].map((value) => ({ value, label: value }))
+  const isValid = (type: 'choice' | 'set', value: string | string[]) =>
+    isWellFormedAnswer([{ id: 'x', label: 'X', type, options }], { x: value })
+  expect([isValid('choice', 'a'), isValid('choice', ''), isValid('set', ['c', 'a'])]).toEqual([true, true, true])
+  expect([isValid('choice', 'z'), isValid('set', ['a', 'z']), isValid('set', ['a', 'a'])]).toEqual([
+    false,
+    false,
+    false,
+  ])
 })
 
 test('an assignment file opens again, and an error names the file and the field', () => {

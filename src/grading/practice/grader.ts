@@ -1,6 +1,8 @@
+import { plural } from '../../lib/format-text.ts'
 import { normalizeStudentId } from '../../lib/student-id.ts'
 import { formatQuestionAnswer } from '../../practice/assignments/answer-text.ts'
 import type { AssignedQuestion } from '../../practice/assignments/question-sheets.ts'
+import { describeUnreadableField } from '../../practice/questions/answers.ts'
 import type { QuestionAnswer } from '../../practice/questions/question-type.ts'
 import { ShareLinkError } from '../../runtime/link/error.ts'
 import { findShareLinks } from '../../runtime/link/pasted-links.ts'
@@ -41,15 +43,21 @@ function gradeQuestion({ entry, type, given, address }: AssignedQuestion, answer
   const isAnswered = isQuestionAnswered(fields, answer)
   const verdict = isValid && !isAnswered ? [] : [score > 0 ? 'Partly correct.' : 'Incorrect.']
   const text = isAnswered ? formatQuestionAnswer(fields, answer) : 'Not answered.'
+  const unreadable = isValid ? describeUnreadableField(fields, answer) : undefined
   return {
     isAnswered,
     answer: `${number}. ${text}`,
     requirement: {
       id: `question-${number}`,
       title: `Question ${number}: ${entry.title}`,
-      score,
-      feedback: score === 1 ? 'Correct.' : [...verdict, ...new Set(notes)].join(' '),
-      link: encodePracticeLink({ kind: 'solution', address, answer: isValid ? answer : {} }),
+      // The student may correct an unreadable answer, so it gets no link to the solution.
+      ...(unreadable === undefined
+        ? {
+            score,
+            feedback: score === 1 ? 'Correct.' : [...verdict, ...new Set(notes)].join(' '),
+            link: encodePracticeLink({ kind: 'solution', address, answer: isValid ? answer : {} }),
+          }
+        : { score: null, feedback: `${unreadable} Then hand in again.` }),
     },
   }
 }
@@ -70,8 +78,9 @@ export async function gradePracticeSubmission(
   const { studentId, answers } = chosen
   const questions = derivePracticeQuestions(assignment, await loadPinnedQuestionTypes(assignment), studentId)
   const graded = questions.map((question, i) => gradeQuestion(question, answers[i] ?? {}, i + 1))
-  const scores = graded.map(({ requirement }) => requirement.score)
+  const scores = graded.map(({ requirement }) => requirement.score ?? 0)
   const count = scores.length
+  const unreadable = graded.flatMap(({ requirement }, i) => (requirement.score === null ? i + 1 : []))
   const notes = [
     ...(candidates.length > 1
       ? [`The submission contains ${candidates.length} different links with answers. The last one was graded.`]
@@ -89,5 +98,9 @@ export async function gradePracticeSubmission(
     answer: graded.map(({ answer }) => answer).join('\n'),
     link: encodePracticeLink(chosen),
   }
-  return checkVariantStudentId(result, studentId, studentIds)
+  const checked = checkVariantStudentId(result, studentId, studentIds)
+  if (unreadable.length === 0 || checked.status !== 'graded') return checked
+  const list = `${plural(unreadable.length, 'question', 'questions')} ${unreadable.join(', ')}`
+  const summary = `The text in ${list} cannot be read. The other questions earn ${Math.round(100 * (sum(scores) / count))}% of the points.`
+  return { ...checked, status: 'not-graded', score: null, summary }
 }

@@ -1,7 +1,7 @@
 /** Writes Moodle XML with questions of the type "Embedded answers (Cloze)". */
 import { groupBy } from '../../lib/lists.ts'
 import { escapeXmlText, figureToSvg } from '../figure/svg.ts'
-import { parseAnswerNumbers } from '../questions/answers.ts'
+import { readTypedNumbers } from '../questions/typed-numbers.ts'
 import { formatQuestionFragment } from '../questions/url.ts'
 import type { AnswerField, QuestionAnswer } from '../questions/question-type.ts'
 import { formatQuestionAnswer, getAllCorrectAnswers, getAnswerFieldValues } from './answer-text.ts'
@@ -42,7 +42,7 @@ function formatTypedList(
 function formatField(field: AnswerField, responses: readonly FieldResponse[]): string {
   const label = escapeHtml(field.label)
   if (!('options' in field)) {
-    const toNumbers = (values: readonly string[]) => values.flatMap(parseAnswerNumbers)
+    const toNumbers = (values: readonly string[]) => values.flatMap((text) => readTypedNumbers(field, text) ?? [])
     if (field.type === 'vector')
       return `${label} (with commas, without brackets): ${formatTypedList(responses, toNumbers)}`
     const alternatives = responses.flatMap(({ values, isRight, feedback }) =>

@@ -1,5 +1,6 @@
 import type { FigureGesture } from '../figure/figure.ts'
 import type { AnswerField, QuestionAnswer, QuestionFeedback, QuestionType } from './question-type.ts'
+import { describeExpectedNotation, readTypedNumbers } from './typed-numbers.ts'
 
 /** Returns the value of a `number`, `vector` or `choice` field, or an empty string. */
 export function getSingleValueAnswer(answer: QuestionAnswer, field: string): string {
@@ -13,15 +14,16 @@ export function getListAnswer(answer: QuestionAnswer, field: string): readonly s
   return typeof value === 'object' ? value : []
 }
 
-/** Reads a typed number or vector, such as "+3", "−2.5 ms" or "(2, 1, 0)". An item that is not a number gives NaN. */
-export const parseAnswerNumbers = (text: string): number[] =>
-  text
-    .normalize('NFKC')
-    .replaceAll('−', '-')
-    .replace(/ms\s*$/, '')
-    .split(/[\s,;()[\]<>⟨⟩]+/)
-    .filter((item) => item !== '')
-    .map(Number)
+/** Returns the numbers in a `number` or `vector` field, or `undefined` if it is empty or cannot be read. */
+export const getNumbersAnswer = (answer: QuestionAnswer, field: AnswerField): readonly number[] | undefined =>
+  readTypedNumbers(field, getSingleValueAnswer(answer, field.id))
+
+/** Asks the student to correct the first typed field that cannot be read. Such an answer must not be graded. */
+export function describeUnreadableField(fields: readonly AnswerField[], answer: QuestionAnswer): string | undefined {
+  const getText = ({ id }: AnswerField) => getSingleValueAnswer(answer, id).trim()
+  const field = fields.find((one) => !('options' in one) && getText(one) !== '' && !getNumbersAnswer(answer, one))
+  return field && `${field.label}: “${getText(field)}” cannot be read. ${describeExpectedNotation(field)}`
+}
 
 /** Adds an option to a `set` field, or removes it. */
 export function toggleAnswerOption(answer: QuestionAnswer, field: string, option: string): QuestionAnswer {
@@ -39,12 +41,13 @@ export const createAnswerToggleHandler =
     type === 'tap' ? toggleAnswerOption(answer, field, target.split(' ').at(-1) ?? '') : answer
 
 /** Compares one field of two answers. Numbers are compared by value, and sets without their order. */
-export function isSameFieldValue({ id, type }: AnswerField, a: QuestionAnswer, b: QuestionAnswer): boolean {
+export function isSameFieldValue(field: AnswerField, a: QuestionAnswer, b: QuestionAnswer): boolean {
+  const { id, type } = field
   const [first, second] = [a, b].map((answer) => {
     if (type === 'choice') return getSingleValueAnswer(answer, id)
     if (type === 'set') return JSON.stringify(getListAnswer(answer, id).toSorted())
     if (type === 'sequence') return JSON.stringify(getListAnswer(answer, id))
-    return parseAnswerNumbers(getSingleValueAnswer(answer, id)).join()
+    return getNumbersAnswer(answer, field)?.join()
   })
   return first === second
 }

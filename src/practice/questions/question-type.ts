@@ -21,10 +21,15 @@ export type AnswerField = {
   readonly isInFigure?: boolean
   /** The number needs a keyboard with a minus sign. */
   readonly canBeNegative?: boolean
+  /** The unit of a number. Only a time may have decimals. */
+  readonly unit?: 'ms' | 'message' | 'replica' | 'tick'
+  /** The number may have the sign ±. */
+  readonly isErrorBound?: boolean
 } &
   /** The value is the text as typed. A `vector` is a list of integers, such as "2,1,0". */
   (
-    | { readonly type: 'number' | 'vector' }
+    | { readonly type: 'number' }
+    | { readonly type: 'vector'; readonly size: number }
     /** The value of a `choice` is one option. That of a `set` or a `sequence` is a list of options. */
     | { readonly type: 'choice' | 'set' | 'sequence'; readonly options: readonly FieldOption[] }
   )

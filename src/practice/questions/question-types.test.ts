@@ -6,6 +6,7 @@ import { runScenarioHeadless } from '../../runtime/verdicts.ts'
 import { loadWorksheetCase } from '../cases/kind-registry.ts'
 import { PAGE_WIDTH_PT } from '../figure/figure.ts'
 import { findFigureDefects } from '../figure/defects.ts'
+import { describeUnreadableField } from './answers.ts'
 import { loadQuestionType } from './question-registry.ts'
 import { generateQuestion, type QuestionAnswer } from './question-type.ts'
 
@@ -62,6 +63,18 @@ describe.each(types)('%s', (name, type) => {
       }
     }
     expect(getQuestions().filter((given) => getWrongAnswers(given).length > 0).length).toBeGreaterThan(seedCount / 2)
+  })
+
+  it('reads every key and every typical mistake, also in another notation', () => {
+    for (const given of getQuestions()) {
+      const [fields, key] = [type.getFields(given), type.getKey(given)]
+      for (const { answer } of getWrongAnswers(given)) expect(describeUnreadableField(fields, answer)).toBeUndefined()
+      for (const { id } of fields.filter((field) => !('options' in field))) {
+        const text = String(key[id]).replaceAll(/\d/g, (digit) => String.fromCodePoint(0xff_10 + Number(digit)))
+        expect(type.grade(given, { ...key, [id]: ` {${text.replace('-', '–')}} ` }).score).toBe(1)
+        expect(describeUnreadableField(fields, { ...key, [id]: `${text} kg` })).toMatch(/cannot be read/)
+      }
+    }
   })
 
   it('gives less than full marks to a malformed answer', () => {

@@ -1,6 +1,7 @@
 import { useCallback, type KeyboardEvent, type ReactNode, type Ref } from 'react'
 import { getAnswerFieldValues } from '../../../practice/assignments/answer-text.ts'
 import type { FigureLayoutMode } from '../../../practice/figure/figure.ts'
+import { describeUnreadableField } from '../../../practice/questions/answers.ts'
 import type { QuestionAnswer, QuestionFeedback, QuestionType } from '../../../practice/questions/question-type.ts'
 import { InteractiveFigure } from '../figure/InteractiveFigure.tsx'
 import { AnswerControl, AnswerInput } from './AnswerControls.tsx'
@@ -8,7 +9,10 @@ import { Prose } from '../../../ui/components/Prose.tsx'
 
 const correctnessLabels = { correct: 'Correct', partlyCorrect: 'Partly correct', wrong: 'Not quite' }
 
+/** Says why an answer cannot be checked yet: a part is missing or cannot be read. */
 export function describeUnansweredPart(type: QuestionType, given: unknown, answer: QuestionAnswer): string | undefined {
+  const unreadable = describeUnreadableField(type.getFields(given), answer)
+  if (unreadable !== undefined) return unreadable
   if (type.findMissingPart) return type.findMissingPart(given, answer)
   const empty = type
     .getFields(given)

@@ -13,9 +13,9 @@ import { serializeRaftCase, type RaftCase } from '../../cases/raft/notation.ts'
 import { toElectionScenario, toOverwriteScenario } from '../../cases/raft/scenarios.ts'
 import { findFirstOverwrite, getElectableServers } from '../../cases/raft/solve.ts'
 import { estimateTextWidthPt, type FigureShape, type RectShape } from '../../figure/figure.ts'
-import { getSingleValueAnswer, gradeAllOrNothing, parseAnswerNumbers } from '../answers.ts'
+import { getNumbersAnswer, gradeAllOrNothing } from '../answers.ts'
 import type { SequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
-import type { QuestionAnswer, QuestionType } from '../question-type.ts'
+import type { AnswerField, QuestionAnswer, QuestionType } from '../question-type.ts'
 import { generateReachableLogs, RAFT_QUESTION_INTRO, createSingleTermLog, logsToRaftCase } from './random-raft-logs.ts'
 
 const FIELD = 'index'
@@ -33,9 +33,11 @@ function countSharedByElectable(given: RaftCase): number {
   return findSharedLogPrefix(logs, logs.length).length
 }
 
+const indexField: AnswerField = { id: FIELD, label: 'Last safe index', type: 'number', isInFigure: true }
+
 function readIndex(answer: QuestionAnswer): number | undefined {
-  const [index] = parseAnswerNumbers(getSingleValueAnswer(answer, FIELD))
-  return index !== undefined && Number.isInteger(index) && index >= 0 ? index : undefined
+  const [index] = getNumbersAnswer(answer, indexField) ?? []
+  return index !== undefined && index >= 0 ? index : undefined
 }
 
 /**
@@ -133,7 +135,7 @@ export const questionType: QuestionType<RaftCase> = {
     question: 'Up to which index are the entries safe?',
     instruction: 'Select the last safe column, or drag the line to just after it.',
   }),
-  getFields: () => [{ id: FIELD, label: 'Last safe index', type: 'number', isInFigure: true }],
+  getFields: () => [indexField],
   getKey: (given) => toAnswer(getSafePrefix(given).length),
   grade(given, answer) {
     const safe = getSafePrefix(given)

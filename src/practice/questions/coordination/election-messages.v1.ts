@@ -58,7 +58,7 @@ function countMessages(given: Election): Counts {
 }
 
 const getFields = (given: Election): AnswerField[] =>
-  Object.keys(countMessages(given)).map((id) => ({ id, label: id.toUpperCase(), type: 'number' }))
+  Object.keys(countMessages(given)).map((id) => ({ id, label: id.toUpperCase(), type: 'number', unit: 'message' }))
 
 const createMisconception = (
   algorithm: Election['algorithm'],

@@ -70,6 +70,7 @@ const getFields = ({ algorithm }: Contention): AnswerField[] =>
     id,
     label: id.toUpperCase(),
     type: 'number',
+    unit: 'message',
   }))
 
 const createMisconception = (

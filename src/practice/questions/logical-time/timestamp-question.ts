@@ -5,8 +5,8 @@ import { drawSpaceTimeDiagram, toRectShape } from '../../cases/space-time/draw-d
 import { createSpaceTimeGrid } from '../../cases/space-time/grid.ts'
 import { toLogicalClocksScenario } from '../../cases/space-time/scenario.ts'
 import type { FigurePoint, FigureShape } from '../../figure/figure.ts'
-import { getSingleValueAnswer, parseAnswerNumbers } from '../answers.ts'
-import type { QuestionAnswer, QuestionType } from '../question-type.ts'
+import { getNumbersAnswer } from '../answers.ts'
+import type { AnswerField, QuestionAnswer, QuestionType } from '../question-type.ts'
 import { readDiagramQuestion, type DiagramQuestion } from './diagram-question.ts'
 import { generateMessageDiagram } from './random-diagram.ts'
 
@@ -64,12 +64,12 @@ export function createTimestampQuestionType(spec: TimestampQuestionSpec): Questi
     return toAnswer(given, timeOf)
   }
 
-  function readTime(answer: QuestionAnswer, { name }: DiagramEvent): Timestamp | undefined {
-    const text = getSingleValueAnswer(answer, name).trim()
-    // A phone's number pad may have no comma, so "210" also means (2,1,0).
-    const time = parseAnswerNumbers(isVector && /^\d{3}$/.test(text) ? text.replaceAll('', ' ') : text)
-    return time.length === zero.length && time.every(Number.isFinite) ? time : undefined
-  }
+  const toField = ({ name, processName }: DiagramEvent): AnswerField => ({
+    id: name,
+    label: `Event ${name} on ${processName}`,
+    ...(isVector ? { type: 'vector', size: zero.length } : { type: 'number', unit: 'tick' }),
+  })
+  const readTime = (answer: QuestionAnswer, event: DiagramEvent) => getNumbersAnswer(answer, toField(event))
 
   function checkEvents(given: DiagramQuestion, answer: QuestionAnswer) {
     const timeOf = (event: DiagramEvent) => readTime(answer, event) ?? getRightTime(given, event)
@@ -111,12 +111,7 @@ export function createTimestampQuestionType(spec: TimestampQuestionSpec): Questi
       return spec.hasTrap(trap, JSON.stringify(getKey(given)), Object.fromEntries(answers)) ? given : undefined
     },
     getPrompt: () => spec.prompt,
-    getFields: (given) =>
-      readDiagramQuestion(given).inTimeOrder.map(({ name, processName }) => ({
-        id: name,
-        label: `Event ${name} on ${processName}`,
-        type: isVector ? 'vector' : 'number',
-      })),
+    getFields: (given) => readDiagramQuestion(given).inTimeOrder.map(toField),
     getKey,
     grade(given, answer) {
       const checks = checkEvents(given, answer)

@@ -11,9 +11,9 @@ type Exchange = Readonly<Record<'t1' | 't2' | 't3' | 't4' | 'minDelay', number>>
 type Estimate = Readonly<Record<'delay' | 'offset' | 'error', number>>
 
 const fields: readonly AnswerField[] = [
-  { id: 'delay', label: 'Delay (ms)', type: 'number' },
-  { id: 'offset', label: 'Offset (ms)', type: 'number', canBeNegative: true },
-  { id: 'error', label: 'Error bound (ms)', type: 'number' },
+  { id: 'delay', label: 'Delay (ms)', type: 'number', unit: 'ms' },
+  { id: 'offset', label: 'Offset (ms)', type: 'number', unit: 'ms', canBeNegative: true },
+  { id: 'error', label: 'Error bound (ms)', type: 'number', unit: 'ms', isErrorBound: true },
 ]
 
 const getTimes = ({ t1, t2, t3, t4 }: Exchange): string[] => [t1, t2, t3, t4].map(String)

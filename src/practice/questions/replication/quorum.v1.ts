@@ -20,6 +20,7 @@ const smallestRField: AnswerField = {
   id: 'smallestR',
   label: 'Smallest R that rules out the old value',
   type: 'number',
+  unit: 'replica',
 }
 
 const VERDICT_HEIGHT_PT = 14

@@ -8,6 +8,7 @@ import {
   type PracticeAssignment,
 } from '../../../../grading/practice/assignment.ts'
 import { countWithNoun } from '../../../../lib/format-text.ts'
+import { describeUnreadableField } from '../../../../practice/questions/answers.ts'
 import { getQuestionTypePath } from '../../../../practice/questions/catalog.ts'
 import type { LoadedQuestionType } from '../../../../practice/questions/question-registry.ts'
 import { generateQuestion, type QuestionAnswer } from '../../../../practice/questions/question-type.ts'
@@ -167,6 +168,7 @@ function Solution(props: { loaded: LoadedQuestionType; seed: number; answer: Que
   const { entry, type } = props.loaded
   const given = useMemo(() => generateQuestion(type, props.seed), [type, props.seed])
   const answer = isWellFormedAnswer(type.getFields(given), props.answer) ? props.answer : {}
+  const unreadable = describeUnreadableField(type.getFields(given), answer)
   const graded = gradePracticeAnswer(type, given, answer)
   const feedback = { ...graded, notes: [...graded.notes, ...type.grade(given, answer).notes] }
   return (
@@ -175,12 +177,10 @@ function Solution(props: { loaded: LoadedQuestionType; seed: number; answer: Que
         <PageHeading title={`Solution: ${entry.title}`} />
       </header>
       <div className="question-body">
-        <QuestionContent {...{ type, given, answer }} isChecked />
+        <QuestionContent {...{ type, given, answer }} isChecked={!unreadable} />
       </div>
-      <div className="question-footer" data-verdict={getFeedbackCorrectness(feedback)}>
-        <div className="question-feedback">
-          <QuestionFeedbackText feedback={feedback} />
-        </div>
+      <div className="question-footer" data-verdict={unreadable ? undefined : getFeedbackCorrectness(feedback)}>
+        <div className="question-feedback">{unreadable ?? <QuestionFeedbackText feedback={feedback} />}</div>
         <Link href={getQuestionTypePath(entry.id)} className="site-link">
           Practice more questions
         </Link>

@@ -5,7 +5,7 @@ import { allowsEmptySelection, isQuestionAnswered, isWellFormedAnswer } from '..
 import type { PracticeAssignment } from '../../../../grading/practice/assignment.ts'
 import { plural } from '../../../../lib/format-text.ts'
 import type { AssignedQuestion } from '../../../../practice/assignments/question-sheets.ts'
-import { getListAnswer } from '../../../../practice/questions/answers.ts'
+import { describeUnreadableField, getListAnswer } from '../../../../practice/questions/answers.ts'
 import { questionCatalog } from '../../../../practice/questions/catalog.ts'
 import type { LoadedQuestionType } from '../../../../practice/questions/question-registry.ts'
 import type { QuestionAnswer } from '../../../../practice/questions/question-type.ts'
@@ -95,6 +95,7 @@ function QuestionPager(props: StudentAnswersProps & { readonly types: readonly L
   const [questions] = useState(() => derivePracticeQuestions(assignment, types, studentId))
   const [index, setIndex] = useState(0)
   const [isWarned, setWarned] = useState(false)
+  const [isRefused, setRefused] = useState(false)
   const heading = useRef<HTMLHeadingElement>(null)
   const numbers = useRef<HTMLElement>(null)
   const incomplete = useMemo(
@@ -110,6 +111,7 @@ function QuestionPager(props: StudentAnswersProps & { readonly types: readonly L
   const isAnswered = isQuestionAnswered(fields, answer)
   const changeAnswer = (next: QuestionAnswer) => {
     setWarned(false)
+    setRefused(false)
     onChange?.(index, next)
   }
   const show = (next: number) => {
@@ -123,6 +125,11 @@ function QuestionPager(props: StudentAnswersProps & { readonly types: readonly L
   const handIn = ({ detail }: MouseEvent) => {
     // A double click must not skip the warning.
     if (detail > 1) return
+    const unreadable = questions.findIndex((other, i) =>
+      describeUnreadableField(other.type.getFields(other.given), answers[i] ?? {}),
+    )
+    setRefused(unreadable >= 0)
+    if (unreadable >= 0) return show(unreadable)
     const mustWarn = incomplete.length > 0 && !isWarned
     setWarned(mustWarn)
     if (!mustWarn) onHandIn?.()
@@ -173,6 +180,7 @@ function QuestionPager(props: StudentAnswersProps & { readonly types: readonly L
       </div>
       <div className="question-footer">
         <output className="assignment-status">
+          {isRefused && describeUnreadableField(fields, answer)}
           {isWarned &&
             plural(
               incomplete.length,
