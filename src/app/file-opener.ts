@@ -8,7 +8,7 @@ import { isGradebookShown, openGradebookFiles } from '../features/teach/gradeboo
 import { showOpenError } from '../features/share/link/link-checks.ts'
 import { FileOpenError } from '../features/share/saved-work/file-open-error.ts'
 import { isChallengeFile, isLectureFile, isWorkspaceOrScenario } from '../features/share/saved-work/workspace-file.ts'
-import { isRecordingFile } from '../features/algorithms/recordings/handover.ts'
+import { isRecordingFile, pendingRecording } from '../features/algorithms/recordings/handover.ts'
 
 /** Opens files by type: submissions, saved work, scenario, lecture, challenge, chapter or else history. */
 export async function openFiles(files: readonly File[], opener: WorkspaceOpener): Promise<void> {
@@ -91,7 +91,10 @@ async function openWorkFile(content: string, name: string, opener: WorkspaceOpen
   let isInvalid = false
   await opener.workspace(async () => {
     const { openFileText } = await import('../features/share/saved-work/deserializer.ts')
-    return openFileText(content, name).catch((error: unknown) => {
+    // After a reload, an earlier recording must not open in place of this file.
+    pendingRecording.write(undefined)
+    const { autosaveIfRecording } = await import('../features/share/saved-work/useAutosave.ts')
+    return openFileText(content, name).then(autosaveIfRecording, (error: unknown) => {
       isInvalid = error instanceof FileOpenError
       throw error
     })

@@ -1,4 +1,4 @@
-/** Wraps one `localStorage` or `sessionStorage` key. Never throws: without storage, reads return `null`. */
+/** Wraps one storage key. Never throws: without storage, reads return `null`. A user's work needs `workStorageItem`. */
 export const webStorageItem = (storage: 'sessionStorage' | 'localStorage', key: string) => ({
   read(): string | null {
     try {
@@ -7,13 +7,14 @@ export const webStorageItem = (storage: 'sessionStorage' | 'localStorage', key: 
       return null
     }
   },
-  /** Stores `text`, or removes the key if `text` is `undefined`. */
-  write(text: string | undefined): void {
+  /** Stores `text`, or removes the key if `text` is `undefined`. Returns the error if the storage is full or blocked. */
+  write(text: string | undefined): DOMException | undefined {
     try {
       if (text === undefined) globalThis[storage].removeItem(key)
       else globalThis[storage].setItem(key, text)
-    } catch {
-      // Storage can fail in private windows or when the quota is exceeded.
+      return undefined
+    } catch (error) {
+      return error instanceof DOMException ? error : new DOMException()
     }
   },
 })

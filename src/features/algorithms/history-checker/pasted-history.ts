@@ -1,8 +1,10 @@
 import { create } from 'zustand'
-import { webStorageItem } from '../../../ui/browser/web-storage.ts'
 import { closeHistoryChecker, openHistoryFiles } from './store.ts'
+import { workStorageItem } from '../../../ui/state/work-storage.ts'
+import { webStorageItem } from '../../../ui/browser/web-storage.ts'
 
-const storedText = webStorageItem('sessionStorage', 'faultline.pasted-history')
+const KEY = 'faultline.pasted-history'
+const storedText = workStorageItem('sessionStorage', KEY, 'text')
 
 interface PastedHistoryState {
   readonly text: string
@@ -15,8 +17,7 @@ export const usePastedHistory = create<PastedHistoryState>()(() => ({ text: stor
 export function setPastedHistory(text: string): void {
   usePastedHistory.setState({ text, error: null })
   // If the text exceeds the storage quota, a reload must not restore an older text.
-  storedText.write(undefined)
-  storedText.write(text)
+  if (storedText.write(text || undefined)) webStorageItem('sessionStorage', KEY).write(undefined)
 }
 
 export function checkPastedHistory(text: string): void {

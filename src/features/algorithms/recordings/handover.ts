@@ -18,6 +18,6 @@ export async function isRecordingFile(file: File): Promise<boolean> {
 
 /** Loads the simulator, which then opens the file. If the storage rejects the file, the simulator asks for it again. */
 export async function openRecordingInSimulator(file: File): Promise<void> {
-  pendingRecording.write(`${file.name}/${await file.text()}`)
+  if (pendingRecording.write(`${file.name}/${await file.text()}`)) pendingRecording.write(undefined)
   location.assign(toHrefWithSiteParams(RECORDING_FILE_PAGE))
 }

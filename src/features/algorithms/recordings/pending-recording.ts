@@ -2,12 +2,20 @@ import { navigate } from '../../../ui/state/navigation.ts'
 import { openDefaultScenario, type Workspace } from '../../../ui/state/workspace.ts'
 import { openFileText } from '../../share/saved-work/deserializer.ts'
 import { pendingRecording } from './handover.ts'
+import { autosaveIfRecording } from '../../share/saved-work/useAutosave.ts'
 
 /** Opens the recording that an essay has handed over, or else the default scenario with a notice. */
 export async function openPendingRecording(): Promise<Workspace> {
   const [, name, text] = /^([^/]*)\/(.*)$/s.exec(pendingRecording.read() ?? '') ?? []
-  pendingRecording.write(undefined)
-  if (name !== undefined && text !== undefined) return openFileText(text, name)
+  if (name !== undefined && text !== undefined) {
+    const workspace = await openFileText(text, name).then(autosaveIfRecording, (error: unknown) => {
+      pendingRecording.write(undefined)
+      throw error
+    })
+    // Without an autosave, a reload still needs the file.
+    if (workspace.autosaveId !== undefined) pendingRecording.write(undefined)
+    return workspace
+  }
   const actions = [{ label: 'Open a recording', onClick: () => navigate('/recordings/') }]
   return {
     ...(await openDefaultScenario()),

@@ -7,6 +7,7 @@ import { findPreviousProgram } from '../editor/programs/previous-challenge.ts'
 import { sortProgramsByRecency, useStoredPrograms, type StoredProgram } from '../editor/programs/storage.ts'
 import { ChallengeFileButton } from './ChallengeFileButton.tsx'
 import { getTopLevelPage } from '../../course/catalog/site-pages.ts'
+import { SaveStatus } from '../../../ui/notifications/SaveStatus.tsx'
 
 const groups = [
   { title: 'Basics', challenges: codingChallenges.slice(0, 3) },
@@ -100,7 +101,8 @@ function OwnPrograms() {
     <section className="laptop:px-5">
       <h2 className="text-18 font-bold">Your own programs</h2>
       <p className="pb-1 text-15 text-muted">
-        Write any protocol and run it in the simulator. Programs are stored only in this browser.
+        Write any protocol and run it in the simulator.{' '}
+        <SaveStatus kind="programs">Programs are stored only in this browser.</SaveStatus>
       </p>
       <ul>
         {programs

@@ -13,8 +13,8 @@ import {
 } from './programs/editing-context.ts'
 import { openChallenge } from './programs/workspace.ts'
 import { ApiReference } from './ApiReference.tsx'
-import { useStoredPrograms } from './programs/storage.ts'
 import { showEditorPanel, useChallengeEditorUi } from './ui-state.ts'
+import { SaveWarning } from '../../../ui/notifications/SaveStatus.tsx'
 
 const ProgramsPanel = lazyComponent<'ProgramsPanel', EditingProps>(
   () => import('./programs/ProgramsPanel.tsx'),
@@ -26,7 +26,6 @@ export function EditorToolbar({ context, text }: EditingProps) {
   const workspace = useWorkspace()
   const panel = useChallengeEditorUi((ui) => ui.panel)
   const hasHandInButton = useExerciseKind() !== undefined
-  const hasSaveFailed = useStoredPrograms((store) => store.hasSaveFailed)
   const initialText = context.challenge && createChallengeContext(context.challenge).initialText
   const panelButton = (id: 'reference' | 'programs' | 'submit', label: string) => (
     <Button aria-expanded={panel === id} onClick={() => showEditorPanel(panel === id ? null : id)}>
@@ -35,11 +34,7 @@ export function EditorToolbar({ context, text }: EditingProps) {
   )
   return (
     <div className="flex shrink-0 flex-wrap items-center border-t border-line px-1 text-14">
-      {hasSaveFailed && (
-        <output className="basis-full px-3 pt-2 font-semibold">
-          Your program could not be saved in this browser. Save it as a file before you leave.
-        </output>
-      )}
+      <SaveWarning kind="programs" className="mt-1" />
       {panelButton('reference', 'API reference')}
       {panelButton('programs', 'Programs and files')}
       {context.challenge && !hasHandInButton && panelButton('submit', 'Hand in')}

@@ -21,6 +21,7 @@ import { hasFinishedScenario } from './scenario-completion.ts'
 import { ScenarioGrid } from './ScenarioGrid.tsx'
 import { courseChapters, getAlgorithmPath, type CourseChapter } from './site-pages.ts'
 import { ScenarioThumbnail } from './thumbnails/ScenarioThumbnail.tsx'
+import { SaveStatus } from '../../../ui/notifications/SaveStatus.tsx'
 
 /** Returns where the learner left off: the last essay or scenario opened, or the next scenario if it is done. */
 function useResumeTarget() {
@@ -68,7 +69,7 @@ export function ChapterPage({ chapter: requested }: { chapter?: CourseChapter })
         {anomalyScenarios.every(({ id }) => cards.some((card) => card.id === id)) && <AnomalyTable />}
         {hasProgress && (
           <p className="pt-6 text-14 text-muted">
-            Your progress is stored only in this browser.{' '}
+            <SaveStatus kind="progress">Your progress is stored only in this browser.</SaveStatus>{' '}
             <Button variant="link" onClick={resetLearnerProgress}>
               Reset progress
             </Button>

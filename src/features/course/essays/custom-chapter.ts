@@ -20,10 +20,8 @@ export const isChapterFile = ({ name }: File): boolean => /\.(?:md|markdown)$/i.
 /** Stores a chapter file and navigates to the page that shows it. Returns an error message if storage fails. */
 export async function openChapterFile(file: File): Promise<string | undefined> {
   const chapter: CustomChapter = { file: file.name, markdown: file.size > MAX_FILE_BYTES ? null : await file.text() }
-  const text = JSON.stringify(chapter)
-  stored.write(text)
-  if (stored.read() !== text)
-    return `Cannot open “${file.name}” because browser storage is blocked. Allow this site to store data and try again.`
+  if (stored.write(JSON.stringify(chapter)))
+    return `Cannot open “${file.name}” because browser storage is full or blocked. Allow this site to store data, or try again in a new tab.`
   // Reloading preserves the author's scroll position.
   if (location.search === `?essay=${CUSTOM_ESSAY_ID}`) location.reload()
   else location.assign(`?essay=${CUSTOM_ESSAY_ID}`)

@@ -2,10 +2,11 @@ import { create } from 'zustand'
 import { isRecord } from '../../../core/engine/scenario/errors.ts'
 import { type PausingMode, getApplicablePausePoints } from '../../../runtime/player/pause-points.ts'
 import { isUneditedRun } from '../../../core/engine/scenario/user-edits.ts'
-import { tryParseJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
+import { tryParseJson } from '../../../ui/browser/web-storage.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { hasEditedPausePoints } from './edited-pause-points.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
+import { workStorageItem } from '../../../ui/state/work-storage.ts'
 
 export interface ScenarioProgress {
   /** Whether the learner played the scenario to its end or to its last pause point. */
@@ -23,7 +24,7 @@ interface LearnerProgress {
 }
 
 const KEY = 'faultline.progress'
-const storage = webStorageItem('localStorage', KEY)
+const storage = workStorageItem('localStorage', KEY, 'progress')
 
 /** Reloads the progress whenever another tab saves it. Returns an unsubscribe function. */
 export function syncProgressAcrossTabs(): () => void {

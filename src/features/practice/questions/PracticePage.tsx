@@ -11,6 +11,7 @@ import { createUnseededRandom, openReviewQuestion } from './answer-store.ts'
 import { QuestionTypeList } from './QuestionTypeList.tsx'
 import { RelatedScenarioLink } from './RelatedScenarioLink.tsx'
 import { usePracticeProgress } from './useQuestionTypes.ts'
+import { SaveStatus } from '../../../ui/notifications/SaveStatus.tsx'
 import './practice.css'
 
 const topics = [...new Set(questionCatalog.map(({ topic }) => topic))]
@@ -100,7 +101,7 @@ export function PracticePage({ title, description }: { title: string; descriptio
           For lecturers: set an assignment, print sheets or export to Moodle
         </Link>
         <p className="py-2 text-14 text-muted">
-          Your progress is stored only in this browser.{' '}
+          <SaveStatus kind="progress">Your progress is stored only in this browser.</SaveStatus>{' '}
           {log.length > 0 && (
             <Button variant="link" onClick={reset}>
               Reset progress

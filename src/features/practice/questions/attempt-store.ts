@@ -5,12 +5,13 @@ import {
   serializeAttemptLog,
   type QuestionAttempt,
 } from '../../../practice/progress/attempt-log.ts'
-import { tryParseJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
+import { tryParseJson } from '../../../ui/browser/web-storage.ts'
+import { workStorageItem } from '../../../ui/state/work-storage.ts'
 
 const KEY = 'faultline.practice'
 const DAY_MS = 86_400_000
 
-const storage = webStorageItem('localStorage', KEY)
+const storage = workStorageItem('localStorage', KEY, 'progress')
 const readStoredLog = () => readAttemptLog(tryParseJson(storage.read()))
 
 /** The student's attempts. Without `localStorage`, they last until the page is closed. */

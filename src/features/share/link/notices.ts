@@ -2,7 +2,6 @@ import { ScenarioError } from '../../../core/engine/scenario/errors.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { ShareLinkError } from '../../../runtime/link/error.ts'
 import { FileOpenError } from '../saved-work/file-open-error.ts'
-import { hasStorageFailed } from '../saved-work/storage-errors.ts'
 import { hasUnsavedChanges } from '../saved-work/unsaved-changes.ts'
 import { isLectureWorkspace } from '../../../ui/state/lecture-position.ts'
 import { isAbortError } from '../../../ui/state/scheduling/long-task.ts'
@@ -10,10 +9,11 @@ import { navigate } from '../../../ui/state/navigation.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { getWorkspaceTitle } from '../../../ui/state/shared-workspace.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
+import { getSaveWarning } from '../../../ui/state/work-storage.ts'
 
 /** Calls `replace`, asking first only if unsaved changes would be lost because storage has failed. */
 export function confirmReplaceWorkspace(current: Workspace, next: Workspace, replace: () => void): void {
-  if (!hasStorageFailed() || !hasUnsavedChanges(current)) return replace()
+  if (!getSaveWarning('runs') || !hasUnsavedChanges(current)) return replace()
   useUiStore.getState().setNotice({
     text: `Opening “${getWorkspaceTitle(next)}” will replace your current work, which this browser cannot autosave.`,
     actions: [

@@ -9,8 +9,10 @@ import { useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { getWorkspaceTitle } from '../../../ui/state/shared-workspace.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { serializeWorkspace } from './serializer.ts'
+import { useSaveWarning } from '../../../ui/state/work-storage.ts'
 
 export function SavedWorkPanel() {
+  const warning = useSaveWarning('runs')
   const openDrawer = useUiStore((ui) => ui.openDrawer)
   const workspace = useWorkspace()
   return (
@@ -31,7 +33,9 @@ export function SavedWorkPanel() {
           Open a file…
         </FilePickerButton>
       </TitledSection>
-      <p className="text-14 text-muted">Autosaves are stored only in this browser, and nothing is uploaded.</p>
+      <p className="text-14 text-muted">
+        {warning ?? 'Autosaves are stored only in this browser, and nothing is uploaded.'}
+      </p>
     </SideDrawer>
   )
 }

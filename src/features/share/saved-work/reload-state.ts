@@ -10,7 +10,8 @@ const lastSlot = webStorageItem('sessionStorage', 'faultline.autosave')
 const getUrlKey = (): string => location.hash || `${location.pathname}${location.search}`
 
 /** Remembers the id of this tab's autosave and the current URL, so that a reload can restore the work. */
-export const saveTabAutosaveSlot = (slot: string | undefined): void => lastSlot.write(slot && `${slot} ${getUrlKey()}`)
+export const saveTabAutosaveSlot = (slot: string | undefined): void =>
+  void lastSlot.write(slot && `${slot} ${getUrlKey()}`)
 
 /** Returns the id of the autosave to restore after a reload, or `undefined` if the URL has changed since. */
 export function loadTabAutosaveSlot(): string | undefined {

@@ -5,7 +5,7 @@ import { readLastVisitedScenario, useNavigation } from '../../../ui/state/naviga
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { useWorkspaceOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { formatTimeAgo } from './relative-time.ts'
-import { parseAutosaveRecords, type AutosaveRecord } from './records.ts'
+import { generateId, parseAutosaveRecords, type AutosaveRecord } from './records.ts'
 import { getLockedSlots, pruneAutosaves, claimAutosaveSlot } from './autosave-slots.ts'
 import { workspaceDb } from './database.ts'
 import { hasPausePointDrafts, getPausePointDrafts } from '../../teach/pause-points/store.ts'
@@ -13,9 +13,9 @@ import { getWorkspaceTitle } from '../../../ui/state/shared-workspace.ts'
 import { computeRunChecksum } from '../../../ui/state/scheduling/time-slicing.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { saveTabAutosaveSlot } from './reload-state.ts'
-import { hasStorageFailed, reportStorageError } from './storage-errors.ts'
 import { hasUserChanges, hasUnsavedChanges } from './unsaved-changes.ts'
 import { hasAnswers, withLearnerAnswers, type WorkspaceFile } from './workspace-file.ts'
+import { getSaveWarning, reportSave } from '../../../ui/state/work-storage.ts'
 
 /** Autosaves the open workspace and offers to restore unsaved work from earlier sessions. */
 export function useAutosave(): void {
@@ -101,6 +101,34 @@ const loadSerializer = async () =>
   }))
 const preloadSerializer = () => void loadSerializer().catch(() => undefined)
 
+async function writeAutosave(id: string, workspace: Workspace): Promise<AutosaveRecord> {
+  const { player } = workspace
+  const { serializeWorkspaceAsync } = await loadSerializer()
+  const file = await serializeWorkspaceAsync(workspace)
+  const record = {
+    id,
+    title: getWorkspaceTitle(workspace),
+    savedAt: Date.now(),
+    isUnsaved: hasUnsavedChanges(workspace) || hasPausePointDrafts(player),
+    isOffered: false,
+    drafts: [...getPausePointDrafts(player)],
+    hasThirdPartyText: workspace.shareLinkHasCustomText ?? false,
+    workspace: withLearnerAnswers(file, workspace),
+  }
+  await workspaceDb.put('autosaves', record)
+  reportSave('runs', 'autosave')
+  return record
+}
+
+/** Autosaves a recording before it is shown. No URL can hold a recording, so an early reload would lose it. */
+export async function autosaveIfRecording(workspace: Workspace): Promise<Workspace> {
+  if (!workspace.origin.recording) return workspace
+  // The regular autosave tries again, and reports a failure.
+  const record = await writeAutosave(generateId(), workspace).catch(() => undefined)
+  saveTabAutosaveSlot(record?.id)
+  return record ? { ...workspace, autosaveId: record.id } : workspace
+}
+
 /** The root element has this attribute from a change until its autosave. */
 const PENDING = 'data-autosave-pending'
 const markPending = (value: boolean) => document.documentElement.toggleAttribute(PENDING, value)
@@ -137,20 +165,8 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
       isWritten = false
       return undefined
     }
-    const { serializeWorkspaceAsync } = await loadSerializer()
-    const file = await serializeWorkspaceAsync(workspace)
-    const record = {
-      id,
-      title: getWorkspaceTitle(workspace),
-      savedAt: Date.now(),
-      isUnsaved: hasUnsavedChanges(workspace) || hasPausePointDrafts(player),
-      isOffered: false,
-      drafts: [...getPausePointDrafts(player)],
-      hasThirdPartyText: workspace.shareLinkHasCustomText ?? false,
-      workspace: withLearnerAnswers(file, workspace),
-    }
     // Write first: if the page is unloading, later requests will not run.
-    await workspaceDb.put('autosaves', record)
+    const record = await writeAutosave(id, workspace)
     if (!isWritten) await deleteOldAutosaves()
     isWritten = true
     return record
@@ -163,8 +179,8 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
       if (changeCount === countBefore && !listeners.signal.aborted) markPending(false)
       return record
     } catch (error) {
-      // Losing only quiz answers is not worth a warning.
-      if (hasUserChanges(workspace)) reportStorageError(error, false)
+      // Quiz answers alone are also stored as progress, which has its own warning.
+      if (hasUserChanges(workspace) || hasPausePointDrafts(player)) reportSave('runs', 'autosave', error)
       return undefined
     }
   }
@@ -186,14 +202,14 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
   addEventListener(
     'pagehide',
     () => {
-      saveTabAutosaveSlot(shouldSave() ? slot : undefined)
+      saveTabAutosaveSlot(shouldSave() ? (slot ?? autosaveId) : undefined)
       void tryWrite()
     },
     { signal },
   )
   // Without an autosave, a reload would lose the work, so the browser asks first.
   const isAtRisk = () =>
-    (hasStorageFailed() || isLoadErrorShown()) &&
+    (getSaveWarning('runs') !== undefined || isLoadErrorShown()) &&
     isPending() &&
     (hasUnsavedChanges(workspace) || hasPausePointDrafts(player))
   addEventListener('beforeunload', (event) => void (isAtRisk() && event.preventDefault()), { signal })

@@ -15,6 +15,7 @@ import { prettyPrintJson } from '../../../lib/format-json.ts'
 import { JsonEditor } from './text/JsonEditor.tsx'
 import { parseScenarioText, type ScenarioTextProblem } from './text/scenario-parser.ts'
 import { findScenarioWarning } from './text/warnings.ts'
+import { SaveWarning } from '../../../ui/notifications/SaveStatus.tsx'
 
 /** The pause in typing after which the JSON is parsed. A long text is too slow to parse on every keystroke. */
 const PARSE_DEBOUNCE_MS = 150
@@ -64,6 +65,7 @@ export function ScenarioJsonDialog() {
   )
   return (
     <FullPageDialog label="Edit as JSON" title="Edit as JSON" onClose={close} actions={actions}>
+      <SaveWarning kind="text" className="m-2 basis-auto!" />
       <div className="grid min-h-0 flex-1 grid-cols-1 p-4">
         <JsonEditor text={text} {...useScenarioTextProblems(text)} onChange={onChange} />
       </div>

@@ -5,7 +5,10 @@ function stubStorage(initial: string): void {
   let stored = initial
   vi.stubGlobal('localStorage', { getItem: () => stored, setItem: (_: string, text: string) => (stored = text) })
 }
-afterEach(() => void vi.unstubAllGlobals())
+afterEach(() => {
+  for (const draft of loadScenarioDrafts()) replaceScenarioDraft(draft)
+  vi.unstubAllGlobals()
+})
 
 test('stores the newest draft first and replaces an edited one', () => {
   stubStorage('["other"]')
@@ -19,8 +22,11 @@ test.each(['', '{', '7', 'null', '[7]'])('ignores the corrupt value %s', (text) 
   expect(loadScenarioDrafts()).toEqual([])
 })
 
-test('keeps drafts in memory if storage is blocked', () => {
-  vi.stubGlobal('localStorage', undefined)
+test.each([
+  ['blocked', undefined],
+  ['full', { getItem: () => '["old"]' }],
+])('keeps drafts in memory if storage is %s', (_, storage) => {
+  vi.stubGlobal('localStorage', storage)
   replaceScenarioDraft(undefined, 'first')
   replaceScenarioDraft(undefined, 'second')
   expect(useScenarioDrafts.getState().drafts.slice(0, 2)).toEqual(['second', 'first'])

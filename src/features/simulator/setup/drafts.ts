@@ -1,9 +1,10 @@
 import { create } from 'zustand'
-import { tryParseJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
+import { tryParseJson } from '../../../ui/browser/web-storage.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { workStorageItem } from '../../../ui/state/work-storage.ts'
 
 /** A draft is scenario JSON that the user has typed but not run. It may be invalid. */
-const storage = webStorageItem('localStorage', 'faultline.draft')
+const storage = workStorageItem('localStorage', 'faultline.draft', 'text')
 const MAX_DRAFTS = 16
 
 /** Returns the stored drafts, newest first. */
@@ -19,11 +20,10 @@ export const useScenarioDrafts = create<{ readonly drafts: readonly string[]; re
 
 /** Replaces the draft `previous` with `next`. Either may be `undefined`, to add or to delete a draft. */
 export function replaceScenarioDraft(previous: string | undefined, next?: string): void {
-  // Another tab may have stored drafts. If storage is blocked, only this tab has them.
-  const known = storage.read() === null ? useScenarioDrafts.getState().drafts : loadScenarioDrafts()
-  const others = known.filter((text) => text !== previous && text !== next)
+  // Another tab may have stored drafts.
+  const others = loadScenarioDrafts().filter((text) => text !== previous && text !== next)
   const drafts = (next === undefined ? others : [next, ...others]).slice(0, MAX_DRAFTS)
-  storage.write(JSON.stringify(drafts))
+  storage.write(drafts.length === 0 ? undefined : JSON.stringify(drafts))
   useScenarioDrafts.setState({ drafts })
 }
 

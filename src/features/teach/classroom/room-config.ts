@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import { createQueryParamAccessor } from '../../../ui/browser/query-param.ts'
-import { webStorageItem } from '../../../ui/browser/web-storage.ts'
 import { readMetaTag } from '../../../ui/browser/meta-tag.ts'
+import { workStorageItem } from '../../../ui/state/work-storage.ts'
 
 /** The URL of the MQTT broker for live voting, from the page's meta tag. Empty if there is none. */
 
@@ -16,7 +16,7 @@ export const mqttBrokerConfig =
 /** The `?room=K7QM` parameter. If its value is empty, the page asks for a room code. */
 export const roomCodeUrlParam = createQueryParamAccessor('room')
 
-export const lecturerRoomStorage = webStorageItem('sessionStorage', 'faultline.room')
+export const lecturerRoomStorage = workStorageItem('sessionStorage', 'faultline.room', 'room')
 
 interface RoleState {
   readonly role: 'lecturer' | 'phone' | null

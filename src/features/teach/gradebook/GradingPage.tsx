@@ -21,6 +21,7 @@ import {
   useGradebook,
 } from './store.ts'
 import { GradebookTable } from './GradebookTable.tsx'
+import { SaveWarning } from '../../../ui/notifications/SaveStatus.tsx'
 
 /** The feedback has links only if students can open them. */
 const siteUrl = shareLinkDeployment.reach === 'everyone' ? shareLinkDeployment.url : undefined
@@ -46,6 +47,7 @@ export function GradingPage({ heading, lectures }: GradingPageProps) {
         <PageHeading {...heading} />
         <SessionActions key={id} />
       </div>
+      <SaveWarning kind="grades" className="mb-4" />
       <div className="grid grid-cols-1 gap-x-10 gap-y-5 laptop:grid-cols-2">
         <AssignmentPicker lectures={lectures} />
         <FilePicker />

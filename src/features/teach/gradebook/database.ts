@@ -3,7 +3,7 @@ import { openDB, type IDBPDatabase } from 'idb'
 import type { GradingAssignment } from '../../../grading/assignment.ts'
 import type { GradebookOptions } from '../../../grading/lms/gradebook.ts'
 import type { SubmissionResult } from '../../../grading/submission.ts'
-import { reportStorageError } from '../../share/saved-work/storage-errors.ts'
+import { reportSave } from '../../../ui/state/work-storage.ts'
 
 /** One assignment of one class, with the lecturer's settings. */
 export interface GradingSession extends Pick<GradebookOptions, 'points' | 'gradeColumn' | 'overwrite'> {
@@ -23,20 +23,26 @@ type StoreName = 'sessions' | 'files' | 'results'
 
 let connection: Promise<IDBPDatabase> | undefined
 
-/** Runs a database operation. If it fails, tells the user and returns undefined: the page then works from memory. */
-async function withDatabase<Result>(operation: (db: IDBPDatabase) => Promise<Result>): Promise<Result | undefined> {
+/** Runs a database operation. If it fails, returns undefined: the page then works from memory. */
+async function withDatabase<Result>(
+  operation: (db: IDBPDatabase) => Promise<Result>,
+  item: string,
+): Promise<Result | undefined> {
   try {
     connection ??= openDB('faultline-grading', 1, {
       upgrade: (db) => ['sessions', 'files', 'results'].forEach((name) => db.createObjectStore(name)),
     })
-    return await operation(await connection)
+    const result = await operation(await connection)
+    reportSave('grades', item)
+    return result
   } catch (error) {
-    reportStorageError(error instanceof DOMException ? error : new DOMException(), false)
+    reportSave('grades', item, error instanceof DOMException ? error : new DOMException())
     return undefined
   }
 }
 
-const put = (store: StoreName, key: IDBValidKey, value: unknown) => withDatabase((db) => db.put(store, value, key))
+const put = (store: StoreName, key: IDBValidKey, value: unknown) =>
+  withDatabase((db) => db.put(store, value, key), JSON.stringify([store, key]))
 const resultsOf = (id: string) => IDBKeyRange.bound([id], [id, []])
 
 export const storeGradingSession = (session: GradingSession) => put('sessions', session.id, session)
@@ -46,17 +52,21 @@ export const storeSubmissionResult = (id: string, key: string, result: Submissio
 
 /** Returns the stored sessions, the most recently used first. */
 export async function loadGradingSessions(): Promise<readonly GradingSession[]> {
-  const sessions = await withDatabase((db) => db.getAll('sessions') as Promise<GradingSession[]>)
+  const sessions = await withDatabase((db) => db.getAll('sessions') as Promise<GradingSession[]>, 'sessions')
   return sessions?.toSorted((a, b) => b.savedAt - a.savedAt) ?? []
 }
 
 export const loadSessionContents = (id: string) =>
-  withDatabase(async (db) => ({
-    files: ((await db.get('files', id)) ?? []) as readonly GradingSessionFile[],
-    results: new Map((await db.getAll('results', resultsOf(id))) as [string, SubmissionResult][]),
-  }))
+  withDatabase(
+    async (db) => ({
+      files: ((await db.get('files', id)) ?? []) as readonly GradingSessionFile[],
+      results: new Map((await db.getAll('results', resultsOf(id))) as [string, SubmissionResult][]),
+    }),
+    id,
+  )
 
 export const deleteStoredSession = (id: string) =>
-  withDatabase((db) =>
-    Promise.all([db.delete('files', id), db.delete('results', resultsOf(id)), db.delete('sessions', id)]),
+  withDatabase(
+    (db) => Promise.all([db.delete('files', id), db.delete('results', resultsOf(id)), db.delete('sessions', id)]),
+    id,
   )

@@ -3,19 +3,15 @@ import { downloadText } from '../../../ui/browser/download.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { workspaceDb } from '../../share/saved-work/database.ts'
-import { reportStorageError } from '../../share/saved-work/storage-errors.ts'
 import { refreshLectures, useLectureStore } from './lecture-store.ts'
+import { trackSave } from '../../../ui/state/work-storage.ts'
 
 export function UnreadableSavesNotice() {
   const records = useLectureStore((state) => state.unreadable)
   const count = records.length
   if (count === 0) return null
   const updateAll = async (update: (record: { readonly id: string }) => Promise<void>) => {
-    try {
-      for (const record of records) await update(record)
-    } catch (error) {
-      reportStorageError(error, true)
-    }
+    for (const record of records) await trackSave('lectures', record.id, update(record))
     await refreshLectures()
   }
   const remove = async () => {

@@ -2,8 +2,8 @@ import { create } from 'zustand'
 import { ScenarioError } from '../../../core/engine/scenario/errors.ts'
 import { parseLecture, type Lecture } from '../../../runtime/lecture/schema.ts'
 import { parseLectureRecords, type SavedLectureRecord } from '../../share/saved-work/records.ts'
-import { describeStorageError } from '../../share/saved-work/storage-errors.ts'
 import { workspaceDb } from '../../share/saved-work/database.ts'
+import { getSaveWarning, trackSave } from '../../../ui/state/work-storage.ts'
 
 interface SavedLecture extends SavedLectureRecord {
   readonly lecture: Lecture
@@ -13,31 +13,18 @@ interface LectureStore {
   /** The lectures saved in this browser, newest first. */
   readonly lectures: readonly SavedLecture[]
   readonly unreadable: readonly { readonly id: string }[]
-  /** The error message if saving failed. Changes then last only until the page is closed. */
-  readonly storageError?: string | undefined
   readonly pendingWrites: number
 }
 
 export const useLectureStore = create<LectureStore>()(() => ({ lectures: [], unreadable: [], pendingWrites: 0 }))
 
-/** Reloads the lectures, which other tabs may have changed. Skipped after a storage error, to keep unsaved ones. */
+/** Reloads the lectures, which other tabs may have changed. Skipped after a failed write, to keep unsaved ones. */
 export async function refreshLectures(): Promise<void> {
-  if (useLectureStore.getState().storageError !== undefined) return
-  await tryStorage(async () => {
-    const records = await workspaceDb.getAll('lectures')
-    const lectures = parseLectureRecords(records).flatMap(parseRecord)
-    const unreadable = records.filter((record) => lectures.every(({ id }) => id !== record.id))
-    useLectureStore.setState({ lectures, unreadable })
-  })
-}
-
-async function tryStorage(operation: () => Promise<void>): Promise<void> {
-  try {
-    await operation()
-    useLectureStore.setState({ storageError: undefined })
-  } catch (error) {
-    useLectureStore.setState({ storageError: describeStorageError(error) })
-  }
+  const records = await workspaceDb.getAll('lectures').catch(() => undefined)
+  if (!records || getSaveWarning('lectures') !== undefined) return
+  const lectures = parseLectureRecords(records).flatMap(parseRecord)
+  const unreadable = records.filter((record) => lectures.every(({ id }) => id !== record.id))
+  useLectureStore.setState({ lectures, unreadable })
 }
 
 /** Parses a stored lecture. Returns an empty array if the record is corrupt or from a newer version. */
@@ -56,11 +43,11 @@ export async function saveLecture(id: string, lecture: Lecture): Promise<void> {
     lectures: [record, ...lectures.filter((saved) => saved.id !== id)],
     pendingWrites: pendingWrites + 1,
   }))
-  await tryStorage(() => workspaceDb.put('lectures', record))
+  await trackSave('lectures', id, workspaceDb.put('lectures', record))
   useLectureStore.setState(({ pendingWrites }) => ({ pendingWrites: pendingWrites - 1 }))
 }
 
 export async function deleteLecture(id: string): Promise<void> {
   useLectureStore.setState(({ lectures }) => ({ lectures: lectures.filter((saved) => saved.id !== id) }))
-  await tryStorage(() => workspaceDb.delete('lectures', id))
+  await trackSave('lectures', id, workspaceDb.delete('lectures', id))
 }

@@ -30,6 +30,7 @@ import {
 import { SaveProgramButton } from '../sharing/SaveProgramButton.tsx'
 import { showEditorPanel } from '../ui-state.ts'
 import { ChallengeLinkBox } from '../sharing/ChallengeLinkBox.tsx'
+import { SaveStatus } from '../../../../ui/notifications/SaveStatus.tsx'
 
 /** Panel for importing and exporting the program, running it in other scenarios and opening stored programs. */
 export function ProgramsPanel(props: EditingProps) {
@@ -68,8 +69,8 @@ export function ProgramsPanel(props: EditingProps) {
       )}
       <TitledSection title="Your other programs">
         <p className="text-14 text-muted">
-          Your programs and progress are stored in this browser. To see your program for a challenge, open that
-          challenge.
+          <SaveStatus kind="programs">Your programs and progress are stored in this browser.</SaveStatus> To see your
+          program for a challenge, open that challenge.
         </p>
         <ul>
           {others.map((program) => (

@@ -1,6 +1,7 @@
 import { create } from 'zustand'
 import { isRecord } from '../../../../core/engine/scenario/errors.ts'
-import { tryParseJson, webStorageItem } from '../../../../ui/browser/web-storage.ts'
+import { tryParseJson } from '../../../../ui/browser/web-storage.ts'
+import { workStorageItem } from '../../../../ui/state/work-storage.ts'
 
 /** A user's program in `localStorage`. Each has its own key, so that tabs do not overwrite each other. */
 
@@ -25,12 +26,10 @@ export interface StoredProgram {
 
 interface ProgramStore {
   readonly programs: ReadonlyMap<string, StoredProgram>
-  /** True if the last write to storage failed, so that the program exists only in memory. */
-  readonly hasSaveFailed: boolean
 }
 
 const PREFIX = 'faultline.program.'
-const getStorageItem = (key: string) => webStorageItem('localStorage', `${PREFIX}${key}`)
+const getStorageItem = (key: string) => workStorageItem('localStorage', `${PREFIX}${key}`, 'programs')
 
 function readProgram(key: string): StoredProgram | undefined {
   const stored = tryParseJson(getStorageItem(key).read())
@@ -64,7 +63,6 @@ export const useStoredPrograms = create<ProgramStore>()(() => ({
       .flatMap((key) => readProgram(key) ?? [])
       .map((program) => [program.key, program]),
   ),
-  hasSaveFailed: false,
 }))
 
 export const getStoredProgram = (key: string): StoredProgram | undefined =>
@@ -83,10 +81,8 @@ function updateStore(key: string, program: StoredProgram | undefined): void {
 /** Saves a program immediately. Not debounced, because the page may close after any keystroke. */
 export function storeProgram(fields: Omit<StoredProgram, 'savedAt'>): void {
   const program = { ...fields, savedAt: Date.now() }
-  const [item, json] = [getStorageItem(program.key), JSON.stringify(program)]
-  item.write(json)
+  getStorageItem(program.key).write(JSON.stringify(program))
   updateStore(program.key, program)
-  useStoredPrograms.setState({ hasSaveFailed: item.read() !== json })
 }
 
 export function deleteStoredProgram(key: string): void {

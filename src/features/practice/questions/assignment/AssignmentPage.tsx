@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import { Link } from 'wouter'
 import { getAssignmentFingerprint } from '../../../../grading/practice/questions.ts'
 import { gradePracticeAnswer, isWellFormedAnswer } from '../../../../grading/practice/answer.ts'
@@ -14,7 +14,6 @@ import type { LoadedQuestionType } from '../../../../practice/questions/question
 import { generateQuestion, type QuestionAnswer } from '../../../../practice/questions/question-type.ts'
 import { downloadText, toSafeFileName } from '../../../../ui/browser/download.ts'
 import { findPracticeLinkPage } from '../../../../ui/browser/page-url.ts'
-import { webStorageItem } from '../../../../ui/browser/web-storage.ts'
 import { Button } from '../../../../ui/components/Button.tsx'
 import { PageHeading } from '../../../../ui/components/PageHeading.tsx'
 import { SingleFieldForm } from '../../../../ui/components/SingleFieldForm.tsx'
@@ -26,6 +25,8 @@ import { QuestionFeedbackText, getFeedbackCorrectness, QuestionContent } from '.
 import { AssignmentQuestions, StudentAnswerForm, QuestionTypesLoader } from './AssignmentQuestions.tsx'
 import { getAssignmentUrlPath, CopyableLinkField } from './CopyableLinkField.tsx'
 import { tryDecodePracticeLink } from './useAssignmentDraft.ts'
+import { claimSaveWarning, workStorageItem } from '../../../../ui/state/work-storage.ts'
+import { SaveStatus } from '../../../../ui/notifications/SaveStatus.tsx'
 
 /** Shows the contents of the link in the URL's fragment: an assignment, a student's answers or a solution. */
 export function AssignmentPage({ title, description }: { title: string; description: string }) {
@@ -78,10 +79,16 @@ interface StudentWorkProps {
 
 export function StudentAssignmentView({ assignment, send }: StudentWorkProps) {
   const { title, studentIdLabel } = assignment
-  const storedId = webStorageItem('localStorage', `faultline.practice-id.${getAssignmentFingerprint(assignment)}`)
+  const storedId = workStorageItem(
+    'localStorage',
+    `faultline.practice-id.${getAssignmentFingerprint(assignment)}`,
+    'answers',
+  )
   const [studentId, setStudentId] = useState(() => storedId.read() ?? '')
   const [isStarted, setStarted] = useState(studentId !== '')
   const [link, setLink] = useState<string>()
+  // The form's footer has the warning, from the first failed write on.
+  useEffect(() => claimSaveWarning('answers'), [])
   if (!isStarted)
     return (
       <form
@@ -118,7 +125,8 @@ export function StudentAssignmentView({ assignment, send }: StudentWorkProps) {
         </Button>
         {!send && (
           <p className="text-14 text-muted">
-            Your answers are saved in this browser. You get a link to submit when you select “Hand in”.
+            <SaveStatus kind="answers">Your answers are saved in this browser.</SaveStatus> You get a link to submit
+            when you select “Hand in”.
           </p>
         )}
       </form>

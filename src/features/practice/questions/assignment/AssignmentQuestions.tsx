@@ -15,6 +15,7 @@ import { describeUnansweredPart, focusEmptyInputOnEnter, QuestionContent } from 
 
 import { describeUnknownVersion, useQuestionTypes } from '../useQuestionTypes.ts'
 import { useAssignmentDraft } from './useAssignmentDraft.ts'
+import { SaveWarning } from '../../../../ui/notifications/SaveStatus.tsx'
 import '../practice.css'
 import './assignment.css'
 
@@ -179,6 +180,7 @@ function QuestionPager(props: StudentAnswersProps & { readonly types: readonly L
         </QuestionContent>
       </div>
       <div className="question-footer">
+        {onChange && <SaveWarning kind="answers" className="mb-2" />}
         <output className="assignment-status">
           {isRefused && describeUnreadableField(fields, answer)}
           {isWarned &&

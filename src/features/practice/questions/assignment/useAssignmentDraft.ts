@@ -5,7 +5,7 @@ import { decodePracticeLink, encodePracticeLink } from '../../../../grading/prac
 import { normalizeStudentId } from '../../../../lib/student-id.ts'
 import type { QuestionAnswer } from '../../../../practice/questions/question-type.ts'
 import { ShareLinkError } from '../../../../runtime/link/error.ts'
-import { webStorageItem } from '../../../../ui/browser/web-storage.ts'
+import { workStorageItem } from '../../../../ui/state/work-storage.ts'
 
 /** Returns the contents of a link, or the reason why it cannot be read. */
 export function tryDecodePracticeLink(text: string) {
@@ -17,15 +17,12 @@ export function tryDecodePracticeLink(text: string) {
   }
 }
 
-/** The drafts of this page load, for browsers without `localStorage`. */
-const draftsByKey = new Map<string, string>()
+const getStorageItem = (key: string) => workStorageItem('localStorage', key, 'answers')
 
 function readDraft(key: string): readonly QuestionAnswer[] {
-  const draft = tryDecodePracticeLink(draftsByKey.get(key) ?? webStorageItem('localStorage', key).read() ?? '')
+  const draft = tryDecodePracticeLink(getStorageItem(key).read() ?? '')
   return draft.kind === 'submission' ? draft.answers : []
 }
-
-addEventListener('storage', ({ key }) => draftsByKey.delete(key ?? ''))
 
 /** Keeps a student's answers in `localStorage`, as a link. The caller must remount if an argument changes. */
 export function useAssignmentDraft(assignment: PracticeAssignment, studentId: string) {
@@ -41,10 +38,8 @@ export function useAssignmentDraft(assignment: PracticeAssignment, studentId: st
     encodePracticeLink({ kind: 'submission', assignment, studentId, answers: all })
   const setAnswer = (index: number, answer: QuestionAnswer) => {
     const next = answers.with(index, answer)
-    const link = encode(next)
     setStored(next)
-    draftsByKey.set(key, link)
-    webStorageItem('localStorage', key).write(link)
+    getStorageItem(key).write(encode(next))
   }
   return { answers, setAnswer, createLink: () => encode(answers) }
 }

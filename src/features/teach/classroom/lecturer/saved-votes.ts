@@ -14,6 +14,7 @@ import { getEpochDay } from '../../../../ui/browser/epoch-day.ts'
 import type { AskedPollQuestion } from './room-storage.ts'
 import { hashLecture } from './broadcast.ts'
 import { getVoteCounts, useLecturerRoomStore } from './room-store.ts'
+import { getSaveWarning } from '../../../../ui/state/work-storage.ts'
 
 export const isQuestionFromLecture = (lecture: Lecture | null, asked: AskedPollQuestion): lecture is Lecture =>
   lecture !== null && asked.lecture === hashLecture(lecture)
@@ -50,6 +51,6 @@ export async function saveVotesToLecture(presented: Lecture): Promise<void> {
     parts: lecture.parts.map((part, index) => withSavedPollResult(part, getPartVotes(index))),
   })
   useUiStore.getState().showToast({
-    text: useLectureStore.getState().storageError ?? 'Votes saved with the lecture, which you can find under Teach.',
+    text: getSaveWarning('lectures') ?? 'Votes saved with the lecture, which you can find under Teach.',
   })
 }

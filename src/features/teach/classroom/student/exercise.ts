@@ -3,7 +3,7 @@ import { isRecord } from '../../../../core/engine/scenario/errors.ts'
 import { memoizeWeak } from '../../../../lib/memoize.ts'
 import type { Run } from '../../../../runtime/run.ts'
 import { decodeLectureLink, encodeLectureLink } from '../../../../runtime/link/lecture-link.ts'
-import { tryParseJson, webStorageItem } from '../../../../ui/browser/web-storage.ts'
+import { tryParseJson } from '../../../../ui/browser/web-storage.ts'
 import { getLecturePosition } from '../../../../ui/state/lecture-position.ts'
 import { useUiStore } from '../../../../ui/state/ui-store.ts'
 import { useWorkspace } from '../../../../ui/state/usePlayer.ts'
@@ -14,6 +14,7 @@ import { serializeWorkspace } from '../../../share/saved-work/serializer.ts'
 import { markWorkspaceSaved } from '../../../share/saved-work/unsaved-changes.ts'
 import { showOpenError } from '../../../share/link/link-checks.ts'
 import { usePhoneStore, useStudentViewStore, type ReceivedRoomExercise } from './phone-store.ts'
+import { workStorageItem } from '../../../../ui/state/work-storage.ts'
 
 /** Opens the room's exercises on a phone, and keeps the student's work on each while something else is shown. */
 
@@ -28,7 +29,7 @@ export function findRoomExercise(workspace: Workspace): ReceivedRoomExercise | u
 const workspaces = new Map<number, Workspace>()
 
 /** The runs of the latest room's exercises, for a reload or a new tab. Programs and practice answers save themselves. */
-const storedWork = webStorageItem('localStorage', 'faultline.room-work')
+const storedWork = workStorageItem('localStorage', 'faultline.room-work', 'answers')
 
 function readStoredWork(): Record<string, unknown> {
   const stored = tryParseJson(storedWork.read())
@@ -50,9 +51,10 @@ export function usePersistExerciseWork(): void {
     const { room } = useStudentViewStore.getState()
     const save = () => {
       if (workspace.origin.program || mayBeOutdated(workspace) || useStudentViewStore.getState().room !== room) return
-      storedWork.write(JSON.stringify({ ...readStoredWork(), room, [exercise.id]: serializeWorkspace(workspace) }))
+      const text = JSON.stringify({ ...readStoredWork(), room, [exercise.id]: serializeWorkspace(workspace) })
+      const error = storedWork.write(text)
       // Do not offer the autosave, which has no goal.
-      markWorkspaceSaved(workspace)
+      if (!error) markWorkspaceSaved(workspace)
     }
     document.addEventListener('visibilitychange', save)
     return () => {

@@ -1,5 +1,4 @@
 import { create } from 'zustand'
-import { createJSONStorage, persist } from 'zustand/middleware'
 import { deriveMqttClientId, parseRoomCode, shortRoomCode } from '../../../../runtime/classroom/room-code.ts'
 import type { BroadcastContent } from '../../../../runtime/classroom/messages.ts'
 import { createPhoneState, type StudentPhoneState } from '../../../../runtime/classroom/student.ts'
@@ -7,6 +6,7 @@ import { webStorageItem } from '../../../../ui/browser/web-storage.ts'
 import { generateSecret } from '../broker-connection.ts'
 import { mqttBrokerConfig, roomCodeUrlParam, useClassroomRoleStore } from '../room-config.ts'
 import { createRoomClient, type RoomClient } from './room-client.ts'
+import { createStoredState } from '../../../../ui/state/stored-state.ts'
 
 interface PhoneStore {
   /** `null` until a room code has been entered. */
@@ -50,9 +50,7 @@ const initialView: StudentView = {
 }
 
 /** The student's view state, persisted across reloads. */
-export const useStudentViewStore = create<StudentView>()(
-  persist(() => initialView, { name: 'faultline.phone', storage: createJSONStorage(() => sessionStorage) }),
-)
+export const useStudentViewStore = createStoredState(webStorageItem('sessionStorage', 'faultline.phone'), initialView)
 
 const storedSecret = webStorageItem('localStorage', 'faultline.voter')
 const storedSession = webStorageItem('localStorage', 'faultline.seat')

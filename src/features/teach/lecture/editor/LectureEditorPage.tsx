@@ -23,6 +23,8 @@ import { copyToClipboard } from '../../../../ui/browser/clipboard.ts'
 import { withPartNumber } from '../lecture-url.ts'
 import { tryCreateAudienceLink } from '../../../share/link/useShareLink.ts'
 import { startLecture } from '../lecture-start.ts'
+import { useSaveWarning } from '../../../../ui/state/work-storage.ts'
+import { SaveWarning } from '../../../../ui/notifications/SaveStatus.tsx'
 
 interface LecturePageProps {
   readonly onStart: () => void
@@ -103,7 +105,7 @@ function LectureHeader() {
   const title = useLectureEditor((state) => state.title)
   const items = useLectureEditor((state) => state.items)
   const isSaved = useIsLectureSaved()
-  const storageError = useLectureStore((state) => state.storageError)
+  const warning = useSaveWarning('lectures')
   const isFlushed = useLectureStore(({ pendingWrites }) => pendingWrites === 0)
   return (
     <div className="mb-4">
@@ -119,7 +121,7 @@ function LectureHeader() {
       {items.length > 0 && (
         <p className="mt-2 text-14 text-muted">
           {formatLectureLength(items.map(({ part }) => part))}
-          {isSaved && storageError === undefined && (
+          {isSaved && warning === undefined && (
             // The delay keeps the "saved" text from flickering on every keystroke.
             <span className={isFlushed ? 'transition-[visibility] delay-300 duration-0' : 'invisible'}>
               {` · Changes are saved automatically in this browser.`}
@@ -135,7 +137,7 @@ function LectureHeader() {
           </Button>
         </p>
       )}
-      {storageError !== undefined && <p className="mt-2 text-14">{storageError}</p>}
+      <SaveWarning kind="lectures" className="mt-2" />
     </div>
   )
 }

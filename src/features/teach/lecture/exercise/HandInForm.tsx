@@ -1,6 +1,4 @@
 import { useEffect, useId, useState, type ComponentType } from 'react'
-import { create } from 'zustand'
-import { createJSONStorage, persist } from 'zustand/middleware'
 import { MAX_STUDENT_NAME_LENGTH, MAX_EXPLANATION_LENGTH } from '../../../../runtime/link/codec/payload.ts'
 import { createSubmissionLink } from '../../../../runtime/link/run-link.ts'
 import { Button } from '../../../../ui/components/Button.tsx'
@@ -14,6 +12,8 @@ import { useUiStore } from '../../../../ui/state/ui-store.ts'
 import { useWorkspace } from '../../../../ui/state/usePlayer.ts'
 import { gradeSubmissionInWorker } from '../../gradebook/grading-jobs.ts'
 import { StudentIdForm } from './StudentIdForm.tsx'
+import { createStoredState } from '../../../../ui/state/stored-state.ts'
+import { workStorageItem } from '../../../../ui/state/work-storage.ts'
 
 const SaveProgramButton = lazyComponent(
   () => import('../../../challenges/editor/sharing/SaveProgramButton.tsx'),
@@ -25,12 +25,10 @@ const OutdatedProgramWarning = lazyComponent(
 )
 
 /** The student's name and explanation, retained when the form is closed or the tab is reloaded. */
-const useSubmissionDraft = create(
-  persist(() => ({ name: '', why: '' }), {
-    name: 'faultline.handIn',
-    storage: createJSONStorage(() => sessionStorage),
-  }),
-)
+const useSubmissionDraft = createStoredState(workStorageItem('sessionStorage', 'faultline.handIn', 'answers'), {
+  name: '',
+  why: '',
+})
 
 export interface HandInFormProps {
   /** Sends the submission to a live classroom. `undefined` if the student has not joined one. */

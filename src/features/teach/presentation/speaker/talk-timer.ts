@@ -9,7 +9,7 @@ const storage = webStorageItem('localStorage', 'faultline.talk')
 
 export const loadTalkTimer = (lecture: string): TalkTimerState =>
   parseStoredTalkTimer(lecture, storage.read(), Date.now())
-export const saveTalkTimer = (talk: TalkTimerState): void => storage.write(JSON.stringify(talk))
+export const saveTalkTimer = (talk: TalkTimerState): void => void storage.write(JSON.stringify(talk))
 
 export function startTalkTimer(): void {
   const lecture = joinWindowToLecture()

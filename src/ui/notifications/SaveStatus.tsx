@@ -1,0 +1,28 @@
+import { useEffect, useState, type ReactNode } from 'react'
+import { webStorageItem } from '../browser/web-storage.ts'
+import { claimSaveWarning, describeStorageError, useSaveWarning, type WorkKind } from '../state/work-storage.ts'
+
+/** Shows the warning about unsaved work where the user works on it, instead of in a notice. */
+export function SaveWarning({ kind, className = '' }: { readonly kind: WorkKind; readonly className?: string }) {
+  const warning = useSaveWarning(kind)
+  useEffect(() => claimSaveWarning(kind), [kind])
+  return (
+    warning !== undefined && (
+      <p role="alert" className={`basis-full rounded-card bg-lost-soft px-3 py-2 text-14 font-semibold ${className}`}>
+        {warning}
+      </p>
+    )
+  )
+}
+
+function probeLocalStorage(): DOMException | undefined {
+  const probe = webStorageItem('localStorage', 'faultline.probe')
+  return import.meta.env.SSR ? undefined : (probe.write('x') ?? probe.write(undefined))
+}
+
+/** Shows a sentence that says that work is saved in `localStorage`, or the warning if that is not true. */
+export function SaveStatus({ kind, children }: { readonly kind: WorkKind; readonly children: ReactNode }) {
+  const [error] = useState(probeLocalStorage)
+  const warning = useSaveWarning(kind) ?? (error && describeStorageError(kind, error))
+  return warning === undefined ? children : <strong className="text-ink">{warning}</strong>
+}
