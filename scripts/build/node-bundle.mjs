@@ -6,7 +6,7 @@ import { algorithmCardsPlugin } from './plugins/algorithm-cards.js'
 import { inlineQuickJsPlugin } from './plugins/inline-quickjs.js'
 import { protocolIdsPlugin } from './plugins/protocol-ids.js'
 import { root } from '../process.mjs'
-import { hashSources } from './source-digest.mjs'
+import { getBuildId, hashSources } from './source-digest.mjs'
 
 const cache = join(root, '.cache')
 const prefix = 'cli-'
@@ -22,6 +22,7 @@ export async function buildForNode(input, outDir, plugins = [], output = {}) {
     root,
     configFile: false,
     logLevel: 'error',
+    define: { 'import.meta.env.FAULTLINE_BUILD': JSON.stringify(getBuildId()) },
     plugins: [inlineQuickJsPlugin(), protocolIdsPlugin(), algorithmCardsPlugin(), ...plugins],
     ssr: { noExternal: true },
     build: {

@@ -20,14 +20,17 @@ export const listFiles = (folder) =>
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)).split(sep).join('/'))
     .toSorted()
 
-/** Returns a hash of every file that a build can depend on. */
-export function hashSources() {
+/** Returns a hash of every file that a build can depend on. @param {RegExp} [excluded] */
+export function hashSources(excluded) {
   const inFolders = folders.flatMap((folder) => listFiles(join(root, folder)).map((file) => `${folder}/${file}`))
   const hash = createHash('sha256')
-  for (const name of [...files, ...inFolders])
+  for (const name of [...files, ...inFolders].filter((path) => !excluded?.test(path)))
     hash
       .update(`${name}\0`)
       .update(readFileSync(root + name))
       .update('\0')
   return hash.digest('hex').slice(0, 16)
 }
+
+/** Identifies the code that computed a stored result. Tests and hidden files, such as `.DS_Store`, do not change it. */
+export const getBuildId = () => hashSources(/\.test\.tsx?$|\/\./)

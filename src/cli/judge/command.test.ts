@@ -68,6 +68,8 @@ test('joined shards give the same results and table as one run', async () => {
   expect(await catchCliErrorMessage(judge('join', first))).toContain('Shard 2/2 is missing')
   expect(await catchCliErrorMessage(judge('join', first, second, second))).toContain('are both shard 2/2')
   expect(await catchCliErrorMessage(judge('join', first, other))).toContain('different jobs')
+  const old = write('4.json', readFileSync(second, 'utf8').replace('"build":"', '$&0'))
+  expect(await catchCliErrorMessage(judge('join', first, old))).toContain('a different build')
 })
 
 describe('--format gradescope', () => {

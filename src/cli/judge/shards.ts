@@ -5,6 +5,7 @@ import type { SubmissionResult } from '../../grading/submission.ts'
 import type { Shard } from '../shared/arguments.ts'
 import { UsageError } from '../shared/command.ts'
 import { readJsonFile } from '../shared/input.ts'
+import { assertSameBuild, getBuildId } from '../shared/build-id.ts'
 
 const FORMAT = 'faultline grading part 1'
 const MAX_SHARD_FILE_BYTES = 500_000_000
@@ -26,12 +27,13 @@ const hash = (value: unknown): string => createHash('sha256').update(JSON.string
 export function serializeShard(part: Omit<GradingShard, 'job'>, inputs: unknown): string {
   const rows = part.submissions.rows.map((row) => ({ ...row, submission: { ...row.submission, texts: [] } }))
   const content = { ...part, job: hash([inputs, part.submissions]), submissions: { ...part.submissions, rows } }
-  return JSON.stringify({ format: FORMAT, checksum: hash(content), content })
+  return JSON.stringify({ format: FORMAT, build: getBuildId(), checksum: hash(content), content })
 }
 
 function readShard(name: string): GradingShard & { readonly name: string } {
   const json = readJsonFile(name, 'the output of judge --shard', MAX_SHARD_FILE_BYTES)
   if (!isRecord(json) || json['format'] !== FORMAT) throw new UsageError(`${name} is not the output of judge --shard.`)
+  assertSameBuild(name, json['build'])
   if (json['checksum'] !== hash(json['content'] ?? null))
     throw new UsageError(`${name} was changed after it was written. Run that shard again.`)
   return { ...(json['content'] as GradingShard), name }

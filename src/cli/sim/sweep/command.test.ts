@@ -69,7 +69,7 @@ describe('sweep shards', () => {
     await expectError([shard2], 'Found 1 of 3 shards. Missing: 1/3, 3/3.')
     await expectError([shard1, shard2, shard2, shard3], 'are both shard 2/3. Pass each shard only once.')
     await expectError([shard1, foreign, shard3], /foreign\.json' and '.*1\.json' belong to different sweeps/)
-    await expectError([shard1, editShard('old.json', '"raft ', '"raft 0'), shard3], 'belong to different sweeps')
+    await expectError([shard1, editShard('old.json', '"build":"', '"build":"0'), shard3], 'a different build')
     await expectError(
       [shard1, editShard('odd.json', '"seed":4', '"seed":5'), shard3],
       "odd.json' do not match shard 2/3",

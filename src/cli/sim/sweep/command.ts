@@ -80,7 +80,7 @@ export function runSweepCommand(
     )
   const results = grid.points.map((point) => runSweepPoint(point, job, protocol, shard ?? { nth: 1, of: 1 }))
   if (!shard) return printSweepResults({ job, ...grid, results }, metrics, json)
-  printEscapedText(serializeShard(job, protocol, shard, results))
+  printEscapedText(serializeShard(job, shard, results))
   return 0
 }
 

@@ -1,6 +1,5 @@
 import * as v from 'valibot'
 import { untrustedInputLimits } from '../../../core/engine/scenario/input-limits.ts'
-import type { Protocol } from '../../../core/engine/protocol.ts'
 import { isRecord, ScenarioError } from '../../../core/engine/scenario/errors.ts'
 import { parseWithSchema, parseScenario } from '../../../core/engine/scenario/parser.ts'
 import {
@@ -34,6 +33,7 @@ import {
 } from './job.ts'
 import { printSweepResults, parseMetricIds } from './report.ts'
 import { isSameList } from '../../../lib/lists.ts'
+import { assertSameBuild, getBuildId } from '../../shared/build-id.ts'
 
 /** Writes and reads sweep shard files, and implements `sim join`, which merges them. */
 
@@ -43,18 +43,8 @@ const usage = `Joins the shards of a sweep (sim --sweep … --shard I/N) and pri
 
 const FORMAT = 'faultline sweep part 1'
 
-/** Returns the protocol version and check and metric ids, which must match for shard files to be merged. */
-function getColumnSignature(protocol: Protocol): readonly string[] {
-  const { checks, measures } = getBatchChecksAndMetrics(protocol)
-  return [`${protocol.id} ${protocol.version}`, ...[...checks, ...measures].map(({ id }) => id)]
-}
-
-export const serializeShard = (
-  job: SweepJob,
-  protocol: Protocol,
-  shard: Shard,
-  played: readonly SweepPointResult[],
-): string => JSON.stringify({ format: FORMAT, shard, program: getColumnSignature(protocol), job, played })
+export const serializeShard = (job: SweepJob, shard: Shard, played: readonly SweepPointResult[]): string =>
+  JSON.stringify({ format: FORMAT, build: getBuildId(), shard, job, played })
 
 const seed = integerRangeSchema(0, Number.MAX_SAFE_INTEGER)
 const seeds = integerRangeSchema(1, sweepLimits.runs)
@@ -67,7 +57,6 @@ const headerSchema = objectSchema({
     objectSchema({ nth: seeds, of: seeds }),
     v.check(({ nth, of }) => nth <= of, 'a valid shard number and shard count'),
   ),
-  program: boundedListSchema(textSchema),
   job: objectSchema({
     scenario: uncheckedRecordSchema,
     dials: nonEmptyList(objectSchema({ id: textSchema, values: nonEmptyList(value, sweepLimits.values) }), 2),
@@ -112,11 +101,6 @@ export async function runJoinCommand(args: readonly string[]): Promise<ExitStatu
   assertAllShardsPresent(shards, first)
   const job = { ...first.job, scenario: withFileName(first.name, () => parseScenario(first.job.scenario)) }
   const protocol = await loadProtocolFor(job.scenario)
-  if (String(first.program) !== String(getColumnSignature(protocol))) {
-    throw new UsageError(
-      `'${first.name}' was created by a different version of Faultline. Join the shards with that version, or run them again.`,
-    )
-  }
   const grid = buildSweepGrid(job, protocol)
   for (const file of shards) assertShardComplete(file, job, grid.points)
   const results = grid.points.map((_, index) => mergePointResults(shards.flatMap((file) => file.results[index] ?? [])))
@@ -131,7 +115,8 @@ function readShardFile(name: string): ShardFile {
       `'${name}' does not contain partial results of a parameter sweep. Pass the output of sim --sweep … --shard I/N.`,
     )
   }
-  const { played, ...header } = json
+  const { build, played, ...header } = json
+  assertSameBuild(name, build)
   return withFileName(name, () => ({
     ...parseWithSchema(headerSchema, header, ''),
     name,
@@ -152,7 +137,7 @@ const MAX_LISTED_SHARDS = 10
 
 /** Throws `UsageError` if a shard belongs to another sweep, is duplicated, or is missing. */
 function assertAllShardsPresent(shards: readonly ShardFile[], first: ShardFile): void {
-  const getSweepKey = ({ job, program, shard }: ShardFile) => JSON.stringify([job, program, shard.of])
+  const getSweepKey = ({ job, shard }: ShardFile) => JSON.stringify([job, shard.of])
   const [sweep, { of }] = [getSweepKey(first), first.shard]
   const names = new Map<number, string>()
   for (const file of shards) {

@@ -5,6 +5,7 @@ import type { SubmissionRow } from '../../../grading/lms/class-submissions.ts'
 import { createUngradedResult, type StudentSubmission, type SubmissionResult } from '../../../grading/submission.ts'
 import { reportIfDownloadError } from '../../../ui/browser/load-error.ts'
 import { getWorkerCount, runInWorker, withTimeout } from '../../../ui/browser/workers.ts'
+import { readBuildId } from '../../../ui/browser/meta-tag.ts'
 
 /** The graders limit their own work, so only a worker that the browser has killed takes this long. */
 const TIMEOUT_MS = 15 * 60_000
@@ -48,7 +49,7 @@ export function listGradingJobs(
   seed: number,
   rows: readonly SubmissionRow[],
 ): GradingJobs {
-  const prefix = hash([import.meta.env.FAULTLINE_VERSION, assignment, seed])
+  const prefix = hash([readBuildId(), assignment, seed])
   // A challenge has no per-student variants, so equal files of different students are graded once.
   const keys = rows.map(
     ({ submission }) => prefix + hash(assignment.kind === 'challenge' ? submission.texts : submission),

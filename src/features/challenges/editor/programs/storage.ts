@@ -2,6 +2,7 @@ import { create } from 'zustand'
 import { isRecord } from '../../../../core/engine/scenario/errors.ts'
 import { tryParseJson } from '../../../../ui/browser/web-storage.ts'
 import { workStorageItem } from '../../../../ui/state/work-storage.ts'
+import { readBuildId } from '../../../../ui/browser/meta-tag.ts'
 
 /** A user's program in `localStorage`. Each has its own key, so that tabs do not overwrite each other. */
 
@@ -14,7 +15,7 @@ export interface StoredProgram {
   readonly played: string
   /** The last version of the program that passed all runs of its challenge. */
   readonly solution?: string | undefined
-  /** The last version of the program that passed those runs but failed in the bug search. */
+  /** The last version of the program that passed those runs but failed in this build's bug search. */
   readonly refuted?: string
   /** The scenario that the program runs in, unless `key` names a built-in challenge. Must be validated before use. */
   readonly scenario?: unknown
@@ -42,7 +43,7 @@ function readProgram(key: string): StoredProgram | undefined {
     text,
     played: typeof played === 'string' ? played : text,
     ...(typeof solution === 'string' && { solution }),
-    ...(typeof refuted === 'string' && { refuted }),
+    ...(typeof refuted === 'string' && stored['build'] === readBuildId() && { refuted }),
     scenario,
     shareLinkHasCustomText: shareLinkHasCustomText === true,
     savedAt: Number(savedAt) || 0,
@@ -81,7 +82,7 @@ function updateStore(key: string, program: StoredProgram | undefined): void {
 /** Saves a program immediately. Not debounced, because the page may close after any keystroke. */
 export function storeProgram(fields: Omit<StoredProgram, 'savedAt'>): void {
   const program = { ...fields, savedAt: Date.now() }
-  getStorageItem(program.key).write(JSON.stringify(program))
+  getStorageItem(program.key).write(JSON.stringify({ ...program, build: readBuildId() }))
   updateStore(program.key, program)
 }
 
