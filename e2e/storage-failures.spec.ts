@@ -1,6 +1,7 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { encodePracticeLink } from '../src/grading/practice/link.ts'
-import { drawer, dropFile, laptop, notice, openApp } from './pages/app-shell.ts'
+import { drawer, dropFile, laptop, newIsolatedPage, notice, openApp, phone, waitUntilReady } from './pages/app-shell.ts'
+import { openRoom, roomButton, roomStatus, test } from './pages/classroom.ts'
 import { answers } from './pages/narration.ts'
 import { nextStop } from './pages/playback.ts'
 
@@ -23,7 +24,7 @@ function breakStorage(state: string): void {
   const fail = () => {
     throw new DOMException('', state === 'full' ? 'QuotaExceededError' : 'SecurityError')
   }
-  if (state === 'full') [Storage.prototype.setItem, IDBObjectStore.prototype.put] = [fail, fail]
+  if (state === 'full') Storage.prototype.setItem = IDBObjectStore.prototype.put = fail
   else for (const name of ['localStorage', 'sessionStorage']) Object.defineProperty(globalThis, name, { get: fail })
   if (state === 'blocked') IDBFactory.prototype.open = fail
 }
@@ -89,6 +90,19 @@ for (const [state, tag] of [
       await button(page, 'Edit as JSON').click()
       await page.locator('.cm-content').pressSequentially(' ')
       await expect(notice(page).filter({ hasText: 'the text that you entered is not saved' })).toBeVisible()
+    })
+
+    test('a room warns the lecturer, and a phone can still join and vote', async ({ page, browser, server }) => {
+      await page.goto(`${server.localUrl}scenarios/write-concern/?theme=projector`)
+      await waitUntilReady(page)
+      const code = await openRoom(page)
+      await expectWarning(page, 'a reload would lose this room')
+      const student = await newIsolatedPage(browser, phone)
+      await student.addInitScript(breakStorage, state)
+      await student.goto(`${server.localUrl}?room=${code}`)
+      await nextStop(page)
+      await roomButton(student, 'In a separate file').tap()
+      await expect(roomStatus(page)).toContainText('1 of 1 have voted')
     })
 
     test('the grading page warns, and still lists the class', async ({ page }) => {

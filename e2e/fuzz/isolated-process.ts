@@ -80,11 +80,20 @@ async function runJob({ target: name, seed = 0, input: givenInput, isDryRun }: J
     })
     sampleStall()
   }
+  const inWorker = async <Result>(task: () => Result): Promise<Awaited<Result>> => {
+    await yieldTask()
+    clearInterval(timer)
+    try {
+      return await task()
+    } finally {
+      before = process.cpuUsage()
+    }
+  }
   const startedAt = performance.now()
   let output = ''
   let problem = ''
   try {
-    output = await entryPoint.open(texts, yieldTask)
+    output = await entryPoint.open(texts, yieldTask, inWorker)
   } catch (error) {
     problem = findErrorDefect(error)
     output = error instanceof Error ? `${error.name}: ${error.message.slice(0, 300)}` : ''
@@ -108,7 +117,15 @@ process.on('message', (message: Job | 'ping') => {
 })
 process.send?.('ready')
 
-const userFacingErrors = ['LinkError', 'ScenarioError', 'FileError', 'HistoryError', 'UsageError']
+const userFacingErrors = [
+  'LinkError',
+  'ScenarioError',
+  'FileError',
+  'HistoryError',
+  'UsageError',
+  'NotationError',
+  'LmsFileError',
+]
 
 /** Describes what is wrong with an error thrown for hostile input. Returns `''` for a clear, user-facing error. */
 function findErrorDefect(error: unknown): string {

@@ -207,3 +207,19 @@ export function mutateText(text: string, rng: FuzzRng, corpus: readonly string[]
   }
   return current
 }
+
+const edgeWords = [...edgeNumbers.map(String), ...specialKeys, '9'.repeat(30), '0.0000001', 'a'.repeat(300)]
+
+/** Replaces or repeats one word or line. Unlike `mutateText`, it often keeps a notation valid. */
+export function mutateWords(text: string, rng: FuzzRng, corpus: readonly string[] = [text]): string {
+  const split = rng.pick([/([\p{L}\d]+)/u, /(\d+)/, /(\S+ ?)/, /(.+\n)/])
+  const parts = text.split(split)
+  // The separators are at the even indexes.
+  const at = 1 + 2 * rng.below(Math.max(1, parts.length >> 1))
+  const known = rng.pick(rng.pick([text, ...corpus]).split(split))
+  const renumber = (i: number) => (parts[at] ?? '').replaceAll(/\d+/g, (digits) => String(Number(digits) + i))
+  const repeated = Array.from({ length: rng.pick([2, 3, 10, 100]) }, (_, i) => renumber(i)).join('')
+  return parts
+    .toSpliced(at, 1, rng.pick(['', known, known, rng.pick(edgeWords), String(rng.below(20)), repeated]))
+    .join('')
+}

@@ -35,6 +35,9 @@ const entryPoints = [
   'encode',
   'decode',
   'check',
+  'worksheet',
+  'practice',
+  'lms',
 ]
 const pageEntryPoints = ['link', 'scenario', 'link', 'saved', 'history', 'lecture', 'kept', 'pasted', 'message']
 /** Entry points that run in a worker or the CLI, so that only their total time matters. */

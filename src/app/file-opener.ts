@@ -8,6 +8,7 @@ import { isGradebookShown, openGradebookFiles } from '../features/teach/gradeboo
 import { showOpenError } from '../features/share/link/link-checks.ts'
 import { FileOpenError } from '../features/share/saved-work/file-open-error.ts'
 import { isChallengeFile, isLectureFile, isWorkspaceOrScenario } from '../features/share/saved-work/workspace-file.ts'
+import { autosaveIfRecording } from '../features/share/saved-work/useAutosave.ts'
 import { isRecordingFile, pendingRecording } from '../features/algorithms/recordings/handover.ts'
 
 /** Opens files by type: submissions, saved work, scenario, lecture, challenge, chapter or else history. */
@@ -93,7 +94,6 @@ async function openWorkFile(content: string, name: string, opener: WorkspaceOpen
     const { openFileText } = await import('../features/share/saved-work/deserializer.ts')
     // After a reload, an earlier recording must not open in place of this file.
     pendingRecording.write(undefined)
-    const { autosaveIfRecording } = await import('../features/share/saved-work/useAutosave.ts')
     return openFileText(content, name).then(autosaveIfRecording, (error: unknown) => {
       isInvalid = error instanceof FileOpenError
       throw error

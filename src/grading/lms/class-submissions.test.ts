@@ -45,6 +45,13 @@ const worksheet = (...rows: (readonly [text: string, grade?: string, feedback?: 
     ].join('\n'),
   )
 
+test('flags a typed name only if several answers without an LMS id have it', () => {
+  const submissions = readClassSubmissions([file('links.txt', ['A', 'B', 'C'].map((end) => LINK + end).join('\n'))])
+  const results = ['Ana', 'Ben', 'ana'].map((typedName) => ({ ...good, typedName }))
+  const { rows } = buildGradebook(submissions, results, { title: 'Raft' })
+  expect(rows.map(({ marks }) => marks.some(({ kind }) => kind === 'same-name'))).toEqual([true, false, true])
+})
+
 describe('Moodle', () => {
   const german = [
     'ID;Vollständiger Name;Status;Bewertung;Bestwertung;Zuletzt geändert (Abgabe);Texteingabe online;Zuletzt geändert (Bewertung);Feedback als Kommentar',

@@ -14,7 +14,9 @@ const MAX_STUDENTS = 5000
 const MAX_CLASS_TEXT_CHARS = 300 * MEGABYTE
 
 /** An archive or a table cannot be used. The message names the file and the remedy. */
-export class LmsFileError extends Error {}
+export class LmsFileError extends Error {
+  override readonly name = 'LmsFileError'
+}
 
 export interface UploadedLmsFile {
   /** A file name or a relative path. It is empty for pasted text. */

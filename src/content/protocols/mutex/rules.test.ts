@@ -191,6 +191,14 @@ test.each(['token-ring', 'lamport', 'ricart-agrawala', 'maekawa'])(
   },
 )
 
+test('a Maekawa node counts only the first GRANT of each voter', () => {
+  const { notes } = simulate('maekawa', 4, requestMutexAt(0, 1), {
+    knobs: { votingSets: '2 3; 2 3; 2 3; 2 3' },
+    network: { duplicatePct: 100, links: [{ from: 'n3', to: 'n1', delayMs: [5 * T, 5 * T] }] },
+  })
+  expect(notes('getsVote')).toEqual([`getsVote n1@${2 * T}`, `getsVote n1@${6 * T}`])
+})
+
 test('explains every operation that it refuses', () => {
   const workload = [
     { node: 'n2', op: 'requestFor', value: 'long' },
