@@ -88,7 +88,7 @@ for (const [state, tag] of [
       await openApp(page, 'course/')
       await dropFile(page, 'run.json', '{"v": 1, "protocol": "raft"}')
       await button(page, 'Edit as JSON').click()
-      await page.locator('.cm-content').pressSequentially(' ')
+      await page.getByRole('textbox', { name: 'Scenario JSON' }).fill('{')
       await expect(notice(page).filter({ hasText: 'the text that you entered is not saved' })).toBeVisible()
     })
 

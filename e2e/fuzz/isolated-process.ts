@@ -1,4 +1,5 @@
 import { Worker } from 'node:worker_threads'
+import { NotationError } from '../../src/practice/cases/notation.ts'
 import { FuzzRng } from './rng.ts'
 import { entryPoints } from './entry-points.ts'
 
@@ -130,7 +131,8 @@ const userFacingErrors = [
 /** Describes what is wrong with an error thrown for hostile input. Returns `''` for a clear, user-facing error. */
 function findErrorDefect(error: unknown): string {
   if (!(error instanceof Error)) return `thrown: ${String(error).slice(0, 300)}`
-  const { name, message, stack = '' } = error
+  const { name, stack = '' } = error
+  const message = error instanceof NotationError ? `${error.message} ${error.remedy}` : error.message
   if (!userFacingErrors.includes(name)) return `uncaught: ${stack.slice(0, 1200)}`
   if (message.length > 1500) return `a refusal of ${message.length} characters: ${message.slice(0, 300)}`
   const isClear =

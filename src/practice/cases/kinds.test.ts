@@ -32,6 +32,10 @@ it.each([
   expect(await solveText(copied)).toEqual(await solveText(plain))
 })
 
+it('shortens a long quotation in an error', async () => {
+  await expect(loadWorksheetCase(`raft\nS1: ${'9'.repeat(3000)}`)).rejects.toThrow(/^.{20,600}$/)
+})
+
 describe.each(editors)('%s', (id, editor) => {
   const documented = readExample(`${id}.txt`)
   const texts = [documented, ...editor.examples.map(({ text }) => text)]

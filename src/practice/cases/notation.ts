@@ -2,6 +2,9 @@
 
 export type NotationErrorCode = 'kind' | 'syntax' | 'unknown-name' | 'duplicate' | 'range' | 'missing' | 'cycle'
 
+/** A sentence can quote a word or a line of any length. */
+const shorten = (text: string): string => (text.length > 600 ? `${text.slice(0, 200)}…${text.slice(-200)}` : text)
+
 /** An error in the text of a case. `line` counts from 1. The message and the remedy are complete sentences. */
 export class NotationError extends Error {
   override readonly name = 'NotationError'
@@ -10,10 +13,10 @@ export class NotationError extends Error {
   readonly remedy: string
 
   constructor(line: number, code: NotationErrorCode, message: string, remedy: string) {
-    super(message)
+    super(shorten(message))
     this.line = line
     this.code = code
-    this.remedy = remedy
+    this.remedy = shorten(remedy)
   }
 }
 
