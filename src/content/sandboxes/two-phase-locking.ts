@@ -11,7 +11,7 @@ export const algorithm: Algorithm = {
   aliases: ['2PL', 'strict two-phase locking', 'conflict serializability', 'deadlock'],
   terms: {
     'two-phase locking':
-      'a transaction acquires no new locks after it has released one, and usually holds all its locks until it ends',
+      'a transaction acquires no new locks after it has released one; under strict two-phase locking, it holds all its locks until it ends',
   },
 }
 

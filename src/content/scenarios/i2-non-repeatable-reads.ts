@@ -140,7 +140,7 @@ export const scenario: Scenario = {
     hint: 'Ana must read both rows before Ben commits, or both rows after he commits.',
     solution: [{ atMs: 1505, do: 'hold', from: 'c1', to: 'n1', type: 'statement', nth: 1, forMs: 3000 }],
     notes:
-      'Ask which of Ana’s numbers is wrong. Neither is. Ask what else reads data in several steps: a report, a backup that copies one table at a time, or a page that loads piece by piece. The solution is to read everything from one snapshot, even if the snapshot is out of date. Then ask what that costs. Old versions must be kept until the last reader finishes, so a report that runs for hours keeps hours of old versions. Holding a lock on every row that was read until the commit (two-phase locking) also works, but here it first causes a deadlock (see the variant).',
+      'Ask which of Ana’s numbers is wrong. Neither is. Ask what else reads data in several steps: a report, a backup that copies one table at a time, or a page that loads piece by piece. The solution is to read everything from one snapshot, even if the snapshot is out of date. Then ask what that costs. Old versions must be kept until the last reader finishes, so a report that runs for hours keeps hours of old versions. Holding a lock on every row that was read until the commit (strict two-phase locking) also works, but here it first causes a deadlock (see the variant).',
   },
   expect: [
     { measure: 'seenTotal', min: 28, max: 28 },

@@ -30,7 +30,7 @@ async function play(text: string) {
 }
 
 describe('chord', () => {
-  function createCase(random: SequentialRng) {
+  function createCase(random: SequentialRng, isDirect = false) {
     const bits = random.integer(1, 7)
     const size = 2 ** bits
     const nodes = random.shuffle(range(size)).slice(0, random.integer(1, 14))
@@ -43,8 +43,9 @@ describe('chord', () => {
     const getOwner = (id: number): number => (nodes.includes(id % size) ? id % size : getOwner(id + 1))
     const getFingers = (node: number) => range(bits).map((i) => getOwner(node + 2 ** i))
     const route = (node: number, key: number): number[] => {
+      if (isDirect && node === getOwner(key)) return [node]
       if (walk(node, getOwner(node + 1)).includes(key)) return [node, getOwner(node + 1)]
-      const next = walk(node, key).findLast((id) => id !== key && getFingers(node).includes(id))
+      const next = walk(node, key).findLast((id) => (isDirect || id !== key) && getFingers(node).includes(id))
       return [node, ...route(next ?? NaN, key)]
     }
     const lookups = range(3).map(() => {
@@ -63,6 +64,13 @@ describe('chord', () => {
     for (const seed of seeds) {
       const { text, fields } = createCase(createSequentialRng(seed, 'chord'))
       expect(await solve(text), text).toEqual(fields)
+    }
+  })
+
+  it('agrees with a walk around the ring that routes directly', async () => {
+    for (const seed of seeds) {
+      const { text, fields } = createCase(createSequentialRng(seed, 'chord'), true)
+      expect(await solve(`${text}\nrouting direct`), text).toEqual(fields)
     }
   })
 

@@ -1,6 +1,7 @@
-import { NotationError, parseNotationLine, splitListItems, type NotationLine } from './notation.ts'
+import { editNotationLines, NotationError, parseNotationLine, splitListItems, splitNotationLines } from './notation.ts'
+import type { NotationLine } from './notation.ts'
 
-/** Helpers of the kinds whose lines are all settings, such as `bits 4`. */
+/** Helpers for the lines that are settings, such as `bits 4`. */
 
 export interface NotationSetting {
   readonly line: NotationLine
@@ -37,7 +38,37 @@ export function readSingleValueSetting([first, second]: readonly NotationSetting
   if (!first) return undefined
   const [item, extra] = first.items
   if (item !== undefined && extra === undefined) return { line: first.line, item }
-  throw new NotationError(first.line.number, 'syntax', `'${keyword}' takes one value.`, 'Give exactly one number.')
+  throw new NotationError(first.line.number, 'syntax', `'${keyword}' takes one value.`, 'Give exactly one value.')
+}
+
+/** Finds a setting that takes one value, among lines of any type. */
+export function findSetting(lines: readonly NotationLine[], keyword: string) {
+  const own = lines.filter((line) => parseNotationLine(line, [keyword]).type === 'setting')
+  return readSingleValueSetting(groupLinesByKeyword(own, [keyword], keyword)[keyword] ?? [], keyword)
+}
+
+/** Reads a setting that selects a convention. Returns `undefined` if the case does not have the setting. */
+export function readConvention<Choice extends string>(
+  lines: readonly NotationLine[],
+  keyword: string,
+  choices: readonly { readonly value: Choice }[],
+): Choice | undefined {
+  const setting = findSetting(lines, keyword)
+  const values = choices.map(({ value }) => value)
+  return setting && readChoice({ line: setting.line, items: [setting.item] }, keyword, values)
+}
+
+/** Returns the line of a setting, or no line if it has no value. */
+export const formatSetting = (keyword: string, value: string | number | undefined): string[] =>
+  value === undefined ? [] : [`${keyword} ${value}`]
+
+/** Changes the value of a setting in the text of a case, or adds the setting. */
+export function writeSetting(text: string, keyword: string, value: string | number = ''): string {
+  const { line } = findSetting(splitNotationLines(text).lines, keyword) ?? {}
+  const content = `${keyword} ${value}`
+  return line
+    ? editNotationLines(text, new Map([[line.number, content]]))
+    : editNotationLines(text, new Map(), [content])
 }
 
 /** Returns the choice that a setting such as `ticks sends` names. */

@@ -130,7 +130,7 @@ export const spec = defineSpec({
       source: 'Eswaran et al. 1976, The Notions of Consistency and Predicate Locks in a Database System',
     },
     strict: {
-      title: 'Strictness: a transaction keeps its exclusive locks until it commits or aborts',
+      title: 'No early unlock: a transaction keeps its exclusive locks until it commits or aborts',
       why: 'Another transaction can read a value whose writer has not committed and may still abort.',
       source: 'Bernstein, Hadzilacos & Goodman 1987, Concurrency Control and Recovery in Database Systems',
     },

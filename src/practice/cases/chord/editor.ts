@@ -1,10 +1,23 @@
 import type { FigureGesture, FigureLayoutMode } from '../../figure/figure.ts'
 import type { WorksheetControl, WorksheetEdit, WorksheetEditor } from '../case-kind.ts'
 import { editNotationLines, splitNotationLines } from '../notation.ts'
+import { writeSetting } from '../settings.ts'
 import { layOutChordRing } from './geometry.ts'
-import { findChordSelection, groupChordLines, MAX_CHORD_BITS, serializeChordLookup } from './notation.ts'
+import {
+  findChordSelection,
+  groupChordLines,
+  MAX_CHORD_BITS,
+  routingConventions,
+  serializeChordLookup,
+} from './notation.ts'
 import type { ParsedChordCase } from './notation.ts'
-import { findChordSuccessor, getChordRingSize, type ChordCaseLookup, type ChordSolution } from './ring.ts'
+import {
+  findChordPath,
+  findChordSuccessor,
+  getChordRingSize,
+  type ChordCaseLookup,
+  type ChordSolution,
+} from './ring.ts'
 import { toChordScenario } from './scenario.ts'
 
 const MAX_RUN_NODES = 64
@@ -54,6 +67,9 @@ function addNode(text: string, ring: ParsedChordCase, id = findMiddleOfLargestGa
   }
 }
 
+const dependsOnRouting = (ring: ParsedChordCase, lookup: ChordCaseLookup): boolean =>
+  new Set(routingConventions.map(({ value }) => findChordPath({ ...ring, routing: value }, lookup).join())).size > 1
+
 function applyGesture(
   text: string,
   ring: ParsedChordCase,
@@ -100,6 +116,11 @@ export const caseEditor: WorksheetEditor<ParsedChordCase, ChordSolution> = {
     ['bits 4', 'The IDs are 0 to 2⁴ − 1. From 1 to 32 bits.'],
     ['nodes 1 4 9', 'The IDs of the nodes. May be repeated.'],
     ['lookup 13 from 1', 'Node 1 looks up key 13. May be repeated.'],
+    [
+      'routing direct',
+      'A node checks whether it owns the key, and may use a finger that equals the key. The default is paper.',
+    ],
+    ['first-finger 1', 'Counts the fingers from 1. The default is 0.'],
   ],
   gestureHints: [
     'Select a point on the ring to add a node',
@@ -114,6 +135,9 @@ export const caseEditor: WorksheetEditor<ParsedChordCase, ChordSolution> = {
       toChoice('bits', 'Bits', bits, ring.bits),
       { id: 'add-node', label: 'Add node' },
       { id: 'add-lookup', label: 'Add lookup' },
+      ...(ring.lookups.some((other) => dependsOnRouting(ring, other))
+        ? [{ id: 'routing', label: 'Routing', options: routingConventions, value: ring.routing ?? 'paper' }]
+        : []),
       ...(lookup ? [toChoice('from', 'Start node', ring.nodes, lookup.from)] : []),
     ]
   },
@@ -125,16 +149,16 @@ export const caseEditor: WorksheetEditor<ParsedChordCase, ChordSolution> = {
       const added = serializeChordLookup({ key: findMiddleOfLargestGap(ring), from })
       return { text: editNotationLines(text, new Map(), [added]), view: { selected: `key ${ring.lookups.length}` } }
     }
-    if (action.id === 'bits')
-      return {
-        text: editNotationLines(text, new Map([[getSettings(text).bits[0]?.line.number ?? 0, `bits ${action.value}`]])),
-      }
+    if (action.id === 'bits' || action.id === 'routing') return { text: writeSetting(text, action.id, action.value) }
     return lookup ? { text: replaceLookup(text, index, { ...lookup, from: Number(action.value) }) } : {}
   },
   toScenario(ring, _solution, view) {
     if (ring.lookups.length === 0) return 'There is no lookup to run. Add one first.'
     const { lookup } = findChordSelection(ring, view['selected'])
     const lookups = lookup ? [lookup] : ring.lookups
+    const isDirect = (one: ChordCaseLookup) => findChordPath(ring, one).length > 1 && dependsOnRouting(ring, one)
+    if (ring.routing === 'direct' && lookups.some(isDirect))
+      return 'In a run, a node does not use a finger that equals the key. Select the routing of the Chord paper first.'
     const tooLarge = 'This case has too many nodes or lookups for a run.'
     if (ring.nodes.length > MAX_RUN_NODES || lookups.length > MAX_RUN_LOOKUPS) return tooLarge
     const scenario = toChordScenario({ ...ring, lookups })

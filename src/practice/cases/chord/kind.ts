@@ -1,15 +1,42 @@
+import { countWithNoun } from '../../../lib/format-text.ts'
+import { isSameList } from '../../../lib/lists.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetCaseKind } from '../case-kind.ts'
 import { drawChordCase } from './draw.ts'
 import { findChordSelection, parseChordCase, serializeChordCase, type ParsedChordCase } from './notation.ts'
-import { explainChordHop, getChordFingerTable, getChordRingSize, solveChordCase } from './ring.ts'
+import {
+  explainChordHop,
+  findChordPath,
+  formatFingerDistance,
+  getChordFingerTable,
+  getChordRingSize,
+  solveChordCase,
+} from './ring.ts'
 import type { ChordCase, ChordSolution } from './ring.ts'
+
+const ROUTING_RULES = {
+  paper:
+    'As in the Chord paper, a node forwards a lookup only to a finger before the key or to its successor, and does not check whether it owns the key.',
+  direct:
+    'With direct routing, a node first checks whether it owns the key, and may forward a lookup to a finger that equals the key.',
+}
+
+const describePath = (path: readonly number[]): string =>
+  `${path.join(' → ')}: ${countWithNoun(path.length - 1, 'hop')}`
 
 function explainLookup(ring: ChordCase, lookup: ChordSolution['fields']['lookups'][number]): WorksheetAnswerSection {
   const { key, from, owner, path } = lookup
-  const hops = path.length - 1
-  const roundTrip: WorksheetAnswer = {
-    statement: `The lookup returns to node ${from}, where it started`,
-    reason: `Node ${from} owns key ${key}. In the Chord paper, a node does not check that, so the lookup goes around the ring.`,
+  const { routing = 'paper' } = ring
+  const other = routing === 'paper' ? 'direct' : 'paper'
+  const otherPath = findChordPath({ ...ring, routing: other }, lookup)
+  const isDifferent = !isSameList(path, otherPath)
+  const hops = path.slice(0, -1).map((node) => explainChordHop(ring, node, key))
+  const ending =
+    hops.length > 0
+      ? `The count includes the last hop, to the owner. A course that ends the lookup at node ${path.at(-2)} counts ${hops.length - 1}.`
+      : `Node ${from} owns the key.`
+  const alternative: WorksheetAnswer = {
+    statement: `With the line 'routing ${other}', the path is ${describePath(otherPath)}`,
+    reason: ROUTING_RULES[other],
   }
   return {
     title: `Lookup of key ${key} from node ${from}`,
@@ -22,13 +49,10 @@ function explainLookup(ring: ChordCase, lookup: ChordSolution['fields']['lookups
             : `It is the first node at or after ${key}.`,
       },
       {
-        statement: `The path is ${path.join(' → ')}: ${hops} ${hops === 1 ? 'hop' : 'hops'}`,
-        reason: path
-          .slice(0, -1)
-          .map((node) => explainChordHop(ring, node, key))
-          .join(' '),
+        statement: `The path is ${describePath(path)}`,
+        reason: [...(isDifferent ? [ROUTING_RULES[routing]] : []), ...hops, ending].join(' '),
       },
-      ...(from === owner ? [roundTrip] : []),
+      ...(isDifferent ? [alternative] : []),
     ],
   }
 }
@@ -65,8 +89,10 @@ export const caseKind: WorksheetCaseKind<ParsedChordCase, ChordSolution> = {
         ],
         answers: [
           {
-            statement: `Finger i of node n is the first node at or after (n + 2^i) mod ${getChordRingSize(ring.bits)}`,
-            reason: 'Fingers are counted from 0 here, so finger 0 is the node’s successor.',
+            statement: `Finger i of node n is the first node at or after (n + ${formatFingerDistance(ring)}) mod ${getChordRingSize(ring.bits)}`,
+            reason: ring.firstFinger
+              ? 'Fingers are counted from 1, so finger 1 is the node’s successor.'
+              : "Fingers are counted from 0 here, so finger 0 is the node’s successor. To count from 1, as the Chord paper and the simulator do, write the line 'first-finger 1'.",
           },
         ],
       },

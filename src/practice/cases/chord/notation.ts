@@ -1,8 +1,13 @@
 import { NotationError, parseIntegerInRange, type NotationLine, type NotationSource } from '../notation.ts'
-import { groupLinesByKeyword, readSingleValueSetting } from '../settings.ts'
+import { formatSetting, groupLinesByKeyword, readConvention, readSingleValueSetting } from '../settings.ts'
 import { getChordRingSize, type ChordCase, type ChordCaseLookup } from './ring.ts'
 
 export const MAX_CHORD_BITS = 32
+
+export const routingConventions = [
+  { value: 'paper', label: 'Route as in the Chord paper' },
+  { value: 'direct', label: 'Route directly to the owner' },
+] as const
 
 /** `nodeOrder` lists the nodes in the text's order. Shape ids use that index, because dragging a node keeps it. */
 export interface ParsedChordCase extends ChordCase {
@@ -10,7 +15,7 @@ export interface ParsedChordCase extends ChordCase {
 }
 
 export const groupChordLines = (lines: readonly NotationLine[]) =>
-  groupLinesByKeyword(lines, ['bits', 'nodes', 'lookup'], 'nodes 1 4 9')
+  groupLinesByKeyword(lines, ['bits', 'nodes', 'lookup', 'routing', 'first-finger'], 'nodes 1 4 9')
 
 export function parseChordCase({ kindLine, lines }: NotationSource): ParsedChordCase {
   const settings = groupChordLines(lines)
@@ -47,13 +52,24 @@ export function parseChordCase({ kindLine, lines }: NotationSource): ParsedChord
     const remedy = "Add it to the 'nodes' line, or start at another node."
     throw new NotationError(line.number, 'unknown-name', `There is no node ${fromItem}.`, remedy)
   })
-  return { bits, nodes: [...nodes].toSorted((a, b) => a - b), nodeOrder: [...nodes], lookups }
+  const first = readSingleValueSetting(settings['first-finger'], 'first-finger')
+  const firstFinger = first && parseIntegerInRange(first.line, first.item, 'The number of the first finger', 0, 1)
+  const routing = readConvention(lines, 'routing', routingConventions)
+  return { bits, routing, firstFinger, nodes: [...nodes].toSorted((a, b) => a - b), nodeOrder: [...nodes], lookups }
 }
 
 export const serializeChordLookup = ({ key, from }: ChordCaseLookup): string => `lookup ${key} from ${from}`
 
-export const serializeChordCase = ({ bits, nodes, lookups }: ChordCase): string =>
-  ['chord', `bits ${bits}`, `nodes ${nodes.join(' ')}`, ...lookups.map(serializeChordLookup), ''].join('\n')
+export const serializeChordCase = ({ bits, nodes, lookups, routing, firstFinger }: ChordCase): string =>
+  [
+    'chord',
+    `bits ${bits}`,
+    `nodes ${nodes.join(' ')}`,
+    ...lookups.map(serializeChordLookup),
+    ...formatSetting('routing', routing),
+    ...formatSetting('first-finger', firstFinger),
+    '',
+  ].join('\n')
 
 /** Returns the node or the lookup that a target id names: `node 0` or `key 0`. */
 export function findChordSelection({ nodeOrder, lookups }: ParsedChordCase, target = '') {

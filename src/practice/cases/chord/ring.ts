@@ -10,6 +10,10 @@ export interface ChordCaseRing {
   readonly bits: number
   /** In ascending order. */
   readonly nodes: readonly number[]
+  /** With `direct`, a node that owns the key ends the lookup, and a finger may equal the key. The default is `paper`. */
+  readonly routing?: 'paper' | 'direct' | undefined
+  /** The number of the first finger in a table. The default is 0. */
+  readonly firstFinger?: number | undefined
 }
 
 export interface ChordCase extends ChordCaseRing {
@@ -45,22 +49,31 @@ export function getChordFingers(ring: ChordCaseRing, node: number) {
   })
 }
 
+export const formatFingerDistance = ({ firstFinger }: ChordCaseRing): string => (firstFinger ? '2^(i−1)' : '2^i')
+
 /** The first row is the header. */
 export const getChordFingerTable = (ring: ChordCaseRing, node: number): string[][] => [
-  ['i', `${node} + 2^i`, 'finger'],
-  ...getChordFingers(ring, node).map((finger, i) => [i, finger.start, finger.node].map(String)),
+  ['i', `${node} + ${formatFingerDistance(ring)}`, 'finger'],
+  ...getChordFingers(ring, node).map((finger, i) =>
+    [i + (ring.firstFinger ?? 0), finger.start, finger.node].map(String),
+  ),
 ]
 
-/** Returns the farthest finger in (node, key). There is none exactly if the key is in (node, successor]. */
+/** Returns the farthest finger in (node, key), or in (node, key] with direct routing. */
 const findPrecedingFinger = (ring: ChordCaseRing, node: number, key: number): number | undefined =>
-  getChordFingers(ring, node).findLast((finger) => isBetweenOnRing(finger.node, node, key))?.node
+  getChordFingers(ring, node).findLast(
+    (finger) => isBetweenOnRing(finger.node, node, key) || (ring.routing === 'direct' && finger.node === key),
+  )?.node
 
 /** Returns the nodes that a lookup visits, from its start node to the key's owner. */
 export function findChordPath(ring: ChordCaseRing, { key, from }: ChordCaseLookup): number[] {
   const path: number[] = []
-  for (let node: number | undefined = from; node !== undefined; node = findPrecedingFinger(ring, node, key))
+  const owner = findChordOwner(ring, key)
+  for (let node: number | undefined = from; node !== undefined; node = findPrecedingFinger(ring, node, key)) {
+    if (node === owner && ring.routing === 'direct') break
     path.push(node)
-  return [...path, findChordOwner(ring, key)]
+  }
+  return [...path, owner]
 }
 
 /** Says where a node forwards a lookup, and why. */
@@ -70,7 +83,7 @@ export function explainChordHop(ring: ChordCaseRing, node: number, key: number):
   if (next === undefined)
     return `Key ${key} is in (${node}, ${successor}], so the lookup ends at node ${node}’s successor, node ${successor}.`
   const fingers = [...new Set(getChordFingers(ring, node).map((finger) => finger.node))]
-  return `Node ${node}’s fingers point to ${fingers.join(', ')}, and the farthest one in (${node}, ${key}) is node ${next}.`
+  return `Node ${node}’s fingers point to ${fingers.join(', ')}, and the farthest one in (${node}, ${key}${ring.routing === 'direct' ? ']' : ')'} is node ${next}.`
 }
 
 export const solveChordCase = (ring: ChordCase): ChordSolution => ({

@@ -187,7 +187,7 @@ export function drawHistoryCase(
   const selected = isScreen ? display.view['selected']?.replace(/^(start|end):/, '') : undefined
   const selectedIndex = getHistoryBarIds(history).indexOf(selected ?? '')
   const getTone = (index: number) =>
-    index === solution?.evidence.culprit ? 'wrong' : index === selectedIndex ? 'selected' : undefined
+    solution?.evidence.culprits?.includes(index) ? 'wrong' : index === selectedIndex ? 'selected' : undefined
   const ordered = (solution?.evidence.linearization?.list[0] ?? []).flatMap((index) => layout.bars[index] ?? [])
   const points = spreadLinearizationPoints(ordered, [24, 16, 12, 8, 4, 2, 0]).flatMap((along, i) =>
     drawOrderNumberBadge(layout, along, ordered[i]?.across ?? 0, i + 1),

@@ -8,13 +8,16 @@ import type {
   WorksheetViewState,
 } from '../case-kind.ts'
 import { editNotationLines } from '../notation.ts'
+import { writeSetting } from '../settings.ts'
 import { maxWithLowerBound, validateWorksheetEdit } from '../verdicts.ts'
 import { getHistoryBarIds } from './draw.ts'
 import { layOutHistory, type HistoryLayout } from './layout.ts'
 import {
+  findTiedOperations,
   formatHistoryRows,
   getInitialValue,
   parseHistory,
+  tieConventions,
   type HistoryCase,
   type HistoryOperation,
 } from './notation.ts'
@@ -191,6 +194,7 @@ function applyAction(
   display: WorksheetDisplayOptions,
 ): WorksheetEdit {
   const { view } = display
+  if (action.type === 'control' && action.id === 'ties') return { text: writeSetting(text, 'ties', action.value) }
   if (action.type === 'tap' && !action.target.startsWith('line:'))
     return { view: { ...view, selected: view['selected'] === action.target ? '' : action.target } }
   const change =
@@ -220,6 +224,9 @@ function getControls(history: HistoryCase, view: WorksheetViewState): readonly W
     { id: 'add-read', label: 'Add read' },
     { id: 'add-client', label: 'Add client' },
     { id: 'times', label: history.isTimed ? 'Remove times' : 'Add times' },
+    ...(findTiedOperations(history)
+      ? [{ id: 'ties', label: 'Equal times', options: tieConventions, value: history.ties ?? 'concurrent' }]
+      : []),
   ]
   if (!selected) return buttons
   const { action, key, value, expected = '' } = selected
@@ -269,7 +276,8 @@ export const caseEditor: WorksheetEditor<HistoryCase, HistorySolution> = {
     ['W(x)8 [0,inf]', 'a write that never returned'],
     ['CAS(x,0,8)ok', 'compare-and-set: ok or fail'],
     ['p=W(x)8', 'names the operation'],
-    ['initial y=5', 'an initial value (default 0)'],
+    ['initial y=5', 'an initial value (default 0, or nil if the key is ever nil)'],
+    ['ties ordered', 'an end precedes a start at the same time (default: concurrent)'],
   ],
   gestureHints: [
     'Select a point on a line to add an operation',

@@ -1,12 +1,20 @@
+import { joinWithAnd } from '../../../lib/format-text.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState, TruncatedList } from '../case-kind.ts'
 import type { OrderSearchResult } from '../order-search.ts'
 import { toVerdictAnswer } from '../verdicts.ts'
 import { getHistoryBarIds } from './draw.ts'
-import { formatHistoryCall, type HistoryCase } from './notation.ts'
+import {
+  findStatedInitialValue,
+  findTiedOperations,
+  formatHistoryCall,
+  NIL_VALUE,
+  type HistoryCase,
+} from './notation.ts'
 import { proveNoLegalOrder, type HistoryOrderRules } from './impossibility-proof.ts'
 import {
   MAX_SEARCHED_OPERATIONS,
   precedesInProgramOrder,
+  precedesInRealTime,
   replaceNilWithInitialValues,
   sortHistoryByEnd,
   type PerClientOrderResult,
@@ -19,6 +27,8 @@ type Operations = readonly NilFreeOperation[]
 const formatOrder = (operations: Operations, order: readonly number[] = []): string =>
   order.map((index) => operations[index]?.name).join(', ')
 
+const joinProofs = (proofs: readonly string[]): string => proofs.join(' Another violation: ')
+
 function explainNoOrder(
   operations: Operations,
   rules: HistoryOrderRules,
@@ -27,22 +37,27 @@ function explainNoOrder(
   const prefix = formatOrder(operations, found?.longestPrefix)
   const stuck = 'every operation that may come next has a result that contradicts the value of its key'
   return (
-    proveNoLegalOrder(operations, rules) ??
+    joinProofs(proveNoLegalOrder(operations, rules)) ||
     (prefix === ''
       ? `No order can even begin: ${stuck}.`
       : `A search of all allowed orders gets furthest with ${prefix}. Then ${stuck}.`)
   )
 }
 
+/** Returns the rules that a culprit violates: the results up to its end, without those of the earlier culprits. */
+function getRulesUpTo(operations: Operations, culprits: readonly number[], position: number): HistoryOrderRules {
+  const sorted = sortHistoryByEnd(operations)
+  const count = sorted.findIndex(({ index }) => index === culprits[position]) + 1 || sorted.length
+  const earlier = culprits.slice(0, position)
+  return { keepsRealTime: true, readers: sorted.slice(0, count).filter(({ index }) => !earlier.includes(index)) }
+}
+
 export function explainLinearizability(history: HistoryCase, { evidence }: HistorySolution): string {
   const operations = replaceNilWithInitialValues(history)
-  const { linearization, culprit } = evidence
+  const { linearization, culprits = [] } = evidence
   if (linearization?.count)
     return `The order ${formatOrder(operations, linearization.list[0])} is legal: every result matches the latest value of its key. It keeps each client’s order, and an operation that ends before another starts comes first.`
-  const sorted = sortHistoryByEnd(operations)
-  const readers =
-    culprit === undefined ? sorted : sorted.slice(0, sorted.findIndex(({ index }) => index === culprit) + 1)
-  return explainNoOrder(operations, { keepsRealTime: true, readers }, linearization)
+  return explainNoOrder(operations, getRulesUpTo(operations, culprits, 0), linearization)
 }
 
 export function explainSequentialConsistency(history: HistoryCase, { evidence }: HistorySolution): string {
@@ -62,12 +77,61 @@ function explainOrders(noun: string, orders: TruncatedList<readonly string[]> | 
   return [{ statement: `${count} ${noun}${count === 1 ? '' : 's'}`, reason }]
 }
 
-function explainCulprit({ culprit, linearizable }: HistorySolution['fields']): WorksheetAnswer[] {
-  if (linearizable !== false) return []
-  if (culprit === null)
-    return [{ statement: 'The first violation was not found', verdict: 'undecided', reason: 'The search gave up.' }]
-  const reason = `Take the operations in the order in which they end. The history is linearizable until ${culprit} returns. Then it is not, even if operations that are still running take effect.`
-  return [{ statement: `The first violation is ${culprit}`, reason }]
+function explainCulprits(
+  history: HistoryCase,
+  { fields, evidence: { culprits = [] } }: HistorySolution,
+): WorksheetAnswer[] {
+  if (fields.linearizable !== false) return []
+  const operations = replaceNilWithInitialValues(history)
+  const answers = culprits.map((index, position): WorksheetAnswer => {
+    const name = operations[index]?.name
+    if (position === 0) {
+      const reason = `Take the operations in the order in which they end. The history is linearizable until ${name} returns. Then it is not, even if operations that are still running take effect.`
+      return { statement: `The first violation is ${name}`, reason }
+    }
+    const proof = proveNoLegalOrder(operations, getRulesUpTo(operations, culprits, position))
+    const start = `If the results of the earlier violations are disregarded, the history is linearizable until ${name} returns.`
+    return { statement: `Another violation is ${name}`, reason: [start, ...proof].join(' ') }
+  })
+  if (fields.culprits) return answers
+  return [
+    ...answers,
+    { statement: 'Not all violations were found', verdict: 'undecided', reason: 'The search gave up.' },
+  ]
+}
+
+function explainAssumptions(history: HistoryCase): WorksheetAnswerSection[] {
+  const operations = replaceNilWithInitialValues(history)
+  const answers: WorksheetAnswer[] = []
+  const unstated = operations.filter(
+    ({ action, key }) => action !== 'write' && findStatedInitialValue(history, key) === undefined,
+  )
+  if (unstated.length > 0)
+    answers.push({
+      statement: `At the start, ${joinWithAnd([...new Set(unstated.map(({ key, initial }) => `${key} = ${initial}`))])}`,
+      reason: `This is assumed. For another initial value, write a line such as 'initial ${unstated[0]?.key}=5'.`,
+    })
+  const resolved = operations.filter(({ index, value, expected }) => {
+    const written = history.operations[index]
+    return (
+      (written?.value === NIL_VALUE && value !== NIL_VALUE) ||
+      (written?.expected === NIL_VALUE && expected !== NIL_VALUE)
+    )
+  })
+  if (resolved.length > 0)
+    answers.push({
+      statement: `In ${joinWithAnd(resolved.map(({ name }) => name))}, nil stands for the initial value`,
+      reason: "If nil is a value of its own, write 'initial nil'.",
+    })
+  const tie = findTiedOperations(history)
+  if (tie) {
+    const isOrdered = history.ties === 'ordered'
+    answers.push({
+      statement: `An operation that ends exactly when another starts ${isOrdered ? 'comes before it' : 'is concurrent with it'}`,
+      reason: `For example, ${operations[tie[0]]?.name} ends when ${operations[tie[1]]?.name} starts. For the other convention, write the line 'ties ${isOrdered ? 'concurrent' : 'ordered'}'.`,
+    })
+  }
+  return answers.length > 0 ? [{ title: 'Assumptions', answers }] : []
 }
 
 function explainViews(history: HistoryCase, { fields, evidence }: HistorySolution): WorksheetAnswer[] {
@@ -93,20 +157,25 @@ function explainViews(history: HistoryCase, { fields, evidence }: HistorySolutio
     `${getName(client)} cannot see its own operations and all writes in a legal order that keeps ${kept}.`
 
   function explainPram(): string {
-    const failed = evidence.pramViews?.find(({ found }) => found.count === 0)
-    if (!failed) return listViews(evidence.pramViews, 'each client’s order')
-    const proof = explainNoOrder(operations, { readers: getOwn(failed.client) }, failed.found)
-    return `${lacksView(failed.client, 'each client’s order')} ${proof}`
+    const failures = (evidence.pramViews ?? [])
+      .filter(({ found }) => found.count === 0)
+      .map(
+        ({ client, found }) =>
+          `${lacksView(client, 'each client’s order')} ${explainNoOrder(operations, { readers: getOwn(client) }, found)}`,
+      )
+    return failures.join(' ') || listViews(evidence.pramViews, 'each client’s order')
   }
 
   function explainCausal(): string {
     const kept = 'the causal order (each client’s order, and each write before the reads of its value)'
     if (fields.causal) return listViews(evidence.causalViews, kept)
-    if (!fields.pram) return 'Causal consistency requires PRAM consistency, which this history violates.'
-    for (const { client } of evidence.pramViews ?? []) {
-      const proof = proveNoLegalOrder(operations, { readers: getOwn(client), keepsReadsFrom: true })
-      if (proof) return `${lacksView(client, kept)} ${proof}`
-    }
+    const failures = (evidence.pramViews ?? []).flatMap(({ client, found }) => {
+      const proofs =
+        found.count > 0 ? proveNoLegalOrder(operations, { readers: getOwn(client), keepsReadsFrom: true }) : []
+      return proofs.length > 0 ? `${lacksView(client, kept)} ${joinProofs(proofs)}` : []
+    })
+    if (!fields.pram) failures.unshift('Causal consistency requires PRAM consistency, which this history violates.')
+    if (failures.length > 0) return failures.join(' ')
     return `For every choice of the write behind each read, either ${kept} has a cycle, or some client has no legal order that keeps it.`
   }
 
@@ -120,7 +189,8 @@ function explainOperation(history: HistoryCase, index: number): WorksheetAnswerS
   const operations = index < 0 ? [] : replaceNilWithInitialValues(history)
   const selected = operations[index]
   if (!selected) return []
-  const precedes = (a: NilFreeOperation, b: NilFreeOperation) => precedesInProgramOrder(a, b) || a.end < b.start
+  const precedes = (a: NilFreeOperation, b: NilFreeOperation) =>
+    precedesInProgramOrder(a, b) || precedesInRealTime(a, b)
   const list = (statement: string, test: (other: NilFreeOperation) => boolean): WorksheetAnswer => {
     const names = operations.filter((other) => other !== selected && test(other)).map(({ name }) => name)
     return { statement: `${statement}: ${names.join(', ') || 'none'}` }
@@ -149,7 +219,7 @@ export function explainHistoryCase(
   const linearizability: WorksheetAnswer[] = history.isTimed
     ? [
         toVerdictAnswer('linearizable', fields.linearizable, () => explainLinearizability(history, solution)),
-        ...explainCulprit(fields),
+        ...explainCulprits(history, solution),
         ...(fields.linearizable ? explainOrders('linearization', fields.linearizations) : []),
       ]
     : [
@@ -166,6 +236,7 @@ export function explainHistoryCase(
   ]
   return [
     ...explainOperation(history, getHistoryBarIds(history).indexOf(view['selected'] ?? '')),
+    ...explainAssumptions(history),
     { title: 'Linearizability', answers: linearizability },
     { title: 'Sequential consistency', answers: sequential },
     { title: 'Causal and PRAM consistency', answers: explainViews(history, solution) },

@@ -8,8 +8,15 @@ import {
   type NotationLine,
   type NotationSource,
 } from '../notation.ts'
+import { formatSetting, readConvention } from '../settings.ts'
 
-/** Stands for the initial value of a key. */
+/** The order of an operation that ends at the time at which another starts. The first is the default. */
+export const tieConventions = [
+  { value: 'concurrent', label: 'Equal end and start: concurrent' },
+  { value: 'ordered', label: 'Equal end and start: ordered' },
+] as const
+
+/** Stands for the initial value of a key, unless an operation stores it. */
 export const NIL_VALUE = 'nil'
 
 export interface HistoryOperation {
@@ -34,6 +41,7 @@ export interface HistoryCase {
   readonly isTimed: boolean
   /** The key `''` gives the value of all other keys. */
   readonly initial: readonly (readonly [key: string, value: string])[]
+  readonly ties?: (typeof tieConventions)[number]['value'] | undefined
 }
 
 const WORD = String.raw`[\p{L}\p{M}\p{N}_']`
@@ -134,13 +142,13 @@ export function parseHistory({ kindLine, lines }: NotationSource): HistoryCase {
   const names = new Set<string>()
   const operations: HistoryOperation[] = []
   for (const line of lines) {
-    const statement = parseNotationLine(line, ['initial'])
+    const statement = parseNotationLine(line, ['initial', 'ties'])
     if (statement.type === 'other') {
       const remedy = 'Start it with a client’s name and a colon, as in A: W(x)8.'
       throw new NotationError(line.number, 'syntax', 'This line is not a row or a setting.', remedy)
     }
     if (statement.type === 'setting') {
-      readInitial(line, statement.rest, initial)
+      if (statement.keyword === 'initial') readInitial(line, statement.rest, initial)
       continue
     }
     if (rows.has(statement.name)) {
@@ -173,6 +181,7 @@ export function parseHistory({ kindLine, lines }: NotationSource): HistoryCase {
     operations: isTimed ? operations : operations.map((operation) => ({ ...operation, start: 0, end: 0 })),
     isTimed,
     initial: [...initial],
+    ties: readConvention(lines, 'ties', tieConventions),
   }
 }
 
@@ -195,7 +204,7 @@ export function formatHistoryRows({ clients, operations, isTimed }: HistoryCase)
 
 export function serializeHistoryCase(history: HistoryCase): string {
   const initial = history.initial.map(([key, value]) => `initial ${key === '' ? '' : `${key}=`}${value}`)
-  return ['history', ...initial, ...formatHistoryRows(history), ''].join('\n')
+  return ['history', ...initial, ...formatSetting('ties', history.ties), ...formatHistoryRows(history), ''].join('\n')
 }
 
 export function getOperationNames({ clients, operations }: HistoryCase): string[] {
@@ -206,5 +215,21 @@ export function getOperationNames({ clients, operations }: HistoryCase): string[
   })
 }
 
-export const getInitialValue = ({ initial }: HistoryCase, key: string): string =>
-  (initial.find(([other]) => other === key) ?? initial.find(([other]) => other === ''))?.[1] ?? '0'
+export const findStatedInitialValue = ({ initial }: HistoryCase, key: string): string | undefined =>
+  (initial.find(([other]) => other === key) ?? initial.find(([other]) => other === ''))?.[1]
+
+/** By default, a key starts as nil if one of its operations has that value, and otherwise as 0. */
+export const getInitialValue = (history: HistoryCase, key: string): string =>
+  findStatedInitialValue(history, key) ??
+  (history.operations.some((other) => other.key === key && [other.value, other.expected].includes(NIL_VALUE))
+    ? NIL_VALUE
+    : '0')
+
+/** Finds the indexes of two operations of different clients whose order depends on `ties`. */
+export function findTiedOperations({ operations }: HistoryCase): readonly [number, number] | undefined {
+  for (const [first, a] of operations.entries()) {
+    const second = operations.findIndex((b) => a.client !== b.client && a.end === b.start && a.start < b.end)
+    if (second >= 0) return [first, second]
+  }
+  return undefined
+}

@@ -13,6 +13,7 @@ interface Call {
   readonly expected: number
   readonly start: number
   readonly end: number
+  readonly isUnchecked?: boolean
 }
 
 type MustPrecede = (a: Call, b: Call) => boolean
@@ -61,10 +62,10 @@ function toText(calls: readonly Call[]): string {
 
 function isLegal(order: readonly Call[]): boolean {
   const values = new Map<string, number>()
-  return order.every(({ type, key, value, expected }) => {
+  return order.every(({ type, key, value, expected, isUnchecked }) => {
     const current = values.get(key) ?? 0
     if (type === 'W' || type === 'ok') values.set(key, value)
-    return { W: true, R: current === value, ok: current === expected, fail: current !== expected }[type]
+    return isUnchecked ?? { W: true, R: current === value, ok: current === expected, fail: current !== expected }[type]
   })
 }
 
@@ -78,22 +79,32 @@ const listOrders = (calls: readonly Call[], mustPrecede: MustPrecede): Call[][] 
         )
 
 const inRow: MustPrecede = (a, b) => a.row === b.row && a.index < b.index
-const inTime: MustPrecede = (a, b) => inRow(a, b) || a.end < b.start
 
 const chooseEach = <T>(choices: readonly (readonly T[])[]): T[][] =>
   choices.reduce<T[][]>((all, options) => all.flatMap((chosen) => options.map((one) => [...chosen, one])), [[]])
 
-function solveByDefinition(calls: readonly Call[]) {
+function solveByDefinition(calls: readonly Call[], ordersTies: boolean) {
+  const isInstant = ({ start, end }: Call) => ordersTies && start === end
+  const inTime: MustPrecede = (a, b) =>
+    inRow(a, b) || a.end < b.start || (ordersTies && a.end === b.start && !(isInstant(a) && isInstant(b)))
   const toCounted = (mustPrecede: MustPrecede) => {
     const orders = listOrders(calls, mustPrecede).filter(isLegal)
     return { count: orders.length, list: orders.slice(0, 100).map((order) => order.map(({ name }) => name)) }
   }
   const [linearizations, sequentialOrders] = [toCounted(inTime), toCounted(inRow)]
-  const byEnd = calls.toSorted((a, b) => (a.end < b.end ? -1 : a.end > b.end ? 1 : a.index - b.index))
+  const byEnd = calls.toSorted((a, b) =>
+    a.end < b.end ? -1 : a.end > b.end ? 1 : Number(isInstant(a)) - Number(isInstant(b)) || a.index - b.index,
+  )
   const isCulprit = (call: Call, rank: number) =>
     !chooseEach(byEnd.map((other, i) => (i <= rank ? [[other]] : other.start <= call.end ? [[], [other]] : [[]]))).some(
       (subset) => listOrders(subset.flat(), inTime).some(isLegal),
     )
+  const culprits: string[] = []
+  for (const [rank, call] of byEnd.entries()) {
+    if (!isCulprit(call, rank)) continue
+    culprits.push(call.name)
+    byEnd[rank] = { ...call, isUnchecked: true }
+  }
   const hasViews = (mustPrecede: MustPrecede) =>
     [0, 1, 2].every((row) =>
       listOrders(
@@ -127,16 +138,18 @@ function solveByDefinition(calls: readonly Call[]) {
     pram: hasCas ? null : hasViews(inRow),
     linearizations,
     sequentialOrders,
-    culprit: linearizations.count > 0 ? null : byEnd.find(isCulprit)?.name,
+    culprit: culprits[0] ?? null,
+    culprits: linearizations.count > 0 ? null : culprits,
   }
 }
 
 it('agrees with a brute-force reference on random histories', () => {
   for (let seed = 0; seed < Number(process.env['SEEDS'] ?? 60); seed++) {
     const calls = generateCalls(createSequentialRng(seed, 'history'))
-    const history = caseKind.parse(splitNotationLines(toText(calls)))
+    const ordersTies = seed % 3 === 0
+    const history = caseKind.parse(splitNotationLines(toText(calls) + (ordersTies ? '\nties ordered' : '')))
     const solution = caseKind.solve(history)
-    expect(solution.fields, toText(calls)).toEqual(solveByDefinition(calls))
+    expect(solution.fields, toText(calls)).toEqual(solveByDefinition(calls, ordersTies))
     expect(JSON.stringify(caseKind.explain(history, solution, {})), toText(calls)).not.toMatch(/undefined|gave up/)
   }
 })

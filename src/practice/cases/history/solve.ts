@@ -21,6 +21,7 @@ interface HistoryFields {
   readonly linearizations: TruncatedList<readonly string[]> | null
   readonly sequentialOrders: TruncatedList<readonly string[]> | null
   readonly culprit: string | null
+  readonly culprits: readonly string[] | null
 }
 
 /** The result of the search for one client's view: an order of its operations and all writes. */
@@ -33,7 +34,7 @@ export interface PerClientOrderResult {
 interface HistoryEvidence {
   readonly linearization?: OrderSearchResult | undefined
   readonly sequentialOrder?: OrderSearchResult | undefined
-  readonly culprit?: number | undefined
+  readonly culprits?: readonly number[] | undefined
   /** The views are searched only if the history is not known to be sequentially consistent. */
   readonly pramViews?: readonly PerClientOrderResult[] | undefined
   readonly causalViews?: readonly PerClientOrderResult[] | undefined
@@ -46,6 +47,8 @@ export interface NilFreeOperation extends HistoryOperation {
   readonly index: number
   readonly name: string
   readonly initial: string
+  /** Whether the operation precedes those that start at its end. */
+  readonly ordersTies: boolean
   /** The value that the key must have before the operation, and the value that the operation stores. */
   readonly needs: string | undefined
   readonly stores: string | undefined
@@ -58,11 +61,24 @@ export function replaceNilWithInitialValues(history: HistoryCase): Operations {
   return history.operations.map((operation, index) => {
     const { action, key } = operation
     const initial = getInitialValue(history, key)
-    const resolve = (text = NIL_VALUE) => (text === NIL_VALUE ? initial : text)
+    const isNilStored = history.operations.some(
+      (other) => other.key === key && other.value === NIL_VALUE && (other.action === 'write' || other.action === 'cas'),
+    )
+    const resolve = (text = NIL_VALUE) => (text === NIL_VALUE && !isNilStored ? initial : text)
     const [value, expected] = [resolve(operation.value), resolve(operation.expected)]
     const needs = action === 'read' ? value : action === 'cas' ? expected : undefined
     const stores = action === 'write' || action === 'cas' ? value : undefined
-    return { ...operation, value, expected, index, name: names[index] ?? '', initial, needs, stores }
+    return {
+      ...operation,
+      value,
+      expected,
+      index,
+      name: names[index] ?? '',
+      initial,
+      ordersTies: history.ties === 'ordered',
+      needs,
+      stores,
+    }
   })
 }
 
@@ -71,8 +87,14 @@ const toIndexes = (operations: Operations): number[] => operations.map(({ index 
 export const precedesInProgramOrder = (a: NilFreeOperation, b: NilFreeOperation): boolean =>
   a.client === b.client && a.index < b.index
 
+export const precedesInRealTime = (a: NilFreeOperation, b: NilFreeOperation): boolean =>
+  a.end < b.start || (a.ordersTies && a.end === b.start && a.start < b.end)
+
+/** An operation without a duration comes after the others with its end, if those precede it. */
+const getTieRank = ({ start, end, ordersTies }: NilFreeOperation): number => Number(ordersTies && start === end)
+
 export const sortHistoryByEnd = (operations: Operations): Operations =>
-  operations.toSorted((a, b) => (a.end === b.end ? 0 : a.end - b.end))
+  operations.toSorted((a, b) => (a.end === b.end ? getTieRank(a) - getTieRank(b) : a.end - b.end))
 
 /** Returns the other operations that store the value that `reader` needs. */
 export const findReadsFromCandidates = (operations: Operations, reader: NilFreeOperation): Operations =>
@@ -99,7 +121,9 @@ function createLegalOrderProblem(operations: Operations, keepsRealTime: boolean)
     items: toIndexes(operations),
     predecessors: operations.map((b) =>
       toBitMask(
-        toIndexes(operations.filter((a) => precedesInProgramOrder(a, b) || (keepsRealTime && a.end < b.start))),
+        toIndexes(
+          operations.filter((a) => precedesInProgramOrder(a, b) || (keepsRealTime && precedesInRealTime(a, b))),
+        ),
       ),
     ),
     start: keys.map((key) => encode(key, operations.find((operation) => operation.key === key)?.initial)),
@@ -111,34 +135,47 @@ function createLegalOrderProblem(operations: Operations, keepsRealTime: boolean)
   }
 }
 
-function findCulprit(
-  operations: Operations,
-  problem: OrderSearchProblem,
-  budget: OrderSearchBudget,
-): number | undefined {
+/**
+ * Takes the operations by their ends, and finds each one at whose end the history is not linearizable. The result of such
+ * an operation is then disregarded. If the search gives up, the list has the culprits so far.
+ */
+function findCulprits(operations: Operations, budget: OrderSearchBudget) {
   const sorted = sortHistoryByEnd(operations)
+  const list: number[] = []
+  let problem = createLegalOrderProblem(operations, true)
   for (const [rank, { index, end }] of sorted.entries()) {
     const optional = toIndexes(
       sorted.slice(rank + 1).filter((other) => other.stores !== undefined && other.start <= end),
     )
     const items = [...toIndexes(sorted.slice(0, rank + 1)), ...optional].toSorted((a, b) => a - b)
     const found = searchValidOrders({ ...problem, items, optional: toBitMask(optional) }, 'first', budget)
-    if (!found?.count) return found && index
+    if (!found) return { list, isComplete: false }
+    if (found.count > 0) continue
+    list.push(index)
+    const unchecked = operations.map((other) =>
+      list.includes(other.index) ? { ...other, action: 'write' as const, needs: undefined } : other,
+    )
+    problem = createLegalOrderProblem(unchecked, true)
   }
-  return undefined
+  return { list, isComplete: true }
 }
 
 const areAllFound = (views: readonly PerClientOrderResult[]): boolean => views.every(({ found }) => found.count > 0)
 
-/** Searches the view of each client that reads, and stops after the first client that has none. */
-function searchViews(operations: Operations, problem: OrderSearchProblem, budget: OrderSearchBudget) {
+/** Searches the view of each client that reads. With `first`, it stops after the first client that has none. */
+function searchViews(
+  operations: Operations,
+  problem: OrderSearchProblem,
+  budget: OrderSearchBudget,
+  failures: 'first' | 'all',
+) {
   const views: PerClientOrderResult[] = []
   for (const client of new Set(operations.filter(({ action }) => action === 'read').map((read) => read.client))) {
     const items = toIndexes(operations.filter((other) => other.client === client || other.action === 'write'))
     const found = searchValidOrders({ ...problem, items }, 'first', budget)
-    if (!found) return undefined
+    if (!found) return areAllFound(views) ? undefined : views
     views.push({ client, found })
-    if (found.count === 0) break
+    if (found.count === 0 && failures === 'first') break
   }
   return views
 }
@@ -159,7 +196,7 @@ function searchCausalViews(operations: Operations, problem: OrderSearchProblem, 
     const choice = reads[next]
     if (choice?.sources.some((source) => isInPast(source, choice.read))) return choose(next + 1, predecessors)
     budget.stepsLeft -= operations.length * (choice?.sources.length ?? 0)
-    const views = searchViews(operations, { ...problem, predecessors }, budget)
+    const views = searchViews(operations, { ...problem, predecessors }, budget, 'first')
     if (!views) return undefined
     if (!areAllFound(views)) return null
     if (!choice) return views
@@ -188,19 +225,27 @@ export function solveHistory(history: HistoryCase): HistorySolution {
   const names = getOperationNames(history)
   const undecided = { linearizable: null, sequential: null, causal: null, pram: null }
   if (names.length > MAX_SEARCHED_OPERATIONS) {
-    const fields = { operations: names, ...undecided, linearizations: null, sequentialOrders: null, culprit: null }
+    const fields = {
+      operations: names,
+      ...undecided,
+      linearizations: null,
+      sequentialOrders: null,
+      culprit: null,
+      culprits: null,
+    }
     return { fields, evidence: {}, hasGivenUp: true }
   }
   const createBudget = () => createOrderSearchBudget(names.length <= ALWAYS_DECIDED_OPERATIONS)
   const timed = history.isTimed ? findLegalOrders(history, true) : undefined
   const { operations, problem, first, orders } = findLegalOrders(history, false)
   const linearizable = timed?.first ? timed.first.count > 0 : null
-  const culprit = timed && linearizable === false ? findCulprit(operations, timed.problem, createBudget()) : undefined
+  const culprits = linearizable === false ? findCulprits(operations, createBudget()) : undefined
+  const culpritNames = culprits?.list.map((index) => names[index] ?? '') ?? []
   const sequentialOrder = first ?? (linearizable ? timed?.first : undefined)
   const sequential = sequentialOrder ? sequentialOrder.count > 0 : null
 
   const hasCas = operations.some(({ action }) => action === 'cas' || action === 'failed-cas')
-  const pramViews = hasCas || sequential ? undefined : searchViews(operations, problem, createBudget())
+  const pramViews = hasCas || sequential ? undefined : searchViews(operations, problem, createBudget(), 'all')
   const pram = hasCas ? null : sequential || (pramViews ? areAllFound(pramViews) : null)
   const causalViews = pram && !sequential ? searchCausalViews(operations, problem, createBudget()) : undefined
   const causal = pram && (sequential || (causalViews === undefined ? null : causalViews !== null))
@@ -214,19 +259,16 @@ export function solveHistory(history: HistoryCase): HistorySolution {
       pram,
       linearizations: timed?.orders ?? null,
       sequentialOrders: orders,
-      culprit: culprit === undefined ? null : (names[culprit] ?? null),
+      culprit: culpritNames[0] ?? null,
+      culprits: culprits?.isComplete ? culpritNames : null,
     },
     evidence: {
       linearization: timed?.first,
       sequentialOrder,
-      culprit,
+      culprits: culprits?.list,
       pramViews,
       causalViews: causalViews ?? undefined,
     },
-    hasGivenUp:
-      !orders ||
-      timed?.orders === null ||
-      (linearizable === false && culprit === undefined) ||
-      (!hasCas && causal === null),
+    hasGivenUp: !orders || timed?.orders === null || culprits?.isComplete === false || (!hasCas && causal === null),
   }
 }

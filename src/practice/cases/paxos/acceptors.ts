@@ -15,7 +15,7 @@ export interface PaxosAcceptor {
 export interface PaxosRequest {
   readonly phase: 'prepare' | 'accept' | 'propose'
   readonly n: ProposalNumber
-  /** The proposer's own value. */
+  /** The value as it is written. See `PaxosCase.values`. */
   readonly value: string | null
   readonly to: readonly string[]
   readonly line: number
@@ -25,6 +25,8 @@ export interface PaxosCase {
   readonly acceptors: readonly PaxosAcceptor[]
   readonly steps: readonly PaxosRequest[]
   readonly questions: readonly PaxosRequest[]
+  /** Whether the value of an `accept` step is the proposer's `own` value (the default), or is `sent` in any case. */
+  readonly values?: 'own' | 'sent' | undefined
 }
 
 function splitNumber(n: ProposalNumber): readonly [bigint, bigint] {
@@ -45,15 +47,29 @@ export const formatNumberedProposal = ([n, value]: NumberedProposal): string => 
 export const wouldAcceptorPromise = ({ promised }: PaxosAcceptor, n: ProposalNumber): boolean =>
   promised === null || compareProposalNumbers(n, promised) > 0
 
-/** Returns the first acceptor with the highest-numbered accepted proposal, if any has accepted one. */
-export const findAcceptorWithHighestProposal = (acceptors: readonly PaxosAcceptor[]): PaxosAcceptor | undefined =>
-  acceptors.reduce<PaxosAcceptor | undefined>(
-    (best, next) =>
-      next.accepted && (!best?.accepted || compareProposalNumbers(next.accepted[0], best.accepted[0]) > 0)
-        ? next
-        : best,
-    undefined,
-  )
+export const wouldAcceptorAccept = ({ promised }: PaxosAcceptor, n: ProposalNumber): boolean =>
+  compareProposalNumbers(n, promised ?? n) >= 0
+
+/**
+ * Returns the acceptors that have accepted a proposal, the highest-numbered first. If a number was used for several
+ * values, the `preferred` value comes first.
+ */
+export const sortByAcceptedProposal = (
+  acceptors: readonly PaxosAcceptor[],
+  preferred: string | null,
+): PaxosAcceptor[] =>
+  acceptors
+    .filter(({ accepted }) => accepted)
+    .toSorted(
+      ({ accepted: a }, { accepted: b }) =>
+        compareProposalNumbers(b?.[0] ?? '0', a?.[0] ?? '0') ||
+        Number(b?.[1] === preferred) - Number(a?.[1] === preferred),
+    )
+
+export const findAcceptorWithHighestProposal = (
+  acceptors: readonly PaxosAcceptor[],
+  preferred: string | null = null,
+): PaxosAcceptor | undefined => sortByAcceptedProposal(acceptors, preferred)[0]
 
 /** The replies to one Prepare or Accept. Its acceptors are in their state before that request. */
 export interface PaxosStepResult {
@@ -61,6 +77,10 @@ export interface PaxosStepResult {
   readonly value: string | null
   /** The promises from which this step took its value. Absent if the number already had a value. */
   readonly promises: readonly PaxosAcceptor[] | undefined
+  /** The value that the rules require, if the step sends another one. */
+  readonly required: string | undefined
+  /** Whether this step completes a majority for its proposal. */
+  readonly isChoice: boolean
   readonly ok: readonly PaxosAcceptor[]
   readonly refused: readonly PaxosAcceptor[]
   readonly chosen: readonly string[]
@@ -81,59 +101,71 @@ function pickValue({ n, value, line }: PaxosRequest, promises: readonly PaxosAcc
       `Add an earlier 'prepare ${n}' step in which a majority promises.`,
     )
   }
-  const picked = findAcceptorWithHighestProposal(promises)?.accepted?.[1] ?? value
+  const picked = findAcceptorWithHighestProposal(promises, value)?.accepted?.[1] ?? value
   if (picked !== null) return picked
   const message = `No promise for proposal ${n} reports a value.`
   throw new NotationError(line, 'missing', message, `Add the proposer’s own value, as in 'accept ${n} red'.`)
 }
 
 /** Applies the steps to the acceptors. Throws `NotationError` if an `accept` step has no value to send. */
-export function applyPaxosSteps({ acceptors: initial, steps }: Omit<PaxosCase, 'questions'>) {
+export function applyPaxosSteps({ acceptors: initial, steps, values }: Omit<PaxosCase, 'questions'>) {
   const majority = getMajoritySize(initial.length)
   const acceptors = new Map(initial.map((acceptor) => [acceptor.name, acceptor]))
   const proposals = new Map<string, ProposalRecord>()
+  /** For each number: its first proposal, and the own value that the proposer had at that time. */
+  const firstUses = new Map<string, { proposal: NumberedProposal; own: string | null }>()
   const promisesByKey = new Map<string, readonly PaxosAcceptor[]>()
   const choices = new Set<ProposalRecord>()
   const getChosen = () => [...new Set(Array.from(choices, ({ proposal }) => proposal[1]))]
 
-  function record(proposal: NumberedProposal, by: readonly PaxosAcceptor[]): void {
+  /** Returns whether the proposal has just reached a majority. */
+  function record(proposal: NumberedProposal, by: readonly PaxosAcceptor[], own: string | null): boolean {
     const key = normalizeProposalNumber(proposal[0])
-    const entry = proposals.get(key) ?? { proposal, acceptedBy: new Set() }
-    proposals.set(key, entry)
+    if (!firstUses.has(key)) firstUses.set(key, { proposal, own })
+    const entry = proposals.get(`${key} ${proposal[1]}`) ?? { proposal, acceptedBy: new Set() }
+    proposals.set(`${key} ${proposal[1]}`, entry)
     for (const { name } of by) entry.acceptedBy.add(name)
-    if (entry.acceptedBy.size >= majority) choices.add(entry)
+    if (entry.acceptedBy.size < majority || choices.has(entry)) return false
+    choices.add(entry)
+    return true
   }
 
-  for (const acceptor of initial) if (acceptor.accepted) record(acceptor.accepted, [acceptor])
+  for (const acceptor of initial) if (acceptor.accepted) record(acceptor.accepted, [acceptor], null)
   const results = steps.map((request): PaxosStepResult => {
-    const { phase, n, to } = request
+    const { phase, n, to, value: written } = request
     const key = normalizeProposalNumber(n)
     const earlier = promisesByKey.get(key) ?? []
-    const known = proposals.get(key)?.proposal[1]
-    const value = phase === 'prepare' ? null : (known ?? pickValue(request, earlier, majority))
+    const first = firstUses.get(key)
+    const legal = phase === 'prepare' ? null : (first?.proposal[1] ?? pickValue(request, earlier, majority))
+    // A proposer has one own value, so another value for the same number can only be meant to be sent.
+    const isSentAsWritten = values === 'sent' || (first !== undefined && written !== first.own)
+    const value = isSentAsWritten ? (written ?? legal) : legal
     const recipients = to.flatMap((name) => acceptors.get(name) ?? [])
     const agrees = (acceptor: PaxosAcceptor) =>
-      value === null ? wouldAcceptorPromise(acceptor, n) : compareProposalNumbers(n, acceptor.promised ?? n) >= 0
+      (value === null ? wouldAcceptorPromise : wouldAcceptorAccept)(acceptor, n)
     const ok = recipients.filter(agrees)
     for (const { name, accepted } of ok)
       acceptors.set(name, { name, promised: n, accepted: value === null ? accepted : [n, value] })
     if (value === null) promisesByKey.set(key, [...earlier, ...ok])
-    else record([n, value], ok)
-    const promises = value !== null && known === undefined ? earlier : undefined
+    const isChoice = value !== null && record([n, value], ok, written)
     return {
       request,
       value,
-      promises,
+      promises: value !== null && !first ? earlier : undefined,
+      required: legal !== null && legal !== value ? legal : undefined,
+      isChoice,
       ok,
       refused: recipients.filter((acceptor) => !agrees(acceptor)),
       chosen: getChosen(),
     }
   })
+  const toFact = ({ proposal, acceptedBy }: ProposalRecord) => ({ proposal, acceptedBy: [...acceptedBy] })
   return {
     results,
     final: [...acceptors.values()],
-    proposals: Array.from(proposals.values(), ({ proposal }) => proposal),
-    choices: Array.from(choices, ({ proposal, acceptedBy }) => ({ proposal, acceptedBy: [...acceptedBy] })),
+    firstProposals: Array.from(firstUses.values(), ({ proposal }) => proposal),
+    proposals: Array.from(proposals.values(), toFact),
+    choices: Array.from(choices, toFact),
     chosen: getChosen(),
   }
 }

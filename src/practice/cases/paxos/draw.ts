@@ -73,19 +73,26 @@ export function drawBoxTable(
 }
 
 function describeRequest({ phase, n, value }: PaxosRequest, position: number): string {
-  const ownValue = value === null ? '' : `, own value ${value}`
+  const ownValue = value === null ? '' : `, ${phase === 'propose' ? 'own ' : ''}value ${value}`
   return phase === 'propose'
     ? `Question: proposal ${n}${ownValue}`
     : `${position + 1}. ${phase === 'prepare' ? 'Prepare' : 'Accept'} ${n}${ownValue}`
 }
 
 function getAnswerParagraphs({
-  fields: { proposals, chosen },
+  fields: { proposals, chosen, assumesState },
   evidence: { results },
 }: PaxosSolution): PracticeFigureNote[] {
-  const steps = results.map((result, position) => ({
-    text: `${position + 1}. ${formatPrepareOrAccept(result)}: ${summarizePaxosReplies(result)}.`,
-  }))
+  const steps = results.map((result, position) => {
+    const { request, value, required } = result
+    const remark =
+      required !== undefined
+        ? ` This breaks a rule: the value must be ${required}.`
+        : (request.value ?? value) === value
+          ? ''
+          : ` Sending ${request.value} would break a rule.`
+    return { text: `${position + 1}. ${formatPrepareOrAccept(result)}: ${summarizePaxosReplies(result)}.${remark}` }
+  })
   const questions = proposals.flatMap(({ n, byQuorum }) => {
     if (!byQuorum) return { text: `Proposal ${n} has too many quorums to list.` }
     return Array.from(
@@ -97,7 +104,7 @@ function getAnswerParagraphs({
           .join(', ')
         const rest = group.length > MAX_LISTED_QUORUMS ? ` and ${group.length - MAX_LISTED_QUORUMS} more` : ''
         return {
-          text: `Proposal ${n} ${value === null ? 'is refused' : `has the value ${value}`} with: ${listed}${rest}.`,
+          text: `If it starts now, proposal ${n} ${value === null ? 'is refused' : `has the value ${value}`} with: ${listed}${rest}.`,
         }
       },
     )
@@ -105,8 +112,8 @@ function getAnswerParagraphs({
   const choice: PracticeFigureNote =
     chosen.length === 0
       ? { text: 'The case shows no chosen value.', isBold: true }
-      : { text: `Chosen: ${chosen.join(', ')}.`, isBold: true, tone: 'right' }
-  return [...steps, choice, ...questions]
+      : { text: `Chosen${assumesState ? ', if the given state can occur' : ''}: ${chosen.join(', ')}.`, isBold: true }
+  return [{ text: 'This is one run. It does not decide what is possible.' }, ...steps, choice, ...questions]
 }
 
 type StyleTarget = (id: string, label: string, isDraggable: boolean) => LabelledBoxStyle

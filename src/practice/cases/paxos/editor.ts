@@ -7,6 +7,7 @@ import type {
 } from '../case-kind.ts'
 import { explainUnsupportedServers } from '../servers.ts'
 import { NotationError, editNotationLines, splitNotationLines } from '../notation.ts'
+import { writeSetting } from '../settings.ts'
 import { applyPaxosSteps, compareProposalNumbers, normalizeProposalNumber } from './acceptors.ts'
 import type { NumberedProposal, PaxosAcceptor, PaxosCase, PaxosRequest, ProposalNumber } from './acceptors.ts'
 import {
@@ -14,6 +15,7 @@ import {
   serializePaxosAcceptor,
   serializePaxosRequest,
   parsePaxosLine,
+  paxosValueConventions,
   splitPaxosWords,
 } from './notation.ts'
 import { toProposalScenario } from './scenario.ts'
@@ -173,6 +175,7 @@ function applyPaxosAction(
     case 'control':
       if (action.id.startsWith('add-')) return tryEdit(text, [], [getLineToAdd(parsed, action.id.slice('add-'.length))])
       if (action.id === 'quorum') return { view: { ...view, quorum: action.value ?? '' } }
+      if (action.id === 'values') return tryEdit(writeSetting(text, 'values', action.value), [])
       if (action.id === 'value') return changeValue(text, parsed, target, action.value ?? '')
       return changeNumber(text, parsed, target, action.id === 'raise-number' ? 1 : -1)
     case 'tap': {
@@ -219,10 +222,17 @@ function getPaxosControls(parsed: PaxosCase, view: WorksheetViewState): Workshee
   const { part, acceptor, request } = findPart(parsed, view['selected'])
   if (request ?? (acceptor && part !== 'acceptor'))
     controls.push({ id: 'lower-number', label: 'Lower number' }, { id: 'raise-number', label: 'Raise number' })
-  const { final, proposals } = applyPaxosSteps(parsed)
+  const { final, proposals, results } = applyPaxosSteps(parsed)
+  if (parsed.values ?? results.some((step) => (step.request.value ?? step.value) !== step.value))
+    controls.push({
+      id: 'values',
+      label: 'Value of an Accept',
+      options: paxosValueConventions,
+      value: parsed.values ?? 'own',
+    })
   if (request ? request.phase !== 'prepare' : part === 'accepted' && acceptor?.accepted) {
     const value = (request ? request.value : acceptor?.accepted?.[1]) ?? ''
-    const values = new Set([DEFAULT_VALUE, 'green', 'blue', ...proposals.map((proposal) => proposal[1]), value])
+    const values = new Set([DEFAULT_VALUE, 'green', 'blue', ...proposals.map(({ proposal }) => proposal[1]), value])
     controls.push({
       id: 'value',
       label: 'Value',
@@ -267,7 +277,8 @@ export const caseEditor: WorksheetEditor<PaxosCase, PaxosSolution> = {
       'accept 6 green -> C',
       'C receives Accept. The proposer uses its own value, green, only if no promise reported one.',
     ],
-    ['propose 7 green', 'Asks which value proposal 7 must have after the steps, for each quorum.'],
+    ['values sent', 'Each Accept carries the value as written, even if that breaks a rule. The default is own.'],
+    ['propose 7 green', 'Asks which value proposal 7 must have if it starts after the steps, for each quorum.'],
   ],
   gestureHints: [
     'Select a cell or a step to change its number or value.',
@@ -276,13 +287,15 @@ export const caseEditor: WorksheetEditor<PaxosCase, PaxosSolution> = {
   ],
   getControls: getPaxosControls,
   applyAction: (text, parsed, action, { view }) => applyPaxosAction(text, parsed, action, view),
-  toScenario(parsed, { evidence: { final }, hasGivenUp }, view) {
+  toScenario(parsed, { evidence: { final, proposals, firstProposals }, hasGivenUp }, view) {
+    if (proposals.length > firstProposals.length)
+      return 'In a run, a number has one value. Give each value its own number.'
     const unfit = explainUnsupportedServers(final.map(({ name }) => name))
     if (unfit !== undefined || hasGivenUp) return unfit ?? 'This case has too many quorums for a run.'
     const { question, chosen } = getRunChoice(parsed, final, view)
     if (!question)
       return "A run plays a proposal from the state after the steps. Add a question such as 'propose 7 green'."
-    if (!chosen) return `No quorum would promise proposal ${question.n}. Raise its number.`
+    if (!chosen) return `No quorum would promise proposal ${question.n} now. Raise its number.`
     if (!canRunNumbers([question.n, ...getNumbers({ acceptors: final, steps: [], questions: [] })]))
       return 'A run needs positive proposal numbers that keep their order as decimals, such as 7 or 3.1.'
     const value = question.value ?? chosen[1] ?? ''

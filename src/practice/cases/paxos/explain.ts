@@ -1,24 +1,34 @@
-import { joinWithAnd } from '../../../lib/format-text.ts'
+import { countWithNoun, joinWithAnd } from '../../../lib/format-text.ts'
 import { MAX_LISTED_SOLUTIONS } from '../case-kind.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
 import {
   toAcceptorTableRow,
   findAcceptorWithHighestProposal,
   formatNumberedProposal,
+  compareProposalNumbers,
+  wouldAcceptorAccept,
   wouldAcceptorPromise,
 } from './acceptors.ts'
-import type { PaxosAcceptor, PaxosCase, PaxosRequest, PaxosStepResult } from './acceptors.ts'
+import type { PaxosAcceptor, PaxosCase, PaxosRequest, PaxosStepResult, ProposalNumber } from './acceptors.ts'
 import type { PaxosSolution } from './solve.ts'
 
 const listAcceptors = (acceptors: readonly PaxosAcceptor[]): string => joinWithAnd(acceptors.map(({ name }) => name))
 
 /** Says how a proposer picks its value from the promises of these acceptors. */
 export function explainProposedValue(promises: readonly PaxosAcceptor[], ownValue: string | null): string {
-  const highest = findAcceptorWithHighestProposal(promises)
+  const highest = findAcceptorWithHighestProposal(promises, ownValue)
   const source = `${promises.length === 1 ? 'promise' : 'promises'} of ${listAcceptors(promises)}`
   if (!highest?.accepted)
     return `There is no accepted proposal in the ${source}, so the proposer uses its own value, ${ownValue}.`
   const { name, accepted } = highest
+  const rival = promises.find(
+    (other) =>
+      other.accepted &&
+      other.accepted[1] !== accepted[1] &&
+      compareProposalNumbers(other.accepted[0], accepted[0]) === 0,
+  )
+  if (rival?.accepted)
+    return `In the ${source}, the highest number ${accepted[0]} has both ${accepted[1]} and ${rival.accepted[1]}. The proposer may use either value, and here it uses ${accepted[1]}.`
   return `The highest-numbered accepted proposal in the ${source} is ${name}’s ${formatNumberedProposal(accepted)}, so the proposer must use ${accepted[1]}.`
 }
 
@@ -35,8 +45,14 @@ export function summarizePaxosReplies({ request: { phase }, ok, refused }: Paxos
 export const formatPrepareOrAccept = ({ request: { n }, value }: PaxosStepResult): string =>
   value === null ? `Prepare(${n})` : `Accept(${n}, ${value})`
 
-function explainStep(result: PaxosStepResult, position: number, results: readonly PaxosStepResult[]): WorksheetAnswer {
-  const { request, value, promises, ok, refused } = result
+/** Says which value the rules require in an Accept. */
+const explainRequiredValue = ({ request, value, required, promises }: PaxosStepResult): string =>
+  promises
+    ? explainProposedValue(promises, request.value)
+    : `Proposal ${request.n} already has the value ${required ?? value}, and a number must never be used for another value.`
+
+function explainStep(result: PaxosStepResult, position: number): WorksheetAnswer {
+  const { request, value, required, isChoice, ok, refused } = result
   const { n } = request
   const describePromise = ({ name, promised }: PaxosAcceptor, isOk: boolean) => {
     if (promised === null) return `${name} has promised nothing`
@@ -44,29 +60,69 @@ function explainStep(result: PaxosStepResult, position: number, results: readonl
       value === null ? (isOk ? 'lower than' : 'not lower than') : isOk ? 'not higher than' : 'higher than'
     return `${name} has promised ${promised}, which is ${relation} ${n}`
   }
-  const describeReport = ({ accepted }: PaxosAcceptor) =>
-    value === null
-      ? `promises and reports ${accepted ? formatNumberedProposal(accepted) : 'no accepted proposal'}`
-      : 'accepts'
-  const isNewChoice = position > 0 && result.chosen.length > (results[position - 1]?.chosen.length ?? 0)
+  const describeReport = ({ promised, accepted }: PaxosAcceptor) => {
+    if (value === null)
+      return `promises ${n} and reports ${accepted ? formatNumberedProposal(accepted) : 'no accepted proposal'}`
+    const isReplaced = accepted && (accepted[1] !== value || compareProposalNumbers(accepted[0], n) !== 0)
+    const isRaised = promised === null || compareProposalNumbers(promised, n) < 0
+    return `accepts${isReplaced ? ` the proposal in place of ${formatNumberedProposal(accepted)}` : ''}${isRaised ? `. Accepting also raises its promise to ${n}` : ''}`
+  }
   const sentences = [
-    ...(value === null
-      ? []
-      : [
-          promises
-            ? explainProposedValue(promises, request.value)
-            : `Proposal ${n} already has the value ${value}, and keeps it.`,
-        ]),
+    ...(value === null ? [] : [explainRequiredValue(result)]),
+    ...(required === undefined ? [] : [`The proposer breaks that rule and sends ${value}.`]),
     ...ok.map((acceptor) => `${describePromise(acceptor, true)}, so it ${describeReport(acceptor)}.`),
     ...refused.map((acceptor) => `${describePromise(acceptor, false)}, so it refuses.`),
-    ...(isNewChoice ? [`A majority has now accepted proposal ${n}, so ${value} is chosen.`] : []),
+    ...(isChoice ? [`A majority has now accepted (${n}, ${value}), so ${value} is chosen.`] : []),
   ]
   const statement = `Step ${position + 1}, ${formatPrepareOrAccept(result)}: ${summarizePaxosReplies(result)}`
   return { statement, reason: sentences.join(' ') || 'Nothing changes.' }
 }
 
+/** Shows how delayed copies of the Accepts of a reused number get two values chosen, if they still can. */
+function explainSecondChoice(n: ProposalNumber, { fields, evidence }: PaxosSolution): string {
+  const willing = evidence.final.filter((acceptor) => wouldAcceptorAccept(acceptor, n)).map(({ name }) => name)
+  const completions = evidence.proposals.flatMap(({ proposal, acceptedBy }) => {
+    const lacking = Math.max(0, fields.majority - acceptedBy.length)
+    const more = willing.filter((name) => !acceptedBy.includes(name)).slice(0, lacking)
+    return compareProposalNumbers(proposal[0], n) === 0 && more.length === lacking ? [{ proposal, more }] : []
+  })
+  if (completions.length < 2 || fields.chosen.length > 1) return 'Without that rule, two values can be chosen.'
+  const pair = completions.slice(0, 2)
+  const deliveries = pair
+    .filter(({ more }) => more.length > 0)
+    .map(({ proposal, more }) => `a delayed Accept${formatNumberedProposal(proposal)} reaches ${joinWithAnd(more)}`)
+  return `That is not safe. If ${joinWithAnd(deliveries)} after the last step, both ${joinWithAnd(pair.map(({ proposal }) => proposal[1]))} are chosen.`
+}
+
+/** Reports each step whose written value the rules do not allow. */
+const explainWrittenValues = (solution: PaxosSolution): WorksheetAnswer[] =>
+  solution.evidence.results.flatMap((result, position): WorksheetAnswer[] => {
+    const { request, value, required, promises } = result
+    const [step, { n, value: written }] = [`step ${position + 1}`, request]
+    if (required !== undefined) {
+      const action = promises ? `sends ${value} instead of ${required}` : `uses the number ${n} again, for ${value}`
+      const reason = `${explainRequiredValue(result)}${promises ? '' : ` ${explainSecondChoice(n, solution)}`}`
+      return [{ statement: `The proposer breaks a rule in ${step}: it ${action}`, verdict: 'no', reason }]
+    }
+    if (written === null || written === value) return []
+    const reason = `${explainRequiredValue(result)} The worksheet reads ${written} as the value that the proposer wants, so this run continues with ${value}. To send ${written} anyway, write the line 'values sent'.`
+    return [{ statement: `Accept(${n}, ${written}) in ${step} would break a rule: the value must be ${value}`, reason }]
+  })
+
+function explainScope({ fields: { assumesState }, evidence: { final } }: PaxosSolution): WorksheetAnswer {
+  const run = `It assumes exactly ${countWithNoun(final.length, 'acceptor')}, and that no messages arrive except those of the steps and questions.`
+  return assumesState
+    ? {
+        statement:
+          'The worksheet follows one run. It does not decide whether the given state can occur, or what else is possible',
+        verdict: 'undecided',
+        reason: `It starts from the rows without checking that Paxos can reach them. ${run}`,
+      }
+    : { statement: 'The worksheet follows one run. It does not decide what else is possible', reason: run }
+}
+
 function explainChoice({
-  fields: { majority },
+  fields: { majority, assumesState, violations },
   evidence: { choices, chosen, final },
 }: PaxosSolution): WorksheetAnswer[] {
   const share = `${majority} of ${final.length}`
@@ -79,12 +135,15 @@ function explainChoice({
       .filter(({ proposal }) => proposal[1] === value)
       .map(({ proposal, acceptedBy }) => `${joinWithAnd(acceptedBy)} accepted ${formatNumberedProposal(proposal)}.`)
     return {
-      statement: `The value ${value} is chosen`,
-      verdict: 'yes',
+      statement: assumesState ? `If the given state can occur, ${value} is chosen` : `The value ${value} is chosen`,
+      ...(!assumesState && violations.length === 0 && { verdict: 'yes' }),
       reason: `${facts.join(' ')} A majority is ${share}.`,
     }
   })
-  const reason = 'Paxos never chooses two values, so it cannot reach the state in the rows.'
+  const reason =
+    violations.length > 0
+      ? 'More than one value is chosen in this run, in which a proposer breaks a rule.'
+      : 'Paxos never chooses two values, so it cannot reach the state in the rows.'
   return chosen.length === 1 ? answers : [...answers, { statement: 'Agreement is violated', verdict: 'no', reason }]
 }
 
@@ -93,7 +152,7 @@ function explainQuestion(
   position: number,
   { fields, evidence: { final } }: PaxosSolution,
 ): WorksheetAnswerSection {
-  const title = `Proposal ${n}`
+  const title = `Proposal ${n}, if it starts now`
   const { byQuorum, values } = fields.proposals[position] ?? {}
   if (!byQuorum || !values)
     return {
@@ -115,26 +174,28 @@ function explainQuestion(
       own,
     )
     return {
-      statement: `Proposal ${n} has the value ${value} with ${matching.length} of ${quorums.length} quorums`,
+      statement: `If it starts now, proposal ${n} has the value ${value} with ${matching.length} of ${quorums.length} quorums`,
       reason: example,
     }
   })
   const refusers = final.filter((acceptor) => !wouldAcceptorPromise(acceptor, n))
   if (refusers.length > 0) {
     const facts = joinWithAnd(refusers.map(({ name, promised }) => `${name} has promised ${promised}`))
-    const statement =
-      values.length === 0
-        ? `Proposal ${n} cannot get a majority of promises`
-        : `Prepare(${n}) is refused by ${listAcceptors(refusers)}`
     answers.push({
-      statement,
-      verdict: 'no',
+      statement: `If Prepare(${n}) is sent now, it is refused by ${listAcceptors(refusers)}${values.length === 0 ? ' and gets no majority' : ''}`,
       reason: `${facts}. An acceptor promises only if the new number is higher.`,
     })
+    const willing = final.filter((acceptor) => wouldAcceptorAccept(acceptor, n))
+    if (willing.length > 0)
+      answers.push({
+        statement: `If proposal ${n} got its promises earlier, ${listAcceptors(willing)} can still accept it`,
+        verdict: 'undecided',
+        reason: `An acceptor accepts a delayed Accept unless it has promised a higher number. The worksheet does not decide whether proposal ${n} can have got its promises earlier, or which value it then has.`,
+      })
   }
   if (own !== null && values.length > 0 && !values.includes(own)) {
-    const reason = 'In every quorum that promises, the highest-numbered accepted proposal has another value.'
-    answers.push({ statement: `Proposal ${n} cannot have the proposer’s own value, ${own}`, verdict: 'no', reason })
+    const reason = `In every quorum that promises now, the highest-numbered accepted proposal has another value. The worksheet does not decide whether an acceptor can accept ${own} in another run.`
+    answers.push({ statement: `If it starts now, proposal ${n} does not use the proposer’s own value, ${own}`, reason })
   }
   const rows = quorums.slice(0, MAX_LISTED_SOLUTIONS).map(([quorum, value]) => [quorum, value ?? '(refused)'])
   return {
@@ -155,6 +216,7 @@ export function explainPaxosCase(
   const table = [['Acceptor', 'Promised at the end', 'Accepted at the end'], ...final.map(toAcceptorTableRow)]
   return [
     ...(selected.length > 0 ? [{ title: 'Selected step', answers: selected }] : []),
+    { title: 'This run', answers: [explainScope(solution), ...explainWrittenValues(solution)] },
     ...(steps.length > 0 ? [{ title: 'Steps', answers: steps, table }] : []),
     { title: 'Chosen value', answers: explainChoice(solution) },
     ...parsed.questions.map((question, position) => explainQuestion(question, position, solution)),

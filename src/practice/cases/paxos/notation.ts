@@ -1,6 +1,7 @@
 import { getMajoritySize } from '../quorums.ts'
 import { NOTATION_NAME_PATTERN, NotationError, parseNotationLine } from '../notation.ts'
 import type { NotationLine, NotationSource } from '../notation.ts'
+import { formatSetting, readConvention } from '../settings.ts'
 import {
   applyPaxosSteps,
   compareProposalNumbers,
@@ -19,8 +20,13 @@ const EXAMPLES = {
   propose: 'propose 7 green',
 }
 
+export const paxosValueConventions = [
+  { value: 'own', label: 'Send the value that Paxos requires' },
+  { value: 'sent', label: 'Send the value as written' },
+] as const
+
 export const parsePaxosLine = (line: NotationLine) =>
-  parseNotationLine(line, ['acceptors', 'prepare', 'accept', 'propose'])
+  parseNotationLine(line, ['acceptors', 'prepare', 'accept', 'propose', 'values'])
 
 export const splitPaxosWords = (text: string): string[] => text.split(/[\s,;:=()[\]{}⟨⟩]/).filter((word) => word !== '')
 
@@ -97,7 +103,7 @@ export function parsePaxosCase({ kindLine, lines }: NotationSource): PaxosCase {
         if (!NAME.test(name)) failSyntax(line, `'${name}' is not a name.`, 'acceptors')
         declared.set(name, declared.get(name))
       }
-    } else requests.push(readRequest(line, statement.keyword, statement.rest))
+    } else if (statement.keyword !== 'values') requests.push(readRequest(line, statement.keyword, statement.rest))
   }
   if (declared.size === 0)
     throw new NotationError(
@@ -122,7 +128,8 @@ export function parsePaxosCase({ kindLine, lines }: NotationSource): PaxosCase {
       return { ...step, to: [...declared.keys()].filter((name) => recipients.has(name)) }
     })
   const questions = requests.filter(({ phase }) => phase === 'propose')
-  const { final } = applyPaxosSteps({ acceptors, steps })
+  const parsed = { acceptors, steps, questions, values: readConvention(lines, 'values', paxosValueConventions) }
+  const { final } = applyPaxosSteps(parsed)
   for (const { n, value, line } of questions) {
     if (
       value === null &&
@@ -136,7 +143,7 @@ export function parsePaxosCase({ kindLine, lines }: NotationSource): PaxosCase {
         `Write it like 'propose ${n} red'.`,
       )
   }
-  return { acceptors, steps, questions }
+  return parsed
 }
 
 export function serializePaxosAcceptor({ name, promised, accepted }: PaxosAcceptor): string {
@@ -150,7 +157,11 @@ export function serializePaxosAcceptor({ name, promised, accepted }: PaxosAccept
 export const serializePaxosRequest = ({ phase, n, value, to }: Omit<PaxosRequest, 'line'>): string =>
   [phase, n, ...(value === null ? [] : [value]), ...(phase === 'propose' ? [] : ['->', ...to])].join(' ')
 
-export const serializePaxosCase = ({ acceptors, steps, questions }: PaxosCase): string =>
-  ['paxos', ...acceptors.map(serializePaxosAcceptor), ...[...steps, ...questions].map(serializePaxosRequest), ''].join(
-    '\n',
-  )
+export const serializePaxosCase = ({ acceptors, steps, questions, values }: PaxosCase): string =>
+  [
+    'paxos',
+    ...formatSetting('values', values),
+    ...acceptors.map(serializePaxosAcceptor),
+    ...[...steps, ...questions].map(serializePaxosRequest),
+    '',
+  ].join('\n')

@@ -26,14 +26,15 @@ function generateCase(seed: number) {
     n = isPrepare ? random.integer(2, 6) : random.chance(0.8) ? n : random.integer(0, 6)
     return { isPrepare, n, own: random.pick(VALUES), to: names.filter(() => random.chance(0.8)) }
   })
-  return { names, rowValues, rows, steps, question: random.integer(4, 7) }
+  return { names, rowValues, rows, steps, question: random.integer(4, 7), isSent: random.chance(0.3) }
 }
 
 type Case = ReturnType<typeof generateCase>
 
-const toText = ({ names, rowValues, rows, steps, question }: Case): string =>
+const toText = ({ names, rowValues, rows, steps, question, isSent }: Case): string =>
   [
     'paxos',
+    `values ${isSent ? 'sent' : 'own'}`,
     `propose ${NUMBERS[question]} own`,
     ...steps.map(
       ({ isPrepare, n, own, to }) =>
@@ -45,38 +46,57 @@ const toText = ({ names, rowValues, rows, steps, question }: Case): string =>
     ),
   ].join('\n')
 
-function solveByDefinition({ names, rowValues, rows, steps, question }: Case) {
+type Proposal = readonly [n: number, value: string]
+
+function solveByDefinition({ names, rowValues, rows, steps, question, isSent }: Case) {
   const majority = Math.ceil((names.length + 1) / 2)
-  const states = rows.map((row, at) => ({ ...row, name: names[at] ?? '', history: [row.accepted] }))
+  const states = rows.map(({ promised, accepted }, at) => {
+    const history: Proposal[] = accepted < 0 ? [] : [[accepted, rowValues[accepted] ?? '']]
+    return { promised, name: names[at] ?? '', history }
+  })
   const values = rowValues.map((value, n) => (rows.some(({ accepted }) => accepted === n) ? value : undefined))
-  const reports = NUMBERS.map((): number[] => [])
-  const chosenBy: number[] = []
+  const firstOwn = new Map<number, string>()
+  const reports = NUMBERS.map((): (Proposal | undefined)[] => [])
+  /** Picks a value with the highest number: the proposer's own if possible, and otherwise the first. */
+  function pick(reported: readonly (Proposal | undefined)[], own: string): string {
+    const highest = Math.max(...reported.map((proposal) => proposal?.[0] ?? -1))
+    const allowed = reported.flatMap((proposal) => (proposal?.[0] === highest ? [proposal[1]] : []))
+    return allowed.includes(own) ? own : (allowed[0] ?? own)
+  }
+  const choices: Proposal[] = []
   function updateChosen() {
-    for (const n of NUMBERS.keys())
-      if (!chosenBy.includes(n) && states.filter(({ history }) => history.includes(n)).length >= majority)
-        chosenBy.push(n)
-    return [...new Set(chosenBy.map((n) => values[n]))]
+    for (const proposal of states.flatMap(({ history }) => history)) {
+      const isIn = (list: readonly Proposal[]) => list.some((other) => String(other) === String(proposal))
+      if (!isIn(choices) && states.filter(({ history }) => isIn(history)).length >= majority) choices.push(proposal)
+    }
+    return [...new Set(choices.map(([, value]) => value))]
   }
   updateChosen()
-  const results = []
+  const [results, violations]: [object[], object[]] = [[], []]
   for (const { isPrepare, n, own, to } of steps) {
     const promises = reports[n] ?? []
-    if (!isPrepare && values[n] === undefined) {
-      if (promises.length < majority) return 'missing'
-      values[n] = values[Math.max(...promises)] ?? own
+    const isNew = values[n] === undefined
+    if (!isPrepare && isNew && promises.length < majority) return 'missing'
+    const required = values[n] ?? pick(promises, own)
+    const value = isSent || (!isNew && own !== firstOwn.get(n)) ? own : required
+    if (!isPrepare && isNew) {
+      values[n] = value
+      firstOwn.set(n, own)
     }
+    if (!isPrepare && value !== required)
+      violations.push({ step: results.length + 1, rule: isNew ? 'ignored-promise' : 'reused-number', required })
     const ok = states.filter(({ name, promised }) => to.includes(name) && (isPrepare ? n > promised : n >= promised))
     for (const state of ok) {
       state.promised = n
-      if (isPrepare) promises.push(state.accepted)
-      else state.history.push((state.accepted = n))
+      if (isPrepare) promises.push(state.history.at(-1))
+      else state.history.push([n, value])
     }
     const okNames = ok.map(({ name }) => name)
     const refused = to.filter((name) => !okNames.includes(name))
     results.push({
       phase: isPrepare ? 'prepare' : 'accept',
       n: NUMBERS[n],
-      value: isPrepare ? null : values[n],
+      value: isPrepare ? null : value,
       ok: okNames,
       refused,
       chosen: updateChosen(),
@@ -92,21 +112,26 @@ function solveByDefinition({ names, rowValues, rows, steps, question }: Case) {
           quorum.map(({ name }) => name).join(' '),
           quorum.some(({ promised }) => promised >= question)
             ? null
-            : (values[Math.max(...quorum.map(({ accepted }) => accepted))] ?? 'own'),
+            : pick(
+                quorum.map(({ history }) => history.at(-1)),
+                'own',
+              ),
         ] as const,
     )
   return {
     majority,
+    assumesState: rows.some(({ promised }) => promised >= 0),
+    violations,
     steps: results,
     acceptors: Object.fromEntries(
-      states.map(({ name, promised, accepted }) => [
-        name,
-        { promised: NUMBERS[promised] ?? null, accepted: accepted < 0 ? null : [NUMBERS[accepted], values[accepted]] },
-      ]),
+      states.map(({ name, promised, history }) => {
+        const last = history.at(-1)
+        return [name, { promised: NUMBERS[promised] ?? null, accepted: last ? [NUMBERS[last[0]], last[1]] : null }]
+      }),
     ),
     valueOf: Object.fromEntries(values.flatMap((value, n) => (value === undefined ? [] : [[NUMBERS[n], value]]))),
     chosen: updateChosen(),
-    chosenBy: chosenBy.map((n) => NUMBERS[n]),
+    chosenBy: choices.map(([n]) => NUMBERS[n]),
     proposals: [
       {
         n: NUMBERS[question],

@@ -1,6 +1,6 @@
 import type { WorksheetSolution } from '../case-kind.ts'
 import { getMajoritySize, iterateSubsets } from '../quorums.ts'
-import { applyPaxosSteps, compareProposalNumbers, wouldAcceptorPromise } from './acceptors.ts'
+import { applyPaxosSteps, sortByAcceptedProposal, wouldAcceptorPromise } from './acceptors.ts'
 import type { PaxosAcceptor, PaxosCase, PaxosOutcome, PaxosRequest } from './acceptors.ts'
 
 /** The limit for all questions together. It is enough for one question about 21 acceptors. */
@@ -24,9 +24,7 @@ export function getProposedValuesByQuorum(
   { n, value }: Pick<PaxosRequest, 'n' | 'value'>,
 ): Record<string, string | null> {
   const refusers = new Set(acceptors.filter((acceptor) => !wouldAcceptorPromise(acceptor, n)))
-  const highestFirst = acceptors
-    .filter(({ accepted }) => accepted)
-    .toSorted((a, b) => compareProposalNumbers(b.accepted?.[0] ?? '0', a.accepted?.[0] ?? '0'))
+  const highestFirst = sortByAcceptedProposal(acceptors, value)
   return Object.fromEntries(
     Array.from(iterateSubsets(acceptors, getMajoritySize(acceptors.length)), (quorum) => [
       quorum.map(({ name }) => name).join(' '),
@@ -37,11 +35,20 @@ export function getProposedValuesByQuorum(
   )
 }
 
-function getFields({ acceptors, questions }: PaxosCase, { results, final, proposals, choices, chosen }: PaxosOutcome) {
+function getFields(
+  { acceptors, questions }: PaxosCase,
+  { results, final, firstProposals, choices, chosen }: PaxosOutcome,
+) {
   const toNames = (list: readonly PaxosAcceptor[]) => list.map(({ name }) => name)
   const isTooLarge = countQuorums(acceptors.length) * questions.length > MAX_QUORUMS
   return {
     majority: getMajoritySize(acceptors.length),
+    assumesState: acceptors.some(({ promised }) => promised !== null),
+    violations: results.flatMap(({ required, promises }, position) =>
+      required === undefined
+        ? []
+        : [{ step: position + 1, rule: promises ? 'ignored-promise' : 'reused-number', required }],
+    ),
     steps: results.map(({ request: { phase, n }, ...result }) => ({
       phase,
       n,
@@ -51,7 +58,7 @@ function getFields({ acceptors, questions }: PaxosCase, { results, final, propos
       chosen: result.chosen,
     })),
     acceptors: Object.fromEntries(final.map(({ name, ...state }) => [name, state])),
-    valueOf: Object.fromEntries(proposals),
+    valueOf: Object.fromEntries(firstProposals),
     chosen,
     chosenBy: choices.map(({ proposal: [n] }) => n),
     proposals: questions.map((question) => {

@@ -39,6 +39,11 @@ export const caseKind: WorksheetCaseKind<QuorumCase, QuorumSolution> = {
       {
         title: 'Overlap',
         answers: [
+          {
+            statement: `The answers assume that a quorum is any R or W of the same ${formatReplicaCount(n)}`,
+            reason:
+              'Each replica has one vote, and the write has completed. A sloppy quorum may use other nodes, so it guarantees no overlap.',
+          },
           explainOverlap(quorums, 'A read quorum and a write quorum', 'R + W', r),
           explainOverlap(quorums, 'Two write quorums', '2W', w),
           {
@@ -51,7 +56,7 @@ export const caseKind: WorksheetCaseKind<QuorumCase, QuorumSolution> = {
           },
           {
             statement: `A random read quorum misses a write quorum with probability ${numerator === 0 ? 0 : `${numerator}/${denominator}`}${percent >= 0.001 ? `, or about ${percent}%` : ''}`,
-            reason: `There are C(${n}, ${r}) = ${evidence.allQuorums} ways to choose a read quorum, and C(${n - w}, ${r}) = ${evidence.missingQuorums} ways to choose one outside the write quorum.`,
+            reason: `This assumes that all read quorums are equally likely, and that the write is on exactly W replicas. There are C(${n}, ${r}) = ${evidence.allQuorums} ways to choose a read quorum, and C(${n - w}, ${r}) = ${evidence.missingQuorums} ways to choose one outside the write quorum.`,
           },
         ],
       },

@@ -1,11 +1,12 @@
+import { countWithNoun } from '../../../lib/format-text.ts'
 import { estimateTextWidthPt, PAGE_WIDTH_PT, PHONE_WIDTH_PT } from '../../figure/figure.ts'
 import type { Figure, FigureLayoutMode, FigureShape, RectShape } from '../../figure/figure.ts'
 import { drawParagraphs, type PracticeFigureNote } from '../../figure/paragraphs.ts'
 import { createTargetStyler, measureWidestLabelPt } from '../../figure/elements.ts'
 import type { WorksheetDisplayOptions } from '../case-kind.ts'
 import { hasLogPrefix, MISSING_RAFT_ENTRY } from './logs.ts'
-import type { RaftCase, RaftCaseServer } from './notation.ts'
-import type { RaftSolution } from './solve.ts'
+import { getRaftTermLimit, type RaftCase, type RaftCaseServer } from './notation.ts'
+import { canWinElection, type RaftSolution } from './solve.ts'
 
 const MARGIN = 4
 const TOP = 22
@@ -130,12 +131,17 @@ const VIOLATION_LABELS = {
   hole: 'Impossible: a log has a hole.',
   'decreasing-terms': 'Impossible: the terms in a log decrease.',
   'log-matching': 'Impossible: the logs violate Log Matching.',
-  'no-history': 'Impossible: no execution ends in these logs.',
+  'two-starts': 'Impossible: a term starts at two different indexes.',
 }
 
-function getVerdicts({ fields: { violation, possible, safe, voters } }: RaftSolution): PracticeFigureNote[] {
-  const verdicts: PracticeFigureNote[] = []
-  if (violation) verdicts.push({ text: VIOLATION_LABELS[violation], tone: 'wrong', isBold: true })
+function getVerdicts(parsed: RaftCase, { fields }: RaftSolution): PracticeFigureNote[] {
+  const { servers, violations, possible, possibleFrom, safe, voters } = fields
+  const problems = [...new Set(violations.map(({ rule }) => VIOLATION_LABELS[rule]))]
+  if (possible === false && problems.length === 0)
+    problems.push(`Impossible with only ${servers} servers and terms up to ${getRaftTermLimit(parsed)}.`)
+  const verdicts = problems.map((text): PracticeFigureNote => ({ text, tone: 'wrong', isBold: true }))
+  if (possibleFrom) verdicts.push({ text: `Possible with ${possibleFrom} or more servers.`, isBold: true })
+  if (voters) verdicts.push({ text: `Votes and safety assume a cluster of ${countWithNoun(servers, 'server')}.` })
   if (possible === null) verdicts.push({ text: 'It is undecided whether these logs can occur.' })
   if (safe)
     verdicts.push({ text: safe.length === 0 ? 'No entry is safe.' : `Safe up to index ${safe.length}.`, isBold: true })
@@ -150,7 +156,8 @@ export function drawRaftCase(
 ): Figure {
   const grid = layOutRaftLogGrid(parsed, layout)
   const isScreen = layout !== 'print'
-  const { safe, voters, electable } = solution?.fields ?? {}
+  const { safe, voters } = solution?.fields ?? {}
+  const defective = new Set(solution?.evidence.defects.flatMap(({ entries }) => entries.map(String)))
   const toTarget = createTargetStyler(layout, view['selected'])
   const shapes = drawRaftLogGrid(
     parsed,
@@ -161,9 +168,7 @@ export function drawRaftCase(
     }),
     (server, index) => {
       const term = server.log[index - 1]
-      const isDefect = solution?.evidence.defect?.entries.some(
-        ([row, at]) => parsed.servers[row] === server && at === index - 1,
-      )
+      const isDefect = defective.has(String([parsed.servers.indexOf(server), index - 1]))
       const isSafe = safe && hasLogPrefix(safe, server.log.slice(0, index))
       const label = `${server.name}, index ${index}, ${term === MISSING_RAFT_ENTRY ? 'missing' : `term ${term}`}`
       return {
@@ -185,17 +190,19 @@ export function drawRaftCase(
   const settings = [
     ...(down.length > 0 ? [{ text: `Down: ${down.join(', ')}` }] : []),
     ...(parsed.term === undefined ? [] : [{ text: `Highest term: ${parsed.term}` }]),
+    ...(parsed.size === undefined ? [] : [{ text: `Servers in the cluster: ${parsed.size}` }]),
   ]
   const footer = drawParagraphs(
-    [...settings, ...(solution ? getVerdicts(solution) : [])],
+    [...settings, ...(solution ? getVerdicts(parsed, solution) : [])],
     [MARGIN, grid.bottom + 8],
     grid.maxWidth - MARGIN,
   )
-  const votes = (voters ? parsed.servers : []).map(({ name, isDown }): PracticeFigureNote => {
+  const votes = (voters ? parsed.servers : []).map((server): PracticeFigureNote => {
+    const { name, isDown } = server
     if (isDown) return { text: 'is down', tone: 'muted' }
-    const canWin = electable?.includes(name)
+    const canWin = canWinElection(parsed, server)
     return {
-      text: `${canWin ? 'can' : 'cannot'} win; votes: ${voters?.[name]?.join(' ')}`,
+      text: `${canWin === null ? 'undecided' : canWin ? 'can win' : 'cannot win'}; votes: ${voters?.[name]?.join(' ')}`,
       ...(!canWin && { tone: 'muted' }),
     }
   })

@@ -1,9 +1,22 @@
-import type { WorksheetAction, WorksheetEdit, WorksheetEditor, WorksheetViewState } from '../case-kind.ts'
+import { countWithNoun } from '../../../lib/format-text.ts'
+import type {
+  WorksheetAction,
+  WorksheetControl,
+  WorksheetEdit,
+  WorksheetEditor,
+  WorksheetViewState,
+} from '../case-kind.ts'
 import { explainUnsupportedServers } from '../servers.ts'
 import { NotationError, editNotationLines, splitListItems, splitNotationLines } from '../notation.ts'
+import { writeSetting } from '../settings.ts'
+import { validateWorksheetEdit } from '../verdicts.ts'
 import { findRaftSelection } from './draw.ts'
 import { findMostUpToDateLog, getLastLogTerm, hasLogPrefix, type RaftLogTerms } from './logs.ts'
 import {
+  countUnknownLogs,
+  getClusterSize,
+  getRaftTermLimit,
+  getServerNames,
   parseRaftCase,
   serializeServerLog,
   parseRaftNotationLine,
@@ -38,10 +51,18 @@ function editServer(text: string, parsed: RaftCase, server: RaftCaseServer, chan
   }
 }
 
-function addServer(text: string, { servers }: RaftCase): WorksheetEdit {
-  let number = servers.length + 1
-  while (servers.some(({ name }) => name === `S${number}`)) number++
-  return { text: editNotationLines(text, new Map(), [`S${number}:`]) }
+/** Adds a row. The cluster grows only if all its servers have one. */
+function addServer(text: string, parsed: RaftCase): WorksheetEdit {
+  const rows = parsed.servers.length + 1
+  const added = editNotationLines(text, new Map(), [`${getServerNames(parsed, rows).at(-1)}:`])
+  return { text: rows > (parsed.size ?? rows) ? writeSetting(added, 'servers', rows) : added }
+}
+
+function getSizeControl(parsed: RaftCase): WorksheetControl {
+  const size = getClusterSize(parsed)
+  const sizes = new Set([...Array.from({ length: 8 }, (_, more) => parsed.servers.length + more), size])
+  const options = Array.from(sizes, (value) => ({ value: String(value), label: String(value) }))
+  return { id: 'servers', label: 'Cluster size', options, value: String(size) }
 }
 
 function applyRaftAction(
@@ -51,6 +72,8 @@ function applyRaftAction(
   view: WorksheetViewState,
 ): WorksheetEdit {
   if (action.type === 'control' && action.id === 'add-server') return addServer(text, parsed)
+  if (action.type === 'control' && action.id === 'servers')
+    return validateWorksheetEdit(parseRaftCase, writeSetting(text, 'servers', action.value), view)
   const target = action.type === 'control' ? view['selected'] : action.target
   const { server, index } = findRaftSelection(parsed, target) ?? {}
   if (!server || target === undefined) return {}
@@ -109,7 +132,8 @@ export const caseEditor: WorksheetEditor<RaftCase, RaftSolution> = {
     { title: 'Logs that violate Log Matching', text: 'raft\nS1: 1 1 3\nS2: 1 2 3\nS3: 1 1\n' },
   ],
   notationHelp: [
-    ['S1: 1 1 2', 'A server and the term of each entry, from index 1. The rows are the whole cluster.'],
+    ['S1: 1 1 2', 'A server and the term of each entry, from index 1.'],
+    ['servers 5', 'The size of the cluster, if some logs are unknown. By default, the rows are the whole cluster.'],
     ['S2: 1 _ 2', 'A log with a missing entry.'],
     ['down S1 S2', 'Servers that neither start an election nor vote.'],
     ['term 4', 'The highest term that any server has reached. The default is the highest term in the logs plus 2.'],
@@ -122,7 +146,7 @@ export const caseEditor: WorksheetEditor<RaftCase, RaftSolution> = {
   ],
   getControls(parsed, view) {
     const { server, index } = findRaftSelection(parsed, view['selected']) ?? {}
-    const controls = [{ id: 'add-server', label: 'Add server' }]
+    const controls = [{ id: 'add-server', label: 'Add server' }, getSizeControl(parsed)]
     if (index !== undefined)
       controls.push({ id: 'lower-term', label: 'Lower term' }, { id: 'raise-term', label: 'Raise term' })
     else if (server)
@@ -131,7 +155,9 @@ export const caseEditor: WorksheetEditor<RaftCase, RaftSolution> = {
   },
   applyAction: (text, parsed, action, { view }) => applyRaftAction(text, parsed, action, view),
   toScenario(parsed, { fields, evidence: { history, overwrite } }, view) {
-    if (fields.possible === false) return 'Raft cannot reach these logs, so no run starts from them.'
+    if (fields.possible === false)
+      return `A cluster of ${countWithNoun(fields.servers, 'server')} cannot reach these logs by term ${getRaftTermLimit(parsed)}, so no run starts from them.`
+    if (countUnknownLogs(parsed) > 0) return 'A run needs the logs of all servers. Add a row for each server.'
     const { servers } = parsed
     const unfit = explainUnsupportedServers(servers.map(({ name }) => name))
     if (unfit) return unfit

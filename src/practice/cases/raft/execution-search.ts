@@ -15,33 +15,57 @@ type Path = readonly { term: number; election: SearchedRaftElection; end: RaftLo
 
 /** The search tries at most this many leaders between two terms that left entries. */
 const MAX_SPARE_LEADERS = 16
+const MAX_SEARCHED_CLUSTER = 9
 
 /**
  * Searches for an execution from empty logs to `logs`, with no term above `termLimit`. The logs must have no defect.
- * Returns `undefined` if the search gives up.
+ * The cluster has `size` servers, and those after `logs` may end with any log. Returns `undefined` if the search gives up.
  */
-export function findExecution(logs: readonly RaftLogTerms[], termLimit: number): ExecutionSearchResult | undefined {
+export function findExecution(
+  logs: readonly RaftLogTerms[],
+  termLimit: number,
+  size = logs.length,
+): ExecutionSearchResult | undefined {
   // A log that the last possible leader did not write was already there at its election. The search finds that slowly.
   const base = logs.find((log) => log.includes(termLimit))?.filter((term) => term < termLimit)
   const refusers = logs.flatMap((log, server) =>
     base && !log.includes(termLimit) && compareLogRecency(log, base) > 0 ? server : [],
   )
-  if (logs.length - refusers.length < getMajoritySize(logs.length))
-    return { isPossible: false, blockedTerm: termLimit, refusers }
-  return runBoundedRaftSearch(() => searchHistory(logs, termLimit))
+  if (size - refusers.length < getMajoritySize(size)) return { isPossible: false, blockedTerm: termLimit, refusers }
+  return runBoundedRaftSearch(() => searchHistory(logs, termLimit, size))
 }
 
-function searchHistory(logs: readonly RaftLogTerms[], termLimit: number): ExecutionSearchResult {
+/**
+ * Finds a cluster of more than `tooSmall` servers in which logs without a defect can occur. They can then occur in every
+ * larger cluster too, because a server with an empty log votes for every candidate. For k logs, 2k − 1 servers are always
+ * enough: the server with the most entries of a term wins that term with the votes of k − 1 empty logs.
+ */
+export function findLargerCluster(logs: readonly RaftLogTerms[], termLimit: number, tooSmall: number) {
+  const enough = 2 * logs.length - 1
+  for (let size = tooSmall + 1; size < enough && size <= MAX_SEARCHED_CLUSTER; size++) {
+    const result = findExecution(logs, termLimit, size)
+    if (!result) break
+    if (result.isPossible) return { size, isSmallest: true, execution: result.execution }
+    tooSmall = size
+  }
+  const result = findExecution(logs, termLimit, enough)
+  return result?.isPossible
+    ? { size: enough, isSmallest: enough === tooSmall + 1, execution: result.execution }
+    : undefined
+}
+
+function searchHistory(logs: readonly RaftLogTerms[], termLimit: number, size: number): ExecutionSearchResult {
   // The worksheet guarantees an answer for these sizes.
-  const isSmall = logs.length <= 3 && termLimit <= 7 && logs.every(({ length }) => length <= 8)
+  const isSmall = size <= 3 && termLimit <= 7 && logs.every(({ length }) => length <= 8)
   const { terms, packEntry, pack, toSet, iterateElections, replicate, toExecution } = createRaftStateSpace(
     logs,
+    size,
     isSmall,
   )
   const goals = logs.map(pack)
   const distinctGoals = [...new Set(goals)]
   const goalIds = goals.map((goal) => distinctGoals.indexOf(goal))
-  const servers = [...goals.keys()]
+  const servers = Array.from({ length: size }, (_, server) => server)
   // A stage starts after a term that left entries, or after term 0. It includes the spare terms up to the next such term.
   const stages = terms.map((term, position) => {
     const entry = packEntry(position)
@@ -120,7 +144,7 @@ function searchHistory(logs: readonly RaftLogTerms[], termLimit: number): Execut
       if (missing > spare) return undefined
       if (isLast && missing === 0) return []
       // Servers with the same goal and the same set are interchangeable.
-      const ids = state.map(({ id }, server) => id * goals.length + (goalIds[server] ?? 0))
+      const ids = state.map(({ id }, server) => id * size + (goalIds[server] ?? goals.length))
       const key = `${position} ${ids.sort((a, b) => a - b).join()}`
       const earlier = tried.get(key) ?? -1
       if (earlier >= spare) return undefined
@@ -133,7 +157,7 @@ function searchHistory(logs: readonly RaftLogTerms[], termLimit: number): Execut
       const isFinalTerm = isLast && spare === 1
       for (const leader of servers) {
         for (const log of state[leader]?.logs ?? []) {
-          if (isFinalTerm && log !== goals[leader]) continue
+          if (isFinalTerm && log !== (goals[leader] ?? log)) continue
           for (const election of iterateElections(state, leader, log)) {
             for (const end of canLoseEntries && !isFinalTerm ? [log, log + packEntry(position, used + 1)] : [log]) {
               const path = lead(election, term, end, (next) => visit(position, next, spare - 1, used + 1))
@@ -147,7 +171,7 @@ function searchHistory(logs: readonly RaftLogTerms[], termLimit: number): Execut
 
     return enterStage(
       0,
-      goals.map(() => toSet([''])),
+      servers.map(() => toSet([''])),
     )
   }
 
@@ -158,7 +182,7 @@ function searchHistory(logs: readonly RaftLogTerms[], termLimit: number): Execut
       isPossible: true,
       execution: toExecution(
         path,
-        goals.map(() => ''),
+        servers.map(() => ''),
         goals,
       ),
     }

@@ -1,30 +1,20 @@
-import { joinWithAnd } from '../../../lib/format-text.ts'
+import { countWithNoun, joinWithAnd } from '../../../lib/format-text.ts'
 import { groupBy } from '../../../lib/lists.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
 import { getMajoritySize } from '../quorums.ts'
+import { describeElectionWin, describeReplication } from './descriptions.ts'
 import { findRaftSelection } from './draw.ts'
-import {
-  compareLogRecency,
-  formatRaftLogTerms,
-  getLastLogTerm,
-  hasLogPrefix,
-  isValidRaftLog,
-  MISSING_RAFT_ENTRY,
-} from './logs.ts'
-import type { RaftLogDefect, RaftLogTerms } from './logs.ts'
-import { getRaftTermLimit, type RaftCase, type RaftCaseServer } from './notation.ts'
-import { getVoters, type RaftEntryOverwrite, type RaftSolution } from './solve.ts'
-import type { RaftExecutionTerm } from './state-space.ts'
+import { explainRaftLogs } from './explain-logs.ts'
+import { compareLogRecency, formatRaftLogTerms, getLastLogTerm, hasLogPrefix, type RaftLogTerms } from './logs.ts'
+import { countUnknownLogs, getClusterSize, getServerNames, type RaftCase, type RaftCaseServer } from './notation.ts'
+import { canWinElection, getVoters, type RaftEntryOverwrite, type RaftSolution } from './solve.ts'
 
 const listServers = (servers: readonly RaftCaseServer[]): string => joinWithAnd(servers.map(({ name }) => name))
-const listPositions = ({ servers }: RaftCase, positions: readonly number[]): string =>
-  listServers(positions.flatMap((position) => servers[position] ?? []))
 const pickForm = (list: readonly unknown[], one: string, several: string): string => (list.length === 1 ? one : several)
-const countVotes = (count: number): string => `${count} ${count === 1 ? 'vote' : 'votes'}`
+const describeCluster = (parsed: RaftCase): string =>
+  `in a cluster of ${countWithNoun(getClusterSize(parsed), 'server')}`
 const getHolders = ({ servers }: RaftCase, prefix: RaftLogTerms) =>
   servers.filter(({ log }) => hasLogPrefix(log, prefix))
-const describeLog = (log: RaftLogTerms): string =>
-  log.length === 0 ? 'an empty log' : `the log [${formatRaftLogTerms(log)}]`
 
 export const describeLastLogEntry = (prefix: RaftLogTerms): string =>
   `the term ${getLastLogTerm(prefix)} entry at index ${prefix.length}`
@@ -37,7 +27,8 @@ export function explainElectability(parsed: RaftCase, candidate: RaftCaseServer)
       verdict: 'no',
       reason: `${name} is down, so it neither starts an election nor votes.`,
     }
-  const majority = getMajoritySize(parsed.servers.length)
+  const [size, unknown] = [getClusterSize(parsed), countUnknownLogs(parsed)]
+  const majority = getMajoritySize(size)
   const voters = getVoters(parsed, candidate)
   const refusers = parsed.servers.filter((server) => !server.isDown && !voters.includes(server))
   const higher = refusers.filter((server) => getLastLogTerm(server.log) > getLastLogTerm(log))
@@ -46,51 +37,37 @@ export function explainElectability(parsed: RaftCase, candidate: RaftCaseServer)
   const sources = joinWithAnd(['itself', ...voters.filter((voter) => voter !== candidate).map((voter) => voter.name)])
   const sentences = [
     log.length === 0 ? 'Its log is empty.' : `Its last entry has term ${getLastLogTerm(log)} and index ${log.length}.`,
-    `It needs ${countVotes(majority)} and gets ${voters.length}, from ${sources}.`,
+    `It needs ${majority} of ${countWithNoun(size, 'vote')} and gets ${voters.length}, from ${sources}.`,
     higher.length > 0 &&
       `${listServers(higher)} ${pickForm(higher, 'refuses: its last term is', 'refuse: their last terms are')} higher.`,
     longer.length > 0 &&
       `${listServers(longer)} ${pickForm(longer, 'refuses: it has', 'refuse: they have')} the same last term and a longer log.`,
     down.length > 0 && `${listServers(down)} ${pickForm(down, 'is', 'are')} down.`,
+    unknown > 0 && `That leaves out ${countWithNoun(unknown, 'server')} with an unknown log.`,
   ]
-  const canWin = voters.length >= majority
+  const reason = sentences.filter(Boolean).join(' ')
+  const canWin = canWinElection(parsed, candidate)
+  if (canWin === null) {
+    const statement = `${name} can win only with ${countWithNoun(majority - voters.length, 'vote')} from the servers with unknown logs`
+    return { statement, verdict: 'undecided', reason }
+  }
   return {
     statement: `${name} ${canWin ? 'can' : 'cannot'} win`,
     verdict: canWin ? 'yes' : 'no',
-    reason: sentences.filter(Boolean).join(' '),
+    reason,
   }
 }
 
-function describeWin(parsed: RaftCase, { leader, voters }: RaftExecutionTerm): string {
-  const support =
-    voters.length === 0
-      ? 'its own vote'
-      : `the ${pickForm(voters, 'vote', 'votes')} of ${listPositions(parsed, voters)}`
-  return `${listPositions(parsed, [leader])} wins with ${support}`
-}
-
-const describeCopies = (parsed: RaftCase, { copies }: RaftExecutionTerm): string =>
-  joinWithAnd(
-    Array.from(
-      groupBy(copies, ({ length }) => length),
-      ([length, group]) =>
-        `up to index ${length} to ${listPositions(
-          parsed,
-          group.map(({ server }) => server),
-        )}`,
-    ),
-  )
-
 export function explainOverwrite(parsed: RaftCase, { prefix, elections }: RaftEntryOverwrite): string {
   const holders = getHolders(parsed, prefix)
+  const names = getServerNames(parsed, 0)
   const steps = elections.map((election, position) => {
-    const win = `${position === 0 ? 'Suppose that' : 'Then'} ${describeWin(parsed, election)}`
+    const win = `${position === 0 ? 'Suppose that' : 'Then'} ${describeElectionWin(names, election)}`
     if (position === elections.length - 1) return `${win}. This leader does not have the entry and can overwrite it.`
     const results = election.copies.map(
-      ({ server, length }) =>
-        `${listPositions(parsed, [server])} has [${formatRaftLogTerms(election.log.slice(0, length))}]`,
+      ({ server, length }) => `${names[server]} has [${formatRaftLogTerms(election.log.slice(0, length))}]`,
     )
-    return `${win}, replicates its log ${describeCopies(parsed, election)}, and crashes. Now ${joinWithAnd(results)}.`
+    return `${win}, replicates its log ${describeReplication(names, election)}, crashes and restarts. Now ${joinWithAnd(results)}.`
   })
   return [
     `${listServers(holders)} ${pickForm(holders, 'has', 'have')} ${describeLastLogEntry(prefix)}.`,
@@ -113,85 +90,6 @@ export function explainSafePrefix(parsed: RaftCase, safe: RaftLogTerms): string 
     : `${start} ${listServers(rivals)} ${pickForm(rivals, 'lacks', 'lack')} the entry, but too many other logs are more up to date, and no sequence of elections and partial replications changes that.`
 }
 
-function explainDefect({ servers }: RaftCase, { rule, entries }: RaftLogDefect): string {
-  const [a, b, c] = entries.map(([server, at]) => ({
-    name: servers[server]?.name,
-    index: at + 1,
-    term: servers[server]?.log[at],
-  }))
-  switch (rule) {
-    case 'hole':
-      return `${a?.name} has no entry at index ${a?.index}, but has a later one. A follower accepts an entry only if it has the preceding entry.`
-    case 'decreasing-terms':
-      return `In ${a?.name}’s log, term ${b?.term} at index ${b?.index} follows term ${a?.term}. Terms in a log never decrease.`
-    case 'log-matching':
-      return `${a?.name} and ${b?.name} both have term ${a?.term} at index ${a?.index}, but differ at index ${c?.index}. By Log Matching, two logs with the same entry are identical up to it.`
-    case 'two-starts':
-      return `Term ${a?.term} starts at index ${a?.index} in ${a?.name}’s log and at index ${b?.index} in ${b?.name}’s log. A term has one leader, so its first entry has the same index in every log.`
-  }
-}
-
-function explainPossibility(
-  parsed: RaftCase,
-  { fields, evidence: { defect, history } }: RaftSolution,
-): WorksheetAnswer[] {
-  const impossible = { statement: 'These logs cannot occur together', verdict: 'no' } as const
-  if (defect) return [{ ...impossible, reason: explainDefect(parsed, defect) }]
-  if (!history) {
-    const reason =
-      'The logs have no hole or decreasing term and satisfy Log Matching, but the search for an execution gave up.'
-    return [{ statement: 'It is undecided whether these logs can occur', verdict: 'undecided', reason }]
-  }
-  if (!history.isPossible) {
-    const term = history.blockedTerm ?? 0
-    const base = parsed.servers.find(({ log }) => log.includes(term))?.log.filter((other) => other < term)
-    const { refusers } = history
-    const obstacle = refusers
-      ? `${listPositions(parsed, refusers)} ${pickForm(refusers, 'has a more up-to-date log', 'have more up-to-date logs')} from earlier terms, and there is no later term. Too few servers remain for ${countVotes(fields.majority)}.`
-      : `In every execution that creates and keeps the entries of the earlier terms, no server with that log can get ${countVotes(fields.majority)}.`
-    const reason = base
-      ? `The leader of term ${term} must have won with ${describeLog(base)}. ${obstacle}`
-      : `Each term in the logs can have a leader, but no sequence of elections and replications up to term ${getRaftTermLimit(parsed)} leaves every server with exactly its log.`
-    return [{ ...impossible, reason }]
-  }
-  const steps = history.execution.map((step) => {
-    const { term, log, added, copies } = step
-    const indexes =
-      added === 1 ? `an entry at index ${log.length}` : `entries at indexes ${log.length - added + 1} to ${log.length}`
-    const replication = copies.length === 0 ? '' : ` It replicates its log ${describeCopies(parsed, step)}.`
-    return `In term ${term}, ${describeWin(parsed, step)}${added === 0 ? '' : ` and appends ${indexes}`}.${replication}`
-  })
-  return [
-    {
-      statement: 'These logs can occur',
-      verdict: 'yes',
-      reason: steps.join(' ') || 'All servers start with empty logs.',
-    },
-  ]
-}
-
-function explainValidity({ servers }: RaftCase): WorksheetAnswer[] {
-  const invalid = servers.filter(({ log }) => !isValidRaftLog(log))
-  if (invalid.length === 0)
-    return [
-      { statement: 'Each log is valid by itself', verdict: 'yes', reason: 'No log has a hole or a decreasing term.' },
-    ]
-  return servers.map(({ name, log }) => {
-    if (isValidRaftLog(log))
-      return {
-        statement: `${name}’s log is valid by itself`,
-        verdict: 'yes',
-        reason: 'It has no hole and no decreasing term.',
-      }
-    const at = log.findIndex((term, index) => term === MISSING_RAFT_ENTRY || term < (log[index - 1] ?? 0))
-    const reason =
-      log[at] === MISSING_RAFT_ENTRY
-        ? `It has a hole at index ${at + 1}.`
-        : `Term ${log[at]} at index ${at + 1} follows term ${log[at - 1]}.`
-    return { statement: `${name}’s log is not valid`, verdict: 'no', reason }
-  })
-}
-
 /** The first entry after the safe prefix is not safe in any log, so these versions need no search. */
 function explainOtherVersions({ servers }: RaftCase, { prefix }: RaftEntryOverwrite): string[] {
   const others = servers.filter(({ log }) => log.length >= prefix.length && !hasLogPrefix(log, prefix))
@@ -210,6 +108,9 @@ function explainEntries(
   const { safe, majority } = fields
   const { overwrite } = evidence
   const holders = getHolders(parsed, onMajority)
+  const restarts = parsed.servers.some(({ isDown }) => isDown)
+    ? ' This assumes that a server that is down may restart.'
+    : ''
   return [
     onMajority.length === 0
       ? {
@@ -222,9 +123,9 @@ function explainEntries(
         },
     safe
       ? {
-          statement: safe.length === 0 ? 'No entry is safe' : `Entries up to index ${safe.length} are safe`,
+          statement: `${safe.length === 0 ? 'No entry is' : `Entries up to index ${safe.length} are`} safe ${describeCluster(parsed)}`,
           verdict: safe.length === 0 ? 'no' : 'yes',
-          reason: explainSafePrefix(parsed, safe),
+          reason: explainSafePrefix(parsed, safe) + restarts,
         }
       : {
           statement: 'It is undecided which entries are safe',
@@ -255,7 +156,7 @@ function explainSelection(
   const prefix = server.log.slice(0, index)
   const isSafe = hasLogPrefix(safe, prefix)
   const answer: WorksheetAnswer = {
-    statement: `${server.name}’s entry at index ${index} is ${isSafe ? 'safe' : 'not safe'}`,
+    statement: `${server.name}’s entry at index ${index} is ${isSafe ? 'safe' : 'not safe'} ${describeCluster(parsed)}`,
     verdict: isSafe ? 'yes' : 'no',
     reason: `It is stored on ${listServers(getHolders(parsed, prefix))}. ${isSafe ? 'Every possible future leader has it.' : 'A server without it can become the leader.'}`,
   }
@@ -267,13 +168,21 @@ export function explainRaftCase(
   solution: RaftSolution,
   view: WorksheetViewState,
 ): WorksheetAnswerSection[] {
-  const { onMajority } = solution.fields
-  const logs = { title: 'Logs', answers: [...explainPossibility(parsed, solution), ...explainValidity(parsed)] }
-  if (!onMajority) return [logs]
+  const { onMajority, voters } = solution.fields
+  const logs = explainRaftLogs(parsed, solution, findRaftSelection(parsed, view['selected'])?.server)
+  if (!voters) return logs
+  const unknown: WorksheetAnswer = {
+    statement: 'It is undecided which entries are safe',
+    verdict: 'undecided',
+    reason: 'The worksheet needs the logs of all servers for that. Add a row for each server.',
+  }
   return [
     ...explainSelection(parsed, solution, view),
-    logs,
-    { title: 'Next election', answers: parsed.servers.map((server) => explainElectability(parsed, server)) },
-    { title: 'Safe entries', answers: explainEntries(parsed, onMajority, solution) },
+    ...logs,
+    {
+      title: `Next election ${describeCluster(parsed)}`,
+      answers: parsed.servers.map((server) => explainElectability(parsed, server)),
+    },
+    { title: 'Safe entries', answers: onMajority ? explainEntries(parsed, onMajority, solution) : [unknown] },
   ]
 }

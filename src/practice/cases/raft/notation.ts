@@ -6,6 +6,7 @@ import {
   type NotationLine,
   type NotationSource,
 } from '../notation.ts'
+import { findSetting, formatSetting } from '../settings.ts'
 import { formatRaftLogTerms, MISSING_RAFT_ENTRY, type RaftLogTerms } from './logs.ts'
 
 export interface RaftCaseServer {
@@ -17,7 +18,9 @@ export interface RaftCaseServer {
 export interface RaftCase {
   readonly servers: readonly RaftCaseServer[]
   /** The highest term that any server has reached, if the case states it. */
-  readonly term?: number
+  readonly term?: number | undefined
+  /** The number of servers, if the case states it. The logs of the servers without a row are unknown. */
+  readonly size?: number | undefined
 }
 
 const MAX_LOG_LENGTH = 20
@@ -25,7 +28,11 @@ const MAX_LOG_LENGTH = 20
 const MAX_SERVERS = 500
 const MAX_TERM = 1e15
 
-export const parseRaftNotationLine = (line: NotationLine) => parseNotationLine(line, ['down', 'term'])
+export const parseRaftNotationLine = (line: NotationLine) => parseNotationLine(line, ['down', 'term', 'servers'])
+
+export const getClusterSize = ({ servers, size }: RaftCase): number => size ?? servers.length
+
+export const countUnknownLogs = (parsed: RaftCase): number => getClusterSize(parsed) - parsed.servers.length
 
 export const getHighestEntryTerm = ({ servers }: RaftCase): number =>
   servers.reduce((highest, { log }) => Math.max(highest, ...log), 0)
@@ -46,7 +53,6 @@ function readLog(line: NotationLine, list: string): RaftLogTerms {
 export function parseRaftCase({ kindLine, lines }: NotationSource): RaftCase {
   const logs = new Map<string, RaftLogTerms>()
   const down = new Map<string, number>()
-  let limit: { line: number; term: number } | undefined
   for (const line of lines) {
     const { number } = line
     const statement = parseRaftNotationLine(line)
@@ -55,7 +61,7 @@ export function parseRaftCase({ kindLine, lines }: NotationSource): RaftCase {
         number,
         'syntax',
         'This line is not a log or a setting.',
-        "Write a log as 'S1: 1 1 2', or use 'down S1' or 'term 4'.",
+        "Write a log as 'S1: 1 1 2', or use 'servers 5', 'down S1' or 'term 4'.",
       )
     if (statement.type === 'row') {
       if (logs.has(statement.name))
@@ -70,13 +76,6 @@ export function parseRaftCase({ kindLine, lines }: NotationSource): RaftCase {
       logs.set(statement.name, readLog(line, statement.rest))
     } else if (statement.keyword === 'down') {
       for (const name of splitListItems(statement.rest)) down.set(name, down.get(name) ?? number)
-    } else {
-      if (limit)
-        throw new NotationError(number, 'duplicate', 'The highest term is set twice.', 'Remove one of the two lines.')
-      const [item, ...more] = splitListItems(statement.rest.replace(/^=/, ''))
-      if (item === undefined || more.length > 0)
-        throw new NotationError(number, 'syntax', "'term' takes one number.", "Write it like 'term 4'.")
-      limit = { line: number, term: parseIntegerInRange(line, item, 'The highest term', 0, MAX_TERM) }
     }
   }
   if (logs.size === 0)
@@ -86,23 +85,39 @@ export function parseRaftCase({ kindLine, lines }: NotationSource): RaftCase {
       throw new NotationError(line, 'unknown-name', `There is no server ${name}.`, 'Add its log, or correct the name.')
   }
   const servers = Array.from(logs, ([name, log]) => ({ name, log, isDown: down.has(name) }))
-  if (!limit) return { servers }
+  const readAtLeast = (keyword: string, subject: string, min: number, max: number, problem: string) => {
+    const setting = findSetting(lines, keyword)
+    if (!setting) return undefined
+    const value = parseIntegerInRange(setting.line, setting.item, subject, 0, max)
+    if (value < min) throw new NotationError(setting.line.number, 'range', problem, `Use at least ${min}.`)
+    return value
+  }
   const highest = getHighestEntryTerm({ servers })
-  if (limit.term < highest)
-    throw new NotationError(limit.line, 'range', `A log has an entry of term ${highest}.`, `Use at least ${highest}.`)
-  return { servers, term: limit.term }
+  return {
+    servers,
+    term: readAtLeast('term', 'The highest term', highest, MAX_TERM, `A log has an entry of term ${highest}.`),
+    size: readAtLeast('servers', 'The number of servers', logs.size, MAX_SERVERS, 'There are more logs than servers.'),
+  }
+}
+
+/** Returns the names of a cluster's servers: those of the rows, and then new ones. */
+export function getServerNames({ servers }: RaftCase, size: number): string[] {
+  const names = new Set(servers.map(({ name }) => name))
+  for (let number = servers.length + 1; names.size < size; number++) names.add(`S${number}`)
+  return [...names]
 }
 
 export const serializeServerLog = ({ name, log }: RaftCaseServer): string =>
   `${name}: ${formatRaftLogTerms(log)}`.trim()
 
-export function serializeRaftCase({ servers, term }: RaftCase): string {
+export function serializeRaftCase({ servers, term, size }: RaftCase): string {
   const down = servers.flatMap(({ name, isDown }) => (isDown ? [name] : []))
   return [
     'raft',
     ...servers.map(serializeServerLog),
     ...(down.length > 0 ? [`down ${down.join(' ')}`] : []),
-    ...(term === undefined ? [] : [`term ${term}`]),
+    ...formatSetting('term', term),
+    ...formatSetting('servers', size),
     '',
   ].join('\n')
 }

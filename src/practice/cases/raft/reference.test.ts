@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest'
 import { createSequentialRng, type SequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
+import { findRaftLogDefects } from './defects.ts'
+import { iterateSubsets } from '../quorums.ts'
 import { solveRaftCase } from './solve.ts'
 import type { RaftExecutionTerm } from './state-space.ts'
 import {
@@ -76,6 +78,72 @@ it.each(
     return fields.possible
   })
   expect(new Set(verdicts)).toEqual(new Set([true, false]))
+})
+
+it.each(
+  isThorough
+    ? [
+        [3, 5, 3],
+        [4, 4, 3],
+        [5, 4, 2],
+      ]
+    : [[4, 3, 2]],
+)('finds a legal execution whenever some of %i servers can reach the logs in %i terms', (size, term, maxLength) => {
+  const parts = [...listReachableLogStates(size, term, maxLength)].flatMap((key) =>
+    Array.from({ length: size - 2 }, (_, more) => [...iterateSubsets(key.split('|'), 2 + more)]).flat(),
+  )
+  const reachable = new Set(parts.map((part) => part.join('|')))
+  for (const seed of seeds) {
+    const random = createSequentialRng(seed, 'unknown')
+    const logs = generateLogs(random, random.integer(2, size - 1), term, maxLength)
+    const servers = logs.map((log, at) => ({ name: `S${at}`, log }))
+    const { fields, evidence } = solveRaftCase({ servers, term, size })
+    const execution = evidence.history?.isPossible ? evidence.history.execution : []
+    const final = replay(
+      Array.from({ length: size }, () => []),
+      execution,
+    ).slice(0, logs.length)
+    const isLegal = JSON.stringify(final) === JSON.stringify(logs)
+    expect([fields.possible, isLegal], JSON.stringify(logs)).toEqual([
+      isLegal || reachable.has(toSortedLogsKey(logs)),
+      fields.possible,
+    ])
+  }
+})
+
+it('names the smallest cluster in which logs without a defect can occur', () => {
+  const sizes = seeds.flatMap((seed) => {
+    const random = createSequentialRng(seed, 'larger')
+    const logs = generateLogs(random, random.integer(2, 4), 5, 3)
+    const {
+      fields,
+      evidence: { larger },
+    } = solve(logs, 5)
+    expect(larger !== undefined, JSON.stringify(logs)).toBe(fields.possible === false)
+    if (!larger) return []
+    const servers = logs.map((log, at) => ({ name: `S${at}`, log }))
+    const verdicts = [-1, 0, 1, 20].map(
+      (more) => solveRaftCase({ servers, term: 5, size: larger.size + more }).fields.possible,
+    )
+    expect(verdicts, JSON.stringify(logs)).toEqual([false, true, true, true])
+    expect(
+      replay(
+        Array.from({ length: larger.size }, () => []),
+        larger.execution,
+      ).slice(0, logs.length),
+    ).toEqual(logs)
+    return larger.size
+  })
+  expect(sizes).not.toEqual([])
+})
+
+it('finds a defect in two logs exactly if three servers cannot reach them', () => {
+  const pairs = [...listReachableLogStates(3, 3, 3)].flatMap((key) => [...iterateSubsets(key.split('|'), 2)])
+  const reachable = new Set(pairs.map((pair) => pair.join('|')))
+  const extend = (logs: readonly number[][]) => [[], ...logs.flatMap((log) => [1, 2, 3].map((term) => [...log, term]))]
+  const all = extend(extend(extend([[]])))
+  for (const logs of all.flatMap((a) => all.map((b) => [a, b])))
+    expect(findRaftLogDefects(logs).length === 0, JSON.stringify(logs)).toBe(reachable.has(toSortedLogsKey(logs)))
 })
 
 it('agrees with the definitions of all other fields', () => {

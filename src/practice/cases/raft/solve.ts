@@ -1,18 +1,21 @@
 import { groupBy } from '../../../lib/lists.ts'
 import type { WorksheetSolution } from '../case-kind.ts'
 import { getMajoritySize } from '../quorums.ts'
-import { findExecution, type ExecutionSearchResult } from './execution-search.ts'
+import { findRaftLogDefects, isValidRaftLog, type RaftLogDefect } from './defects.ts'
+import { findExecution, findLargerCluster, type ExecutionSearchResult } from './execution-search.ts'
 import { findOverwritingElections, findSafePrefix } from './safe-prefix.ts'
-import { compareLogRecency, findRaftLogDefect, findSharedLogPrefix, hasLogPrefix, isValidRaftLog } from './logs.ts'
-import type { RaftLogDefect, RaftLogTerms } from './logs.ts'
-import { getRaftTermLimit, type RaftCase, type RaftCaseServer } from './notation.ts'
+import { compareLogRecency, findSharedLogPrefix, hasLogPrefix, type RaftLogTerms } from './logs.ts'
+import { countUnknownLogs, getClusterSize, getRaftTermLimit, type RaftCase, type RaftCaseServer } from './notation.ts'
 import type { RaftExecutionTerm } from './state-space.ts'
 
 interface RaftFields {
+  readonly servers: number
   readonly majority: number
   readonly validLog: Readonly<Record<string, boolean>>
   readonly possible: boolean | null
+  readonly possibleFrom: number | null
   readonly violation: 'hole' | 'decreasing-terms' | 'log-matching' | 'no-history' | null
+  readonly violations: readonly { readonly rule: RaftLogDefect['rule']; readonly servers: readonly string[] }[]
   readonly voters: Readonly<Record<string, readonly string[]>> | null
   readonly electable: readonly string[] | null
   readonly onMajority: RaftLogTerms | null
@@ -26,8 +29,10 @@ export interface RaftEntryOverwrite {
 }
 
 interface RaftEvidence {
-  readonly defect?: RaftLogDefect | undefined
+  /** The defects that `violations` lists. */
+  readonly defects: readonly RaftLogDefect[]
   readonly history?: ExecutionSearchResult | undefined
+  readonly larger?: ReturnType<typeof findLargerCluster>
   readonly overwrite?: RaftEntryOverwrite | undefined
 }
 
@@ -37,10 +42,15 @@ export type RaftSolution = WorksheetSolution<RaftFields, RaftEvidence>
 export const getVoters = ({ servers }: RaftCase, candidate: RaftCaseServer): readonly RaftCaseServer[] =>
   servers.filter(({ log, isDown }) => !isDown && compareLogRecency(candidate.log, log) >= 0)
 
+/** Returns `null` if the result depends on the votes of the servers whose logs are unknown. */
+export function canWinElection(parsed: RaftCase, candidate: RaftCaseServer): boolean | null {
+  const lacking = getMajoritySize(getClusterSize(parsed)) - getVoters(parsed, candidate).length
+  if (candidate.isDown || lacking > countUnknownLogs(parsed)) return false
+  return lacking <= 0 || null
+}
+
 export const getElectableServers = (parsed: RaftCase): readonly RaftCaseServer[] =>
-  parsed.servers.filter(
-    (server) => !server.isDown && getVoters(parsed, server).length >= getMajoritySize(parsed.servers.length),
-  )
+  parsed.servers.filter((server) => canWinElection(parsed, server))
 
 /** Finds how the first entry after the safe prefix can be lost. Of several such entries, uses the most common. */
 export function findFirstOverwrite(logs: readonly RaftLogTerms[], safe: RaftLogTerms): RaftEntryOverwrite | undefined {
@@ -54,31 +64,41 @@ export function findFirstOverwrite(logs: readonly RaftLogTerms[], safe: RaftLogT
 export function solveRaftCase(parsed: RaftCase): RaftSolution {
   const { servers } = parsed
   const logs = servers.map(({ log }) => log)
-  const majority = getMajoritySize(servers.length)
+  const [size, termLimit] = [getClusterSize(parsed), getRaftTermLimit(parsed)]
+  const majority = getMajoritySize(size)
   const validLog = Object.fromEntries(servers.map(({ name, log }) => [name, isValidRaftLog(log)]))
-  const defect = findRaftLogDefect(logs)
+  const defects = findRaftLogDefects(logs)
+  const violations = defects.map(({ rule, entries }) => ({
+    rule,
+    servers: [...new Set(entries.map(([server]) => servers[server]?.name ?? ''))],
+  }))
+  const common = { servers: size, majority, validLog, violations }
+  const [defect] = defects
   if (defect && defect.rule !== 'two-starts') {
-    const absent = { voters: null, electable: null, onMajority: null, safe: null }
-    const fields = { majority, validLog, possible: false, violation: defect.rule, ...absent }
-    return { fields, evidence: { defect }, hasGivenUp: false }
+    const absent = { possibleFrom: null, voters: null, electable: null, onMajority: null, safe: null }
+    const fields = { ...common, possible: false, violation: defect.rule, ...absent }
+    return { fields, evidence: { defects }, hasGivenUp: false }
   }
-  const history = defect ? undefined : findExecution(logs, getRaftTermLimit(parsed))
+  const history = defect ? undefined : findExecution(logs, termLimit, size)
   const possible = defect ? false : (history?.isPossible ?? null)
-  const safe = findSafePrefix(logs) ?? null
-  const toNames = (list: readonly RaftCaseServer[]) => list.map(({ name }) => name)
+  const larger = history?.isPossible === false ? findLargerCluster(logs, termLimit, size) : undefined
+  const hasAllLogs = size === servers.length
+  const safe = hasAllLogs ? findSafePrefix(logs) : null
+  const toNames = (some: readonly RaftCaseServer[]) => some.map(({ name }) => name)
   const running = servers.filter(({ isDown }) => !isDown)
+  const isElectionKnown = servers.every((server) => canWinElection(parsed, server) !== null)
   return {
     fields: {
-      majority,
-      validLog,
+      ...common,
       possible,
+      possibleFrom: larger?.size ?? null,
       violation: possible === false ? 'no-history' : null,
       voters: Object.fromEntries(running.map((server) => [server.name, toNames(getVoters(parsed, server))])),
-      electable: toNames(getElectableServers(parsed)),
-      onMajority: findSharedLogPrefix(logs, majority),
-      safe,
+      electable: isElectionKnown ? toNames(getElectableServers(parsed)) : null,
+      onMajority: hasAllLogs ? findSharedLogPrefix(logs, majority) : null,
+      safe: safe ?? null,
     },
-    evidence: { defect, history, overwrite: safe ? findFirstOverwrite(logs, safe) : undefined },
-    hasGivenUp: possible === null || safe === null,
+    evidence: { defects, history, larger, overwrite: safe ? findFirstOverwrite(logs, safe) : undefined },
+    hasGivenUp: possible === null || safe === undefined,
   }
 }

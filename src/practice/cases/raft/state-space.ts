@@ -50,11 +50,11 @@ export class RaftSearchLimitError extends Error {}
 
 const getRank = (log: RaftLogAsString): number => (log.charCodeAt(log.length - 1) || 0) * 0x10000 + log.length
 
-/** Throws `RaftSearchLimitError`, and so do the functions that it returns. */
-export function createRaftStateSpace(logs: readonly RaftLogTerms[], isUnlimited = false) {
+/** The servers after `logs`, up to `size`, have unknown logs. This and the returned functions throw `RaftSearchLimitError`. */
+export function createRaftStateSpace(logs: readonly RaftLogTerms[], size = logs.length, isUnlimited = false) {
   const terms = [...new Set([0, ...logs.flat()])].toSorted((a, b) => a - b)
   if (terms.length > MAX_TERMS) throw new RaftSearchLimitError()
-  const votesNeeded = getMajoritySize(logs.length) - 1
+  const votesNeeded = getMajoritySize(size) - 1
   const sets = new Map<string, PossibleRaftLogs>()
   let budget = isUnlimited ? Infinity : MAX_ELECTIONS
 
@@ -98,6 +98,8 @@ export function createRaftStateSpace(logs: readonly RaftLogTerms[], isUnlimited 
     willing.forEach((set, server) => {
       if (server !== leader && set.logs.length > 0) (set === state[server] ? always : sometimes).push(server)
     })
+    // Servers with unknown logs are asked first, because their votes cannot keep a server from reaching its log.
+    if (size > logs.length) sometimes.sort((a, b) => Number(a < logs.length) - Number(b < logs.length))
     const cost = Math.max(1, state.length / LARGE_CLUSTER)
     for (const more of iterateSubsets(sometimes, votesNeeded - always.length)) {
       if ((budget -= cost) < 0) throw new RaftSearchLimitError()
@@ -132,7 +134,7 @@ export function createRaftStateSpace(logs: readonly RaftLogTerms[], isUnlimited 
       .map(({ term, election: { leader, log, voters, state }, end }) => {
         current[leader] = log
         const copies = state.flatMap(({ logs: options }, server) => {
-          const after = current[server] ?? ''
+          const after = (current[server] ??= options[0] ?? '')
           if (options.includes(after)) return []
           const sources = options.filter((own) => !own.startsWith(after))
           const before = sources.find((own) => own === initial[server]) ?? sources[0] ?? ''

@@ -8,6 +8,8 @@ export interface TxnScheduleStep extends TxnScheduleOperation {
   readonly time: number
   /** Counts the operations as written, from 1. An implied commit has none. */
   readonly position?: number
+  /** Marks a read that takes an exclusive lock. Only the steps for locking have it. */
+  readonly isForUpdate?: boolean
 }
 
 export type TxnScheduleSteps = readonly TxnScheduleStep[]
@@ -59,8 +61,16 @@ export interface TxnScheduleConflict {
   readonly second: TxnScheduleStep
 }
 
-export const areOperationsInConflict = (a: TxnScheduleOperation, b: TxnScheduleOperation): boolean =>
-  a.txn !== b.txn && a.item === b.item && (a.action === 'w' || b.action === 'w')
+type Access = Omit<TxnScheduleStep, 'time'>
+
+export const isExclusiveAccess = ({ action, isForUpdate = false }: Access): boolean => action === 'w' || isForUpdate
+
+export const areOperationsInConflict = (a: Access, b: Access): boolean =>
+  a.txn !== b.txn && a.item === b.item && (isExclusiveAccess(a) || isExclusiveAccess(b))
+
+/** Keeps the first of the conflicts that have the same second operation. */
+export const keepFirstConflicts = <Conflict extends TxnScheduleConflict>(conflicts: readonly Conflict[]): Conflict[] =>
+  [...groupBy(conflicts, ({ second }) => second).values()].flatMap((group) => group.slice(0, 1))
 
 /** Returns all conflicts, sorted by their second operation and then by their first. */
 export const findScheduleConflicts = (steps: TxnScheduleSteps): TxnScheduleConflict[] =>
@@ -95,4 +105,16 @@ export function sortTxnsTopologically<Edge extends { readonly from: number; read
   const cycle = [edge, ...(findShortestPath(outgoing, edge.to, edge.from) ?? [])]
   const start = cycle.findIndex(({ from }) => cycle.every((other) => other.from >= from))
   return { order: [], cycle: [...cycle.slice(start), ...cycle.slice(0, start)] }
+}
+
+/** Returns further cycles, until each edge that lies on a cycle is in `first` or in one of them. */
+export function findOtherCycles(edges: readonly TxnScheduleConflict[], first: readonly TxnScheduleConflict[]) {
+  const outgoing = groupBy(edges, ({ from }) => from)
+  const covered = new Set(first)
+  return edges.flatMap((edge) => {
+    const back = covered.has(edge) ? undefined : findShortestPath(outgoing, edge.to, edge.from)
+    if (!back) return []
+    for (const other of back) covered.add(other)
+    return [[edge, ...back]]
+  })
 }

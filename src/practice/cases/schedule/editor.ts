@@ -9,12 +9,14 @@ import type {
   WorksheetViewState,
 } from '../case-kind.ts'
 import { editNotationLines } from '../notation.ts'
+import { writeSetting } from '../settings.ts'
 import { maxWithLowerBound, validateWorksheetEdit } from '../verdicts.ts'
 import { getScheduleOperationIds, layOutTxnSchedule } from './draw.ts'
 import {
   formatOperationWithValue,
   formatScheduleTimestamps,
   getScheduleTxns,
+  lockConventions,
   parseTxnSchedule,
   type TxnScheduleCase,
   type TxnScheduleOperation,
@@ -35,7 +37,7 @@ const ACTIONS = [
 ] as const
 
 const RUN_MODES = [
-  { value: 'locking', label: 'Two-phase locking' },
+  { value: 'locking', label: 'Strict two-phase locking' },
   { value: 'read uncommitted', label: 'Read uncommitted' },
   { value: 'read committed', label: 'Read committed' },
   { value: 'snapshot', label: 'Snapshot isolation' },
@@ -135,6 +137,7 @@ function applyAction(
 ): WorksheetEdit {
   const { view } = display
   if (action.type === 'control' && action.id === 'run') return { view: { ...view, run: action.value ?? '' } }
+  if (action.type === 'control' && action.id === 'locks') return { text: writeSetting(text, 'locks', action.value) }
   if (action.type === 'tap' && !action.target.startsWith('line:'))
     return { view: { ...view, selected: view['selected'] === action.target ? '' : action.target } }
   const selectedIndex = getScheduleOperationIds(schedule.operations).indexOf(view['selected'] ?? '')
@@ -152,12 +155,16 @@ function applyAction(
   return validateWorksheetEdit(parseTxnSchedule, editNotationLines(text, new Map(replaced)), nextView)
 }
 
-function getControls({ operations }: TxnScheduleCase, view: WorksheetViewState): readonly WorksheetControl[] {
+function getControls(
+  { operations, locks = 'upgrade' }: TxnScheduleCase,
+  view: WorksheetViewState,
+): readonly WorksheetControl[] {
   const selected = operations[getScheduleOperationIds(operations).indexOf(view['selected'] ?? '')]
   const items = new Set([...operations.map(({ item }) => item).filter((item) => item !== ''), 'x', 'y', 'z'])
   const options = [...items].map((value) => ({ value, label: value }))
   return [
     { id: 'add-txn', label: 'Add transaction' },
+    { id: 'locks', label: 'Locks', options: lockConventions, value: locks },
     { id: 'run', label: 'Protocol for the run', options: RUN_MODES, value: getRunMode(view) },
     ...(selected ? [{ id: 'action', label: 'Operation', options: ACTIONS, value: selected.action }] : []),
     ...(selected?.item ? [{ id: 'item', label: 'Item', options, value: selected.item }] : []),
@@ -179,6 +186,7 @@ export const caseEditor: WorksheetEditor<TxnScheduleCase, TxnScheduleSolution> =
     ['r1(x) w2(x)', 'T1 reads x, then T2 writes x'],
     ['c1 a2', 'T1 commits, then T2 aborts'],
     ['timestamps T1=20 T2=10', 'for timestamp ordering (default: by first operation)'],
+    ['locks exclusive', 'the locks of 2PL: upgrade (default), no-upgrade or exclusive'],
   ],
   gestureHints: [
     'Select a transaction’s line to add an operation',
@@ -187,8 +195,10 @@ export const caseEditor: WorksheetEditor<TxnScheduleCase, TxnScheduleSolution> =
   ],
   getControls,
   applyAction,
-  toScenario({ operations }, _solution, view) {
+  toScenario({ operations, locks = 'upgrade' }, _solution, view) {
     const mode = getRunMode(view)
+    if (mode === 'locking' && locks !== 'upgrade')
+      return 'A run uses shared locks with upgrades. Select those locks first.'
     return (
       explainUnrunnableSchedule(operations) ??
       (mode === 'locking' ? toLockingScenario(operations) : toIsolationScenario(operations, mode))

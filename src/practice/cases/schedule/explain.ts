@@ -1,4 +1,5 @@
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
+import { MAX_LISTED_SOLUTIONS } from '../case-kind.ts'
 import { toVerdictAnswer } from '../verdicts.ts'
 import { getScheduleOperationIds } from './draw.ts'
 import { explainTwoPhaseLocking } from './explain-locking.ts'
@@ -7,10 +8,12 @@ import { describeScheduleConflict, describeScheduleStep, formatTxnOrder, formatT
 import { SCHEDULE_SOLVER_LIMITS, type TxnScheduleAnalysis, type TxnScheduleSolution } from './solve.ts'
 import {
   areOperationsInConflict,
+  findOtherCycles,
   findReadsFrom,
   getCommitOrAbortByTxn,
   hasImplicitTxnCommits,
   withoutAbortedTxns,
+  type TxnScheduleConflict,
   type TxnScheduleStep,
 } from './conflicts.ts'
 
@@ -43,9 +46,13 @@ function explainSerializability(
   const { steps, edges, cycle, order } = evidence
   const aborted = steps.filter(({ action }) => action === 'a').map(({ txn }) => txn)
   const omission = aborted.length > 0 ? ` Aborted transactions are left out: ${formatTxnOrder(aborted)}.` : ''
+  const others = findOtherCycles(edges, cycle)
+  const listed = others.slice(0, MAX_LISTED_SOLUTIONS).map(formatTxnPath).join('; ')
+  const more =
+    others.length > 0 ? ` Further cycles${others.length > MAX_LISTED_SOLUTIONS ? ' include' : ''}: ${listed}.` : ''
   const conflict = toVerdictAnswer('conflict-serializable', fields.conflictSerializable, () =>
     cycle.length > 0
-      ? `${cycle.map(describeScheduleConflict).join(' ')} The precedence graph has the cycle ${formatTxnPath(cycle)}.${omission}`
+      ? `${cycle.map(describeScheduleConflict).join(' ')} The precedence graph has the cycle ${formatTxnPath(cycle)}.${more}${omission}`
       : `The precedence graph has no ${edges.length > 0 ? 'cycle' : 'edges'}${order.length > 0 ? `, so the schedule is conflict-equivalent to the serial order ${formatTxnOrder(order)}` : ''}.${omission}`,
   )
   const { count = 0, list = [] } = fields.serialOrders ?? {}
@@ -71,8 +78,8 @@ function explainSerializability(
   }
 }
 
-function explainRecovery(schedule: TxnScheduleCase, evidence: TxnScheduleAnalysis): WorksheetAnswerSection {
-  const { steps, foreignReads, unrecoverableRead, dirtyRead, earlyAccess } = evidence
+function explainRecovery(evidence: TxnScheduleAnalysis): WorksheetAnswerSection {
+  const { steps, foreignReads, unrecoverableReads, dirtyReads, earlyAccesses } = evidence
   const ends = getCommitOrAbortByTxn(steps)
   type Read = (typeof foreignReads)[number]
   const toNames = ({ read, write }: Read) => [formatTxnName(read.txn), formatTxnName(write.txn)] as const
@@ -82,59 +89,102 @@ function explainRecovery(schedule: TxnScheduleCase, evidence: TxnScheduleAnalysi
     'No transaction reads a value that another transaction wrote.'
 
   const explainRecoverable = () => {
-    if (!unrecoverableRead)
+    if (unrecoverableReads.length === 0)
       return describeAll((read) => {
         const [reader, writer] = toNames(read)
         return ends.get(read.read.txn)?.action === 'c'
           ? `and ${writer} commits before ${reader}`
           : `and ${reader} does not commit`
       })
-    const [reader, writer] = toNames(unrecoverableRead)
-    return `${describeRead(unrecoverableRead)}, but ${reader} commits although ${writer} has not committed.`
+    return unrecoverableReads
+      .map((read) => {
+        const [reader, writer] = toNames(read)
+        return `${describeRead(read)}, but ${reader} commits although ${writer} has not committed.`
+      })
+      .join(' ')
   }
-  const explainCascadeless = () => {
-    if (!dirtyRead) return describeAll(() => 'which has already committed')
-    const [reader, writer] = toNames(dirtyRead)
-    return `${describeRead(dirtyRead)}, which has not committed at that point. An abort of ${writer} would require an abort of ${reader}.`
-  }
+  const explainCascadeless = () =>
+    dirtyReads
+      .map((read) => {
+        const [reader, writer] = toNames(read)
+        return `${describeRead(read)}, which has not committed at that point. An abort of ${writer} would require an abort of ${reader}.`
+      })
+      .join(' ') || describeAll(() => 'which has already committed')
   const explainStrict = () =>
-    earlyAccess
-      ? `${describeScheduleStep(earlyAccess.second)} comes after ${describeScheduleStep(earlyAccess.first)}, before ${formatTxnName(earlyAccess.from)} has committed or aborted.`
-      : 'After each write, no other transaction reads or writes that item until the writer has committed or aborted.'
-  const active = [...new Set(steps.map(({ txn }) => txn))].filter((txn) => !ends.has(txn))
-  const assumptions: WorksheetAnswer[] = hasImplicitTxnCommits(schedule.operations)
-    ? [
-        {
-          statement: 'Each transaction commits right after its last operation',
-          reason: 'This is assumed because the schedule has no commit or abort.',
-        },
-      ]
-    : active.length > 0
-      ? [{ statement: `Still active at the end: ${formatTxnOrder(active)}` }]
-      : []
+    earlyAccesses
+      .map(
+        ({ from, first, second }) =>
+          `${describeScheduleStep(second)} comes after ${describeScheduleStep(first)}, before ${formatTxnName(from)} has committed or aborted.`,
+      )
+      .join(' ') ||
+    'After each write, no other transaction reads or writes that item until the writer has committed or aborted. This property of a schedule is weaker than being possible under strict 2PL.'
   return {
     title: 'Recovery',
     answers: [
-      ...assumptions,
-      toVerdictAnswer('recoverable', !unrecoverableRead, explainRecoverable),
-      toVerdictAnswer('cascadeless', !dirtyRead, explainCascadeless),
-      toVerdictAnswer('strict', !earlyAccess, explainStrict),
+      toVerdictAnswer('recoverable', unrecoverableReads.length === 0, explainRecoverable),
+      toVerdictAnswer('cascadeless', dirtyReads.length === 0, explainCascadeless),
+      toVerdictAnswer('a strict schedule', earlyAccesses.length === 0, explainStrict),
     ],
   }
 }
 
-function explainTimestampOrdering({ timestampOrdering }: TxnScheduleAnalysis): WorksheetAnswer[] {
+function explainAssumptions({ operations }: TxnScheduleCase, { steps }: TxnScheduleAnalysis): WorksheetAnswerSection[] {
+  const ends = getCommitOrAbortByTxn(steps)
+  const active = [...new Set(steps.map(({ txn }) => txn))].filter((txn) => !ends.has(txn))
+  const answers: WorksheetAnswer[] = []
+  if (hasImplicitTxnCommits(operations))
+    answers.push({
+      statement: 'Each transaction commits right after its last operation',
+      reason:
+        'This is assumed because the schedule has no commit or abort. To commit later, write the commits, such as c1.',
+    })
+  if (active.length > 0)
+    answers.push({
+      statement: `Still active at the end: ${formatTxnOrder(active)}`,
+      reason:
+        'Such a transaction counts for serializability, but it has not committed. If it commits, write its commit.',
+    })
+  if (operations.some(({ value }) => value))
+    answers.push({
+      statement: 'The values in the schedule are not checked',
+      reason: 'The answers assume that each read sees the latest earlier write of its item that has not been aborted.',
+    })
+  return answers.length > 0 ? [{ title: 'Assumptions', answers }] : []
+}
+
+function explainTimestampOrdering(
+  schedule: TxnScheduleCase,
+  { timestampOrdering }: TxnScheduleAnalysis,
+): WorksheetAnswer[] {
   const { timestamps, basic, thomas } = timestampOrdering
   const listed = [...timestamps].map(([txn, value]) => `${formatTxnName(txn)} = ${value}`).join(', ')
-  const explainLate = ({ from, to, first, second }: NonNullable<typeof basic>) =>
+  const explainLate = ({ from, to, first, second }: TxnScheduleConflict) =>
     `${formatTxnName(to)} has timestamp ${timestamps.get(to)}, but the younger ${formatTxnName(from)} (timestamp ${timestamps.get(from)}) has already ${first.action === 'r' ? 'read' : 'written'} ${first.item}. So ${describeScheduleStep(second)} is rejected, and ${formatTxnName(to)} aborts.`
-  const inOrder = `The timestamps are ${listed}. In every conflict, the transaction with the lower timestamp comes first.`
-  const skipping = basic
-    ? `The only late operations are writes that follow a younger transaction’s write, such as ${describeScheduleStep(basic.second)}. They are ignored instead of rejected.`
-    : 'No write is late, so the rule changes nothing.'
+  const skips = thomas.ignored.map(
+    (write) =>
+      `${describeScheduleStep(write)} follows a younger transaction’s write, so it is ignored instead of rejected.`,
+  )
+  const origin =
+    schedule.timestamps.length > 0
+      ? ''
+      : "They are assumed to follow the first operations. For another order, write a line such as 'timestamps T1=20 T2=10'. "
   return [
-    toVerdictAnswer('allowed by basic timestamp ordering', !basic, () => (basic ? explainLate(basic) : inOrder)),
-    toVerdictAnswer('allowed with the Thomas write rule', !thomas, () => (thomas ? explainLate(thomas) : skipping)),
+    {
+      statement: `The timestamps are ${listed}`,
+      reason: `${origin}A transaction that aborts is not restarted, and the items keep their read and write timestamps.`,
+    },
+    toVerdictAnswer(
+      'allowed by basic timestamp ordering',
+      basic.length === 0,
+      () =>
+        basic.map(explainLate).join(' ') || 'In every conflict, the transaction with the lower timestamp comes first.',
+    ),
+    toVerdictAnswer(
+      'allowed with the Thomas write rule',
+      thomas.rejected.length === 0,
+      () =>
+        [...skips, ...thomas.rejected.map(explainLate)].join(' ') || 'No write is late, so the rule changes nothing.',
+    ),
   ]
 }
 
@@ -187,12 +237,13 @@ export function explainTxnSchedule(
   }
   return [
     ...explainOperation(evidence, getScheduleOperationIds(schedule.operations).indexOf(view['selected'] ?? '') + 1),
+    ...explainAssumptions(schedule, evidence),
     explainSerializability(solution, evidence),
-    explainRecovery(schedule, evidence),
-    { title: 'Two-phase locking (2PL)', answers: explainTwoPhaseLocking(evidence) },
+    explainRecovery(evidence),
+    { title: 'Two-phase locking (2PL)', answers: explainTwoPhaseLocking(schedule, evidence) },
     {
       title: 'Timestamp ordering and snapshot isolation',
-      answers: [...explainTimestampOrdering(evidence), explainSnapshotIsolation(evidence)],
+      answers: [...explainTimestampOrdering(schedule, evidence), explainSnapshotIsolation(evidence)],
     },
   ]
 }

@@ -7,6 +7,14 @@ import {
   type NotationLine,
   type NotationSource,
 } from '../notation.ts'
+import { formatSetting, readConvention } from '../settings.ts'
+
+/** The lock that a read takes. The first is the default. */
+export const lockConventions = [
+  { value: 'upgrade', label: 'Shared locks, with upgrades' },
+  { value: 'no-upgrade', label: 'Shared locks, no upgrades' },
+  { value: 'exclusive', label: 'Only exclusive locks' },
+] as const
 
 export interface TxnScheduleOperation {
   readonly action: 'r' | 'w' | 'c' | 'a'
@@ -22,6 +30,7 @@ export interface TxnScheduleCase {
   readonly operations: readonly TxnScheduleOperation[]
   /** Empty if the timestamps follow the order of the first operations. */
   readonly timestamps: readonly { readonly txn: number; readonly value: number; readonly line: number }[]
+  readonly locks?: (typeof lockConventions)[number]['value'] | undefined
 }
 
 const ITEM = String.raw` ?([\p{L}\p{M}\p{N}_']+) ?(?:[,;=]([^()[\]]+))?`
@@ -98,9 +107,9 @@ function readTimestamps(settings: readonly (readonly [NotationLine, string])[], 
 export function parseTxnSchedule({ kindLine, lines }: NotationSource): TxnScheduleCase {
   const settings: (readonly [NotationLine, string])[] = []
   const operations = lines.flatMap((line) => {
-    const statement = parseNotationLine(line, ['timestamps'])
+    const statement = parseNotationLine(line, ['timestamps', 'locks'])
     if (statement.type !== 'setting') return readOperations(line)
-    settings.push([line, statement.rest])
+    if (statement.keyword === 'timestamps') settings.push([line, statement.rest])
     return []
   })
   if (operations.length === 0)
@@ -122,16 +131,21 @@ export function parseTxnSchedule({ kindLine, lines }: NotationSource): TxnSchedu
       )
     if (operation.item === '') ends.set(operation.txn, operation)
   }
-  return { operations, timestamps: readTimestamps(settings, getScheduleTxns(operations)) }
+  return {
+    operations,
+    timestamps: readTimestamps(settings, getScheduleTxns(operations)),
+    locks: readConvention(lines, 'locks', lockConventions),
+  }
 }
 
 export const formatScheduleTimestamps = (timestamps: TxnScheduleCase['timestamps']): string =>
   `timestamps ${timestamps.map(({ txn, value }) => `${formatTxnName(txn)}=${value}`).join(' ')}`
 
-export const serializeTxnSchedule = ({ operations, timestamps }: TxnScheduleCase): string =>
+export const serializeTxnSchedule = ({ operations, timestamps, locks }: TxnScheduleCase): string =>
   [
     'schedule',
     operations.map(formatOperationWithValue).join(' '),
     ...(timestamps.length > 0 ? [formatScheduleTimestamps(timestamps)] : []),
+    ...formatSetting('locks', locks),
     '',
   ].join('\n')

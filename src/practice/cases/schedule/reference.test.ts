@@ -75,13 +75,14 @@ function canLock(steps: readonly Step[], keptModes: readonly number[]): boolean 
 
 function orderByTimestamps(steps: readonly Step[], byAge: readonly number[], hasThomasRule: boolean) {
   const timestamps = new Map<string, number>()
+  const aborted = new Map<string, number>()
   for (const { type, txn, item, position } of steps.filter((step) => step.item !== '')) {
+    if (aborted.has(`T${txn}`)) continue
     const [own, read = 0, written = 0] = [byAge.indexOf(txn), timestamps.get(`r${item}`), timestamps.get(`w${item}`)]
-    if (type === 'r' ? own < written : own < read || (own < written && !hasThomasRule))
-      return { allowed: false, rejected: position }
-    timestamps.set(type + item, Math.max(own, type === 'r' ? read : written))
+    if (type === 'r' ? own < written : own < read || (own < written && !hasThomasRule)) aborted.set(`T${txn}`, position)
+    else timestamps.set(type + item, Math.max(own, type === 'r' ? read : written))
   }
-  return { allowed: true, rejected: null }
+  return { allowed: aborted.size === 0, rejected: [...aborted.values()][0] ?? null, aborted: [...aborted.keys()] }
 }
 
 function isolateSnapshots(steps: readonly Step[]) {
@@ -157,7 +158,11 @@ function solveByDefinition(written: readonly Step[], byAge: readonly number[]) {
             hasHappened(steps, 'a', a.txn, b),
         ),
     ),
-    twoPhaseLocking: { basic: canLock(steps, []), strict: canLock(steps, [2]), rigorous: canLock(steps, [1, 2]) },
+    twoPhaseLocking: {
+      basic: canLock(steps, []),
+      exclusiveLocksHeld: canLock(steps, [2]),
+      allLocksHeld: canLock(steps, [1, 2]),
+    },
     timestampOrdering: { basic: orderByTimestamps(steps, byAge, false), thomas: orderByTimestamps(steps, byAge, true) },
     snapshotIsolation: isolateSnapshots(steps),
   }
@@ -194,6 +199,24 @@ it('agrees with a brute-force reference on random schedules', () => {
     expect(JSON.stringify(caseKind.explain(schedule, solution, {})), text).not.toMatch(/undefined|gave up/)
   }
 })
+
+it.each(['no-upgrade', 'exclusive'])(
+  'with %s locks, treats a read that needs an exclusive lock as a write',
+  (locks) => {
+    for (let seed = 0; seed < seedCount; seed++) {
+      const { steps, byAge, text } = generate(seed)
+      const isExclusive = ({ txn, item }: Step) =>
+        locks === 'exclusive' || steps.some((step) => step.type === 'w' && step.txn === txn && step.item === item)
+      const asWrites = steps.map((step): Step =>
+        step.type === 'r' && isExclusive(step) ? { ...step, type: 'w' } : step,
+      )
+      expect(caseKind.solve(caseKind.parse(splitNotationLines(`${text}\nlocks ${locks}`))).fields, text).toEqual({
+        ...solveByDefinition(steps, byAge),
+        twoPhaseLocking: solveByDefinition(asWrites, byAge).twoPhaseLocking,
+      })
+    }
+  },
+)
 
 it('predicts a deadlock exactly if the locking protocol has one', async () => {
   const protocol = await loadProtocolById('locking')

@@ -57,7 +57,7 @@ export function toLockingScenario(operations: readonly TxnScheduleOperation[]): 
   const steps = toCompleteSteps(operations)
   const caption = `The operations arrive in the order of your schedule, but one that cannot get its lock has to wait. All locks are held until commit or abort, and nothing resolves a deadlock.${describeAddedCommits(operations, steps)}`
   return {
-    ...toBaseScenario(steps, 'Your schedule under two-phase locking', caption),
+    ...toBaseScenario(steps, 'Your schedule under strict two-phase locking', caption),
     protocol: 'locking',
     knobs: { algorithm: 'none', schedule: steps.map(formatScheduleOperation).join(' '), stepMs: SCHEDULE_STEP_MS },
     nodes: 1,

@@ -1,12 +1,18 @@
 import { groupBy } from '../../../lib/lists.ts'
 import type { WorksheetSolution, TruncatedList } from '../case-kind.ts'
 import { createOrderSearchBudget, searchValidOrders, toBitMask } from '../order-search.ts'
-import { placeTwoPhaseLocks, runLockManager, type TwoPhaseLockingVariant } from './two-phase-locking.ts'
+import {
+  markReadsForUpdate,
+  placeTwoPhaseLocks,
+  runLockManager,
+  type TwoPhaseLockingVariant,
+} from './two-phase-locking.ts'
 import { formatTxnName, getScheduleTxns, type TxnScheduleCase } from './notation.ts'
 import {
   findReadsFrom,
   findScheduleConflicts,
   getCommitOrAbortByTxn,
+  keepFirstConflicts,
   sortTxnsTopologically,
   toPrecedenceEdges,
   toTxnScheduleSteps,
@@ -22,6 +28,7 @@ export const SCHEDULE_SOLVER_LIMITS = { operations: 300, txns: 40 }
 interface TimestampOrderingResult {
   readonly allowed: boolean
   readonly rejected: number | null
+  readonly aborted: readonly string[]
 }
 
 interface ScheduleFields {
@@ -98,10 +105,12 @@ function findRecoveryViolations(steps: TxnScheduleSteps, conflicts: readonly Txn
   )
   return {
     foreignReads,
-    unrecoverableRead: foreignReads.find(({ read, write }) => getCommitTime(read.txn) < getCommitTime(write.txn)),
-    dirtyRead: foreignReads.find(({ read, write }) => read.time < getCommitTime(write.txn)),
-    earlyAccess: conflicts.find(
-      ({ first, second }) => first.action === 'w' && second.time < (ends.get(first.txn)?.time ?? Infinity),
+    unrecoverableReads: foreignReads.filter(({ read, write }) => getCommitTime(read.txn) < getCommitTime(write.txn)),
+    dirtyReads: foreignReads.filter(({ read, write }) => read.time < getCommitTime(write.txn)),
+    earlyAccesses: keepFirstConflicts(
+      conflicts.filter(
+        ({ first, second }) => first.action === 'w' && second.time < (ends.get(first.txn)?.time ?? Infinity),
+      ),
     ),
   }
 }
@@ -114,11 +123,20 @@ function runTimestampOrdering(schedule: TxnScheduleCase, conflicts: readonly Txn
   const given = schedule.timestamps.length > 0 ? schedule.timestamps : byFirstOperation
   const timestamps = new Map(given.map(({ txn, value }) => [txn, value]))
   const late = conflicts.filter(({ from, to }) => (timestamps.get(from) ?? 0) > (timestamps.get(to) ?? 0))
-  return {
-    timestamps,
-    basic: late[0],
-    thomas: late.find(({ first, second }) => first.action === 'r' || second.action === 'r'),
+  /** A transaction aborts at its first rejected operation. Its earlier operations still count for the others. */
+  function run(hasThomasRule: boolean) {
+    const rejected = new Map<number, TxnScheduleConflict>()
+    const ignored = new Set<TxnScheduleStep>()
+    const hasRun = ({ txn, time }: TxnScheduleStep) => time < (rejected.get(txn)?.second.time ?? Infinity)
+    for (const conflict of late) {
+      const { to, first, second } = conflict
+      if (!hasRun(first) || !hasRun(second)) continue
+      if (hasThomasRule && first.action === 'w' && second.action === 'w') ignored.add(second)
+      else rejected.set(to, conflict)
+    }
+    return { rejected: [...rejected.values()], ignored: [...ignored].filter(hasRun) }
   }
+  return { timestamps, basic: run(false).rejected, thomas: run(true) }
 }
 
 function runSnapshotIsolation(steps: TxnScheduleSteps) {
@@ -150,6 +168,7 @@ function analyzeSchedule(schedule: TxnScheduleCase) {
   const conflicts = findScheduleConflicts(steps)
   const edges = toPrecedenceEdges(findScheduleConflicts(kept))
   const { order, cycle } = sortTxnsTopologically(getScheduleTxns(kept), edges)
+  const lockSteps = markReadsForUpdate(steps, schedule.locks)
   const isAcyclic = cycle.length === 0
   return {
     steps,
@@ -160,11 +179,11 @@ function analyzeSchedule(schedule: TxnScheduleCase) {
     viewOrders: isAcyclic ? { count: 1, list: [order] } : searchSerialOrders(kept, edges, 'view'),
     ...findRecoveryViolations(steps, conflicts),
     locks: {
-      basic: placeTwoPhaseLocks(steps, 'basic'),
-      strict: placeTwoPhaseLocks(steps, 'strict'),
-      rigorous: placeTwoPhaseLocks(steps, 'rigorous'),
+      basic: placeTwoPhaseLocks(lockSteps, 'basic'),
+      exclusiveLocksHeld: placeTwoPhaseLocks(lockSteps, 'exclusiveLocksHeld'),
+      allLocksHeld: placeTwoPhaseLocks(lockSteps, 'allLocksHeld'),
     },
-    lockManager: runLockManager(steps),
+    lockManager: runLockManager(lockSteps),
     timestampOrdering: runTimestampOrdering(schedule, conflicts),
     ...runSnapshotIsolation(steps),
   }
@@ -177,9 +196,10 @@ export function solveTxnSchedule(schedule: TxnScheduleCase): TxnScheduleSolution
   const evidence = isTooLarge ? undefined : analyzeSchedule(schedule)
   const decide = <T>(getField: (known: TxnScheduleAnalysis) => T | undefined): T | null =>
     (evidence && getField(evidence)) ?? null
-  const toResult = (late: TxnScheduleConflict | undefined) => ({
-    allowed: !late,
-    rejected: late?.second.position ?? null,
+  const toResult = (rejected: readonly TxnScheduleConflict[]) => ({
+    allowed: rejected.length === 0,
+    rejected: rejected[0]?.second.position ?? null,
+    aborted: rejected.map(({ to }) => formatTxnName(to)),
   })
   const fields: ScheduleFields = {
     transactions: txns.map(formatTxnName),
@@ -189,17 +209,17 @@ export function solveTxnSchedule(schedule: TxnScheduleCase): TxnScheduleSolution
       ({ serialOrders: found }) => found && { ...found, list: found.list.map((order) => order.map(formatTxnName)) },
     ),
     viewSerializable: decide(({ viewOrders }) => viewOrders && viewOrders.count > 0),
-    recoverable: decide(({ unrecoverableRead }) => !unrecoverableRead),
-    cascadeless: decide(({ dirtyRead }) => !dirtyRead),
-    strict: decide(({ earlyAccess }) => !earlyAccess),
+    recoverable: decide(({ unrecoverableReads }) => unrecoverableReads.length === 0),
+    cascadeless: decide(({ dirtyReads }) => dirtyReads.length === 0),
+    strict: decide(({ earlyAccesses }) => earlyAccesses.length === 0),
     twoPhaseLocking: decide(({ locks }) => ({
       basic: locks.basic.type === 'possible',
-      strict: locks.strict.type === 'possible',
-      rigorous: locks.rigorous.type === 'possible',
+      exclusiveLocksHeld: locks.exclusiveLocksHeld.type === 'possible',
+      allLocksHeld: locks.allLocksHeld.type === 'possible',
     })),
     timestampOrdering: decide(({ timestampOrdering: { basic, thomas } }) => ({
       basic: toResult(basic),
-      thomas: toResult(thomas),
+      thomas: toResult(thomas.rejected),
     })),
     snapshotIsolation: decide(({ failedCommits, differentReads }) => ({
       allowed: failedCommits.length + differentReads.length === 0,

@@ -1,9 +1,11 @@
 import { groupBy } from '../../../lib/lists.ts'
-import { formatScheduleOperation, getScheduleTxns } from './notation.ts'
+import { formatScheduleOperation, getScheduleTxns, type TxnScheduleCase } from './notation.ts'
 import {
   areOperationsInConflict,
   findScheduleConflicts,
   getCommitOrAbortByTxn,
+  isExclusiveAccess,
+  keepFirstConflicts,
   sortTxnsTopologically,
   toPrecedenceEdges,
   type TxnScheduleConflict,
@@ -11,7 +13,19 @@ import {
   type TxnScheduleSteps,
 } from './conflicts.ts'
 
-export type TwoPhaseLockingVariant = 'basic' | 'strict' | 'rigorous'
+/** The variants are named by the locks that a transaction holds until it ends. Strict 2PL is `allLocksHeld`. */
+export type TwoPhaseLockingVariant = 'basic' | 'exclusiveLocksHeld' | 'allLocksHeld'
+
+/** Marks the reads that take an exclusive lock under the case's convention. */
+export function markReadsForUpdate(steps: TxnScheduleSteps, locks: TxnScheduleCase['locks']): TxnScheduleSteps {
+  const isWritten = ({ txn, item }: TxnScheduleStep) =>
+    steps.some((other) => other.action === 'w' && other.txn === txn && other.item === item)
+  return steps.map((step) =>
+    step.action === 'r' && (locks === 'exclusive' || (locks === 'no-upgrade' && isWritten(step)))
+      ? { ...step, isForUpdate: true }
+      : step,
+  )
+}
 
 /** A conflict whose first transaction cannot release its lock before the step `heldUntil`, or ever if that is absent. */
 export interface ConflictWithHeldLock extends TxnScheduleConflict {
@@ -21,7 +35,7 @@ export interface ConflictWithHeldLock extends TxnScheduleConflict {
 export type LockPlacementResult =
   /** The schedule with lock steps: `sl1(x)` and `xl1(x)` lock x, and `u1(x)` unlocks it. */
   | { readonly type: 'possible'; readonly steps: readonly string[] }
-  | { readonly type: 'still-held'; readonly held: ConflictWithHeldLock }
+  | { readonly type: 'still-held'; readonly conflicts: readonly ConflictWithHeldLock[] }
   | { readonly type: 'cycle'; readonly cycle: readonly TxnScheduleConflict[] }
   /** The transaction `held.to` gets a lock too late to release another one, along the conflicts of `chain`. */
   | { readonly type: 'too-late'; readonly held: ConflictWithHeldLock; readonly chain: readonly TxnScheduleConflict[] }
@@ -40,8 +54,8 @@ export function placeTwoPhaseLocks(steps: TxnScheduleSteps, variant: TwoPhaseLoc
   )
   const locks = new Map(
     [...accesses].map(([id, group]) => {
-      const [first, write] = [group[0] as TxnScheduleStep, group.find(({ action }) => action === 'w')]
-      const isKept = variant === 'rigorous' || (variant === 'strict' && write)
+      const [first, write] = [group[0] as TxnScheduleStep, group.find(isExclusiveAccess)]
+      const isKept = variant === 'allLocksHeld' || (variant === 'exclusiveLocksHeld' && write)
       return [id, { first, strongest: write ?? first, heldUntil: isKept ? ends.get(first.txn) : group.at(-1) }]
     }),
   )
@@ -51,8 +65,8 @@ export function placeTwoPhaseLocks(steps: TxnScheduleSteps, variant: TwoPhaseLoc
   }))
   const isHeldAt = ({ heldUntil }: Pick<ConflictWithHeldLock, 'heldUntil'>, time: number) =>
     (heldUntil?.time ?? Infinity) >= time
-  const stillHeld = conflicts.find((conflict) => isHeldAt(conflict, conflict.second.time))
-  if (stillHeld) return { type: 'still-held', held: stillHeld }
+  const stillHeld = conflicts.filter((conflict) => isHeldAt(conflict, conflict.second.time))
+  if (stillHeld.length > 0) return { type: 'still-held', conflicts: keepFirstConflicts(stillHeld) }
   const edges = toPrecedenceEdges(conflicts)
   const { order, cycle } = sortTxnsTopologically(getScheduleTxns(steps), edges)
   if (cycle.length > 0) return { type: 'cycle', cycle }
@@ -79,7 +93,7 @@ export function placeTwoPhaseLocks(steps: TxnScheduleSteps, variant: TwoPhaseLoc
   const result: string[] = []
   const modes = new Map<string, string>()
   function acquire(access: TxnScheduleStep): void {
-    const [id, mode] = [toLockId(access), access.action === 'w' ? 'xl' : 'sl']
+    const [id, mode] = [toLockId(access), isExclusiveAccess(access) ? 'xl' : 'sl']
     if (modes.has(id) && (mode === 'sl' || modes.get(id) !== 'sl')) return
     modes.set(id, mode)
     result.push(`${mode}${access.txn}(${access.item})`)
@@ -115,12 +129,13 @@ export interface LockWait extends TxnScheduleConflict {
  */
 export function runLockManager(steps: TxnScheduleSteps): {
   readonly executed: TxnScheduleSteps
-  readonly firstWait: LockWait | undefined
+  /** For each operation that waits, its first obstacle. */
+  readonly waits: readonly LockWait[]
   readonly deadlock: readonly LockWait[]
 } {
   const executed: TxnScheduleStep[] = []
   let [held, queue, pending]: [TxnScheduleStep[], TxnScheduleStep[], TxnScheduleStep[]] = [[], [], []]
-  let firstWait: LockWait | undefined
+  const waits: LockWait[] = []
   const getOwnLocks = ({ txn, item }: TxnScheduleStep) => held.filter((lock) => lock.txn === txn && lock.item === item)
   const getWaits = (second: TxnScheduleStep): LockWait[] =>
     [...held.toReversed(), ...queue.slice(0, queue.indexOf(second))]
@@ -139,7 +154,7 @@ export function runLockManager(steps: TxnScheduleSteps): {
     else if (needsLock(step)) held.push(step)
   }
   const needsLock = (step: TxnScheduleStep) =>
-    step.item !== '' && !getOwnLocks(step).some(({ action }) => action === 'w' || step.action === 'r')
+    step.item !== '' && !getOwnLocks(step).some((lock) => isExclusiveAccess(lock) || !isExclusiveAccess(step))
 
   function advance(): boolean {
     const next =
@@ -151,6 +166,7 @@ export function runLockManager(steps: TxnScheduleSteps): {
       const upgrades = queue.filter((request) => getOwnLocks(request).length > 0)
       const others = queue.filter((request) => !upgrades.includes(request))
       queue = getOwnLocks(next).length > 0 ? [...upgrades, next, ...others] : [...queue, next]
+      waits.push(...getWaits(next).slice(0, 1))
     }
     return true
   }
@@ -160,9 +176,8 @@ export function runLockManager(steps: TxnScheduleSteps): {
     if (step.action === 'a') execute(step)
     else pending.push(step)
     while (advance()) continue
-    if (!firstWait && queue[0]) [firstWait] = getWaits(queue[0])
     const { cycle } = sortTxnsTopologically(getScheduleTxns([...held, ...queue]), queue.flatMap(getWaits))
-    if (cycle.length > 0) return { executed, firstWait, deadlock: cycle }
+    if (cycle.length > 0) return { executed, waits, deadlock: cycle }
   }
-  return { executed, firstWait, deadlock: [] }
+  return { executed, waits, deadlock: [] }
 }

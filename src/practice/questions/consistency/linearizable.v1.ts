@@ -142,7 +142,7 @@ export const questionType: QuestionType<HistoryCase> = {
     return {
       score: verdict === 'no' && !isLinearizable ? 1 : 0,
       misconceptions: id ? [id] : [],
-      notes: [...(id ? [DIAGNOSES[id]] : []), ...errors.slice(0, 1).map(({ sentence }) => sentence), reason],
+      notes: [...(id ? [DIAGNOSES[id]] : []), ...errors.map(({ sentence }) => sentence), reason],
     }
   },
   draw: drawLinearizationPoints,

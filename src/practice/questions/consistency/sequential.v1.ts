@@ -165,7 +165,7 @@ export const questionType: QuestionType<HistoryCase> = {
       misconceptions: confusion ? [confusion.id] : [],
       notes: [
         ...(confusion ? [confusion.diagnosis] : []),
-        ...errors.slice(0, 1).map(({ sentence }) => sentence),
+        ...errors.map(({ sentence }) => sentence),
         ...reasons[level],
       ],
     }
