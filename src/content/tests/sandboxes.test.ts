@@ -58,9 +58,7 @@ describe.each(sandboxSlugs)('the sandbox %s', (slug) => {
       playForSeconds(player, 30)
       const onlyRestarts = requests.every(({ restartsRun }) => restartsRun === 'withNewSeed')
       expect(onlyRestarts || player.run().plan.script.length > 0).toBe(true)
-      // One request shows that the basic form of Maekawa's algorithm can deadlock.
-      const violations = getViolations(player).map((why) => why.replace(/^(Deadlock):.*/, '$1'))
-      expect({ size, violations }).toEqual({ size, violations: slug === 'maekawa' ? ['Deadlock'] : [] })
+      expect({ size, violations: getViolations(player) }).toEqual({ size, violations: [] })
     }
   })
 

@@ -16,7 +16,7 @@ export interface TraceSource {
 export interface CheckerInput {
   readonly protocol: Protocol
   /** The run's nodes and its whole script of faults and requests, including those still in the future. */
-  readonly plan: Pick<RunPlan, 'script' | 'nodes'>
+  readonly plan: Pick<RunPlan, 'script' | 'nodes'> & Partial<Pick<RunPlan, 'config'>>
   /** The run's events, and the scenario's network. Undefined if the run was not simulated. */
   readonly trace?: TraceSource | undefined
   readonly network?: NetworkSpec | undefined

@@ -8,7 +8,7 @@ import { createAckedWritesChecker } from './durability/acked-writes.ts'
 import type { Checker, CheckerInput, ProtocolWithOwnCheckers } from './checker.ts'
 import { getEnabledOptionalCheckers } from './optional-checkers.ts'
 import { createHistoryGetter, createHistoryChecker } from './guarantees/history-checker.ts'
-import { getCheckerApplicability, createInvariantChecker, withNotGuaranteedNote } from './guarantees/invariants.ts'
+import { getCheckerApplicability, createInvariantChecker } from './guarantees/invariants.ts'
 import {
   ackLatenciesMs,
   getAvailability,
@@ -31,6 +31,7 @@ import {
 import { createDuplicateEffectsChecker } from './guarantees/duplicate-effects.ts'
 import { createGarbageReadsChecker } from './guarantees/garbage-reads.ts'
 import { withBrokenAssumptionNote } from './applicability/system-model.ts'
+import { withDisclaimer } from './applicability/disclaimers.ts'
 import { createSingleWriterChecker } from './guarantees/single-writer.ts'
 import { opKindObservesState } from './operation-predicates.ts'
 import { createConvergenceChecker } from './guarantees/convergence.ts'
@@ -186,13 +187,13 @@ export function createCheckersAndMetrics(suite: CheckerReducers): CheckersAndMet
         ...sessionGuarantees.flatMap(([id, title, check, whyVacuous]) =>
           checkersIf(isReadable, sessionVacuity(whyVacuous), createHistoryChecker(id, title, historyAt, check)),
         ),
-      ].map((checker) => withNotGuaranteedNote(skipCheckerIfCounter(checker))),
+      ].map((checker) => skipCheckerIfCounter(checker)),
       ...checkersIf(installed !== undefined, vacuousIfNoCommittedTxns, ...isolation),
       ...includeIf(!storesData && servesWrites, ackedWrites, ...includeIf(serves('read'), linearizable)).map(
         ({ id, title }) => createNoDataChecker(id, title),
       ),
       ...getEnabledOptionalCheckers(suite),
-    ]).map((checker) => withBrokenAssumptionNote(skipIfDataUnreadable(checker))),
+    ]).map((checker) => withBrokenAssumptionNote(skipIfDataUnreadable(withDisclaimer(checker)))),
     metrics: [
       ...forAwaitedOps(
         countOutcome('ok'),

@@ -4,6 +4,8 @@ import type { OptionalCheckSpec } from './protocol/optional-checks.ts'
 import type { AnyStateMachine } from 'xstate'
 import type { GenericSchema } from 'valibot'
 import type {
+  Disclaimer,
+  RunSetup,
   DisplayNamesById,
   ProtocolKnob,
   SettingDependent,
@@ -210,8 +212,8 @@ export interface Invariant<State, S = unknown> extends SettingDependent, Pick<Ru
    * undecided while the run can continue, and violated once no message, timer, request or scripted event is left.
    */
   findWaiting?(this: void, state: State): InvariantViolation | undefined
-  /** Returns false if the property is checked only for comparison: these settings do not guarantee it. */
-  isGuaranteed?(this: void, config: Config): boolean
+  /** Returns the setting with which the property is checked only for comparison, or false if it is guaranteed. */
+  whyNotGuaranteed?(this: void, config: Config, setup: RunSetup): Disclaimer
   /** Returns why nothing so far could have violated the invariant, or undefined if something could have. */
   whyVacuous?(state: State): string | undefined
 }
@@ -356,8 +358,8 @@ export interface Protocol {
   readonly optionalChecks?: readonly OptionalCheckSpec[]
   /** False if servers do not replicate each other's data, so they are not expected to converge. Default: true. */
   readonly replicates?: boolean
-  /** Returns false if reads may be stale by design. The consistency models are then checked only for comparison. */
-  guaranteesConsistency?(config: Config): boolean
+  /** Like an invariant's `whyNotGuaranteed`, for the shared checks by id. `consistency` covers all consistency models. */
+  disclaimers?(this: void, config: Config, setup: RunSetup): Readonly<Record<string, Disclaimer>>
   /** Returns true if the node is meant to store `key`, or any client data if `key` is omitted. Default: true. */
   isReplica?(node: NodeState, key?: string, servers?: readonly NodeState[]): boolean
   /** Returns how many replicas `key` should have, according to `node`. Default: all servers that store data. */

@@ -10,7 +10,7 @@ import type {
 import type { AssumptionMonitor } from '../engine/protocol/assumption-monitor.ts'
 import type { ByzantineCapabilities } from '../engine/byzantine/types.ts'
 import type { RoundSchedule, SystemAssumptions, WorkloadGenerator } from '../engine/protocol/system-model.ts'
-import type { ProtocolKnob, InvalidKnobReason } from '../engine/protocol/settings.ts'
+import type { Disclaimer, RunSetup, ProtocolKnob, InvalidKnobReason } from '../engine/protocol/settings.ts'
 import { labelClientMessage, type ClientServerMessage } from './client-messages.ts'
 import {
   defaultClientSpec,
@@ -41,7 +41,6 @@ type PassThroughKey =
   | 'laneLabels'
   | 'optionalChecks'
   | 'repairOverwrites'
-  | 'guaranteesConsistency'
 type NodeQueryKey =
   | 'visuals'
   | 'replicaChange'
@@ -72,6 +71,7 @@ interface ProtocolDefinition<S extends Spec, State> extends Pick<Protocol, PassT
   // oxlint-disable-next-line no-explicit-any
   readonly metrics: readonly Metric<any>[]
   configWarnings?(config: ConfigOf<S>, servers: number, disks?: ReadonlyMap<string, unknown>): readonly string[]
+  disclaimers?(this: void, config: ConfigOf<S>, setup: RunSetup): Readonly<Record<string, Disclaimer>>
   validateSetup?(config: ConfigOf<S>, servers: readonly string[]): InvalidKnobReason | undefined
   assumes?(this: void, config: ConfigOf<S>, servers: number): Partial<SystemAssumptions> | undefined
   createAssumptionMonitor?(this: void): AssumptionMonitor<ConfigOf<S>>

@@ -136,7 +136,9 @@ function findCausedViolation(
   ruledOut: Set<string>,
 ): Violation | undefined {
   const { underTest } = input
-  for (const { check } of runner.findViolations(scenario, selection) ?? []) {
+  for (const { check, isNotGuaranteed } of runner.findViolations(scenario, selection) ?? []) {
+    // A property that is not guaranteed counts only if the setting under test may be the reason.
+    if (isNotGuaranteed && (!underTest || (underTest.current.rule !== undefined && runner.isInvariant(check)))) continue
     if (!underTest) return { scenario, check }
     if (ruledOut.has(check) || !isCausedBySetting(runner, scenario, check, underTest, 0)) continue
     if (isCausedBySetting(runner, scenario, check, underTest)) return { scenario, check }

@@ -62,10 +62,7 @@ export class TrialRunner {
     if (!isCheap) this.stepsUsed += simulation.steps
     const verdicts = runSelectedCheckers(buildFinalCheckerInput(simulation.plan, suite, simulation), suite, isSelected)
     this.undecided ??= verdicts.find(({ lacksData }) => lacksData)
-    // A property that is not guaranteed counts only if the caller asks for it by name.
-    return verdicts.filter(
-      ({ holds, isNotGuaranteed }) => holds === false && (!isNotGuaranteed || typeof selection !== 'string'),
-    )
+    return verdicts.filter(({ holds }) => holds === false)
   }
 
   /** Returns the run's trace, or `undefined` if the scenario is invalid or too large. */

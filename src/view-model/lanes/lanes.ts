@@ -15,7 +15,7 @@ import {
   type PartitionInterval,
 } from '../scene/fault-intervals.ts'
 import { getNodeName } from '../scene/text/format.ts'
-import { getRunVerdictSummary } from '../narration/verdict-summary.ts'
+import { getViolatedProperties } from '../narration/verdict-summary.ts'
 import type { SpoilerHiddenNodes } from '../../runtime/player/spoilers.ts'
 import { getViolationMarkers, type ViolationMarker } from './violation-marks.ts'
 import { getClientCalls, type TimelineClientCall } from './client-calls.ts'
@@ -82,7 +82,7 @@ export function buildTimelineLanes(
   const bands = getRoleBands(getRoleChanges(timeline, moment), plan.protocol)
   const world = timeline.worldAt(moment)
   const writeStatuses = run.writeStatusesAt(moment)
-  const violated = isOutcomeHidden ? [] : getRunVerdictSummary(run, moment).violated
+  const violated = isOutcomeHidden ? [] : getViolatedProperties(run, moment)
   const calls = getClientCalls(plan, world, { writeStatuses, violated, isOutcomeHidden })
   const lanes = world.nodes
     .map(({ state: { id }, client }): TimelineLane => {

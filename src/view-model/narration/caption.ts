@@ -10,7 +10,7 @@ import { formatQuotedRequest } from '../scene/text/requests.ts'
 import { isCaptionWorthy, narrateSimultaneousEvents, toSentence } from '../scene/text/event-sentences.ts'
 import { getHarmBeyondThreshold, getWritesWithDurability, getImpactMetricAt } from './counterfactual/visible-state.ts'
 import { spellOutSmallCount, describeImpactMetric } from './counterfactual/text/phrases.ts'
-import { formatVerdictTitle, getViolatedProperties, type ReadableVerdict } from './verdict-summary.ts'
+import { formatVerdictTitle, isForComparison, getViolatedProperties, type ReadableVerdict } from './verdict-summary.ts'
 import { durabilityLabels } from '../../lib/durability-status.ts'
 
 /** The one-sentence caption under the stage. */
@@ -59,7 +59,7 @@ export function getStageCaption(run: Run, moment: RunMoment): StageCaption {
   const isOver = moment.at >= plan.endsAt
   const violation = isOver ? getWorstViolation(run, moment) : getViolations(run, moment)[0]
   if (violation && (isOver || since(violation) >= (latestEvent?.at ?? 0)))
-    return { ...describeViolation(violation, run, moment), tone: violation.isNotGuaranteed ? 'plain' : 'broken' }
+    return { ...describeViolation(violation, run, moment), tone: isForComparison(violation, plan) ? 'plain' : 'broken' }
   const [last] = events
   if (last) {
     const isOld = isEndlessRun(plan) && moment.at - last.at > msToMicros(plan.pace * CURRENT_CAPTION_SECONDS)

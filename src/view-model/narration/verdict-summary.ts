@@ -1,5 +1,6 @@
 import type { Verdict } from '../../core/checkers/verdict.ts'
 import type { Micros } from '../../core/engine/protocol.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { Run } from '../../runtime/run.ts'
@@ -18,9 +19,18 @@ export interface RunVerdictSummary {
   readonly holding: readonly ReadableVerdict[]
   /** Vacuous verdicts: nothing has happened yet that could violate the guarantee. */
   readonly vacuous: readonly ReadableVerdict[]
-  /** Properties that the algorithm does not guarantee, whatever their result. They are in no other group. */
+  /** Properties that are checked only for comparison, whatever their result. They are in no other group. */
   readonly notGuaranteed: readonly ReadableVerdict[]
 }
+
+/**
+ * Returns true if a violation is no failure, because the property is not guaranteed. The exception is a property that
+ * the scenario's clients rely on: a lost write is a failure in the scenario about lost writes, and also has the mark.
+ */
+export const isForComparison = ({ check, isNotGuaranteed }: Verdict, { protocol, scenario }: RunPlan): boolean =>
+  isNotGuaranteed === true &&
+  (protocol.invariants.some(({ id }) => id === check) ||
+    !scenario.expect.some((expectation) => 'check' in expectation && expectation.check === check))
 
 export function getRunVerdictSummary(run: Run, moment: RunMoment): RunVerdictSummary {
   return computeRunStatus(run.checkInputAt(moment), run, moment)
@@ -34,7 +44,7 @@ const computeRunStatus = memoizeWeak((_input: object, run: Run, moment: RunMomen
     why: humanizeIdsAndTimes(verdict.why, plan),
     ...(verdict.at !== undefined && { since: verdict.at }),
   }))
-  const verdicts = all.filter(({ isNotGuaranteed }) => !isNotGuaranteed)
+  const verdicts = all.filter((verdict) => !isForComparison(verdict, plan))
   const invariants = new Set(plan.protocol.invariants.map(({ id }) => id))
   const severityRank = ({ check }: ReadableVerdict) =>
     invariants.has(check) ? 0 : check === 'acked-writes-survive' ? 1 : 2
@@ -43,7 +53,7 @@ const computeRunStatus = memoizeWeak((_input: object, run: Run, moment: RunMomen
     undecided: verdicts.filter(({ holds, isVacuous }) => holds === null && !isVacuous),
     holding: verdicts.filter(({ holds }) => holds === true),
     vacuous: verdicts.filter(({ isVacuous }) => isVacuous),
-    notGuaranteed: all.filter(({ isNotGuaranteed }) => isNotGuaranteed),
+    notGuaranteed: all.filter((verdict) => isForComparison(verdict, plan)),
   }
 })
 

@@ -203,7 +203,7 @@ export const univalenceInvariant: Invariant<BivalentRoundCount> = {
   id: 'univalent-within-three-rounds',
   title: `A fair run without crashes is univalent after ${ROUNDS_TO_WIN} rounds`,
   only,
-  isGuaranteed: () => false,
+  whyNotGuaranteed: () => 'with a fixed coin',
   start: startCount,
   step(previous, ...step) {
     if (previous.complete >= ROUNDS_TO_WIN) return { state: previous }

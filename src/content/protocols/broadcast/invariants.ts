@@ -1,11 +1,12 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
+import type { Disclaimer, DisplayNamesById } from '../../../core/engine/protocol/settings.ts'
 import type { EngineEffect, HandledNodeEvent, Invariant, InvariantViolation } from '../../../core/engine/protocol.ts'
 import type { Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import type { StateOf } from '../../../core/protocol-kit/node.ts'
 import { getMessagesSentInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { omit } from '../../../lib/omit.ts'
 import type { Process } from './process.ts'
-import { getMessageId, isTotalOrder, toleratesCrashes, type Config, type Message } from './spec.ts'
+import { getMessageId, isTotalOrder, spec, toleratesCrashes, type Config, type Message } from './spec.ts'
 
 /** The broadcasts, receipts, deliveries and crashes of a run. It never reads the nodes' vectors, clocks or queues. */
 interface History {
@@ -118,14 +119,19 @@ const getNodesMissing = (history: History, id: string): readonly NodeId[] =>
 interface Property {
   readonly id: string
   readonly title: string
-  readonly isGuaranteed?: (config: Config) => boolean
+  readonly whyNotGuaranteed?: (config: Config) => Disclaimer
   /** Checks a safety property at each delivery. */
   readonly checkDelivery?: (delivery: Delivery) => InvariantViolation | undefined
   /** Checks a liveness property for one message. */
   readonly findWaiting?: (history: History, broadcast: Broadcast) => InvariantViolation | undefined
 }
 
-const toInvariant = ({ id, title, isGuaranteed, checkDelivery, findWaiting }: Property): Invariant<History> => ({
+function describeOrder(order: Config['order']): string {
+  const { label, choiceLabels } = spec.settings.order
+  return `with “${label}” set to “${(choiceLabels as DisplayNamesById)[order] ?? order}”`
+}
+
+const toInvariant = ({ id, title, whyNotGuaranteed, checkDelivery, findWaiting }: Property): Invariant<History> => ({
   id,
   title,
   start: createHistory,
@@ -135,7 +141,7 @@ const toInvariant = ({ id, title, isGuaranteed, checkDelivery, findWaiting }: Pr
     return violation ? { state, violation } : { state }
   },
   whyVacuous: ({ broadcasts }) => (broadcasts.length > 0 ? undefined : 'No node has broadcast a message yet.'),
-  ...(isGuaranteed && { isGuaranteed: (config) => isGuaranteed(config as Config) }),
+  ...(whyNotGuaranteed && { whyNotGuaranteed: (config) => whyNotGuaranteed(config as Config) }),
   ...(findWaiting && {
     findWaiting: (history) => history.broadcasts.map((broadcast) => findWaiting(history, broadcast)).find(Boolean),
   }),
@@ -211,31 +217,31 @@ const properties: readonly Property[] = [
   {
     id: 'agreement',
     title: 'Agreement: if a correct node delivers a message, all correct nodes deliver it',
-    isGuaranteed: ({ reliability }) => reliability !== 'best-effort',
+    whyNotGuaranteed: ({ reliability }) => reliability === 'best-effort' && 'with best-effort broadcast',
     findWaiting: (history, broadcast) => findDisagreement(history, broadcast, history.correct),
   },
   {
     id: 'uniform-agreement',
     title: 'Uniform agreement: if any node delivers a message, all correct nodes deliver it',
-    isGuaranteed: ({ reliability }) => reliability === 'uniform',
+    whyNotGuaranteed: ({ reliability }) => reliability !== 'uniform' && 'without uniform reliable broadcast',
     findWaiting: (history, broadcast) => findDisagreement(history, broadcast, Object.keys(history.delivered)),
   },
   {
     id: 'fifo-order',
     title: 'FIFO order: each sender’s messages are delivered in the order they were broadcast',
-    isGuaranteed: ({ order }) => order === 'fifo' || order === 'causal' || order === 'lamport',
+    whyNotGuaranteed: ({ order }) => !['fifo', 'causal', 'lamport'].includes(order) && describeOrder(order),
     checkDelivery: checkFifoOrder,
   },
   {
     id: 'causal-order',
     title: 'Causal order: a message is delivered only after all messages that happened before it',
-    isGuaranteed: ({ order }) => order === 'causal' || order === 'lamport',
+    whyNotGuaranteed: ({ order }) => !['causal', 'lamport'].includes(order) && describeOrder(order),
     checkDelivery: checkCausalOrder,
   },
   {
     id: 'total-order',
     title: 'Total order: any two nodes deliver any two messages in the same order',
-    isGuaranteed: isTotalOrder,
+    whyNotGuaranteed: (config) => !isTotalOrder(config) && describeOrder(config.order),
     checkDelivery: checkTotalOrder,
   },
   {
@@ -257,8 +263,10 @@ const properties: readonly Property[] = [
   {
     id: 'queues-empty',
     title: 'Hold-back queues empty: a correct node delivers every message that it receives',
-    // A crashed sender can leave a gap in its messages that no relay fills.
-    isGuaranteed: (config) => config.order === 'none' || !toleratesCrashes(config),
+    whyNotGuaranteed: (config) =>
+      config.order !== 'none' &&
+      toleratesCrashes(config) &&
+      `${describeOrder(config.order)}, because a crashed sender can leave a gap in its messages`,
     findWaiting(history, { id, text }) {
       const node = getNodesMissing(history, id).find((other) => history.received[other]?.includes(id))
       if (node === undefined) return undefined

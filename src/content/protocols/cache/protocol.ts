@@ -347,6 +347,8 @@ export const protocol = defineProtocol(
       isOrigin(node)
         ? node.context.disk.data.map(({ id, key, value }) => ({ key, value, op: id, state: 'committed' }))
         : [],
-    guaranteesConsistency: ({ mode }) => mode === 'callbacks' || mode === 'leases',
+    disclaimers: ({ mode }) => ({
+      consistency: mode !== 'callbacks' && mode !== 'leases' && 'without callbacks or leases',
+    }),
   },
 )

@@ -183,6 +183,9 @@ export const protocol = defineProtocol(
       { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
     ],
     assumes: ({ clockMarginPct }) => ({ maxDriftPpm: getLeaseDriftBoundPpm(100, clockMarginPct) }),
+    disclaimers: ({ repairedBy }) => ({
+      'replicas-converge': repairedBy === 'client' && 'if only clients resend lost updates',
+    }),
     invariants: [updatePropagation, queriesSeeAcked],
     optionalChecks: [
       { check: 'somebody-leads' },

@@ -192,8 +192,16 @@ const BERKELEY = { algorithm: ['berkeley'] }
 const invariants: readonly Invariant<unknown, State>[] = [
   errorWithinBound,
   { ...bestSampleAccuracy, only: { algorithm: ['ntp'] } },
-  { ...averageNearMajority, only: BERKELEY, isGuaranteed: (config) => config['toleranceFrom'] === 'group' },
-  { ...neverBackwards, isGuaranteed: (config) => config['correction'] === 'slew' },
+  {
+    ...averageNearMajority,
+    only: BERKELEY,
+    whyNotGuaranteed: ({ toleranceFrom }) =>
+      toleranceFrom !== 'group' && 'if the tolerance is measured from the coordinator’s clock',
+  },
+  {
+    ...neverBackwards,
+    whyNotGuaranteed: ({ correction }) => correction !== 'slew' && 'if clocks are stepped instead of slewed',
+  },
 ]
 
 /** Defines a metric in ms that keeps the latest value that `measure` returned. */

@@ -112,6 +112,7 @@ export const protocol = defineProtocol(spec, machine, {
   ],
   // A wipe loses unreplicated updates, but the rest stays correct because the replica starts a new entry.
   tolerates: [...DEFAULT_TOLERATED_FAULTS, 'wipe'],
+  disclaimers: ({ tombstoneMs }) => ({ 'replicas-converge': tombstoneMs > 0 && 'if tombstones expire' }),
   invariants,
   optionalChecks: [
     { check: 'counts-add-up', requests: { change: 'increment', undo: 'decrement', read: 'count' } },

@@ -267,6 +267,9 @@ export const protocol = defineProtocol(spec, machine, {
   operations: [{ op: 'ask', label: 'Get drone status', by: 'client', takes: [], changes: false }],
   // A slow node would notice too late that its order has expired.
   tolerates: DEFAULT_TOLERATED_FAULTS.filter((kind) => kind !== 'slow'),
+  disclaimers: ({ orderEveryMs, electionTimeoutMs: [shortest] }) => ({
+    'somebody-leads': orderEveryMs >= shortest && 'if the election timeout can expire between two orders',
+  }),
   invariants,
   optionalChecks: [{ check: 'somebody-leads' }],
   metrics,

@@ -220,7 +220,7 @@ const nodesAgree: Invariant<Cluster, State> = {
     const why = `${first.node}’s coordinator has id ${first.elected}, but ${other.node}’s has id ${other.elected}.`
     return { why, nodes: [first.node, other.node] }
   },
-  isGuaranteed: (config) => config['detection'] === 'heartbeat',
+  whyNotGuaranteed: ({ detection }) => detection !== 'heartbeat' && 'without heartbeats',
   whyVacuous,
 }
 

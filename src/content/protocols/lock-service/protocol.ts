@@ -243,6 +243,7 @@ export const protocol = defineProtocol(
     clientClockFaults: () => ['drift'],
     // Clients send lock requests to the lock server and file requests to the file's storage server.
     clientsPickServer: () => true,
+    disclaimers: () => ({ 'one-writer-at-once': 'with leases, because a lease can expire before its holder notices' }),
     invariants,
     metrics,
     view,

@@ -204,7 +204,8 @@ const noPhantomDeadlocks = defineInvariant<DeadlockHistory>(
     title: 'No phantom deadlocks: every victim was in a cycle that really existed',
     only: { algorithm: ['timeout', 'central', 'edge-chasing'] },
     // A probe can follow an edge that an abort removes before the rest of the cycle exists.
-    isGuaranteed: ({ algorithm }) => algorithm === 'central',
+    whyNotGuaranteed: ({ algorithm }) =>
+      algorithm !== 'central' && (algorithm === 'timeout' ? 'with timeouts' : 'with edge chasing'),
     start: () => ({ locks: {}, deadlocked: [] }),
   },
   (history, fact) => {
@@ -279,8 +280,10 @@ const everyTransactionEnds = defineInvariant<UnfinishedTxns>(
   {
     id: 'every-transaction-ends',
     title: 'Every transaction eventually commits or aborts',
-    isGuaranteed: ({ algorithm, initiators }) =>
-      algorithm !== 'none' && (algorithm !== 'edge-chasing' || String(initiators).trim() === ''),
+    whyNotGuaranteed: ({ algorithm, initiators }) =>
+      algorithm === 'none'
+        ? 'without deadlock handling'
+        : algorithm === 'edge-chasing' && String(initiators).trim() !== '' && 'if only some transactions start probes',
     findWaiting: describeUnfinished,
     start: () => ({ locks: {}, unfinished: [] }),
   },

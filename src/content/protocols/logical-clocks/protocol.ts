@@ -220,7 +220,7 @@ const noDominoEffect: Invariant<Restart, State> = {
   id: 'no-domino-effect',
   title: 'No domino effect: after a single crash, the crashed process rolls back only to its latest checkpoint',
   only: ONLY_WITH_CHECKPOINTING,
-  isGuaranteed: (config) => config['checkpointing'] === 'coordinated',
+  whyNotGuaranteed: ({ checkpointing }) => checkpointing !== 'coordinated' && 'with uncoordinated checkpointing',
   start: () => ({ announcements: 0 }),
   step(before, { node, type }, { context }, _after, _config, effects = []) {
     const [restart] = getNotesEmittedInStep({ effects }, 'restores')

@@ -141,7 +141,7 @@ const sequentialOutput: Invariant<OutputHistory, State> = {
   id: 'sequential-output',
   title: 'The output equals that of a sequential run',
   // §3.3: two reduce tasks may have read different executions of a nondeterministic map task.
-  isGuaranteed: (config) => config['nondeterministic'] !== true,
+  whyNotGuaranteed: ({ nondeterministic }) => nondeterministic === true && 'with a nondeterministic map function',
   start: () => ({ writes: [], reads: [], hasFinished: false }),
   step(state, event, before, after, config, effects = []) {
     const write = getStoredWrite(event, before, after)

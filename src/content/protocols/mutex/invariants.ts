@@ -12,6 +12,7 @@ import type { lamport } from './lamport.ts'
 import type { maekawa } from './maekawa.ts'
 import { formatList, formatRequest, isOlder, type Request } from './process.ts'
 import type { ricartAgrawala } from './ricart-agrawala.ts'
+import { findDisjointVotingSets } from './settings.ts'
 import type { Config } from './spec.ts'
 import type { resource, ringProcess } from './token-ring.ts'
 
@@ -127,8 +128,16 @@ function findStarvedRequests(nodes: readonly Node[]): InvariantViolation | undef
 type Guarantee<History> = Invariant<History, State>
 
 /** With fencing, the resource protects itself, and the ring no longer claims to have only one holder. */
-const isWithoutFencing = ({ algorithm, regenerate, fencing }: Config): boolean =>
-  !(algorithm === 'token-ring' && regenerate && fencing)
+const disclaimFencedRing = ({ algorithm, regenerate, fencing }: Config) =>
+  algorithm === 'token-ring' &&
+  regenerate &&
+  fencing &&
+  'with token regeneration, where fencing protects the resource instead'
+
+function disclaimDisjointSets(config: Config, nodes: readonly NodeId[]) {
+  const pair = config.algorithm === 'maekawa' && findDisjointVotingSets(config, nodes)
+  return pair ? `because the voting sets of ${pair.join(' and ')} do not intersect` : false
+}
 
 const mutualExclusion: Guarantee<readonly NodeId[]> = {
   id: 'mutual-exclusion',
@@ -144,7 +153,8 @@ const mutualExclusion: Guarantee<readonly NodeId[]> = {
     return { state, violation: { why, nodes: [other, node] } }
   },
   isResolved: (_violation, _before, _after, inside) => inside.length <= 1,
-  isGuaranteed: (config) => isWithoutFencing(config as Config),
+  whyNotGuaranteed: (config, { servers }) =>
+    disclaimFencedRing(config as Config) || disclaimDisjointSets(config as Config, servers),
 }
 
 const everyRequestGranted: Guarantee<readonly NodeState<State>[]> = {
@@ -155,6 +165,8 @@ const everyRequestGranted: Guarantee<readonly NodeState<State>[]> = {
     state: before === after ? nodes : nodes.map((node) => (node.id === after.id ? after : node)),
   }),
   findWaiting: findStarvedRequests,
+  whyNotGuaranteed: ({ algorithm, deadlockHandling }) =>
+    algorithm === 'maekawa' && !deadlockHandling && 'without deadlock handling',
 }
 
 const happenedBeforeOrder: Guarantee<{
@@ -178,7 +190,10 @@ const happenedBeforeOrder: Guarantee<{
     const why = `${earlier.node}’s request happened before ${node}’s request, but ${node} entered first.`
     return { state, violation: { why, nodes: [earlier.node, node] } }
   },
-  isGuaranteed: ({ algorithm }) => algorithm === 'lamport' || algorithm === 'ricart-agrawala',
+  whyNotGuaranteed: ({ algorithm }) =>
+    algorithm !== 'lamport' &&
+    algorithm !== 'ricart-agrawala' &&
+    'because, unlike Lamport’s algorithm and Ricart–Agrawala, it does not order all requests by timestamp',
 }
 
 /** Takes each timestamp from the REQUEST that was sent. */
@@ -225,7 +240,7 @@ const oneToken: Guarantee<{ sentInStep?: number; holder?: NodeId }> = {
     const why = `${node} created a token while ${token.holder} held another one.`
     return { state, violation: { why, nodes: [node, token.holder] } }
   },
-  isGuaranteed: (config) => isWithoutFencing(config as Config),
+  whyNotGuaranteed: (config) => disclaimFencedRing(config as Config),
 }
 
 const noStaleWrite: Guarantee<{ generation: number; writer?: NodeId }> = {

@@ -116,11 +116,18 @@ export function validateSetup(config: Config, nodes: readonly NodeId[]): Invalid
 }
 
 /** Typed voting sets need not intersect, so that a user can see what goes wrong. */
-function findDisjointVotingSets(text: string): readonly [number, number] | undefined {
-  const sets = splitVotingSets(text).map((set) => splitWords(set).map((word) => getNodeNumber(word) || word))
+export function findDisjointVotingSets(
+  { votingSets }: Config,
+  nodes: readonly NodeId[],
+): readonly NodeId[] | undefined {
+  const pair = findDisjointPair(splitVotingSets(votingSets).map((set) => findNodes(set, nodes)))
+  return pair?.flatMap((index) => nodes[index] ?? [])
+}
+
+function findDisjointPair(sets: readonly (readonly unknown[])[]): readonly number[] | undefined {
   for (const [i, set] of sets.entries()) {
     const j = sets.findIndex((other) => !other.some((member) => set.includes(member)))
-    if (j >= 0) return [i + 1, j + 1]
+    if (j >= 0) return [i, j]
   }
   return undefined
 }
@@ -130,7 +137,10 @@ export function getWarnings(config: Config): readonly string[] {
     return ['A timeout cannot distinguish a lost token from a slow one, so regeneration can create a second token.']
   }
   if (config.algorithm !== 'maekawa') return []
-  const disjoint = findDisjointVotingSets(config.votingSets)
+  const sets = splitVotingSets(config.votingSets).map((set) =>
+    splitWords(set).map((word) => getNodeNumber(word) || word),
+  )
+  const disjoint = findDisjointPair(sets)?.map((index) => index + 1)
   return [
     disjoint && `Voting sets ${disjoint.join(' and ')} have no common member, so two nodes can enter at once.`,
     !config.deadlockHandling &&

@@ -81,7 +81,7 @@ const forksResolve: Invariant<Deliveries, State> = {
 const acceptedPaymentsStay: Invariant<ByMiner<ValuesByCoin<true>>, State> = {
   id: 'accepted-payments-stay',
   title: 'Finality: an accepted payment stays in the chain',
-  isGuaranteed: () => false,
+  whyNotGuaranteed: () => 'with any number of confirmations, because finality is only probabilistic',
   start: () => ({}),
   step(previous, { node }, before, after, _config, effects = []) {
     const change = findChainChange(before, after)

@@ -294,6 +294,7 @@ const recordStep: Metric<ReadHistory, State>['step'] = (history, event, before, 
 const noDirtyReads: Invariant<ReadHistory, State> = {
   id: 'no-dirty-reads',
   title: 'No dirty reads: a row that a client has read is never rolled back',
+  whyNotGuaranteed: ({ reads }) => reads !== 'safe' && 'with fast reads',
   of: 'read',
   start: startHistory,
   step(previous, event, before, after, config) {

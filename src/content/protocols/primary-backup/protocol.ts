@@ -278,6 +278,22 @@ export const protocol = defineProtocol(spec, machine, {
       return old !== undefined && `an operator promoted ${event.node} at ${time}, while the primary ${old} was running`
     }
   },
+  disclaimers({ ack, failover, detectMs, stepDownMs }, { servers, getRequesters }) {
+    const isAutomatic = failover === 'automatic' && servers.length > 1
+    const mayFailOver = isAutomatic || getRequesters('promote').length > 0
+    const mode = ack === 'async' ? 'asynchronous' : ack === 'semi-sync' && 'semi-synchronous'
+    const loss = mayFailOver && mode && `across a failover with ${mode} replication`
+    return {
+      'acked-writes-survive': loss,
+      'seen-writes-survive': loss,
+      'ids-name-one-row': loss,
+      consistency: loss,
+      'one-writer-at-once':
+        isAutomatic &&
+        stepDownMs >= detectMs &&
+        `if a primary can be replaced after ${detectMs} ms but steps down only after ${stepDownMs} ms`,
+    }
+  },
   invariants: [onePrimaryPerEpoch],
   optionalChecks: [
     { check: 'somebody-leads' },

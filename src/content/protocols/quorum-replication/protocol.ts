@@ -274,6 +274,32 @@ export const protocol = defineProtocol(spec, machine, {
     { op: 'cas', label: 'Compare-and-set', by: 'client', takes: ['key', 'value'], semantics: 'cas' },
   ],
   clientsPickServer: ({ coordination }) => coordination === 'client',
+  disclaimers(config, { servers: { length: n }, getRequesters }) {
+    const { readQuorum: r, writeQuorum: w } = config
+    const hasOneWriter = config.coordination === 'client' && getRequesters('write', 'add', 'cas').length <= 1
+    const missesWrites =
+      r + w <= n
+        ? `because R + W = ${r + w} is not greater than N = ${n}`
+        : config.withoutQuorum === 'answer' && 'if a server responds without a quorum'
+    const misordersWrites =
+      config.versionsFrom === 'own-count'
+        ? !hasOneWriter && 'if several writers take versions from their local counters'
+        : missesWrites
+    const overwrites =
+      config.lists === 'replace' && getRequesters('add').length > 0 && 'if a newer list overwrites a concurrent one'
+    const regular = missesWrites || misordersWrites || overwrites
+    const atomic =
+      (getRequesters('cas').length > 0 && 'for compare-and-set, which needs consensus') ||
+      regular ||
+      (config.repair !== 'before-answer' && 'unless a read writes back its value before it responds') ||
+      (getRequesters('add').length > 0 && 'for lists that are merged')
+    return {
+      'acked-writes-survive': misordersWrites || overwrites,
+      'read-your-writes': regular,
+      'monotonic-writes': misordersWrites || overwrites,
+      consistency: atomic,
+    }
+  },
   invariants,
   optionalChecks: [{ check: 'enough-answered' }],
   metrics,

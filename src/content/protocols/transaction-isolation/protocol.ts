@@ -101,6 +101,20 @@ export const protocol = defineProtocol(spec, database, {
   ],
   client: createNodeKind(session),
   diskSchema: () => v.strictObject({ rows: v.record(v.string(), v.union([v.string(), v.number(), v.boolean()])) }),
+  disclaimers({ level }) {
+    const reason = `at the isolation level “${level}”`
+    const isSerializable = level === 'serializable'
+    return {
+      'read-committed': level === 'read uncommitted' && reason,
+      // MySQL's level of this name allows lost updates, and snapshot isolation allows write skew.
+      'repeatable-read':
+        !isSerializable &&
+        (level === 'repeatable read' ? 'at MySQL’s level “repeatable read”, which is weaker than its name' : reason),
+      'snapshot-isolation': !isSerializable && level !== 'snapshot' && reason,
+      serializable: !isSerializable && reason,
+      'strict-serializable': !isSerializable && reason,
+    }
+  },
   invariants,
   metrics,
   view,

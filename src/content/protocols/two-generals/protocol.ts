@@ -258,7 +258,7 @@ const invariants: readonly Invariant<Nights>[] = [
       ({ attackers, nonAttackers }) =>
         attackers.length === 1 && `${attackers[0]} attacks, but ${nonAttackers[0]} does not.`,
     ),
-    isGuaranteed: () => false,
+    whyNotGuaranteed: () => 'with any number of messages, because the last one can be lost',
   },
   {
     id: 'attack-without-loss',
@@ -278,7 +278,7 @@ const invariants: readonly Invariant<Nights>[] = [
       ({ hasDelivery, attackers: [general] }) =>
         !hasDelivery && general !== undefined && `No message arrived, but ${general} attacks.`,
     ),
-    isGuaranteed: (config) => config['messages'] !== 1,
+    whyNotGuaranteed: ({ messages }) => messages === 1 && 'with only one message',
   },
 ]
 

@@ -118,7 +118,7 @@ const noCommitWhileUncertain: Invariant<TxnByBank, State> = {
   id: 'no-commit-while-uncertain',
   title: 'Non-blocking rule: no node commits while a participant that has not crashed is uncertain',
   only: onlyThreePhase,
-  isGuaranteed: (config) => !config['requireMajority'],
+  whyNotGuaranteed: ({ requireMajority }) => requireMajority === true && 'if a decision requires a majority',
   start: () => ({}),
   step(uncertain, _event, before, { id, up, context, byzantine }, _config, effects = []) {
     const { prepared } = context.disk

@@ -48,7 +48,7 @@ describe('a liveness guarantee', () => {
   })
 
   test('says so if the algorithm does not guarantee it', () => {
-    const verdict = getVerdict([crash('n2')], {}, { ...delivery, isGuaranteed: () => false })
+    const verdict = getVerdict([crash('n2')], {}, { ...delivery, whyNotGuaranteed: () => 'without retries' })
     expect(verdict).toMatchObject({ holds: false, isNotGuaranteed: true })
   })
 })

@@ -1,5 +1,6 @@
 import type { InvariantViolation } from '../../engine/protocol.ts'
 import { appliesWithSettings, type SettingDependent } from '../../engine/protocol/settings.ts'
+import { findDisclaimer } from '../applicability/disclaimers.ts'
 import type { Checker, CheckerFinding, CheckerInput } from '../checker.ts'
 import type { CheckerReducers } from '../checker-reducers.ts'
 import { formatMicrosAsMs } from '../verdict-text.ts'
@@ -30,27 +31,10 @@ export function createInvariantChecker(invariant: MonitoredInvariant): Checker {
       if (config && !appliesWithSettings(invariant, config)) {
         return { holds: null, isVacuous: true, why: 'This guarantee does not apply with these settings.' }
       }
-      const finding = checkInvariant(invariant, input)
-      return config && invariant.isGuaranteed?.(config) === false ? markNotGuaranteed(finding) : finding
+      return checkInvariant(invariant, input)
     },
   }
 }
-
-const markNotGuaranteed = (finding: CheckerFinding): CheckerFinding => ({
-  ...finding,
-  isNotGuaranteed: true,
-  why: `${finding.why} The algorithm does not guarantee this property.`,
-})
-
-/** Makes the checker of a consistency model say so if the protocol does not guarantee consistency. */
-export const withNotGuaranteedNote = (checker: Checker): Checker => ({
-  ...checker,
-  check(input) {
-    const { protocol, config } = input
-    const finding = checker.check(input)
-    return config && protocol.guaranteesConsistency?.(config) === false ? markNotGuaranteed(finding) : finding
-  },
-})
 
 const toEvidence = ({ nodes, entries, isCycle }: InvariantViolation) => ({
   nodes,
@@ -67,7 +51,7 @@ function checkInvariant(invariant: MonitoredInvariant, input: CheckerInput): Che
     if (open !== undefined) return { holds: null, why: open }
     const time = formatMicrosAsMs(input.at)
     if (invariant.findWaiting) return { holds: true, why: `Nothing is left waiting at ${time}.` }
-    const subject = input.config && invariant.isGuaranteed?.(input.config) === false ? 'property' : 'guarantee'
+    const subject = findDisclaimer(invariant.id, input) ? 'property' : 'guarantee'
     return { holds: true, why: `The ${subject} held after every event up to ${time}.` }
   }
   const { why, at, trace, byMessage } = violation

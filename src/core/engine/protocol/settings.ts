@@ -50,3 +50,13 @@ export interface InvalidKnobReason {
   readonly found: string
   readonly expected: string
 }
+
+/** Completes “The algorithm does not guarantee this property …”, as in `without deadlock handling`. False if it does. */
+export type Disclaimer = string | false
+
+/** The facts besides the knobs that a guarantee can depend on. */
+export interface RunSetup {
+  readonly servers: readonly string[]
+  /** Returns the nodes that have requested one of these operations, or will do so according to the script. */
+  getRequesters(this: void, ...ops: readonly string[]): readonly string[]
+}

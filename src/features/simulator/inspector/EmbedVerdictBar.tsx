@@ -4,7 +4,7 @@ import { formatViolationTime } from '../../../view-model/scene/text/format.ts'
 import { Icon, ViolationIcon } from '../../../ui/components/Icon.tsx'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { seekToViolationEvidence } from '../../../ui/state/actions/inspector.ts'
-import { getRunVerdictSummary } from '../../../view-model/narration/verdict-summary.ts'
+import { formatVerdictTitle, getRunVerdictSummary } from '../../../view-model/narration/verdict-summary.ts'
 import './verdict-bar.css'
 
 /** The maximum number of violations shown by name in addition to the worst one. */
@@ -26,7 +26,7 @@ export function EmbedVerdictBar({ children }: { children: ReactNode }) {
           <ViolationIcon size={26} />
           <span className="min-w-0">
             <span className="verdict-title">
-              <span className="truncate">{worst.title}</span>
+              <span className="truncate">{formatVerdictTitle(worst)}</span>
               <span className="shrink-0">
                 {`✕ violated at ${formatViolationTime(worst, plan)}`}
                 {others.length > 0 && <span className="verdict-more">{`, and ${others.length} more`}</span>}

@@ -135,7 +135,7 @@ describe('a deadlock', () => {
   })
 
   test('is no broken guarantee if the algorithm does not guarantee progress', () => {
-    expect(present(20, { ...progress, isGuaranteed: () => false })).toEqual({
+    expect(present(20, { ...progress, whyNotGuaranteed: () => 'without deadlock handling' })).toEqual({
       tone: 'plain',
       heading: 'Progress (not guaranteed) · violated at 0.020 s',
       violated: 0,

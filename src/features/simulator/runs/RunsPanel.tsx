@@ -13,7 +13,7 @@ import './runs.css'
 import { InlineRenameField } from '../../../ui/components/InlineRenameField.tsx'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { verdictsAt } from '../../../runtime/verdicts.ts'
+import { getRunVerdictSummary } from '../../../view-model/narration/verdict-summary.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 
 export function RunsPanel() {
@@ -198,8 +198,7 @@ function ViolationCount({ index }: { index: number }) {
 
 /** Counts the guarantees that a run has violated so far. Memoized, because the checkers are expensive. */
 const countViolations = memoizeWeak(
-  (frontier: RunMoment, run: Run) =>
-    verdictsAt(run, frontier).filter(({ holds, isNotGuaranteed }) => holds === false && !isNotGuaranteed).length,
+  (frontier: RunMoment, run: Run) => getRunVerdictSummary(run, frontier).violated.length,
 )
 
 const getRunId = (player: Player, index: number): string => player.getState().runs[index]?.id ?? ''

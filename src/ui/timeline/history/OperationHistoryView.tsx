@@ -10,7 +10,7 @@ import { getFurthestPlayedMoment } from '../furthest-moment.ts'
 import { useUiStore } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
 import { seekToOperation } from '../../state/actions/inspector.ts'
-import { getRunVerdictSummary } from '../../../view-model/narration/verdict-summary.ts'
+import { getViolatedProperties } from '../../../view-model/narration/verdict-summary.ts'
 import { getFaultBands } from '../../../view-model/scene/fault-intervals.ts'
 import { OperationHistoryChart } from './OperationHistoryChart.tsx'
 
@@ -71,7 +71,7 @@ function summarizeHistory(player: Player) {
   const frontier = getFurthestPlayedMoment(player)
   const operations = getOperations(player)
   const pending = operations.filter(({ outcome }) => outcome === 'open').map(({ op }) => op.id)
-  const { violated } = getRunVerdictSummary(run, frontier)
+  const violated = getViolatedProperties(run, frontier)
   return {
     calls: operations.length,
     responses: operations.filter(({ late }) => late).length + operations.length - pending.length,

@@ -1,7 +1,5 @@
 import type { WaivedChecksGetter } from '../../testing/waived-checks.ts'
 
 /** Regeneration creates a second token whenever the first one is slow, and the basic form of Maekawa can deadlock. */
-export const getWaivedChecks: WaivedChecksGetter = ({ knobs: { algorithm, regenerate, deadlockHandling } = {} }) => {
-  if (algorithm === 'token-ring' && regenerate) return ['mutual-exclusion', 'one-token']
-  return algorithm === 'maekawa' && !deadlockHandling ? ['every-request-granted'] : []
-}
+export const getWaivedChecks: WaivedChecksGetter = ({ knobs: { algorithm, regenerate } = {} }) =>
+  algorithm === 'token-ring' && regenerate ? ['mutual-exclusion', 'one-token'] : []

@@ -23,7 +23,7 @@ export function canAskForPrediction(player: Player): boolean {
   const { primary, hasEnded } = getGuaranteeGroups(player)
   return (
     !hasEnded &&
-    primary.some(({ isNotGuaranteed }) => !isNotGuaranteed) &&
+    primary.some(({ status }) => status !== 'notGuaranteed') &&
     primary.every(({ status }) => status !== 'violated')
   )
 }
@@ -31,7 +31,7 @@ export function canAskForPrediction(player: Player): boolean {
 /** Pauses playback to ask which guarantee will be violated, and resumes after the answer. */
 export function askForPrediction(player: Player): void {
   const run = player.run()
-  const guarantees = getGuaranteeGroups(player).primary.filter(({ isNotGuaranteed }) => !isNotGuaranteed)
+  const guarantees = getGuaranteeGroups(player).primary.filter(({ status }) => status !== 'notGuaranteed')
   const options = ['All guarantees hold', ...guarantees.map(({ title }) => `Violated: ${title}`)]
   player.pause()
   askAdHocQuestion(player, {

@@ -1,4 +1,5 @@
 import { getUnansweredQuestions } from '../../../../runtime/player/pause-points.ts'
+import { isForComparison } from '../../../../view-model/narration/verdict-summary.ts'
 import { getUserEditsUpTo } from '../../../../core/engine/scenario/user-edits.ts'
 import { TitledSection } from '../../../../ui/components/TitledSection.tsx'
 import { usePlayer, usePlayerSelector } from '../../../../ui/state/usePlayer.ts'
@@ -82,7 +83,7 @@ export function getCounterfactualRows({ verdicts, metrics }: CounterfactualDiff,
               ? 'cannot be decided'
               : 'not decided yet'
             : 'not violated',
-    isBad: verdict.holds === false && !verdict.isNotGuaranteed,
+    isBad: verdict.holds === false && !isForComparison(verdict, plan),
   })
   const metricCell = (measure: string, value: number) => ({
     text: formatMetric(measure, value, plan),

@@ -100,10 +100,12 @@ function GuaranteeList({ guarantees, showsStatus, isOver }: ListProps) {
 function StatusLabel({ guarantee, isOver }: { guarantee: GuaranteeStatus; isOver: boolean }) {
   const { plan } = usePlayer().run()
   const baseClass = 'shrink-0 text-end text-14'
+  const mark = guarantee.isNotGuaranteed && <span className="block font-semibold text-muted">not guaranteed</span>
   switch (guarantee.status) {
     case 'violated':
       return (
         <span className={`${baseClass} font-bold text-lost`}>
+          {mark}
           <span aria-hidden="true">✕ </span>
           {`violated at ${formatViolationTime(guarantee, plan)}`}
         </span>
@@ -111,16 +113,22 @@ function StatusLabel({ guarantee, isOver }: { guarantee: GuaranteeStatus; isOver
     case 'holding':
       return (
         <span className={`${baseClass} font-bold text-committed`}>
+          {mark}
           <span aria-hidden="true">✓ </span>
           {isOver ? 'holds' : 'so far'}
         </span>
       )
     case 'undecided':
-      return <span className={`${baseClass} text-muted`}>{isOver ? 'cannot be decided' : 'not decided yet'}</span>
+      return (
+        <span className={`${baseClass} text-muted`}>
+          {mark}
+          {isOver ? 'cannot be decided' : 'not decided yet'}
+        </span>
+      )
     case 'notGuaranteed':
       return (
         <span className={`${baseClass} text-muted`}>
-          <span className="block font-semibold">not guaranteed</span>
+          {mark}
           {guarantee.holds === false && `violated at ${formatViolationTime(guarantee, plan)}`}
           {guarantee.holds === true && (isOver ? 'held in this run' : 'held so far')}
         </span>
@@ -142,7 +150,7 @@ function GuaranteeDetails({ guarantee }: { guarantee: GuaranteeStatus }) {
   const player = usePlayer()
   const { plan } = player.run()
   const selection = useUiStore((ui) => ui.selection)
-  const { check, status, why, evidence } = guarantee
+  const { check, holds, why, evidence } = guarantee
   const { operations = [], nodes = [] } = evidence
   const records = player.world().operations.filter(({ op }) => operations.includes(op.id))
   return (
@@ -168,7 +176,7 @@ function GuaranteeDetails({ guarantee }: { guarantee: GuaranteeStatus }) {
           ))}
         </ul>
       )}
-      {status === 'violated' && check === 'linearizable' && <LinearizabilityFailure />}
+      {holds === false && check === 'linearizable' && <LinearizabilityFailure />}
     </div>
   )
 }

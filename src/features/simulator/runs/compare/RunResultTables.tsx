@@ -1,4 +1,5 @@
 import { useState, type ReactNode } from 'react'
+import { isForComparison } from '../../../../view-model/narration/verdict-summary.ts'
 import type { Verdict } from '../../../../core/checkers/verdict.ts'
 import type { RunPlan } from '../../../../core/engine/plan.ts'
 import type { RunListEntry } from '../../../../runtime/player/run-list.ts'
@@ -92,7 +93,7 @@ export function RunResultTables({ pair: [a, b] }: { pair: readonly [RunListEntry
 function VerdictCell({ verdict, plan }: { verdict: Verdict | undefined; plan: RunPlan }) {
   if (!verdict) return '–'
   const { holds, at = Infinity, violatedAt = at, isVacuous } = verdict
-  if (verdict.isNotGuaranteed && holds !== null)
+  if (isForComparison(verdict, plan) && holds !== null)
     return <span className="text-muted">{holds ? 'not guaranteed, held so far' : 'not guaranteed, violated'}</span>
   if (isVacuous) return <span className="text-muted">not tested</span>
   if (holds === null) return <span className="text-muted">… undecided</span>

@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest'
+import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import { runScenarioHeadless } from '../../runtime/verdicts.ts'
+import { loadProtocolFor } from '../protocol-registry.ts'
+import { loadScenario } from '../scenario-registry.ts'
+
+/** A property that the settings do not give is marked as not guaranteed, and the verdict names the setting. */
+
+async function getVerdict(id: string, check: string, patch: Partial<Scenario> = {}) {
+  const [base = '', variant] = id.split('/')
+  const loaded = await loadScenario(base)
+  const original = variant ? applyScenarioVariant(loaded, variant) : loaded
+  const scenario = { ...original, ...patch, knobs: { ...original.knobs, ...patch.knobs } }
+  return runScenarioHeadless(scenario, await loadProtocolFor(scenario)).verdicts.find((other) => other.check === check)
+}
+
+test.each([
+  ['N7', 'every-request-granted', 'without deadlock handling'],
+  ['M4', 'causal-order', 'set to “FIFO”'],
+  ['E1', 'acked-writes-survive', 'asynchronous replication'],
+  ['E3', 'one-writer-at-once', 'steps down only after 1000 ms'],
+  ['G2', 'linearizable', 'R + W = 2 is not greater than N = 3'],
+  ['G3', 'linearizable', 'writes back'],
+  ['G3/cas', 'linearizable', 'compare-and-set, which'],
+  ['G6', 'acked-writes-survive', 'overwrites'],
+  ['H1', 'linearizable', 'without a quorum'],
+  ['D1', 'replicas-converge', 'breaks ties'],
+  ['D2', 'acked-writes-survive', '“server clock”'],
+  ['I1', 'read-committed', '“read uncommitted”'],
+  ['I3', 'serializable', '“snapshot”'],
+  ['J8', 'no-dirty-reads', 'fast reads'],
+])('%s violates %s, which is not guaranteed', async (id, check, reason) => {
+  const verdict = await getVerdict(id, check)
+  expect(verdict).toMatchObject({ holds: false, isNotGuaranteed: true })
+  expect(verdict?.why).toContain(reason)
+})
+
+test.each([
+  ['N7/fixed', 'every-request-granted'],
+  ['E1/fixed', 'acked-writes-survive'],
+  ['G3/fixed', 'linearizable'],
+  ['I3/fixed', 'serializable'],
+  ['D10/fixed', 'acked-writes-survive'],
+])('%s guarantees %s', async (id, check) => {
+  expect(await getVerdict(id, check)).not.toHaveProperty('isNotGuaranteed')
+})
+
+test('the verdict names two voting sets that do not intersect', async () => {
+  const verdict = await getVerdict('maekawa', 'mutual-exclusion', {
+    nodes: 4,
+    knobs: { votingSets: '1 2; 1 2; 3 4; 3 4' },
+    workload: ['n1', 'n3'].map((node) => ({ atMs: 0, node, op: 'request' })),
+  })
+  expect(verdict).toMatchObject({ holds: false, isNotGuaranteed: true })
+  expect(verdict?.why).toContain('the voting sets of n1 and n3 do not intersect')
+})
+
+test('a setting that is changed after the violation does not remove the mark', async () => {
+  const { script, endMs } = await loadScenario('I3')
+  const verdict = await getVerdict('I3', 'serializable', {
+    script: [...script, { atMs: endMs - 1, do: 'set', knob: 'level', value: 'serializable' }],
+  })
+  expect(verdict).toMatchObject({ holds: false, isNotGuaranteed: true })
+})
