@@ -16,7 +16,7 @@ export const slowTests = [
   'src/content/tests/!(golden-transcripts).test.ts',
   'src/content/sandboxes/shared/membership.test.ts',
   'src/content/scenarios/*.test.ts',
-  'src/features/**/{lab-link,fix-summary,textbook-names,scenario-captions}.test.ts',
+  'src/features/**/{guarantee-lists,lab-link,fix-summary,textbook-names,scenario-captions}.test.ts',
   'src/features/share/qr/encoder.test.ts',
   'src/practice/*/{kinds,question-types}.test.ts',
   'src/runtime/validation/registry.test.ts',

@@ -147,6 +147,17 @@ export interface HeadlessRunResult extends RunVerdictsAndMetrics {
   readonly expectationResults: readonly ExpectationResult[]
 }
 
+/**
+ * Returns false for a check that had nothing to check, unless the scenario is about it. Checks, Many runs and `sim`
+ * leave those out.
+ */
+export const isVerdictListed = ({ check, isVacuous }: Verdict, { expect }: Pick<Scenario, 'expect'>): boolean =>
+  !isVacuous || expect.some((expectation) => 'check' in expectation && expectation.check === check)
+
+/** Returns the verdicts that Checks shows at the end of the same run. */
+export const getListedVerdicts = ({ verdicts, inapplicableIds, plan }: HeadlessRunResult): readonly Verdict[] =>
+  verdicts.filter((verdict) => !inapplicableIds.includes(verdict.check) && isVerdictListed(verdict, plan.scenario))
+
 /** Plans by scenario, so that a batch with many seeds validates its scenario only once. */
 const planCache = new WeakMap<Scenario, RunPlan>()
 

@@ -1,11 +1,17 @@
 import type { Verdict } from '../../core/checkers/verdict.ts'
 import { microsToMs, type Protocol } from '../../core/engine/protocol.ts'
 import type { OperationRecord, WorldSnapshot } from '../../core/engine/world.ts'
-import type { HeadlessRunResult, CostOfFix } from '../../runtime/verdicts.ts'
+import { getListedVerdicts, type HeadlessRunResult, type CostOfFix } from '../../runtime/verdicts.ts'
 
 /** Builds the `sim --json` output for one run. Other programs read it, so its keys must not change. */
 export function buildSimJsonReport(run: HeadlessRunResult, variant: string | undefined, price: CostOfFix | undefined) {
   const { plan, world } = run
+  const goals = plan.protocol.metrics.flatMap(({ id, title = id, goal }) => {
+    const value = run.measures[id] ?? 0
+    return goal === undefined || run.inapplicableIds.includes(id)
+      ? []
+      : { measure: id, title, goal, value, isReached: value >= goal }
+  })
   return {
     scenario: plan.scenario.id,
     protocol: plan.protocol.id,
@@ -16,7 +22,8 @@ export function buildSimJsonReport(run: HeadlessRunResult, variant: string | und
     checksum: run.checksum,
     nodes: summarizeNodes(world, plan.protocol),
     operations: countOutcomes(world.operations),
-    verdicts: run.verdicts.map(toVerdictJson),
+    verdicts: getListedVerdicts(run).map(toVerdictJson),
+    ...(goals.length > 0 && { goals }),
     measures: run.measures,
     messagesByType: Object.fromEntries(world.sentByType),
     ...(price && { price }),

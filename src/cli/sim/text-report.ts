@@ -5,9 +5,9 @@ import type { TraceEvent } from '../../core/engine/trace.ts'
 import { formatTime, getIdLabel } from '../../view-model/scene/text/format.ts'
 import { convertTimesInText, narrateEvent } from '../../view-model/scene/text/event-sentences.ts'
 import { formatDuration } from '../../view-model/scene/text/durations.ts'
-import type { HeadlessRunResult, CostOfFix } from '../../runtime/verdicts.ts'
+import { getListedVerdicts, type HeadlessRunResult, type CostOfFix } from '../../runtime/verdicts.ts'
 import type { SimJsonReport } from './json-report.ts'
-import type { BatchTotals } from '../../runtime/batch/totals.ts'
+import type { BatchTotals, VerdictCounts } from '../../runtime/batch/totals.ts'
 import { formatNumber } from '../../view-model/narration/metrics.ts'
 import { formatVerdictMark, formatCountWithNoun, formatTableSection } from '../shared/output.ts'
 import { planHasClients } from '../../core/engine/protocol/applicable-settings.ts'
@@ -20,6 +20,7 @@ export function formatSimTextReport(run: HeadlessRunResult, report: SimJsonRepor
   const { scenario } = run.plan
   const { operations } = report
   const applies = (id: string) => !run.inapplicableIds.includes(id)
+  const isInvariant = (check: string) => run.plan.protocol.invariants.some(({ id }) => id === check)
   const metrics = Object.entries(report.measures)
     .filter(([name]) => applies(name))
     .map(([name, value]) => [name, formatMetric(value)])
@@ -29,13 +30,19 @@ export function formatSimTextReport(run: HeadlessRunResult, report: SimJsonRepor
     `${report.protocol}, seed ${report.seed}, ${formatRunLength(run.plan)}, ${formatCountWithNoun(report.events, 'event')}, checksum ${report.checksum}`,
     ...formatTableSection(
       'Verdicts',
-      run.verdicts
-        .filter(({ check, holds }) => holds === false || applies(check))
-        .map(({ check, holds, why, isNotGuaranteed }) => [
-          isNotGuaranteed ? '–' : formatVerdictMark(holds),
-          check,
-          convertTimesInText(why, run.plan),
-        ]),
+      getListedVerdicts(run).map(({ check, title, holds, why, isNotGuaranteed }) => [
+        isNotGuaranteed ? '–' : formatVerdictMark(holds),
+        check,
+        // An invariant's title has its conditions, which the sentence for “holds” does not repeat.
+        `${holds && isInvariant(check) ? `${title}. ` : ''}${convertTimesInText(why, run.plan)}`,
+      ]),
+    ),
+    ...formatTableSection(
+      'Goals',
+      (report.goals ?? []).map(({ title, goal, value, isReached }) => [
+        isReached ? 'reached' : 'not reached',
+        `${title}: ${value} (the goal is ${goal})`,
+      ]),
     ),
     ...formatTableSection('Metrics', metrics),
     ...formatTableSection(
@@ -71,13 +78,18 @@ const formatCost = (cost: CostOfFix): string =>
 
 const STATISTICS = ['min', 'mean', 'median', 'p95', 'max'] as const
 
+export const listCountRemarks = ({ untested, isNotGuaranteed }: Partial<VerdictCounts>): readonly string[] => [
+  ...(untested ? [`nothing to check ${untested}`] : []),
+  ...(isNotGuaranteed ? ['not guaranteed'] : []),
+]
+
 export const formatBatchTotals = ({ runs, verdicts, measures, notYet = {} }: BatchTotals): readonly string[] => [
   formatCountWithNoun(runs, 'run'),
   ...formatTableSection(
     'Verdicts',
-    verdicts.map(({ check, held, broke, undecided }) => [
+    verdicts.map(({ check, held, broke, undecided, ...rest }) => [
       check,
-      `held ${held}, violated ${broke}, undecided ${undecided}`,
+      [`held ${held}, violated ${broke}, undecided ${undecided}`, ...listCountRemarks(rest)].join(', '),
     ]),
   ),
   ...formatTableSection('Metrics', [

@@ -92,8 +92,8 @@ export const scenario: Scenario = {
     reached: {
       expect: [
         {
-          check: 'univalent-within-three-rounds',
-          holds: false,
+          measure: 'bivalentRounds',
+          min: 3,
           missed: 'The configuration has not stayed bivalent for three complete rounds yet.',
         },
       ],

@@ -93,7 +93,7 @@ export type UnmetGoalCondition =
 /**
  * The result of evaluating a run against a goal. `state` is:
  * - `open`: not decided yet.
- * - `reached`, `missed`: decided at the end of the run, or earlier by a violation, which is permanent.
+ * - `reached`, `missed`: decided at the end of the run, or earlier by a violation or a score, which is permanent.
  * - `disallowed`: the learner made a change that the goal does not allow.
  */
 export interface LearnerGoalEvaluation {
@@ -164,6 +164,11 @@ export function evaluateLearnerGoal(
   })
   if (isOver) return state(unmet.length === 0 ? 'reached' : 'missed')
   if (newlyViolated.length > 0 || goal.expect.some((condition) => isViolated(condition, true))) return state('missed')
-  const areAllViolated = goal.expect.every((condition) => isViolated(condition, false))
-  return state(areAllViolated && unset.length === 0 ? 'reached' : 'open')
+  // Before the end, `result` has only metrics that never decrease.
+  const isFinal = (condition: LearnerGoalCondition) =>
+    'check' in condition
+      ? isViolated(condition, false)
+      : condition.max === undefined &&
+        (resultFor(condition).measures[condition.measure] ?? -Infinity) >= (condition.min ?? 0)
+  return state(goal.expect.every(isFinal) && unset.length === 0 ? 'reached' : 'open')
 }

@@ -214,6 +214,8 @@ export interface Invariant<State, S = unknown> extends SettingDependent, Pick<Ru
   findWaiting?(this: void, state: State): InvariantViolation | undefined
   /** Returns the setting with which the property is checked only for comparison, or false if it is guaranteed. */
   whyNotGuaranteed?(this: void, config: Config, setup: RunSetup): Disclaimer
+  /** Returns the exceptions that “holds” relies on, as the end of “The guarantee held …”, or undefined if none was used. */
+  describeExceptions?(state: State): string | undefined
   /** Returns why nothing so far could have violated the invariant, or undefined if something could have. */
   whyVacuous?(state: State): string | undefined
 }
@@ -224,6 +226,8 @@ export interface Metric<State, S = unknown> extends RunStepReducer<State, S>, Se
   readonly unit: string
   /** The client operation that the metric applies to. If set, runs without that operation do not report it. */
   readonly of?: string
+  /** The value at which the user wins a game. The metric must never decrease, so a win is final before the run ends. */
+  readonly goal?: number
   /** Returns the metric's value at time `at`, or null if there is nothing to measure yet. */
   value(state: State, at: Micros): number | null
   /**

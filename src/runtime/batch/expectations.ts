@@ -3,7 +3,7 @@ import { sum } from '../../lib/lists.ts'
 import {
   VERDICT_VIOLATED,
   VERDICT_HELD,
-  VERDICT_UNDECIDED,
+  isDecided,
   type BatchChecksAndMetrics,
   type BatchRunOutcome,
 } from './run-outcome.ts'
@@ -45,7 +45,7 @@ function fractionMet(expectation: ScenarioExpectation, batch: Batch): number | n
   if ('check' in expectation) {
     const index = checks.findIndex(({ id }) => id === expectation.check)
     // If the check was undecided in every run, the fraction is unknown rather than 0.
-    if (outcomes.every(({ verdicts }) => verdicts[index] === VERDICT_UNDECIDED)) return null
+    if (outcomes.every(({ verdicts }) => !isDecided(verdicts[index]))) return null
     const expected = expectation.holds ? VERDICT_HELD : VERDICT_VIOLATED
     return outcomes.filter(({ verdicts }) => verdicts[index] === expected).length / outcomes.length
   }

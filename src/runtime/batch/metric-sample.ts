@@ -1,7 +1,7 @@
 import { median, percentile } from '../../core/checkers/metrics.ts'
 import { formatAllowedValues, ScenarioError, formatValueForError } from '../../core/engine/scenario/errors.ts'
 import { sum } from '../../lib/lists.ts'
-import { VERDICT_VIOLATED, VERDICT_UNDECIDED, type BatchChecksAndMetrics, type BatchRunOutcome } from './run-outcome.ts'
+import { VERDICT_VIOLATED, isDecided, type BatchChecksAndMetrics, type BatchRunOutcome } from './run-outcome.ts'
 
 /**
  * Statistics over a batch of runs. A duration that is unfinished when its run ends is "censored": only a lower bound is
@@ -56,7 +56,7 @@ export function buildMetricSample(
     entries,
     censoredCount: entries.filter(({ amount }) => isCensoredNumber(amount)).length,
     missingCount: isCheck
-      ? outcomes.filter(({ verdicts }) => verdicts[index] === VERDICT_UNDECIDED).length
+      ? outcomes.filter(({ verdicts }) => !isDecided(verdicts[index])).length
       : outcomes.length - entries.length,
   }
 }

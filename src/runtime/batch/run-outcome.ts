@@ -3,19 +3,30 @@ import { createCheckersAndMetrics } from '../../core/checkers/registry.ts'
 import { getScenarioCheckerReducers, createCheckerReducers } from '../../core/checkers/checker-reducers.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import { runScenarioHeadless, type HeadlessRunResult } from '../verdicts.ts'
+import { getListedVerdicts, runScenarioHeadless, type HeadlessRunResult } from '../verdicts.ts'
 
 /** A checker's verdict as a small integer, because a batch keeps thousands of runs in memory. */
-export type BatchVerdictCode = typeof VERDICT_VIOLATED | typeof VERDICT_HELD | typeof VERDICT_UNDECIDED
+export type BatchVerdictCode =
+  | typeof VERDICT_VIOLATED
+  | typeof VERDICT_HELD
+  | typeof VERDICT_UNDECIDED
+  | typeof VERDICT_UNTESTED
 export const VERDICT_VIOLATED = 0
 export const VERDICT_HELD = 1
 export const VERDICT_UNDECIDED = 2
+/** The check belongs to another algorithm, or had nothing to check in this run. */
+export const VERDICT_UNTESTED = 3
+
+export const isDecided = (code: BatchVerdictCode | undefined): boolean =>
+  code === VERDICT_HELD || code === VERDICT_VIOLATED
 
 /** The compact result of one run. Verdicts and metrics are indexed as in `BatchChecksAndMetrics`. */
 export interface BatchRunOutcome {
   readonly seed: number
   readonly checksum: string
   readonly verdicts: readonly BatchVerdictCode[]
+  /** The indexes of the checks that the run's settings do not guarantee. */
+  readonly notGuaranteed?: readonly number[]
   /** Metric values at the end of the run. */
   readonly measures: readonly (number | null)[]
   /** For each metric that was still being measured when the run ended, its value so far. Keyed by metric index. */
@@ -52,12 +63,16 @@ export function toBatchRunOutcome(run: HeadlessRunResult): BatchRunOutcome {
   const ids = Object.keys(measures)
   const censored = Object.entries(run.censored).map(([id, lowerBound]) => [ids.indexOf(id), lowerBound] as const)
   const inapplicable = ids.flatMap((id, i) => (measures[id] !== null && run.inapplicableIds.includes(id) ? i : []))
+  const listed = getListedVerdicts(run)
+  const notGuaranteed = verdicts.flatMap(({ isNotGuaranteed }, i) => (isNotGuaranteed ? i : []))
   return {
     seed: plan.seed,
     checksum,
-    verdicts: verdicts.map(({ holds }) =>
-      holds === null ? VERDICT_UNDECIDED : holds ? VERDICT_HELD : VERDICT_VIOLATED,
-    ),
+    verdicts: verdicts.map((verdict) => {
+      if (!listed.includes(verdict)) return VERDICT_UNTESTED
+      return verdict.holds === null ? VERDICT_UNDECIDED : verdict.holds ? VERDICT_HELD : VERDICT_VIOLATED
+    }),
+    ...(notGuaranteed.length > 0 && { notGuaranteed }),
     measures: Object.values(measures),
     ...(censored.length > 0 && { notYet: Object.fromEntries(censored) }),
     ...(inapplicable.length > 0 && { inapplicable }),

@@ -4,6 +4,7 @@ import {
   VERDICT_VIOLATED,
   VERDICT_HELD,
   VERDICT_UNDECIDED,
+  VERDICT_UNTESTED,
   type BatchChecksAndMetrics,
   type BatchRunOutcome,
 } from './run-outcome.ts'
@@ -22,6 +23,9 @@ export interface VerdictCounts {
   readonly held: number
   readonly broke: number
   readonly undecided: number
+  /** The runs in which there was nothing to check. Omitted if there are none. */
+  readonly untested?: number
+  readonly isNotGuaranteed?: true
 }
 
 export interface MetricStats {
@@ -42,7 +46,7 @@ export function computeBatchTotals(
     .filter(([, runs]) => runs > 0)
   return {
     runs: outcomes.length,
-    verdicts: checks.map(({ id }, check) => ({ check: id, ...(counts[check] ?? NO_VERDICTS) })),
+    verdicts: checks.map(({ id }, check) => ({ check: id, ...(counts[check] ?? NO_VERDICTS) })).filter(wasTested),
     measures: Object.fromEntries(
       measures.map(({ id }, measure) => [id, computeMetricStats(getSortedMetricValues(outcomes, measure))]),
     ),
@@ -52,16 +56,22 @@ export function computeBatchTotals(
 
 const NO_VERDICTS: VerdictCounts = { held: 0, broke: 0, undecided: 0 }
 
+/** Returns false if no run had anything to check. The check is then not listed. */
+export const wasTested = ({ held, broke, undecided, untested }: VerdictCounts): boolean =>
+  untested === undefined || held + broke + undecided > 0
+
 /** Returns the verdict counts of each check, in column order. */
 export function countVerdicts(outcomes: readonly BatchRunOutcome[], checkCount: number): readonly VerdictCounts[] {
-  const tallies = Array.from({ length: checkCount }, () => [0, 0, 0] as [number, number, number])
+  const tallies = Array.from({ length: checkCount }, () => [0, 0, 0, 0] as [number, number, number, number])
   for (const { verdicts } of outcomes) {
     for (const [check, counts] of tallies.entries()) counts[verdicts[check] ?? VERDICT_UNDECIDED]++
   }
-  return tallies.map((counts) => ({
+  return tallies.map((counts, check) => ({
     held: counts[VERDICT_HELD],
     broke: counts[VERDICT_VIOLATED],
     undecided: counts[VERDICT_UNDECIDED],
+    ...(counts[VERDICT_UNTESTED] > 0 && { untested: counts[VERDICT_UNTESTED] }),
+    ...(outcomes.some(({ notGuaranteed }) => notGuaranteed?.includes(check)) && { isNotGuaranteed: true as const }),
   }))
 }
 

@@ -50,7 +50,10 @@ export function evaluateGoalAttempt(
   const { scenario, endsAt, protocol } = run.plan
   const isOver = moment.at >= endsAt
   const verdicts = verdictsAt(run, moment)
-  const measures = isOver ? metricsAt(run, moment) : {}
+  const scores = protocol.metrics.filter((metric) => metric.goal !== undefined)
+  const measures = isOver
+    ? metricsAt(run, moment)
+    : Object.fromEntries(scores.map(({ id }) => [id, metricAt(run, moment, id)]))
   const metricForClient = (measure: string, client: string) => metricAt(run, moment, measure, { client })
   const current = { run: scenario, result: { verdicts, measures }, metricForClient, isOver }
   const original = getAuthoredRun(authored, run.plan)

@@ -12,7 +12,7 @@ import {
 } from '../../../runtime/batch/plottable-metrics.ts'
 import { findRunAtPercentile, buildMetricSample, type MetricOrCheckRef } from '../../../runtime/batch/metric-sample.ts'
 import { summarizeSample } from '../../../runtime/batch/statistics.ts'
-import { countVerdicts } from '../../../runtime/batch/totals.ts'
+import { countVerdicts, wasTested } from '../../../runtime/batch/totals.ts'
 import {
   formatValueOrLowerBound,
   getSweepParameterName,
@@ -25,6 +25,7 @@ import { getMetricLabel } from '../../../view-model/narration/metrics.ts'
 import { parseEnumOption } from '../../shared/arguments.ts'
 import type { ExitStatus } from '../../shared/command.ts'
 import { printEscapedLines, printEscapedText, formatCountWithNoun, formatTableSection } from '../../shared/output.ts'
+import { listCountRemarks } from '../text-report.ts'
 import type { SweepGridPoint, SweepJob, SweepPointResult } from './job.ts'
 
 /** A finished parameter sweep: its definition, its combinations of parameter values, and their results. */
@@ -88,6 +89,11 @@ function buildJsonReport(
   selected: readonly MetricOrCheckRef[],
 ) {
   const columns = getBatchChecksAndMetrics(plan.protocol, plan.scenario)
+  const counts = countVerdicts(
+    rows.flatMap(({ outcomes }) => outcomes),
+    columns.checks.length,
+  )
+  const checks = columns.checks.filter((_, i) => selected.length > 0 || (counts[i] && wasTested(counts[i])))
   const byId = <T>(all: readonly { readonly id: string }[], summarize: (id: string) => T) =>
     Object.fromEntries(
       all
@@ -104,7 +110,7 @@ function buildJsonReport(
       at: Object.fromEntries(settings.map(({ parameter, value }) => [parameter.id, value])),
       ...(whyNot === undefined
         ? {
-            checks: byId(columns.checks, (id) => summarizeCheck(outcomes, id, columns)),
+            checks: byId(checks, (id) => summarizeCheck(outcomes, id, columns)),
             measures: byId(columns.measures, (id) => summarizeMetric(outcomes, id, columns)),
           }
         : { whyNot }),
@@ -170,9 +176,9 @@ function formatMetricTable(
       }),
     ])
   if ('check' in metric) {
-    return table(metric.check, ['held', 'violated', 'undecided', 'first violating seed'], (outcomes) => {
-      const { held, broke, undecided, firstBroken } = summarizeCheck(outcomes, metric.check, columns)
-      return [held, broke, undecided, firstBroken]
+    return table(metric.check, ['held', 'violated', 'undecided', 'first violating seed', ''], (outcomes) => {
+      const counts = summarizeCheck(outcomes, metric.check, columns)
+      return [counts.held, counts.broke, counts.undecided, counts.firstBroken, listCountRemarks(counts).join(', ')]
     })
   }
   const headers = [...STATISTICS, 'unfinished', 'no data', 'seeds (min, median, max)']

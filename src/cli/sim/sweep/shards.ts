@@ -19,6 +19,7 @@ import {
   mergeOutcomesBySeed,
   getBatchChecksAndMetrics,
   VERDICT_UNDECIDED,
+  VERDICT_UNTESTED,
 } from '../../../runtime/batch/run-outcome.ts'
 import { parseArguments, type Shard } from '../../shared/arguments.ts'
 import { UsageError, type ExitStatus } from '../../shared/command.ts'
@@ -69,7 +70,10 @@ const pointResultSchema = objectSchema({
     objectSchema({
       seed,
       checksum: textSchema,
-      verdicts: boundedListSchema(v.picklist([VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED], 'a verdict')),
+      verdicts: boundedListSchema(
+        v.picklist([VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED, VERDICT_UNTESTED], 'a verdict'),
+      ),
+      notGuaranteed: v.exactOptional(boundedListSchema(numberSchema)),
       measures: boundedListSchema(v.nullable(numberSchema)),
       notYet: v.exactOptional(
         v.record(v.pipe(v.string(), v.digits()), numberSchema, 'an object that maps indexes to numbers'),

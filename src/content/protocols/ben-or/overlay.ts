@@ -2,7 +2,13 @@ import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import type { ProtocolOverlayInput } from '../../../core/engine/world.ts'
 import type { Config, State } from './server.ts'
-import { bivalentRoundsMetric, explainUnknownValency, summarizeValency, type BivalentRoundCount } from './valency.ts'
+import {
+  bivalentRoundsMetric,
+  explainUnknownValency,
+  ROUNDS_TO_WIN,
+  summarizeValency,
+  type BivalentRoundCount,
+} from './valency.ts'
 
 const REASONS = {
   crash: 'Rounds after a crash do not count.',
@@ -26,7 +32,7 @@ export function overlay({ world, getReducerState, ...input }: ProtocolOverlayInp
   if (explainUnknownValency(servers, config) === undefined) {
     const count = getReducerState(bivalentRoundsMetric)
     const rounds = `${count.complete} ${count.complete === 1 ? 'round' : 'rounds'}`
-    const outcome = `stayed bivalent.${explainCount(count)}`
+    const outcome = `stayed bivalent.${count.complete >= ROUNDS_TO_WIN ? ' You have reached the goal.' : ''}${explainCount(count)}`
     if (world.isManual) return figure(rounds, outcome)
     const { name, meaning } = summarizeValency({ ...world, servers, config })
     return figure(name, `${meaning} ${rounds} ${outcome}`)

@@ -6,7 +6,7 @@ import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { getPhaseMessages, machine, spec, type State } from './server.ts'
-import { bivalentRoundsMetric, univalenceInvariant } from './valency.ts'
+import { bivalentRoundsMetric } from './valency.ts'
 
 function view({ context, byzantine }: NodeState<State>): NodeRoleDisplay {
   const { decision, round, awaits, estimate, hasCrashed } = context
@@ -62,12 +62,7 @@ export const protocol = defineProtocol(spec, machine, {
     clients: 0,
     createWorkload: () => [],
   }),
-  invariants: [
-    consensus.agreementInvariant,
-    consensus.validityInvariant,
-    consensus.terminationInvariant,
-    univalenceInvariant,
-  ],
+  invariants: [consensus.agreementInvariant, consensus.validityInvariant, consensus.terminationInvariant],
   metrics: [...consensus.firstDecisionMetrics, bivalentRoundsMetric, coinFlips],
   view,
   visuals,

@@ -2,6 +2,9 @@ import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
+import { parseScenario } from '../../../core/engine/scenario/parser.ts'
+import { evaluateGoalAttempt } from '../../../runtime/exercise/goal-attempt.ts'
+import { Run } from '../../../runtime/run.ts'
 import { scenario as randomized } from '../../scenarios/p3-randomized-consensus.ts'
 import { scenario as flp } from '../../scenarios/p2-flp-impossibility.ts'
 import { crashAt } from '../testing/intervention-builders.ts'
@@ -9,7 +12,7 @@ import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { createScenarioRunners } from '../testing/scenario-runners.ts'
 import { protocol } from './protocol.ts'
 
-const { simulate, holds } = createScenarioRunners(protocol)
+const { simulate } = createScenarioRunners(protocol)
 const { network: bivalentScheduleNetwork = {} } = randomized
 const createScenario = (overrides: Partial<Scenario>) => clusterTestScenario(protocol, overrides)
 
@@ -40,9 +43,9 @@ describe('the count of bivalent rounds', () => {
   const solution = flp.lesson?.solution ?? []
   const countRounds = (script: readonly Intervention[]) => {
     const scenario = { ...flp, endMs: 300, script: script.toSorted((a, b) => a.atMs - b.atMs) }
-    const rounds = simulate(scenario).measures['bivalentRounds'] ?? 0
-    expect(holds(scenario, 'univalent-within-three-rounds') === false).toBe(rounds >= 3)
-    return rounds
+    const { measures, verdicts } = simulate(scenario)
+    expect(verdicts.filter((verdict) => verdict.holds === false && !verdict.isOutsideModel)).toEqual([])
+    return measures['bivalentRounds']
   }
 
   test('is 3 for the solution', () => expect(countRounds(solution)).toBe(3))
@@ -66,14 +69,31 @@ describe('the count of bivalent rounds', () => {
     expect(countRounds(solution.map((entry) => (isLateReport(entry) ? { ...entry, atMs: 290 } : entry)))).toBe(0)
   })
 
-  test('gives no verdict if the valency is not computed', () => {
+  test('is 0 if the valency is not computed', () => {
     const scenario = createScenario({ nodes: 7, knobs: { coin: 'fixed' }, network: { manual: true } })
-    expect(holds(scenario, 'univalent-within-three-rounds')).toBeNull()
+    expect(simulate(scenario).measures['bivalentRounds']).toBe(0)
   })
 
   test('is 0 if the nodes wait for all messages', () => {
     const scenario = createScenario({ knobs: { coin: 'fixed' }, network: bivalentScheduleNetwork })
     const { measures } = simulate({ ...scenario, rulesOff: ['wait-for-n-minus-f'] })
     expect(measures).toMatchObject({ bivalentRounds: 0, decidingRound: 1 })
+  })
+})
+
+describe('a won FLP game', () => {
+  const won = { ...flp, script: flp.lesson?.solution ?? [] }
+
+  test('reaches the goal before the run ends', () => {
+    const run = Run.create(won, protocol)
+    run.timeline.advanceTo(run.plan.endsAt)
+    const moment = run.timeline.momentAt(run.plan.endsAt - 1)
+    expect(evaluateGoalAttempt(run, moment, flp, flp.lesson?.reached ?? { expect: [] }).state).toBe('reached')
+  })
+
+  test('is the goal of an older copy of the scenario too', () => {
+    const reached = { expect: [{ check: 'univalent-within-three-rounds', holds: false }] }
+    const { lesson } = parseScenario({ ...won, lesson: { ...flp.lesson, reached } })
+    expect(lesson?.reached?.expect).toEqual([{ measure: 'bivalentRounds', min: 3 }])
   })
 })

@@ -1,4 +1,4 @@
-import type { Invariant, Metric, NodeId, NodeState, RunStepReducer } from '../../../core/engine/protocol.ts'
+import type { Metric, NodeId, NodeState, RunStepReducer } from '../../../core/engine/protocol.ts'
 import type { ManualDeliveryHint, ManualDeliveryHintInput } from '../../../core/engine/protocol/state-tables.ts'
 import type { InFlightMessage } from '../../../core/engine/world.ts'
 import { getPhaseIndex, getQuorumSize, isUnneeded } from './server.ts'
@@ -184,38 +184,17 @@ const stepCount: RunStepReducer<BivalentRoundCount>['step'] = (
   return { servers, undelivered, finished, complete, endedBy }
 }
 
-const only = { coin: ['fixed'] }
+export const ROUNDS_TO_WIN = 3
 
 export const bivalentRoundsMetric: Metric<BivalentRoundCount> = {
   id: 'bivalentRounds',
   title: 'Fair rounds that stayed bivalent',
   unit: 'rounds',
-  only,
+  only: { coin: ['fixed'] },
+  goal: ROUNDS_TO_WIN,
   start: startCount,
   step: stepCount,
   value: ({ complete }) => complete,
-}
-
-const ROUNDS_TO_WIN = 3
-
-/** The user, who plays the scheduler, wins by violating this property. */
-export const univalenceInvariant: Invariant<BivalentRoundCount> = {
-  id: 'univalent-within-three-rounds',
-  title: `A fair run without crashes is univalent after ${ROUNDS_TO_WIN} rounds`,
-  only,
-  whyNotGuaranteed: () => 'with a fixed coin',
-  start: startCount,
-  step(previous, ...step) {
-    if (previous.complete >= ROUNDS_TO_WIN) return { state: previous }
-    const state = stepCount(previous, ...step)
-    if (state.complete < ROUNDS_TO_WIN) return { state }
-    const why = `The configuration was still bivalent after ${ROUNDS_TO_WIN} rounds, although all their messages were delivered and no node crashed.`
-    return { state, violation: { why, nodes: state.servers.map(({ id }) => id) } }
-  },
-  whyUndecided({ complete, endedBy }) {
-    if (endedBy === 'settings') return 'Valency was not computed for this run.'
-    return endedBy === null ? `${complete} of ${ROUNDS_TO_WIN} rounds have stayed bivalent so far.` : undefined
-  },
 }
 
 // Hints for manual delivery

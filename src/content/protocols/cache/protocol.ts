@@ -64,6 +64,7 @@ const boundedStaleness: Invariant<ReplacedValues, State> = {
   id: 'bounded-staleness',
   title: 'Bounded staleness: a cache never returns a value that was replaced more than one TTL ago',
   only: { mode: ['ttl'] },
+  describeExceptions: ({ maxTermMs }) => `allowing values to be stale for up to ${maxTermMs} ms`,
   start: (nodes, config) => ({ origin: nodes.find(isOrigin), maxTermMs: (config as Config).termMs, replaced: [] }),
   step(previous, { at }, before, after, config, effects) {
     const { mode, termMs } = config as Config

@@ -186,14 +186,19 @@ const neverBackwards = defineStepInvariant(
   },
 )
 
+const describeSkew = ({ inner }: { readonly inner: ClockHistory }) =>
+  inner.skewedAt && 'not counting the samples that were requested before a clock was skewed'
+
 const WITH_TIME_SERVER = { algorithm: ['cristian', 'ntp'] }
 const BERKELEY = { algorithm: ['berkeley'] }
 
 const invariants: readonly Invariant<unknown, State>[] = [
-  errorWithinBound,
-  { ...bestSampleAccuracy, only: { algorithm: ['ntp'] } },
+  { ...errorWithinBound, describeExceptions: describeSkew },
+  { ...bestSampleAccuracy, describeExceptions: describeSkew, only: { algorithm: ['ntp'] } },
   {
     ...averageNearMajority,
+    describeExceptions: () =>
+      'in the rounds in which a majority of the clocks agreed, and allowing for the largest error of measurement',
     only: BERKELEY,
     whyNotGuaranteed: ({ toleranceFrom }) =>
       toleranceFrom !== 'group' && 'if the tolerance is measured from the coordinator’s clock',

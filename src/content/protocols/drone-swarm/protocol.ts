@@ -28,6 +28,8 @@ const ROUNDING_TOLERANCE = msToMicros(1)
 const noExpiredOrders: Invariant<Readonly<Record<NodeId, Micros>>, State> = {
   id: 'no-old-orders',
   title: 'Lease expiry: drones never follow expired orders',
+  describeExceptions: () =>
+    `by each drone’s own clock and allowing ${microsToMs(ROUNDING_TOLERANCE)} ms for timer rounding`,
   start: () => ({}),
   step(state, { type, at, mono }, before, after) {
     if (type === 'resume') return { state: { ...state, [after.id]: at } }

@@ -73,7 +73,32 @@ interface Rejoin {
   readonly excused?: string
 }
 
+/** An interval in which the property was false, but a rejoin excused it. `decider` is the node whose decision began it. */
+interface Exception {
+  readonly decider: NodeId
+  readonly fact: string
+  readonly from: Micros
+  readonly until?: Micros
+}
+
+/** `fact` is a clause in the past tense that describes the state, for use in an `Exception`. */
+type Finding = InvariantViolation & Pick<Exception, 'fact'>
+
+const MAX_EXCEPTIONS_DESCRIBED = 3
+
+function describeExceptions({ exceptions }: SafetyState): string | undefined {
+  const clauses = exceptions
+    .slice(0, MAX_EXCEPTIONS_DESCRIBED)
+    .map(
+      ({ fact, from, until }) =>
+        `${fact} from ${microsToMs(from)} ms${until === undefined ? ' on' : ` to ${microsToMs(until)} ms`}`,
+    )
+  if (exceptions.length > clauses.length) clauses.push(`there were ${exceptions.length} such intervals in total`)
+  return clauses.length > 0 ? `except while a restarted node rejoined: ${clauses.join('; ')}` : undefined
+}
+
 interface SafetyState {
+  readonly exceptions: readonly Exception[]
   readonly cluster: Cluster
   readonly rejoin: Rejoin | undefined
 }
@@ -125,22 +150,34 @@ const whyVacuous = ({ hasHadElection }: Cluster) => (hasHadElection ? undefined 
 /** Creates a safety invariant that is checked whenever a node decides, that is, records a leader. */
 const checkEachDecision = (
   algorithm: Algorithm,
-  findViolation: (cluster: Cluster, decider: Observation & { elected: number }) => InvariantViolation | undefined,
+  findViolation: (cluster: Cluster, decider: Observation & { elected: number }) => Finding | undefined,
 ): Omit<Invariant<SafetyState, State>, 'id' | 'title'> => ({
   only: { algorithm: [algorithm] },
-  start: (nodes) => ({ cluster: startCluster(nodes), rejoin: undefined }),
+  start: (nodes) => ({ cluster: startCluster(nodes), rejoin: undefined, exceptions: [] }),
   step(previous, event, before, after, config) {
     const cluster = track(previous.cluster, before, after)
     if (cluster === previous.cluster) return { state: previous }
     const rejoin = trackRejoin({ ...previous, cluster }, event, after, config)
-    const state = { cluster, rejoin }
+    const isOngoing = ({ decider }: Exception) =>
+      getLive(cluster).some(
+        ({ elected, ...node }) =>
+          node.node === decider && elected !== null && findViolation(cluster, { ...node, elected }),
+      )
+    const exceptions = previous.exceptions.map((exception) =>
+      exception.until !== undefined || isOngoing(exception) ? exception : Object.assign({ until: event.at }, exception),
+    )
+    const state = { cluster, rejoin, exceptions }
     const { elected } = after.context
     if (elected === null || elected === before.context.elected) return { state }
-    const violation = findViolation(cluster, { ...observe(after), elected })
-    if (!violation) return { state }
+    const finding = findViolation(cluster, { ...observe(after), elected })
+    if (!finding) return { state }
+    const { fact, ...violation } = finding
     const isExcused = rejoin && cluster.nodes.some(({ node, id }) => violation.nodes.includes(node) && id < rejoin.id)
-    return isExcused ? { state: { cluster, rejoin: { ...rejoin, excused: violation.why } } } : { state, violation }
+    if (!isExcused) return { state, violation }
+    const exception = { decider: after.id, fact, from: event.at }
+    return { state: { cluster, rejoin: { ...rejoin, excused: violation.why }, exceptions: [...exceptions, exception] } }
   },
+  describeExceptions,
   isResolved: (_violation, before, after) => after.up === 'down' || before.context.elected !== after.context.elected,
   whyUndecided: ({ rejoin }) =>
     rejoin?.excused && `After a restart, this happened: ${rejoin.excused} The nodes have not all agreed since.`,
@@ -152,7 +189,7 @@ const electsHighestId = (algorithm: Algorithm) => ({
     const highest = findHighestLive(cluster)
     if (!highest || highest.id <= elected) return undefined
     const why = `${node} elected the node with id ${elected}, but ${highest.node} is running and has the higher id ${highest.id}.`
-    return { why, nodes: [node, highest.node] }
+    return { why, fact: `${node} had elected id ${elected} instead of id ${highest.id}`, nodes: [node, highest.node] }
   }),
   isResolved: ({ nodes }: InvariantViolation, before: Node, after: Node) =>
     after.up === 'down' || (after.id === nodes[0] && before.context.elected !== after.context.elected),
@@ -161,7 +198,9 @@ const electsHighestId = (algorithm: Algorithm) => ({
 const hasOneLeader = (algorithm: Algorithm, title: string) =>
   checkEachDecision(algorithm, (cluster, { node, id, elected }) => {
     const other = id === elected && getLeaders(cluster).find((leader) => leader.node !== node)
-    return other ? { why: `${other.node} and ${node} are both the ${title}.`, nodes: [other.node, node] } : undefined
+    if (!other) return undefined
+    const pair = `${other.node} and ${node}`
+    return { why: `${pair} are both the ${title}.`, fact: `${pair} were both the ${title}`, nodes: [other.node, node] }
   })
 
 /** Finds a ring message that is sent past the node whose id it carries. No other node removes that id. */

@@ -238,3 +238,22 @@ test('a command that does not apply is explained', () => {
     'alreadyElecting n1@0',
   ])
 })
+
+test('a verdict that relies on the exception for a restart names its interval', () => {
+  const scenario = clusterTestScenario(protocol, {
+    knobs: { algorithm: 'bully', answerTimeoutMs: 25 },
+    nodes: 4,
+    network: { delayMs: [T, T] },
+    endMs: 600,
+    script: [...crashAndRestart(5, 'n4', 300), { atMs: 10, do: 'op', node: 'n2', op: 'detect' } as const].toSorted(
+      (a, b) => a.atMs - b.atMs,
+    ),
+  })
+  const verdict = runScenarioWithChecks(scenario, protocol, []).verdicts.find(
+    ({ check }) => check === 'one-coordinator',
+  )
+  expect(verdict?.holds).toBe(true)
+  expect(verdict?.why).toContain(
+    'except while a restarted node rejoined: n3 and n4 were both the coordinator from 300 ms to 310 ms',
+  )
+})

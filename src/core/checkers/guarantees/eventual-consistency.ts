@@ -37,6 +37,9 @@ function getRequiredVisible(read: OperationRecord, possible: readonly OperationR
   return possible.filter(({ outcome, returnedAt = Infinity }) => isStable && outcome === 'ok' && returnedAt <= since)
 }
 
+const describeGracePeriod = ({ gracePeriod }: LivenessIntervals): string =>
+  `An update is due once it is acknowledged and all servers have since been running and connected for ${formatMicrosAsMs(gracePeriod)}.`
+
 const valuesOf = (records: readonly OperationRecord[]): ReadonlySet<string> =>
   new Set(records.map(({ op }) => valueToJsonKey(op.value)))
 
@@ -75,7 +78,7 @@ export const createBroadcastChecker = (requests: CheckedOpNames, stable: Livenes
       return undecidedForMissingData(
         `${targetOf(other)} returned ${quoteValue(other.value)} for ${describeOperationRecord(other)}. This check needs a list.`,
       )
-    return { holds: true, why: 'Every read returned all values that had had enough time to reach the server.' }
+    return { holds: true, why: `Every read returned all values that were due. ${describeGracePeriod(stable)}` }
   },
 })
 
@@ -108,7 +111,7 @@ export const createEventualCounterChecker = (requests: CheckedOpNames, stable: L
     }
     return {
       holds: true,
-      why: 'No read returned a count that was too high. Once the updates had had time to reach a server, its count was never too low.',
+      why: `No read returned a count that was too high or left out an update that was due. ${describeGracePeriod(stable)}`,
     }
   },
 })
@@ -145,7 +148,12 @@ export const createQuiescenceChecker = (stable?: LivenessIntervals): Checker => 
     const lastMessageAt = stateOf(lastServerMessageReducer).at
     const since = stable ? idleSince(input, stable) : at
     if (lastMessageAt <= since + (stable?.gracePeriod ?? 0))
-      return { holds: true, why: 'The servers stopped sending messages within the time limit.' }
+      return {
+        holds: true,
+        why: stable
+          ? `The servers stopped sending messages within ${formatMicrosAsMs(stable.gracePeriod)} of the last request or fault.`
+          : `The number of messages in flight is within the limit (${inFlight.length} now).`,
+      }
     const isRequest = input.operations.some(({ calledAt }) => calledAt === since)
     const event = isRequest ? 'last request' : since > 0 ? 'last fault' : 'start'
     return {

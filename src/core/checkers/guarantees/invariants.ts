@@ -52,7 +52,11 @@ function checkInvariant(invariant: MonitoredInvariant, input: CheckerInput): Che
     const time = formatMicrosAsMs(input.at)
     if (invariant.findWaiting) return { holds: true, why: `Nothing is left waiting at ${time}.` }
     const subject = findDisclaimer(invariant.id, input) ? 'property' : 'guarantee'
-    return { holds: true, why: `The ${subject} held after every event up to ${time}.` }
+    const exceptions = invariant.describeExceptions?.(state)
+    return {
+      holds: true,
+      why: `The ${subject} held after every event up to ${time}${exceptions ? `, ${exceptions}` : ''}.`,
+    }
   }
   const { why, at, trace, byMessage } = violation
   const last = unresolved.includes(violation) ? undefined : unresolved.at(-1)

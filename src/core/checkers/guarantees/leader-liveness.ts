@@ -50,7 +50,7 @@ export const createEventualLeaderChecker = (roles: RoleChangeReducer, stable: Li
     }
     return {
       holds: true,
-      why: 'Whenever a majority of the servers was running and connected for long enough, one of them was the leader.',
+      why: `Whenever a majority of the servers was running and connected for ${formatMicrosAsMs(stable.gracePeriod + MIN_LEADER_TENURE_US)} or more, one of them was the only leader for at least ${formatMicrosAsMs(MIN_LEADER_TENURE_US)} of that time.`,
     }
   },
 })

@@ -85,7 +85,7 @@ export const logCatchUpChecker = (logs: RunStepReducer<ReplicatedLogChanges>, st
     }
     return {
       holds: true,
-      why: 'Every log contained all acknowledged writes, except those too recent to have been replicated.',
+      why: `At the end of each period without faults, every log contained all acknowledged writes, except those of the last ${formatMicrosAsMs(stable.gracePeriod)}. Shorter periods are not checked.`,
     }
   },
 })

@@ -145,9 +145,11 @@ export const createAvailabilityChecker = (stable: LivenessIntervals, spec: Avail
     }
     const requests = operations.filter(({ op }) => spec.ops.includes(op.op))
     const count = requests.filter(isAnswered).length
+    const failures = inARow > 1 ? `${inARow} failures in a row count` : 'a failure counts'
+    const tolerance = ` The others are excused: ${failures} as a violation only after ${needs === 'all' ? 'all servers have' : 'a majority with the contacted server has'} been running and connected for ${formatMicrosAsMs(stable.gracePeriod)}.`
     return {
       holds: true,
-      why: `${count} of ${countWithNoun(requests.length, 'request')} succeeded. Any failures can be explained by faults or by chance.`,
+      why: `${count} of ${countWithNoun(requests.length, 'request')} succeeded.${count < requests.length ? tolerance : ''}`,
     }
   },
 })

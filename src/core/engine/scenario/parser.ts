@@ -10,7 +10,17 @@ import { omit } from '../../../lib/omit.ts'
 export function parseScenario(input: unknown): Scenario {
   const scenario = parseWithSchema(scenarioSchema, input, '')
   validateVariants(scenario)
-  return replaceDisplayNamesWithIds(scenario)
+  return replaceDisplayNamesWithIds(replaceRetiredGoal(scenario))
+}
+
+/** In older copies of the FLP scenario, the goal is to violate a check that no longer exists. */
+function replaceRetiredGoal(scenario: Scenario): Scenario {
+  const { lesson } = scenario
+  const [condition] = lesson?.reached?.expect ?? []
+  if (!lesson || !condition || !('check' in condition) || condition.check !== 'univalent-within-three-rounds')
+    return scenario
+  const goal = { ...omit(condition, 'check', 'holds'), measure: 'bivalentRounds', min: 3 }
+  return { ...scenario, lesson: { ...lesson, reached: { ...lesson.reached, expect: [goal] } } }
 }
 
 export function parseIntervention(input: unknown, path: string): Intervention {

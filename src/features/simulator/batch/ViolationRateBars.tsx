@@ -1,15 +1,13 @@
 import { countWithNoun } from '../../../lib/format-text.ts'
 import type { ReactNode } from 'react'
 import { VERDICT_VIOLATED, type BatchChecksAndMetrics } from '../../../runtime/batch/run-outcome.ts'
-import { countVerdicts, type VerdictCounts } from '../../../runtime/batch/totals.ts'
+import { countVerdicts, wasTested, type VerdictCounts } from '../../../runtime/batch/totals.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { openBatchRun } from './opened-runs.ts'
 import type { BatchSeries } from './store.ts'
 import { formatVerdictCounts } from './labels.ts'
-import { resolveInitialConfig } from '../../../core/engine/plan.ts'
-import { appliesWithSettings } from '../../../core/engine/protocol/settings.ts'
 import { formatVerdictTitle } from '../../../view-model/narration/verdict-summary.ts'
 import { formatNumber } from '../../../view-model/narration/metrics.ts'
 
@@ -31,12 +29,10 @@ interface CheckRow {
 /** Shows how often each guarantee was violated. Those that always held or were never decided are only listed. */
 export function ViolationRateBars({ workspace, series, columns }: VerdictBarsProps) {
   const seriesCounts = series.map(({ outcomes }) => countVerdicts(outcomes, columns.checks.length))
-  const configs = series.map(({ scenario }) => resolveInitialConfig(scenario, workspace.protocol))
   const rows = columns.checks.flatMap(({ id, title }, index): readonly CheckRow[] => {
-    const invariant = workspace.protocol.invariants.find((other) => other.id === id)
-    if (invariant && !configs.some((config) => appliesWithSettings(invariant, config))) return []
-    const isNotGuaranteed = configs.every((config) => invariant?.isGuaranteed?.(config) === false)
     const counts = seriesCounts.flatMap((list) => list[index] ?? [])
+    if (!counts.some(wasTested)) return []
+    const isNotGuaranteed = counts.filter(wasTested).every((item) => item.isNotGuaranteed)
     return [
       {
         id,
@@ -55,6 +51,8 @@ export function ViolationRateBars({ workspace, series, columns }: VerdictBarsPro
   const listed = [...rows.filter(isViolated), ...rows.filter(isMixed)]
   const held = rows.filter(holds)
   const undecidedRows = rows.filter(isUndecided)
+  const inEveryRun = (group: readonly CheckRow[]) =>
+    `in every run${group.some(({ counts }) => counts.some(({ untested }) => untested)) ? ' that had something to check' : ''}`
   return (
     <TitledSection title="How often each guarantee was violated">
       <ul>
@@ -90,11 +88,11 @@ export function ViolationRateBars({ workspace, series, columns }: VerdictBarsPro
         }
       >
         {listed.length + undecidedRows.length === 0
-          ? 'All guarantees held in every run'
-          : `${countWithNoun(held.length, 'guarantee')} held in every run`}
+          ? `All guarantees held ${inEveryRun(held)}`
+          : `${countWithNoun(held.length, 'guarantee')} held ${inEveryRun(held)}`}
       </CollapsedRows>
       <CollapsedRows rows={undecidedRows} icon={<span aria-hidden="true">…</span>}>
-        {`${countWithNoun(undecidedRows.length, 'guarantee was', 'guarantees were')} undecided in every run`}
+        {`${countWithNoun(undecidedRows.length, 'guarantee was', 'guarantees were')} undecided ${inEveryRun(undecidedRows)}`}
       </CollapsedRows>
     </TitledSection>
   )
@@ -133,20 +131,25 @@ interface BarProps {
 
 /** Draws a bar for the share of runs that violated a guarantee. A click opens the first such run. */
 function Bar({ workspace, series, row, counts, isOnlySeries }: BarProps) {
-  const { held, broke, undecided } = counts
-  const total = held + broke + undecided
+  const { held, broke, undecided, untested = 0 } = counts
+  const total = held + broke + undecided + untested
   const seed = series.outcomes.find(({ verdicts }) => verdicts[row.index] === VERDICT_VIOLATED)?.seed
   const toPercent = (count: number) => `${(100 * count) / Math.max(total, 1)}%`
   const text = total === 0 ? 'no results yet' : formatVerdictCounts(counts)
   const content = (
     <>
-      {!isOnlySeries && <span>{series.title}</span>}
+      {!isOnlySeries && (
+        <span>
+          {series.title}
+          {counts.isNotGuaranteed && !row.isNotGuaranteed && ' (not guaranteed)'}
+        </span>
+      )}
       <span className="rate-bar">
         <span className="rate-violated" style={{ width: toPercent(broke) }} hidden={broke === 0} />
         <span className="rate-undecided" style={{ width: toPercent(undecided) }} hidden={undecided === 0} />
       </span>
       <span className={`rate-label ${broke > 0 ? 'font-semibold' : 'text-muted'}`}>
-        {broke > 0 ? formatVerdictCounts({ held: held + undecided, broke, undecided: 0 }) : text}
+        {broke > 0 ? formatVerdictCounts({ held: total - broke, broke, undecided: 0 }) : text}
         {broke > 0 && undecided > 0 && (
           <span className="font-normal text-muted">{`, ${formatNumber(undecided)} undecided`}</span>
         )}

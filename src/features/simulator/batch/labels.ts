@@ -12,15 +12,16 @@ import { plural } from '../../../lib/format-text.ts'
 export const formatRunCount = (count: number): string => `${formatNumber(count)} ${plural(count, 'run', 'runs')}`
 
 /** Formats a guarantee's results over many runs: `violated in 37 of 1,000, undecided in 2 of 1,000`. */
-export function formatVerdictCounts({ held, broke, undecided }: VerdictCounts): string {
-  const total = held + broke + undecided
+export function formatVerdictCounts({ held, broke, undecided, untested = 0 }: VerdictCounts): string {
+  const total = held + broke + undecided + untested
   const all = formatNumber(total)
   const format = (verdict: string, count: number) =>
     count === total ? `${verdict} in all ${all}` : `${verdict} in ${formatNumber(count)} of ${all}`
-  if (broke === 0 && undecided === 0) return format('held', held)
   return joinWithCommas([
+    ...(broke + undecided === 0 && (held > 0 || total === 0) ? [format('held', held)] : []),
     ...(broke > 0 ? [format('violated', broke)] : []),
     ...(undecided > 0 ? [format('undecided', undecided)] : []),
+    ...(untested > 0 ? [format('nothing to check', untested)] : []),
   ])
 }
 

@@ -1,6 +1,7 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
+import { isVerdictListed } from '../../../runtime/verdicts.ts'
 import { isPausedAtQuestion } from './open-question.ts'
 import {
   getRunVerdictSummary,
@@ -55,6 +56,8 @@ export function getGuaranteeGroups(player: Player): GuaranteeGroups {
     ...withStatus('notGuaranteed', notGuaranteed),
     ...withStatus('vacuous', vacuous),
   ]
+    // Before the start, no check has had anything to check.
+    .filter((verdict) => at === 0 || isVerdictListed(verdict, run.plan.scenario))
   const expected = new Set(
     run.plan.scenario.expect.flatMap((expectation) => ('check' in expectation ? [expectation.check] : [])),
   )

@@ -24,13 +24,7 @@ export function GuaranteeStatusList() {
   const { primary, rest, hasStarted, showsStatus, hasEnded } = usePlayerSelector(getGuaranteeGroups)
   if (primary.length + rest.length === 0) return null
   return (
-    <TitledSection
-      title={
-        showsStatus || primary.length === 0
-          ? 'Guarantees'
-          : plural(primary.length, 'One guarantee is checked', `${primary.length} guarantees are checked`)
-      }
-    >
+    <TitledSection title={showsStatus || rest.length === 0 ? 'Guarantees' : 'Main guarantees'}>
       <GuaranteeList guarantees={primary} showsStatus={showsStatus} isOver={hasEnded} />
       {!hasStarted && (
         <IfEditable>
