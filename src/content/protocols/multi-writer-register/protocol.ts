@@ -575,10 +575,12 @@ export const protocol = defineProtocol(spec, machine, {
   assumes: (config) => (usesCommitWait(config) ? { maxSkewMs: config.waitOutMs / 2, maxDriftPpm: 0 } : undefined),
   disclaimers(config, { servers }) {
     const { order, after, ties } = config
-    const keepsLaterWrite = order === 'sequencer' || order === 'version vector' || after === 'servers' || usesCommitWait(config)
+    const keepsLaterWrite =
+      order === 'sequencer' || order === 'version vector' || after === 'servers' || usesCommitWait(config)
     return {
       consistency: servers.length > 1 && 'because a read uses only one replica, which may be stale',
-      'acked-writes-survive': !keepsLaterWrite && `with the ordering “${order}”, where a later write can get a lower timestamp`,
+      'acked-writes-survive':
+        !keepsLaterWrite && `with the ordering “${order}”, where a later write can get a lower timestamp`,
       'replicas-converge': (ties === 'keep' || ties === 'take') && 'if the order of arrival breaks ties',
     }
   },
