@@ -102,7 +102,7 @@ test('prints readable text without --json', async () => {
   expect(await sim(toFile(tiny), '--trace')).toBe(0)
   expect(out).toContain('   0.000 ms  S1 starts.\n')
   expect(out).toContain('\ntiny · Tiny\nraft, seed 3, 2,000 ms, ')
-  expect(out).toMatch(/\n {2}✓ {2}one-leader-per-term {2,}The guarantee held/)
+  expect(out).toMatch(/\n {2}✓ {2}one-leader-per-term {2,}Election Safety: .*\. The guarantee held/)
 })
 
 describe('a check that cannot read the data of a program', () => {

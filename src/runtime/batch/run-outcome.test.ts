@@ -16,6 +16,7 @@ import {
   getBatchChecksAndMetrics,
   runWithSeed,
   VERDICT_UNDECIDED,
+  VERDICT_UNTESTED,
   type BatchRunOutcome,
 } from './run-outcome.ts'
 import { computeBatchTotals } from './totals.ts'
@@ -29,7 +30,7 @@ test('an outcome lists the run’s verdicts and metrics in column order', () => 
   expect(outcome).toMatchObject({ seed: 41, checksum: run.checksum })
   const codes = { true: VERDICT_HELD, false: VERDICT_VIOLATED, null: VERDICT_UNDECIDED }
   expect(checks.map(({ id }, i) => [id, outcome.verdicts[i]])).toEqual(
-    run.verdicts.map(({ check, holds }) => [check, codes[`${holds}`]]),
+    run.verdicts.map(({ check, holds, isVacuous }) => [check, isVacuous ? VERDICT_UNTESTED : codes[`${holds}`]]),
   )
   expect(Object.fromEntries(measures.map(({ id }, i) => [id, outcome.measures[i]]))).toEqual(run.measures)
 })

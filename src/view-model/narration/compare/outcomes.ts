@@ -16,6 +16,7 @@ import { shortenGuaranteeTitle } from '../counterfactual/text/phrases.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
 import { getMetricName, formatNumber } from '../metrics.ts'
+import { withoutDisclaimer } from '../../../core/checkers/applicability/disclaimers.ts'
 import { formatVerdictTitle } from '../verdict-summary.ts'
 
 export interface ComparedRunAtMoment {
@@ -59,7 +60,8 @@ export function summarizeComparedRuns(
 
 const checkRun = ({ run, moment }: ComparedRunAtMoment): CheckedRun => ({
   state: getVisibleState(run, moment),
-  verdicts: verdictsAt(run, moment),
+  // A summary has no room for the reason why a property is not guaranteed. The title has the mark.
+  verdicts: verdictsAt(run, moment).map(withoutDisclaimer),
 })
 
 const describeWith =
