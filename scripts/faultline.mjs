@@ -21,7 +21,9 @@ async function buildProgram() {
 }
 
 const program = await buildProgram().catch((error) => {
-  console.error(error)
+  // The bundler's errors have no code.
+  const isDiskFull = /no space left|quota exceeded|not enough space/i.test(String(error))
+  console.error(isDiskFull ? `The command cannot be built in ${root}.cache: the disk is full. Free some space.` : error)
   // Status 1 would mean that the command ran and a check failed.
   process.exit(2)
 })

@@ -65,13 +65,19 @@ export async function importForNode(name, files) {
  * @returns {Promise<string>} the path of the entry file
  */
 export async function buildCli() {
-  const folder = join(cache, prefix + hashSources())
+  const digest = hashSources()
+  const folder = join(cache, prefix + digest)
   const entry = join(folder, 'main.js')
   if (existsSync(folder)) return entry
 
   const tempFolder = `${folder}.${process.pid}`
   // Without a subfolder for the chunks, every module finds the project at `../..`.
   await buildForNode([join(root, 'src/cli/main.ts')], tempFolder, [], { chunkFileNames: '[name]-[hash].js' })
+  if (hashSources() !== digest) {
+    // A source changed during the build, so the output may not match its name.
+    rmSync(tempFolder, { recursive: true, force: true })
+    return buildCli()
+  }
   for (const name of readdirSync(cache)) {
     const isOld = name.startsWith(prefix) && !name.includes('.') && join(cache, name) !== folder
     if (isOld) rmSync(join(cache, name), { recursive: true, force: true })

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
-import { join, relative, sep } from 'node:path'
+import { join } from 'node:path'
 import { root } from '../process.mjs'
 
 const folders = ['src', 'public', 'scripts']
@@ -13,21 +13,32 @@ const files = [
   'docs/accessibility.md',
 ]
 
-/** Returns the sorted paths of all files below a folder, relative to it and with forward slashes. @param {string} folder */
+/** No build reads these files. Every command hashes the sources when it starts, so skipping them saves time. */
+const testFile = /\.test\.\w+$|\/golden\//
+
+/**
+ * Returns the sorted paths of all files below a folder, relative to it and with forward slashes.
+ * @param {string} folder @returns {string[]}
+ */
 export const listFiles = (folder) =>
-  readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => relative(folder, join(entry.parentPath, entry.name)).split(sep).join('/'))
+  readdirSync(folder, { withFileTypes: true })
+    .flatMap((entry) => {
+      if (entry.isDirectory()) return listFiles(join(folder, entry.name)).map((file) => `${entry.name}/${file}`)
+      return entry.isFile() ? entry.name : []
+    })
     .toSorted()
 
-/** Returns a hash of every file that a build can depend on. @param {RegExp} [excluded] */
-export function hashSources(excluded) {
-  const inFolders = folders.flatMap((folder) => listFiles(join(root, folder)).map((file) => `${folder}/${file}`))
+/**
+ * Returns a hash of the contents of every file that a build can depend on. An edit can keep a file's size and time.
+ * @param {RegExp} [excluded]
+ */
+export function hashSources(excluded, project = root) {
+  const inFolders = folders.flatMap((folder) => listFiles(join(project, folder)).map((file) => `${folder}/${file}`))
   const hash = createHash('sha256')
-  for (const name of [...files, ...inFolders].filter((path) => !excluded?.test(path)))
+  for (const name of [...files, ...inFolders].filter((path) => !testFile.test(path) && !excluded?.test(path)))
     hash
       .update(`${name}\0`)
-      .update(readFileSync(root + name))
+      .update(readFileSync(`${project}/${name}`))
       .update('\0')
   return hash.digest('hex').slice(0, 16)
 }

@@ -14,8 +14,9 @@ import {
   formatCountWithNoun,
   formatTableSection,
 } from '../shared/output.ts'
+import { OutputFileError, writeOutputFile } from '../shared/output-file.ts'
 import { buildGradescopeResults, setupErrorResults, readStudentIds } from './gradescope.ts'
-import { assertHasGradeColumn, printGradebook, writeOutputFile, type OutputOptions } from './gradebook.ts'
+import { assertHasGradeColumn, printGradebook, type OutputOptions } from './gradebook.ts'
 import { loadAssignment, readSubmissions, readOneSubmission } from './input.ts'
 import { mergeShards, serializeShard } from './shards.ts'
 import type { GradingJobRunner } from './worker-pool.ts'
@@ -149,15 +150,21 @@ export async function runJudgeCommand(args: readonly string[], grade: GradingJob
     // The arguments may be the problem, so they are read without validation.
     const words = args.flatMap((arg) => arg.split(/(?<=^--[a-z]+)=/))
     const getValue = (option: string) => words.find((_, i) => words[i - 1] === option)
-    if (getValue('--format') === 'gradescope') writeGradescopeResults(setupErrorResults, getValue('--out'))
+    if (getValue('--format') === 'gradescope' && !(error instanceof OutputFileError))
+      writeGradescopeResults(setupErrorResults, getValue('--out'))
     throw error
   }
 }
 
 function writeGradescopeResults(results: object, out: string | undefined): void {
   const json = JSON.stringify(results, null, 2)
-  if (out === undefined) printEscapedText(json)
-  else writeOutputFile(out, `${json}\n`)
+  if (out === undefined) return printEscapedText(json)
+  try {
+    writeOutputFile(out, `${json}\n`)
+  } catch (error) {
+    printEscapedText(json)
+    throw error
+  }
 }
 
 async function runCommand(args: readonly string[], grade: GradingJobRunner): Promise<ExitStatus> {

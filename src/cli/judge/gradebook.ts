@@ -1,4 +1,3 @@
-import { writeFileSync } from 'node:fs'
 import {
   gradebookFlagLabels,
   buildGradebook,
@@ -11,6 +10,7 @@ import {
 import type { ClassSubmissions } from '../../grading/lms/class-submissions.ts'
 import type { RequirementResult, SubmissionResult } from '../../grading/submission.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
+import { writeOutputFile } from '../shared/output-file.ts'
 import { printError, printEscapedLines, printEscapedText, formatVerdictMark } from '../shared/output.ts'
 
 export interface OutputOptions extends Omit<GradebookOptions, 'title'> {
@@ -26,15 +26,6 @@ export interface OutputOptions extends Omit<GradebookOptions, 'title'> {
 const LOCAL_SITE_URL = 'http://localhost:4173/'
 
 export const roundPoints = (points: number): number => Math.round(points * 100) / 100
-
-/** Writes a file. Throws `UsageError` if that fails. */
-export function writeOutputFile(path: string, text: string): void {
-  try {
-    writeFileSync(path, text)
-  } catch (error) {
-    throw new UsageError(`${path} cannot be written: ${(error as Error).message}`)
-  }
-}
 
 /** Throws `UsageError` if the table is requested, but has several columns that could take the grades. */
 export function assertHasGradeColumn(submissions: ClassSubmissions, title: string, options: OutputOptions): void {

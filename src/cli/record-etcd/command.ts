@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -9,6 +9,7 @@ import { loadRecordedProtocol, withRecordingDigest } from '../../core/recording/
 import { Run } from '../../runtime/run.ts'
 import { parseArguments } from '../shared/arguments.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
+import { writeOutputFile } from '../shared/output-file.ts'
 import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
 import { describeRecording, planRecording, CaptionError } from './plan.ts'
 import { recordRun } from '../run/recorder.ts'
@@ -79,6 +80,6 @@ export async function runRecordEtcdCommand(args: readonly string[]): Promise<Exi
     scenarios.push(scenario)
   }
   for (const scenario of scenarios)
-    writeFileSync(join(root, `src/content/recordings/${scenario.id}.json`), `${JSON.stringify(scenario, null, 2)}\n`)
+    writeOutputFile(join(root, `src/content/recordings/${scenario.id}.json`), `${JSON.stringify(scenario, null, 2)}\n`)
   return 0
 }

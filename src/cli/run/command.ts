@@ -1,4 +1,4 @@
-import { accessSync, constants, existsSync, statSync, writeFileSync } from 'node:fs'
+import { accessSync, constants, existsSync, statSync } from 'node:fs'
 import { constants as osConstants } from 'node:os'
 import { dirname } from 'node:path'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
@@ -7,6 +7,7 @@ import { maelstromIsolationLevels } from '../../core/recording/spec.ts'
 import { maelstromWorkloadNames } from '../../core/recording/maelstrom-workloads.ts'
 import { parseArguments, parseEnumOption, parseIntegerOption } from '../shared/arguments.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
+import { writeOutputFile } from '../shared/output-file.ts'
 import { printError, printEscapedLines } from '../shared/output.ts'
 import { readJsonFile } from '../shared/input.ts'
 import { parseFaultScript, planMaelstromRun, type MaelstromRunSettings } from './plan.ts'
@@ -38,7 +39,8 @@ recording that the page can play. The program is not sandboxed. See docs/real-pr
   --out FILE           The recording. Default: run.json.
   --json               Prints one line of JSON.
 
-Exit status: 0 the check holds, 1 it is violated, 3 it is undecided, 2 invalid input or a program that fails to run.`
+Exit status: 0 the check holds, 1 it is violated, 3 it is undecided, 2 invalid input, a program that fails to run,
+or a recording that cannot be written.`
 
 const text = { type: 'string' } as const
 const flag = { type: 'boolean', default: false } as const
@@ -149,6 +151,16 @@ function assertWritable(file: string): void {
   throw new UsageError(`--out: cannot write '${file}'. Pass a file in a folder that exists and is writable.`)
 }
 
+/** Returns the error instead of throwing it, so that the verdict is still printed. */
+function trySave(file: string, content: string): string | undefined {
+  try {
+    writeOutputFile(file, content)
+    return undefined
+  } catch (error) {
+    return (error as Error).message
+  }
+}
+
 const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const
 
 /** Records until the run ends or a signal arrives. npm's shell does not pass signals on, so its exit counts as one. */
@@ -183,23 +195,25 @@ export async function runProgramCommand(args: readonly string[]): Promise<ExitSt
   if (process.stderr.isTTY) printError(`Sending requests for ${settings.durationMs / 1000} s…`)
   const [run, signal] = await recordUntilSignal(options)
   const file = `${JSON.stringify(run.scenario)}\n`
-  writeFileSync(out, file)
   const exceeded = explainOversizedRecording(run, Buffer.byteLength(file))
+  const saveError = trySave(out, file)
   if (run.failure || signal) {
     const lines = run.failure ? formatRealRunFailure(run, run.failure) : [`The run was stopped by ${signal}.`]
-    for (const line of [...lines, '', `The recording up to ${run.scenario.endMs} ms is in ${out}.`]) printError(line)
-    if (exceeded) printError(exceeded)
+    for (const line of [...lines, '', saveError ?? `The recording up to ${run.scenario.endMs} ms is in ${out}.`])
+      printError(line)
+    if (exceeded && !saveError) printError(exceeded)
     if (signal) process.exit(128 + osConstants.signals[signal])
     return 2
   }
   const report = buildRealRunReport(run, settings.workload)
-  const warnings = [...report.warnings, ...(exceeded ? [exceeded] : [])]
-  const saved = `The recording is in ${out}.${exceeded ? '' : ' Drop it on the page to play it.'}`
+  const warnings = [...report.warnings, ...(exceeded && !saveError ? [exceeded] : [])]
+  const saved = saveError ? [] : [`The recording is in ${out}.${exceeded ? '' : ' Drop it on the page to play it.'}`]
   printEscapedLines(
     values.json
-      ? [JSON.stringify({ ...report, warnings, recording: out })]
-      : [...formatRealRunReport(run, report), saved],
+      ? [JSON.stringify({ ...report, warnings, recording: saveError ? null : out })]
+      : [...formatRealRunReport(run, report), ...saved],
   )
   for (const warning of warnings) printError(`Warning: ${warning}`)
-  return report.holds === null ? 3 : report.holds ? 0 : 1
+  if (saveError) printError(saveError)
+  return saveError ? 2 : report.holds === null ? 3 : report.holds ? 0 : 1
 }

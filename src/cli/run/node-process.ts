@@ -1,6 +1,9 @@
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { randomUUID } from 'node:crypto'
 import type { StdioLine } from '../../core/recording/maelstrom-lines.ts'
+import { signalProcessTree } from './process-tree.js'
+// oxlint-disable-next-line import/default -- Vite provides the text as the default export
+import processTreeSource from './process-tree.js?raw'
 
 const MAX_LINE_CHARS = 4 * 1024 * 1024
 
@@ -15,34 +18,31 @@ export interface NodeProcessListener {
   onFailure(problem: string): void
 }
 
-/** Returns the processes in the session that `root` started, and their descendants. Finds them only on Linux. */
-function listProcessTree(root: number): readonly number[] {
-  const processes = (existsSync('/proc/self/stat') ? readdirSync('/proc') : []).filter(Number).flatMap((pid) => {
-    try {
-      const stat = readFileSync(`/proc/${pid}/stat`, 'latin1')
-      const [, , parent, , session] = stat.slice(stat.lastIndexOf(')')).split(' ').map(Number)
-      return { pid: Number(pid), parent, session }
-    } catch {
-      return []
-    }
+/**
+ * Starts a shell that kills a node's processes when the runner ends. The runner cannot handle SIGKILL, but the shell's
+ * stdin closes even then. The shell starts Node only at that point, to save memory.
+ */
+function startWatchdog(pid: number, mark: string): ChildProcess {
+  const script = `${processTreeSource}\nsignalProcessTree(${pid}, '${mark}', 'SIGKILL')`
+  const command = [process.execPath, '--input-type=module', '--eval', script]
+  const watchdog = spawn('/bin/sh', ['-c', 'read line; "$@" || kill -s KILL -- "-$0"', `${pid}`, ...command], {
+    detached: true,
+    stdio: ['pipe', 'ignore', 'ignore'],
   })
-  const tree = new Set([root])
-  for (const member of tree) {
-    for (const { pid, parent, session } of processes) if (parent === member || session === member) tree.add(pid)
-  }
-  tree.delete(root)
-  return [...tree]
+  return watchdog.on('error', () => {})
 }
 
 /** A program that runs as one node, without a shell. Signals also reach the processes that it starts. */
 export class NodeProcess {
   private readonly child: ChildProcess
   private readonly watchdog: ChildProcess | undefined
+  /** Passed on in the environment, so it identifies a daemon that has left both its session and its parent. */
+  private readonly mark = randomUUID()
   private isKilled = false
   private unsent = ''
 
   constructor([file = '', ...args]: readonly string[], listener: NodeProcessListener) {
-    const child = spawn(file, args, { detached: !isWindows })
+    const child = spawn(file, args, { detached: !isWindows, env: { ...process.env, FAULTLINE_PROCESS: this.mark } })
     this.child = child
     const fail = (problem: string) => this.isKilled || listener.onFailure(problem)
     for (const stream of ['stdout', 'stderr'] as const) {
@@ -78,14 +78,7 @@ export class NodeProcess {
       child.on('close', report)
       setTimeout(report, DRAIN_MS).unref()
     })
-    if (isWindows || child.pid === undefined) return
-    // The runner cannot handle SIGKILL. The watchdog's stdin closes even then.
-    const script = 'read line; kill -s KILL -- "-$0"'
-    this.watchdog = spawn('/bin/sh', ['-c', script, `${child.pid}`], {
-      detached: true,
-      stdio: ['pipe', 'ignore', 'ignore'],
-    })
-    this.watchdog.on('error', () => {})
+    if (!isWindows && child.pid !== undefined) this.watchdog = startWatchdog(child.pid, this.mark)
   }
 
   /** Queues a line for stdin. `flush` writes all queued lines with one system call. */
@@ -102,13 +95,7 @@ export class NodeProcess {
     const { pid } = this.child
     if (pid === undefined || this.isKilled) return
     if (isWindows) return void spawnSync('taskkill', ['/pid', `${pid}`, '/t', '/f'])
-    for (const target of [-pid, ...listProcessTree(pid)]) {
-      try {
-        process.kill(target, name)
-      } catch {
-        // The process has already ended.
-      }
-    }
+    signalProcessTree(pid, this.mark, name)
   }
 
   /** Kills the process, also if it is stopped. The listener is not called again. */

@@ -113,9 +113,16 @@ describe.skipIf(process.platform === 'win32').concurrent('a program that breaks 
       holds: null,
       operations: { echo: { unknown: 2 } },
       skipped: 28,
+      warnings: [expect.stringMatching(/^2 of 2 requests got no response in time, although the run had no faults/)],
     })
     expect(explainOversizedRecording(run, 1000)).toBeUndefined()
     expect(explainOversizedRecording(run, 2 ** 25)).toMatch(/^The page cannot open .* Reduce --seconds/)
+  })
+
+  test('gets no warning about timeouts in a run with faults', async () => {
+    const script = [{ atMs: 1, do: 'crash', node: 'n0' }] as const
+    const run = await recordShell(`${answerInit}; sleep 60`, { script, knobs: { clientTimeoutMs: 1 } })
+    expect(buildRealRunReport(run, 'echo').warnings).toEqual([])
   })
 })
 

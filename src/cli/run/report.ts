@@ -45,6 +45,15 @@ function listWarnings({ plan, trace }: RecordedRealRun, sentByType: ReadonlyMap<
   ]
 }
 
+/** Warns if most requests timed out although the run had no faults. No check requires a response. */
+function listTimeoutWarnings({ plan, trace }: RecordedRealRun, requests: number): readonly string[] {
+  const timeouts = trace.filter((event) => event.kind === 'note' && event.note === 'clientTimedOut').length
+  if (2 * timeouts <= requests || plan.script.some((entry) => entry.do !== 'op' && entry.do !== 'heal')) return []
+  return [
+    `${formatNumber(timeouts)} of ${formatCountWithNoun(requests, 'request')} got no response in time, although the run had no faults. Check that the program answers every request, or raise --timeout.`,
+  ]
+}
+
 /** Checks a recorded run. Other programs read the result as `run --json`, so its keys must not change. */
 export function buildRealRunReport(run: RecordedRealRun, workload: MaelstromWorkloadName) {
   const { plan } = run
@@ -74,7 +83,11 @@ export function buildRealRunReport(run: RecordedRealRun, workload: MaelstromWork
     operations: Object.fromEntries(operations),
     skipped: plan.workload.length + scriptedRequests - world.operations.length,
     verdicts: verdicts.map(toVerdictJson),
-    warnings: [...listWarnings(run, world.sentByType), ...untested],
+    warnings: [
+      ...listWarnings(run, world.sentByType),
+      ...listTimeoutWarnings(run, world.operations.length),
+      ...untested,
+    ],
   }
 }
 

@@ -1,6 +1,8 @@
+import { fstatSync, writeFileSync } from 'node:fs'
 import { ScenarioError } from '../../core/engine/scenario/errors.ts'
 import { HistoryParseError } from '../../core/history/parse-error.ts'
 import { ShareLinkError } from '../../runtime/link/error.ts'
+import { isDiskFull, OutputFileError } from './output-file.ts'
 import { escapeControlChars, printError } from './output.ts'
 
 export class UsageError extends Error {
@@ -13,12 +15,32 @@ export type ExitStatus = 0 | 1 | 2 | 3
 export type Command = (args: readonly string[]) => Promise<ExitStatus>
 
 const isBadInput = (error: unknown): error is Error =>
-  [UsageError, ScenarioError, ShareLinkError, HistoryParseError].some((kind) => error instanceof kind)
+  [UsageError, OutputFileError, ScenarioError, ShareLinkError, HistoryParseError].some((kind) => error instanceof kind)
+
+/** Ends the command if stdout cannot be written, as after `> file` on a full disk. */
+function exitOnStdoutError(): void {
+  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+    // The reader has closed the pipe early (`| head`).
+    if (error.code === 'EPIPE') process.exit()
+    printError(new OutputFileError('The output', error).message)
+    process.exit(2)
+  })
+  if (!fstatSync(process.stdout.fd).isFile()) return
+  // Node's own stream does not report a write that fills the disk halfway through.
+  // oxlint-disable-next-line no-underscore-dangle -- the name is Node's
+  process.stdout._write = (chunk: Buffer, _encoding, done) => {
+    try {
+      writeFileSync(process.stdout.fd, chunk)
+    } catch (error) {
+      return done(error as Error)
+    }
+    done()
+  }
+}
 
 /** Runs a CLI command and sets the exit code. Bad input prints one message to stderr and exits with 2. */
 export async function runCli(main: Command): Promise<void> {
-  // Exit quietly if the reader closes the pipe early (`| head`).
-  process.stdout.on('error', () => process.exit())
+  exitOnStdoutError()
   try {
     process.exitCode = await main(process.argv.slice(2))
   } catch (error) {
@@ -26,6 +48,7 @@ export async function runCli(main: Command): Promise<void> {
     // Keep the newlines, because usage errors include the help text.
     if (error instanceof UsageError) console.error(escapeControlChars(error.message))
     else if (isBadInput(error)) printError(error.message)
+    else if (isDiskFull(error)) printError(new OutputFileError('A temporary file', error).message)
     else console.error(error)
   }
 }

@@ -1,0 +1,4 @@
+declare module '*/process-tree.js?raw' {
+  const text: string
+  export default text
+}
