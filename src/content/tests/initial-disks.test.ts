@@ -1,9 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { ScenarioError } from '../../core/engine/scenario/errors.ts'
 import { createRunPlan } from '../../core/engine/plan.ts'
-import { runScenarioHeadless } from '../../runtime/verdicts.ts'
+import { Run } from '../../runtime/run.ts'
+import { simulateTestRunToEnd } from '../../runtime/testing/finished-run.ts'
+import { runScenarioHeadless, runSelectedCheckers } from '../../runtime/verdicts.ts'
 import { loadProtocolById, protocolIds } from '../protocol-registry.ts'
-import { clusterTestScenario } from '../protocols/testing/scenario-builders.ts'
+import { clusterTestScenario, getViolatedCheckIds } from '../protocols/testing/scenario-builders.ts'
 
 /** Returns three servers and gives the first ones these initial disks. */
 const nodesWith = (...disks: readonly unknown[]) =>
@@ -77,4 +79,21 @@ test('Raft configurations that differ only in member order are equal', () => {
   const nodes = nodesWith(diskWith('n1', 'n2', 'n3'), diskWith('n3', 'n2', 'n1'))
   const { verdicts } = runScenarioHeadless(clusterTestScenario(raft, { nodes, endMs: 1000 }), raft)
   expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
+})
+
+test.each(['x', 'y'])('a read that misses a write to %s is stale, although x is on the disks', (key) => {
+  const disk = { term: 1, log: [{ term: 1, key: 'x', value: 1 }] }
+  const scenario = clusterTestScenario(raft, {
+    nodes: nodesWith(disk, disk, disk),
+    clients: 1,
+    workload: [
+      { atMs: 600, op: 'write', key, value: 2 },
+      { atMs: 900, op: 'read', key },
+    ],
+  })
+  const run = simulateTestRunToEnd(Run.create(scenario, raft))
+  const input = run.checkInputAt(run.timeline.frontier)
+  const operations = input.operations.map((record) => (record.op.op === 'read' ? { ...record, value: null } : record))
+  const verdicts = runSelectedCheckers({ ...input, operations }, run.suite, () => true)
+  expect(getViolatedCheckIds(verdicts)).toEqual(['linearizable', 'sequential', 'read-your-writes'])
 })

@@ -151,7 +151,7 @@ describe('import notes', () => {
     [['write 1', 'read 5 -> 1'], 'invocation of a read'],
     [['inc 1 -> 8', 'read nil -> 1'], 'completion of a counter'],
     [['add 1', 'read nil -> 1', 'read nil, :final? false -> nil'], 'A read of nil is not checked'],
-    [['add 1', 'read nil -> #{1}', 'read nil -> [1 1]'], 'Duplicates in a read'],
+    [['enqueue 1', 'enqueue 2', 'drain nil -> [2 1]'], 'within one drain'],
     [['append 1', 'read nil -> 1'], 'last element'],
     [['txn [[:r :x nil]] -> nil'], 'completion has no value'],
     [['write 1, :register :x'], 'These fields are ignored: register.'],

@@ -2,6 +2,7 @@ import type { Checker, CheckerFinding, CheckerInput } from '../checkers/checker.
 import { getOpResultAsList } from '../checkers/guarantees/eventual-consistency.ts'
 import { impliesIsolationLevel, type IsolationLevel } from '../checkers/isolation/levels.ts'
 import { checkLinearizability } from '../checkers/linearizability/check.ts'
+import { findDuplicateElement } from '../checkers/linearizability/problem.ts'
 import { listPossibleCounterSums } from '../checkers/maelstrom/counter.ts'
 import { vacuousIfNoAckedWrites } from '../checkers/applicability/vacuity.ts'
 import { blameResponse, getOkOperations, quoteValue } from '../checkers/guarantees/responses.ts'
@@ -71,6 +72,19 @@ const findLostValue: FinalReadRule = ({ operations }, finalReads) => {
     if (!final || !earlier) continue
     const why = `${earlier.op.to} returned ${quoteValue(update.op.value)} to ${earlier.client}, so the ${update.op.op} of that value took effect although it was not acknowledged. But ${final.client}’s final read from ${final.op.to} did not return that value.`
     return blameResponse(why, final, earlier, update)
+  }
+  return undefined
+}
+
+/** A read of a set must not return a value twice. */
+const findRepeatedValue: FinalReadRule = ({ operations }) => {
+  for (const read of getOkOperations({ operations }, 'read')) {
+    const repeated = findDuplicateElement(read.value ?? null)
+    if (repeated !== undefined)
+      return blameResponse(
+        `${read.op.to} returned ${quoteValue(repeated)} to ${read.client} more than once in one read, but a set has no duplicates.`,
+        read,
+      )
   }
   return undefined
 }
@@ -152,7 +166,8 @@ export const adaptCheckersToRecording = (checkers: readonly Checker[], gracePeri
       const { id } = checker
       if (id === 'linearizable') return reportStrictErrors(withVacuity(checker, vacuousIfNoAckedWrites))
       if (id === 'sequential') return withVacuity(checker, vacuousIfNoAckedWrites)
-      if (id === 'all-know-in-the-end') return withFinalReads(checker, findLostValue, gracePeriod)
+      if (id === 'all-know-in-the-end')
+        return withFinalReads(checker, (...args) => findLostValue(...args) ?? findRepeatedValue(...args), gracePeriod)
       if (id === 'counts-add-up') return withFinalReads(checker, findImpossibleCount, gracePeriod)
       const isIsolationLevel = maelstromIsolationLevels.some((level) => level === id)
       return isIsolationLevel ? markUnlessRequired(withVacuity(checker, whyNoTransactionPair)) : checker

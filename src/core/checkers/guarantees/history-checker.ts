@@ -8,6 +8,7 @@ import { runToOperationHistory, inferWriteKeys } from '../history/run-history.ts
 import type { HistoryCall, OperationHistory } from '../history/history.ts'
 import type { ConsistencyViolation, ConsistencyResult } from '../history/result.ts'
 import { createOpKindLookup } from '../operation-predicates.ts'
+import { EXPLICIT_NULL, withExplicitNull } from '../linearizability/explicit-null.ts'
 
 /**
  * Creates a checker that applies `checkFn` to the client operations of a run. Once found, a violation stays: a later
@@ -63,10 +64,23 @@ export function createHistoryGetter(
         protocol,
       )
       const hasInitialData = input.stateOf(initialData).length > 0
-      last = { ended, history: hasInitialData ? { ...history, initial: 'any' } : history }
+      last = { ended, history: hasInitialData ? withUnknownInitial(history) : history }
     }
     return last.history
   })
+}
+
+const NO_ELEMENTS = [] as const
+
+/** In a run, a read of null means that the key is empty, whatever its initial value was. */
+function withUnknownInitial(history: OperationHistory): OperationHistory {
+  const collections = new Set(
+    history.calls.flatMap(({ kind, key }) => (kind === 'append' || kind === 'add' ? key : [])),
+  )
+  const calls = history.calls.map((call) =>
+    call.kind === 'txn' ? call : withExplicitNull(call, collections.has(call.key) ? NO_ELEMENTS : EXPLICIT_NULL),
+  )
+  return { ...history, initial: 'any', calls }
 }
 
 function getObservedKeys(ended: readonly OperationRecord[], protocol: Protocol): ReadonlySet<string | undefined> {

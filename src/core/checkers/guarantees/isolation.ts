@@ -8,6 +8,8 @@ import { satisfiesIsolationLevel, checkIsolation } from '../isolation/check.ts'
 import { isLevelRuledOut, type IsolationLevel } from '../isolation/levels.ts'
 import type { IsolationResult } from '../isolation/result.ts'
 import type { VerdictEvidence } from '../verdict.ts'
+import { parseTransactions } from '../isolation/transactions.ts'
+import { mayHaveCommitted } from '../isolation/versions/unaborted-writes.ts'
 
 /** The isolation levels that databases commonly offer. */
 const levelTitles = {
@@ -29,16 +31,22 @@ export function createRunIsolationCheck(
     if (protocol.tape) return checkIsolation(runToOperationHistory(operations, protocol))
     const { initial: first, versions: later } = stateOf(installed)
     const initialValues = new Map([...first].map(([key, { value }]) => [key, value]))
+    const history = runToOperationHistory(operations, protocol)
+    const calls = history.calls.filter(({ kind }) => kind === 'txn')
+    // A delete leaves no entry in the replicas, but it is a version with the value null.
+    const deleted = new Set(
+      parseTransactions({ ...history, model: 'rw-register', calls })
+        .filter(mayHaveCommitted)
+        .flatMap(({ ops }) => ops.flatMap((op) => (op.kind === 'write' && op.value === null ? op.key : []))),
+    )
     // If a key had the same value twice, values do not identify versions, so its order is inferred from the reads.
     const versions = new Map(
       [...later].flatMap(([key, copies]) => {
         const values = copies.map(({ value }) => value)
-        const all = [...values, initialValues.get(key) ?? null]
+        const all = [...values, initialValues.get(key) ?? null, ...(deleted.has(key) ? [null] : [])]
         return new Set(all).size < all.length ? [] : [[key, values] as const]
       }),
     )
-    const history = runToOperationHistory(operations, protocol)
-    const calls = history.calls.filter(({ kind }) => kind === 'txn')
     // The model is set explicitly, because a history without transactions is inferred as another model.
     return checkIsolation({ ...history, model: 'rw-register', calls }, { versions, initialValues })
   }

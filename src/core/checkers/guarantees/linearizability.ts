@@ -6,6 +6,7 @@ import type { Checker, CheckerInput } from '../checker.ts'
 import type { HistoryCall, HistoryOpKind, HistoryInitialValue, HistoryModelName } from '../history/history.ts'
 import { runToOperationHistory, inferHistoryModel } from '../history/run-history.ts'
 import { findFirstNonLinearizable, checkObjectLinearizability } from '../linearizability/check.ts'
+import { withExplicitNull } from '../linearizability/explicit-null.ts'
 import {
   createLinearizableResult,
   type LinearizabilityResult,
@@ -90,7 +91,8 @@ function checkKey(
       why: `${key} was already on disk when the run started, so this check does not know its initial value.`,
     }
   }
-  return checkObjectLinearizability(model, initial, calls, { limit: MAX_CONFIGURATIONS })
+  const explicitCalls = isOnDisk ? calls.map((call) => withExplicitNull(call)) : calls
+  return checkObjectLinearizability(model, initial, explicitCalls, { limit: MAX_CONFIGURATIONS })
 }
 
 /** The data type that each operation implies. Reads fit every type. */

@@ -7,6 +7,8 @@ import { checkIsolation } from '../isolation/check.ts'
 import type { IsolationResult } from '../isolation/result.ts'
 import { labelHistory, unquoteHistoryValue } from './labels.ts'
 import { decideLinearizability } from '../linearizability/check.ts'
+import { EXPLICIT_NULL, withExplicitNull } from '../linearizability/explicit-null.ts'
+import { valueAsList } from '../linearizability/problem.ts'
 import { explainByMisrecordedFailure, FAIL_VS_INFO_ADVICE } from '../linearizability/misrecorded-failure.ts'
 import {
   appendToViolationMessage,
@@ -90,10 +92,32 @@ function checkTransactions(history: OperationHistory, options: Options): Isolati
 function checkObjects(history: OperationHistory, options: Options): LinearizabilityVerdict {
   const result = decideLinearizability(history, options)
   if (result.holds === false) return reviewViolation(history, result, options)
-  if (result.holds === null || history.calls.some(revealsState)) return result
+  if (result.holds === null) return result
+  if (history.calls.some(revealsState)) return (options.isInitialAssumed && recheckNilReads(history)) || result
   const whyVacuous = whyHistoryIsVacuous(history)
   if (whyVacuous !== null) return { holds: null, why: whyVacuous }
   return { ...result, why: `${result.why} The history has no successful reads, so this is only weak evidence.` }
+}
+
+/**
+ * Rechecks a counter or multi-register that passed without its reads of nil. Such a read has an unknown result in
+ * Knossos's files, but elsewhere it means that the key is missing. Returns undefined if both readings pass.
+ */
+function recheckNilReads(history: OperationHistory): LinearizabilityVerdict | undefined {
+  const { model, calls } = history
+  const readsNil = ({ kind, outcome, output }: HistoryCall) =>
+    outcome === 'ok' &&
+    (kind === 'txn'
+      ? valueAsList(output).some((step) => valueAsList(step)[2] === null)
+      : kind === 'read' && output === null)
+  if ((model !== 'counter' && model !== 'multi-register') || !calls.some(readsNil)) return undefined
+  const empty = model === 'counter' ? 0 : EXPLICIT_NULL
+  const strict = decideLinearizability({ ...history, calls: calls.map((call) => withExplicitNull(call, empty)) })
+  if (strict.holds !== false) return strict.holds ? undefined : strict
+  return {
+    holds: null,
+    why: `The history is linearizable if a read of nil has an unknown result, as in Knossos. It is not if nil means that the key is ${model === 'counter' ? '0' : 'empty'}: ${strict.describe()}`,
+  }
 }
 
 /** Rechecks a violation that may be due to a guessed model or initial value, or a timeout logged as a failure. */

@@ -6,6 +6,7 @@ import { isReadCall } from '../linearizability/problem.ts'
 import { callHadNoEffect, getHistoriesOfReadKeys, getWrittenValue } from '../sessions/per-key-history.ts'
 import type { PerKeyHistory } from '../sessions/per-key-history.ts'
 import { parseSiblingVersions } from './sibling-reads.ts'
+import { EXPLICIT_NULL } from '../linearizability/explicit-null.ts'
 import {
   getReadElements,
   isCollectionRead,
@@ -60,7 +61,8 @@ function createInitialMatcher(
   { kind, initial }: PerKeyHistory,
   initialValues: ReadonlySet<Value> | undefined,
 ): (value: Value) => boolean {
-  if (initialValues) return (value) => value === null || initialValues.has(toComparablePrimitive(value))
+  if (initialValues)
+    return (value) => value === null || value === EXPLICIT_NULL || initialValues.has(toComparablePrimitive(value))
   if (initial !== 'any') {
     const values = kind === 'register' ? [initial.value] : [initial.value, ...[initial.value].flat()]
     const names = new Set(values.map(toComparablePrimitive))

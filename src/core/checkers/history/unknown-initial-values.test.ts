@@ -7,6 +7,8 @@ import { satisfiesIsolationLevel, checkIsolation } from '../isolation/check.ts'
 import { isolationLevels } from '../isolation/levels.ts'
 import type { IsolationResult } from '../isolation/result.ts'
 import { listAppendHistory, parseElleNotation } from '../isolation/testing/elle-notation.ts'
+import { hasSerialOrder } from '../isolation/testing/brute-force.ts'
+import { propertyRuns } from '../../../testing/property-runs.ts'
 import { checkLinearizability } from '../linearizability/check.ts'
 import { enumerateCallTemplates, buildRandomHistory } from '../testing/random-history.ts'
 
@@ -63,27 +65,85 @@ describe('a guessed initial value never creates an anomaly', () => {
     },
   )
 
-  test('transactions rule out only what every initial value rules out, or name the assumption', () => {
-    const txn = fc.record({
-      ops: fc.constantFrom('rx', 'rx1', 'rx2', 'rx9', 'w', 'rx1w', 'rx9w', 'rxw'),
-      start: fc.nat(3),
-    })
-    fc.assert(
-      fc.property(fc.array(txn, { minLength: 1, maxLength: 4 }), (txns) => {
-        const specs = txns.map(({ ops, start }, i) => ({
-          ops: ops.replace('w', `wx${i + 1}`),
+  /** Generates transactions on x and y. Transaction i writes the value i, and reads any value. */
+  const anyTxns = (read: fc.Arbitrary<string>, write: string) =>
+    fc
+      .array(
+        fc.record({
+          steps: fc.uniqueArray(fc.tuple(fc.constantFrom('x', 'y'), fc.option(read, { freq: 2 })), {
+            minLength: 1,
+            maxLength: 3,
+            selector: ([key, value]) => `${key} ${value === null}`,
+          }),
+          start: fc.nat(2),
+          outcome: fc.constantFrom<HistoryCall['outcome'][]>('ok', 'ok', 'ok', 'ok', 'failed', 'unknown'),
+        }),
+        { minLength: 1, maxLength: 3 },
+      )
+      .map((txns) =>
+        txns.map(({ steps, start, outcome }, i) => ({
+          ops: steps.map(([key, value]) => (value === null ? `${write}${key}${i + 1}` : `r${key}${value}`)).join(''),
+          outcome,
           start: 10 * start + i,
           end: 10 * start + 5 + i,
-        }))
-        const result = checkWithGuess(parseElleNotation('rw-register', specs)) as IsolationResult
-        if (result.why.includes('This assumes')) return
-        for (const value of [null, 1, 2, 9]) {
-          const known = checkIsolation(parseElleNotation('rw-register', specs, { value }))
-          expect(ruledOut(known)).toEqual(expect.arrayContaining(ruledOut(result)))
-        }
+        })),
+      )
+
+  test('transactions have the reported anomaly under the assumed initial values', () => {
+    const values = [null, 1, 2, 3, 9]
+    const pairs = values.flatMap((x) => values.map((y) => new Map(Object.entries({ x, y }))))
+    fc.assert(
+      fc.property(anyTxns(fc.constantFrom('', '1', '2', '3', '9'), 'w'), (specs) => {
+        const history = parseElleNotation('rw-register', specs)
+        const result = checkWithGuess(history) as IsolationResult
+        const isSerial = (initialValues: ReadonlyMap<string, Value>) =>
+          hasSerialOrder(history, { initialValues, mayPrecede: (first, second) => second.end > first.start })
+        const claimsOrder = result.holds === true || result.why.includes('no anomaly if')
+        expect(!claimsOrder || pairs.some(isSerial)).toBe(true)
+        if (result.holds !== false) return
+        const isWritten = ([key, value]: [string, Value]) =>
+          specs.some(({ ops }) => ops.includes(`w${key}${String(value)}`))
+        const isExcluded = ([key, value]: [string, Value]) =>
+          result.why.includes(`${key} did not start with ${String(value)}`) ||
+          (result.why.includes('any other value that') && isWritten([key, value]))
+        const assumed = pairs.filter((pair) => ![...pair].some(isExcluded))
+        expect(assumed.filter(isSerial)).toEqual([])
+        // If the initial value is written again, the checker can miss anomalies, so it is no reference.
+        const known = assumed
+          .filter((pair) => ![...pair].some(isWritten))
+          .map((initialValues) => checkIsolation(history, { initialValues }))
+        for (const other of known) expect(ruledOut(other)).toEqual(expect.arrayContaining(ruledOut(result)))
+        expect(known.map(({ anomalies }) => anomalies[0]?.type)).toContain(result.anomalies[0]?.type)
       }),
-      { numRuns: 300, examples: [[[{ ops: 'rx9w', start: 1 }, { ops: 'rx1w', start: 0 }]]] }, // prettier-ignore
+      { numRuns: propertyRuns(1200) },
     )
+  })
+
+  test('an anomaly of lists names its assumption if another initial list explains the history', () => {
+    fc.assert(
+      fc.property(anyTxns(fc.constantFrom('', '1', '2', '12', '21', '9', '91'), 'a'), (specs) => {
+        const { holds, why } = checkWithGuess(parseElleNotation('list-append', specs, { value: [] }))
+        if (holds !== false || why.includes('This assumes')) return
+        for (const value of [[], [1], [2], [1, 2], [9]])
+          expect(
+            hasSerialOrder(parseElleNotation('list-append', specs, { value }), {
+              mayPrecede: (first, second) => second.end > first.start,
+            }),
+          ).toBe(false)
+      }),
+      { numRuns: propertyRuns(1200) },
+    )
+  })
+
+  test.each([
+    [['rx4wx4', 'rx4wx3'], 'Future read'],
+    [['rx4wx3', 'rx3wx4'], 'Cyclic versions'],
+    [[{ ops: 'rx4', start: 0, end: 1 }, { ops: 'wx4', start: 2, end: 3 }], 'T2'], // prettier-ignore
+  ])('%j is undecided, because x may have started with 4', (specs, otherwise) => {
+    const { holds, why } = checkWithGuess(parseElleNotation('rw-register', specs))
+    expect(holds).toBeNull()
+    expect(why).toMatch(new RegExp(`no anomaly if key x started with 4\\..*${otherwise}`))
+    expect(why).not.toMatch(/lost update/i)
   })
 
   test.each(['rx', 'rx0'])('%s after a write is a stale read, not a garbage read', (read) => {

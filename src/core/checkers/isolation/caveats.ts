@@ -1,6 +1,8 @@
 import { countWithNoun } from '../../../lib/format-text.ts'
 import type { IsolationAnomaly } from './anomalies.ts'
-import { formatTxnValue } from './text.ts'
+import { valueAsList } from '../linearizability/problem.ts'
+import { getListReadOutput } from './versions/list-order.ts'
+import { formatTxnValue, joinNamesAbbreviated } from './text.ts'
 import type { TxnHistoryIndex } from './versions/history-index.ts'
 
 /** Returns warnings about guessed initial values that affect the result. `anomalies` is most severe first. */
@@ -9,32 +11,39 @@ export function describeInitialValueCaveats(
   analysis: TxnHistoryIndex,
 ): readonly string[] {
   const { isListAppend, reads, initial, writes } = analysis
-  const [worst] = anomalies
-  if (isListAppend) return worst?.type === 'unwritten-read' ? [`This assumes that ${worst.key} started empty.`] : []
-  const keys = worst ? getKeys(worst) : []
+  const keys = [...new Set(anomalies.filter(({ type }) => type !== 'internal').flatMap(getKeys))]
+  if (isListAppend) {
+    // A read of an empty list proves that the list started empty.
+    const unproven = keys.filter((key) => reads.get(key)?.every((read) => getListReadOutput(read).length > 0))
+    const names = joinNamesAbbreviated(unproven)
+    const isEmpty = unproven.every((key) => valueAsList(initial(key) ?? null).length === 0)
+    if (unproven.length === 0) return []
+    return [`This assumes that ${names} ${isEmpty ? 'started empty' : 'did not start with any appended element'}.`]
+  }
   const [guessed, ...others] = [...new Set([...keys, ...analysis.keys])].filter(
     (key) => (initial(key) ?? null) !== null,
   )
   const more = others.length === 0 ? '' : ` The same applies to ${countWithNoun(others.length, 'other key')}.`
-  const readsOfWrites = (anomaly: IsolationAnomaly, anomalyKeys: readonly string[]) =>
-    anomalyKeys
-      .flatMap((key) => reads.get(key) ?? [])
-      .filter(({ txn, key, output }) => anomaly.transactions.includes(txn.id) && writes.findAll(key, output).length > 0)
   // If a key has a guessed initial value, any other one adds a garbage read. Only a write cycle rules out more
   // isolation levels than a garbage read.
-  const writeCycle = anomalies.find(({ type }) => type.startsWith('G0') || type === 'cyclic-versions')
-  const unknownKeys = keys.filter((key) => initial(key) === undefined)
-  const [read] = [
-    ...(worst && worst.type !== 'internal' ? readsOfWrites(worst, unknownKeys) : []),
-    ...(writeCycle ? readsOfWrites(writeCycle, getKeys(writeCycle)) : []),
-  ]
+  const cycleKeys = anomalies.filter(({ type }) => type.startsWith('G0') || type === 'cyclic-versions').flatMap(getKeys)
+  const involved = new Set(anomalies.flatMap(({ transactions }) => transactions))
+  const [excluded, ...alsoExcluded] = new Set(
+    keys
+      .filter((key) => initial(key) === undefined || cycleKeys.includes(key))
+      .flatMap((key) => reads.get(key) ?? [])
+      .filter(({ txn, key, output }) => involved.has(txn.id) && writes.findAll(key, output).length > 0)
+      .map(({ key, output }) => `${key} did not start with ${formatTxnValue(output)}`),
+  )
+  const general =
+    alsoExcluded.length > 0 ? ', and that no key started with any other value that a transaction writes' : ''
   return [
     ...(guessed === undefined
       ? []
       : [
           `No transaction writes ${formatTxnValue(initial(guessed))} to ${guessed}, so it is taken as the initial value. With any other initial value, reading it is a garbage read.${more}`,
         ]),
-    ...(read ? [`This assumes that ${read.key} did not start with ${formatTxnValue(read.output)}.`] : []),
+    ...(excluded ? [`This assumes that ${excluded}${general}.`] : []),
   ]
 }
 

@@ -2,7 +2,12 @@ import { capitalize, countWithNoun } from '../../../lib/format-text.ts'
 import type { Value } from '../../engine/protocol.ts'
 import type { OperationHistory } from '../history/history.ts'
 import { sortBySeverity, getViolatedLevels, type IsolationAnomaly } from './anomalies.ts'
-import { describeAmbiguousInitialValue, canProveStrictSerializable, findMissingInitialLists } from './initial-values.ts'
+import {
+  describeAmbiguousInitialValue,
+  canProveStrictSerializable,
+  findMissingInitialLists,
+  findRewrittenInitialValues,
+} from './initial-values.ts'
 import { findCycleAnomalies } from './cycles/cycle-anomalies.ts'
 import { buildDependencyGraph, type VersionOrderByKey } from './graph/construction.ts'
 import { isLevelRuledOut, getWeakestRuledOutLevels, type IsolationLevel } from './levels.ts'
@@ -11,7 +16,7 @@ import { findReadAnomalies } from './read-anomalies.ts'
 import type { IsolationResult } from './result.ts'
 import { indexTxnHistory, type TxnHistoryIndex } from './versions/history-index.ts'
 import { findUnorderedVersions } from './versions/unordered-versions.ts'
-import { joinNamesAbbreviated } from './text.ts'
+import { formatTxnValue, joinNamesAbbreviated } from './text.ts'
 
 export interface IsolationCheckOptions {
   /** The true version order of each key, if a simulator provides it. Replaces inference from reads. */
@@ -64,9 +69,21 @@ export function checkIsolation(history: OperationHistory, options: IsolationChec
   // One anomaly rules out some levels. The weaker levels hold only if every read could be attributed to a write.
   const whyIncomplete = ambiguity ?? describeAmbiguousRead(analysis)
   const assumptions = options.describeAssumptions?.(anomalies, analysis) ?? []
+  const why = [describeResult(anomalies, rulesOut, ambiguousKeys, analysis), ...assumptions].join(' ')
+  const isInitialUnknown = isInitialAssumed && history.initial === 'any'
+  const rewritten = isInitialUnknown ? findRewrittenInitialValues(history, analysis, anomalies) : []
+  if (rewritten.length > 0) {
+    const values = rewritten.map(([key, value]) => `${key} started with ${formatTxnValue(value)}`)
+    return {
+      holds: null,
+      why: `The result depends on the initial value, which the file does not state. There is no anomaly if ${joinNamesAbbreviated(values)}. The check otherwise finds this: ${why}`,
+      anomalies: [],
+      rulesOut: [],
+    }
+  }
   return {
     holds: anomalies.length > 0 ? false : ambiguousKeys.length > 0 ? null : true,
-    why: [describeResult(anomalies, rulesOut, ambiguousKeys, analysis), ...assumptions].join(' '),
+    why,
     anomalies,
     rulesOut,
     ...(versions && whyIncomplete && anomalies.length > 0 && { whyIncomplete }),

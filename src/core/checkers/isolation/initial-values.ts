@@ -1,8 +1,9 @@
+import { groupBy } from '../../../lib/lists.ts'
 import type { Value } from '../../engine/protocol.ts'
-import type { OperationHistory } from '../history/history.ts'
-import { checkObjectLinearizability } from '../linearizability/check.ts'
+import type { HistoryInitialValue, OperationHistory } from '../history/history.ts'
+import { decideObjectLinearizability } from '../linearizability/check.ts'
 import { valueAsList } from '../linearizability/problem.ts'
-import { encodeEdnLiteral } from '../history/edn-literals.ts'
+import { EXPLICIT_NULL, withExplicitNull } from '../linearizability/explicit-null.ts'
 import { optionalAnomalyTime, type IsolationAnomaly } from './anomalies.ts'
 import { commonPrefixLength, getListReadOutput } from './versions/list-order.ts'
 import type { VersionOrderByKey } from './graph/construction.ts'
@@ -44,24 +45,50 @@ export function describeAmbiguousInitialValue(
 const LIMIT = 20_000
 
 /**
- * Returns true if a bounded search finds a strictly serializable order of an rw-register history. Unlike the dependency
+ * Returns a strictly serializable order of an rw-register history, if a bounded search finds one. Unlike the dependency
  * graph, the search does not need unique values.
  */
-export function canProveStrictSerializable(
+function findStrictOrder(
   { calls }: OperationHistory,
-  { txns, keys, initial, selects }: TxnHistoryIndex,
-): boolean {
-  if (selects.length > 0) return false
-  // Replace null with a placeholder, because the multi-register model lets a read of null match any value.
-  const explicit = (value: Value | undefined): Value => value ?? encodeEdnLiteral('nothing')
+  { txns, selects }: TxnHistoryIndex,
+  initial: HistoryInitialValue,
+): readonly string[] | undefined {
+  if (selects.length > 0) return undefined
   const explicitCalls = calls.map((call, i) => {
-    const ops = (txns[i]?.ops ?? []).flatMap((op) =>
-      op.kind === 'select' ? [] : [[op.kind, op.key, explicit(op.value)]],
-    )
-    return { ...call, key: '', input: ops, output: call.outcome === 'ok' ? ops : null }
+    const ops = (txns[i]?.ops ?? []).flatMap((op) => (op.kind === 'select' ? [] : [[op.kind, op.key, op.value]]))
+    return withExplicitNull({ ...call, key: '', input: ops, output: call.outcome === 'ok' ? ops : null })
   })
-  const value = [...keys].map((key) => [key, explicit(initial(key))])
-  return checkObjectLinearizability('multi-register', { value }, explicitCalls, { limit: LIMIT }).holds === true
+  const result = decideObjectLinearizability('multi-register', initial, explicitCalls, { limit: LIMIT })
+  return result.holds ? result.order : undefined
+}
+
+export function canProveStrictSerializable(history: OperationHistory, analysis: TxnHistoryIndex): boolean {
+  const value = [...analysis.keys].map((key) => [key, analysis.initial(key) ?? EXPLICIT_NULL])
+  return findStrictOrder(history, analysis, { value }) !== undefined
+}
+
+/** The anomalies in which a value can be read before it is written. A database cannot do that, but a key can start with it. */
+const timeTravelTypes = /^(future-read|cyclic-versions|G(0|1c)-(process|realtime))$/
+
+/**
+ * If an rw-register history reads a value before it is written, searches for initial values under which the history is
+ * strictly serializable. Returns those that a transaction writes again, or none if the search fails.
+ */
+export function findRewrittenInitialValues(
+  history: OperationHistory,
+  analysis: TxnHistoryIndex,
+  anomalies: readonly IsolationAnomaly[],
+): readonly (readonly [key: string, value: Value])[] {
+  if (analysis.isListAppend || !anomalies.some(({ type }) => timeTravelTypes.test(type))) return []
+  const txnsById = new Map(analysis.txns.map((txn) => [txn.id, txn]))
+  const ops = (findStrictOrder(history, analysis, 'any') ?? []).flatMap((id) => txnsById.get(id)?.ops ?? [])
+  const opsByKey = groupBy(
+    ops.filter((op) => op.kind !== 'select'),
+    ({ key }) => key,
+  )
+  return [...opsByKey].flatMap(([key, [first]]) =>
+    first?.kind === 'read' && analysis.writes.findAll(key, first.value).length > 0 ? [[key, first.value] as const] : [],
+  )
 }
 
 export function findMissingInitialLists(analysis: TxnHistoryIndex): readonly IsolationAnomaly[] {

@@ -8,6 +8,7 @@ import {
 import { toJsonWithEdn, encodeEdnLiteral } from '../history/edn-literals.ts'
 import { abbreviateValue } from '../history/call-text.ts'
 import { findFirstNonLinearizable, decideObjectLinearizability, decideLinearizability } from './check.ts'
+import { EXPLICIT_NULL, withExplicitNull } from './explicit-null.ts'
 import { getCasArgs, isQueueModel, isReadCall, isRejectedCasOrLockCall } from './problem.ts'
 import { appendToViolationMessage, type LinearizabilityVerdict, type LazyViolation } from './result.ts'
 
@@ -47,8 +48,6 @@ function recheckRegisters(history: OperationHistory, violation: LazyViolation): 
   return findFirstNonLinearizable(results, calls) ?? createInconclusiveResult(history, initialValues)
 }
 
-/** Replaces null in a history, because the checker lets a read of a real null match any value. */
-const EXPLICIT_NULL = encodeEdnLiteral('nothing')
 /** A value that differs from every value in the history. */
 const OTHER = encodeEdnLiteral('another value')
 
@@ -84,13 +83,6 @@ function observedBy(call: HistoryCall): Value | undefined {
   if (call.outcome === 'failed' || call.kind === 'write') return undefined
   if (isReadCall(call)) return call.outcome === 'ok' ? call.output : undefined
   return isRejectedCasOrLockCall(call) ? OTHER : getCasArgs(call)[0]
-}
-
-function withExplicitNull(call: HistoryCall): HistoryCall {
-  if (isReadCall(call)) return { ...call, output: call.output ?? EXPLICIT_NULL }
-  const input =
-    call.kind === 'cas' ? getCasArgs(call).map((value) => value ?? EXPLICIT_NULL) : (call.input ?? EXPLICIT_NULL)
-  return { ...call, input }
 }
 
 function createInconclusiveResult(

@@ -133,6 +133,12 @@ export const valueAsNumber = (value: Value): number => (typeof value === 'number
 export const valueAsList = (value: Value): readonly Value[] =>
   value === null ? [] : Array.isArray(value) ? (value as readonly Value[]) : [value]
 
+/** Returns an element that occurs twice in a list, or undefined. */
+export function findDuplicateElement(list: Value): Value | undefined {
+  const seen = new Set<string>()
+  return valueAsList(list).find((element) => seen.size === seen.add(JSON.stringify(element)).size)
+}
+
 export const isSameCallValue = (a: Value, b: Value): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
 
 /** Compares lists by content and other values with `===`, so that scalars are never serialized. */

@@ -1,7 +1,12 @@
 import { countWithNoun } from '../../../lib/format-text.ts'
 import { groupBy } from '../../../lib/lists.ts'
-import { groupCallsByKey, type HistoryCall, type OperationHistory, type HistoryModelName } from '../history/history.ts'
-import { valueAsNumber } from '../linearizability/problem.ts'
+import {
+  groupCallsByKey,
+  type HistoryCall,
+  type HistoryInitialValue,
+  type OperationHistory,
+  type HistoryModelName,
+} from '../history/history.ts'
 import { toJsonWithEdn } from '../history/edn-literals.ts'
 import {
   describeHistoryCall,
@@ -16,11 +21,11 @@ import { checkEventualSet } from './set.ts'
 
 interface Workload {
   readonly rule: string
-  readonly check: (calls: readonly HistoryCall[], initial: number) => WorkloadVerdict
+  readonly check: (calls: readonly HistoryCall[], initial: HistoryInitialValue) => WorkloadVerdict
 }
 
 const eventualSet: Workload = {
-  rule: 'The last read must contain every element that was acknowledged or read before it started. Earlier reads may be stale.',
+  rule: 'The last read must contain every element that was acknowledged or read before it started. Earlier reads may be stale. Every read must contain only added elements, each once.',
   check: checkEventualSet,
 }
 
@@ -45,7 +50,7 @@ export function checkMaelstromWorkload({ model, initial, calls }: OperationHisto
   if (!workload) return undefined
   const findings = [...groupCallsByKey(calls)].map(([key, keyCalls]) => ({
     key,
-    ...workload.check(keyCalls, initial === 'any' ? 0 : valueAsNumber(initial.value)),
+    ...workload.check(keyCalls, initial),
   }))
   const worst = findings.find(({ holds }) => holds === false) ?? findings.find(({ holds }) => holds === null)
   const { key, holds, why, operations } = worst ??

@@ -1,5 +1,5 @@
 import { countWithNoun } from '../../../lib/format-text.ts'
-import type { HistoryCall } from '../history/history.ts'
+import type { HistoryCall, HistoryInitialValue } from '../history/history.ts'
 import { isReadCall, valueAsNumber } from '../linearizability/problem.ts'
 import { describeCallResponse } from '../history/call-text.ts'
 import type { WorkloadVerdict } from './result.ts'
@@ -11,7 +11,7 @@ type Range = readonly [from: number, to: number]
 const MAX_RANGES = 20_000
 
 /** Checks Maelstrom's `g-counter` and `pn-counter` workloads: every final read must be a possible sum of the adds. */
-export function checkEventualCounter(calls: readonly HistoryCall[], initial: number): WorkloadVerdict {
+export function checkEventualCounter(calls: readonly HistoryCall[], initial: HistoryInitialValue): WorkloadVerdict {
   const adds = calls.filter((call) => !isReadCall(call))
   const isMarked = calls.some(({ isFinal }) => isFinal)
   const reads = (isMarked ? calls.filter(({ isFinal }) => isFinal) : inferFinalCounterReads(calls)).filter(
@@ -22,14 +22,17 @@ export function checkEventualCounter(calls: readonly HistoryCall[], initial: num
     return undecided(
       'No final read succeeded. The rule needs a read that is marked :final? or starts after the last add.',
     )
-  const sum = adds.reduce((total, add) => total + (add.outcome === 'ok' ? valueAsNumber(add.input) : 0), initial)
+  if (initial === 'any') return undecided('A counter can be checked by this rule only if its initial value is known.')
+  const start = valueAsNumber(initial.value)
+  const sum = adds.reduce((value, add) => value + (add.outcome === 'ok' ? valueAsNumber(add.input) : 0), start)
   const unknown = adds.filter(({ outcome }) => outcome === 'unknown').map(({ input }) => valueAsNumber(input))
   const ranges = listPossibleCounterSums(sum, unknown)
   if (!ranges) return undecided(`The ${unknown.length} adds with an unknown outcome have too many possible sums.`)
+  const total = start === 0 ? 'the acknowledged adds' : 'the initial value and the acknowledged adds'
   const allowed =
     unknown.length === 0
-      ? `the acknowledged adds sum to ${sum}`
-      : `the acknowledged adds sum to ${sum}, and with ${countWithNoun(unknown.length, 'add')} of unknown outcome the counter can be ${rangesText(ranges)}`
+      ? `${total} sum to ${sum}`
+      : `${total} sum to ${sum}, and with ${countWithNoun(unknown.length, 'add')} of unknown outcome the counter can be ${rangesText(ranges)}`
   const inferred = isMarked
     ? ''
     : ' No read is marked :final?, so the last read of each process counts as final if it started after the last add.'

@@ -1,9 +1,10 @@
 import { countWithNoun } from '../../../lib/format-text.ts'
 import type { Value } from '../../engine/protocol.ts'
-import type { HistoryCall } from '../history/history.ts'
-import { valueAsList, isReadCall } from '../linearizability/problem.ts'
+import type { HistoryCall, HistoryInitialValue } from '../history/history.ts'
+import { findDuplicateElement, valueAsList, isReadCall } from '../linearizability/problem.ts'
 import { toJsonWithEdn } from '../history/edn-literals.ts'
 import {
+  describeCallResponse,
   describeHistoryCall,
   abbreviateValue,
   describeCompletionTime,
@@ -20,12 +21,19 @@ interface Element {
   absent?: HistoryCall
 }
 
+/** An element that a read returned although no add of it had started, or the add failed. */
+interface UnaddedElement {
+  readonly read: HistoryCall
+  readonly value: Value
+}
+
 /**
  * Checks that an eventually consistent set loses no element: the last read must contain every element known to exist
- * before that read started. This is Jepsen's `set-full`, which Maelstrom uses for broadcast and g-set.
+ * before that read started. This is Jepsen's `set-full`, which Maelstrom uses for broadcast and g-set. A read
+ * must also contain only added elements, each once.
  */
-export function checkEventualSet(calls: readonly HistoryCall[]): WorkloadVerdict {
-  const { elements, unexpected } = trackElements(calls)
+export function checkEventualSet(calls: readonly HistoryCall[], initial: HistoryInitialValue): WorkloadVerdict {
+  const { elements, unadded } = trackElements(calls)
   const startOf = (call: HistoryCall | undefined): number => call?.start ?? -Infinity
   const missed = elements.filter(({ known, absent }) => known && known.end < startOf(absent))
   const lost = missed.filter(({ present, absent }) => startOf(present) < startOf(absent))
@@ -41,6 +49,8 @@ export function checkEventualSet(calls: readonly HistoryCall[]): WorkloadVerdict
       operations: [...new Set([absent.id, add.id, known.id])],
     }
   }
+  const invalid = findInvalidRead(calls, unadded, initial)
+  if (invalid) return invalid
   if (stable.length === 0) {
     const why =
       'No element was lost, but the last read contains none of the added elements. This check requires a read after a successful add operation.'
@@ -53,15 +63,37 @@ export function checkEventualSet(calls: readonly HistoryCall[]): WorkloadVerdict
     unconfirmed > 0 && 'The others were not acknowledged or read before that read started.',
     stale?.absent &&
       `Stale reads missed ${countWithNoun(missed.length, 'element')}; for example, ${describeHistoryCall(stale.absent)} ${describeCompletionTime(stale.absent)} lacks ${abbreviateValue(stale.add.input)}. This rule allows stale reads, but linearizability does not.`,
-    unexpected &&
-      `Maelstrom’s rule ignores the fact that ${describeHistoryCall(unexpected.read)} ${describeCompletionTime(unexpected.read)} contains ${abbreviateValue(unexpected.value)}, although the add for that element had not started or had failed.`,
   ]
   return { holds: true, why: sentences.filter(Boolean).join(' '), operations: [] }
 }
 
+function findInvalidRead(
+  calls: readonly HistoryCall[],
+  unadded: readonly UnaddedElement[],
+  initial: HistoryInitialValue,
+): WorkloadVerdict | undefined {
+  const blame = (read: HistoryCall, reason: string): WorkloadVerdict => ({
+    holds: false,
+    why: `${describeCallResponse(read)}, but ${reason}`,
+    operations: [read.id],
+  })
+  for (const read of calls.filter(isReadCall)) {
+    const repeated = findDuplicateElement(read.output)
+    if (repeated !== undefined) return blame(read, `a set cannot contain ${abbreviateValue(repeated)} more than once.`)
+  }
+  if (initial === 'any') return undefined
+  const initialNames = new Set(valueAsList(initial.value).map((value) => toJsonWithEdn(value)))
+  const garbage = unadded.find(({ value }) => !initialNames.has(toJsonWithEdn(value)))
+  if (!garbage) return undefined
+  return blame(
+    garbage.read,
+    `no add of ${abbreviateValue(garbage.value)} had started, or that add failed. This assumes that the set did not start with that element. Maelstrom’s own checker ignores such elements.`,
+  )
+}
+
 function trackElements(calls: readonly HistoryCall[]) {
   const elements = new Map<string, Element>()
-  let unexpected: { readonly read: HistoryCall; readonly value: Value } | undefined
+  const unadded = new Map<string, UnaddedElement>()
   const events = calls.flatMap((call) => [
     ...(isReadCall(call) ? [] : [{ call, at: call.start }]),
     ...(call.outcome === 'ok' ? [{ call, at: call.end }] : []),
@@ -77,7 +109,8 @@ function trackElements(calls: readonly HistoryCall[]) {
     }
     const seen = new Map(valueAsList(call.output).map((value) => [toJsonWithEdn(value), value]))
     for (const [name, value] of seen) {
-      if ((elements.get(name)?.add.outcome ?? 'failed') === 'failed') unexpected ??= { read: call, value }
+      if ((elements.get(name)?.add.outcome ?? 'failed') === 'failed' && !unadded.has(name))
+        unadded.set(name, { read: call, value })
     }
     for (const [name, element] of elements) {
       const side = seen.has(name) ? 'present' : 'absent'
@@ -85,5 +118,5 @@ function trackElements(calls: readonly HistoryCall[]) {
       if ((element[side]?.start ?? -Infinity) < call.start) element[side] = call
     }
   }
-  return { elements: [...elements.values()], unexpected }
+  return { elements: [...elements.values()], unadded: [...unadded.values()] }
 }

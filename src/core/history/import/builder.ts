@@ -72,6 +72,14 @@ export function buildImportedHistory(
         isSetModel(model) ? drafts.filter(({ kind }) => kind === 'write').map(({ raw }) => raw) : [],
         'A write adds its value to a set instead of replacing the previous value',
       ),
+      ...buildImportNote(
+        model === 'fifo-queue'
+          ? drafts
+              .filter(({ id, raw }) => raw.f === 'drain' && id.endsWith('.2') && raw.output !== null)
+              .map(({ raw }) => raw)
+          : [],
+        'The order of the elements within one drain is not checked',
+      ),
       ...getReinterpretedValueNotes(history),
     ],
   }

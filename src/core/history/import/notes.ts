@@ -6,7 +6,6 @@ import {
   doesReadRevealState,
   getMultiRegisterOps,
 } from '../../checkers/linearizability/problem.ts'
-import { toJsonWithEdn } from '../../checkers/history/edn-literals.ts'
 import { describeInvocationTime } from '../../checkers/history/call-text.ts'
 import type { Value } from '../../engine/protocol.ts'
 import type { RawHistoryOp } from '../raw-operation.ts'
@@ -41,12 +40,9 @@ export function getReinterpretedValueNotes(history: OperationHistory): readonly 
   const readsWhere = (models: readonly OperationHistory['model'][], predicate: (output: Value) => boolean) =>
     models.includes(model) ? reads.filter(({ output }) => predicate(output)) : []
   const initialValue = initial === 'any' ? undefined : initial.value
-  const ignoresInitial =
-    (['mutex', 'echo', 'unique-ids'].includes(model) && initialValue !== null) ||
-    (['broadcast', 'g-set'].includes(model) && toJsonWithEdn(initialValue ?? null) !== '[]')
-  const needsNumber =
-    model.endsWith('counter') && typeof initialValue !== 'number' && (model !== 'counter' || initialValue !== undefined)
-  const needsList = /list|queue|^set$/.test(model) && !Array.isArray(initialValue ?? [])
+  const ignoresInitial = ['mutex', 'echo', 'unique-ids'].includes(model) && initialValue !== null
+  const needsNumber = model.endsWith('counter') && typeof initialValue !== 'number' && initialValue !== undefined
+  const needsList = /list|queue|set|broadcast/.test(model) && !Array.isArray(initialValue ?? [])
   const nilStrings = readsWhere(initial === 'any' ? [] : ['kv'], (output) => output === null)
   const singleValues = readsWhere(['list'], (output) => output !== null && !Array.isArray(output))
   const emptyTxns = succeeded.filter(
@@ -57,16 +53,12 @@ export function getReinterpretedValueNotes(history: OperationHistory): readonly 
     ...buildNote(nilReads, 'A read of nil is not checked, because it can stand for any value here, as in Knossos'),
     ...buildNote(nilStrings, 'A read of nil counts as the empty string'),
     ...buildNote(singleValues, 'A read that returns a single value counts as a read of the last element'),
-    ...buildNote(readsWhere(['set', 'g-set', 'broadcast'], hasDuplicates), 'Duplicates in a read count as one element'),
     ...buildNote(emptyTxns, 'If a transaction’s completion has no value, its reads are not checked'),
     ...(ignoresInitial ? [`The ${model} model ignores the initial value.`] : []),
     ...(needsList ? ['The initial value is not a list, so it counts as a list with one element.'] : []),
     ...(needsNumber ? ['The initial value is not a number, so the counter starts at 0.'] : []),
   ]
 }
-
-const hasDuplicates = (value: Value): boolean =>
-  Array.isArray(value) && new Set(value.map((item: Value) => toJsonWithEdn(item))).size < value.length
 
 const hasReadStep = (steps: Value): boolean =>
   Array.isArray(steps) && steps.some((step: readonly Value[]) => step[0] === 'read' || step[0] === 'select')

@@ -4,8 +4,9 @@ import { msToMicros, type OpOutcome } from '../../engine/protocol.ts'
 import type { ClassifiedHistoryOp, RawFaultInterval, RawHistoryOp } from '../raw-operation.ts'
 import { historyErrorAt, type HistoryParseError } from '../parse-error.ts'
 import { EdnReader } from '../edn/reader.ts'
-import { getEdnName } from '../edn/value.ts'
-import { normalizeOpName } from '../import/operation-names.ts'
+import { getEdnName, isSameEdnValue } from '../edn/value.ts'
+import { looksLikeTxn } from '../import/txn-steps.ts'
+import { getOpKindByName, normalizeOpName } from '../import/operation-names.ts'
 import { isRecord } from '../../engine/scenario/errors.ts'
 import { ednFormToJson, jsonToHistoryValue } from '../edn/json-conversion.ts'
 import { findFirstJsonField, parseJsonSource, isJsonTooDeep, findJsonOffset, type JsonPath } from './scanner.ts'
@@ -142,6 +143,12 @@ function parseOp(fields: JsonFields): RawHistoryOp {
   const status = fields.optional('status', oneOf(statusNames), `one of ${statusNames.join(', ')}`) ?? 'ok'
   const outcome = ret === Infinity ? 'unknown' : statuses[status]
   const output = outcome === 'ok' ? value('out') : null
+  const input = value('v') ?? value('value')
+  const hasResult = ['read', 'dequeue', 'generate'].includes(getOpKindByName(f ?? '') ?? '')
+  if (hasResult && outcome === 'ok' && input !== null && !looksLikeTxn(input) && !fields.names().includes('out'))
+    throw fields.errorAt('out', `found a ${f} with a value but no out`, 'the result in the field out')
+  if (f === 'cas' && typeof (output ?? true) !== 'boolean' && !isSameEdnValue(input, output))
+    throw fields.errorAt('out', `found ${formatJson(output)} as the result of a cas`, 'true or false')
   const callMs = number('callMs')
   const retMs = number('retMs')
   const callLine = number('callLine')
@@ -154,7 +161,7 @@ function parseOp(fields: JsonFields): RawHistoryOp {
     process: fields.required('p', parseName, 'a process number or name'),
     ...(f !== undefined && { f }),
     key: value('k') ?? value('key'),
-    input: value('v') ?? value('value'),
+    input,
     // A compare-and-set that completed without an output succeeded.
     output: f === 'cas' && outcome === 'ok' && output === null ? true : output,
     outcome,

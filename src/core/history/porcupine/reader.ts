@@ -178,7 +178,9 @@ function parseOutput(output: unknown, f: string): Pick<OpContent, 'output' | 'ou
   const hasFailed = output === false || isAnyFalse('ok', 'success', 'succeeded', 'swapped')
   if (f === 'cas') return { output: !hasFailed, outcome: 'ok' }
   if (f === 'acquire' || f === 'release') return { output: hasFailed ? false : null, outcome: 'ok' }
-  if (!opsWithResult.includes(f) || isAnyFalse('ok', 'found', 'exists')) return { output: null, outcome: 'ok' }
+  // If all operations share one Go struct, `Ok` may belong to a compare-and-set and be false for every read.
+  const isMissing = 'found' in response || 'exists' in response ? isAnyFalse('found', 'exists') : isAnyFalse('ok')
+  if (!opsWithResult.includes(f) || isMissing) return { output: null, outcome: 'ok' }
   const isEmpty = isRecord(output) && Object.keys(output).length === 0
   // An object without any of the usual fields is itself the value.
   const isWrapper = Object.keys(response).some((name) => [...aliases.value, ...statusFields].includes(name))

@@ -6,7 +6,7 @@ import { inferListVersionOrder, getListReadOutput } from './list-order.ts'
 import type { ListVersionOrder, ObservedListElement } from './list-order.ts'
 import { collectListReads, collectRegisterReads } from './observed-reads.ts'
 import type { InconsistentRead, ObservedTxnRead, ObservedPredicateRead } from './observed-reads.ts'
-import { toComparableValueKey, parseTransactions, type Txn } from '../transactions.ts'
+import { parseTransactions, type Txn } from '../transactions.ts'
 import { TxnWriteIndex } from './write-index.ts'
 
 export interface TxnHistoryIndex {
@@ -39,14 +39,7 @@ export function indexTxnHistory(
     return isListAppend ? valueAsList(history.initial.value) : history.initial.value
   }
   const writes = new TxnWriteIndex(txns, getStated)
-  const isSoleWriter = (txn: Txn, key: string, value: Value): boolean => {
-    const stated = getStated(key)
-    return (
-      stated !== undefined &&
-      toComparableValueKey(stated) !== toComparableValueKey(value) &&
-      writes.findUnique(key, value)?.txn === txn
-    )
-  }
+  const isSoleWriter = (txn: Txn, key: string, value: Value): boolean => writes.findUnique(key, value)?.txn === txn
   const txnReads = txns.map((txn) =>
     isListAppend ? collectListReads(txn) : collectRegisterReads(txn, (key, value) => isSoleWriter(txn, key, value)),
   )

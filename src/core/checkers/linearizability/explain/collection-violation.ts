@@ -1,6 +1,13 @@
 import type { Value } from '../../../engine/protocol.ts'
 import type { HistoryCall } from '../../history/history.ts'
-import { valueAsList, isReadCall, valueAsText, isSameCallValue, type LinearizabilityProblem } from '../problem.ts'
+import {
+  findDuplicateElement,
+  valueAsList,
+  isReadCall,
+  valueAsText,
+  isSameCallValue,
+  type LinearizabilityProblem,
+} from '../problem.ts'
 import {
   describeCallWithoutKey,
   formatCallKeySuffix,
@@ -12,6 +19,8 @@ import type { NonLinearizableContext } from '../result.ts'
 
 export function explainCollectionViolation(context: NonLinearizableContext): string | null {
   const { full, prefix, culprit } = context
+  const repeated = prefix.model === 'set' ? findDuplicateElement(culprit.output) : undefined
+  if (repeated !== undefined) return `a set cannot contain ${abbreviateValue(repeated)} more than once`
   if (!isReadCall(culprit) || prefix.initial === 'any') return null
   const seen = splitIntoPieces(prefix, culprit.output)
   if (seen === null) return explainUnwritten(full, culprit)

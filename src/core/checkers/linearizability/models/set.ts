@@ -33,9 +33,10 @@ export function createSetModel(problem: LinearizabilityProblem): SequentialModel
     initialStates: [stateOf(initial === 'any' ? findSmallest(seen) : toIds(initial.value))],
     completedOp(call) {
       if (!isReadCall(call)) return ops.idOf(ADD, values.idOf(call.input))
-      return doesReadRevealState(problem, call.output)
-        ? ops.idOf(READ, stateOf(toIds(call.output)))
-        : ops.idOf(READ_ANY)
+      if (!doesReadRevealState(problem, call.output)) return ops.idOf(READ_ANY)
+      const ids = toIds(call.output)
+      // No state explains a read that returns an element twice.
+      return ops.idOf(READ, ids.size < valueAsList(call.output).length ? UNOBSERVED : stateOf(ids))
     },
     pendingOp(call) {
       const id = values.idOf(call.input)

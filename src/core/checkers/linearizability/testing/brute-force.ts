@@ -157,6 +157,7 @@ export function applyCallIfLegal(
       return list.includes(input) ? list : [...list, input]
     case 'set read':
       if (initial === 'any' && output === null) return state
+      if (Array.isArray(output) && new Set(output).size < output.length) return undefined
       return isEqual(toSortedSet(list), toSortedSet((output ?? []) as readonly Value[])) ? state : undefined
     case 'counter add':
       return Number(state) + Number(input)

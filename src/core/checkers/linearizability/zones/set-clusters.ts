@@ -42,6 +42,7 @@ export function buildSetClusters(
   let previous: number | null = null
   for (const read of reads) {
     const set = sets.get(read) as ReadonlySet<number>
+    if (set.size < valueAsList(calls[read]?.output ?? null).length) return conflict(read)
     if (previous === null && [...initialIds].some((id) => !set.has(id))) return conflict(read)
     if (previous !== null && [...(sets.get(previous) as ReadonlySet<number>)].some((id) => !set.has(id)))
       return conflict(previous, read)
