@@ -44,6 +44,26 @@ describe.concurrent('as in Maelstrom', () => {
     expect(await runHandler(code, { workload: 'g-counter' })).toMatchObject({ holds })
   })
 
+  test('a read must not return a value twice', async () => {
+    const code = `state.set ??= []
+      if (body.type === 'read') return ok({ value: state.set })
+      state.set.push(body.element, body.element); ok()`
+    const why = expect.stringContaining('more than once')
+    expect(await runHandler(code, { workload: 'g-set' })).toMatchObject({ holds: false, why })
+  })
+
+  test('scripted requests without a key, or with a number as the key, access the key that the program gets', async () => {
+    const code = `if (body.type === 'read') return ok({ value: state[body.key] ?? null })
+      if (body.type === 'cas') return error(11)
+      state[body.key] = body.value; ok()`
+    const request = { atMs: 1, do: 'op', client: 'c1' } as const
+    const script = [{ key: 'k0' }, {}, { key: '0' }].flatMap((key, i) => [
+      { ...request, op: 'write', value: 100 + i, ...key },
+      { ...request, op: 'read', key: 'k0' },
+    ])
+    expect(await runHandler(code, { workload: 'lin-kv', script })).toMatchObject({ holds: true })
+  })
+
   test('a value that was read must not disappear, even if it was not acknowledged', async () => {
     const code = `state.set ??= []
       if (body.type === 'read') { ok({ value: state.set }); state.set = state.set.filter(Boolean); return }

@@ -1,5 +1,6 @@
 import { basename } from 'node:path'
 import { toNodeSpecs } from '../../core/engine/scenario/node-names.ts'
+import type { Value } from '../../core/engine/protocol.ts'
 import type { Intervention } from '../../core/engine/faults/interventions.ts'
 import { parseScenario } from '../../core/engine/scenario/parser.ts'
 import { withFileDefaults } from '../../core/engine/scenario/defaults.ts'
@@ -92,6 +93,26 @@ export function parseFaultScript(input: unknown): {
   return { script: scenario.script.map(renameFields), nodes: servers.length }
 }
 
+/** Spells out a scripted request, so that the checkers see what the program gets. Throws a `ScenarioError`. */
+function completeRequest(entry: Intervention, index: number, { operations }: MaelstromWorkload): Intervention {
+  if (entry.do !== 'op') return entry
+  const { op, key, value, to = 'n0' } = entry
+  const spec = operations.find((operation) => operation.op === op)
+  if (value === undefined && spec?.takes.includes('value'))
+    throw invalidValueError(`script[${index}].value`, value, `a value, because "${op}" takes one`)
+  // The keys 3 and k3 are both sent as 3.
+  const nameKey = <T>(name: T) =>
+    /^k?\d{1,15}$/.test(String(name)) ? `k${Number(String(name).replace('k', ''))}` : name
+  const nameStepKey = (step: Value) =>
+    Array.isArray(step) ? step.map((part, i) => (i === 1 ? nameKey(part) : part)) : step
+  return {
+    ...entry,
+    to,
+    ...(key !== undefined && { key: nameKey(key) }),
+    ...(spec?.semantics === 'txn' && Array.isArray(value) && { value: value.map(nameStepKey) }),
+  }
+}
+
 /** Returns Maelstrom's default topology, a square grid. */
 function createGridTopology(servers: readonly string[]): Record<string, readonly string[]> {
   const side = Math.ceil(Math.sqrt(servers.length))
@@ -144,7 +165,10 @@ export function planMaelstromRun(settings: MaelstromRunSettings): RealRunOptions
     pace: 5 * Math.max(latencyMs, 1),
     endMs: quietFromMs + recoveryMs + 10 * knobs.clientTimeoutMs,
     workload: generateRequests({ workload, routes, seed, count, untilMs: durationMs }),
-    script: [...settings.script, ...finalHeal],
+    script: [
+      ...settings.script.map((entry, i) => completeRequest(entry, i, maelstromWorkloads[workload])),
+      ...finalHeal,
+    ],
     ...(optionalCheck && { checks: { also: [optionalCheck.check], patienceMs: recoveryMs } }),
     expect: [],
   }

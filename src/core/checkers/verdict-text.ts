@@ -20,7 +20,7 @@ export const formatValueForVerdict = (value: Value | undefined): string =>
 /** Describes an operation: `c1's append of 231 to x`. */
 export function describeOperationRecord({ client, op }: OperationRecord): string {
   const what = op.value === undefined ? '' : ` of ${formatValueForVerdict(op.value)}`
-  const where = op.key === undefined ? '' : ` ${op.value === undefined ? 'of' : 'to'} ${op.key}`
+  const where = op.key ? ` ${op.value === undefined ? 'of' : 'to'} ${op.key}` : ''
   return `${client}’s ${op.op}${what}${where}`
 }
 

@@ -29,6 +29,8 @@ export interface Op {
   readonly id: string
   readonly op: string
   readonly key?: string
+  /** Set if the request named no key. The checksum then omits the key, as it does in older links. */
+  readonly hasDefaultKey?: true
   readonly value?: Value
   readonly to?: NodeId
   readonly txn?: readonly TxnStep[]

@@ -23,13 +23,16 @@ const standardOps: Readonly<Record<string, Omit<ProtocolOperationSpec, 'op' | 'b
 }
 
 /** Builds the spec of an operation that a program serves. Checkers see it only if the program calls `track()`. */
-function buildOperationSpec(op: string, hasHolds: boolean): ProtocolOperationSpec {
+function buildOperationSpec(op: string, served: readonly string[], hasHolds: boolean): ProtocolOperationSpec {
   const { semantics, ...rest } = standardOps[op] ?? { takes: ['key', 'value'] }
+  // The operations of a set or a counter need no key.
+  const hasKeys = served.some((name) => name === 'write' || name === 'cas' || name === 'append')
   return {
     op,
     by: 'client',
     label: op.replace(/^[a-z]/, (first) => first.toUpperCase()),
     ...rest,
+    ...(hasKeys && semantics && rest.takes.includes('key') && { defaults: { key: 'x' } }),
     ...(hasHolds && semantics && { semantics }),
   }
 }
@@ -56,7 +59,7 @@ export function createProgramProtocol(program: CompiledProgram): UserProgramProt
     version: 2,
     title: 'A program',
     wallClockOps: served,
-    operations: served.map((op) => buildOperationSpec(op, tracked.length > 0)),
+    operations: served.map((op) => buildOperationSpec(op, served, tracked.length > 0)),
     invariants: [noProgramErrorsInvariant, ...(hasRoles || hasTerms ? [programElectionSafety] : [])],
     optionalChecks: getOptionalChecks(served),
     metrics: [],

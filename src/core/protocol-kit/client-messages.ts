@@ -47,7 +47,7 @@ export function labelClientMessage(message: ClientServerMessage): MessageLabel {
 }
 
 function formatRequest({ op, key, value }: ClientRequestMessage): string {
-  if (key === undefined) return op
+  if (!key) return op
   return value === undefined ? `${op} ${key}` : `${op} ${key} = ${String(value)}`
 }
 

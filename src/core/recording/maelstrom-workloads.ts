@@ -42,6 +42,8 @@ const list = (field: string) => ({
   parse: (json: unknown) => (json === null || Array.isArray(json) ? toValue(json ?? []) : undefined),
 })
 
+const FIRST_KEY = 'k0'
+
 const operation = (
   op: string,
   takes: MaelstromOperation['takes'],
@@ -52,6 +54,7 @@ const operation = (
   label: op,
   by: 'client',
   takes,
+  ...(takes.includes('key') && { defaults: { key: FIRST_KEY } }),
   toRequest: (request) => ({ type: op, ...toFields(request) }),
   ...more,
 })
@@ -63,7 +66,7 @@ const readAll = (result: NonNullable<MaelstromOperation['result']>) =>
   operation('read', [], noFields, { changes: false, result })
 
 /** Maelstrom's keys are integers, and programs rely on that. The key `k3` is sent as 3, and explanations say `k3`. */
-const toSentKey = (key: Value = 'k0'): Value =>
+const toSentKey = (key: Value = FIRST_KEY): Value =>
   typeof key === 'string' && /^k?\d{1,15}$/.test(key) ? Number(key.replace('k', '')) : key
 const toKey = ({ key }: Op) => ({ key: toSentKey(key) })
 const toList = (value: unknown): readonly Value[] => (Array.isArray(value) ? value : [])

@@ -13,6 +13,7 @@ import type { WorkloadGenerator } from '../../../core/engine/protocol/system-mod
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
+import { defineWriteAndRead } from '../../../core/protocol-kit/operations.ts'
 import type { StateOf } from '../../../core/protocol-kit/node.ts'
 import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { DEFAULT_TOLERATED_FAULTS, getLeaseDriftBoundPpm } from '../../../core/protocol-kit/tolerated-faults.ts'
@@ -318,10 +319,7 @@ export const protocol = defineProtocol(
     version: 1,
     title: 'Cache coherence',
     idLabels: { states: { ttlServer: 'TTL server', lookAsideCache: 'look-aside cache' } },
-    operations: [
-      { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
-      { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
-    ],
+    operations: defineWriteAndRead('x'),
     validateSetup: ({ mode }, { length }) =>
       mode === 'look-aside' && length < 3
         ? { found: String(length), expected: 'at least 3 servers: the database, the cache and a web server' }

@@ -10,6 +10,7 @@ import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
 import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
+import { defineWriteAndRead } from '../../../core/protocol-kit/operations.ts'
 import { omit } from '../../../lib/omit.ts'
 import { formatUpdate, master, server, spec, type Disk, type State, type Update } from './nodes.ts'
 
@@ -171,17 +172,14 @@ export const protocol = defineProtocol(
   { machines: [master, server], select: ({ self, members }) => (self === members[0] ? master : server) },
   {
     id: 'chain-replication',
-    version: 1,
+    version: 2,
     title: 'Chain replication',
     idLabels: {
       timers: { beat: 'heartbeat', silence: 'failure detection' },
       states: { placed: 'reconfiguring', alone: 'head and tail', outside: 'not in chain' },
     },
     leaderTitle: 'head of the chain',
-    operations: [
-      { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
-      { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
-    ],
+    operations: defineWriteAndRead('x'),
     assumes: ({ clockMarginPct }) => ({ maxDriftPpm: getLeaseDriftBoundPpm(100, clockMarginPct) }),
     disclaimers: ({ repairedBy }) => ({
       'replicas-converge': repairedBy === 'client' && 'if only clients resend lost updates',

@@ -490,6 +490,7 @@ export const protocol = defineProtocol(spec, machine, {
       label: 'Pay another bank',
       by: 'client',
       takes: ['key', 'value'],
+      defaults: { value: 1 },
       template: 'pay {value} to {key}',
       serverArgument: { in: 'key', label: 'Recipient', except: 'asked' },
     },

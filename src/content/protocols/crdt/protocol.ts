@@ -1,6 +1,7 @@
 import type { NodeRoleDisplay, NodeState, Value } from '../../../core/engine/protocol.ts'
 import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol/visuals.ts'
 import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
+import { defineWriteAndRead } from '../../../core/protocol-kit/operations.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { formatValue, formatValues, getReplicaIds, toReplicaEntries } from './data-types.ts'
 import type { LwwRegister, OrSet, PnCounter } from './data-types.ts'
@@ -83,6 +84,7 @@ export const protocol = defineProtocol(spec, machine, {
       label: 'Increment',
       by: 'client',
       takes: ['key', 'value'],
+      defaults: { key: 'x', value: 1 },
       semantics: 'add',
       of: 'counter',
       template: 'add {value} to {key}',
@@ -92,23 +94,32 @@ export const protocol = defineProtocol(spec, machine, {
       label: 'Decrement',
       by: 'client',
       takes: ['key', 'value'],
+      defaults: { key: 'x', value: 1 },
       semantics: 'add',
       of: 'counter',
       template: 'subtract {value} from {key}',
     },
-    { op: 'count', label: 'Read counter', by: 'client', takes: ['key'], changes: false },
-    { op: 'add', label: 'Add', by: 'client', takes: ['key', 'value'], semantics: 'add', of: 'set' },
+    { op: 'count', label: 'Read counter', by: 'client', takes: ['key'], defaults: { key: 'x' }, changes: false },
+    {
+      op: 'add',
+      label: 'Add',
+      by: 'client',
+      takes: ['key', 'value'],
+      defaults: { key: 'x', value: null },
+      semantics: 'add',
+      of: 'set',
+    },
     {
       op: 'remove',
       label: 'Remove',
       by: 'client',
       takes: ['key', 'value'],
+      defaults: { key: 'x', value: null },
       removes: true,
       template: 'remove {value} from {key}',
     },
-    { op: 'elements', label: 'List elements', by: 'client', takes: ['key'], changes: false },
-    { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
-    { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
+    { op: 'elements', label: 'List elements', by: 'client', takes: ['key'], defaults: { key: 'x' }, changes: false },
+    ...defineWriteAndRead('x'),
   ],
   // A wipe loses unreplicated updates, but the rest stays correct because the replica starts a new entry.
   tolerates: [...DEFAULT_TOLERATED_FAULTS, 'wipe'],

@@ -12,6 +12,8 @@ type Names = readonly string[]
 export const formatNames = (names: Names, max = 4): string =>
   names.length > max ? `${names.length} rumors` : names.join(', ')
 
+const DEFAULT_RUMOR = 'news'
+
 const spec = defineSpec({
   messages: {
     /** The names of all updates that the sender is spreading. */
@@ -124,7 +126,7 @@ class Site extends ProtocolNode<typeof spec> {
     this.send(from, { type: 'response', id, outcome: 'ok' })
   }
 
-  private inject(key = 'news') {
+  private inject(key = DEFAULT_RUMOR) {
     this.learn([key], (name) => this.note('planted', { name }))
   }
 
@@ -378,8 +380,22 @@ export const protocol = defineProtocol(spec, machine, {
   title: 'Rumor mongering',
   idLabels: { states: { quiet: 'not infective' } },
   operations: [
-    { op: 'tell', label: 'Send a rumor', by: 'client', takes: ['key'], template: 'spread {key}' },
-    { op: 'plant', label: 'Inject a rumor', by: 'operator', takes: ['key'], template: 'spread {key}' },
+    {
+      op: 'tell',
+      label: 'Send a rumor',
+      by: 'client',
+      takes: ['key'],
+      defaults: { key: DEFAULT_RUMOR },
+      template: 'spread {key}',
+    },
+    {
+      op: 'plant',
+      label: 'Inject a rumor',
+      by: 'operator',
+      takes: ['key'],
+      defaults: { key: DEFAULT_RUMOR },
+      template: 'spread {key}',
+    },
   ],
   invariants: [],
   metrics,

@@ -3,7 +3,7 @@ import type { Micros, Op, OpOutcome, Value } from '../../../core/engine/protocol
 import { setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { getLockServerId, getStorageServerId, Sender, spec, type FileEntry, type On } from './spec.ts'
 
-const DEFAULT_KEY = 'file'
+export const DEFAULT_KEY = 'file'
 const NO_TOKEN = 0
 
 /** One acquisition of a lock, identified by its operation and token. */

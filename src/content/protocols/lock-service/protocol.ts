@@ -7,7 +7,7 @@ import { defineProtocol, serverOnlyInvariant } from '../../../core/protocol-kit/
 import { pausedTimeMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
 import { createNodeKind } from '../../../core/protocol-kit/node-kind.ts'
 import { formatFlatValue } from '../../../lib/format-text.ts'
-import { client as clientMachine, type ClientState } from './client.ts'
+import { DEFAULT_KEY, client as clientMachine, type ClientState } from './client.ts'
 import { diskSchema, getDeadline, lockServer, storage } from './server.ts'
 import type { FencedFile, Lock, Locks, ServerState } from './server.ts'
 import { getLockServerId, spec, type FileEntry, type Message } from './spec.ts'
@@ -234,10 +234,11 @@ export const protocol = defineProtocol(
         label: 'Edit under the lock',
         by: 'client',
         takes: ['key', 'value'],
+        defaults: { key: DEFAULT_KEY, value: null },
         semantics: 'append',
         template: 'write {value} to {key}',
       },
-      { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
+      { op: 'read', label: 'Read', by: 'client', takes: ['key'], defaults: { key: DEFAULT_KEY }, semantics: 'read' },
     ],
     // Clients time their own leases, so clock drift affects them.
     clientClockFaults: () => ['drift'],

@@ -36,8 +36,8 @@ interface Disk {
 
 const EMPTY_DISK: Disk = { sent: emptyChunkedList(), lastSeq: {}, unacked: [], pending: null }
 
-const DEFAULT_ACCOUNT = 'account'
-const DEFAULT_AMOUNT = 100
+export const DEFAULT_ACCOUNT = 'account'
+export const DEFAULT_AMOUNT = 100
 
 export type ClientState = StateOf<Client>
 

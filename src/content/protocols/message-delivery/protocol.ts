@@ -12,7 +12,7 @@ import { defineProtocol, serverOnlyMetric } from '../../../core/protocol-kit/def
 import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica.ts'
 import { createNodeKind } from '../../../core/protocol-kit/node-kind.ts'
 import { countWithNoun, formatFlatValue } from '../../../lib/format-text.ts'
-import { client as clientMachine, type ClientState } from './client.ts'
+import { DEFAULT_ACCOUNT, DEFAULT_AMOUNT, client as clientMachine, type ClientState } from './client.ts'
 import { server as serverMachine, type Effect, type ServerState } from './server.ts'
 import { formatSeqNumbers, spec } from './spec.ts'
 
@@ -421,6 +421,7 @@ export const protocol = defineProtocol(spec, serverMachine, {
       label: 'Send a message',
       by: 'client',
       takes: ['value'],
+      defaults: { value: null },
       semantics: 'append',
       template: 'send {value}',
     },
@@ -429,6 +430,7 @@ export const protocol = defineProtocol(spec, serverMachine, {
       label: 'Charge an account',
       by: 'client',
       takes: ['key', 'value'],
+      defaults: { key: DEFAULT_ACCOUNT, value: DEFAULT_AMOUNT },
       semantics: 'append',
       template: 'pay {value} from {key}',
     },

@@ -5,6 +5,7 @@ import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protoc
 import { sampleUniform } from '../../../core/engine/primitives/random.ts'
 import { getClientRoleDisplay, type DefaultClientHooks } from '../../../core/protocol-kit/default-client.ts'
 import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
+import { defineWriteAndRead } from '../../../core/protocol-kit/operations.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
 import { isSameList } from '../../../lib/lists.ts'
@@ -568,10 +569,7 @@ export const protocol = defineProtocol(spec, machine, {
   clientClockFaults: ({ order }) => (order === 'client clock' ? ['skew', 'drift'] : []),
   client: clientHooks,
   clientView: getClientRoleDisplay,
-  operations: [
-    { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
-    { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
-  ],
+  operations: defineWriteAndRead(DEFAULT_KEY),
   assumes: (config) => (usesCommitWait(config) ? { maxSkewMs: config.waitOutMs / 2, maxDriftPpm: 0 } : undefined),
   disclaimers(config, { servers }) {
     const { order, after, ties } = config

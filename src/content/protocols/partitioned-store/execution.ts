@@ -130,9 +130,11 @@ const findWrittenRow = (replica: Replica, { key, id }: Call): Row | undefined =>
 
 function describeOutcome(replica: Replica, call: Call) {
   const { procedure, key } = call
-  if (procedure === 'read') return { procedure, what: `${key} has ${readValues(replica, key).join(', ') || 'no rows'}` }
+  const table = key || '""'
+  if (procedure === 'read')
+    return { procedure, what: `${table} has ${readValues(replica, key).join(', ') || 'no rows'}` }
   const row = findWrittenRow(replica, call)
-  return { procedure, what: row ? `${key} ${row.number} = ${String(row.value)}` : `${key} has no free rows` }
+  return { procedure, what: row ? `${table} ${row.number} = ${String(row.value)}` : `${table} has no free rows` }
 }
 
 /** Returns true if a call occupies its partition, because it is running or waiting for the other partitions. */

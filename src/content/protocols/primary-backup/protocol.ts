@@ -8,13 +8,14 @@ import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { getClientRoleDisplay } from '../../../core/protocol-kit/default-client.ts'
 import type { DefaultClientState, DefaultClientHooks } from '../../../core/protocol-kit/default-client.ts'
 import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
+import { defineWriteAndRead } from '../../../core/protocol-kit/operations.ts'
 import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
 import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { formatFlatValue } from '../../../lib/format-text.ts'
 import { sum } from '../../../lib/lists.ts'
 import { isRowId, type Entry } from './replicated-log.ts'
-import { machine, type Snapshot, type State } from './server.ts'
+import { DEFAULT_KEY, machine, type Snapshot, type State } from './server.ts'
 import { spec } from './spec.ts'
 
 // Client
@@ -242,9 +243,8 @@ export const protocol = defineProtocol(spec, machine, {
   client,
   clientView,
   operations: [
-    { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
-    { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
-    { op: 'insert', label: 'Insert', by: 'client', takes: ['value'], semantics: 'write' },
+    ...defineWriteAndRead(DEFAULT_KEY),
+    { op: 'insert', label: 'Insert', by: 'client', takes: ['value'], defaults: { value: null }, semantics: 'write' },
     {
       op: 'recover',
       label: 'Restore from snapshot',

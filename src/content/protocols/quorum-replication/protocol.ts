@@ -6,7 +6,7 @@ import { setup } from '../../../core/protocol-kit/node.ts'
 import { omit } from '../../../lib/omit.ts'
 import { clientMachine, Coordinator, toRequest, type Disk, type State, type Task } from './coordinator.ts'
 import { invariants, metrics } from './invariants.ts'
-import { spec, type On, type PutReason } from './spec.ts'
+import { DEFAULT_KEY, spec, type On, type PutReason } from './spec.ts'
 import {
   formatValue,
   formatVersion,
@@ -268,10 +268,31 @@ export const protocol = defineProtocol(spec, machine, {
   },
   client: createNodeKind(clientMachine),
   operations: [
-    { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
-    { op: 'add', label: 'Add to a list', by: 'client', takes: ['key', 'value'], semantics: 'add' },
-    { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
-    { op: 'cas', label: 'Compare-and-set', by: 'client', takes: ['key', 'value'], semantics: 'cas' },
+    {
+      op: 'write',
+      label: 'Write',
+      by: 'client',
+      takes: ['key', 'value'],
+      defaults: { key: DEFAULT_KEY, value: null },
+      semantics: 'write',
+    },
+    {
+      op: 'add',
+      label: 'Add to a list',
+      by: 'client',
+      takes: ['key', 'value'],
+      defaults: { key: DEFAULT_KEY, value: null },
+      semantics: 'add',
+    },
+    { op: 'read', label: 'Read', by: 'client', takes: ['key'], defaults: { key: DEFAULT_KEY }, semantics: 'read' },
+    {
+      op: 'cas',
+      label: 'Compare-and-set',
+      by: 'client',
+      takes: ['key', 'value'],
+      defaults: { key: DEFAULT_KEY, value: null },
+      semantics: 'cas',
+    },
   ],
   clientsPickServer: ({ coordination }) => coordination === 'client',
   disclaimers(config, { servers: { length: n }, getRequesters }) {

@@ -415,7 +415,14 @@ export const protocol = defineProtocol(
     title: 'Record append (GFS)',
     leaderTitle: null,
     operations: [
-      { op: 'append', label: 'Append a record', by: 'client', takes: ['value'], template: 'append {value}' },
+      {
+        op: 'append',
+        label: 'Append a record',
+        by: 'client',
+        takes: ['value'],
+        defaults: { value: null },
+        template: 'append {value}',
+      },
       { op: 'read', label: 'Read the file', by: 'client', takes: [], changes: false, template: 'read the file' },
     ],
     client: reader,

@@ -5,7 +5,7 @@ import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../..
 import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica.ts'
 import type { Request, Result } from './caller.ts'
-import { getQueuedRequests, getUnmigratedCustomers, machine, type State } from './server.ts'
+import { DEFAULT_AMOUNT, getQueuedRequests, getUnmigratedCustomers, machine, type State } from './server.ts'
 import { diskSchema, formatRequest, spec, type Payment } from './spec.ts'
 
 type Node = NodeState<State>
@@ -197,6 +197,7 @@ export const protocol = defineProtocol(spec, machine, {
       label: 'Make a payment',
       by: 'client',
       takes: ['key', 'value'],
+      defaults: { key: '', value: DEFAULT_AMOUNT },
       semantics: 'append',
       template: 'pay {value} from {key}',
     },

@@ -9,7 +9,7 @@ export type State = StateOf<Server>
 type RequestEvent = On<'request' | 'call' | 'op'>
 
 const SPEED_WHILE_MIGRATING = 0.8
-const DEFAULT_AMOUNT = 10
+export const DEFAULT_AMOUNT = 10
 
 const ORIGINS = { request: 'client', call: 'service', op: 'crowd' } as const
 

@@ -2,6 +2,7 @@ import type { NodeId, NodeRoleDisplay, NodeState, ReplicaEntry } from '../../../
 import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
 import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
+import { defineWriteAndRead } from '../../../core/protocol-kit/operations.ts'
 import { countWithNoun } from '../../../lib/format-text.ts'
 import { invariants, metrics } from './invariants.ts'
 import { controllerMachine, shardMachine, type Disk, type State } from './nodes.ts'
@@ -100,8 +101,7 @@ export const protocol = defineProtocol(
     idLabels: { states: { changing: 'resharding', settled: 'stable', moving: 'migrating' } },
     leaderTitle: null,
     operations: [
-      { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
-      { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
+      ...defineWriteAndRead(''),
       {
         op: 'join',
         label: 'Add a shard',

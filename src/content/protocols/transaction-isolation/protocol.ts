@@ -8,7 +8,7 @@ import { session, type ClientState } from './client.ts'
 import { database, getLatestCommittedVersion, isActive } from './database.ts'
 import type { FinishedTxn, State, Transaction } from './database.ts'
 import { invariants, metrics } from './invariants.ts'
-import { formatResult, formatRowValue, spec } from './spec.ts'
+import { DEFAULT_KEY, formatResult, formatRowValue, spec } from './spec.ts'
 
 function view({ context }: NodeState<State>): NodeRoleDisplay {
   const open = context.txns.filter(isActive)
@@ -85,6 +85,7 @@ export const protocol = defineProtocol(spec, database, {
       label: 'Read a row',
       by: 'client',
       takes: ['key'],
+      defaults: { key: DEFAULT_KEY },
       semantics: 'txn',
       changes: false,
       template: 'read {key}',
@@ -94,6 +95,7 @@ export const protocol = defineProtocol(spec, database, {
       label: 'Write a row',
       by: 'client',
       takes: ['key', 'value'],
+      defaults: { key: DEFAULT_KEY, value: null },
       semantics: 'txn',
       template: '{key} = {value}',
     },

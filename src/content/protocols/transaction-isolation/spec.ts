@@ -178,7 +178,7 @@ export interface Progress {
   readonly counts: Readonly<Record<number, number>>
 }
 
-const DEFAULT_KEY = 'x'
+export const DEFAULT_KEY = 'x'
 
 /** Returns the steps of an operation. A single read or write is a transaction with one step. */
 function getSteps({ op, key = DEFAULT_KEY, value = null, txn }: Op): readonly Step[] {

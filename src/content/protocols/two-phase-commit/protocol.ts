@@ -156,6 +156,7 @@ export const protocol = defineProtocol(
         label: 'Transfer',
         by: 'client',
         takes: ['key', 'value'],
+        defaults: { value: 1 },
         template: 'transfer {value}',
         serverArgument: { in: 'pair', label: 'From → to', except: 'first' },
       },

@@ -81,7 +81,7 @@ function checkKey(
   if (kinds.size > 1) {
     return {
       holds: null,
-      why: `The key ${key} is used as ${[...kinds].join(' and ')} in the same run. No model supports that combination.`,
+      why: `The ${key ? `key ${key}` : 'empty key'} is used as ${[...kinds].join(' and ')} in the same run. No model supports that combination.`,
     }
   }
   const initial: HistoryInitialValue = isOnDisk ? 'any' : { value: model === 'list' || model === 'set' ? [] : null }

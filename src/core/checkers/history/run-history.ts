@@ -82,11 +82,11 @@ function toCall(record: OperationRecord, kind: OpSemantics, process: string, of?
 function getMicroOps({ op, value }: OperationRecord): Value {
   if (Array.isArray(value)) return value
   if (Array.isArray(op.value)) return op.value
-  const steps = op.txn ?? [{ do: 'write', ...op } as const]
+  const steps = op.txn ?? (op.op === 'write' ? [{ do: 'write', ...op } as const] : [])
   return steps
     .filter((step) => step.do === 'write')
-    .flatMap(({ key, value: to }) => {
-      if (key !== undefined) return to === undefined ? [] : [['write', key, to]]
+    .flatMap(({ key, value: to = null }) => {
+      if (key !== undefined) return [['write', key, to]]
       return Array.isArray(to) ? [['write', null, to[1]]] : []
     })
 }

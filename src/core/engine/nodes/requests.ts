@@ -1,4 +1,4 @@
-import { msToMicros, type Op } from '../protocol.ts'
+import { msToMicros, type Op, type Protocol } from '../protocol.ts'
 import { ScheduledEvent, type SimulationState, type WorkloadCursor, type NodeRuntime } from '../run/simulation-state.ts'
 import { hashEventTypeName, createMachineEvent } from '../statechart/events.ts'
 import { dispatchEvent } from './dispatch.ts'
@@ -12,6 +12,16 @@ import type { WorkloadOpSpec } from '../scenario/schema.ts'
 /** Added to a client's Jepsen process id after each `unknown` outcome. Large enough to keep ids unique. */
 const PROCESS_ID_STRIDE = MAX_NODES_PER_RUN
 
+/** Fills in the arguments that a request omits. A value of null is not an omission. */
+export function withOpDefaults<T extends Pick<WorkloadOpSpec, 'op' | 'key' | 'value'>>(
+  request: T,
+  { operations }: Protocol,
+): T {
+  const defaults = operations.find(({ op }) => op === request.op)?.defaults
+  const { key = defaults?.key, value = defaults?.value } = request
+  return key === request.key && value === request.value ? request : { ...request, key, value }
+}
+
 /** Creates an operation with a unique id. For example, `c1@1000` is client c1's operation at 1,000 ms. */
 export function createOpWithUniqueId(
   sim: SimulationState,
@@ -23,11 +33,12 @@ export function createOpWithUniqueId(
     node.requestSeq = 0
   }
   const k = node.requestSeq++
-  const { op, key, value, to, txn } = spec
+  const { op, key, value, to, txn } = withOpDefaults(spec, sim.plan.protocol)
   return {
     id: `${node.planned.id}@${sim.at / 1000}${k > 0 ? `.${k}` : ''}`,
     op,
     ...(key !== undefined && { key }),
+    ...(key !== spec.key && { hasDefaultKey: true }),
     ...(value !== undefined && { value }),
     ...(to !== undefined && { to }),
     ...(txn !== undefined && { txn: txn as NonNullable<Op['txn']> }),

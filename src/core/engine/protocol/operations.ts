@@ -7,6 +7,8 @@ export interface ProtocolOperationSpec extends SettingDependent {
   readonly label: string
   readonly by: 'client' | 'operator'
   readonly takes: readonly ('key' | 'value')[]
+  /** The arguments of a request that omits them. The engine fills them in, for the protocol and the checkers alike. */
+  readonly defaults?: { readonly key?: string; readonly value?: number | null }
   /** How checkers interpret the operation. If omitted, it is excluded from the client history. */
   readonly semantics?: OpSemantics
   /** Set if the steps of a `txn` append to lists. By default they write registers. */

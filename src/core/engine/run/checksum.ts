@@ -18,7 +18,15 @@ const BASE32 = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 export function computeChecksum(sim: SimulationState): string {
   let sum = murmurMix(sim.checksumA, sim.checksumB)
   for (const { client, op, outcome, returnedAt, value, late } of sim.operations) {
-    const response = [outcome, returnedAt, op.key, value, late?.at, late?.outcome, late?.value]
+    const response = [
+      outcome,
+      returnedAt,
+      op.hasDefaultKey ? null : op.key,
+      value,
+      late?.at,
+      late?.outcome,
+      late?.value,
+    ]
     const line = `${client.toLowerCase()} ${JSON.stringify(response)}`
     for (let i = 0; i < line.length; i++) sum = murmurMix(sum, line.charCodeAt(i))
   }

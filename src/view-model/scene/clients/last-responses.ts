@@ -58,9 +58,7 @@ function formatDefaultResponse(record: OperationRecord, plan: RunPlan): string {
   const { op, key } = record.op
   const isRead = plan.protocol.operations.some((operation) => operation.op === op && operation.semantics === 'read')
   if (record.value === undefined && !isRead) return `${formatRequest(record.op, plan)} → OK`
-  return isRead && key !== undefined
-    ? `${key} = ${formatResponseValue(record.value)}`
-    : formatOperationRecord(record, plan)
+  return isRead && key ? `${key} = ${formatResponseValue(record.value)}` : formatOperationRecord(record, plan)
 }
 
 /** Returns the servers that a client's request was first sent to. */

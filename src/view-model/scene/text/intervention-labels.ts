@@ -1,3 +1,4 @@
+import { withOpDefaults } from '../../../core/engine/nodes/requests.ts'
 import { getByzantineStrategies } from '../../../core/engine/byzantine/strategies.ts'
 import type { ProtocolKnob } from '../../../core/engine/protocol/settings.ts'
 import { isOnOffNodeFault, type Intervention, type InterventionOf } from '../../../core/engine/faults/interventions.ts'
@@ -105,7 +106,7 @@ export function describeIntervention(intervention: Intervention, plan: RunPlan):
         : `Hold ${message} for ${formatMs(intervention.forMs)}`
     }
     case 'op': {
-      const request = formatRequest(intervention, plan)
+      const request = formatRequest(withOpDefaults(intervention, plan.protocol), plan)
       return intervention.client === undefined
         ? `${node}: ${request}`
         : `${name(intervention.client)} requests: ${request}`

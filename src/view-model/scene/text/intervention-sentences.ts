@@ -1,3 +1,4 @@
+import { withOpDefaults } from '../../../core/engine/nodes/requests.ts'
 import {
   isOnOffNodeFault,
   type Intervention,
@@ -96,7 +97,12 @@ export function narrateIntervention(
         : `${message} ${messageFaultPredicates[intervention.do]}.`
     }
     case 'op':
-      return narrateRequest(node, formatRequest(intervention, plan), intervention.client === undefined, plan)
+      return narrateRequest(
+        node,
+        formatRequest(withOpDefaults(intervention, plan.protocol), plan),
+        intervention.client === undefined,
+        plan,
+      )
     case 'set': {
       const { knobs, rules } = plan.protocol
       const knob = knobs[intervention.knob ?? '']

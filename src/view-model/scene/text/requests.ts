@@ -63,7 +63,7 @@ export function formatRequest({ op, key, value, to }: Request, plan: RunPlan): s
   const template = operation?.template
   // The protocol chooses omitted arguments, so skip a template that mentions one.
   const canFillTemplate =
-    (key !== undefined || !template?.includes('{key}')) && (value !== undefined || !template?.includes('{value}'))
+    (keyName !== '' || !template?.includes('{key}')) && (value !== undefined || !template?.includes('{value}'))
   if (template !== undefined && canFillTemplate) {
     const argument = operation?.serverArgument?.in === 'value' ? parseNodeIds(value) : value
     const values = Array.isArray(argument)

@@ -27,7 +27,7 @@ export function narrateResponse(event: TraceEventOf<'return'>, plan: RunPlan, tr
     case 'ok': {
       const value = formatResponseValue(event.value)
       if (semantics === 'txn') return `${client}’s transaction commits: ${formatTransactionSteps(event.value)}.`
-      if (semantics === 'read') return `${client} reads ${call?.op.key ?? ''} = ${value}.`
+      if (semantics === 'read') return `${client} reads ${call?.op.key ? `${call.op.key} = ` : ''}${value}.`
       if (isNoEffectResponse(event, semantics)) return `${client}’s request ${request} is rejected${noEffect}.`
       if (semantics === undefined && event.value !== undefined)
         return `The response to ${client}’s ${request} is ${replaceNodeIdsWithNames(value, (id) => getNodeName(plan, id))}.`

@@ -245,8 +245,8 @@ function describeResponseClaim(claim: ClaimOf<'response'>, { plan, preceding = [
   if (answer.outcome === 'ok' && opKind === 'read') {
     const [who, key] = [getNodeNameInSentence(plan, client), op.key ?? '']
     return isEmptyReadResult(answer.value)
-      ? `${who} finds no value for ${key}`
-      : `${who} reads ${key} = ${formatResponseValue(answer.value)}`
+      ? `${who} finds no value${key && ` for ${key}`}`
+      : `${who} reads ${key && `${key} = `}${formatResponseValue(answer.value)}`
   }
   const request = wasJustMentioned(claim, preceding) ? 'it' : describeClientRequest(client, op, plan)
   switch (answer.outcome) {

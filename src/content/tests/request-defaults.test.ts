@@ -1,0 +1,113 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import type { Protocol } from '../../core/engine/protocol.ts'
+import type { ProtocolOperationSpec } from '../../core/engine/protocol/operations.ts'
+import type { Scenario, WorkloadOpSpec } from '../../core/engine/scenario/schema.ts'
+import { Run } from '../../runtime/run.ts'
+import { simulateTestRunToEnd } from '../../runtime/testing/finished-run.ts'
+import { getHistoryForExport, runScenarioHeadless, verdictsAt } from '../../runtime/verdicts.ts'
+import { propertyRuns } from '../../testing/property-runs.ts'
+import { narrateEvent } from '../../view-model/scene/text/event-sentences.ts'
+import { loadProtocolById, loadProtocolFor, protocolIds } from '../protocol-registry.ts'
+import { clusterTestScenario, findViolatedChecks } from '../protocols/testing/scenario-builders.ts'
+
+const protocols = await Promise.all(protocolIds.map(loadProtocolById))
+
+type Request = Pick<WorkloadOpSpec, 'op' | 'key' | 'value'>
+
+/** Sends the requests one after another, alternately from the workload and from the script. */
+function toScenario(protocol: Protocol, requests: readonly Request[], more: Partial<Scenario> = {}): Scenario {
+  const timed = requests.map((request, i) => ({ ...request, client: 'c1', atMs: 600 + 200 * i }))
+  return clusterTestScenario(protocol, {
+    clients: 1,
+    endMs: 3000,
+    workload: timed.filter((_, i) => i % 2 === 0),
+    script: timed.filter((_, i) => i % 2 === 1).map((request) => ({ ...request, do: 'op' })),
+    ...more,
+  })
+}
+
+function observe(protocol: Protocol, requests: readonly Request[]) {
+  const run = simulateTestRunToEnd(Run.create(toScenario(protocol, requests), protocol))
+  const { trace, frontier } = run.timeline
+  return {
+    verdicts: verdictsAt(run, frontier).map(({ check, holds, why }) => ({ check, holds, why })),
+    captions: trace
+      .filter(({ kind }) => ['call', 'return', 'script', 'note'].includes(kind))
+      .map((event) => narrateEvent(event, { plan: run.plan, trace })),
+    history: getHistoryForExport(run, []),
+  }
+}
+
+const getClientOps = ({ operations }: Protocol) =>
+  operations.filter(({ by, takes }) => by === 'client' && takes.length > 0)
+
+/** Generates a request that omits some arguments. The others are the default key and a new value. */
+const anyRequest = (operations: readonly ProtocolOperationSpec[]) =>
+  fc
+    .tuple(fc.constantFrom(...operations), fc.boolean(), fc.option(fc.integer({ min: 1, max: 9 }), { freq: 2 }))
+    .map(([{ op, takes, defaults, semantics }, hasKey, value]): Request => ({
+      op,
+      ...(hasKey && defaults?.key !== undefined && { key: defaults.key }),
+      ...(value !== null && takes.includes('value') && { value: semantics === 'cas' ? [null, value] : value }),
+    }))
+
+describe.each(protocols.filter((protocol) => getClientOps(protocol).length > 0))('$id', (protocol) => {
+  const operations = getClientOps(protocol)
+  const withDefaults = (request: Request) => ({
+    ...operations.find(({ op }) => op === request.op)?.defaults,
+    ...request,
+  })
+
+  test('an operation that the checkers interpret has a default for each argument', () => {
+    const incomplete = operations.filter(
+      ({ semantics, takes, defaults = {} }) => semantics && takes.some((field) => !(field in defaults)),
+    )
+    expect(incomplete).toEqual([])
+  })
+
+  test('omitting an argument is the same as giving its default, and violates no guarantee', () => {
+    fc.assert(
+      fc.property(fc.array(anyRequest(operations), { minLength: 2, maxLength: 5 }), (requests) => {
+        const omitted = observe(protocol, requests)
+        expect(omitted).toEqual(observe(protocol, requests.map(withDefaults)))
+        expect(omitted.verdicts.filter(({ holds }) => holds === false)).toEqual([])
+        const texts = [...omitted.captions, ...omitted.verdicts.map(({ why }) => why)]
+        expect(texts.filter((text) => /undefined|NaN| {2}| [.,]/.test(text))).toEqual([])
+      }),
+      { numRuns: propertyRuns(12) },
+    )
+  })
+})
+
+const twoWrites = [1, 2].map((value) => ({ op: 'write', value }))
+
+test.each(protocols.filter(({ operations }) => operations.some(({ semantics }) => semantics === 'write')))(
+  '$id: a read without a key returns the last write without a key',
+  (protocol) => {
+    const { verdicts, history } = observe(protocol, [...twoWrites, { op: 'read' }])
+    expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
+    expect(history.calls.at(-1)?.output).toBe(2)
+  },
+)
+
+test('a program gets the key x if a write or read names none', async () => {
+  const program = {
+    v: 1,
+    text: `
+    disk.data = {}
+    track('data')
+    serve('write', (request) => { disk.data[request.key] = request; reply(request) })
+    serve('read', (request) => reply(request, disk.data[request.key]?.value))`,
+  } as const
+  const protocol = await loadProtocolFor({ protocol: 'program', program })
+  const scenario = toScenario(protocol, [...twoWrites, { op: 'read', key: 'x' }], { nodes: 1, program })
+  expect(findViolatedChecks(scenario, protocol)).toEqual([])
+  expect(runScenarioHeadless(scenario, protocol).world.operations.at(-1)?.value).toBe(2)
+})
+
+test('reading a row that was inserted and deleted is not a stale read', async () => {
+  const protocol = await loadProtocolById('transactions')
+  const scenario = toScenario(protocol, [{ op: 'write', value: 1 }, { op: 'write', value: null }, { op: 'read' }])
+  expect(findViolatedChecks(scenario, protocol)).toEqual([])
+})
