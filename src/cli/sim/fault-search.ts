@@ -11,12 +11,12 @@ import { UsageError, type ExitStatus } from '../shared/command.ts'
 import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
 import type { LoadedScenario } from '../shared/input.ts'
 import { getApplicableRules } from '../../core/engine/protocol/applicable-settings.ts'
-import { resolveInitialConfig } from '../../core/engine/plan.ts'
+import { createRunPlan } from '../../core/engine/plan.ts'
 
 export function disableSafetyRules(input: LoadedScenario, ruleIds: readonly string[]): LoadedScenario {
   if (ruleIds.length === 0) return input
   const { shared: _, protocol, ...rest } = input
-  const known = getApplicableRules(protocol, resolveInitialConfig(input.scenario, protocol)).map(({ id }) => id)
+  const known = getApplicableRules(createRunPlan(input.scenario, protocol)).map(({ id }) => id)
   if (known.length === 0) throw new UsageError(`--without: ${protocol.id} has no safety rule that can be turned off`)
   const off = ruleIds.map((rule) => disabledRuleUnderTest(parseEnumOption('without', rule, known)).current)
   return { ...rest, protocol, scenario: off.reduce(scenarioWithSetting, input.scenario), isEdited: true }

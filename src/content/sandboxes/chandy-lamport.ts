@@ -27,7 +27,8 @@ export const sandbox: AlgorithmSandbox = {
     nodes: size,
     clients: 2,
     knobs: { clientTimeoutMs: 1000 },
-    network: { delayMs: [100, 140], clientDelayMs: [60, 80], fifo: true },
+    // The links may reorder messages, because the banks' own rule provides the FIFO channels.
+    network: { delayMs: [100, 140], clientDelayMs: [60, 80] },
     pace: 130,
     // Payments continue in both directions, so that a snapshot often finds one in flight, as the first one does.
     workload: [

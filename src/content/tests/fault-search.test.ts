@@ -50,9 +50,7 @@ const sandboxPlans = await Promise.all(
 const hasSeveralSetups = ({ id, typicalCluster }: Protocol) => typicalCluster !== undefined || id === 'register'
 const sandboxRules = sandboxPlans
   .filter(({ protocol }) => hasSeveralSetups(protocol))
-  .flatMap((plan) =>
-    getApplicableRules(plan.protocol, plan.config).map(({ id }) => [plan.scenario.sandbox, id, plan] as const),
-  )
+  .flatMap((plan) => getApplicableRules(plan).map(({ id }) => [plan.scenario.sandbox, id, plan] as const))
 
 const getRows = (text: string) => text.split('\n').filter((line) => line.includes('[open]'))
 const isRowOf = (id: string, rule: string) => (row: string) => new RegExp(`^\\| ${id} +\\| ${rule} +\\|`).test(row)

@@ -67,7 +67,7 @@ export const spec = defineSpec({
       title: 'A lieutenant takes a majority at every level of its tree',
       why: 'For m ≥ 2, most paths can contain a traitor. In one vote over all received values, the traitors then outvote a loyal commander.',
       source: 'Lamport, Shostak & Pease 1982, The Byzantine Generals Problem, §3',
-      only: { algorithm: ['oral'] },
+      only: { algorithm: ['oral'], m: [2, 3] },
     },
     'unforgeable-signatures': {
       title: 'A loyal general’s signature cannot be forged',

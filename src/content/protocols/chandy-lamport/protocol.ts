@@ -482,7 +482,7 @@ function visuals({ context: { disk } }: NodeState<State>): readonly ProtocolVisu
  */
 export const protocol = defineProtocol(spec, machine, {
   id: 'money',
-  version: 1,
+  version: 2,
   title: 'Distributed snapshots (Chandy-Lamport)',
   operations: [
     {

@@ -117,6 +117,7 @@ export const spec = defineSpec({
       title: 'Replicas forward updates and resend them until they are acknowledged',
       why: 'If one message is lost, a replica may never receive the update, and no replica detects the gap.',
       source: 'Demers et al. 1987, Epidemic Algorithms for Replicated Database Maintenance',
+      only: { gossip: ['delta'] },
     },
     tombstones: {
       title: 'A removal leaves a tombstone',

@@ -91,21 +91,25 @@ export const spec = defineSpec({
       title: 'A drone rejects orders from an older term',
       why: 'If an old controller returns, the drones alternate between its orders and those of the new controller.',
       source: `${raftPaper}, §5.1`,
+      only: { withoutOrders: ['elect'] },
     },
     'one-vote-per-term': {
       title: 'A node votes at most once per term',
       why: 'Two drones can both win a majority, so there can be two controllers in the same term.',
       source: `${raftPaper}, §5.2`,
+      only: { withoutOrders: ['elect'] },
     },
     'vote-is-durable': {
       title: 'A node writes its vote to disk before sending it',
       why: 'A drone that restarts can forget its vote and vote again, so one term can have two controllers.',
       source: `${raftPaper}, §5.1`,
+      only: { withoutOrders: ['elect'] },
     },
     'majority-of-all': {
       title: 'A candidate needs votes from a majority of all nodes',
       why: 'If a majority of the responding nodes is enough, each side of a partition can elect its own controller.',
       source: `${raftPaper}, §5.2`,
+      only: { withoutOrders: ['elect'] },
     },
   },
   sentences: {

@@ -66,6 +66,7 @@ export const spec = defineSpec({
       title: 'Spares are monitored and rebuilt when they fail',
       why: 'A spare can fail unnoticed and be unavailable when it is needed.',
       source: 'Gray 1985, Why Do Computers Stop and What Can Be Done About It?',
+      only: { machines: [2, 3] },
     },
   },
   sentences: {

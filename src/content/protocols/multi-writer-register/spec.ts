@@ -158,16 +158,19 @@ export const spec = defineSpec({
       title: 'Each node issues strictly increasing timestamps',
       why: 'If a clock is set back or a client forgets its counter, a write can get a lower timestamp than the previous write.',
       source: 'Kulkarni et al. 2014, Logical Physical Clocks, §3.2',
+      only: { order: ['server clock', 'client clock', 'client counter'] },
     },
     'learn-from-messages': {
       title: 'A server advances its logical clock past every timestamp it receives',
       why: 'A server can give a new write a lower timestamp than its stored version, so the write is lost immediately.',
       source: 'Lamport 1978, Time, Clocks, and the Ordering of Events, IR2',
+      only: { order: ['lamport', 'hybrid'] },
     },
     dots: {
       title: 'A version records its own ID (dot) separately from its causal history',
       why: 'If two clients write concurrently through the same server, the second write appears to depend causally on the first.',
       source: 'Preguiça et al. 2010, Dotted Version Vectors, §3',
+      only: { order: ['version vector'] },
     },
   },
   sentences: {

@@ -171,7 +171,7 @@ export const spec = defineSpec({
       title: 'Any two default voting sets have a common member',
       why: 'The default sets become smaller. Two nodes with disjoint sets can collect all their votes at the same time.',
       source: MAEKAWA,
-      only: { algorithm: ['maekawa'] },
+      only: { algorithm: ['maekawa'], votingSets: [''] },
     },
   },
   sentences: {

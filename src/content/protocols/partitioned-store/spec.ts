@@ -198,6 +198,7 @@ export const spec = defineSpec({
       title: 'The leader compares the replicas’ writes before it responds to the client',
       why: 'Replicas that have diverged keep serving clients and return different results.',
       source: `${paper}; Kingsbury 2016, Jepsen: VoltDB 6.3`,
+      only: { kSafety: [1, 2, 3, 4, 5] },
     },
   },
   sentences: {

@@ -141,11 +141,13 @@ export const spec = defineSpec({
       title: 'A replica needs a majority of the votes to become primary',
       why: 'A replica that cannot reach the primary promotes itself, although the primary may still be running.',
       source: 'Ongaro & Ousterhout 2014, §5.2',
+      only: { failover: ['automatic'] },
     },
     'up-to-date-log-wins': {
       title: 'Vote only for a candidate whose log is at least as up to date as your own',
       why: 'A replica that is missing acknowledged writes can win the election and make the other servers discard them.',
       source: 'Ongaro & Ousterhout 2014, §5.4.1',
+      only: { failover: ['automatic'] },
     },
   },
   sentences: {

@@ -149,6 +149,7 @@ export const spec = defineSpec({
       title: 'A server ignores duplicate requests',
       why: 'A duplicate request rewrites an old value as a new version.',
       source: 'Lee et al. 2015, Implementing Linearizability at Large Scale and Low Latency',
+      only: { coordination: ['server'] },
     },
   },
   sentences: {

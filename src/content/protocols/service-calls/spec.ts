@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { isRecord } from '../../../core/engine/scenario/errors.ts'
 import { untrustedInputLimits } from '../../../core/engine/scenario/input-limits.ts'
 import { emptyChunkedList, type ChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
 import type { MessageLabel, NodeBootInfo, NodeId, Value } from '../../../core/engine/protocol.ts'
@@ -131,6 +132,7 @@ export const spec = defineSpec({
       title: 'All payment servers use one shared ledger',
       why: 'Each server knows only its own payments. If a server charges a customer but does not respond, the next server charges the customer again.',
       source: 'Helland 2012, Idempotence Is Not a Medical Condition',
+      isUsedBy: (disk: unknown) => isRecord(disk) && 'ledger' in disk,
     },
   },
   sentences: {

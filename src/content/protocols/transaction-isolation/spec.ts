@@ -117,12 +117,14 @@ export const spec = defineSpec({
       title: 'First updater wins: a transaction must not overwrite a row that changed after its snapshot',
       why: 'Two transactions increment the same value based on their own snapshots, and one update is lost.',
       source: 'Berenson et al. 1995, A Critique of ANSI SQL Isolation Levels, §4.2 (first committer wins)',
+      only: { level: ['snapshot', 'serializable'] },
     },
     'pivots-abort': {
       title: 'SSI: one transaction in each dangerous structure is rolled back',
       why: 'Transactions can form a cycle in which each one misses the next one’s write. No serial order could produce this result.',
       source:
         'Cahill, Röhm & Fekete 2008, Serializable Isolation for Snapshot Databases, §3; Ports & Grittner 2012, §3.3',
+      only: { level: ['serializable'] },
     },
     'commit-is-durable': {
       title: 'A commit is written to disk before it is acknowledged',

@@ -2,7 +2,6 @@ import { getInitialServerIds } from '../../engine/plan.ts'
 import { msToMicros, type Config, type Micros } from '../../engine/protocol.ts'
 import { appliesWithSettings, type RunSetup } from '../../engine/protocol/settings.ts'
 import type { Checker, CheckerInput } from '../checker.ts'
-import type { Verdict } from '../verdict.ts'
 
 /** Marks the properties that a run's settings do not guarantee. They are checked only for comparison. */
 
@@ -58,17 +57,13 @@ export function findDisclaimer(check: string, input: CheckerInput, until = input
     .find((reason) => typeof reason === 'string')
 }
 
-const DISCLAIMER = ' The algorithm does not guarantee this property '
-
-export const withoutDisclaimer = (verdict: Verdict): Verdict => ({ ...verdict, why: verdict.why.split(DISCLAIMER)[0] ?? '' })
-
 export const withDisclaimer = (checker: Checker): Checker => ({
   ...checker,
   check(input) {
     const finding = checker.check(input)
     const reason = findDisclaimer(checker.id, input, finding.holds === false ? finding.at : undefined)
     if (reason === undefined) return finding
-    const why = `${finding.why}${DISCLAIMER}${reason}.`
+    const why = `${finding.why} The algorithm does not guarantee this property ${reason}.`
     return { ...finding, isNotGuaranteed: true, why }
   },
 })

@@ -1,4 +1,4 @@
-import type { Config, Protocol } from '../protocol.ts'
+import type { Protocol } from '../protocol.ts'
 import { appliesWithSettings, type ProtocolKnob, type SafetyRule } from './settings.ts'
 import type { RunPlan } from '../plan.ts'
 
@@ -12,8 +12,14 @@ export const getApplicableKnobs = (plan: RunPlan, config = plan.config): readonl
     ([name, knob]) => appliesWithSettings(knob, config) && (!DEFAULT_CLIENT_KNOBS.has(name) || planHasClients(plan)),
   )
 
-export const getApplicableRules = ({ rules }: Protocol, config: Config): readonly SafetyRule[] =>
-  rules.filter((rule) => appliesWithSettings(rule, config))
+/** Returns the safety rules whose switch can affect the run. */
+export const getApplicableRules = (
+  { protocol, nodes, config: initial }: RunPlan,
+  config = initial,
+): readonly SafetyRule[] =>
+  protocol.rules.filter(
+    (rule) => appliesWithSettings(rule, config) && nodes.some(({ disk }) => rule.isUsedBy?.(disk) ?? true),
+  )
 
 /** Returns the names of the knobs that can select one of the protocol's algorithms. */
 export const getAlgorithmKnobNames = ({ knobs }: Protocol): readonly string[] =>

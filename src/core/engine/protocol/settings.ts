@@ -4,7 +4,7 @@ export type DisplayNamesById = Readonly<Record<string, string>>
 /** A part of a protocol, such as a rule or an operation, that exists only with some settings. */
 export interface SettingDependent {
   /** The values that each of these knobs must have: `{ algorithm: ['lamport', 'isis'] }`. Default: any. */
-  readonly only?: Readonly<Record<string, readonly (string | boolean)[]>>
+  readonly only?: Readonly<Record<string, readonly (string | number | boolean)[]>>
 }
 
 export const appliesWithSettings = ({ only }: SettingDependent, config: Readonly<Record<string, unknown>>): boolean =>
@@ -41,6 +41,8 @@ export interface SafetyRule extends SettingDependent {
   /** One sentence on what goes wrong without the rule. */
   readonly why: string
   readonly source: string
+  /** Returns true if the rule concerns a node with this initial disk. The rule is shown only if there is such a node. */
+  isUsedBy?(this: void, disk: unknown): boolean
 }
 
 /** Why a knob's value does not fit the cluster. The error reads `knobs.<knob>: found <found>; expected <expected>`. */

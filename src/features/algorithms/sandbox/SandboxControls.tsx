@@ -48,7 +48,7 @@ export function SandboxSubtitle() {
 export function DisabledRulesBadge() {
   const count = usePlayerSelector((player) => {
     const { config } = player.world()
-    return getApplicableRules(player.run().plan.protocol, config).filter(({ id }) => !config.rules[id]).length
+    return getApplicableRules(player.run().plan, config).filter(({ id }) => !config.rules[id]).length
   })
   if (count === 0) return null
   return (

@@ -23,7 +23,7 @@ test.each([
   const plan = createRunPlan(scenario, protocol)
   expect([
     ...getApplicableKnobs(plan).map(([name]) => name),
-    ...getApplicableRules(protocol, plan.config).map(({ id }) => id),
+    ...getApplicableRules(plan).map(({ id }) => id),
     ...getAddableOpTypes(scenario, protocol).map(({ op }) => op),
   ]).toEqual(expected)
 })

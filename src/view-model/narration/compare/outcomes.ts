@@ -16,7 +16,6 @@ import { shortenGuaranteeTitle } from '../counterfactual/text/phrases.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
 import { getMetricName, formatNumber } from '../metrics.ts'
-import { withoutDisclaimer } from '../../../core/checkers/applicability/disclaimers.ts'
 import { formatVerdictTitle } from '../verdict-summary.ts'
 
 export interface ComparedRunAtMoment {
@@ -58,10 +57,15 @@ export function summarizeComparedRuns(
   return undefined
 }
 
+/** Keeps only what happened. A summary has no room for the setting or the broken assumption, which Checks shows. */
+const withoutRemarks = (verdict: Verdict): Verdict => ({
+  ...verdict,
+  why: verdict.why.replace(/ (The algorithm does not guarantee|This run is outside) .*/, ''),
+})
+
 const checkRun = ({ run, moment }: ComparedRunAtMoment): CheckedRun => ({
   state: getVisibleState(run, moment),
-  // A summary has no room for the reason why a property is not guaranteed. The title has the mark.
-  verdicts: verdictsAt(run, moment).map(withoutDisclaimer),
+  verdicts: verdictsAt(run, moment).map(withoutRemarks),
 })
 
 const describeWith =

@@ -26,7 +26,6 @@ export function SettingsPanel({ part }: { part: 'settings' | 'rules' }) {
   const player = usePlayer()
   const { at } = usePlayerState()
   const { plan } = player.run()
-  const { protocol } = plan
   const config = usePlayerSelector(() => player.world().config)
   const servers = usePlayerSelector(() => player.world().nodes.filter(({ client }) => !client).length)
   const scenario = withFixedSettings(plan, config)
@@ -37,7 +36,7 @@ export function SettingsPanel({ part }: { part: 'settings' | 'rules' }) {
     return changed && <FaultSearchSection key={runKey} scenario={scenario} {...changed} />
   }
   const knobs = getApplicableKnobs(plan, config)
-  const rules = getApplicableRules(protocol, config)
+  const rules = getApplicableRules(plan, config)
   const hasLiveSettings = part === 'settings' ? knobs.some(([, { isFixed }]) => !isFixed) : rules.length > 0
   const hint =
     at === 0

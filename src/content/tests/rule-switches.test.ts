@@ -1,0 +1,99 @@
+import { expect, test } from 'vitest'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import { createRunPlan, type RunPlan } from '../../core/engine/plan.ts'
+import { msToMicros, type Protocol } from '../../core/engine/protocol.ts'
+import { getApplicableRules } from '../../core/engine/protocol/applicable-settings.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import { Simulation } from '../../core/engine/simulation.ts'
+import type { TraceEvent } from '../../core/engine/trace.ts'
+import { omit } from '../../lib/omit.ts'
+import { loadProtocolFor } from '../protocol-registry.ts'
+import { crashAndRestart } from '../protocols/testing/intervention-builders.ts'
+import { createRandomFaultScenario } from '../protocols/testing/random-faults.ts'
+import { loadAlgorithmSandbox, sandboxSlugs } from '../sandbox-registry.ts'
+import { loadScenario, scenarioIds } from '../scenario-registry.ts'
+
+/** With a sandbox's own settings and network, some actions and faults make the run depend on each rule that it shows. */
+
+const MAX_SEEDS = 30
+const MAX_RUN_MS = 1500
+
+/** Rules that need a longer sequence than these short runs find. `docs/safety-rules.md` has a counterexample for each. */
+const RARELY_REACHED: Readonly<Record<string, readonly string[]>> = {
+  raft: ['count-only-current-term', 'one-at-a-time'],
+  'multi-paxos': ['fill-gaps'],
+  'viewstamped-replication': ['latest-normal-view-wins', 'check-nonce'],
+  pbft: ['check-new-view'],
+  nakamoto: ['validate-blocks'],
+  'record-append': ['readers-check'],
+  'partitioned-store': ['compare-writes'],
+}
+
+/** Faults outside the algorithm's system model, which the random scripts leave out. */
+const EXTRA_FAULTS: Readonly<Record<string, readonly Intervention[]>> = {
+  'central-mutex': crashAndRestart(5, 'n1', 10),
+  'commit-wait': [
+    { atMs: 50, do: 'skew', node: 'n1', offsetMs: -5000 },
+    { atMs: 400, do: 'op', client: 'c1', op: 'write', key: 'y', value: 1, to: 'n1' },
+  ],
+}
+
+function getTraceText(scenario: Scenario, protocol: Protocol): string {
+  const plan = createRunPlan(scenario, protocol)
+  const trace: TraceEvent[] = []
+  new Simulation(plan, { trace }).runTo(plan.endsAt)
+  return JSON.stringify(trace)
+}
+
+/** Clicks each of the sandbox's request buttons twice. */
+async function clickRequests(slug: string, plan: RunPlan, untilMs: number): Promise<Intervention[]> {
+  const { requests } = await loadAlgorithmSandbox(slug)
+  const simulation = new Simulation(plan, {})
+  return [...requests, ...requests].flatMap((request, i, { length }) => {
+    const atMs = Math.ceil((untilMs * (i + 1)) / (length + 1))
+    simulation.runTo(msToMicros(atMs))
+    const faults = request.createFaults?.(i + 1, simulation.world()) ?? []
+    const operations = request.create(i + 1, simulation.world()).map((op) => Object.assign({ do: 'op' as const }, op))
+    return [...faults, ...operations].map((entry) => Object.assign({ atMs }, entry))
+  })
+}
+
+test.each(sandboxSlugs)('every rule that the sandbox %s shows has an effect', async (slug) => {
+  const sandbox = await loadScenario(slug)
+  const protocol = await loadProtocolFor(sandbox)
+  const plan = createRunPlan(sandbox, protocol)
+  const untilMs = Math.min(sandbox.endMs, MAX_RUN_MS)
+  const script = [...(await clickRequests(slug, plan, untilMs)), ...(EXTRA_FAULTS[slug] ?? [])]
+  const knobs = Object.fromEntries(Object.keys(protocol.knobs).map((name) => [name, plan.config[name]]))
+  const { nodes, clients = 1, network, workload = [] } = sandbox
+  let open = getApplicableRules(plan).flatMap(({ id }) => (RARELY_REACHED[protocol.id]?.includes(id) ? [] : id))
+  for (let seed = 1; seed <= MAX_SEEDS && open.length > 0; seed++) {
+    const kinds = seed % 2 === 0 && { kinds: ['crash', 'hold', 'duplicate', 'partition', 'timeout', 'skew'] as const }
+    const random = createRandomFaultScenario(protocol, seed, () => ({
+      knobs,
+      nodes,
+      clients,
+      untilMs,
+      script,
+      ...kinds,
+    }))
+    const scenario = {
+      ...omit(sandbox, 'sandbox'),
+      seed,
+      endMs: 1.5 * untilMs,
+      network: { ...network, manual: false },
+      script: random.script,
+      workload: seed % 3 === 0 ? (random.workload ?? []) : workload,
+    }
+    const withAllRules = getTraceText(scenario, protocol)
+    open = open.filter((rule) => getTraceText({ ...scenario, rulesOff: [rule] }, protocol) === withAllRules)
+  }
+  expect(open).toEqual([])
+})
+
+test('every scenario shows the rules that it switches off', async () => {
+  for (const scenario of await Promise.all(scenarioIds.map(loadScenario))) {
+    const shown = getApplicableRules(createRunPlan(scenario, await loadProtocolFor(scenario))).map(({ id }) => id)
+    expect.soft(shown, scenario.id).toEqual(expect.arrayContaining([...(scenario.rulesOff ?? [])]))
+  }
+})
