@@ -18,7 +18,7 @@ export const slowTests = [
   'src/content/scenarios/*.test.ts',
   'src/features/**/{guarantee-lists,lab-link,fix-summary,textbook-names,scenario-captions}.test.ts',
   'src/features/share/qr/encoder.test.ts',
-  'src/practice/*/{kinds,question-types}.test.ts',
+  'src/practice/*/{kinds,question-types,figure-limit}.test.ts',
   'src/runtime/validation/registry.test.ts',
   'src/ui/stage/**/{lesson-goals,target-actions,scenario-visuals}.test.ts',
   'src/view-model/essay/book.{figures,numbers}*.test.ts',

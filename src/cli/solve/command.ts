@@ -91,7 +91,10 @@ async function solveFile(args: readonly string[]): Promise<ExitStatus> {
   const { id, kind, parsed } = loaded
   if (values.svg || values.tikz) {
     const solution = values.answers ? kind.solve(parsed) : undefined
-    printEscapedText((values.svg ? figureToSvg : figureToTikz)(kind.draw(parsed, solution, { layout: 'print', view })))
+    const figure = kind.draw(parsed, solution, { layout: 'print', view })
+    if (figure.notice) printError(`${file}: ${figure.notice}`)
+    if (figure.shapes.length === 0) return 2
+    printEscapedText((values.svg ? figureToSvg : figureToTikz)(figure))
     return solution?.hasGivenUp ? 3 : 0
   }
   const solution = kind.solve(parsed)

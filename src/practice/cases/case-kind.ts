@@ -72,7 +72,10 @@ export interface WorksheetCaseKind<Case = unknown, Solution extends WorksheetSol
   solve(parsed: Case): Solution
   /** Returns every answer with its reason. A section about the selected target comes first. */
   explain(parsed: Case, solution: Solution, view: WorksheetViewState): readonly WorksheetAnswerSection[]
-  /** Without a solution, the figure contains no answer. A solution adds shapes and moves none. */
+  /**
+   * Without a solution, the figure contains no answer. A solution adds shapes and moves none. The page
+   * draws through `drawWithinLimit`, and `testing/largest-cases.ts` has each kind's worst cases.
+   */
   draw(parsed: Case, solution: Solution | undefined, display: WorksheetDisplayOptions): Figure
 }
 

@@ -89,7 +89,21 @@ export interface Figure {
   readonly height: number
   /** In painting order. Targets receive the keyboard focus in this order. */
   readonly shapes: readonly FigureShape[]
+  /** Says what was simplified or left out, because the case is large. */
+  readonly notice?: string
 }
+
+/** The largest `measureFigureSize` that the page renders. It takes about 100 ms on a laptop. */
+export const MAX_FIGURE_SIZE = 3000
+
+/** Counts the shapes. A target counts as another one, and so do 20 characters or points. */
+export const measureFigureSize = ({ shapes }: Figure): number =>
+  shapes.reduce((size, shape) => {
+    const length = shape.type === 'text' ? shape.text.length : shape.type === 'line' ? shape.points.length : 0
+    return size + 1 + Number(shape.type !== 'input' && shape.target !== undefined) + length / 20
+  }, 0)
+
+export const OMITTED_FIGURE: Figure = { width: 1, height: 1, shapes: [], notice: 'The figure is too large to draw.' }
 
 /** `print` and `wide` aim at `PAGE_WIDTH_PT`, and `narrow` at `PHONE_WIDTH_PT`. Only screens have editing handles. */
 export type FigureLayoutMode = 'print' | 'wide' | 'narrow'
@@ -110,18 +124,15 @@ export type FigureGesture =
   | { readonly type: 'nudge'; readonly target: string; readonly dx: -1 | 0 | 1; readonly dy: -1 | 0 | 1 }
   | { readonly type: 'delete'; readonly target: string }
 
+const ASCII_WIDTHS = Array.from({ length: 128 }, (_, code) => {
+  const char = String.fromCodePoint(code)
+  if (/[ ,.:;'()[\]|iljtfr]/.test(char)) return 0.38
+  return /[mwMW]/.test(char) ? 1 : /[a-z\d]/.test(char) ? 0.6 : /[A-Z]/.test(char) ? 0.76 : 1
+})
+
 /** Returns an upper bound on the width of a label, without measuring a font. */
-export const estimateTextWidthPt = (text: string, size = MIN_FONT_SIZE_PT): number =>
-  size *
-  Array.from(text).reduce(
-    (sum, char) =>
-      sum +
-      (/[ ,.:;'()[\]|iljtfr]/.test(char)
-        ? 0.38
-        : /[a-z\d]/.test(char) && !/[mw]/.test(char)
-          ? 0.6
-          : /[A-Z]/.test(char) && !/[MW]/.test(char)
-            ? 0.76
-            : 1),
-    0,
-  )
+export function estimateTextWidthPt(text: string, size = MIN_FONT_SIZE_PT): number {
+  let width = 0
+  for (const char of text) width += ASCII_WIDTHS[char.charCodeAt(0)] ?? 1
+  return size * width
+}

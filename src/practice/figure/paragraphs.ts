@@ -4,6 +4,7 @@ export type PracticeFigureNote = Pick<TextShape, 'text' | 'tone' | 'isBold'>
 
 const LINE_HEIGHT_PT = MIN_FONT_SIZE_PT + 4
 const INDENT_PT = 10
+const SPACE_PT = estimateTextWidthPt(' ')
 
 /** Sets paragraphs below each other, with hanging indents. `right` exceeds `maxRight` only for a very long word. */
 export function drawParagraphs(paragraphs: readonly PracticeFigureNote[], [left, top]: FigurePoint, maxRight: number) {
@@ -11,11 +12,15 @@ export function drawParagraphs(paragraphs: readonly PracticeFigureNote[], [left,
   let right = left
   for (const paragraph of paragraphs) {
     const lines: string[] = []
+    let width = Infinity
     for (const word of paragraph.text.split(' ')) {
-      const longer = `${lines.at(-1)} ${word}`
-      if (lines.length > 0 && left + INDENT_PT + estimateTextWidthPt(longer) <= maxRight)
-        lines[lines.length - 1] = longer
-      else lines.push(word)
+      const wordWidth = estimateTextWidthPt(word)
+      width += SPACE_PT + wordWidth
+      if (left + INDENT_PT + width <= maxRight) lines[lines.length - 1] += ` ${word}`
+      else {
+        lines.push(word)
+        width = wordWidth
+      }
     }
     lines.forEach((text, index) => {
       const x = index === 0 ? left : left + INDENT_PT

@@ -7,6 +7,7 @@ import {
 import type { IsolationResult } from '../../../core/checkers/isolation/result.ts'
 import { plural } from '../../../lib/format-text.ts'
 import { Button } from '../../../ui/components/Button.tsx'
+import { PagedList } from '../../../ui/components/PagedList.tsx'
 import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { Prose } from '../../../ui/components/Prose.tsx'
 import { layOutStatechart } from '../../../view-model/scene/statechart/layout.ts'
@@ -19,7 +20,7 @@ interface SelectionProps extends CallSelectionProps {
   readonly checked: DisplayedHistoryCheck
 }
 
-/** How many more anomalies of one type each click reveals. A history can have thousands. */
+/** How many more anomalies of one type, or transactions of one anomaly, each click reveals. A history can have thousands. */
 const PAGE_SIZE = 20
 
 export function AnomalyList({
@@ -76,21 +77,27 @@ function AnomalyDetail({ anomaly, ...selection }: SelectionProps & { anomaly: Is
         <Prose text={why} />
       </p>
       <div className="mt-3">
-        <HistoryCallRows ids={transactions} {...selection} />
+        <PagedList items={transactions} pageSize={PAGE_SIZE}>
+          {(ids) => <HistoryCallRows ids={ids} {...selection} />}
+        </PagedList>
       </div>
       {cycle && (
         <>
-          <CycleDiagram cycle={cycle} />
-          <ol className="text-14">
-            {cycle.map((edge) => (
-              <li key={`${edge.from} ${edge.to}`} className="py-1">
-                <span className="font-semibold whitespace-nowrap">
-                  {edge.from} —{formatTxnDependency(edge)}→ {edge.to}
-                </span>{' '}
-                <span className="text-muted">{edge.why}</span>
-              </li>
-            ))}
-          </ol>
+          {cycle.length <= MAX_CYCLE_NODES && <CycleDiagram cycle={cycle} />}
+          <PagedList items={cycle} pageSize={PAGE_SIZE}>
+            {(edges) => (
+              <ol className="text-14">
+                {edges.map((edge) => (
+                  <li key={`${edge.from} ${edge.to}`} className="py-1">
+                    <span className="font-semibold whitespace-nowrap">
+                      {edge.from} —{formatTxnDependency(edge)}→ {edge.to}
+                    </span>{' '}
+                    <span className="text-muted">{edge.why}</span>
+                  </li>
+                ))}
+              </ol>
+            )}
+          </PagedList>
         </>
       )}
     </section>
@@ -118,11 +125,9 @@ function CycleDiagram({ cycle }: { cycle: readonly TxnDependency[] }) {
     [cycle],
   )
   return (
-    cycle.length <= MAX_CYCLE_NODES && (
-      <StatechartDiagram
-        label="Dependency cycle between transactions. The list below describes each dependency."
-        layout={layout}
-      />
-    )
+    <StatechartDiagram
+      label="Dependency cycle between transactions. The list below describes each dependency."
+      layout={layout}
+    />
   )
 }

@@ -113,18 +113,24 @@ interface KeyPickerProps {
   readonly onChoose: (key: string) => void
 }
 
+/** With more keys than this, the list has only those around the chosen one. */
+const MAX_LISTED_KEYS = 1000
+
 function KeyPicker({ keys, chosen, onChoose }: KeyPickerProps) {
   const index = keys.indexOf(chosen)
+  const first = Math.max(0, Math.min(index - MAX_LISTED_KEYS / 2, keys.length - MAX_LISTED_KEYS))
   return (
     <div className="flex items-center gap-1 text-14">
       <label className="flex items-center gap-2">
-        <span className="text-muted">Key</span>
+        <span className="text-muted">
+          {keys.length > MAX_LISTED_KEYS ? `Key ${index + 1} of ${keys.length}` : 'Key'}
+        </span>
         <select
           className="min-h-11 rounded-cell border-[1.5px] border-border bg-bg px-2"
           value={chosen}
           onChange={({ target }) => onChoose(target.value)}
         >
-          {keys.map((key) => (
+          {keys.slice(first, first + MAX_LISTED_KEYS).map((key) => (
             <option key={key} value={key}>
               {key.replace(/^key /, '')}
             </option>
@@ -140,6 +146,8 @@ function KeyPicker({ keys, chosen, onChoose }: KeyPickerProps) {
 
 /** The largest client count to try when guessing the concurrency of a Jepsen test. */
 const MAX_CLIENTS = 1000
+/** The most calls to look at for all guesses together. A wrong guess usually fails within a few calls. */
+const MAX_GUESS_STEPS = 2_000_000
 
 /**
  * Returns a function that maps a process id to its chart row, so that each client gets one row.
@@ -149,8 +157,13 @@ const MAX_CLIENTS = 1000
  */
 export function assignRows(calls: readonly HistoryCall[]): (process: string) => string {
   const groupings = [...(calls.every(isNumbered) ? moduloGroupings(calls) : []), withoutSuffix]
+  let steps = 0
   for (const groupBy of groupings) {
-    const first = findFirstProcesses(calls, groupBy)
+    if (steps > MAX_GUESS_STEPS) break
+    const first = findFirstProcesses(calls, (process) => {
+      steps++
+      return groupBy(process)
+    })
     if (first) return (process) => shortName(first.get(groupBy(process)) ?? process)
   }
   return shortName

@@ -56,9 +56,12 @@ function FigureCanvas(props: CaseFigureProps & { readonly layout: FigureLayoutMo
   const preview = drag && previewDrag?.(drag, layout)
   const targets = onGesture ? shapes.flatMap((shape) => (shape.type !== 'input' && shape.target ? [shape] : [])) : []
   const size = { '--width': width, '--height': height, '--min-scale': MIN_SCALE } as CSSProperties
+  const notice = figure.notice && <p className="sticky start-0 p-2 text-center text-14 text-muted">{figure.notice}</p>
+  if (shapes.length === 0) return notice
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex, jsx-a11y/prefer-tag-over-role -- it must scroll by keyboard
     <div className="case-figure-scroller" role="group" aria-label={label} tabIndex={targets.length > 0 ? undefined : 0}>
+      {notice}
       <div translate="no" className="case-figure-canvas" style={size}>
         <svg viewBox={`0 0 ${width} ${height}`} data-dragging={drag && ''} {...svgProps}>
           <g className="case-figure-shapes">

@@ -1,6 +1,8 @@
+import { sum } from '../../../lib/lists.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection } from '../../../practice/cases/case-kind.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
+import { PagedList } from '../../../ui/components/PagedList.tsx'
 import { toUniqueKeys } from '../../../ui/components/react-keys.ts'
 import { Prose } from '../../../ui/components/Prose.tsx'
 import type { WorksheetSolveState } from './useWorksheetSolver.ts'
@@ -22,7 +24,8 @@ export function WorksheetSolverNotice({
     <output className="worksheet-status" data-solving={isSolving || undefined}>
       {solution?.hasGivenUp &&
         'A search reached its limit and gave up, so some answers are undecided. Try a smaller case.'}
-      {status !== 'solved' && (
+      {status === 'too-large' && 'The answers are too long for this page. Shorten the case, or use the solve command.'}
+      {status !== 'solved' && status !== 'too-large' && (
         <>
           {statusMessages[status]}
           <Button variant="outline" onClick={isSolving ? cancel : retry}>
@@ -34,23 +37,43 @@ export function WorksheetSolverNotice({
   )
 }
 
+/** A list of answers or rows shows about this many characters at a time. An element counts as 20 more. */
+const PAGE_CHARS = 8000
+
+const measureTexts = (texts: readonly string[]): number => sum(texts.map(({ length }) => length + 20))
+const measureAnswer = ({ statement, reason = '' }: WorksheetAnswer): number => measureTexts([statement, reason])
+const measureSection = ({ answers, table = [] }: WorksheetAnswerSection): number =>
+  Math.min(PAGE_CHARS, sum(answers.map(measureAnswer)) + sum(table.map(measureTexts)))
+
 export function AnswerList({ sections }: { sections: readonly WorksheetAnswerSection[] }) {
   const keys = toUniqueKeys(sections.map(({ title }) => title))
   return (
-    <div className="worksheet-sections">
-      {sections.map(({ title, answers, table }, index) => {
-        const answerKeys = toUniqueKeys(answers.map(({ statement }) => statement))
-        return (
-          <section key={keys[index]}>
-            <h2 className="text-18 font-bold">{title}</h2>
-            {answers.map((answer, i) => (
-              <WorksheetAnswerView key={answerKeys[i]} {...answer} />
-            ))}
-            {table && <AnswerTable title={title} table={table} />}
-          </section>
-        )
-      })}
-    </div>
+    <PagedList items={sections} pageSize={5 * PAGE_CHARS} getSize={measureSection}>
+      {(shown) => (
+        <div className="worksheet-sections">
+          {shown.map((section, index) => (
+            <AnswerSection key={keys[index]} {...section} />
+          ))}
+        </div>
+      )}
+    </PagedList>
+  )
+}
+
+function AnswerSection({ title, answers, table }: WorksheetAnswerSection) {
+  const keys = toUniqueKeys(answers.map(({ statement }) => statement))
+  return (
+    <section>
+      <h2 className="text-18 font-bold">{title}</h2>
+      <PagedList items={answers} pageSize={PAGE_CHARS} getSize={measureAnswer}>
+        {(shown) => shown.map((answer, i) => <WorksheetAnswerView key={keys[i]} {...answer} />)}
+      </PagedList>
+      {table && (
+        <PagedList items={table.slice(1)} pageSize={PAGE_CHARS} getSize={measureTexts}>
+          {(rows) => <AnswerTable title={title} table={[table[0] ?? [], ...rows]} />}
+        </PagedList>
+      )}
+    </section>
   )
 }
 

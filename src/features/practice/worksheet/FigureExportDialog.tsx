@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import type { WorksheetSolution, WorksheetViewState } from '../../../practice/cases/case-kind.ts'
 import type { EditableWorksheetCase } from '../../../practice/cases/editor-registry.ts'
+import { drawWithinLimit } from '../../../practice/cases/figure-limit.ts'
 import { figureToSvg } from '../../../practice/figure/svg.ts'
 import { figureToTikz } from '../../../practice/figure/tikz.ts'
 import { copyToClipboard } from '../../../ui/browser/clipboard.ts'
@@ -20,18 +21,18 @@ interface FigureExportDialogProps {
 const formatCm = (points: number): string => ((points * 2.54) / 72).toFixed(1)
 
 /** Previews and saves the same files as `solve --svg` and `solve --tikz`. */
-export function FigureExportDialog({ valid: { id, kind, parsed }, solution, view, onClose }: FigureExportDialogProps) {
+export function FigureExportDialog({ valid, solution, view, onClose }: FigureExportDialogProps) {
   const [content, setContent] = useState<'question' | 'answers'>('question')
   const [status, setStatus] = useState('')
   const hasAnswers = content === 'answers'
   const isReady = !hasAnswers || solution !== undefined
-  const figure = kind.draw(parsed, hasAnswers ? solution : undefined, {
+  const figure = drawWithinLimit(valid, hasAnswers ? solution : undefined, {
     layout: 'print',
     view: resetWorksheetView(view),
   })
   const svg = figureToSvg(figure)
   const save = (text: string, extension: string, type: string) =>
-    downloadText(toSafeFileName(hasAnswers ? `${id} answers` : id, extension), `${text}\n`, type)
+    downloadText(toSafeFileName(hasAnswers ? `${valid.id} answers` : valid.id, extension), `${text}\n`, type)
   const copyTikz = async () =>
     setStatus(
       (await copyToClipboard(figureToTikz(figure))) ? 'TikZ code copied.' : 'The browser did not allow copying.',
@@ -61,7 +62,7 @@ export function FigureExportDialog({ valid: { id, kind, parsed }, solution, view
               setStatus('')
             }}
           />
-          <fieldset className="flex flex-wrap gap-2 text-14" disabled={!isReady}>
+          <fieldset className="flex flex-wrap gap-2 text-14" disabled={!isReady || figure.shapes.length === 0}>
             <Button variant="filled" onClick={() => save(svg, 'svg', 'image/svg+xml')}>
               Download SVG
             </Button>
@@ -79,7 +80,9 @@ export function FigureExportDialog({ valid: { id, kind, parsed }, solution, view
         <p className="text-14 text-muted">
           {`Black and white, ${formatCm(figure.width)} × ${formatCm(figure.height)} cm. The TikZ code needs only \\usepackage{tikz}.`}
         </p>
-        <output className="font-semibold">{isReady ? status : 'The answers are not available yet.'}</output>
+        <output className="font-semibold">
+          {isReady ? status || figure.notice : 'The answers are not available yet.'}
+        </output>
       </div>
     </FullPageDialog>
   )

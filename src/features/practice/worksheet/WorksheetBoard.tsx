@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import type { WorksheetAction } from '../../../practice/cases/case-kind.ts'
 import { parseWorksheetCase, type EditableWorksheetCase } from '../../../practice/cases/editor-registry.ts'
+import { drawWithinLimit } from '../../../practice/cases/figure-limit.ts'
 import { worksheetKindTitles } from '../../../practice/cases/kind-ids.ts'
 import type { Figure, FigureLayoutMode } from '../../../practice/figure/figure.ts'
 import { InteractiveFigure } from '../figure/InteractiveFigure.tsx'
@@ -29,8 +30,7 @@ function previewAction(action: WorksheetAction, layout: FigureLayoutMode): Figur
   const { valid, view } = useWorksheet.getState()
   const edit = valid?.editor.applyAction(valid.text, valid.parsed, action, { layout, view })
   if (edit?.text === undefined || edit.text === valid?.text) return undefined
-  const { kind, parsed } = parseWorksheetCase(edit.text)
-  return kind.draw(parsed, undefined, { layout, view: edit.view ?? view })
+  return drawWithinLimit(parseWorksheetCase(edit.text), undefined, { layout, view: edit.view ?? view })
 }
 
 /** A gesture can select another target, such as a new event. The Delete and arrow keys must then apply to that one. */
@@ -50,7 +50,7 @@ export function WorksheetBoard({ valid, solver }: { valid: EditableWorksheetCase
   const draw = useCallback(
     (layout: FigureLayoutMode) => {
       lastLayout.current = layout
-      return shown.kind.draw(shown.parsed, shown.solution, { layout, view: shown.view })
+      return drawWithinLimit(shown, shown.solution, { layout, view: shown.view })
     },
     [shown],
   )

@@ -4,7 +4,7 @@ import { runInWorker } from '../../../ui/browser/workers.ts'
 
 interface Outcome {
   readonly text: string | undefined
-  readonly status: 'solved' | 'cancelled' | 'failed'
+  readonly status: 'solved' | 'cancelled' | 'failed' | 'too-large'
   readonly solution?: WorksheetSolution
 }
 
@@ -26,7 +26,7 @@ export function useWorksheetSolver(text: string | undefined): WorksheetSolveStat
     const controller = new AbortController()
     const finish = (result: Outcome) => controller.signal.aborted || setOutcome(result)
     runInWorker('worksheet', (api) => api.solve(text), controller.signal).then(
-      (solution) => finish({ text, status: 'solved', solution }),
+      (solution) => finish(solution ? { text, status: 'solved', solution } : { text, status: 'too-large' }),
       () => finish({ text, status: 'failed' }),
     )
     return () => controller.abort()

@@ -12,6 +12,7 @@ const MARGIN = 4
 const HEADER_HEIGHT = 16
 const GAP = 4
 const MAX_LISTED_QUORUMS = 10
+const MAX_SWITCHES = 400
 const SIZES = { print: { height: 18, font: 9 }, wide: { height: 24, font: 10 }, narrow: { height: 30, font: 10 } }
 const COLUMNS = ['acceptor', 'promised', 'accepted'] as const
 
@@ -176,10 +177,11 @@ export function drawPaxosCase(
       column > 0,
     )
   })
+  const hasSwitches = isScreen && steps.length * acceptors.length <= MAX_SWITCHES
   const printed = [...steps, ...questions].map((request, position) => ({
     text: `${describeRequest(request, position)}${request.phase === 'propose' ? '' : `, to ${request.to.join(', ') || 'no acceptor'}`}`,
   }))
-  const requests = isScreen
+  const requests = hasSwitches
     ? drawEditableRequests(parsed, table.bottom + 10, layout, maxRight, toTarget)
     : drawParagraphs(printed, [MARGIN, table.bottom + 8], maxRight)
   const blocks: { shapes: readonly FigureShape[]; right: number; bottom: number }[] = [table, requests]
@@ -204,5 +206,6 @@ export function drawPaxosCase(
     width: Math.max(isScreen ? maxRight : 0, ...blocks.map(({ right }) => right)) + MARGIN,
     height: Math.max(...blocks.map(({ bottom }) => bottom)) + MARGIN,
     shapes: blocks.flatMap(({ shapes }) => shapes),
+    ...(isScreen && !hasSwitches && { notice: 'The case is large, so its steps can be edited only in the text.' }),
   }
 }

@@ -10,6 +10,7 @@ import { canWinElection, type RaftSolution } from './solve.ts'
 
 const MARGIN = 4
 const TOP = 22
+const MAX_LISTED_VOTERS = 20
 const SIZES = {
   print: { cell: 22, height: 20, gap: 6, font: 9 },
   wide: { cell: 28, height: 26, gap: 6, font: 11 },
@@ -201,8 +202,9 @@ export function drawRaftCase(
     const { name, isDown } = server
     if (isDown) return { text: 'is down', tone: 'muted' }
     const canWin = canWinElection(parsed, server)
+    const names = voters?.[name] ?? []
     return {
-      text: `${canWin === null ? 'undecided' : canWin ? 'can win' : 'cannot win'}; votes: ${voters?.[name]?.join(' ')}`,
+      text: `${canWin === null ? 'undecided' : canWin ? 'can win' : 'cannot win'}; votes: ${names.length > MAX_LISTED_VOTERS ? `${names.length} servers` : names.join(' ')}`,
       ...(!canWin && { tone: 'muted' }),
     }
   })

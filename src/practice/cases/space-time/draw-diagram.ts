@@ -14,6 +14,8 @@ import { createLabelPlacer, type DiagramLabel } from './label-placer.ts'
 
 /** The column at which the process lines begin. */
 export const DIAGRAM_START_COLUMN = 0.3
+/** This many overlap tests take about 50 ms on a laptop. */
+const MAX_LAYOUT_STEPS = 2_000_000
 
 interface MarkStyle {
   readonly tone?: FigureTone | undefined
@@ -82,7 +84,8 @@ export function drawSpaceTimeDiagram(
 ): Figure {
   const { rows, events, messages } = getEventGraph(diagram)
   const isPrint = layout === 'print'
-  const placer = createLabelPlacer(grid)
+  const budget = { steps: MAX_LAYOUT_STEPS }
+  const placer = createLabelPlacer(grid, budget)
 
   const processShapes = diagram.processes.flatMap(({ name, checkpoints }, process): FigureShape[] => {
     const points = [grid.place(DIAGRAM_START_COLUMN, process), grid.place(grid.endColumn, process)]
@@ -119,8 +122,7 @@ export function drawSpaceTimeDiagram(
     const loose = grid.place(send.column + 0.6, send.process, send.process > 0 ? -24 : 24)
     const nowhere: DiagramEventOutline = { center: loose, half: [0, 0], isRound: true }
     const [from = nowhere, to = nowhere] = [outlines.get(send), outlines.get(receive)]
-    const others = allOutlines.filter((outline) => outline !== from && outline !== to)
-    const route = routeArrow(from, to, others, send.process === receive?.process)
+    const route = routeArrow(from, to, allOutlines, send.process === receive?.process, budget)
     placer.avoidLine(route.points, true)
     return { message, route, style: styleMessage?.(message) ?? {} }
   })
@@ -203,5 +205,6 @@ export function drawSpaceTimeDiagram(
     ...names,
     ...notes,
   ]
-  return { width: grid.width, height: grid.height, shapes }
+  const notice = 'The diagram is large, so arrows and labels may cover each other.'
+  return { width: grid.width, height: grid.height, shapes, ...(budget.steps < 0 && { notice }) }
 }

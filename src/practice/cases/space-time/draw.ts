@@ -1,5 +1,5 @@
 import { hashId } from '../../../core/engine/primitives/random.ts'
-import type { Figure, FigureShape, FigureTone } from '../../figure/figure.ts'
+import { MAX_FIGURE_SIZE, OMITTED_FIGURE, type Figure, type FigureShape, type FigureTone } from '../../figure/figure.ts'
 import type { WorksheetDisplayOptions, WorksheetViewState } from '../case-kind.ts'
 import { formatDiagramMessage, formatVectorTimestamp, countCutEventsPerProcess, getEventGraph } from './model.ts'
 import type { DiagramEvent, SpaceTimeCase } from './model.ts'
@@ -133,6 +133,8 @@ export function drawSpaceTimeCase(
   solution: SpaceTimeSolution | undefined,
   { layout, view }: WorksheetDisplayOptions,
 ): Figure {
+  // Every cut crosses every process, so a short text can ask for very many shapes.
+  if (diagram.cuts.length * diagram.processes.length > MAX_FIGURE_SIZE) return OMITTED_FIGURE
   const isEditable = layout !== 'print'
   const grid = createSpaceTimeGrid(diagram, layout, { isEditable })
   const fields = solution?.fields
@@ -157,6 +159,8 @@ export function drawSpaceTimeCase(
   }))
   const answerLine = isEditable && cuts.length === 0 && fields && getSnapshotOrRecoveryLine(diagram, grid, fields)
   const crossings = fields?.cuts.map(({ counts }) => findCrossingMessages(diagram, counts)) ?? []
+  const orphans = new Set(crossings.flatMap((crossing) => crossing.orphans))
+  const inTransit = new Set(crossings.flatMap((crossing) => crossing.inTransit))
 
   const segments = getEventGraph(diagram).events.flatMap((event): FigureShape[] => {
     const { previous } = event
@@ -192,8 +196,8 @@ export function drawSpaceTimeCase(
     },
     styleMessage(message) {
       const { send, receive } = message
-      const isOrphan = crossings.some(({ orphans }) => orphans.includes(message))
-      const isInTransit = crossings.some(({ inTransit }) => inTransit.includes(message))
+      const isOrphan = orphans.has(message)
+      const isInTransit = inTransit.has(message)
       const crossing = [isOrphan && 'orphan', isInTransit && 'in transit'].filter(Boolean).join(', ')
       const crossingTone = isOrphan ? 'wrong' : 'concurrent'
       const isOnPath = receive !== undefined && steps.get(receive) === send

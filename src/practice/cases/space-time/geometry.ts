@@ -11,12 +11,17 @@ export interface DiagramEventOutline extends CenteredBox {
   readonly isRound: boolean
 }
 
+/** The overlap tests that a drawing has left. Without any, arrows and labels go to their default positions. */
+export interface LayoutBudget {
+  steps: number
+}
+
 const CURVE_SEGMENTS = 16
 const BENDS_PT = [0, 16, -16, 28, -28, 42, -42, 58, -58]
 
-const interpolate = ([ax, ay]: FigurePoint, [bx, by]: FigurePoint, t: number): FigurePoint => [
-  ax + (bx - ax) * t,
-  ay + (by - ay) * t,
+const interpolate = (a: FigurePoint, b: FigurePoint, t: number): FigurePoint => [
+  a[0] + (b[0] - a[0]) * t,
+  a[1] + (b[1] - a[1]) * t,
 ]
 
 export const growBox = ({ center, half }: CenteredBox, by: number): CenteredBox => ({
@@ -28,9 +33,11 @@ export const doBoxesOverlap = (a: CenteredBox, b: CenteredBox): boolean =>
   Math.abs(a.center[0] - b.center[0]) < a.half[0] + b.half[0] &&
   Math.abs(a.center[1] - b.center[1]) < a.half[1] + b.half[1]
 
-function doesSegmentCrossBox(a: FigurePoint, b: FigurePoint, { center, half }: CenteredBox): boolean {
-  const [dx, dy] = [(b[0] - a[0]) / 2, (b[1] - a[1]) / 2]
-  const [x, y] = [a[0] + dx - center[0], a[1] + dy - center[1]]
+export function doesSegmentCrossBox(a: FigurePoint, b: FigurePoint, { center, half }: CenteredBox): boolean {
+  const dx = (b[0] - a[0]) / 2
+  const dy = (b[1] - a[1]) / 2
+  const x = a[0] + dx - center[0]
+  const y = a[1] + dy - center[1]
   return (
     Math.abs(x) < half[0] + Math.abs(dx) &&
     Math.abs(y) < half[1] + Math.abs(dy) &&
@@ -38,7 +45,7 @@ function doesSegmentCrossBox(a: FigurePoint, b: FigurePoint, { center, half }: C
   )
 }
 
-export const doesLineCrossBox = (points: readonly FigurePoint[], box: CenteredBox): boolean =>
+const doesLineCrossBox = (points: readonly FigurePoint[], box: CenteredBox): boolean =>
   points.some((point, i) => i > 0 && doesSegmentCrossBox(points[i - 1] ?? point, point, box))
 
 export interface ArrowRoute {
@@ -54,12 +61,16 @@ export function routeArrow(
   from: DiagramEventOutline,
   to: DiagramEventOutline,
   obstacles: readonly CenteredBox[],
-  mustBend = false,
+  mustBend: boolean,
+  budget: LayoutBudget = { steps: Infinity },
 ): ArrowRoute {
   const [a, b] = [from.center, to.center]
   const length = Math.hypot(b[0] - a[0], b[1] - a[1]) || 1
   const normal: FigurePoint = [(b[1] - a[1]) / length, (a[0] - b[0]) / length]
-  const nearby = obstacles.filter((box) => doesSegmentCrossBox(a, b, growBox(box, 34))).map((box) => growBox(box, 3))
+  budget.steps -= obstacles.length
+  const nearby = (budget.steps < 0 ? [] : obstacles)
+    .filter((box) => box !== from && box !== to && doesSegmentCrossBox(a, b, growBox(box, 34)))
+    .map((box) => growBox(box, 3))
   const route = (bend: number): ArrowRoute => {
     const control: FigurePoint = [(a[0] + b[0]) / 2 + normal[0] * bend, (a[1] + b[1]) / 2 + normal[1] * bend]
     const curve = (t: number) => interpolate(interpolate(a, control, t), interpolate(control, b, t), t)
@@ -67,7 +78,9 @@ export function routeArrow(
       let [inside, outside] = [start, 0.5]
       for (let i = 0; i < 14; i++) {
         const t = (inside + outside) / 2
-        const [x, y] = [(curve(t)[0] - center[0]) / (half[0] + 1), (curve(t)[1] - center[1]) / (half[1] + 1)]
+        const point = curve(t)
+        const x = (point[0] - center[0]) / (half[0] + 1)
+        const y = (point[1] - center[1]) / (half[1] + 1)
         if ((isRound ? Math.hypot(x, y) : Math.max(Math.abs(x), Math.abs(y))) < 1) inside = t
         else outside = t
       }
@@ -85,6 +98,7 @@ export function routeArrow(
   for (const bend of BENDS_PT.slice(mustBend ? 3 : 0)) {
     const arrow = bend === 0 ? best.arrow : route(bend)
     const hits = nearby.filter((box) => doesLineCrossBox(arrow.points, box)).length
+    budget.steps -= (nearby.length + 10) * arrow.points.length
     if (hits < best.hits) best = { hits, arrow }
     if (hits === 0) break
   }

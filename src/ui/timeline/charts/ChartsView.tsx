@@ -154,6 +154,7 @@ export function ChartsView() {
       >
         <FaultBands
           {...{ faults, labelLines, width }}
+          axisWindow={time}
           lineHeight={sizes.bandHeight}
           x={(at) => at * scale}
           formatAt={(at) => formatTime(at, plan)}

@@ -104,12 +104,14 @@ function drawOverlaps(
   { laneHeight, xOf }: StripLayout,
 ): void {
   const leaderBars = lanes.flatMap(({ bars }) => bars.filter(({ kind }) => kind === 'leads'))
-  for (const [i, a] of leaderBars.entries()) {
-    for (const b of leaderBars.slice(i + 1)) {
-      const [x, end] = [xOf(Math.max(a.from, b.from)), xOf(Math.min(a.to, b.to))]
-      const shade = { x, y: top, width: end - x, height: lanes.length * laneHeight }
-      if (end > x) layer.add('rect', 'strip-overlap').setRounded(shade)
-    }
+  let latestEnd = -Infinity
+  let shadedEnd = -Infinity
+  for (const { from, to } of leaderBars.toSorted((a, b) => a.from - b.from)) {
+    const [x, end] = [Math.max(shadedEnd, xOf(from)), Math.min(latestEnd, xOf(to))]
+    latestEnd = Math.max(latestEnd, xOf(to))
+    if (end <= x) continue
+    layer.add('rect', 'strip-overlap').setRounded({ x, y: top, width: end - x, height: lanes.length * laneHeight })
+    shadedEnd = end
   }
 }
 
@@ -143,7 +145,9 @@ function drawLane(
     group.add('path', 'strip-bars').setAll({ 'data-kind': kind, d: outlines.join('') })
   }
   for (const bar of bars) drawBarLabel(group, bar, bars, layout)
-  for (const at of lane.dots.filter((time) => from <= time && time <= to))
+  // One dot per pixel is enough.
+  const dots = new Map(lane.dots.filter((at) => from <= at && at <= to).map((at) => [Math.round(xOf(at)), at]))
+  for (const at of dots.values())
     group.add('circle', 'strip-dot').setRounded({ cx: xOf(at), cy: height / 2, r: fontSize * 0.3 })
 }
 
@@ -154,7 +158,7 @@ function drawQueue(
 ): void {
   const [first, last] = [queue[0], queue.at(-1)]
   if (!first || !last) return
-  const maxCount = Math.max(MIN_QUEUE_SCALE, ...queue.map(({ count }) => count))
+  const maxCount = queue.reduce((max, { count }) => Math.max(max, count), MIN_QUEUE_SCALE)
   const yOf = (count: number) => roundToTenth(-(count / maxCount) * ((QUEUE_ROWS - 0.5) * laneHeight - 1.5 * fontSize))
   const outline = queue.map(({ at, count }) => `L${roundToTenth(xOf(at))},${yOf(count)}`).join('')
   lane.add('path', 'strip-queue').set('d', `M${roundToTenth(xOf(first.at))},0${outline}V0z`)

@@ -20,7 +20,7 @@ interface CallRowProps {
   readonly x: (at: number) => number
   readonly result: LinearizabilityResult | undefined
   readonly points: ReadonlyMap<string, LinearizationPoint>
-  readonly violating: readonly string[]
+  readonly violating: ReadonlySet<string>
   readonly pending: readonly string[]
   readonly getLateResponse: LateResponseLookup | undefined
   readonly selected: string | undefined
@@ -38,7 +38,7 @@ export function ClientCallsRow({ clientName, top, layout: { bars, clusters }, x,
       ))}
       {bars.map(({ bar: { call }, ...position }) => {
         const role = getCounterexampleRole(call.id, result)
-        const isInViolation = violating.includes(call.id)
+        const isInViolation = violating.has(call.id)
         const isPending = pending.includes(call.id)
         const text = formatCall(call)
         const lateResponse = getLateResponse?.(call)?.text

@@ -77,7 +77,10 @@ export function OperationHistoryChart(props: HistoryChartProps) {
   )
   const { origin, scale, width, view, isMeasured } = time
   const { faults } = history
-  const labelLines = assignFaultLabelRows(faults, scale, sizes.charWidth)
+  const labelLines = useMemo(
+    () => assignFaultLabelRows(faults, scale, sizes.charWidth),
+    [faults, scale, sizes.charWidth],
+  )
   // Reserve one label line during a run, so that the stage does not shift when the first fault appears.
   const headerHeight = getFaultHeaderHeight(labelLines, sizes, hasPlayhead ? 1 : 0)
   const { topOf, height, getVisibleRows } = layOutHistoryRows(rows, headerHeight, sizes)
@@ -109,11 +112,26 @@ export function OperationHistoryChart(props: HistoryChartProps) {
     onSelect(call)
   })
 
-  const notable = new Set([...violating, culprit, ...(result?.holds === false ? result.part : [])])
-  const visibleRows = getVisibleRows(view, time, (id) => id === active || id === selected || notable.has(id))
+  const inViolation = useMemo(() => new Set(violating), [violating])
+  const notable = new Set([culprit, ...(result?.holds === false ? result.part : [])])
+  const visibleRows = getVisibleRows(
+    view,
+    time,
+    (id) => id === active || id === selected || notable.has(id) || inViolation.has(id),
+  )
   const visibleIds = visibleRows.flatMap(({ layout: { bars } }) => bars.map(({ bar }) => bar.call.id))
   const tabStop = [active, selected].find((id) => id !== undefined && visibleIds.includes(id)) ?? visibleIds[0]
-  const rowProps = { formatCall, x, result, points, violating, pending, getLateResponse, selected, formatAt }
+  const rowProps = {
+    formatCall,
+    x,
+    result,
+    points,
+    violating: inViolation,
+    pending,
+    getLateResponse,
+    selected,
+    formatAt,
+  }
 
   return (
     <ZoomableTimePane
@@ -129,7 +147,7 @@ export function OperationHistoryChart(props: HistoryChartProps) {
         </div>
       }
     >
-      <FaultBands lineHeight={sizes.bandHeight} {...{ faults, labelLines, x, width, formatAt }} />
+      <FaultBands lineHeight={sizes.bandHeight} axisWindow={time} {...{ faults, labelLines, x, width, formatAt }} />
       {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the container handles arrow keys for its buttons */}
       <div ref={containerRef} className="contents" onKeyDown={onKeyDown}>
         {visibleRows.map(({ name, top, layout }) => (

@@ -73,7 +73,11 @@ describe('layOutCallBars', () => {
     expect(all.clusters).toEqual([{ x: 0, width: expect.closeTo(1000, 0) as number }])
   })
 
-  test('never merges a pinned bar', () => {
+  test('draws a bounded number of bars if all are pinned', () => {
+    expect(draw(0.001, 0, 1000, () => true).bars.length).toBeLessThan(500)
+  })
+
+  test('does not merge a pinned bar', () => {
     expect(draw(0.001, 0, 1000, (id) => id === '777').bars.map(({ bar }) => bar.call.id)).toEqual(['777'])
   })
 })

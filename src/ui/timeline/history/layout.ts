@@ -102,6 +102,9 @@ const MIN_BAR_PX = 6
 /** Bars that start closer together than this are merged into a cluster. */
 const MIN_SPACING_PX = 4
 
+/** A row with this many bars merges pinned ones too, because a violation can involve every call. */
+const MAX_BARS_WITH_PINS = 200
+
 /** Positions a client's visible call bars. Merges bars that are too close to tell apart, unless `isPinned`. */
 export function layOutCallBars(
   { bars }: HistoryClientRow,
@@ -116,7 +119,7 @@ export function layOutCallBars(
     const bar = bars[i]
     if (!bar || x(bar.from) > right) break
     const labelWidth = Math.min(x(bars[i + 1]?.from ?? Infinity), right) - x(bar.from)
-    if (labelWidth < MIN_SPACING_PX && !isPinned(bar.call.id)) {
+    if (labelWidth < MIN_SPACING_PX && (visible.length >= MAX_BARS_WITH_PINS || !isPinned(bar.call.id))) {
       const cluster = clusters.at(-1)
       if (cluster && x(bar.from) - (cluster.x + cluster.width) < MIN_SPACING_PX)
         cluster.width = x(bar.from) + labelWidth - cluster.x

@@ -1,4 +1,5 @@
 import type { FaultBand } from '../../../core/checkers/history/history.ts'
+import type { VisibleAxisWindow } from './time-axis.ts'
 
 /** Formats an interval as `1.00 s to 2.50 s`, or as `from 1.00 s on` if it has no end. */
 export const formatTimeSpan = (from: number, to: number, formatAt: (at: number) => string): string =>
@@ -9,17 +10,23 @@ interface FaultBandsProps {
   readonly labelLines: readonly number[]
   readonly lineHeight: number
   readonly x: (at: number) => number
+  readonly axisWindow: Pick<VisibleAxisWindow, 'left' | 'right'>
   readonly width: number
   readonly formatAt: (at: number) => string
 }
 
 const MIN_WIDTH_PX = 3
+/** With more faults than this, only those near the viewport are drawn, and only this many. */
+const MAX_BANDS = 300
 
 /** Draws each fault as a hatched band across all rows, with a line from its label to its end. */
-export function FaultBands({ faults, labelLines, lineHeight, x, width, formatAt }: FaultBandsProps) {
+export function FaultBands({ faults, labelLines, lineHeight, x, axisWindow, width, formatAt }: FaultBandsProps) {
+  const near = [...faults.entries()].filter(
+    ([, { from, to }]) => faults.length <= MAX_BANDS || (x(to) >= axisWindow.left && x(from) <= axisWindow.right),
+  )
   return (
     <ul aria-label="Faults">
-      {faults.map(({ text, from, to }, i) => {
+      {near.slice(0, MAX_BANDS).map(([i, { text, from, to }]) => {
         const left = x(from)
         return (
           <li
@@ -36,6 +43,9 @@ export function FaultBands({ faults, labelLines, lineHeight, x, width, formatAt 
           </li>
         )
       })}
+      {near.length > MAX_BANDS && (
+        <li className="sticky start-24 z-10 w-fit bg-bg px-1 text-13">{`${near.length - MAX_BANDS} more faults are not drawn. Zoom in to see them.`}</li>
+      )}
     </ul>
   )
 }

@@ -133,4 +133,4 @@ export const getFaultHeaderHeight = (
   lines: readonly number[],
   { bandHeight }: TimePaneSizes,
   minLines: number,
-): number => TOP_PADDING_PX + bandHeight * Math.max(minLines, ...lines.map((line) => line + 1))
+): number => TOP_PADDING_PX + bandHeight * lines.reduce((count, line) => Math.max(count, line + 1), minLines)
