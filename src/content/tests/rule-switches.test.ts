@@ -31,7 +31,7 @@ const RARELY_REACHED: Readonly<Record<string, readonly string[]>> = {
 
 /** Faults outside the algorithm's system model, which the random scripts leave out. */
 const EXTRA_FAULTS: Readonly<Record<string, readonly Intervention[]>> = {
-  'central-mutex': crashAndRestart(5, 'n1', 10),
+  'central-mutex': crashAndRestart(5, 'n0', 10),
   'commit-wait': [
     { atMs: 50, do: 'skew', node: 'n1', offsetMs: -5000 },
     { atMs: 400, do: 'op', client: 'c1', op: 'write', key: 'y', value: 1, to: 'n1' },
