@@ -26,7 +26,7 @@ function verdictLookup(run: Run, second = run.plan.endsAt / 1_000_000): (check: 
 test('E5: durability says it can still break before the end, then reports when it broke', async () => {
   const check = 'acked-writes-survive'
   expect((await verdictsOfScenario('E5', 7.9))(check)?.why).toBe(
-    'This guarantee can still be violated until the run ends at 19000 ms.',
+    'This property can still be violated until the run ends at 19000 ms. The algorithm does not guarantee this property across a failover with asynchronous replication.',
   )
   expect((await verdictsOfScenario('E5', 14.31))(check)).toMatchObject({ holds: false, violatedAt: 14_300_000 })
 })

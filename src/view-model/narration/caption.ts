@@ -10,7 +10,13 @@ import { formatQuotedRequest } from '../scene/text/requests.ts'
 import { isCaptionWorthy, narrateSimultaneousEvents, toSentence } from '../scene/text/event-sentences.ts'
 import { getHarmBeyondThreshold, getWritesWithDurability, getImpactMetricAt } from './counterfactual/visible-state.ts'
 import { spellOutSmallCount, describeImpactMetric } from './counterfactual/text/phrases.ts'
-import { formatVerdictTitle, isForComparison, getViolatedProperties, type ReadableVerdict } from './verdict-summary.ts'
+import {
+  formatVerdictTitle,
+  isForComparison,
+  omitDisclaimer,
+  getViolatedProperties,
+  type ReadableVerdict,
+} from './verdict-summary.ts'
 import { durabilityLabels } from '../../lib/durability-status.ts'
 
 /** The one-sentence caption under the stage. */
@@ -100,7 +106,8 @@ function describeViolation(
   const isLoss = violation.check === 'acked-writes-survive' && lost !== undefined
   if (isLoss) return { tone: 'broken', heading, text: lost, detail: authoredText ?? describeLossCause(run, moment) }
   const harm = authoredText === undefined ? describeHarm(run, moment, violation.since) : undefined
-  return { tone: 'broken', heading, text: authoredText ?? harm ?? violation.why, detail: harm ? violation.why : '' }
+  const why = isForComparison(violation, plan) ? violation.why : omitDisclaimer(violation.why)
+  return { tone: 'broken', heading, text: authoredText ?? harm ?? why, detail: harm ? why : '' }
 }
 
 /** Describes the harm to users, such as a double charge, if it began just when a guarantee was violated. */

@@ -15,7 +15,7 @@ test('reports no violation that happens after the given moment', () => {
   const { violated, holding, undecided, vacuous } = getRunVerdictSummary(run, momentAtMs(run, 4000))
   expect(violated).toEqual([])
   // No client has read anything yet.
-  expect(vacuous.map(({ check }) => check)).toContain('linearizable')
+  expect(vacuous.map(({ check }) => check)).toContain('no-ghosts')
   expect(undecided.map(({ check }) => check)).toContain('acked-writes-survive')
   expect(holding.map(({ check }) => check)).toContain('one-writer-at-once')
 })

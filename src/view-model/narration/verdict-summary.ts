@@ -24,13 +24,22 @@ export interface RunVerdictSummary {
 }
 
 /**
- * Returns true if a violation is no failure, because the property is not guaranteed. The exception is a property that
- * the scenario's clients rely on: a lost write is a failure in the scenario about lost writes, and also has the mark.
+ * Returns true if a violation is no failure, because the property is not guaranteed. In a guided scenario, a lost write,
+ * a split brain and a violated data check that the scenario is about are still failures, and they have the mark too.
  */
-export const isForComparison = ({ check, isNotGuaranteed }: Verdict, { protocol, scenario }: RunPlan): boolean =>
-  isNotGuaranteed === true &&
-  (protocol.invariants.some(({ id }) => id === check) ||
-    !scenario.expect.some((expectation) => 'check' in expectation && expectation.check === check))
+export function isForComparison(
+  { check, isNotGuaranteed }: Verdict,
+  { protocol, scenario: { expect } }: RunPlan,
+): boolean {
+  if (!isNotGuaranteed) return false
+  if (expect.length === 0 || protocol.invariants.some(({ id }) => id === check)) return true
+  const expected = expect.flatMap((expectation) => ('check' in expectation ? expectation.check : []))
+  return ![...expected, 'acked-writes-survive', 'one-writer-at-once'].includes(check)
+}
+
+/** Keeps only what happened. A short text has no room for the setting, which Checks shows. */
+export const omitDisclaimer = (why: string): string =>
+  why.replace(/ The algorithm does not guarantee [^]*?\.(?= This run|$)/, '')
 
 export function getRunVerdictSummary(run: Run, moment: RunMoment): RunVerdictSummary {
   return computeRunStatus(run.checkInputAt(moment), run, moment)

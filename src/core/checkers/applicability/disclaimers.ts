@@ -43,7 +43,7 @@ function listConfigs({ plan, config }: CheckerInput, until: Micros): readonly Co
 }
 
 /** Returns why the check is not guaranteed. An earlier setting counts too, because its effects outlast it. */
-export function findDisclaimer(check: string, input: CheckerInput, until = input.at): string | undefined {
+function findDisclaimer(check: string, input: CheckerInput, until = input.at): string | undefined {
   const { invariants, disclaimers } = input.protocol
   const invariant = invariants.find(({ id }) => id === check)
   if (!invariant?.whyNotGuaranteed && !disclaimers) return undefined
@@ -63,7 +63,7 @@ export const withDisclaimer = (checker: Checker): Checker => ({
     const finding = checker.check(input)
     const reason = findDisclaimer(checker.id, input, finding.holds === false ? finding.at : undefined)
     if (reason === undefined) return finding
-    const why = `${finding.why} The algorithm does not guarantee this property ${reason}.`
+    const why = `${finding.why.replace(/^(The|This) guarantee /, '$1 property ')} The algorithm does not guarantee this property ${reason}.`
     return { ...finding, isNotGuaranteed: true, why }
   },
 })

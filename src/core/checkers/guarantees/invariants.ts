@@ -1,6 +1,5 @@
 import type { InvariantViolation } from '../../engine/protocol.ts'
 import { appliesWithSettings, type SettingDependent } from '../../engine/protocol/settings.ts'
-import { findDisclaimer } from '../applicability/disclaimers.ts'
 import type { Checker, CheckerFinding, CheckerInput } from '../checker.ts'
 import type { CheckerReducers } from '../checker-reducers.ts'
 import { formatMicrosAsMs } from '../verdict-text.ts'
@@ -51,11 +50,10 @@ function checkInvariant(invariant: MonitoredInvariant, input: CheckerInput): Che
     if (open !== undefined) return { holds: null, why: open }
     const time = formatMicrosAsMs(input.at)
     if (invariant.findWaiting) return { holds: true, why: `Nothing is left waiting at ${time}.` }
-    const subject = findDisclaimer(invariant.id, input) ? 'property' : 'guarantee'
     const exceptions = invariant.describeExceptions?.(state)
     return {
       holds: true,
-      why: `The ${subject} held after every event up to ${time}${exceptions ? `, ${exceptions}` : ''}.`,
+      why: `The guarantee held after every event up to ${time}${exceptions ? `, ${exceptions}` : ''}.`,
     }
   }
   const { why, at, trace, byMessage } = violation

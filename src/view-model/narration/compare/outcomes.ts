@@ -16,7 +16,7 @@ import { shortenGuaranteeTitle } from '../counterfactual/text/phrases.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
 import { getMetricName, formatNumber } from '../metrics.ts'
-import { formatVerdictTitle } from '../verdict-summary.ts'
+import { formatVerdictTitle, omitDisclaimer } from '../verdict-summary.ts'
 
 export interface ComparedRunAtMoment {
   readonly run: Run
@@ -60,7 +60,7 @@ export function summarizeComparedRuns(
 /** Keeps only what happened. A summary has no room for the setting or the broken assumption, which Checks shows. */
 const withoutRemarks = (verdict: Verdict): Verdict => ({
   ...verdict,
-  why: verdict.why.replace(/ (The algorithm does not guarantee|This run is outside) .*/, ''),
+  why: omitDisclaimer(verdict.why).replace(/ This run is outside .*/, ''),
 })
 
 const checkRun = ({ run, moment }: ComparedRunAtMoment): CheckedRun => ({

@@ -74,7 +74,7 @@ test('reports the violations that remain after the fix, with their explanation',
   const fixed = a && b && summarizeComparedRuns(a, b)?.[1]
   expect(fixed).toMatchObject({
     tone: 'kept',
-    broken: ['Single writer: no split brain'],
+    broken: ['Single writer: no split brain (not guaranteed)'],
     why: 'S1 and S2 were both primary from 4.96 s to 8.9 s.',
   })
 })
