@@ -65,6 +65,7 @@ defineFaultToleranceTests('there is no split brain and no replica divergence und
   ...options,
   regressionSeeds: {
     1797811788: 'n1 lost its disk and n2 had saved nothing, so a row was sold again after the restart',
+    1800000048: 'an operator erased the only current disk, so the database restarted from an older one',
   },
   // Guards against vacuous runs, in which all hosts stop or the membership never changes.
   minAverages: {

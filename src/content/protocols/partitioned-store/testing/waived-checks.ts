@@ -17,11 +17,13 @@ export const getWaivedChecks: WaivedChecksGetter = (scenario, replay) => [
 
 const hasRestartedFromDisk = (run: TestRun): boolean => run.notes('startsFromDisks').length > 0
 
-/** Returns whether a restart from disk may lose calls: no synchronous log, a skipped fsync or a wiped disk. */
-function mayLoseCalls({ knobs, script }: Scenario): boolean {
+/** Returns whether a restart from disk may lose calls: no synchronous log, a skipped fsync or an erased disk. */
+function mayLoseCalls(scenario: Scenario): boolean {
+  const { knobs, script } = scenario
   const { commandLog = 'off', snapshotEveryMs = 0 } = knobs ?? {}
   const hasFault = (...kinds: readonly string[]) => script.some((intervention) => kinds.includes(intervention.do))
-  const isLogged = commandLog === 'sync' && !hasFault('wipe', 'noFsync')
+  const isReset = scenarioUsesOperation(scenario, 'rejoin')
+  const isLogged = commandLog === 'sync' && !hasFault('wipe', 'noFsync') && !isReset
   const hasDisk = commandLog !== 'off' || snapshotEveryMs !== 0
   return hasDisk && !isLogged && hasFault('crash', 'wipe', 'diskFull')
 }
