@@ -339,6 +339,11 @@ export interface Protocol {
    * was altered in flight, the engine then discards it before the receiver's statechart sees it.
    */
   verifies?(this: void, message: Message, config: Config): 'signature' | 'proof of work' | undefined
+  /**
+   * The message fields that cost time or memory in proportion to their value, such as a slot of a log. A tampered or
+   * forged message cannot change them by much. Each is the end of a path, such as `slot` or `accept.chosen.upTo`.
+   */
+  readonly positionFields?: readonly string[]
   /** Returns the rounds of a synchronous algorithm, which the timeline draws. */
   rounds?(this: void, config: Config): RoundSchedule | undefined
   readonly timers: readonly string[]

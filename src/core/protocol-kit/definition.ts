@@ -39,6 +39,7 @@ type PassThroughKey =
   | 'operations'
   | 'admitsServers'
   | 'laneLabels'
+  | 'positionFields'
   | 'optionalChecks'
   | 'repairOverwrites'
 type NodeQueryKey =

@@ -54,7 +54,7 @@ export const protocol = defineProtocol(spec, machine, {
   },
   assumes: ({ f }) => ({ tolerates: [...DELAY_ONLY_FAULTS, 'crash', 'duplicate'], reliable: true, maxCrashes: f }),
   validateSetup: ({ f, inputs }, { length }) =>
-    length > 2 * f && Number.isInteger(f)
+    length > 2 * f
       ? consensus.validateConsensusInputs(inputs, length, 1)
       : { knob: 'f', found: String(f), expected: `a whole number below half of the ${length} nodes` },
   typicalCluster: ({ f }) => ({

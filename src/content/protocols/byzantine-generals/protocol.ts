@@ -170,7 +170,6 @@ function visuals({ context, byzantine }: NodeState<State>): readonly ProtocolVis
 const MAX_ORAL_MESSAGES = 20_000
 
 function validateSetup({ algorithm, m }: Config, servers: readonly string[]): InvalidKnobReason | undefined {
-  if (!Number.isInteger(m)) return { knob: 'm', found: String(m), expected: 'a whole number' }
   const messages = countMessagesByRound(servers.length, m).reduce((sum, count) => sum + count)
   if (algorithm !== 'oral' || messages <= MAX_ORAL_MESSAGES) return undefined
   return {

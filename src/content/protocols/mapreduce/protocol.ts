@@ -431,8 +431,6 @@ export const protocol = defineProtocol(
           found: String(servers.length),
           expected: 'at least 3 servers: a coordinator, a worker and the shared store',
         }
-      const knob = (['mapTasks', 'reduceTasks'] as const).find((name) => !Number.isInteger(config[name]))
-      if (knob) return { knob, found: String(config[knob]), expected: 'a whole number' }
       const splits = getInputSplits(config)
       if (splits.flat().length === 0)
         return { knob: 'input', found: 'no words', expected: 'a text such as “a b | b c”' }

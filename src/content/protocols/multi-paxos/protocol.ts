@@ -106,6 +106,7 @@ export const protocol = defineProtocol(spec, servers, {
   id: 'multi-paxos',
   version: 1,
   title: 'Multi-Paxos',
+  positionFields: ['slot', 'nextSlot', 'prepare.from', 'serial'],
   operations: [
     {
       ...ONLY_SINGLE_LOG,

@@ -67,6 +67,7 @@ export const protocol = defineProtocol(spec, machine, {
   id: 'pbft',
   version: 2,
   title: 'PBFT',
+  positionFields: ['prepared.seq', 'checkpoint.seq', 'state.seq'],
   leaderTitle: 'primary',
   idLabels: { timers: { view: 'view change', status: 'retransmission' } },
   operations: [

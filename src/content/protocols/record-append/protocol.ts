@@ -413,6 +413,7 @@ export const protocol = defineProtocol(
     id: 'record-append',
     version: 1,
     title: 'Record append (GFS)',
+    positionFields: ['place'],
     leaderTitle: null,
     operations: [
       {

@@ -329,6 +329,7 @@ export const protocol = defineProtocol(spec, machine, {
   id: 'two-generals',
   version: 1,
   title: 'Two Generals problem',
+  positionFields: ['number'],
   leaderTitle: null,
   operations: [
     // Night falls for both generals, so the menu of one general does not offer it.

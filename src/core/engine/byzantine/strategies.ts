@@ -6,6 +6,8 @@ import type {
   ForgedMessageFields,
   ForgedFieldValue,
 } from './types.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import { whyForgeryRefused } from '../faults/forgery-limits.ts'
 import type { KeyedRng } from '../primitives/keyed-rng.ts'
 import { appliesWithSettings } from '../protocol/settings.ts'
 import type { Config, Message, NodeId, Protocol, SendMessageParams } from '../protocol.ts'
@@ -25,7 +27,7 @@ const getNearbyValues = (value: ForgedFieldValue): readonly ForgedFieldValue[] =
 type MessageExamples = Readonly<Record<string, { readonly message: Message; readonly isForClient: boolean }>>
 
 /** Without signatures, a server can change any simple field of a message that it has seen, and quote the rest. */
-const unsignedCapabilities: ByzantineCapabilities<unknown, MessageExamples> = {
+const getUnsignedCapabilities = memoizeWeak((protocol: Protocol): ByzantineCapabilities<unknown, MessageExamples> => ({
   start: () => ({}),
   observe({ memory, received, intended, clients }) {
     const fromServer = received && !clients.includes(received.from) ? [{ ...received, to: received.from }] : []
@@ -44,13 +46,16 @@ const unsignedCapabilities: ByzantineCapabilities<unknown, MessageExamples> = {
         choices: getNearbyValues(example).map((value) => ({ value })),
         isOpen: true,
       })),
-      build: (parts, _to, withheld = message) => ({ ...withheld, ...parts }),
+      build(parts, _to, withheld = message) {
+        const forged = { ...withheld, ...parts }
+        return whyForgeryRefused(protocol, message, forged) ?? forged
+      },
     })),
   toParts: getScalarParts,
-}
+}))
 
-export const getByzantineCapabilities = ({ byzantine }: Protocol): ByzantineCapabilities =>
-  byzantine ?? unsignedCapabilities
+export const getByzantineCapabilities = (protocol: Protocol): ByzantineCapabilities =>
+  protocol.byzantine ?? getUnsignedCapabilities(protocol)
 
 /** Returns the message that `parts` describe, or why the server cannot send it to `to`. */
 export function buildByzantineMessage(

@@ -8,6 +8,7 @@ import {
 } from '../run/simulation-state.ts'
 import type { MessageIntervention } from './interventions.ts'
 import { recordInterventionStart, recordInterventionResult } from './intervention-trace.ts'
+import { whyForgeryRefused } from './forgery-limits.ts'
 import { enforceLinkGuarantees, isFifoMessage, isMessageBlocked, isMessageOnLink } from '../network/link-guarantees.ts'
 import { deliverManually } from '../network/manual-delivery.ts'
 import { isSameJsonValue } from '../../../lib/json-equality.ts'
@@ -72,10 +73,12 @@ export function applyMessageFault(
     case 'duplicate':
       duplicateMessage(sim, envelope, cause)
       return null
-    case 'tamper':
-      sim.wasTampered = true
-      replaceEvent(sim, event, tamperWith(event, envelope, intervention.patch))
+    case 'tamper': {
+      const altered = tamperWith(sim, event, envelope, intervention.patch)
+      if (typeof altered === 'string') return altered
+      replaceEvent(sim, event, altered)
       return null
+    }
     case 'release': {
       if (sim.isManual) return releaseByHand(sim, event, envelope)
       const isAhead = (other: ScheduledEvent) => other.kind === 'message' && isAheadOnFifoLink(sim, other, event)
@@ -138,8 +141,8 @@ export function applyFaultToHeldMessage(
       duplicateMessage(sim, envelope, cause)
       return null
     case 'tamper': {
-      sim.wasTampered = true
-      const event = tamperWith(held.event, envelope, intervention.patch)
+      const event = tamperWith(sim, held.event, envelope, intervention.patch)
+      if (typeof event === 'string') return event
       sim.heldMessages = sim.heldMessages.map((other) => (other === held ? { ...held, event } : other))
       return null
     }
@@ -163,10 +166,18 @@ function removeHold(sim: SimulationState, held: HeldMessage): void {
   sim.eventQueue.remove((event) => event.kind === 'release' && event.cause === held.event.cause)
 }
 
-/** Applies a JSON merge patch to the message, but keeps its `type`. */
-function tamperWith(event: ScheduledEvent, envelope: MessageEnvelope, patch: object): ScheduledEvent {
+/** Applies a JSON merge patch to the message, but keeps its `type`. Returns the new event, or why it is refused. */
+function tamperWith(
+  sim: SimulationState,
+  event: ScheduledEvent,
+  envelope: MessageEnvelope,
+  patch: object,
+): ScheduledEvent | string {
   const message = { ...(applyJsonMergePatch(envelope.message, patch) as object), type: envelope.message.type }
   const sent = envelope.original ?? envelope.message
+  const refusal = whyForgeryRefused(sim.plan.protocol, sent, message)
+  if (refusal) return refusal
+  sim.wasTampered = true
   const original = isSameJsonValue(message, sent) ? undefined : sent
   return event.reschedule(event.at, event.seq, event.slowed, { ...envelope, message, original })
 }

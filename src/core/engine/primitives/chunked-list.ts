@@ -54,7 +54,15 @@ export function chunkedListReplace<T>(list: ChunkedList<T>, index: number, item:
   return chunk < list.full.length ? { ...list, full: list.full.with(chunk, changed) } : { ...list, tail: changed }
 }
 
-export function chunkedListTruncate<T>(list: ChunkedList<T>, length: number): ChunkedList<T> {
+/** Returns true for a chunked list whose `length` is not its number of items, which only tampering can cause. */
+export function hasWrongChunkedListLength(value: unknown): boolean {
+  const { length, full, tail } = (value ?? {}) as Partial<ChunkedList<unknown>>
+  return Array.isArray(full) && Array.isArray(tail) && length !== full.flat().length + tail.length
+}
+
+/** Returns the first items of a list. `maxLength` may come from a forged message, so it can be any number. */
+export function chunkedListTruncate<T>(list: ChunkedList<T>, maxLength: number): ChunkedList<T> {
+  const length = Math.max(0, Math.floor(maxLength))
   if (length >= list.length) return list
   const chunk = Math.floor(length / CHUNK_SIZE)
   const partial = chunk < list.full.length ? list.full[chunk] : list.tail
@@ -65,7 +73,7 @@ export function chunkedListTruncate<T>(list: ChunkedList<T>, length: number): Ch
 export function chunkedListSlice<T>(list: ChunkedList<T>, from = 0, to = list.length): T[] {
   const items: T[] = []
   const end = Math.min(to, list.length)
-  for (let index = Math.max(from, 0); index < end; index++) items.push(chunkedListAt(list, index) as T)
+  for (let index = Math.max(Math.ceil(from), 0); index < end; index++) items.push(chunkedListAt(list, index) as T)
   return items
 }
 

@@ -18,7 +18,7 @@ export function validateKnob(protocol: Protocol, name: string, value: unknown, p
 function isValidValue(knob: ProtocolKnob, value: unknown): boolean {
   switch (knob.kind) {
     case 'number':
-      return isWithin(value, knob)
+      return isWithin(value, knob) && (!isCount(knob) || Number.isInteger(value))
     case 'range':
       return (
         Array.isArray(value) && value.length === 2 && value.every((end) => isWithin(end, knob)) && value[0] <= value[1]
@@ -32,6 +32,8 @@ function isValidValue(knob: ProtocolKnob, value: unknown): boolean {
   }
 }
 
+const isCount = ({ step, unit }: Extract<ProtocolKnob, { kind: 'number' }>): boolean => step === 1 && unit === undefined
+
 const isWithin = (value: unknown, { min, max }: { readonly min: number; readonly max: number }): boolean =>
   typeof value === 'number' && value >= min && value <= max
 
@@ -39,7 +41,7 @@ function describeValidValues(knob: ProtocolKnob): string {
   const unit = knob.unit ? ` ${knob.unit}` : ''
   switch (knob.kind) {
     case 'number':
-      return `a number from ${knob.min} to ${knob.max}${unit}`
+      return `a ${isCount(knob) ? 'whole ' : ''}number from ${knob.min} to ${knob.max}${unit}`
     case 'range':
       return `[min, max] with ${knob.min} ≤ min ≤ max ≤ ${knob.max}${unit}`
     case 'choice':

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import { runTestScenario } from '../../core/engine/testing/test-run.ts'
+import { loadProtocolById } from '../protocol-registry.ts'
+import { fireTimerAt, makeByzantineAt } from '../protocols/testing/intervention-builders.ts'
+import { clusterTestScenario, workloadWriteOp } from '../protocols/testing/scenario-builders.ts'
+
+const protocol = await loadProtocolById('multi-paxos')
+
+/** Returns why the simulator skips an intervention in a run in which n1 leads and proposes a write. */
+function findRefusal(intervention: Intervention): string | undefined {
+  const script = [makeByzantineAt(0, 'n1', 'honest'), fireTimerAt(1, 'n1', 'election'), intervention]
+  const scenario = clusterTestScenario(protocol, { endMs: 400, workload: [workloadWriteOp(100, 1)], script })
+  return runTestScenario(scenario, protocol)
+    .events('script')
+    .find(({ applied }) => !applied)?.reason
+}
+
+const sendAccept = (ballot: number, slot: number): Intervention => ({
+  atMs: 200,
+  do: 'send',
+  node: 'n1',
+  type: 'accept',
+  parts: { ballot, slot },
+  recipients: ['n2', 'n3'],
+})
+
+const REFUSAL = '“slot” must be from 0 to 1001, because the receiver would handle every position up to it'
+
+test('a traitor can send any ballot, but no slot far beyond the real one', () => {
+  expect(findRefusal(sendAccept(1e9, 1001))).toBeUndefined()
+  expect(findRefusal(sendAccept(1, 1e9))).toBe(REFUSAL)
+})
+
+test.each([1e9, '1000000000', [1e9]])('tampering cannot change a slot to %j', (slot) => {
+  expect(findRefusal({ atMs: 50, do: 'tamper', from: 'n1', to: 'n2', type: 'accept', patch: { slot } })).toBe(REFUSAL)
+})
+
+test('a knob that counts something must be a whole number', async () => {
+  const nakamoto = await loadProtocolById('nakamoto')
+  expect(() => runTestScenario(clusterTestScenario(nakamoto, { knobs: { confirmations: 1.5 } }), nakamoto)).toThrow(
+    'expected a whole number from 1 to 100',
+  )
+})

@@ -1,0 +1,126 @@
+import { expect, test } from 'vitest'
+import { microsToMs, type Protocol } from '../../../core/engine/protocol.ts'
+import { ScenarioError } from '../../../core/engine/scenario/errors.ts'
+import { applyScenarioVariant, parseScenario } from '../../../core/engine/scenario/parser.ts'
+import { buildStateGraphs, layOutStateGraph } from './graph-model.ts'
+import { getMessageDetails } from './message-details.ts'
+import { buildStateTableModels } from './table-model.ts'
+import { omit } from '../../../lib/omit.ts'
+import { Run } from '../../../runtime/run.ts'
+import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
+import { listExtremeCases, type ExtremeCase } from '../../../content/protocols/testing/extreme-numbers.ts'
+import { getStageCaption } from '../../../view-model/narration/caption.ts'
+import { layOutSmallCluster } from '../../../view-model/scene/layout/stage-layout.ts'
+import { getPseudocodeTracker } from '../../../view-model/scene/pseudocode/tracker.ts'
+import { getSpaceTimeDiagram } from '../../../view-model/scene/spacetime/diagram-model.ts'
+import { buildStageScene } from '../../../view-model/scene/stage-scene.ts'
+import { narrateEvent } from '../../../view-model/scene/text/event-sentences.ts'
+import { loadPseudocode, loadStateTables } from '../../../content/protocol-displays.ts'
+import { loadProtocolById, protocolIds } from '../../../content/protocol-registry.ts'
+import { sandboxSlugs } from '../../../content/sandbox-registry.ts'
+import { getOverlayShapes, loadProtocolOverlay } from '../../../ui/stage/overlay-registry.ts'
+import { layOutProtocolOverlay, splitStageForOverlay } from '../../../view-model/scene/protocol-overlay.ts'
+import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
+
+/** No number in a message, request, disk or knob may make a step or a view throw, or do work in proportion to it. */
+
+/** The soak test tries every case. Other runs try one number in a sample of the places. */
+const IS_THOROUGH = process.env['PROPERTY_SEED'] !== undefined
+const SAMPLE_EVERY = 25
+const STEPS_AFTER = 60
+const MAX_EVENTS_PER_STEP = 20_000
+const MAX_VIEW_CHARS = 2_000_000
+const BOX = { width: 980, height: 512, scale: 1 }
+
+const builtIn = (await Promise.all([...scenarioIds, ...sandboxSlugs].map(loadScenario))).flatMap((scenario) => [
+  scenario,
+  ...(scenario.variants ?? []).map(({ id }) => applyScenarioVariant(scenario, id)),
+])
+
+const loadPanels = async (id: string) => ({
+  definition: await loadStateTables(id),
+  pseudocode: (await loadPseudocode(id))!,
+})
+
+/** Simulates a case for some steps, and computes what the page shows before, at and after the number's first effect. */
+function show(
+  { scenario, fromStep }: ExtremeCase,
+  protocol: Protocol,
+  { definition, pseudocode }: Awaited<ReturnType<typeof loadPanels>>,
+): void {
+  const run = Run.create(parseScenario(scenario), protocol)
+  const { timeline, plan } = run
+  const replay = timeline.replayFrom(0, undefined)
+  const times = [fromStep - 1, fromStep + 2, fromStep + STEPS_AFTER].map((step) => {
+    for (let before = replay.traceCount; replay.steps < step && replay.step(plan.endsAt); before = replay.traceCount)
+      if (replay.traceCount - before > MAX_EVENTS_PER_STEP) throw new RangeError('a step has too many events')
+    if (!(replay.nextAt >= replay.at)) throw new RangeError(`the next event is at ${replay.nextAt}`)
+    return replay.at
+  })
+  const spoilers = new Set<string>()
+  const layout = layOutSmallCluster(plan.nodes.slice(0, 12), [], BOX)
+  for (const at of new Set(times)) {
+    timeline.advanceTo(at)
+    const moment = timeline.momentAt(at)
+    const [world, { trace }, eventCount] = [timeline.worldAt(moment), timeline, timeline.traceCount(moment)]
+    const source = { definition, world, plan, spoilers, selected: undefined }
+    const stage = { world, at, plan, trace, eventCount, risks: new Map(), layout, positions: layout.positions }
+    if (plan.nodes.length <= 12) buildStageScene({ ...stage, motion: true })
+    getSpaceTimeDiagram(timeline, moment)
+    getPseudocodeTracker(timeline, pseudocode).findRecent(moment.step, 20, () => true)
+    const shown = JSON.stringify([
+      buildStateTableModels(source),
+      layOutProtocolOverlay(getOverlayShapes(run, moment, at), splitStageForOverlay(BOX).overlay, layout.sizes),
+      buildStateGraphs(source).map(layOutStateGraph),
+      world.nodes.map(({ state }) => protocol.visuals?.(state)),
+      world.inFlight
+        .slice(0, 8)
+        .map(({ messageId }) => getMessageDetails(timeline, moment, messageId, definition, spoilers)),
+      trace.slice(Math.max(0, eventCount - 30), eventCount).map((event) => narrateEvent(event, { plan, trace })),
+      at === times.at(-1) && [getStageCaption(run, moment).text, verdictsAt(run, moment), metricsAt(run, moment)],
+    ])
+    if (shown.length > MAX_VIEW_CHARS) throw new RangeError(`too much to show at ${microsToMs(at)} ms`)
+    const failure = /could not be completed: (Cannot|Invalid|No item)[^"]*/.exec(shown)
+    if (failure) throw new Error(failure[0])
+  }
+}
+
+test.each(protocolIds)('%s: extreme numbers are refused, or simulated and shown', async (id) => {
+  const [protocol, panels] = [await loadProtocolById(id), await loadPanels(id)]
+  await loadProtocolOverlay(protocol)
+  // A signed message would be discarded before its numbers are read.
+  const forgeable = protocol.rules.flatMap((rule) => (rule.id === 'unforgeable-signatures' ? rule.id : []))
+  const scenarios = builtIn
+    .filter((scenario) => scenario.protocol === id)
+    .slice(0, IS_THOROUGH ? undefined : 4)
+    .map((one) => ({ ...omit(one, 'variants'), rulesOff: [...new Set([...(one.rulesOff ?? []), ...forgeable])] }))
+  const problems = listExtremeCases(scenarios, protocol, IS_THOROUGH)
+    .filter((_, i) => IS_THOROUGH || i % SAMPLE_EVERY === 0)
+    .flatMap((one) => {
+      try {
+        show(one, protocol, panels)
+        return []
+      } catch (error) {
+        return error instanceof ScenarioError ? [] : `${one.name}: ${String(error)}`
+      }
+    })
+  expect(problems).toEqual([])
+})
+
+test.each([
+  ['multi-paxos', 'F14', 'message accept.slot = 1000000000'],
+  ['multi-paxos', 'F14', 'message prepare.from = -1000000000'],
+  ['multi-paxos', 'F14', 'message heartbeat.nextSlot = -1000000000'],
+  ['multi-paxos', 'I15', 'message txnPrepare.txn.serial = 1000000000'],
+  ['channel', 'B1', 'message data.n = 1000000000'],
+  ['record-append', 'K8', 'message put.place = 1000000000'],
+  ['primary-backup', 'E3', 'message ship.length = -1000000000'],
+  ['raft', 'F16', 'message appendEntriesReply.index = 1.5'],
+  ['viewstamped-replication', 'F18', 'message doViewChange.log.length = 1000000000'],
+])('regression in %s, %s: %s', async (id, scenarioId, name) => {
+  const [protocol, panels] = [await loadProtocolById(id), await loadPanels(id)]
+  const scenarios = builtIn.filter((scenario) => scenario.id === scenarioId).map((one) => omit(one, 'variants'))
+  const cases = listExtremeCases(scenarios, protocol, true).filter((one) => one.name.startsWith(`${name} in`))
+  expect(cases).not.toEqual([])
+  for (const one of cases) show(one, protocol, panels)
+})
