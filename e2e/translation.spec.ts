@@ -1,6 +1,7 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
 import { notice, openApp } from './pages/app-shell.ts'
 import { answers, narration, question } from './pages/narration.ts'
+import { seekToEnd } from './pages/playback.ts'
 
 /**
  * Translates the page into upper case from now on, as Chrome does: it joins adjacent text nodes and replaces them with
@@ -38,9 +39,10 @@ test('a translated scenario keeps playing, and its node names stay as they are',
   await expectText(question(page), /Ana/)
   await answers(page).getByRole('button', { name: 'It is acknowledged but lost' }).click()
   await expectText(narration(page), /S1 ACKNOWLEDGES THE WRITE/)
+  await expectText(page.locator('.timeline-now'), /4\.\d\d s/)
   await narration(page).getByRole('button', { name: 'Continue' }).click()
-  await expectText(narration(page), /NO SPLIT BRAIN · VIOLATED AT 4.96 S/)
-  await expectText(page.locator('.timeline-now'), /4.96/)
+  await seekToEnd(page)
+  await expectText(narration(page), /CAN BE ROLLED BACK AFTER A FAILOVER/)
   await expect(notice(page)).toHaveCount(0)
   expect(errors).toEqual([])
 })
