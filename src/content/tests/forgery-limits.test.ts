@@ -25,7 +25,7 @@ const sendAccept = (ballot: number, slot: number): Intervention => ({
   recipients: ['n2', 'n3'],
 })
 
-const REFUSAL = '“slot” must be from 0 to 1001, because the receiver would handle every position up to it'
+const REFUSAL = '“slot” must be from 0 to 1001: the receiver would handle every position up to it'
 
 test('a traitor can send any ballot, but no slot far beyond the real one', () => {
   expect(findRefusal(sendAccept(1e9, 1001))).toBeUndefined()

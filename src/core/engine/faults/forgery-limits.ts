@@ -32,5 +32,5 @@ export function whyForgeryRefused(
       .filter(isPosition)
       .reduce((highest, [, value]) => Math.max(highest, Number(value) || 0), 0) + MAX_JUMP
   const far = fields.find((field) => isPosition(field) && Math.abs(Number(field[1])) > max)
-  return far && `“${toName(far)}” must be from 0 to ${max}, because the receiver would handle every position up to it`
+  return far && `“${toName(far)}” must be from 0 to ${max}: the receiver would handle every position up to it`
 }
