@@ -122,6 +122,63 @@ test.each<[string, string, Partial<Scenario>, string]>([
     },
     'the token had not returned to n1 at 400 ms, although a round trip may take at most 300 ms',
   ],
+  [
+    'heartbeat',
+    'a slow clock',
+    {
+      nodes: [{ id: 'n1' }, { id: 'n2', clock: { driftPpm: -500_000 } }, { id: 'n3' }],
+      knobs: { watch: 'first', tasks: 1 },
+      endMs: 6000,
+      script: [{ atMs: 1000, do: 'cut', from: 'n1', to: 'n2' }],
+    },
+    'n2’s clock drifted by -500000 ppm at 0 ms, but the bound is 111111 ppm',
+  ],
+  [
+    'primary-backup',
+    'a hasty promotion',
+    { script: [{ atMs: 100, do: 'op', node: 'n2', op: 'promote' }] },
+    'an operator promoted n2 at 100 ms, while the primary n1 was running',
+  ],
+  [
+    'two-generals',
+    'one general’s nightfall',
+    {
+      script: [
+        { atMs: 25, do: 'op', node: 'n2', op: 'nightfall' },
+        { atMs: 25, do: 'cut', from: 'n1', to: 'n2' },
+      ],
+      knobs: { messages: 2 },
+      network: { delayMs: [1, 1] },
+    },
+    'the other general’s night began at a different time',
+  ],
+  [
+    'channel',
+    'the removal of a crashed server',
+    {
+      nodes: 1,
+      workload: [{ atMs: 0, op: 'charge', key: 'x', value: 1 }],
+      script: [
+        { atMs: 100, do: 'crash', node: 'n1' },
+        { atMs: 200, do: 'remove', node: 'n1' },
+      ],
+      endMs: 3000,
+    },
+    'but n1 was removed with its disk at 200 ms',
+  ],
+  [
+    'money',
+    'a new opening balance',
+    {
+      workload: [{ atMs: 100, op: 'count' }],
+      script: [
+        { atMs: 10, do: 'set', knob: 'startsWith', value: 10 },
+        { atMs: 20, do: 'crash', node: 'n1' },
+        { atMs: 30, do: 'restart', node: 'n1' },
+      ],
+    },
+    'was changed at 10 ms',
+  ],
 ])('%s: a violation after %s names that event, on the page and without it', async (id, _cause, setup, departure) => {
   const protocol = await loadProtocolById(id)
   const scenario = clusterTestScenario(protocol, { endMs: 1000 }, setup)

@@ -14,7 +14,7 @@ const crashes = (atMs: number, ...nodes: readonly string[]): Intervention[] =>
 test('the verdict and the caption name all servers that crashed together', async () => {
   const run = await runLibraryScenario('A8')
   const verdict = verdictsAt(run, momentAtMs(run, 6000)).find(({ check }) => check === 'acked-writes-survive')
-  expect(verdict?.why).toMatch(/its last live copies disappeared when n2, n3 and n4 crashed at 2005 ms\.$/)
+  expect(verdict?.why).toMatch(/its last live copies disappeared when n2, n3 and n4 crashed at 2005 ms\./)
   const edited = runWithInterventions(run, ...crashes(50, 'n8', 'n9'))
   expect(getStageCaption(edited, momentAtMs(edited, 50)).text).toMatch(/^S8 and S9 crash at the same time/)
 })

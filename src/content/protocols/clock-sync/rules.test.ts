@@ -160,6 +160,6 @@ test('a drift beyond the known maximum is outside the system model', () => {
     simulate(exchange(1, 90, { knobs: { maxDriftPpm, minDelayMs: 1 }, script })).verdicts.find(
       ({ check, holds: isHeld }) => check === 'error-within-bound' && isHeld === false,
     )?.why
-  expect(getWhy(50)).toContain('a clock drifted by more than 50 ppm')
+  expect(getWhy(50)).toContain('n2’s clock drifted by -100000 ppm at 0 ms, but the bound is 50 ppm')
   expect(getWhy(100_000)).toBeUndefined()
 })

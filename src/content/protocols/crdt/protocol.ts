@@ -123,7 +123,15 @@ export const protocol = defineProtocol(spec, machine, {
   ],
   // A wipe loses unreplicated updates, but the rest stays correct because the replica starts a new entry.
   tolerates: [...DEFAULT_TOLERATED_FAULTS, 'wipe'],
-  disclaimers: ({ tombstoneMs }) => ({ 'replicas-converge': tombstoneMs > 0 && 'if tombstones expire' }),
+  disclaimers: (config, { servers: { length } }) => ({
+    'replicas-converge': config.tombstoneMs > 0 && 'if tombstones expire',
+    consistency: length > 1 && 'because a read uses only one replica, which may be stale',
+    'no-duplicate-effects':
+      length > 1 &&
+      'clientRetries' in config &&
+      config.clientRetries !== 0 &&
+      'with retries, because a retry can reach another replica',
+  }),
   invariants,
   optionalChecks: [
     { check: 'counts-add-up', requests: { change: 'increment', undo: 'decrement', read: 'count' } },

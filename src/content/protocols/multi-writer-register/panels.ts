@@ -115,7 +115,8 @@ function describeTiming(config: Config): string {
 export const pseudocode: Pseudocode = {
   model: (config: Config) => ({
     timing: describeTiming(config),
-    links: 'may lose, duplicate and reorder messages',
+    links:
+      'may lose, duplicate and reorder messages, but a duplicate or retry of a write must not get a second timestamp',
     failures: config.order === 'sequencer' ? 'crash-recovery; writes need the sequencer' : 'crash-recovery',
   }),
   text: listing,

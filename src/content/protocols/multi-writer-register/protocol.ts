@@ -574,12 +574,32 @@ export const protocol = defineProtocol(spec, machine, {
   disclaimers(config, { servers }) {
     const { order, after, ties } = config
     const keepsLaterWrite =
-      order === 'sequencer' || order === 'version vector' || after === 'servers' || usesCommitWait(config)
+      order === 'sequencer' ||
+      order === 'version vector' ||
+      (after === 'servers' && order !== 'client counter') ||
+      usesCommitWait(config)
+    const misorders = !keepsLaterWrite && `with the ordering “${order}”, where a later write can get a lower timestamp`
     return {
-      consistency: servers.length > 1 && 'because a read uses only one replica, which may be stale',
-      'acked-writes-survive':
-        !keepsLaterWrite && `with the ordering “${order}”, where a later write can get a lower timestamp`,
+      consistency: servers.length > 1 ? 'because a read uses only one replica, which may be stale' : misorders,
+      'acked-writes-survive': misorders,
       'replicas-converge': (ties === 'keep' || ties === 'take') && 'if the order of arrival breaks ties',
+    }
+  },
+  createAssumptionMonitor() {
+    const requests = new Set<unknown>()
+    const repeatingClients = new Set<unknown>()
+    const stamps = new Map<string, unknown>()
+    return (event, { time }) => {
+      if (event.kind === 'deliver' && event.message.type === 'request' && 'id' in event.message) {
+        if (requests.has(event.message.id)) repeatingClients.add(event.messageId.from)
+        requests.add(event.message.id)
+      }
+      if (event.kind !== 'note' || event.note !== 'stamps') return false
+      const { client, what, stamp } = event.values
+      const write = `${client}’s write ${what}`
+      const isRepeated = repeatingClients.has(client) && (stamps.get(write) ?? stamp) !== stamp
+      stamps.set(write, stamp)
+      return isRepeated && `${event.node} gave a copy of ${write} a second timestamp at ${time}`
     }
   },
   invariants,

@@ -167,7 +167,13 @@ export const protocol = defineProtocol(spec, machine, {
   ],
   // Disk faults are tolerated because, without a command log, the database does not rely on the disk.
   tolerates: [...DEFAULT_TOLERATED_FAULTS, 'wipe', 'noFsync'],
-  assumes: ({ commandLog, kSafety }) => (commandLog === 'sync' ? undefined : { maxCrashes: kSafety }),
+  assumes: ({ commandLog, kSafety }, servers) =>
+    commandLog === 'sync' ? undefined : { maxCrashes: Math.min(kSafety, servers - 1) },
+  disclaimers: ({ kSafety }, { servers, getRequesters }) => ({
+    'acked-writes-survive':
+      getRequesters('rejoin').length > Math.min(kSafety, servers.length - 1) &&
+      'if an operator resets as many hosts as a shard has replicas',
+  }),
   isRecovering: ({ leaf }) => leaf.path === 'joining',
   invariants,
   metrics,

@@ -319,6 +319,7 @@ export const protocol = defineProtocol(spec, machine, {
       'read-your-writes': regular,
       'monotonic-writes': misordersWrites || overwrites,
       consistency: atomic,
+      'replicas-converge': config.scrubEveryMs === 0 && n > 1 && 'without anti-entropy',
     }
   },
   invariants,

@@ -87,6 +87,13 @@ const changeClock: Edit = ({ scenario, node, rng }) => {
   return { nodes: toNodeSpecs('n', scenario.nodes).map((spec) => (spec.id === node ? { ...spec, clock } : spec)) }
 }
 
+/** Gives a server the disk of another one, which can be a state that no run reaches. */
+const copyDisk: Edit = ({ scenario, node, rng }) => {
+  const nodes = toNodeSpecs('n', scenario.nodes)
+  const { disk } = rng.pick('owner', nodes)
+  return { nodes: nodes.map((spec) => (spec.id === node ? { ...spec, disk } : spec)) }
+}
+
 const addCommand: Edit = (input) => {
   const { scenario, protocol, servers, node, other, atMs, rng } = input
   const config = resolveInitialConfig(scenario, protocol)
@@ -115,6 +122,7 @@ const edits: readonly Edit[] = [
   changeSetting,
   changeNetwork,
   changeClock,
+  copyDisk,
   addCommand,
   addCommand,
   replaceServer,

@@ -14,8 +14,10 @@ export interface Departure extends Horizon {
   readonly kind: string
   /** A clause that says who did what, and when: `n1 crashed at 35 ms`. */
   readonly text: string
-  /** Set if the model allows the event, but the guarantees of this class do not survive it. */
-  readonly breaksOnly?: 'durability' | 'progress' | undefined
+  /** Set if the model allows the event, but a guarantee can need this further assumption. */
+  readonly breaks?: 'durability' | 'progress' | 'settings' | 'start' | undefined
+  /** For a lost disk, the time since which its node had been down. */
+  readonly downSince?: Micros | undefined
   /** Returns true if a later event has made it legal, as a crash does with the loss of the last messages. */
   readonly isExcused?: (until: Micros) => boolean
 }

@@ -124,7 +124,7 @@ export class LinkMonitor {
       facts.departures.push({ kind: 'loss', at, step, text, isExcused: (until) => this.isLostInCrash(flight, until) })
     else if (!this.usedMissingLink && !this.hasLink(from, to)) {
       this.usedMissingLink = true
-      facts.departures.push({ kind: 'progress', at, step, text, breaksOnly: 'progress' })
+      facts.departures.push({ kind: 'progress', at, step, text, breaks: 'progress' })
     }
   }
 

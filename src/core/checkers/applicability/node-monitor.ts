@@ -23,6 +23,13 @@ export class NodeMonitor {
     this.facts = facts
     for (const { id, offset, driftPpm, disk } of facts.plan.nodes) {
       if (disk !== undefined) this.withData.add(id)
+      if (disk !== undefined && facts.servers.has(id))
+        facts.departures.push({
+          ...START,
+          kind: 'start',
+          breaks: 'start',
+          text: `the setup chose the contents of ${id}’s disk`,
+        })
       this.checkOffset(START, id, microsToMs(offset))
       this.checkDrift(START, id, driftPpm)
     }
@@ -58,13 +65,13 @@ export class NodeMonitor {
     const isServer = servers.has(node)
     if (entry.do === 'crash') this.addCrash(event, node, 'crashed')
     else if (entry.do === 'wipe') {
-      if (this.withData.delete(node)) this.reportDataLoss(event, `${node} lost its disk`, tolerates(model, 'wipe'))
+      if (this.withData.delete(node)) this.reportDataLoss(event, node, `lost its disk`, tolerates(model, 'wipe'))
       this.unsynced.delete(node)
       this.addCrash(event, node, 'crashed')
     } else if (entry.do === 'remove') {
       this.addCrash(event, node, 'was removed')
       this.removed.add(node)
-      if (this.withData.delete(node)) this.reportDataLoss(event, `${node} was removed with its disk`, true)
+      if (this.withData.delete(node)) this.reportDataLoss(event, node, `was removed with its disk`, true)
     } else if (entry.do === 'add' && protocol.admitsServers === 'all') this.removed.delete(node)
     else if (entry.do === 'noFsync') this.withoutFsync[entry.on ? 'add' : 'delete'](node)
     else if (entry.do === 'skew') this.checkOffset(event, node, entry.offsetMs)
@@ -91,10 +98,18 @@ export class NodeMonitor {
   }
 
   /** A node that may not restart never needs its disk again, so only the data is lost. */
-  private reportDataLoss({ at, step }: Horizon, what: string, isTolerated: boolean): void {
-    const { model, departures } = this.facts
-    const breaksOnly = isTolerated || !tolerates(model, 'restart') ? 'durability' : undefined
-    departures.push({ kind: breaksOnly ?? 'disk', at, step, text: `${what} at ${formatMicrosAsMs(at)}`, breaksOnly })
+  private reportDataLoss({ at, step }: Horizon, node: NodeId, what: string, isTolerated: boolean): void {
+    const { model, departures, outages } = this.facts
+    const downSince = isDown(this.facts, node) ? outages.get(node)?.at(-1)?.at : undefined
+    const breaks = isTolerated || !tolerates(model, 'restart') ? 'durability' : undefined
+    departures.push({
+      kind: breaks ?? 'disk',
+      at,
+      step,
+      text: `${node} ${what} at ${formatMicrosAsMs(at)}`,
+      breaks,
+      downSince,
+    })
   }
 
   /** A timer that fires early cannot be told from a fast clock. */
@@ -130,7 +145,7 @@ export class NodeMonitor {
     const { facts } = this
     const { model, servers, outages } = facts
     if (this.unsynced.delete(node))
-      this.reportDataLoss(event, `${node} lost writes that it had not synced to disk`, tolerates(model, 'noFsync'))
+      this.reportDataLoss(event, node, `lost writes that it had not synced to disk`, tolerates(model, 'noFsync'))
     if (!servers.has(node) || isDown(facts, node)) return
     const outage = { at: event.at, endsAt: Infinity, lastStep: this.lastSteps.get(node) ?? 0 }
     outages.set(node, [...(outages.get(node) ?? []), outage])

@@ -1,9 +1,9 @@
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import { getNetworkLinkParams } from '../../engine/network/links.ts'
-import { getInitialServerIds, getSystemAssumptions } from '../../engine/plan.ts'
+import { getInitialServerIds, getSystemAssumptions, type RunPlan } from '../../engine/plan.ts'
 import { msToMicros, type Micros, type Protocol } from '../../engine/protocol.ts'
 import type { AssumptionMonitor, ProtocolWithAssumptionMonitor } from '../../engine/protocol/assumption-monitor.ts'
-import { withSettingChange } from '../../engine/scenario/setting-change.ts'
+import { withSettingChange, type SettingChange } from '../../engine/scenario/setting-change.ts'
 import type { TraceEvent } from '../../engine/trace.ts'
 import type { Checker, CheckerFinding, CheckerInput, TraceSource } from '../checker.ts'
 import { getSimultaneousFailuresReducer } from '../reducers/simultaneous-failures.ts'
@@ -67,6 +67,7 @@ class ModelMonitor {
     const { protocol, plan, servers } = facts
     const entry = event.kind === 'script' && event.applied ? plan.script[event.line] : undefined
     if (entry?.do === 'set') {
+      this.checkSettingChange(event, entry)
       facts.config = withSettingChange(facts.config, entry)
       facts.model = getSystemAssumptions(protocol, facts.config, servers.size)
     }
@@ -80,6 +81,16 @@ class ModelMonitor {
         (facts.outages.get(node)?.at(-1)?.endsAt ?? -Infinity) > event.at - msToMicros(withinMs),
     })
     if (text) facts.departures.push({ kind: 'own', at: event.at, step: event.step, text })
+  }
+
+  /** The nodes' state still rests on the old value. Only a model with bounds depends on the durations. */
+  private checkSettingChange({ at, step }: Horizon, { knob = '', value }: SettingChange): void {
+    const { protocol, config, model, departures } = this.facts
+    const { unit, label } = protocol.knobs[knob] ?? {}
+    const isHarmless = unit === 'ms' && (model.maxDelayMs ?? model.maxDriftPpm) === undefined
+    if (label === undefined || isHarmless || knob.startsWith('client') || value === config[knob]) return
+    const text = `“${label}” was changed at ${formatMicrosAsMs(at)}`
+    departures.push({ kind: 'settings', breaks: 'settings', at, step, text })
   }
 
   /** The user can delay any timer, as a pause does. The trace does not show when a timer was due. */
@@ -106,10 +117,12 @@ function findCrashDuringRecovery({ protocol, plan, config, stateOf }: CheckerInp
 const EXTRA_ASSUMPTIONS = {
   durability: 'the disks that hold the data survive',
   progress: 'every message has a chance to arrive',
+  settings: 'the settings do not change during the run',
+  start: 'the run starts in a state that the algorithm can reach',
 }
 
 /** Returns whether a check needs messages to get through or data to survive. A safety invariant needs neither. */
-function classifyCheck({ invariants, optionalChecks = [] }: Protocol, check: string): Departure['breaksOnly'] {
+function classifyCheck({ invariants, optionalChecks = [] }: Protocol, check: string): Departure['breaks'] {
   const invariant = invariants.find(({ id }) => id === check)
   if (invariant) return invariant.findWaiting && 'progress'
   return check === 'replicas-converge' || optionalChecks.some((spec) => spec.check === check)
@@ -130,16 +143,29 @@ export function describeBrokenAssumption(
   const cause = evidence?.trace === undefined ? undefined : trace.eventAt(evidence.trace)
   const horizon = { at, step: cause?.at === at ? cause.step : Infinity }
   // While the run is only being watched, a message can still arrive at this instant.
-  const departures = getMonitor(trace)
-    .findDepartures(horizon, violation ? at : at - 1)
-    .filter(({ kind }) => !isUserCode || kind === 'byzantine')
-  const texts = departures.flatMap(({ text, breaksOnly }) => (breaksOnly ? [] : text))
+  const monitor = getMonitor(trace)
+  const departures = [
+    ...monitor.findDepartures(horizon, violation ? at : at - 1),
+    // A lost write is dated from the crash of its last holder, although the disk may have been destroyed later.
+    ...(violation?.violatedAt === undefined ? [] : monitor.findDepartures({ at: input.at, step: Infinity }, at)).filter(
+      (departure) => departure.at > at && (departure.downSince ?? Infinity) <= at,
+    ),
+  ].filter(({ kind }) => !isUserCode || kind === 'byzantine')
+  const texts = departures.flatMap(({ text, breaks }) => (breaks ? [] : text))
   const [first, second] = texts.length > 0 ? texts : findCrashDuringRecovery(input, at)
   if (first) return `This run is outside the algorithm’s system model: ${first}${second ? `, and ${second}` : ''}.`
-  const needs = violation && !violation.isNotGuaranteed && classifyCheck(protocol, violation.check)
-  const extra = departures.find(({ breaksOnly }) => breaksOnly === needs)
-  return needs && extra ? `This guarantee assumes that ${EXTRA_ASSUMPTIONS[needs]}, but ${extra.text}.` : undefined
+  // A setting or a disabled rule is the better explanation.
+  if (!violation || violation.isNotGuaranteed || hasDisabledRule(trace.plan, at)) return undefined
+  for (const assumption of [classifyCheck(protocol, violation.check), 'settings', 'start'] as const) {
+    const text = departures.find(({ breaks }) => breaks === assumption)?.text
+    if (assumption && text) return `This guarantee assumes that ${EXTRA_ASSUMPTIONS[assumption]}, but ${text}.`
+  }
+  return undefined
 }
+
+const hasDisabledRule = ({ config, script }: RunPlan, until: Micros): boolean =>
+  Object.values(config.rules).includes(false) ||
+  script.some((entry) => entry.do === 'set' && entry.on === false && msToMicros(entry.atMs) <= until)
 
 /** Makes a checker say so if it finds a violation in a run that is outside the system model. */
 export const withBrokenAssumptionNote = (checker: Checker): Checker => ({

@@ -33,6 +33,8 @@ export function createConvergenceChecker(changeReducer: RunStepReducer<StoredWri
       if (whyInProgress !== undefined) return { holds: null, why: whyInProgress }
       if (first !== undefined) {
         const why = describeGap(first, gaps.length, input)
+        if (convergesLater(input))
+          return { holds: null, why: `${why} The replicas converge if the run continues without faults.` }
         return { holds: false, at, why, evidence: evidenceOf(gaps, input, changeLog) }
       }
       const unordered = findOrderMismatch(replicas)
@@ -51,6 +53,13 @@ export function createConvergenceChecker(changeReducer: RunStepReducer<StoredWri
 }
 
 const isRunningCorrectly = ({ up, byzantine }: NodeState): boolean => up === 'up' && !byzantine
+
+/** The run may have ended before a long timeout, or with a lossy link. A user's program gets no extra time. */
+function convergesLater({ protocol, afterRecovery }: CheckerInput): boolean {
+  if (protocol.source || protocol.tape || !afterRecovery) return false
+  const replicas = runningReplicas(afterRecovery())
+  return allSame(replicas) || findGaps(replicas, protocol).length === 0
+}
 
 const isSettled = (input: CheckerInput): boolean => input.at >= input.endsAt && allSame(runningReplicas(input))
 

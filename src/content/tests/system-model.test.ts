@@ -1,0 +1,59 @@
+import { describe, expect, test } from 'vitest'
+import { describeBrokenAssumption } from '../../core/checkers/applicability/system-model.ts'
+import { headlessRunBudget } from '../../core/engine/run/budget.ts'
+import { ScenarioError } from '../../core/engine/scenario/errors.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import { omit } from '../../lib/omit.ts'
+import { runScenarioHeadless } from '../../runtime/verdicts.ts'
+import { loadProtocolById, protocolIds } from '../protocol-registry.ts'
+import { createArbitraryScenario } from '../protocols/testing/arbitrary-runs.ts'
+import { runScenarioWithChecks } from '../protocols/testing/checked-run.ts'
+import { createRandomFaultScenario } from '../protocols/testing/random-faults.ts'
+import { consecutiveTestSeeds } from '../protocols/testing/random-test-seeds.ts'
+import { sandboxSlugs } from '../sandbox-registry.ts'
+import { getScenarioProtocolId, loadScenario, scenarioIds } from '../scenario-registry.ts'
+
+const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
+const budget = { ...headlessRunBudget, maxSteps: 20_000 }
+const sandboxes = await Promise.all(sandboxSlugs.map(loadScenario))
+
+/** The departures that depend on what the nodes do, so the random faults cannot avoid them. */
+const UNAVOIDABLE: Readonly<Record<string, RegExp>> = {
+  channel: /key had expired/,
+  register: /second timestamp/,
+  mutex: /the token had not returned/,
+  'partitioned-store': /at once|no node may/,
+}
+
+describe.each(protocolIds)('%s', (id) => {
+  test('a guarantee that is violated with all rules on names the event that left the system model', async () => {
+    const protocol = await loadProtocolById(id)
+    const examples: readonly Scenario[] = [
+      ...(await Promise.all(scenarioIds.filter((other) => getScenarioProtocolId(other) === id).map(loadScenario))),
+      ...sandboxes.flatMap((sandbox) => (sandbox.protocol === id ? omit(sandbox, 'sandbox') : [])),
+    ]
+    const unexplained = consecutiveTestSeeds(FIRST_SEED, 8).flatMap((seed) => {
+      try {
+        return runScenarioHeadless(createArbitraryScenario(protocol, examples, seed), protocol, seed, budget)
+          .verdicts.filter(
+            ({ holds, isNotGuaranteed, isOutsideModel }) => holds === false && !isNotGuaranteed && !isOutsideModel,
+          )
+          .map(({ check, why }) => `seed ${seed}, ${check}: ${why}`)
+      } catch (error) {
+        if (error instanceof ScenarioError) return []
+        throw error
+      }
+    })
+    expect(unexplained).toEqual([])
+  })
+
+  test('a run with only the faults that the model allows is inside it', async () => {
+    const protocol = await loadProtocolById(id)
+    const departures = consecutiveTestSeeds(FIRST_SEED, 5).flatMap((seed) => {
+      const { input } = runScenarioWithChecks(createRandomFaultScenario(protocol, seed), protocol, [])
+      const departure = describeBrokenAssumption(input)
+      return departure === undefined || UNAVOIDABLE[id]?.test(departure) ? [] : `seed ${seed}: ${departure}`
+    })
+    expect(departures).toEqual([])
+  })
+})
