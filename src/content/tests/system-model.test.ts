@@ -17,6 +17,14 @@ const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
 const budget = { ...headlessRunBudget, maxSteps: 20_000 }
 const sandboxes = await Promise.all(sandboxSlugs.map(loadScenario))
 
+/** Seeds that once gave a violation without an explanation. */
+const REGRESSION_SEEDS: Readonly<Record<string, readonly number[]>> = {
+  crdt: [71, 20_070],
+  'partitioned-store': [52, 89, 116],
+  register: [96, 149, 156],
+  'viewstamped-replication': [15, 183],
+}
+
 /** The departures that depend on what the nodes do, so the random faults cannot avoid them. */
 const UNAVOIDABLE: Readonly<Record<string, RegExp>> = {
   channel: /key had expired/,
@@ -32,7 +40,7 @@ describe.each(protocolIds)('%s', (id) => {
       ...(await Promise.all(scenarioIds.filter((other) => getScenarioProtocolId(other) === id).map(loadScenario))),
       ...sandboxes.flatMap((sandbox) => (sandbox.protocol === id ? omit(sandbox, 'sandbox') : [])),
     ]
-    const unexplained = consecutiveTestSeeds(FIRST_SEED, 8).flatMap((seed) => {
+    const unexplained = [...consecutiveTestSeeds(FIRST_SEED, 8), ...(REGRESSION_SEEDS[id] ?? [])].flatMap((seed) => {
       try {
         return runScenarioHeadless(createArbitraryScenario(protocol, examples, seed), protocol, seed, budget)
           .verdicts.filter(

@@ -123,15 +123,18 @@ export const protocol = defineProtocol(spec, machine, {
   ],
   // A wipe loses unreplicated updates, but the rest stays correct because the replica starts a new entry.
   tolerates: [...DEFAULT_TOLERATED_FAULTS, 'wipe'],
-  disclaimers: (config, { servers: { length } }) => ({
-    'replicas-converge': config.tombstoneMs > 0 && 'if tombstones expire',
-    consistency: length > 1 && 'because a read uses only one replica, which may be stale',
-    'no-duplicate-effects':
-      length > 1 &&
-      'clientRetries' in config &&
-      config.clientRetries !== 0 &&
-      'with retries, because a retry can reach another replica',
-  }),
+  disclaimers(config, { servers }) {
+    const isReplicated = servers.length > 1
+    const hasRetries = 'clientRetries' in config && config.clientRetries !== 0
+    const retries = isReplicated && hasRetries && 'with retries, because a retry can reach another replica'
+    return {
+      'replicas-converge': config.tombstoneMs > 0 && 'if tombstones expire',
+      consistency: isReplicated && 'because a read uses only one replica, which may be stale',
+      'no-duplicate-effects': retries,
+      // The second replica can reject a decrement that the first has applied.
+      'no-ghosts': config.limit !== 'none' && retries,
+    }
+  },
   invariants,
   optionalChecks: [
     { check: 'counts-add-up', requests: { change: 'increment', undo: 'decrement', read: 'count' } },
