@@ -319,6 +319,8 @@ export interface Protocol {
   readonly leaderTitle?: string | null
   /** Returns true if a restarted server still counts as crashed for `maxCrashes`. Default: false. */
   isRecovering?(this: void, node: NodeState): boolean
+  /** Returns true if a server has shut itself down, so that it is not expected to converge. Default: false. */
+  hasShutDown?(this: void, node: NodeState): boolean
   /** Node roles. The first is the servers' default; `client` and `newcomer` (not yet joined) are special. */
   readonly roles: Readonly<Record<string, NodeKind>>
   /** Which servers added mid-run may join the cluster: those with a `new` id, or `all`. Default: none. */

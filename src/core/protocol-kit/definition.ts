@@ -36,6 +36,7 @@ type PassThroughKey =
   | 'clientsPickServer'
   | 'leaderTitle'
   | 'isRecovering'
+  | 'hasShutDown'
   | 'operations'
   | 'admitsServers'
   | 'laneLabels'

@@ -174,6 +174,7 @@ export const protocol = defineProtocol(spec, machine, {
       getRequesters('rejoin').length > Math.min(kSafety, servers.length - 1) &&
       'if an operator resets as many hosts as a shard has replicas',
   }),
+  hasShutDown: ({ leaf }) => leaf.path === 'stopped',
   isRecovering: ({ leaf }) => leaf.path === 'joining',
   invariants,
   metrics,

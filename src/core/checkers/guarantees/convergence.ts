@@ -102,7 +102,10 @@ interface Replica {
 }
 
 function runningReplicas({ nodes, protocol }: CheckerInput): readonly Replica[] {
-  return nodes.filter(isRunningCorrectly).map((node) => ({
+  const running = nodes.filter(isRunningCorrectly)
+  const serving = running.filter((node) => !protocol.hasShutDown?.(node))
+  // If all have shut down, they must still agree on what they did until then.
+  return (serving.length > 0 ? serving : running).map((node) => ({
     node,
     copies: protocol.replica(node).filter((copy) => isEntryLiveOnReplica(node, copy)),
   }))
