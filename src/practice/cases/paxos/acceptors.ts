@@ -93,12 +93,12 @@ interface ProposalRecord {
 
 function pickValue({ n, value, line }: PaxosRequest, promises: readonly PaxosAcceptor[], majority: number): string {
   if (promises.length < majority) {
-    const message = `Proposal ${n} has ${promises.length} of the ${majority} promises that it needs.`
+    const message = `The steps give proposal ${n} ${promises.length === 0 ? 'none' : `only ${promises.length}`} of the ${majority} promises that it needs.`
     throw new NotationError(
       line,
       'missing',
       message,
-      `Add an earlier 'prepare ${n}' step in which a majority promises.`,
+      `Add an earlier 'prepare ${n}' step in which a majority promises. If a row has 'promised ${n}', move that promise to the step.`,
     )
   }
   const picked = findAcceptorWithHighestProposal(promises, value)?.accepted?.[1] ?? value

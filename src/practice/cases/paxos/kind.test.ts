@@ -24,6 +24,15 @@ it.each([
   expect(() => parse(`paxos\n${text}`)).toThrow(expect.objectContaining({ line, code }))
 })
 
+it('does not deny the promises in the rows when the steps have too few', () => {
+  expect(() => parse('paxos\nA: promised 5\nB: promised 5\nC:\naccept 5 red -> A B')).toThrow(
+    expect.objectContaining({
+      message: 'The steps give proposal 5 none of the 2 promises that it needs.',
+      remedy: expect.stringContaining("If a row has 'promised 5', move that promise to the step."),
+    }),
+  )
+})
+
 it('reads the variants of a row, in order of first declaration', () => {
   expect(parse('paxos\nAcceptors: [B, A]\nC: none\nA: Accepted(2,x); promised=none\nB: promised: 4').acceptors).toEqual(
     [
