@@ -212,7 +212,7 @@ describe('overriding assumptions', () => {
     expect(await check(file)).toBe(3)
     expect(out).toContain('It is linearizable if the register started with 7 (--initial 7).\n')
     expect(out).toContain(
-      'Assumed: the register model, because the history has reads and writes (override with --model NAME); the initial value is nil (override with --initial VALUE).\n',
+      'Assumed: the register model, because the history has reads and writes (override with --model NAME); the initial value is nil, unless the verdict names another (override with --initial VALUE).\n',
     )
     expect(await check(file, '--initial', 'nil')).toBe(1)
     expect(await check(file, '--initial', '7')).toBe(0)

@@ -128,7 +128,7 @@ function formatAssumptions({ history: { model, initial }, assumed }: ImportedHis
       : [`the ${model} model, because ${assumed.model} (override with --model NAME)`]),
     ...(assumed.initial === undefined || ['mutex', 'echo', 'unique-ids'].includes(model)
       ? []
-      : [`the initial value is ${first} (override with --initial VALUE)`]),
+      : [`the initial value is ${first}, unless the verdict names another (override with --initial VALUE)`]),
   ]
   return parts.length === 0 ? [] : [`Assumed: ${parts.join('; ')}.`]
 }
