@@ -222,3 +222,14 @@ test.each([
 ])('%s rejects %s = %s for three nodes', (algorithm, knob, text) => {
   expect(() => simulate(algorithm, 3, [], { knobs: { [knob]: text } })).toThrow(`knobs.${knob}: found`)
 })
+
+test('an overtaken request is named as the cause, although it arrives only after the violation', () => {
+  const { verdict } = simulate('lamport', 2, [...requestMutexAt(0, 1), ...requestMutexAt(1, 2)], {
+    network: { delayMs: [T, T], fifo: false },
+    script: [{ atMs: 0, do: 'hold', from: 'n1', to: 'n2', forMs: 30 }],
+  })
+  expect(verdict('mutual-exclusion')).toMatchObject({
+    holds: false,
+    why: expect.stringContaining('the REQUEST message that n1 sent to n2 at 0 ms was overtaken'),
+  })
+})

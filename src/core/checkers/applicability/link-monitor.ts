@@ -22,7 +22,8 @@ export class LinkMonitor {
   private readonly flights = new Map<number, Flight>()
   /** The content of every message as it was first sent. A duplicate can be the copy of an altered message. */
   private readonly originals = new WeakSet<Message>()
-  private readonly lastDelivered = new Map<string, Send>()
+  /** For each link, the messages in flight in the order in which they were sent, without duplicates. */
+  private readonly queues = new Map<string, Set<Send>>()
   /** The trace id of the latest `crash`, which loses the messages in flight to the nodes that it does not reach. */
   private crashId: number | undefined
   private usedMissingLink = false
@@ -36,7 +37,10 @@ export class LinkMonitor {
     const { model, plan } = this.facts
     if (event.kind === 'script' && plan.script[event.line]?.do === 'crash') this.crashId = event.id
     if (event.kind === 'send') {
-      if (event.messageId.copy === 0) this.originals.add(event.message)
+      if (event.messageId.copy === 0) {
+        this.originals.add(event.message)
+        this.getQueue(event).add(event)
+      }
       const isBounded = this.isBetweenServers(event) && event.messageId.copy === 0
       this.flights.set(event.id, { send: event, maxDelayMs: (isBounded ? model.maxDelayMs : undefined) ?? Infinity })
     }
@@ -44,6 +48,7 @@ export class LinkMonitor {
     const flight = this.flights.get(event.send)
     if (!flight) return
     this.flights.delete(event.send)
+    this.getQueue(flight.send).delete(flight.send)
     if (event.at > getDeadline(flight)) this.facts.departures.push(this.toLateMessage(flight))
     if (event.kind === 'deliver') this.checkDelivery(event, flight)
     else if (event.why !== 'refused' && event.cause !== this.crashId) this.checkLoss(event, flight, this.whyLost(event))
@@ -54,6 +59,12 @@ export class LinkMonitor {
     return [...this.flights.values()].flatMap((flight) =>
       getDeadline(flight) <= until ? this.toLateMessage(flight) : [],
     )
+  }
+
+  private getQueue({ messageId: { from, to } }: Send): Set<Send> {
+    const queue = this.queues.get(`${from} ${to}`) ?? new Set()
+    this.queues.set(`${from} ${to}`, queue)
+    return queue
   }
 
   private isBetweenServers({ messageId: { from, to } }: Send): boolean {
@@ -92,12 +103,12 @@ export class LinkMonitor {
     const { model } = facts
     const { send } = flight
     const { from, to, type, copy } = send.messageId
-    const report = (kind: string, what: string) =>
+    const report = (kind: string, what: string, subject = send) =>
       facts.departures.push({
         kind,
         at: event.at,
         step: event.step,
-        text: `${this.describe(send)} ${what}`,
+        text: `${this.describe(subject)} ${what}`,
         isExcused: (until) => isTraitor(facts, from, until) || isTraitor(facts, to, until),
       })
     const isAltered = !this.originals.has(send.message) || !isSameJsonValue(event.message, send.message)
@@ -110,9 +121,10 @@ export class LinkMonitor {
       report('early', `took ${formatMicrosAsMs(event.at - send.at)}, less than the minimum of ${minDelayMs} ms`)
     if (copy > 0 && !tolerates(model, 'duplicate')) report('duplicate', 'was a duplicate')
     if (!model.fifo || copy > 0) return
-    const last = this.lastDelivered.get(`${from} ${to}`)
-    if (last && last.id > send.id) report('order', 'was overtaken by a later message, so the link is not FIFO')
-    else this.lastDelivered.set(`${from} ${to}`, send)
+    // The harm can be done before the overtaken message arrives.
+    const [oldest] = this.getQueue(send)
+    if (oldest && oldest.id < send.id)
+      report('order', 'was overtaken by a later message, so the link is not FIFO', oldest)
   }
 
   private checkLoss({ at, step }: Horizon, flight: Flight, what: string): void {
