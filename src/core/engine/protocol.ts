@@ -207,6 +207,8 @@ export interface Invariant<State, S = unknown> extends SettingDependent, Pick<Ru
   isResolved?(violation: InvariantViolation, before: NodeState<S>, after: NodeState<S>, state: State): boolean
   /** Set to also report the latest violation once the first is resolved. Default: only the first. */
   readonly reportsLatest?: true
+  /** Set if losing stored data can violate the invariant, even though the system model allows that loss. */
+  readonly needsDurability?: true
   /** Returns why the invariant is still undecided although it was not violated, or undefined if it holds. */
   whyUndecided?(state: State): string | undefined
   /**

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAndRestart, partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { findViolatedChecks } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
@@ -103,4 +104,21 @@ describe.each([{ commandLog: 'sync' }, { snapshotEveryMs: 200 }])('a host that r
     expect(run.states()).toEqual(hosts.map(() => 'serving 5'))
     expect(['n1', 'n2'].map((id) => run.rows(id, 'seat'))).toEqual(['1·Ana 2·Ben', '1·Ana 2·Ben'])
   })
+})
+
+test.each<[string, Intervention]>([
+  ['an operator erased n1’s data at 3000 ms', { atMs: 3000, do: 'op', node: 'n1', op: 'rejoin' }],
+  ['n1 lost its disk at 3000 ms', { atMs: 3000, do: 'wipe', node: 'n1' }],
+])('a restart from an older disk is not blamed on the algorithm if %s', (cause, fault) => {
+  const scenario = voltTestScenario({
+    knobs: { commandLog: 'sync' },
+    workload: [voltSeatBookingTestOp(100), voltSeatBookingTestOp(2500, 'Ben'), voltSeatBookingTestOp(6000, 'Chi')],
+    script: [{ atMs: 1000, do: 'crash', node: 'n2' }, fault, { atMs: 3100, do: 'restart', node: 'n2' }],
+    endMs: 8000,
+  })
+  const why = expect.stringContaining(`assumes that the disks that hold the data survive, but ${cause}.`)
+  expect(runScenarioHeadless(scenario, protocol).verdicts.filter(({ holds }) => holds === false)).toMatchObject([
+    { check: 'one-database', why },
+    { check: 'acked-writes-survive', why },
+  ])
 })

@@ -113,6 +113,7 @@ interface Sales {
 const noRowAssignedTwice: Invariant<Sales, State> = {
   id: 'one-database',
   title: 'No row is assigned twice',
+  needsDurability: true,
   start: () => ({ assigned: {}, clusters: {} }),
   step(previous, _event, before, after) {
     const cluster = getClusterId(after)
@@ -295,6 +296,7 @@ const noDirtyReads: Invariant<ReadHistory, State> = {
   id: 'no-dirty-reads',
   title: 'No dirty reads: a row that a client has read is never rolled back',
   whyNotGuaranteed: ({ reads }) => reads !== 'safe' && 'with fast reads',
+  needsDurability: true,
   of: 'read',
   start: startHistory,
   step(previous, event, before, after, config) {

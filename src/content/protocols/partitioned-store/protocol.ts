@@ -169,6 +169,11 @@ export const protocol = defineProtocol(spec, machine, {
   tolerates: [...DEFAULT_TOLERATED_FAULTS, 'wipe', 'noFsync'],
   assumes: ({ commandLog, kSafety }, servers) =>
     commandLog === 'sync' ? undefined : { maxCrashes: Math.min(kSafety, servers - 1) },
+  createAssumptionMonitor:
+    () =>
+    (event, { time }) =>
+      event.kind === 'note' &&
+      event.note === 'discards' && { text: `an operator erased ${event.node}’s data at ${time}`, breaks: 'durability' },
   disclaimers: ({ kSafety }, { servers, getRequesters }) => ({
     'acked-writes-survive':
       getRequesters('rejoin').length > Math.min(kSafety, servers.length - 1) &&

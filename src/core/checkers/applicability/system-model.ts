@@ -74,13 +74,15 @@ class ModelMonitor {
     if (entry?.do === 'manual' && entry.on) this.checkManualDelivery(event)
     this.nodes.add(event)
     this.links.add(event)
-    const text = this.checkOwnAssumptions?.(event, {
+    const found = this.checkOwnAssumptions?.(event, {
       time: formatMicrosAsMs(event.at),
       config: facts.config,
       wasDown: (node, withinMs = 0) =>
         (facts.outages.get(node)?.at(-1)?.endsAt ?? -Infinity) > event.at - msToMicros(withinMs),
     })
-    if (text) facts.departures.push({ kind: 'own', at: event.at, step: event.step, text })
+    if (!found) return
+    const departure = typeof found === 'string' ? { kind: 'own', text: found } : { kind: found.breaks, ...found }
+    facts.departures.push({ ...departure, at: event.at, step: event.step })
   }
 
   /** The nodes' state still rests on the old value. Only a model with bounds depends on the durations. */
@@ -121,10 +123,10 @@ const EXTRA_ASSUMPTIONS = {
   start: 'the run starts in a state that the algorithm can reach',
 }
 
-/** Returns whether a check needs messages to get through or data to survive. A safety invariant needs neither. */
+/** Returns whether a check needs messages to get through or data to survive. Most safety invariants need neither. */
 function classifyCheck({ invariants, optionalChecks = [] }: Protocol, check: string): Departure['breaks'] {
   const invariant = invariants.find(({ id }) => id === check)
-  if (invariant) return invariant.findWaiting && 'progress'
+  if (invariant) return invariant.needsDurability ? 'durability' : invariant.findWaiting && 'progress'
   return check === 'replicas-converge' || optionalChecks.some((spec) => spec.check === check)
     ? 'progress'
     : 'durability'

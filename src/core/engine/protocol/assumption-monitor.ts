@@ -12,9 +12,13 @@ interface Observation<C> {
 
 /**
  * Checks an assumption that no fault describes, such as “only crashed nodes are suspected”. It gets the events of one run
- * in order, and returns who broke the assumption and when, or false.
+ * in order, and returns who broke the assumption and when, or false. An event that the model allows, but that destroys
+ * stored data, is returned with `breaks`.
  */
-export type AssumptionMonitor<C = Config> = (event: TraceEvent, observation: Observation<C>) => string | false
+export type AssumptionMonitor<C = Config> = (
+  event: TraceEvent,
+  observation: Observation<C>,
+) => string | false | { readonly text: string; readonly breaks: 'durability' }
 
 export interface ProtocolWithAssumptionMonitor extends Protocol {
   readonly createAssumptionMonitor: () => AssumptionMonitor
