@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
+import { isSameJsonValue } from '../../lib/json-equality.ts'
 import { simulateTestRunToEnd } from '../../runtime/testing/finished-run.ts'
 import { loadScenario, scenarioIds } from '../scenario-registry.ts'
 import { sandboxSlugs } from '../sandbox-registry.ts'
@@ -27,7 +28,7 @@ import { buildCounterexampleReport } from '../../view-model/narration/counterexa
 /**
  * Tests the fault search against every safety rule and goal. `.ci/run` replays the counterexamples recorded in
  * `docs/safety-rules.md`. `SEARCH=all` runs the search again, as the soak test does. Add `UPDATE_GOLDEN=1` to rewrite
- * that file, and `-t <protocol>` to select one protocol.
+ * that file, and `-t <protocol>` to select one protocol. `UPDATE_GOLDEN=1` alone renews the links' versions and checksums.
  */
 
 const isFullSearch = process.env['SEARCH'] === 'all'
@@ -76,6 +77,14 @@ function searchTwoSeeds(
   return search(0) ?? search(1)
 }
 
+const getFingerprint = (scenario: Scenario, protocol: Protocol) => ({
+  protocolVersion: protocol.version,
+  checksum: runScenarioHeadless(scenario, protocol).checksum,
+})
+
+const createLink = (scenario: Scenario, protocol: Protocol) =>
+  createShareLink({ origin: scenario, scenario, isPreset: false, ...getFingerprint(scenario, protocol) }, protocol)
+
 function recordResult(
   rule: string,
   request: FaultSearchRequest,
@@ -83,11 +92,7 @@ function recordResult(
   found: FaultSearchCounterexample,
 ): void {
   const { scenario } = buildCounterexampleReport(found, request, protocol)
-  const { checksum } = runScenarioHeadless(scenario, protocol)
-  const link = createShareLink(
-    { origin: scenario, scenario, isPreset: false, protocolVersion: protocol.version, checksum },
-    protocol,
-  )
+  const link = createLink(scenario, protocol)
   const otherRulesOff = (scenario.rulesOff ?? []).filter((id) => id !== rule).join(', ')
   const { faults } = countLearnerEdits(scenario, { ...scenario, script: [] })
   const cells = [protocol.id, rule, found.check, faults, otherRulesOff, `[open](http://localhost:4173/${link})`]
@@ -153,10 +158,14 @@ test.each(rules)('%s: the recorded counterexample fails only without %s', async 
   expect(link, `SEARCH=all UPDATE_GOLDEN=1 npx vitest run src/content/tests/fault-search.test.ts -t '${id}:'`).not.toBe(
     '',
   )
-  const { origin } = await openShareLink(link, registry)
+  const { origin, shared } = await openShareLink(link, registry)
   const [check] = origin.expect.flatMap((expectation) => ('check' in expectation ? [expectation.check] : []))
   const fixed = applyScenarioVariant(origin, 'fixed')
   expect(origin.rulesOff?.filter((ruleId) => !fixed.rulesOff?.includes(ruleId))).toEqual([rule])
   expect(getViolations(origin, protocol)).toContain(check)
   expect(getViolations(fixed, protocol)).not.toContain(check)
+  const isCurrent = isSameJsonValue(shared, getFingerprint(origin, protocol))
+  if (isUpdating && !isCurrent)
+    writeFileSync(file, readFileSync(file, 'utf8').replace(link, createLink(origin, protocol)))
+  expect(isCurrent || isUpdating, 'the link opens with a notice; run with UPDATE_GOLDEN=1').toBe(true)
 })
