@@ -71,6 +71,19 @@ describe('sim --json', () => {
     expect(leader?.data).toEqual([expect.objectContaining({ key: 'x', value: 1, state: 'committed' })])
   })
 
+  test('lists each skipped intervention with its reason, also without --trace', async () => {
+    const script = [
+      { atMs: 0, do: 'tamper', from: 'c1', to: 'n1', patch: { id: null } },
+      { atMs: 5, do: 'send', node: 'n1', type: 'appendEntries', parts: {}, recipients: ['n2'] },
+    ]
+    const file = toFile({ ...tiny, script, expect: [] })
+    await sim(file)
+    expect(out).toMatch(
+      /Skipped interventions\n +0 ms .*“id” cannot be deleted\.\n +5 ms .*because S1 is not Byzantine\./,
+    )
+    expect(await runAsJson(file)).toMatchObject({ skipped: [{ atMs: 0 }, { atMs: 5, reason: 'S1 is not Byzantine' }] })
+  })
+
   test('is deterministic per seed and differs between seeds', async () => {
     const file = toFile(tiny)
     const first = (await runAsJson(file)) as SimJsonReport

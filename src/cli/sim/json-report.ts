@@ -2,6 +2,8 @@ import type { Verdict } from '../../core/checkers/verdict.ts'
 import { microsToMs, type Protocol } from '../../core/engine/protocol.ts'
 import type { OperationRecord, WorldSnapshot } from '../../core/engine/world.ts'
 import { getListedVerdicts, type HeadlessRunResult, type CostOfFix } from '../../runtime/verdicts.ts'
+import { humanizeIdsAndTimes } from '../../view-model/scene/text/event-sentences.ts'
+import { describeIntervention } from '../../view-model/scene/text/intervention-labels.ts'
 
 /** Builds the `sim --json` output for one run. Other programs read it, so its keys must not change. */
 export function buildSimJsonReport(run: HeadlessRunResult, variant: string | undefined, price: CostOfFix | undefined) {
@@ -11,6 +13,15 @@ export function buildSimJsonReport(run: HeadlessRunResult, variant: string | und
     return goal === undefined || run.inapplicableIds.includes(id)
       ? []
       : { measure: id, title, goal, value, isReached: value >= goal }
+  })
+  const skipped = plan.script.flatMap((entry, line) => {
+    const status = world.script[line]
+    if (status?.state !== 'skipped') return []
+    return {
+      atMs: entry.atMs,
+      intervention: describeIntervention(entry, plan),
+      reason: humanizeIdsAndTimes(status.reason, plan),
+    }
   })
   return {
     scenario: plan.scenario.id,
@@ -24,6 +35,7 @@ export function buildSimJsonReport(run: HeadlessRunResult, variant: string | und
     operations: countOutcomes(world.operations),
     verdicts: getListedVerdicts(run).map(toVerdictJson),
     ...(goals.length > 0 && { goals }),
+    ...(skipped.length > 0 && { skipped }),
     measures: run.measures,
     messagesByType: Object.fromEntries(world.sentByType),
     ...(price && { price }),

@@ -1,6 +1,7 @@
 import type { ExpectationResult } from '../../core/checkers/expectations.ts'
 import type { Verdict } from '../../core/checkers/verdict.ts'
 import type { RunPlan } from '../../core/engine/plan.ts'
+import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import { formatTime, getIdLabel } from '../../view-model/scene/text/format.ts'
 import { convertTimesInText, narrateEvent } from '../../view-model/scene/text/event-sentences.ts'
@@ -12,9 +13,9 @@ import { formatNumber } from '../../view-model/narration/metrics.ts'
 import { formatVerdictMark, formatCountWithNoun, formatTableSection } from '../shared/output.ts'
 import { planHasClients } from '../../core/engine/protocol/applicable-settings.ts'
 
-/** Formats the run's length in exact milliseconds, or in the protocol's own time unit if it has one. */
-const formatRunLength = ({ endsAt, protocol }: RunPlan): string =>
-  protocol.timeUnit === undefined ? `${formatNumber(endsAt / 1000)} ms` : formatDuration(endsAt, protocol)
+/** Formats a time in exact milliseconds, or in the protocol's own time unit if it has one. */
+const formatExactTime = (at: Micros, { protocol }: RunPlan): string =>
+  protocol.timeUnit === undefined ? `${formatNumber(at / 1000)} ms` : formatDuration(at, protocol)
 
 export function formatSimTextReport(run: HeadlessRunResult, report: SimJsonReport): readonly string[] {
   const { scenario } = run.plan
@@ -27,7 +28,14 @@ export function formatSimTextReport(run: HeadlessRunResult, report: SimJsonRepor
   const variant = report.variant === null ? '' : `, variant ${report.variant}`
   return [
     `${scenario.id} · ${scenario.title}${variant}`,
-    `${report.protocol}, seed ${report.seed}, ${formatRunLength(run.plan)}, ${formatCountWithNoun(report.events, 'event')}, checksum ${report.checksum}`,
+    `${report.protocol}, seed ${report.seed}, ${formatExactTime(run.plan.endsAt, run.plan)}, ${formatCountWithNoun(report.events, 'event')}, checksum ${report.checksum}`,
+    ...formatTableSection(
+      'Skipped interventions',
+      (report.skipped ?? []).map(({ atMs, intervention, reason }) => [
+        formatExactTime(msToMicros(atMs), run.plan),
+        `${intervention}: skipped because ${reason}.`,
+      ]),
+    ),
     ...formatTableSection(
       'Verdicts',
       getListedVerdicts(run).map(({ check, title, holds, why, isNotGuaranteed }) => [
