@@ -7,8 +7,9 @@ import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import { omit } from '../../lib/omit.ts'
+import { runScenarioHeadless } from '../../runtime/verdicts.ts'
 import { loadProtocolFor } from '../protocol-registry.ts'
-import { crashAndRestart } from '../protocols/testing/intervention-builders.ts'
+import { crashAndRestart, fireTimerAt, makeByzantineAt } from '../protocols/testing/intervention-builders.ts'
 import { createRandomFaultScenario } from '../protocols/testing/random-faults.ts'
 import { loadAlgorithmSandbox, sandboxSlugs } from '../sandbox-registry.ts'
 import { loadScenario, scenarioIds } from '../scenario-registry.ts'
@@ -18,15 +19,61 @@ import { loadScenario, scenarioIds } from '../scenario-registry.ts'
 const MAX_SEEDS = 30
 const MAX_RUN_MS = 1500
 
-/** Rules that need a longer sequence than these short runs find. `docs/safety-rules.md` has a counterexample for each. */
-const RARELY_REACHED: Readonly<Record<string, readonly string[]>> = {
-  raft: ['count-only-current-term', 'one-at-a-time'],
-  'multi-paxos': ['fill-gaps'],
-  'viewstamped-replication': ['latest-normal-view-wins', 'check-nonce'],
-  pbft: ['check-new-view'],
-  nakamoto: ['validate-blocks'],
-  'record-append': ['readers-check'],
-  'partitioned-store': ['compare-writes'],
+type Script = (servers: readonly string[]) => readonly Intervention[]
+
+/** Scripts for the rules that need a sequence which the random runs do not find, by protocol and rule. */
+const PINNED_SCRIPTS: Readonly<Record<string, Readonly<Record<string, Script>>>> = {
+  raft: {
+    // With one entry per message, an entry of the old term reaches a majority before the new leader's no-op does.
+    'count-only-current-term': (servers) => [
+      { atMs: 0, do: 'set', knob: 'maxEntriesPerMessage', value: 1 },
+      fireTimerAt(1, 'n1', 'election'),
+      ...servers.slice(1).flatMap((id) => crashAndRestart(300, id, 360)),
+      { atMs: 300, do: 'op', client: 'c1', op: 'write', key: 'y', value: 1, to: 'n1' },
+      ...crashAndRestart(350, 'n1', 360),
+      fireTimerAt(361, 'n1', 'election'),
+    ],
+    'one-at-a-time': () => [
+      fireTimerAt(1, 'n1', 'election'),
+      { atMs: 400, do: 'op', node: 'n1', op: 'reconfigure', value: ['n1'] },
+    ],
+  },
+  'multi-paxos': {
+    'fill-gaps': () => [
+      { atMs: 0, do: 'drop', from: 'n1', to: 'n2', type: 'accept' },
+      { atMs: 0, do: 'drop', from: 'n1', to: 'n3', type: 'accept' },
+      { atMs: 80, do: 'crash', node: 'n1' },
+    ],
+  },
+  'viewstamped-replication': {
+    'latest-normal-view-wins': () => [
+      {
+        atMs: 100,
+        do: 'partition',
+        sides: [
+          ['n1', 'c1'],
+          ['n2', 'n3'],
+        ],
+      },
+      { atMs: 400, do: 'crash', node: 'n2' },
+      { atMs: 400, do: 'heal' },
+    ],
+    'check-nonce': () => [
+      ...crashAndRestart(10, 'n2', 20),
+      { atMs: 20, do: 'hold', from: 'n1', to: 'n2', type: 'recoveryResponse', forMs: 170 },
+      ...crashAndRestart(195, 'n2', 200),
+    ],
+  },
+  pbft: {
+    'check-new-view': () => [makeByzantineAt(0, 'n2', 'lieInViewChange'), { atMs: 90, do: 'crash', node: 'n1' }],
+  },
+  nakamoto: { 'validate-blocks': () => [makeByzantineAt(0, 'n1', 'invalid-blocks')] },
+  'record-append': { 'readers-check': () => [{ atMs: 0, do: 'duplicate', from: 'c1', to: 'n1', type: 'request' }] },
+  'partitioned-store': {
+    'compare-writes': () => [
+      { atMs: 0, do: 'tamper', from: 'n1', to: 'n2', type: 'run', patch: { call: { value: 'z' } } },
+    ],
+  },
 }
 
 /** Faults outside the algorithm's system model, which the random scripts leave out. */
@@ -66,7 +113,21 @@ test.each(sandboxSlugs)('every rule that the sandbox %s shows has an effect', as
   const script = [...(await clickRequests(slug, plan, untilMs)), ...(EXTRA_FAULTS[slug] ?? [])]
   const knobs = Object.fromEntries(Object.keys(protocol.knobs).map((name) => [name, plan.config[name]]))
   const { nodes, clients = 1, network, workload = [] } = sandbox
-  let open = getApplicableRules(plan).flatMap(({ id }) => (RARELY_REACHED[protocol.id]?.includes(id) ? [] : id))
+  const servers = plan.nodes.flatMap(({ id, client }) => (client ? [] : id))
+  const hasPinnedEffect = (rule: string) => {
+    const pinned = PINNED_SCRIPTS[protocol.id]?.[rule]?.(servers).toSorted((a, b) => a.atMs - b.atMs)
+    if (!pinned) return false
+    const [on, off] = [[], [rule]].map((rulesOff) => {
+      const scenario = { ...omit(sandbox, 'sandbox'), endMs: MAX_RUN_MS, script: pinned, rulesOff }
+      // What a reader counts is not in the trace.
+      return [
+        getTraceText(scenario, protocol),
+        ...runScenarioHeadless(scenario, protocol).verdicts.map(({ holds }) => holds),
+      ].join()
+    })
+    return on !== off
+  }
+  let open = getApplicableRules(plan).flatMap(({ id }) => (hasPinnedEffect(id) ? [] : id))
   for (let seed = 1; seed <= MAX_SEEDS && open.length > 0; seed++) {
     const kinds = seed % 2 === 0 && { kinds: ['crash', 'hold', 'duplicate', 'partition', 'timeout', 'skew'] as const }
     const random = createRandomFaultScenario(protocol, seed, () => ({

@@ -196,7 +196,7 @@ export const spec = defineSpec({
     },
     'compare-writes': {
       title: 'The leader compares the replicas’ writes before it responds to the client',
-      why: 'Replicas that have diverged keep serving clients and return different results.',
+      why: 'Replicas that have diverged keep serving clients and return different results. To make them diverge, also turn off the rule on random numbers, timestamps or ORDER BY, or tamper with a call.',
       source: `${paper}; Kingsbury 2016, Jepsen: VoltDB 6.3`,
       only: { kSafety: [1, 2, 3, 4, 5] },
     },

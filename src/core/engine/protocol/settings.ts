@@ -38,7 +38,7 @@ type KnobSpec<Kind, V, Extra> = Extra &
 export interface SafetyRule extends SettingDependent {
   readonly id: string
   readonly title: string
-  /** One sentence on what goes wrong without the rule. */
+  /** One sentence on what goes wrong without the rule, and another if that needs more than this switch. */
   readonly why: string
   readonly source: string
   /** Returns true if the rule concerns a node with this initial disk. The rule is shown only if there is such a node. */
