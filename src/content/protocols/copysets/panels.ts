@@ -15,7 +15,8 @@ when the cluster is created                  @ do:placeReplicas show:parameters
   (every copyset holds some chunk)
 
 # Correlated failure
-on a power outage                            @ do:onPowerOutage
+on a power outage or a restart               @ do:onPowerOutage
+  if the settings changed, place the chunks again   @ line:placedAgain
   some random machines do not restart        @ show:failed
   if all machines of a copyset failed        @ holds:if:hasLostData show:deadCopyset
     its chunks are lost
@@ -23,7 +24,7 @@ on a power outage                            @ do:onPowerOutage
   replace the failed machines
 
 ## Requests
-on a client request, count the losses        @ on:request
+on a client request, respond with the number of outages that lost data   @ on:request
 `
 
 type Step = PseudocodeHandledEvent<State>

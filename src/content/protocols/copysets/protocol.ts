@@ -224,6 +224,7 @@ class Cluster extends ProtocolNode<typeof spec> {
     const { disk } = this
     if (!disk) return
     const placement = updatePlacement(disk.placement, this.config)
+    if (placement !== disk.placement) this.line('placedAgain')
     const { machines } = placement
     const dead = Math.round((machines * this.config.failPct) / 100)
     const failed = pickRandomMachines(this.random(), machines, dead)

@@ -21,10 +21,10 @@ if no majority acks in time, step down            @ do:stepDownWithoutQuorum sho
 
 # Drone
 on order(term)                                    @ on:order routine
-  if term < currentTerm, reject it                @ note:refusesOrder show:staleTerm rule:old-terms-are-refused
+  if term < currentTerm, reject it: reply with currentTerm   @ note:refusesOrder show:staleTerm rule:old-terms-are-refused
   ignore it if it is repeated or overtaken        @ do:rejectOrder !note:refusesOrder
   otherwise follow its sender                     @ do:acceptOrder routine
-    raise currentTerm to term                     @ set:disk show:newTerm
+    if term > currentTerm, currentTerm := term, votedFor := null   @ set:disk show:newTerm
     as a drone, renew the lease                   @ timer:expiry routine
     if not acting yet, start acting               @ note:acts
     reset the election timer                      @ timer:silence routine only:withoutOrders=elect
@@ -38,17 +38,20 @@ while no orders arrive                            @ do:askForOrder routine
 ## Election
 on election timeout, as a drone                   @ do:startElection only:withoutOrders=elect
   currentTerm += 1, vote for self                 @ show:newTerm
+  reset the election timer
   send RequestVote to all other nodes             @ send:candidacy
 on RequestVote, grant the vote if                 @ on:candidacy
   term ≥ currentTerm                              @ line:termIsCurrent
   and no other candidate has this term’s vote     @ check:one-vote-per-term
-  then currentTerm := term, vote for it, become a follower   @ do:grantVote
-before sending, write votedFor to disk            @ do:grantVote | do:startElection rule:vote-is-durable
-on a vote, as candidate, count it                 @ do:becomeController | do:countVote set:supporters
+  then currentTerm := term, votedFor := the candidate, become a follower   @ do:grantVote
+    send the vote, reset the election timer
+  if term < currentTerm, reply with currentTerm        @ send:newerTerm
+before sending, write currentTerm and votedFor to disk @ do:grantVote | do:startElection rule:vote-is-durable
+on a new vote for currentTerm, as candidate, count it  @ do:becomeController | do:countVote set:supporters
   require a majority of all nodes                 @ check:majority-of-all
     become the controller                         @ do:becomeController
 on a rejection with a higher term                 @ do:adoptTerm
-  currentTerm := term, step down                  @ show:newTerm
+  currentTerm := term, votedFor := null, step down     @ show:newTerm
 
 ## Other events
 on start, load currentTerm and votedFor           @ do:startAsFollower routine

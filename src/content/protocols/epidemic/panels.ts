@@ -10,12 +10,13 @@ const text = `
 on a new update at this site                 @ on:op | on:request
   if it is unknown here                      @ line:isUnknown
     store it, become infective for it
+  if a client sent it, reply OK              @ send:response
 every cycle                                  @ on:cycleTimeout routine
   for each rumor it was infective for        @ line:wasInfective routine only:!losesInterest=never
     if a recipient needed it                 @ line:wasNeeded show:needed only:feedback
       counter := 0                           @ only:losesInterest=counter
       stay infective                         @ only:losesInterest=coin
-    if all recipients already knew it        @ line:wasNeedless show:needless only:feedback
+    if there is feedback, but no recipient needed it   @ line:wasNeedless show:needless only:feedback
       counter += 1                           @ only:losesInterest=counter
       if counter ≥ k, become removed         @ line:counter only:losesInterest=counter
       with probability 1/k, become removed   @ line:coin only:losesInterest=coin
@@ -35,7 +36,7 @@ on rumors from another site                  @ on:share routine
     store it
     become infective for it
     spread it from the next cycle on
-  reply which rumors were needed             @ send:feedback routine only:feedback
+  reply which rumors were needed: those that are new here in this cycle   @ send:feedback routine only:feedback
 on feedback, keep it for the next cycle      @ do:onFeedback show:feedback routine only:feedback
 on start, load the known rumors, as removed  @ on:start routine
 `

@@ -11,17 +11,17 @@ on first start, for each machine                  @ do:createServices
 when the active machine fails                     @ line:activeFails
   the service is down; start the repair           @ line:repair
   if a spare works, start a failover              @ line:hasSpare
-  otherwise repair the failed spares too          @ line:repairSpares
+  otherwise also repair the spares that failed undetected   @ line:repairSpares
 when a spare fails                                @ line:spareFails
   detect the failure, start the repair            @ line:repair rule:spares-are-watched
   if no machine works, cancel the failover        @ note:losesAll
 
 # Recovery
 when a failover completes                         @ note:hasMoved show:service
-  the spare is active, the service is up
+  a working spare becomes active, the service is up
 when a repair completes                           @ note:isBack | note:spareIsBack show:service
   draw a new lifetime for the machine
-  if the service is down, run it there            @ note:isBack
+  if the service is down, run it there and cancel any failover   @ note:isBack
   otherwise the machine is a spare                @ note:spareIsBack
 
 ## Other events

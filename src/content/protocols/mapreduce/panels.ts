@@ -21,11 +21,14 @@ when a worker is available                     @ send:assign
     but only if all maps are completed         @ rule:wait-for-all-maps
   or else a backup of a task in progress       @ note:assignsBackup show:backups only:backupTasks
 on DONE(task)                                  @ do:recordDone
-  if it is already completed, ignore this      @ line:isCompleted rule:ignore-second-done
+  its worker no longer runs the task
+  if the task is completed, ignore this DONE   @ line:isCompleted rule:ignore-second-done
+  ignore a second DONE of a reduce task        @ note:ignoresDone only:!ignore-second-done
   otherwise mark it completed                  @ note:completes | note:recordsTwice
     send a map’s LOCATION to the reducers      @ send:location
   if all reduces are completed, end the job    @ line:isJobDone
 when a worker misses a PING or restarts        @ note:marksFailed | note:seesRestart show:failedWorkers
+  if it missed the PING, mark it as failed     @ note:marksFailed
   reset its tasks in progress                  @ note:resetsRunning show:runningTasks
   reset its completed map tasks to idle        @ note:resetsCompleted show:completedMaps rule:rerun-completed-maps
 
@@ -43,10 +46,13 @@ on FETCH(m, r), send that PARTITION            @ do:sendPartition send:partition
 on ASSIGN(reduce r) or a new LOCATION          @ do:startShuffle | do:fetchFromNewLocation
   FETCH the missing partitions for r           @ send:fetch
 on reading a partition, keep its pairs         @ note:reads show:reads
-when no partition is missing                   @ note:reads | note:sorts line:hasAllPartitions
+when no partition is missing                   @ note:reads | note:sorts line:hasAllPartitions only:wait-for-all-maps
+  sort the pairs by key
+when no partition of a completed map is missing   @ note:reads | note:sorts line:hasAllPartitions only:!wait-for-all-maps
   sort the pairs by key
 emit (word, sum of its counts) for each key    @ note:reduces | note:writesEarly show:output
   write a temporary file, and COMMIT it by an atomic rename   @ rule:atomic-rename
+  WRITE the first half to the final file, and COMMIT the rest   @ only:!atomic-rename
 on COMMITTED, send DONE                        @ do:finishReduce
 
 ## Shared store
@@ -54,6 +60,7 @@ on COMMIT(r)                                   @ do:commit only:atomic-rename
   if r has no output file, rename to it        @ line:isFirstCommit
   respond with COMMITTED                       @ send:committed
 on WRITE or COMMIT, append to r’s file         @ note:appends only:!atomic-rename
+  respond to COMMIT with COMMITTED             @ send:committed
 
 ## Pings and other cases
 coordinator: PING all workers periodically     @ do:pingWorkers routine

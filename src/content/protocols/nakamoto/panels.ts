@@ -20,7 +20,7 @@ import { formatHashPower } from './protocol.ts'
 /** The honest miner follows Nakamoto's §5. */
 const listing = `
 # Honest miner
-to pay, broadcast TX(coin, payee)           @ do:pay show:payment
+to pay, add TX(coin, payee) to the pool and broadcast it   @ do:pay show:payment
 check the signature of every TX, and the proof of work of every BLOCK   @ line:verifies routine
 on TX                                       @ on:tx
   if neither pool nor chain spends its coin   @ line:isUnspent
@@ -28,14 +28,16 @@ on TX                                       @ on:tx
 search for a proof of work                  @ do:startMiningTimer show:hashPower routine
 on finding a proof of work                  @ do:broadcastNewBlock
   b := a block on the tip, with the pool    @ show:newBlock
-  tip := b; broadcast BLOCK(b)
+  tip := b; empty the pool
+  broadcast BLOCK(b)
 on BLOCK(b)                                 @ on:block
   if b is known, ignore it                  @ if:isKnownBlock
   if its parent is unknown                  @ line:isOrphan
     keep b; send GET-BLOCK to the sender    @ show:missing
   otherwise, for b and its kept descendants   @ do:receiveBlock
-    reject a block that spends a coin twice   @ note:rejectsBlock show:rejected rule:validate-blocks
-    if it is higher than the tip            @ line:isHigher
+    reject a block if its branch spends a coin twice       @ note:rejectsBlock show:rejected rule:validate-blocks
+    add the accepted blocks to the tree                    @ set:disk
+    if the highest one is above the tip                    @ line:isHigher
       if it extends the chain, tip := it    @ note:extendsChain show:extends
       otherwise switch to its branch        @ note:reorganizes show:switches rule:longest-chain
     in a tie, keep the first block seen     @ note:keepsFirstSeen
@@ -43,10 +45,12 @@ on BLOCK(b)                                 @ on:block
 on GET-BLOCK(id), send that block           @ on:getBlock line:hasBlock
 
 # Payments
-on a switch, payments return to the pool    @ note:resendsPayment | note:paymentUnconfirmed | note:paymentLost
-  the payer broadcasts its TX again         @ note:resendsPayment
-  unless the new chain spends the coin      @ note:paymentLost show:lost
-accept a payment with z confirmations       @ note:acceptsPayment show:accepted
+when the tip changes, remove spent coins from the pool     @ note:extendsChain | note:reorganizes | note:takesAttackersBlock
+on a switch, for each abandoned payment                    @ note:resendsPayment | note:paymentUnconfirmed | note:paymentLost
+  if its coin is unspent, return it to the pool            @ note:resendsPayment | note:paymentUnconfirmed
+    the payer broadcasts its TX again                      @ note:resendsPayment
+  if the new chain pays the coin to another miner, the payee has lost it   @ note:paymentLost show:lost
+as payee, accept a payment with at least z confirmations   @ note:acceptsPayment show:accepted
 
 ## Attacker: private branch
 on a new strategy, drop the private branch  @ on:strategyChange show:strategy
@@ -57,7 +61,7 @@ on a command, publish the withheld blocks   @ do:publishWithheldBlocks | do:reje
 ## Attacker: double spending
 after the first private block, pay the merchant   @ do:payMerchant show:payment
 after each block                            @ in:mining.racing on:block | in:mining.racing on:miningTimeout
-  if the payment has z confirmations and the private branch is longer   @ line:canReverse
+  if the payment has at least z confirmations and the private branch is longer   @ line:canReverse
     publish the private branch              @ show:published
   if it is too far behind, give up          @ line:isTooFarBehind
 

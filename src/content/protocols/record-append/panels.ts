@@ -29,7 +29,7 @@ to complete an append                             @ do:onAppend | do:onWriteAck 
 # Secondary
 on write(offset, record)                          @ on:put
   pad the file up to offset                       @ note:leavesGap show:padded
-  write the record at offset                      @ set:disk show:written
+  write the record at offset, unless it is already there   @ set:disk show:written
   send a write ack to the primary                 @ send:stored
 on append, redirect to the primary                @ do:redirectToPrimary
 

@@ -17,7 +17,7 @@ const text = `
 on a request                                      @ on:request | on:call | on:op
   ignore a retry of a pending request             @ if:isRetryOfPendingRequest rule:know-repeats
   if the queue is full, reject it                 @ line:isFull
-  if idle, start working on it                    @ do:accept
+  else if idle, start working on it               @ do:accept
   otherwise append it to the queue                @ do:enqueue
 when the work on a request is done                @ do:finishWork
   if it needs other services, call them           @ set:open
@@ -38,16 +38,17 @@ on a response to a call                           @ line:response
   if all of the request’s calls are done          @ line:allAnswered
     respond, or make the next calls
 on a timeout or a rejection of a call             @ on:answerTimeout set:open | on:refuse set:open
+  after the last retry’s timeout, use a recent cached response, if any, and stop here   @ note:recalls show:cached only:answersForMs
   after a timeout, suspect the server until it responds (there are no health checks)   @ on:answerTimeout set:suspected
   if retries are left, call again                 @ note:silent | note:passedOver show:retried
-  otherwise use a recent cached response          @ note:recalls show:cached only:answersForMs
   otherwise the request fails                     @ note:givenUp | note:refusedToo show:failed
 
 ## Payments
 to execute a payment                              @ line:payment
   pass it to the shared ledger, if any            @ set:open rule:one-ledger
   if its ID is recorded, do not charge again      @ note:paidBefore rule:know-repeats
-  charge the account, record the ID               @ note:paid show:charged
+  otherwise charge the account, record the ID     @ note:paid show:charged
+  respond with the amount                         @ note:paid | note:paidBefore
 
 ## Address cache
 on an address from the directory, cache it for the TTL   @ on:answer set:addresses only:ttlMs
@@ -59,7 +60,7 @@ with too many customers, migrate half             @ note:splits show:splits
 send one customer’s data at a time                @ do:sendCustomer
 on a customer’s data, store it and ack            @ do:receiveCustomer
 on the ack, mark the customer as migrated         @ do:finishMigration
-forward a migrated customer’s requests            @ do:forward
+forward a migrated customer’s requests, except payments   @ do:forward
 `
 
 type Step = PseudocodeHandledEvent<State>

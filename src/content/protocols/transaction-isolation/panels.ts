@@ -16,7 +16,7 @@ const listing = `
 on begin, give T the next number                  @ note:begins show:began
 on T’s first statement                            @ line:snapshot ${READS_SNAPSHOT}
   T.snapshot := the number of commits
-on read(x), return T’s own write, or else         @ line:read
+on read(x), or for each row x of a query, return T’s own write, or else   @ line:read
   the latest version, even if uncommitted         @ line:readLatest only:level=read_uncommitted
   the latest committed version                    @ line:readCommitted only:level=read_committed
   the latest version in T.snapshot                @ line:readSnapshot ${READS_SNAPSHOT}
@@ -38,9 +38,10 @@ when T ends, release its locks                    @ set:finished
   resume the statements that waited               @ line:resumed
 
 # Serializable snapshot isolation (SSI)
-when T reads x but misses U’s write of x          @ line:missesWrite ${SSI}
+when T’s read of x misses an earlier or later write of a concurrent U   @ line:missesWrite ${SSI}
   record the rw-conflict T → U                    @ line:rwConflict
 if In → Pivot → Out, and Out committed first      @ note:dooms show:dangerousStructure rule:pivots-abort ${SSI}
+  unless In committed without writes, and its snapshot precedes Out’s commit
   mark Pivot, or In if Pivot has committed        @ show:marked
 abort a marked T instead of continuing it         @ note:abortsPivot ${SSI}
 

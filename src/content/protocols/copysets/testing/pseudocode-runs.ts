@@ -8,5 +8,8 @@ const outages = (scheme: string) => ({
 
 export const pseudocodeRuns: PseudocodeTestRuns = {
   golden: { scenario: outages('copysets'), untilMs: 1000 },
-  extraRuns: ['anywhere', 'window', 'copysets'].map(outages),
+  extraRuns: [
+    ...['anywhere', 'window', 'copysets'].map(outages),
+    { ...outages('copysets'), script: [{ atMs: 150, do: 'set', knob: 'scheme', value: 'window' }] },
+  ],
 }

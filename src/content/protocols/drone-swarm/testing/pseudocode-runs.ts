@@ -21,6 +21,15 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
       knobs: { withoutOrders: 'elect' },
       script: ['n2', 'n3'].map((node) => ({ atMs: 100, do: 'timeout', node, timer: 'silence' })),
     },
+    // A RequestVote arrives after the next election.
+    {
+      knobs: { withoutOrders: 'elect' },
+      script: [
+        { atMs: 0, do: 'hold', from: 'n2', to: 'n3', type: 'candidacy', forMs: 200 },
+        ...[100, 150].map((atMs) => ({ atMs, do: 'timeout', node: 'n2', timer: 'silence' }) as const),
+        { atMs: 200, do: 'timeout', node: 'n3', timer: 'silence' },
+      ],
+    },
     partitioned({}),
     partitioned({ acks: true }),
     partitioned({ withoutOrders: 'carry on' }),

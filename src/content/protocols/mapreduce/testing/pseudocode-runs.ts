@@ -5,6 +5,12 @@ const workload = [{ atMs: 0, op: 'run', node: 'n1' }]
 export const pseudocodeRuns: PseudocodeTestRuns = {
   golden: { scenario: 'K13', variant: 'fixed', untilMs: 2000 },
   extraRuns: [
+    {
+      workload,
+      rulesOff: ['ignore-second-done', 'wait-for-all-maps'],
+      network: { duplicatePct: 100 },
+      endMs: 1000,
+    },
     { workload, rulesOff: ['atomic-rename'], knobs: { combiner: true, nondeterministic: true }, endMs: 1000 },
     {
       workload: [...workload, { atMs: 5, op: 'run', node: 'n2' }],
