@@ -32,8 +32,12 @@ test('a traitor can send any ballot, but no slot far beyond the real one', () =>
   expect(findRefusal(sendAccept(1, 1e9))).toBe(REFUSAL)
 })
 
-test.each([1e9, '1000000000', [1e9]])('tampering cannot change a slot to %j', (slot) => {
-  expect(findRefusal({ atMs: 50, do: 'tamper', from: 'n1', to: 'n2', type: 'accept', patch: { slot } })).toBe(REFUSAL)
+test.each([
+  [1e9, REFUSAL],
+  ['1000000000', '“slot” must be a number'],
+  [[1e9], '“slot” must be a number'],
+])('tampering cannot change a slot to %j', (slot, reason) => {
+  expect(findRefusal({ atMs: 50, do: 'tamper', from: 'n1', to: 'n2', type: 'accept', patch: { slot } })).toBe(reason)
 })
 
 test('a knob that counts something must be a whole number', async () => {

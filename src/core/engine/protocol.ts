@@ -348,6 +348,10 @@ export interface Protocol {
    * forged message cannot change them by much. Each is the end of a path, such as `slot` or `accept.chosen.upTo`.
    */
   readonly positionFields?: readonly string[]
+  /** The paths of the message fields that `tamper` may delete. Default: none. */
+  readonly optionalFields?: readonly string[]
+  /** The values that a tampered or forged message may have in a field that the receiver looks up in a table. */
+  readonly choiceFields?: Readonly<Record<string, readonly string[]>>
   /** Returns the rounds of a synchronous algorithm, which the timeline draws. */
   rounds?(this: void, config: Config): RoundSchedule | undefined
   readonly timers: readonly string[]

@@ -41,6 +41,8 @@ type PassThroughKey =
   | 'admitsServers'
   | 'laneLabels'
   | 'positionFields'
+  | 'optionalFields'
+  | 'choiceFields'
   | 'optionalChecks'
   | 'repairOverwrites'
 type NodeQueryKey =

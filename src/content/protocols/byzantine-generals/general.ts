@@ -22,9 +22,7 @@ export const formatPath = (path: Path): string => path.join('→')
 export const formatSignedOrder = ({ value, path }: Order): string => [value, ...path].join(':')
 
 function labelOrder({ value, path, isSigned }: Order & { readonly isSigned?: true }): MessageLabel {
-  // A message that was altered in flight may have any fields.
-  const order = { value, path: [path].flat() }
-  const text = isSigned ? formatSignedOrder(order) : `${value} (${formatPath(order.path)})`
+  const text = isSigned ? formatSignedOrder({ value, path }) : `${value} (${formatPath(path)})`
   return { text, routine: false, bundleName: 'ORDER' }
 }
 
@@ -164,8 +162,8 @@ class General extends ProtocolNode<typeof spec> {
 
   /** The receiver knows the sender (assumption A2), so a traitor cannot pass a message off as another general's. */
   isMalformed({ from, message: { path, value } }: On<'order'>) {
-    if (!Array.isArray(path) || !['attack', 'retreat'].includes(value)) return true
-    const [first, ...relayers] = path as Path
+    if (!['attack', 'retreat'].includes(value)) return true
+    const [first, ...relayers] = path
     const isRelayer = (id: NodeId, i: number) =>
       id !== this.self && this.lieutenants.includes(id) && relayers.indexOf(id) === i
     return (

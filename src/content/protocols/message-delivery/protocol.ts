@@ -413,6 +413,7 @@ export const protocol = defineProtocol(spec, serverMachine, {
   id: 'channel',
   version: 3,
   title: 'Message delivery and retries',
+  optionalFields: ['key'],
   positionFields: ['n'],
   idLabels: { timers: { answer: 'response' } },
   verifies: ({ type }, { signed }) => (signed && type === 'charge' ? 'signature' : undefined),

@@ -262,6 +262,7 @@ export const protocol = defineProtocol(spec, machine, {
   id: 'quorum',
   version: 3,
   title: 'Read and write quorums',
+  choiceFields: { why: Object.keys(STORE_NOTES) },
   idLabels: {
     timers: { again: 'retry', handoff: 'hinted handoff', scrub: 'anti-entropy' },
     states: { gathering: 'read phase', storing: 'write phase' },

@@ -6,7 +6,7 @@ import { defineWriteAndRead } from '../../../core/protocol-kit/operations.ts'
 import { countWithNoun } from '../../../lib/format-text.ts'
 import { invariants, metrics } from './invariants.ts'
 import { controllerMachine, shardMachine, type Disk, type State } from './nodes.ts'
-import { getShardForKey } from './placement.ts'
+import { getShardForKey, schemeIds } from './placement.ts'
 import { countRows, spec, type Row } from './spec.ts'
 
 function view({ leaf, context: { kind, self, disk } }: NodeState<State>): NodeRoleDisplay {
@@ -96,6 +96,7 @@ export const protocol = defineProtocol(
   },
   {
     id: 'sharding',
+    choiceFields: { placement: schemeIds },
     version: 3,
     title: 'Sharding',
     idLabels: { states: { changing: 'resharding', settled: 'stable', moving: 'migrating' } },

@@ -1,4 +1,5 @@
 import { groupBy } from '../../../lib/lists.ts'
+import { omit } from '../../../lib/omit.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import { createRunPlan } from '../../../core/engine/plan.ts'
@@ -6,9 +7,13 @@ import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { Simulation } from '../../../core/engine/simulation.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 
-/** Variations of scenarios, in each of which one number of a message, request, disk or knob is extreme. */
+/**
+ * Variations of scenarios, in each of which one number of a message, request, disk or knob is extreme, or one
+ * field of a message is deleted or replaced.
+ */
 
 const EXTREMES = [1e9, Number.MAX_SAFE_INTEGER + 1, 1e308, -1e9, 1.5, 900]
+const REPLACEMENTS = [null, '?', 7, [], {}]
 const MAX_STEPS = 1000
 
 export interface ExtremeCase {
@@ -18,24 +23,27 @@ export interface ExtremeCase {
   readonly fromStep: number
 }
 
-type Place = readonly [path: string, replace: (number: number) => unknown]
+type Place = readonly [path: string, replace: (value: unknown) => unknown]
 
-/** Lists the numbers in a value. Of a list, it takes only the last item. A `patch` omits the fields that stay the same. */
-function listNumbers(value: unknown, isPatch = false): readonly Place[] {
-  if (typeof value === 'number') return [['', (number) => number]]
-  if (Array.isArray(value))
-    return listNumbers(value.at(-1)).map(([path, replace]) => [
-      `[]${path}`,
-      (number) => value.with(value.length - 1, replace(number)),
-    ])
-  if (typeof value !== 'object' || value === null) return []
-  return Object.entries(value).flatMap(([key, child]) =>
-    listNumbers(child, isPatch).map(([path, replace]): Place => [
-      `.${key}${path}`.replace(/\d+/g, ''),
-      (number) => ({ ...(!isPatch && value), [key]: replace(number) }),
-    ]),
-  )
+/** Lists a value and the values in it. Of a list, it takes only the last item. A `patch` omits the fields that stay the same. */
+function listPlaces(value: unknown, isWanted: (value: unknown) => boolean, isPatch = false): readonly Place[] {
+  const own: Place[] = isWanted(value) ? [['', (other) => other]] : []
+  if (typeof value !== 'object' || value === null) return own
+  const inner = Array.isArray(value)
+    ? listPlaces(value.at(-1), isWanted).map(([path, replace]): Place => [
+        `[]${path}`,
+        (other) => value.with(value.length - 1, replace(other)),
+      ])
+    : Object.entries(value).flatMap(([key, child]) =>
+        listPlaces(child, isWanted, isPatch).map(([path, replace]): Place => [
+          `.${key}${path}`.replace(/\d+/g, ''),
+          (other) => ({ ...(!isPatch && value), [key]: replace(other) }),
+        ]),
+      )
+  return [...own, ...inner]
 }
+
+const listNumbers = (value: unknown, isPatch = false) => listPlaces(value, (one) => typeof one === 'number', isPatch)
 
 /** Changes all numbers that the tamper form offers, except the term, so that the receiver still reads the message. */
 const everyField = (message: object): Place => [
@@ -55,21 +63,27 @@ function getTrace(scenario: Scenario, protocol: Protocol): readonly TraceEvent[]
   return trace
 }
 
-type Variation = readonly [name: string, fromStep: number, vary: (number: number) => Partial<Scenario>]
+type Variation = readonly [
+  name: string,
+  fromStep: number,
+  vary: (value: never) => Partial<Scenario>,
+  values?: readonly unknown[],
+]
 
 function* varyMessages({ script }: Scenario, trace: readonly TraceEvent[]): Generator<Variation> {
   for (const event of trace) {
     if (event.kind !== 'deliver') continue
     const { from, to, type, sentAt, k } = event.messageId
     const atMs = microsToMs(sentAt)
-    for (const [path, replace] of [...listNumbers(event.message, true), everyField(event.message)]) {
-      const tamper = (patch: unknown) => ({ atMs, do: 'tamper', from, to, type, sentAtMs: atMs, k, patch }) as never
-      yield [
-        `message ${type}${path}`,
-        event.step,
-        (number) => ({ script: [...script, tamper(replace(number))].toSorted((a, b) => a.atMs - b.atMs) }),
-      ]
-    }
+    const tamper = (patch: unknown) => ({ atMs, do: 'tamper', from, to, type, sentAtMs: atMs, k, patch }) as never
+    const vary = (replace: Place[1]) => (value: unknown) => ({
+      script: [...script, tamper(replace(value))].toSorted((a, b) => a.atMs - b.atMs),
+    })
+    for (const [path, replace] of [...listNumbers(event.message, true), everyField(event.message)])
+      yield [`message ${type}${path}`, event.step, vary(replace)]
+    const fields = omit(event.message, 'type')
+    for (const [path, replace] of listPlaces(fields, (one) => one !== undefined && one !== fields, true))
+      yield [`field ${type}${path}`, event.step, vary(replace), REPLACEMENTS]
   }
 }
 
@@ -93,7 +107,7 @@ function* varyRequests(
           ...(txn !== undefined && { txn }),
         }),
         ...takes.flatMap((part): Place[] =>
-          part === 'txn' ? [] : [[` text ${part}`, (number) => ({ [part]: `${number}` })]],
+          part === 'txn' ? [] : [[` text ${part}`, (number) => ({ [part]: String(number) })]],
         ),
       ]
       for (const [path, replace] of call ? places : []) {
@@ -115,12 +129,12 @@ function* varySetup({ nodes, knobs }: Scenario, protocol: Protocol): Generator<V
     const set = (value: unknown) => ({ knobs: { ...knobs, [name]: value as never } })
     if (knob.kind === 'text') {
       const text = (knobs?.[name] as string | undefined) || knob.default || knob.example || '0'
-      if (/\d/.test(text)) yield [`knob ${name}`, 0, (number) => set(text.replace(/\d+/, `${number}`))]
+      if (/\d/.test(text)) yield [`knob ${name}`, 0, (number: number) => set(text.replace(/\d+/, `${number}`))]
     } else if (knob.kind === 'number') {
       // A knob has limits, so the extremes are those limits and a fraction.
       const clamp = (number: number) =>
         number === 1.5 ? Math.min(knob.min + 1.5, knob.max) : Math.min(Math.max(number, knob.min), knob.max)
-      yield [`knob ${name}`, 0, (number) => set(clamp(number))]
+      yield [`knob ${name}`, 0, (number: number) => set(clamp(number))]
     }
   }
 }
@@ -134,7 +148,7 @@ export function listExtremeCases(
   const variations = scenarios.flatMap((base) => {
     const trace = getTrace(base, protocol)
     const all = [...varyMessages(base, trace), ...varyRequests(base, protocol, trace), ...varySetup(base, protocol)]
-    return all.map(([name, fromStep, vary]) => ({ name, fromStep, vary, base }))
+    return all.map(([name, fromStep, vary, values = EXTREMES]) => ({ name, fromStep, vary, values, base }))
   })
   const byName = groupBy(
     variations.toSorted((a, b) => a.fromStep - b.fromStep),
@@ -142,11 +156,11 @@ export function listExtremeCases(
   )
   return [...byName.values()]
     .flatMap((all) => all.filter((_, i) => i === 0 || (isThorough && i === all.length - 1)))
-    .flatMap(({ name, fromStep, vary, base }) => {
-      const distinct = new Map(EXTREMES.map((number) => [JSON.stringify(vary(number)), number]))
-      return [...distinct.values()].map((number) => ({
-        name: `${name} = ${number} in ${base.id}`,
-        scenario: { ...base, ...vary(number) },
+    .flatMap(({ name, fromStep, vary, values, base }) => {
+      const distinct = new Map(values.map((value) => [JSON.stringify(vary(value as never)), value as never]))
+      return [...distinct.values()].map((value) => ({
+        name: `${name} = ${JSON.stringify(value)} in ${base.id}`,
+        scenario: { ...base, ...vary(value) },
         fromStep,
       }))
     })

@@ -17,7 +17,7 @@ function listFields(value: unknown, path: string): readonly Field[] {
 
 /** Returns why the simulator cannot deliver `forged` in place of `real`, or undefined if it can. */
 export function whyForgeryRefused(
-  { positionFields = [] }: Protocol,
+  { positionFields = [], choiceFields = {} }: Protocol,
   real: Message,
   forged: Message,
 ): string | undefined {
@@ -25,6 +25,10 @@ export function whyForgeryRefused(
   const isPosition = ([path, value]: Field) =>
     typeof value !== 'object' && positionFields.some((name) => `.${path}`.endsWith(`.${name}`))
   const fields = listFields(forged, forged.type)
+  for (const [name, choices] of Object.entries(choiceFields)) {
+    const unknown = fields.find(([path, value]) => path.endsWith(`.${name}`) && !choices.includes(String(value)))
+    if (unknown) return `“${toName(unknown)}” must be ${choices.join(' or ')}`
+  }
   const list = fields.find(([, value]) => hasWrongChunkedListLength(value))
   if (list) return `“${toName(list)}.length” must be the number of items in that list`
   const max =

@@ -9,6 +9,7 @@ import {
 import type { MessageIntervention } from './interventions.ts'
 import { recordInterventionStart, recordInterventionResult } from './intervention-trace.ts'
 import { whyForgeryRefused } from './forgery-limits.ts'
+import { whyMalformed } from './message-shape.ts'
 import { enforceLinkGuarantees, isFifoMessage, isMessageBlocked, isMessageOnLink } from '../network/link-guarantees.ts'
 import { deliverManually } from '../network/manual-delivery.ts'
 import { isSameJsonValue } from '../../../lib/json-equality.ts'
@@ -175,7 +176,7 @@ function tamperWith(
 ): ScheduledEvent | string {
   const message = { ...(applyJsonMergePatch(envelope.message, patch) as object), type: envelope.message.type }
   const sent = envelope.original ?? envelope.message
-  const refusal = whyForgeryRefused(sim.plan.protocol, sent, message)
+  const refusal = whyMalformed(sim.plan.protocol, sent, message) ?? whyForgeryRefused(sim.plan.protocol, sent, message)
   if (refusal) return refusal
   sim.wasTampered = true
   const original = isSameJsonValue(message, sent) ? undefined : sent

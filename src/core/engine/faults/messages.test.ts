@@ -139,7 +139,7 @@ describe('targeting the nth message sent from `atMs` on with a selector', () => 
       ...sends,
       { atMs: 0, do: 'hold', ...toN2, type: 'x' },
       { atMs: 0, do: 'duplicate', ...toN2, type: 'x' },
-      { atMs: 0, do: 'tamper', ...toN2, type: 'x', patch: { commands: 1 } },
+      { atMs: 0, do: 'tamper', ...toN2, type: 'x', patch: { commands: [] } },
       { atMs: 0, do: 'drop', ...toN2, type: 'x' },
       { atMs: 0, do: 'hold', ...toN2, type: 'x' },
     ])
@@ -304,11 +304,12 @@ describe('hold and release', () => {
     const heldTwice = runScripted([...held, { atMs: 50, do: 'hold', ...x10 }])
     expect(faultStatuses(heldTwice)).toEqual(['applied', 'the message is already being held'])
     const tampered = runScripted([
-      ...held,
-      { atMs: 50, do: 'tamper', ...x10, patch: { mark: 1 } },
+      scriptedCommands(10, 'n1', scriptedSendCmd('n2', 'x', [scriptedSendCmd('n3', 'y')])),
+      ...held.slice(1),
+      { atMs: 50, do: 'tamper', ...x10, patch: { commands: [] } },
       { atMs: 60, do: 'release', ...x10 },
     ])
-    expect(tampered.events('deliver')).toMatchObject([{ at: 69_000, message: { type: 'x', mark: 1 } }])
+    expect(tampered.events('deliver')).toMatchObject([{ at: 69_000, message: { type: 'x', commands: [] } }])
   })
 
   test('`release` is skipped if no message is held', () => {

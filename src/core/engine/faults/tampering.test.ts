@@ -15,15 +15,32 @@ describe('`tamper { patch }`', () => {
       .map((event) => event.message)
 
   test('applies a JSON merge patch to the message', () => {
-    expect(deliverPatched({ term: 9 })).toEqual([{ type: 'x', term: 9, commands: [setRoleCmd('leader', 7)] }])
-    expect(deliverPatched({ commands: null })).toEqual([{ type: 'x' }])
+    expect(deliverPatched({ commands: [setRoleCmd('leader', 9)] })).toEqual([
+      { type: 'x', commands: [setRoleCmd('leader', 9)] },
+    ])
     expect(deliverPatched({ commands: [] })).toEqual([{ type: 'x', commands: [] }])
+  })
+
+  test.each([
+    [{ commands: null }, '“commands” cannot be deleted'],
+    [{ commands: 7 }, '“commands” must be a list'],
+    [{ commands: [null] }, '“commands.0” must be an object'],
+    [{ commands: [setRoleCmd('leader', 7), { type: 'setRole' }] }, '“commands.1.view” cannot be deleted'],
+    [{ commands: [setRoleCmd('leader', '7' as never)] }, '“commands.0.view.epoch” must be a number'],
+    [{ term: 9 }, 'the message has no field “term”'],
+  ])('is skipped if it changes the shape of the message: %j', (patch, reason) => {
+    const run = runScripted([
+      scriptedCommands(10, 'n1', scriptedSendCmd('n2', 'x', [setRoleCmd('leader', 7)])),
+      { atMs: 12, do: 'tamper', ...x10, patch },
+    ])
+    expect(run.events('script').at(-1)).toMatchObject({ applied: false, reason })
+    expect(run.events('deliver')[0]?.message).toEqual(run.events('send')[0]?.message)
   })
 
   test('crashes a node that throws on the tampered message, and the run continues', () => {
     const run = runScripted([
-      scriptedSend(10, 'n1', 'n2', 'x'),
-      { atMs: 12, do: 'tamper', ...x10, patch: { commands: [null] } },
+      scriptedCommands(10, 'n1', scriptedSendCmd('n2', 'x', [setRoleCmd('leader', 7)])),
+      { atMs: 12, do: 'tamper', ...x10, patch: { commands: [{ ...setRoleCmd('leader', 7), type: 'unknown' }] } },
       scriptedSend(30, 'n1', 'n3', 'y'),
     ])
     expect(run.events('note')).toMatchObject([{ node: 'n2', note: 'invalidMessage' }])

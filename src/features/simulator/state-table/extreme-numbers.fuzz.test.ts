@@ -22,11 +22,14 @@ import { getOverlayShapes, loadProtocolOverlay } from '../../../ui/stage/overlay
 import { layOutProtocolOverlay, splitStageForOverlay } from '../../../view-model/scene/protocol-overlay.ts'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 
-/** No number in a message, request, disk or knob may make a step or a view throw, or do work in proportion to it. */
+/**
+ * No number in a message, request, disk or knob may make a step or a view throw, or do work in proportion to it. Nor may
+ * a message field that is deleted or replaced.
+ */
 
 /** The soak test tries every case. Other runs try one number in a sample of the places. */
 const IS_THOROUGH = process.env['PROPERTY_SEED'] !== undefined
-const SAMPLE_EVERY = 25
+const SAMPLE_EVERY = 47
 const STEPS_AFTER = 60
 const MAX_EVENTS_PER_STEP = 20_000
 const MAX_VIEW_CHARS = 2_000_000
@@ -85,7 +88,7 @@ function show(
   }
 }
 
-test.each(protocolIds)('%s: extreme numbers are refused, or simulated and shown', async (id) => {
+test.each(protocolIds)('%s: extreme numbers and altered fields are refused, or simulated and shown', async (id) => {
   const [protocol, panels] = [await loadProtocolById(id), await loadPanels(id)]
   await loadProtocolOverlay(protocol)
   // A signed message would be discarded before its numbers are read.
@@ -117,6 +120,9 @@ test.each([
   ['primary-backup', 'E3', 'message ship.length = -1000000000'],
   ['raft', 'F16', 'message appendEntriesReply.index = 1.5'],
   ['viewstamped-replication', 'F18', 'message doViewChange.log.length = 1000000000'],
+  ['partitioned-store', 'J4', 'field run.call = null'],
+  ['quorum', 'A13', 'field put.why = "?"'],
+  ['sharding', 'K3', 'field map.previous.placement = "?"'],
 ])('regression in %s, %s: %s', async (id, scenarioId, name) => {
   const [protocol, panels] = [await loadProtocolById(id), await loadPanels(id)]
   const scenarios = builtIn.filter((scenario) => scenario.id === scenarioId).map((one) => omit(one, 'variants'))

@@ -7,6 +7,8 @@ import { getExitsAndEntries } from '../../../core/engine/statechart/traversal.ts
 import type { TraceEventOf } from '../../../core/engine/trace.ts'
 import { buildStatechartModel, formatTransitionTrigger, findStatechartTransition } from './model.ts'
 import { Run } from '../../../runtime/run.ts'
+import { scriptedCommands, scriptedSendCmd } from '../../../core/engine/testing/scripted-protocol.ts'
+import { runScripted } from '../../../core/engine/testing/test-run.ts'
 import { getRecentStatechartEvents } from './handled-events.ts'
 import { loadLibraryRunForTest } from '../../narration/testing/sample-runs.ts'
 
@@ -83,9 +85,11 @@ test('a node whose crash changes its machine still has its last event', async ()
 })
 
 test('a message on which a node crashed took no transition', async () => {
-  const script = [{ atMs: 0, do: 'tamper', from: 'n1', to: 'n2', type: 'values', patch: { values: null } }] as const
-  const { last } = await getEventsAtEnd('floodset', { nodes: 4, clients: 0, script, endMs: 100 }, 'n2')
-  expect(last).toMatchObject({ type: 'values', edges: [] })
+  const { timeline } = runScripted([
+    { atMs: 0, do: 'tamper', from: 'n1', to: 'n2', patch: {} },
+    scriptedCommands(10, 'n1', scriptedSendCmd('n2', 'x', [null as never])),
+  ])
+  expect(getRecentStatechartEvents(timeline, timeline.frontier, 'n2').last).toMatchObject({ type: 'x', edges: [] })
 })
 
 test.each(scenarioIds)("%s: the reported transitions end in the node's actual state", async (id) => {

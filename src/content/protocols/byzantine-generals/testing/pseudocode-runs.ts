@@ -17,7 +17,7 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
       traitorTestFault('n1'),
       traitorOrderTestFault('n1', 'attack', 'n2', 160),
       { atMs: 1, do: 'op', node: 'n2', op: 'orderRetreat' },
-      { atMs: 1, do: 'tamper', from: 'n2', to: 'n3', type: 'order', nth: 1, patch: { path: 7 } },
+      { atMs: 1, do: 'tamper', from: 'n2', to: 'n3', type: 'order', nth: 1, patch: { path: [] } },
       ...crashAndRestart(200, 'n4', 220),
     ),
   ],

@@ -132,7 +132,7 @@ function buildTamperForm({ message }: InFlightMessage): readonly FormFieldSpec[]
     if (name === 'type') return []
     const field = { name: `patch.${name}`, label: name }
     if (typeof value === 'number') return [{ ...field, kind: 'number', value }]
-    if (typeof value === 'string') return [{ ...field, kind: 'value', value }]
+    if (typeof value === 'string') return [{ ...field, kind: name === 'value' ? 'value' : 'text', value }]
     if (typeof value === 'boolean') return [{ ...field, kind: 'toggle', value }]
     return []
   })

@@ -1,0 +1,44 @@
+import type { Message, Protocol } from '../protocol.ts'
+
+function getKind(value: unknown): string {
+  if (value === null) return 'null'
+  if (Array.isArray(value)) return 'a list'
+  return typeof value === 'object' ? 'an object' : `a ${typeof value}`
+}
+
+const isPlainValue = (value: unknown) => typeof value === 'string' || typeof value === 'number'
+
+/**
+ * Returns why `altered` lacks the fields and types of `real`, or undefined if it has them. Handlers, checkers and views
+ * rely on the declared type of a message, and `real` is the only description of that type in a run.
+ */
+export function whyMalformed({ optionalFields = [] }: Protocol, real: Message, altered: Message): string | undefined {
+  function compare(before: unknown, after: unknown, path: readonly string[]): string | undefined {
+    const name = path.join('.')
+    if (before === after) return undefined
+    if (before === undefined) return `the message has no field “${name}”`
+    if (after === undefined) return optionalFields.includes(name) ? undefined : `“${name}” cannot be deleted`
+    if (path.at(-1) === 'value' && isPlainValue(before) && isPlainValue(after)) return undefined
+    if (getKind(before) !== getKind(after)) return `“${name}” must be ${getKind(before)}`
+    if (typeof before !== 'object') return undefined
+    if (Array.isArray(before)) return compareLists(before, after as unknown[], path)
+    const [old, now] = [new Map(Object.entries(before as object)), new Map(Object.entries(after as object))]
+    return [...new Set([...old.keys(), ...now.keys()])]
+      .map((key) => compare(old.get(key), now.get(key), [...path, key]))
+      .find(Boolean)
+  }
+
+  function compareLists(before: readonly unknown[], after: readonly unknown[], path: readonly string[]) {
+    if (before.length === 0 && after.length > 0) return `“${path.join('.')}” must stay empty`
+    return after
+      .map((item, i) => {
+        const compareWith = (model: unknown) => compare(model, item, [...path, `${i}`])
+        // In a list of another length, the items may have moved.
+        if (before.length !== after.length && before.some((model) => !compareWith(model))) return undefined
+        return compareWith(before[Math.min(i, before.length - 1)])
+      })
+      .find(Boolean)
+  }
+
+  return compare(real, altered, [])
+}
