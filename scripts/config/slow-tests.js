@@ -23,7 +23,7 @@ export const slowTests = [
   'src/ui/stage/**/{lesson-goals,target-actions,scenario-visuals}.test.ts',
   'src/view-model/essay/book.{figures,numbers}*.test.ts',
   'src/view-model/narration/**/{golden,welcome-tour,operation-rows,crash-combinations}.test.ts',
-  'src/view-model/scene/**/{reserved-space,handled-events,layout}.test.ts',
+  'src/view-model/scene/**/{reserved-space,columns,handled-events,layout}.test.ts',
 
   // Searches, and the grading of whole programs and classes
   'src/content/challenges/registry.test.ts',

@@ -36,6 +36,7 @@ import { Icon } from '../ui/components/Icon.tsx'
 import { useIsPanelBelowStage } from '../ui/state/selectors/layout.ts'
 import { getDefaultStateTableSize, STATE_TABLE_MEDIA_QUERY, type StateTableSize } from './state-table-size.ts'
 import './docked-panel.css'
+import './main-figure.css'
 
 // Components that the first paint does not need are loaded lazily.
 const Inspector = lazyComponent(() => import('../features/simulator/inspector/Inspector.tsx'), 'Inspector')
@@ -176,6 +177,10 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
   const showsLogs = useLogOrder() !== null
   const canShowTable = isWide && !program && !isRecording && !isOnboarding && !isComparing && !showsLogs
   const hasTable = canShowTable && tableSize !== 'closed'
+  const hasDiagram = Boolean(workspace.origin.stage?.diagram) && !isComparing && !showsLogs && !program
+  const [graphMainIn, setGraphMainIn] = useState<Workspace>()
+  const isGraphMain = graphMainIn === workspace
+  const swapLabel = isGraphMain ? 'Show diagram' : 'Show graph'
   // The title comes from the run, because the user can edit it.
   const title = useSyncExternalStore(workspace.player.subscribe, () => workspace.player.run().plan.scenario.title)
   useEffect(() => {
@@ -188,6 +193,7 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
       data-welcome={onboardingStep ?? undefined}
       data-authored={isAuthored || undefined}
       data-table={hasTable ? tableSize : undefined}
+      data-figure={hasDiagram ? (isGraphMain ? 'graph' : 'diagram') : undefined}
       data-docked={isDocked || undefined}
       data-workshop={program && ''}
       data-details={isInspectorOpen || undefined}
@@ -209,7 +215,18 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
           {!isWide && <ThirdPartyWarning isAlone />}
           {!isComparing && !showsLogs && <ManualDeliveryControls />}
           {isComparing ? <CompareView /> : <StageOrLogs />}
-          {!isComparing && workspace.origin.stage?.diagram && <MainDiagram />}
+          {hasDiagram && <MainDiagram isSmall={isGraphMain} />}
+          {hasDiagram && (
+            <Button
+              variant="outline"
+              className="figure-swap"
+              title={swapLabel}
+              onClick={() => setGraphMainIn(isGraphMain ? undefined : workspace)}
+            >
+              <Icon name="outside" size={16} className="max-laptop:hidden" />
+              <span className="laptop:sr-only">{swapLabel}</span>
+            </Button>
+          )}
           {hasTable && <StateTablePanel isBesideGraph />}
           {isDocked && <MobileReplicatedLogHider />}
           {!isOnboarding && !isComparing && !showsLogs && <MessageCard />}

@@ -18,8 +18,7 @@ export function TimelineSlot({ children }: { children: ReactNode }) {
   const isOver = isAtLessonEnd(state)
   const [isDismissed, setDismissed] = useState(false)
   // The history, message and chart views are part of the timeline, so selecting one keeps it visible.
-  const defaultView = player.run().plan.scenario.stage?.diagram ? 'messages' : 'lanes'
-  const hasOtherView = useUiStore(({ timeView }) => timeView !== 'lanes' && timeView !== defaultView)
+  const hasOtherView = useUiStore(({ timeView }) => timeView !== 'lanes')
   const hasTool = useUiStore(({ tool }) => tool !== null)
   if (isDismissed && !isOver) setDismissed(false)
   // The active tool and the answers would both use the digit keys.

@@ -45,7 +45,8 @@ export async function loadSandboxScenario(
   const size = sizeText === undefined ? sandbox.defaultSize : Number(sizeText)
   const topology = sandbox.topologies?.find((candidate) => shape === undefined || candidate === shape)
   if (!sandbox.sizes.includes(size) || (shape !== undefined && !topology)) return undefined
-  const setup = sandbox.setup(size)
+  const base = sandbox.setup(size)
+  const setup = sandbox.figure ? { ...base, stage: { ...base.stage, ...sandbox.figure } } : base
   const links = topology && createTopologyLinks(topology, setup)
   const cluster = links ? { ...setup, network: { ...setup.network, topology: links } } : setup
   return createSandboxScenario(getSandboxScenarioId(slug, size, topology), slug, cluster)

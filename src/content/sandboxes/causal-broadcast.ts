@@ -1,4 +1,4 @@
-import type { Algorithm } from './shared/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createBroadcastSandbox } from './shared/broadcast.ts'
 
 export const algorithm: Algorithm = {
@@ -11,22 +11,25 @@ export const algorithm: Algorithm = {
   aliases: ['causal multicast', 'causal order broadcast', 'causally ordered multicast', 'CBCAST'],
 }
 
-export const sandbox = createBroadcastSandbox({
-  source: 'Birman, Schiper and Stephenson, 1991',
-  defaultSize: 3,
-  knobs: { order: 'causal' },
-  sizes: [3, 4, 5, 6],
-  // A reply from P2 overtakes P1's question on the way to P3.
-  network: { delayMs: [100, 140], links: [{ from: 'n1', to: 'n3', delayMs: [500, 540] }] },
-  workload: [
-    { atMs: 50, node: 'n1', op: 'broadcast', value: 'Lunch?' },
-    { atMs: 60, node: 'n2', op: 'reply', key: 'Lunch?', value: 'Yes' },
-  ],
-  request: {
-    label: 'Ask and reply',
-    create: (count, pickNode) => [
-      { op: 'broadcast', node: pickNode(0), value: `q${count}` },
-      { op: 'reply', node: pickNode(1), key: `q${count}`, value: `r${count}` },
+export const sandbox: AlgorithmSandbox = {
+  ...createBroadcastSandbox({
+    source: 'Birman, Schiper and Stephenson, 1991',
+    defaultSize: 3,
+    knobs: { order: 'causal' },
+    sizes: [3, 4, 5, 6],
+    // A reply from P2 overtakes P1's question on the way to P3.
+    network: { delayMs: [100, 140], links: [{ from: 'n1', to: 'n3', delayMs: [500, 540] }] },
+    workload: [
+      { atMs: 50, node: 'n1', op: 'broadcast', value: 'Lunch?' },
+      { atMs: 60, node: 'n2', op: 'reply', key: 'Lunch?', value: 'Yes' },
     ],
-  },
-})
+    request: {
+      label: 'Ask and reply',
+      create: (count, pickNode) => [
+        { op: 'broadcast', node: pickNode(0), value: `q${count}` },
+        { op: 'reply', node: pickNode(1), key: `q${count}`, value: `r${count}` },
+      ],
+    },
+  }),
+  figure: { diagram: 'causal', columns: 4 },
+}

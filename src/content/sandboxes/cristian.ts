@@ -1,4 +1,4 @@
-import type { Algorithm } from './shared/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createClockSyncSandbox } from './shared/clock-sync.ts'
 
 export const algorithm: Algorithm = {
@@ -14,4 +14,7 @@ export const algorithm: Algorithm = {
   },
 }
 
-export const sandbox = createClockSyncSandbox('Cristian, 1989', 3, { algorithm: 'cristian', minDelayMs: 10 })
+export const sandbox: AlgorithmSandbox = {
+  ...createClockSyncSandbox('Cristian, 1989', 3, { algorithm: 'cristian', minDelayMs: 10 }),
+  figure: { diagram: true, spanMs: 700 },
+}

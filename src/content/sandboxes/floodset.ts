@@ -16,6 +16,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Lynch, 1996',
+  figure: { diagram: 'causal' },
   sizes: [3, 4, 5, 6, 7],
   defaultSize: 4,
   setup: (size) => ({

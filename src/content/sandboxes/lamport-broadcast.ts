@@ -1,4 +1,4 @@
-import type { Algorithm } from './shared/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createBroadcastSandbox } from './shared/broadcast.ts'
 
 export const algorithm: Algorithm = {
@@ -11,12 +11,15 @@ export const algorithm: Algorithm = {
   aliases: ['total order broadcast', 'totally ordered multicast'],
 }
 
-export const sandbox = createBroadcastSandbox({
-  source: 'Lamport, 1978',
-  defaultSize: 3,
-  knobs: { order: 'lamport' },
-  workload: [
-    { atMs: 50, node: 'n1', op: 'broadcast', value: 'a' },
-    { atMs: 50, node: 'n2', op: 'broadcast', value: 'b' },
-  ],
-})
+export const sandbox: AlgorithmSandbox = {
+  ...createBroadcastSandbox({
+    source: 'Lamport, 1978',
+    defaultSize: 3,
+    knobs: { order: 'lamport' },
+    workload: [
+      { atMs: 50, node: 'n1', op: 'broadcast', value: 'a' },
+      { atMs: 50, node: 'n2', op: 'broadcast', value: 'b' },
+    ],
+  }),
+  figure: { diagram: 'causal', columns: 4 },
+}

@@ -1,4 +1,4 @@
-import type { Algorithm } from './shared/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createCacheSandbox } from './shared/cache.ts'
 
 export const algorithm: Algorithm = {
@@ -18,9 +18,12 @@ export const algorithm: Algorithm = {
   },
 }
 
-export const sandbox = createCacheSandbox('Nishtala et al., 2013', {
-  mode: 'look-aside',
-  fillMs: 30,
-  waitMs: 80,
-  resendMs: 250,
-})
+export const sandbox: AlgorithmSandbox = {
+  ...createCacheSandbox('Nishtala et al., 2013', {
+    mode: 'look-aside',
+    fillMs: 30,
+    waitMs: 80,
+    resendMs: 250,
+  }),
+  figure: { diagram: true, spanMs: 750, clientLanes: false },
+}

@@ -1,4 +1,4 @@
-import type { Algorithm } from './shared/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createClockSyncSandbox } from './shared/clock-sync.ts'
 
 export const algorithm: Algorithm = {
@@ -16,9 +16,12 @@ export const algorithm: Algorithm = {
   },
 }
 
-export const sandbox = createClockSyncSandbox('Mills and others, RFC 5905, 2010', 3, {
-  algorithm: 'ntp',
-  processingMs: 10,
-  correction: 'slew',
-  slewPpm: 100_000,
-})
+export const sandbox: AlgorithmSandbox = {
+  ...createClockSyncSandbox('Mills and others, RFC 5905, 2010', 3, {
+    algorithm: 'ntp',
+    processingMs: 10,
+    correction: 'slew',
+    slewPpm: 100_000,
+  }),
+  figure: { diagram: true, spanMs: 700 },
+}

@@ -33,6 +33,7 @@ function createRequest(index: number) {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Castro and Liskov, 1999',
+  figure: { diagram: 'causal' },
   sizes: [4, 5, 7, 10, 13],
   defaultSize: 4,
   setup: (size) => ({

@@ -1,4 +1,4 @@
-import type { Algorithm } from './shared/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createBroadcastSandbox } from './shared/broadcast.ts'
 
 export const algorithm: Algorithm = {
@@ -15,12 +15,15 @@ export const algorithm: Algorithm = {
   },
 }
 
-export const sandbox = createBroadcastSandbox({
-  source: 'Cachin, Guerraoui and Rodrigues, 2011',
-  defaultSize: 4,
-  knobs: { reliability: 'reliable' },
-  workload: [
-    { atMs: 50, node: 'n1', op: 'broadcast', value: 'a' },
-    { atMs: 700, node: 'n2', op: 'broadcast', value: 'b' },
-  ],
-})
+export const sandbox: AlgorithmSandbox = {
+  ...createBroadcastSandbox({
+    source: 'Cachin, Guerraoui and Rodrigues, 2011',
+    defaultSize: 4,
+    knobs: { reliability: 'reliable' },
+    workload: [
+      { atMs: 50, node: 'n1', op: 'broadcast', value: 'a' },
+      { atMs: 700, node: 'n2', op: 'broadcast', value: 'b' },
+    ],
+  }),
+  figure: { diagram: 'causal', columns: 4 },
+}

@@ -12,6 +12,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Birrell and Nelson, 1984; Helland, 2012',
+  figure: { diagram: 'causal' },
   sizes: [1],
   defaultSize: 1,
   setup: () => ({

@@ -1,4 +1,4 @@
-import type { Algorithm } from './shared/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createBroadcastSandbox } from './shared/broadcast.ts'
 
 export const algorithm: Algorithm = {
@@ -21,13 +21,16 @@ export const algorithm: Algorithm = {
   },
 }
 
-export const sandbox = createBroadcastSandbox({
-  source: 'Coulouris et al., 2011',
-  defaultSize: 4,
-  knobs: { order: 'sequencer' },
-  sizes: [3, 4, 5, 6],
-  workload: [
-    { atMs: 50, node: 'n2', op: 'broadcast', value: 'a' },
-    { atMs: 50, node: 'n3', op: 'broadcast', value: 'b' },
-  ],
-})
+export const sandbox: AlgorithmSandbox = {
+  ...createBroadcastSandbox({
+    source: 'Coulouris et al., 2011',
+    defaultSize: 4,
+    knobs: { order: 'sequencer' },
+    sizes: [3, 4, 5, 6],
+    workload: [
+      { atMs: 50, node: 'n2', op: 'broadcast', value: 'a' },
+      { atMs: 50, node: 'n3', op: 'broadcast', value: 'b' },
+    ],
+  }),
+  figure: { diagram: 'causal', columns: 4 },
+}

@@ -14,6 +14,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Lamport, Shostak and Pease, 1982',
+  figure: { diagram: 'causal', columns: 5 },
   sizes: [3, 4, 5, 7, 10],
   defaultSize: 3,
   setup: (size) => createGeneralsSetup(size, 'signed', Math.min(3, size - 2)),

@@ -16,6 +16,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Akkoyunlu et al., 1975; Gray, 1978',
+  figure: { diagram: 'causal' },
   sizes: [2],
   defaultSize: 2,
   setup: () => ({

@@ -31,6 +31,7 @@ const createTransfer = (value: number) => (count: number, world: WorldSnapshot) 
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Gray, 1978',
+  figure: { diagram: 'causal' },
   sizes: [3, 4, 5],
   defaultSize: 3,
   setup: (size) => ({

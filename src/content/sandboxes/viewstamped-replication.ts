@@ -19,6 +19,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Liskov and Cowling, 2012',
+  figure: { diagram: 'causal' },
   sizes: [3, 5, 7, 9],
   defaultSize: 3,
   setup: (size) => ({

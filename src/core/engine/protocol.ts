@@ -1,3 +1,4 @@
+import type { LaneBarSpec } from './protocol/visuals.ts'
 import type { ProgramSource } from './program/source.ts'
 import type { ClockAdjustment, NodeClock } from './nodes/clock.ts'
 import type { OptionalCheckSpec } from './protocol/optional-checks.ts'
@@ -399,4 +400,6 @@ export interface Protocol {
   readonly noteTemplates: Readonly<Record<string, string>>
   /** Short labels for the space-time diagram, by note: `deliver {text}`. If set, other notes get no label. */
   readonly laneLabels?: Readonly<Record<string, string>>
+  /** Intervals that the space-time diagram draws as bars on a node's lane. A crash of the node ends them. */
+  readonly laneBars?: readonly LaneBarSpec[]
 }

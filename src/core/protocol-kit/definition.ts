@@ -43,6 +43,7 @@ type PassThroughKey =
   | 'positionFields'
   | 'optionalFields'
   | 'choiceFields'
+  | 'laneBars'
   | 'optionalChecks'
   | 'repairOverwrites'
 type NodeQueryKey =

@@ -29,6 +29,8 @@ const latexByChar: Readonly<Record<string, string>> = {
   '\u00A0': '~',
 }
 
+export const escapeLatex = (text: string): string => Array.from(text, (char) => latexByChar[char] ?? char).join('')
+
 const anchors = { start: 'base west', middle: 'base', end: 'base east' }
 const fills = { paper: ', fill=white', ink: ', fill=black', none: '', invisible: '' }
 
@@ -52,7 +54,7 @@ export function figureToTikz(figure: Figure): string {
       case 'text': {
         const { at, size = MIN_FONT_SIZE_PT, anchor = 'middle' } = shape
         const font = `\\sffamily\\fontsize{${size}}{${size}}\\selectfont${shape.isBold ? '\\bfseries' : ''}`
-        const text = Array.from(shape.text, (char) => latexByChar[char] ?? char).join('')
+        const text = escapeLatex(shape.text)
         return `\\node[anchor=${anchors[anchor]}${shape.isInverted ? ', white' : ''}, font=${font}] at ${formatPoint([at[0], getTextBaselinePt(at[1], size)])} {${text}};`
       }
     }

@@ -117,7 +117,9 @@ const flightPaths = createWeakCache<Map<NodeId, Map<NodeId, MessageFlightPath | 
 
 export function buildStageScene(input: StageSceneInput): StageScene {
   const { world, at, plan, layout, positions } = input
-  const stepData = stepDataCache(world, [input.risks, input.hidden, input.hidesRows], () => buildStepData(input))
+  const stepData = stepDataCache(world, [input.risks, input.hidden, input.hidesRows, layout.box.isSmall], () =>
+    buildStepData(input),
+  )
   const { undelivered, nameOf, clients } = stepData
   const radiusOf = (id: NodeId) => (clients.has(id) ? layout.sizes.client : layout.sizes.radius)
   const paths = flightPaths(positions, [layout], () => new Map())
@@ -208,7 +210,17 @@ interface StepData {
 
 const stepDataCache = createWeakCache<StepData>()
 
-function buildStepData({ world, plan, trace, eventCount, risks, hidden, hidesRows }: StageSceneInput): StepData {
+function buildStepData({
+  world,
+  plan,
+  trace,
+  eventCount,
+  risks,
+  hidden,
+  hidesRows,
+  layout,
+}: StageSceneInput): StepData {
+  const { isSmall } = layout.box
   const names = new Map(world.nodes.map(({ state }) => [state.id, getNodeName(plan, state.id)]))
   const nameOf: NodeNameLookup = (id) => names.get(id) ?? id
   const clients = new Set(world.nodes.filter((view) => view.client).map((view) => view.state.id))
@@ -231,8 +243,8 @@ function buildStepData({ world, plan, trace, eventCount, risks, hidden, hidesRow
     nodes: buildNodeModels(world, plan.protocol, nameOf, risks, plan.scenario.stage).map((model) =>
       hidden?.has(model.id)
         ? toHiddenStateNodeModel(model, isCovered ? 'hidden' : 'silent')
-        : hidesRows
-          ? { ...model, store: withoutRows(model.store) }
+        : hidesRows || isSmall
+          ? { ...model, store: isSmall ? NO_STORE : withoutRows(model.store) }
           : model,
     ),
     links,
@@ -253,6 +265,7 @@ function buildStepData({ world, plan, trace, eventCount, risks, hidden, hidesRow
   }
 }
 
+const NO_STORE: NodeViewModel['store'] = []
 const withoutRows = memoizeWeak((store: NodeViewModel['store']) => store.filter(({ as }) => as !== 'row'))
 
 /** Returns the groups of nodes to join with a line, such as a shard's replicas, as running nodes report them. */

@@ -133,6 +133,8 @@ const laneLabels = Object.keys(spec.sentences).flatMap((name) => {
   return verb ? [[name, `${verb} {text}`] as const] : []
 })
 
+const findNotes = (verb: string) => Object.keys(spec.sentences).filter((name) => name.startsWith(verb))
+
 /** Broadcast to a fixed group, with any combination of a reliability and a delivery order. */
 export const protocol = defineProtocol(
   spec,
@@ -147,6 +149,7 @@ export const protocol = defineProtocol(
       guards: { isHoldBackQueueEmpty: 'hold-back queue is empty' },
     },
     laneLabels: Object.fromEntries(laneLabels),
+    laneBars: [{ from: findNotes('holds'), until: findNotes('delivers'), by: 'text' }],
     operations: [
       { op: 'broadcast', label: 'Broadcast', by: 'operator', takes: ['value'], template: 'broadcast “{value}”' },
       {

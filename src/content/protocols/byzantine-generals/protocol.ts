@@ -210,6 +210,16 @@ export const protocol = defineProtocol(
     id: 'generals',
     version: 2,
     title: 'Byzantine generals',
+    laneLabels: {
+      assumesRetreat: 'assume retreat',
+      usesOnlyValue: '{value}',
+      followsMajority: '{value}',
+      findsNoMajority: '{value}',
+      acceptsSigned: 'V + {value}',
+      obeysSigned: '{value}',
+      hasTwoOrders: 'retreat',
+      hasNoOrder: 'retreat',
+    },
     idLabels: { states: { oralLieutenant: 'lieutenant in OM(m)', signedLieutenant: 'lieutenant in SM(m)' } },
     leaderTitle: null,
     operations: [

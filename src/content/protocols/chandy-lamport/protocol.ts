@@ -484,6 +484,12 @@ export const protocol = defineProtocol(spec, machine, {
   id: 'money',
   version: 2,
   title: 'Distributed snapshots (Chandy-Lamport)',
+  laneLabels: {
+    begins: 'record {balance}',
+    isCounted: 'record {balance}',
+    countsArrival: 'channel: {amount}',
+    finds: 'total {sum}',
+  },
   operations: [
     {
       op: 'pay',

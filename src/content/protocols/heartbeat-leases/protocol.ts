@@ -300,6 +300,17 @@ export const protocol = defineProtocol(
       watch === 'first' ? { maxDriftPpm: getLeaseDriftBoundPpm(100, clockMarginPct) } : undefined,
     version: 2,
     title: 'Heartbeats and leases',
+    laneLabels: {
+      dropped: '{peer} dead',
+      probes: 'suspect {peer}',
+      droppedAfterProbe: '{peer} dead',
+      back: '{peer} alive',
+      handsOver: 'task {task} to {next}',
+      takesTask: 'task {task}',
+      losesTask: 'stop task {task}',
+      leaseOver: 'lease expired',
+    },
+    laneBars: [{ from: ['takesTask'], until: ['losesTask', 'leaseOver'], by: 'task' }],
     idLabels: { timers: { beat: 'heartbeat', silence: 'failure detection' } },
     operations: [
       {

@@ -220,6 +220,17 @@ export const protocol = defineProtocol(
     id: 'lock-service',
     version: 2,
     title: 'Lock service with fencing tokens',
+    laneLabels: {
+      granted: 'token {token} to {client}',
+      ranOut: 'lease expired',
+      wrote: 'write, token {token}',
+      wroteUnchecked: 'write, token {token}',
+      wroteLate: 'write, token {token}',
+      wroteStale: 'write, token {token}',
+      refused: 'reject {token} < {seen}',
+      lapsed: 'lease expired',
+    },
+    laneBars: [{ from: ['granted'], until: ['released', 'ranOut'], by: 'token' }, { state: 'holding' }],
     idLabels: {
       timers: { ask: 'lock retry', prepare: 'write delay' },
       states: {

@@ -42,6 +42,8 @@ export interface Algorithm {
 export interface AlgorithmSandbox {
   /** The authors and year, such as `Ongaro and Ousterhout, 2014`. */
   readonly source: string
+  /** How the run is drawn, in addition to the `stage` of `setup`. The default is the graph. */
+  readonly figure?: Scenario['stage']
   /** The numbers of servers that the user can choose, in ascending order. */
   readonly sizes: readonly number[]
   readonly defaultSize: number

@@ -90,3 +90,12 @@ export interface HeadlineNumberVisual {
 /** Returns the item's text and version, for comparison with the same column on other nodes. */
 export const formatVersionedItem = ({ text, version }: CollectionItem): string =>
   version === undefined ? text : `${text} · ${version}`.trimStart()
+
+/**
+ * An interval in the space-time diagram. It lasts while a node is in a `state`, or starts with one of the notes `from`.
+ * It then ends with one of the notes `until` that has the same value `by`, or after the note's value `lastsMs`.
+ */
+export type LaneBarSpec =
+  | { readonly state: string }
+  | { readonly from: readonly string[]; readonly until: readonly string[]; readonly by?: string }
+  | { readonly from: readonly string[]; readonly lastsMs: string }

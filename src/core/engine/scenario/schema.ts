@@ -160,8 +160,14 @@ export const stageOptionsSchema = objectSchema({
   covered: v.optional(boundedListSchema(nodeRefSchema)),
   /** The initial size of the state table beside the graph. By default it is closed if the graph needs the width. */
   table: v.optional(v.picklist(['closed', 'open', 'wide'])),
-  /** Opens the space-time diagram in the graph's place. */
-  diagram: v.optional(booleanSchema),
+  /** Makes the space-time diagram the main figure: in real time with `true`, or in columns by causality. */
+  diagram: v.optional(v.union([booleanSchema, v.picklist(['causal'])])),
+  /** The number of columns that the view of a causal diagram should fit. */
+  columns: v.optional(integerRangeSchema(2, 16)),
+  /** The time that the view of a diagram in real time should fit. */
+  spanMs: v.optional(integerRangeSchema(10, 1_000_000)),
+  /** `false` leaves the clients out of the space-time diagram. */
+  clientLanes: v.optional(booleanSchema),
   /** Draws a cut in the space-time diagram, just after each of these named events. */
   cut: v.optional(boundedListSchema(labelSchema)),
 })

@@ -15,7 +15,8 @@ function measureStage(svg: SVGSVGElement): StageViewport | undefined {
   const minScale = stageScale * rootScale
   const scale = Math.max(minScale, (innerHeight * fontFraction) / LABEL_FONT_PX)
   const coveredCorner = Number(style.getPropertyValue('--stage-corner')) || 0
-  return { width: width - reserved * rootScale, height, scale, minScale, coveredCorner }
+  const isSmall = style.getPropertyValue('--stage-small') !== ''
+  return { width: width - reserved * rootScale, height, scale, minScale, coveredCorner, isSmall }
 }
 
 /** Calls `onResize` immediately, on each size change, and after fonts load (which changes text widths). */

@@ -25,7 +25,7 @@ export function useAxisZoom(
   // The visible duration is stored, so that the scale stays the same when the run grows.
   const [userSpan, setUserSpan] = useState<number | null>(null)
   const duration = extent[1] - extent[0]
-  const userZoom = userSpan === null ? null : Math.max(1, duration / userSpan)
+  const userZoom = userSpan === null ? null : duration / userSpan
   /** The last scroll position, cached because reading it from the DOM forces a layout. */
   const scrollOffset = useRef({ left: 0, top: 0 })
   const legibleZoom = getLegibleZoom(view.width - labelWidth)
@@ -77,7 +77,11 @@ export function useAxisZoom(
       from === undefined
         ? userZoom === null
         : (from >= left && from <= left + visibleWidth) || Math.abs(to - from) > visibleWidth * 0.1
-    if (isFollowed) revealX(to)
+    if (!isFollowed) return
+    // A smaller scale may leave room for more of the past.
+    const needed = Math.max(0, to - visibleWidth * revealFraction)
+    if (from === undefined && needed < left) scrollTo({ left: needed })
+    else revealX(to)
   }
   return {
     ...axisWindow,

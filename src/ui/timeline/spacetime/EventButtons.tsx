@@ -11,7 +11,12 @@ import {
   type SpaceTimeEventMarker,
 } from '../../../view-model/scene/spacetime/diagram-model.ts'
 import type { CausalCone, CausalRelation } from '../../../view-model/scene/spacetime/causal-cone.ts'
-import { getLaneY, type SpaceTimeCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
+import {
+  getEventX,
+  getLaneY,
+  getTimeX,
+  type SpaceTimeCoordinates,
+} from '../../../view-model/scene/spacetime/coordinates.ts'
 import {
   getLaneRoleAt,
   getLaneRoleSpans,
@@ -111,7 +116,7 @@ function EventButton({ mark, model, cone, coords, isTabStop, onPick }: EventButt
       tabIndex={isTabStop ? 0 : -1}
       aria-pressed={event.id === cone?.id}
       aria-label={withRelation(label, cone?.relationOf(event.id))}
-      style={{ left: event.at * coords.scale, top: getLaneY(coords, node) ?? 0 }}
+      style={{ left: getEventX(coords, event) ?? getTimeX(coords, event.at), top: getLaneY(coords, node) ?? 0 }}
       onClick={() => onPick(event.id)}
     />
   )

@@ -1,17 +1,26 @@
-import { useEffect, useReducer, useState } from 'react'
+import { useEffect, useReducer, useRef, useState } from 'react'
 import { narrateEvent } from '../../../view-model/scene/text/event-sentences.ts'
 import { getSpaceTimeDiagram, type SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
 import { getCausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
 import { describeConcurrentEvents } from '../../../view-model/scene/spacetime/concurrent-events.ts'
-import { describeCausalOrder, findNamedEvent } from '../../../view-model/scene/spacetime/named-events.ts'
+import {
+  describeCausalOrder,
+  findNamedEvent,
+  getNamedEvents,
+} from '../../../view-model/scene/spacetime/named-events.ts'
 import { hasQuestionAhead } from '../../../runtime/player/spoilers.ts'
 import { useUiStore, type UiSelection } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { getEventNode } from '../../../view-model/scene/spacetime/drawn-events.ts'
-import { getFurthestPlayedMoment } from '../furthest-moment.ts'
-import { SpaceTimeChart } from './SpaceTimeChart.tsx'
+import { getDrawnMoment } from '../furthest-moment.ts'
+import { DropdownMenu, DropdownMenuItem } from '../../components/DropdownMenu.tsx'
+import { Prose } from '../../components/Prose.tsx'
+import { navigate } from '../../state/navigation.ts'
+import { ColumnChart } from './ColumnChart.tsx'
+import type { ChartProps, DiagramView } from './DiagramLayers.tsx'
+import { TimeChart } from './TimeChart.tsx'
 import './spacetime.css'
 
 /** The event that the user clicked in the space-time diagram, and the message, operation or node it selected. */
@@ -22,12 +31,14 @@ interface PickedEvent {
   readonly previous: number | undefined
 }
 
-export function SpaceTimeView({ fitToWidth }: { fitToWidth: boolean }) {
+export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
   const player = usePlayer()
   const { version } = usePlayerState()
   const { timeline, plan } = player.run()
-  const frontier = getFurthestPlayedMoment(player)
-  const model = getSpaceTimeDiagram(timeline, frontier)
+  const { diagram, cut } = plan.scenario.stage ?? {}
+  const [isCausal, setCausal] = useState(diagram === 'causal')
+  const frontier = getDrawnMoment(player, isCausal)
+  const model = getSpaceTimeDiagram(timeline, frontier, isCausal ? 'columns' : 'time')
   const [loadedChunks, loadNextChunk] = useReducer((count: number) => count + 1, 0)
   const { step } = model
   useEffect(() => {
@@ -35,6 +46,18 @@ export function SpaceTimeView({ fitToWidth }: { fitToWidth: boolean }) {
     const frame = requestAnimationFrame(loadNextChunk)
     return () => cancelAnimationFrame(frame)
   }, [step, frontier.step])
+
+  const [hidesRoutine, setHidesRoutine] = useState(diagram !== true)
+  const [showsCut, setShowsCut] = useState(cut !== undefined)
+  const [cutStatus, setCutStatus] = useState<HTMLElement | null>(null)
+  const hasNamedEvents = getNamedEvents(model).byLane.size > 0
+  const canCut = size === 'main' && !isCausal && (hasNamedEvents || showsCut)
+  const isEmbedded = useUiStore((ui) => ui.isEmbedded)
+  const viewRef = useRef<DiagramView>(null)
+  const download = async (format: 'svg' | 'tikz') => {
+    const { downloadDiagram } = await import('./export.ts')
+    if (viewRef.current) downloadDiagram(player, model, viewRef.current, format)
+  }
 
   const selection = useUiStore((ui) => ui.selection)
   const [picked, setPicked] = useState<PickedEvent>()
@@ -44,8 +67,10 @@ export function SpaceTimeView({ fitToWidth }: { fitToWidth: boolean }) {
   const cone = selected === undefined ? undefined : getCausalCone(model, selected)
   const onSelect = (id: number | undefined) => {
     const event = timeline.trace[findNamedEvent(model, id)?.id ?? id ?? -1]
-    setPicked(event && { id: event.id, selection: goToEvent(player, model, event), previous: selected })
+    setPicked(event && { id: event.id, selection: selectEvent(player, model, event), previous: selected })
     if (!event) useUiStore.getState().select(null)
+    // Columns end at the playhead, so seeking would hide the event's effects.
+    else if (!isCausal) player.seek(event.at)
   }
 
   const [named, other] = [selected, selected === picked?.id ? picked?.previous : undefined].map((id) =>
@@ -57,29 +82,61 @@ export function SpaceTimeView({ fitToWidth }: { fitToWidth: boolean }) {
   const canCompare = isSelected && named && !hasQuestionAhead(player)
   const order = canCompare && other && other !== named ? describeCausalOrder(model, other, named) : undefined
   const getHint = () => {
+    if (!described && isCausal)
+      return `A column is one message delay.${model.columns.hasHidden ? ' Routine messages and repeated retries are hidden.' : ''}`
     if (!described)
-      return plan.scenario.stage?.diagram
+      return hasNamedEvents
         ? 'Select two events to see whether they are ordered or concurrent.'
         : 'Select an event to highlight its possible causes and effects.'
     if (named) return canCompare && !order && 'Select another event to compare the two.'
     return isSelected && describeConcurrentEvents(model, cone)
   }
+  const chart = {
+    player,
+    model,
+    cone,
+    size,
+    viewRef,
+    onSelect,
+    onHover: setHovered,
+    // The model of a long run is built in chunks; re-render after each.
+    version: version + loadedChunks,
+    frontierAt: frontier.at,
+    modelStep: step,
+  }
   return (
-    <div className="spacetime">
-      <SpaceTimeChart
-        {...{ player, model, cone, onSelect, fitToWidth }}
-        // The model of a long run is built in chunks; re-render after each.
-        version={version + loadedChunks}
-        frontierAt={frontier.at}
-        modelStep={step}
-        selectedNode={selection?.kind === 'node' ? selection.id : undefined}
-        onHover={setHovered}
-      >
+    <div className="spacetime" data-size={size}>
+      <div className="spacetime-bar">
         <p className="spacetime-text" aria-live="polite">
-          {order ?? (described && narrateEvent(described, { plan, trace: timeline.trace }))}{' '}
+          <Prose text={order ?? (described && narrateEvent(described, { plan, trace: timeline.trace }))} />{' '}
           <span className="text-muted">{getHint()}</span>
         </p>
-      </SpaceTimeChart>
+        <DropdownMenu label="Diagram">
+          <DropdownMenuItem
+            title={isCausal ? 'Arrange by real time' : 'Arrange in columns'}
+            onAction={() => setCausal(!isCausal)}
+          />
+          {!isCausal && (
+            <DropdownMenuItem
+              title={`${hidesRoutine ? 'Show' : 'Hide'} heartbeats and acks`}
+              onAction={() => setHidesRoutine(!hidesRoutine)}
+            />
+          )}
+          {canCut && (
+            <DropdownMenuItem
+              title={showsCut ? 'Hide the cut' : 'Show a cut'}
+              onAction={() => setShowsCut(!showsCut)}
+            />
+          )}
+          {!isEmbedded && (
+            <DropdownMenuItem title="Open in worksheet" onAction={() => navigate('/practice/worksheet/#run')} />
+          )}
+          <DropdownMenuItem title="Download as SVG" onAction={() => void download('svg')} />
+          <DropdownMenuItem title="Download as TikZ" onAction={() => void download('tikz')} />
+        </DropdownMenu>
+      </div>
+      {canCut && showsCut && <p ref={setCutStatus} className="spacetime-cut" aria-live="polite" />}
+      {isCausal ? <ColumnChart {...chart} /> : <TimeChart {...chart} {...{ hidesRoutine, cutStatus }} />}
     </div>
   )
 }
@@ -101,11 +158,10 @@ function getEventSelection(event: TraceEvent, { plan }: SpaceTimeDiagramModel): 
   }
 }
 
-function goToEvent(player: Player, model: SpaceTimeDiagramModel, event: TraceEvent): UiSelection | null {
+function selectEvent(player: Player, model: SpaceTimeDiagramModel, event: TraceEvent): UiSelection | null {
   const selection = getEventSelection(event, model)
   useUiStore.getState().select(selection)
   player.pause()
-  player.seek(event.at)
   return selection
 }
 

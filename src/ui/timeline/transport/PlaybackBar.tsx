@@ -8,7 +8,7 @@ import { useUiStore } from '../../state/ui-store.ts'
 import { openInspector } from '../../state/actions/inspector.ts'
 import { useExerciseKind } from '../../state/selectors/useExerciseKind.ts'
 import { useIsPanelBelowStage } from '../../state/selectors/layout.ts'
-import { usePlayer, usePlayerState, useWorkspace } from '../../state/usePlayer.ts'
+import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
 import { stepToSignificantEvent } from '../stepping/next-violation.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
 import { TimelineViewSwitch } from '../views/TimelineViewSwitch.tsx'
@@ -26,7 +26,7 @@ const SMALL_QUERY = '(max-width: 999px) and (max-height: 799px)'
 
 /** Playback controls and the timeline. `children` go into the options popover; `title` names the run in a comparison. */
 export function PlaybackBar({ children, title }: { children?: ReactNode; title?: ReactNode }) {
-  const { player, origin } = useWorkspace()
+  const player = usePlayer()
   const { status, beside } = usePlayerState()
   const isPlaying = status === 'playing'
   const view = useUiStore((ui) => ui.timeView)
@@ -37,8 +37,6 @@ export function PlaybackBar({ children, title }: { children?: ReactNode; title?:
   // A fault tool needs the graph.
   const hasTool = useUiStore((ui) => ui.tool !== null)
   const isInline = useMediaQuery(WIDE_QUERY) && !isExpanded && view !== 'lanes'
-  // The stage renders that view itself.
-  const isMainDiagram = view === 'messages' && origin.stage?.diagram && !beside
   return (
     <section aria-label="Playback controls" className="page-timeline timeline">
       {title}
@@ -61,7 +59,7 @@ export function PlaybackBar({ children, title }: { children?: ReactNode; title?:
       </div>
       {isInline && <InlineTimelineView view={view} />}
       <Scrubber isCompact={isInline || isDocked || isSmallExercise} />
-      {view !== 'lanes' && !isInline && !hasTool && !isMainDiagram && <ExpandedTimelineView view={view} />}
+      {view !== 'lanes' && !isInline && !hasTool && <ExpandedTimelineView view={view} />}
     </section>
   )
 }

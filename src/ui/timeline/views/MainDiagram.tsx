@@ -2,24 +2,20 @@ import { useEffect } from 'react'
 import { isEndlessRun } from '../../../core/engine/run/extension.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { useUiStore } from '../../state/ui-store.ts'
-import { usePlayer } from '../../state/usePlayer.ts'
-import { ExpandedTimelineView } from './TimelineViewContainers.tsx'
+import { usePlayer, useWorkspace } from '../../state/usePlayer.ts'
+import { SpaceTimeView } from '../spacetime/SpaceTimeView.tsx'
 
-/** Opens the space-time diagram for a scenario with `stage.diagram`. It stays open while a question hides the timeline. */
-export function MainDiagram() {
+/** The diagram of a scenario with `stage.diagram`. It is small while the graph is the main figure. */
+export function MainDiagram({ isSmall }: { isSmall: boolean }) {
   const player = usePlayer()
-  const showTimeView = useUiStore((ui) => ui.showTimeView)
-  const isShown = useUiStore((ui) => ui.timeView === 'messages' && ui.isTimeViewExpanded && ui.tool === null)
-  useEffect(() => {
-    showTimeView('messages')
-    const stopPausing = pauseWhileIdle(player)
-    return () => {
-      stopPausing()
-      showTimeView('lanes')
-    }
-  }, [player, showTimeView])
-  return isShown && <ExpandedTimelineView view="messages" isMain />
+  const { origin } = useWorkspace()
+  const isRealTime = origin.stage?.diagram === true
+  useEffect(() => (isRealTime ? pauseWhileIdle(player) : undefined), [player, isRealTime])
+  return (
+    <section aria-label="Diagram" className="page-diagram">
+      <SpaceTimeView key={origin.id} size={isSmall ? 'strip' : 'main'} />
+    </section>
+  )
 }
 
 /**

@@ -18,7 +18,7 @@ type PaneView = Exclude<TimelineViewId, 'lanes'>
 
 const panes: Readonly<Record<PaneView, (fitToWidth: boolean) => ReactNode>> = {
   calls: (fitToWidth) => <OperationHistoryView fitToWidth={fitToWidth} />,
-  messages: (fitToWidth) => <SpaceTimeView fitToWidth={fitToWidth} />,
+  messages: (fitToWidth) => <SpaceTimeView size={fitToWidth ? 'strip' : 'full'} />,
   charts: () => <ChartsView />,
 }
 
@@ -40,8 +40,8 @@ export function InlineTimelineView({ view }: { view: PaneView }) {
   )
 }
 
-/** Shows a timeline view in the graph's place, with the lanes still visible below. With `isMain`, its parent is the stage. */
-export function ExpandedTimelineView({ view, isMain = false }: { view: PaneView; isMain?: boolean }) {
+/** Shows a timeline view in the graph's place, with the lanes still visible below. */
+export function ExpandedTimelineView({ view }: { view: PaneView }) {
   const showTimeView = useUiStore((ui) => ui.showTimeView)
   const containerRef = useRef<HTMLDivElement>(null)
   const close = () => showTimeView('lanes')
@@ -52,21 +52,19 @@ export function ExpandedTimelineView({ view, isMain = false }: { view: PaneView;
   }
   useDismiss(containerRef, true, onEscape, true)
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
-  const portal = isWide && !isMain && document.querySelector('.page-stage')
+  const portal = isWide && document.querySelector('.page-stage')
   useLayoutEffect(() => {
-    const stage = portal || containerRef.current?.closest('.page-stage')
-    stage?.setAttribute('data-covered', isMain ? 'graph' : 'all')
-    return () => stage?.removeAttribute('data-covered')
-  }, [portal, isMain])
+    if (!portal) return undefined
+    portal.toggleAttribute('data-covered', true)
+    return () => portal.removeAttribute('data-covered')
+  }, [portal])
   const content = (
     <div ref={containerRef} className="timeline-full" data-view={view}>
       <div className="timeline-full-head">
         <h2 className="flex-1 text-18 font-semibold max-laptop:sr-only">{timelineViewNames[view]}</h2>
-        {!isMain && (
-          <div className="flex-1 laptop:hidden">
-            <TimelineViewSwitch />
-          </div>
-        )}
+        <div className="flex-1 laptop:hidden">
+          <TimelineViewSwitch />
+        </div>
         {isWide && (
           <Button
             variant="bare"

@@ -9,10 +9,13 @@ export function TimelineViewSwitch() {
   const timeView = useUiStore((ui) => ui.timeView)
   const showTimeView = useUiStore((ui) => ui.showTimeView)
   const hasClients = usePlayerSelector((player) => player.run().plan.nodes.some(({ client }) => client))
+  // A main figure is on screen already.
+  const hasDiagram = usePlayerSelector((player) => Boolean(player.run().plan.scenario.stage?.diagram))
+  const isUseful = { lanes: true, calls: hasClients, messages: !hasDiagram, charts: true }
   return (
     <fieldset aria-label="Timeline views" className="timeline-views">
       {views
-        .filter((id) => id !== 'calls' || hasClients || id === timeView)
+        .filter((id) => isUseful[id] || id === timeView)
         .map((id) => (
           <button key={id} type="button" aria-pressed={id === timeView} onClick={() => showTimeView(id)}>
             {timelineViewNames[id]}

@@ -9,6 +9,8 @@ export interface StageViewport {
   readonly minRadiusFraction?: number
   /** The side of the square in the top left corner that a button covers, in pixels. */
   readonly coveredCorner?: number
+  /** True beside a main figure. The graph then leaves out stored items and the labels of messages. */
+  readonly isSmall?: boolean
 }
 
 /** The pixel sizes of stage elements, derived from the node radius and the font scale. */

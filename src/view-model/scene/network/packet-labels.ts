@@ -64,7 +64,8 @@ export function placePacketLabels(
     // In a ring layout, the label is shown only on hover.
     if (sizes.crowded)
       return { ...unlabeled, text: model.text.slice(0, MAX_LABEL_CHARS), labelOffset: { x: 0, y: -dot - small } }
-    if (model.isRepeated || (model.routine ? !isPaused || isPhoneWidthStage(box) : labelsLeft === 0)) return unlabeled
+    if (box.isSmall || model.isRepeated || (model.routine ? !isPaused || isPhoneWidthStage(box) : labelsLeft === 0))
+      return unlabeled
     const texts = getLabelVariants(model.text)
     const claim = (found: Omit<LabeledPacket, keyof ScenePacket>, ...rects: readonly Rect[]): LabeledPacket => {
       occupied.push(...rects)

@@ -1,4 +1,6 @@
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
+import { partitionPoint } from '../../../lib/lists.ts'
+import type { ColumnLayout, LaneStop } from './columns.ts'
 import { distance, lerpPoint, type Point } from '../layout/geometry.ts'
 import { getMessageLabel } from '../protocol-view-cache.ts'
 import { isRoutineTimer } from './event-labels.ts'
@@ -8,8 +10,10 @@ import type { SpaceTimeDiagramModel } from './diagram-model.ts'
 
 /** The pixel coordinates of the space-time diagram: time runs to the right, with one lane per node. */
 export interface SpaceTimeCoordinates {
-  /** Pixels per microsecond. Time 0 is at x = 0. */
+  /** Pixels per microsecond, with time 0 at x = 0. With `columns`, the width of a column. */
   readonly scale: number
+  /** Places events by causality instead of by time. */
+  readonly columns?: ColumnLayout
   /** The horizontal range that is drawn. */
   readonly left: number
   readonly right: number
@@ -20,6 +24,7 @@ export interface SpaceTimeCoordinates {
   readonly lanes: readonly NodeId[]
   readonly laneSpacing: number
   readonly firstLaneY: number
+  readonly height: number
   /** Leaves out heartbeats and other routine messages, and the timers that send them. */
   readonly hidesRoutine?: boolean
 }
@@ -27,6 +32,50 @@ export interface SpaceTimeCoordinates {
 export function getLaneY({ lanes, laneSpacing, firstLaneY }: SpaceTimeCoordinates, node: NodeId): number | undefined {
   const index = lanes.indexOf(node)
   return index < 0 ? undefined : firstLaneY + index * laneSpacing
+}
+
+/** Whether the lanes are labeled with their roles. A main figure keeps that room for the labels of events. */
+export const hasRolesOnLanes = ({ plan }: SpaceTimeDiagramModel, { columns }: SpaceTimeCoordinates): boolean =>
+  !columns && !plan.scenario.stage?.diagram
+
+/** The room left of the first column, and the part of a column's width that its steps may take. */
+const MARGIN_PX = 10
+export const STEPS_WIDTH = 0.16
+
+export const getColumnX = ({ columns, scale }: SpaceTimeCoordinates, index: number): number =>
+  MARGIN_PX + (columns?.startOf(index) ?? 0) * scale
+
+/** A node's steps in one column keep their order. Each takes less room than the one before. */
+const getStopX = (coords: SpaceTimeCoordinates, { column, slot, progress }: LaneStop): number =>
+  getColumnX(coords, column) + coords.scale * (progress + STEPS_WIDTH * (1 - 0.72 ** slot))
+
+/** Returns the position of an event on its lane, or `undefined` if the columns leave it out. */
+export function getEventX(coords: SpaceTimeCoordinates, { id, at }: Pick<TraceEvent, 'id' | 'at'>): number | undefined {
+  if (!coords.columns) return at * coords.scale
+  const stop = coords.columns.stopOf(id)
+  return stop && getStopX(coords, stop)
+}
+
+/** Returns the position of a time on a node's lane, or on all lanes. */
+export function getTimeX(coords: SpaceTimeCoordinates, at: Micros, node?: NodeId): number {
+  const { columns } = coords
+  if (!columns || !Number.isFinite(at)) return at * coords.scale
+  const stop = node === undefined ? undefined : columns.stopAt(node, at)
+  if (stop) return getStopX(coords, stop)
+  const { column, isAfterSteps } = columns.edges.get(at) ?? { column: columns.columnAt(at) }
+  return getColumnX(coords, column) + (isAfterSteps ? STEPS_WIDTH * coords.scale : -MARGIN_PX)
+}
+
+/** Returns where the lanes end. Columns have no position for the current time, so their lanes fill the view. */
+export const getLaneEndX = ({ columns, scale, right }: SpaceTimeCoordinates, now: Micros): number =>
+  columns ? right : now * scale
+
+/** Returns the times between which the events from `left` to `right` happened. */
+export function getTimeRange(coords: SpaceTimeCoordinates, left: number, right: number): readonly [Micros, Micros] {
+  const { scale, columns: layout } = coords
+  if (!layout) return [left / scale, right / scale]
+  const indexAt = (x: number) => partitionPoint(layout.columns, ({ start }) => MARGIN_PX + start * scale <= x)
+  return [layout.columns[indexAt(left) - 2]?.at ?? 0, layout.columns[indexAt(right) + 2]?.at ?? Infinity]
 }
 
 /** Returns the polyline of a message's arrow in pixels. Empty if the sender or receiver has no lane. */
@@ -38,19 +87,32 @@ export function getMessageArrowPixels(
   const from = getLaneY(coords, arrow.messageId.from)
   const to = getLaneY(coords, arrow.messageId.to)
   if (from === undefined || to === undefined) return []
-  return getMessageArrowPath(arrow, now).map(({ at, progress }) => ({
-    x: at * coords.scale,
-    y: from + (to - from) * progress,
-  }))
+  const path = getMessageArrowPath(arrow, now)
+  if (!coords.columns)
+    return path.map(({ at, progress }) => ({ x: at * coords.scale, y: from + (to - from) * progress }))
+
+  const sent = coords.columns.messages.get(arrow.id)?.from
+  if (!sent) return []
+  const start = { x: getStopX(coords, sent), y: from }
+  const { end } = arrow
+  if (end?.outcome === 'arrived') return [start, { x: getEventX(coords, end) ?? start.x, y: to }]
+  const aim = { x: getColumnX(coords, sent.column) + coords.scale, y: to }
+  const progress = path.at(-1)?.progress ?? 0
+  if (!end) return [start, lerpPoint(start, aim, Math.min(progress, 0.92))]
+  // The cross lies between two lanes. On a lane, it would read as a crash of that node.
+  const gaps = Math.max(1, Math.round(Math.abs(to - from) / coords.laneSpacing))
+  const crossed = end.outcome === 'refused' ? gaps - 0.25 : Math.min(gaps - 1, Math.floor(progress * gaps)) + 0.5
+  return [start, lerpPoint(start, aim, crossed / gaps)]
 }
 
 /** Whether the diagram leaves out this event, or the arrow of this send event. */
 export const isHiddenAsRoutine = (
   event: TraceEvent | undefined,
   diagram: SpaceTimeDiagramModel,
-  { hidesRoutine = false }: SpaceTimeCoordinates,
+  { hidesRoutine = false, columns }: SpaceTimeCoordinates,
 ): boolean =>
   hidesRoutine &&
+  !columns &&
   event !== undefined &&
   ('message' in event ? getMessageLabel(diagram.plan.protocol, event.message).routine : isRoutineTimer(event, diagram))
 
@@ -65,7 +127,7 @@ export function findEventAtPoint(
   point: Point,
   tolerancePx: number,
 ): number | undefined {
-  const at = (x: number) => x / coords.scale
+  const [from, to] = getTimeRange(coords, point.x - tolerancePx, point.x + tolerancePx)
   let nearest: number | undefined
   let minDistance = tolerancePx
   const consider = (id: number, gap: number) => {
@@ -73,14 +135,14 @@ export function findEventAtPoint(
     minDistance = gap
     nearest = id
   }
-  for (const arrow of diagram.arrows.between(at(point.x - tolerancePx), at(point.x + tolerancePx))) {
+  for (const arrow of diagram.arrows.between(from, to)) {
     consider(arrow.id, distanceToPolyline(getMessageArrowPixels(arrow, coords, now), point))
   }
-  for (const { event, node } of diagram.marksBetween(at(point.x - tolerancePx), at(point.x + tolerancePx))) {
-    const y = getLaneY(coords, node)
+  for (const { event, node } of diagram.marksBetween(from, to)) {
+    const [x, y] = [getEventX(coords, event), getLaneY(coords, node)]
     // A send is already covered by its arrow.
-    if (y === undefined || event.kind === 'send') continue
-    consider(event.id, Math.hypot(event.at * coords.scale - point.x, y - point.y) - MARK_BIAS_PX)
+    if (x === undefined || y === undefined || event.kind === 'send') continue
+    consider(event.id, Math.hypot(x - point.x, y - point.y) - MARK_BIAS_PX)
   }
   return nearest
 }

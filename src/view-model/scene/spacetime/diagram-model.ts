@@ -5,6 +5,8 @@ import { getRoleChanges, type RoleChange } from '../../../core/engine/run/role-h
 import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 import { MessageArrowIndex } from './message-arrows.ts'
+import { ColumnLayout } from './columns.ts'
+import { LaneBarIndex } from './lane-bars.ts'
 import { ClockSkewOverTime } from './clock-skew-history.ts'
 import { HappensBeforeRelation } from './happens-before.ts'
 import { hasSpaceTimeMarker, getEventNode } from './drawn-events.ts'
@@ -23,6 +25,8 @@ export class SpaceTimeDiagramModel {
   readonly order: HappensBeforeRelation
   readonly arrows: MessageArrowIndex
   readonly clocks: ClockSkewOverTime
+  readonly bars: LaneBarIndex
+  readonly columns: ColumnLayout
   private readonly timeline: Timeline
   private steps = 0
   private roles: readonly RoleChange[] = []
@@ -35,8 +39,17 @@ export class SpaceTimeDiagramModel {
     this.order = new HappensBeforeRelation(plan.script)
     this.arrows = new MessageArrowIndex(plan)
     this.clocks = new ClockSkewOverTime(plan)
+    this.bars = new LaneBarIndex(plan.protocol)
+    this.columns = new ColumnLayout(plan, (node) => this.hasLane(node))
     const idsOf = (client: boolean) => plan.nodes.filter((node) => node.client === client).map(({ id }) => id)
-    this.laneIds = [...idsOf(false), ...idsOf(true)]
+    // The first client is above the servers, as in the papers. The others are below, so that their arrows cross less.
+    const clients = idsOf(true)
+    this.laneIds = [...clients.slice(0, 1), ...idsOf(false), ...clients.slice(1)].filter((id) => this.hasLane(id))
+  }
+
+  private hasLane(node: NodeId): boolean {
+    const { without = [], clientLanes = true } = this.plan.scenario.stage ?? {}
+    return !without.includes(node) && (clientLanes || !this.plan.nodes.some(({ id, client }) => client && id === node))
   }
 
   get plan(): RunPlan {
@@ -61,7 +74,7 @@ export class SpaceTimeDiagramModel {
     return this.roles
   }
 
-  /** The nodes in the order of the diagram's rows: servers, clients, then nodes added at run time. */
+  /** The nodes in the order of the diagram's rows. Nodes that are added at run time come last. */
   get lanes(): readonly NodeId[] {
     return this.laneIds
   }
@@ -77,7 +90,9 @@ export class SpaceTimeDiagramModel {
     this.steps = target.step
     const roles = getRoleChanges(timeline, target)
     if (roles.length > this.roles.length) this.roles = roles
-    for (const event of timeline.trace.slice(this.order.size, timeline.traceCount(target))) this.addEvent(event)
+    const events = timeline.trace.slice(this.order.size, timeline.traceCount(target))
+    for (const event of events) this.addEvent(event)
+    for (const step of groupBy(events, (event) => event.step).values()) this.columns.addStep(step)
     return this.steps >= moment.step
   }
 
@@ -85,8 +100,9 @@ export class SpaceTimeDiagramModel {
     this.order.add(event)
     this.arrows.add(event)
     this.clocks.add(event)
+    this.bars.add(event)
     const node = getEventNode(event, this.plan.script)
-    if (node === undefined) return
+    if (node === undefined || !this.hasLane(node)) return
     if (hasSpaceTimeMarker(event, this.plan.protocol)) this.marks.push({ event, node })
     if (!this.laneIds.includes(node)) this.laneIds = [...this.laneIds, node]
   }
@@ -96,10 +112,18 @@ export class SpaceTimeDiagramModel {
   }
 }
 
-const diagrams = new WeakMap<Timeline, SpaceTimeDiagramModel>()
+const caches = {
+  time: new WeakMap<Timeline, SpaceTimeDiagramModel>(),
+  columns: new WeakMap<Timeline, SpaceTimeDiagramModel>(),
+}
 
 /** Returns the cached diagram of a run, advanced toward `moment`. Starts over if `moment` has moved backward. */
-export function getSpaceTimeDiagram(timeline: Timeline, moment: RunMoment): SpaceTimeDiagramModel {
+export function getSpaceTimeDiagram(
+  timeline: Timeline,
+  moment: RunMoment,
+  axis: keyof typeof caches = 'time',
+): SpaceTimeDiagramModel {
+  const diagrams = caches[axis]
   const cached = diagrams.get(timeline)
   const diagram = cached && cached.step <= moment.step ? cached : new SpaceTimeDiagramModel(timeline)
   diagrams.set(timeline, diagram)

@@ -1,5 +1,6 @@
 import type { RunPlan } from '../../../core/engine/plan.ts'
-import { isSignificantEvent, type TraceEvent } from '../../../core/engine/trace.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
+import { isSignificantEvent, isUnscriptedCrash, type TraceEvent } from '../../../core/engine/trace.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import { fillNoteTemplate, humanizeIdsAndTimes, narrateEvent } from '../text/event-sentences.ts'
 import { getStatechartEventLabel } from '../text/format.ts'
@@ -19,6 +20,43 @@ export function isRoutineTimer(timer: TraceEvent, { plan, trace }: TraceSource):
       return false
   }
   return true
+}
+
+/** Returns the label of an event in a diagram with columns, where a symbol alone does not say what happened. */
+export function getColumnLabel(event: TraceEvent, source: TraceSource): string {
+  const { plan, trace } = source
+  switch (event.kind) {
+    case 'note':
+      return isUnscriptedCrash(event) ? 'crash' : getProtocolNoteLabel(event, source).replaceAll('\n', ' ')
+    case 'start':
+      return 'restart'
+    case 'return':
+      return event.outcome === 'unknown' ? 'no response' : ''
+    case 'timer': {
+      const step = trace
+        .slice(event.id + 1, event.id + 1 + MAX_EVENTS_PER_STEP)
+        .filter((one) => one.step === event.step)
+      return plan.protocol.rounds || step.some((one) => getColumnLabel(one, source)) ? '' : 'timeout'
+    }
+    case 'script':
+      return faultLabels[plan.script[event.line]?.do ?? 'heal'] ?? ''
+    default:
+      return ''
+  }
+}
+
+const MAX_EVENTS_PER_STEP = 200
+
+const faultLabels: Partial<Record<Intervention['do'], string>> = {
+  crash: 'crash',
+  pause: 'pause',
+  resume: 'resume',
+  wipe: 'disk lost',
+  remove: 'removed',
+  skew: 'clock skew',
+  drift: 'clock drift',
+  slow: 'slow',
+  diskFull: 'disk full',
 }
 
 const MAX_NOTE_LENGTH = 48

@@ -26,8 +26,8 @@ describe('lanes of the default scenario', () => {
     }
   })
 
-  test('orders servers before clients', () => {
-    expect(diagram.lanes).toEqual(['n1', 'n2', 'n3', 'c1', 'c2'])
+  test('puts the first client above the servers, and the others below', () => {
+    expect(diagram.lanes).toEqual(['c1', 'n1', 'n2', 'n3', 'c2'])
   })
 })
 

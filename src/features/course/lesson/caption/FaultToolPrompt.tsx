@@ -42,7 +42,9 @@ export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
   useEffect(() => {
     document.querySelector('.page-stage')?.scrollIntoView({ block: 'nearest' })
   }, [])
+  const isOnDiagram = tool === 'cut' && Boolean(player.run().plan.scenario.stage?.diagram)
   function getDetail(): string {
+    if (isOnDiagram) return 'Select a line between two lanes of the diagram, or draw a line on the graph.'
     if (hasNoTargets && tool === 'drop')
       return isAsking
         ? 'No message is in flight now. Cancel and answer the question to continue the run.'
@@ -56,7 +58,7 @@ export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
   return (
     <CaptionBox
       tone="plain"
-      text={instructions[tool].task}
+      text={isOnDiagram ? 'Partition the network.' : instructions[tool].task}
       action={
         <Button variant="outline" onClick={() => deactivateFaultTool(player)}>
           Cancel {!isTouch && <span className="text-13 text-muted">Esc</span>}

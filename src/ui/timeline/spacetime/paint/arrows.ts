@@ -2,13 +2,15 @@ import { getNodeName, getIdLabel } from '../../../../view-model/scene/text/forma
 import { getMessageLabel, formatMessageLabel } from '../../../../view-model/scene/protocol-view-cache.ts'
 import { lerpPoint, rectAround, type Point } from '../../../../view-model/scene/layout/geometry.ts'
 import type { MessageArrow } from '../../../../view-model/scene/spacetime/message-arrows.ts'
-import { getMessageArrowPixels } from '../../../../view-model/scene/spacetime/coordinates.ts'
+import { getMessageArrowPixels, getTimeRange } from '../../../../view-model/scene/spacetime/coordinates.ts'
 import { getLaneRoleAt, getLaneRoleSpans } from '../../../../view-model/scene/spacetime/role-spans.ts'
+import { getNamedEvents } from '../../../../view-model/scene/spacetime/named-events.ts'
 import { undeliveredGlyphs, pauseGlyph } from '../../../stage/draw/svg/glyphs.ts'
 import { textWidth } from '../../../stage/draw/svg/text-width.ts'
 import type { LabelPlacer } from './label-placer.ts'
+import { getThreadColor, labelColumnArrows, type ArrowShape } from './columns.ts'
 import type { DiagramPalette } from './palette.ts'
-import { rectToPolygon, type DiagramDrawingBackend, type StrokeStyle } from './drawing-backend.ts'
+import { circle, rectToPolygon, type DiagramDrawingBackend, type StrokeStyle } from './drawing-backend.ts'
 import {
   DIAGRAM_FADED_OPACITY,
   getDiagramIconScale,
@@ -17,21 +19,16 @@ import {
   type PaintInput,
 } from './input.ts'
 
-interface ArrowShape {
-  readonly arrow: MessageArrow
-  readonly points: readonly Point[]
-  readonly isRoutine: boolean
-  readonly color: string
-}
-
 /** With more arrows than this in view, labels are omitted and only the changed part of the canvas is redrawn. */
 const CROWDED_ARROW_COUNT = 400
 
 export function paintMessageArrows(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
   const { cone, coords, dirtyX, now } = input
-  const inView = getVisibleArrows(input, coords.left / coords.scale, Math.min(now, coords.right / coords.scale))
+  const [from, to] = getTimeRange(coords, coords.left, coords.right)
+  const inView = getVisibleArrows(input, from, Math.min(now, to))
   const isCrowded = inView.length > CROWDED_ARROW_COUNT
-  const candidates = isCrowded ? inView.filter(({ end }) => (end?.at ?? now) * coords.scale >= dirtyX) : inView
+  const candidates =
+    isCrowded && !coords.columns ? inView.filter(({ end }) => (end?.at ?? now) * coords.scale >= dirtyX) : inView
   const all = getArrowShapes(input, candidates)
   const shapes = all.filter(({ points }) => (points.at(-1)?.x ?? 0) >= dirtyX)
   if (!cone) paintShapes(pen, input, shapes)
@@ -43,7 +40,9 @@ export function paintMessageArrows(pen: DiagramDrawingBackend, input: PaintInput
     pen.setOpacity(1)
     paintShapes(pen, input, related)
   }
-  if (!isCrowded) labelArrows(input, labels, all)
+  if (isCrowded) return
+  if (coords.columns) labelColumnArrows(input, labels, all)
+  else labelArrows(input, labels, all)
 }
 
 function getArrowShapes(
@@ -53,7 +52,9 @@ function getArrowShapes(
   const { plan } = model
   const spans = getLaneRoleSpans(model.roleChanges)
   const clients = new Set(plan.nodes.filter(({ client }) => client).map(({ id }) => id))
-  const colorOf = ({ messageId: { from, to }, sentAt }: MessageArrow): string => {
+  const colorOf = ({ id, messageId: { from, to }, sentAt }: MessageArrow): string => {
+    const thread = coords.columns?.messages.get(id)?.thread
+    if (thread !== undefined) return getThreadColor(thread, palette)
     if (clients.has(from) || clients.has(to)) return palette.client
     const kind = getLaneRoleAt(spans.get(from), sentAt)?.kind
     return kind === 'leader' || kind === 'candidate' ? palette[kind] : palette.follower
@@ -61,7 +62,7 @@ function getArrowShapes(
   return arrows.flatMap((arrow): ArrowShape[] => {
     const points = getMessageArrowPixels(arrow, coords, now)
     if (points.length === 0) return []
-    const { routine: isRoutine } = getMessageLabel(plan.protocol, arrow.message)
+    const isRoutine = !coords.columns && getMessageLabel(plan.protocol, arrow.message).routine
     return [{ arrow, points, isRoutine, color: colorOf(arrow) }]
   })
 }
@@ -105,7 +106,7 @@ function paintHeads(pen: DiagramDrawingBackend, input: PaintInput, shapes: reado
   const { palette } = input
   const heads = new Map<string, (readonly Point[])[]>()
   // The dot of a named event covers the tip.
-  const size = HEAD_PX * getDiagramIconScale(input) * (input.model.plan.scenario.stage?.diagram ? 1.8 : 1)
+  const size = HEAD_PX * getDiagramIconScale(input) * (getNamedEvents(input.model).byLane.size > 0 ? 1.8 : 1.25)
   for (const { arrow, points, isRoutine, color } of shapes) {
     if (arrow.end?.outcome !== 'arrived') continue
     const fill = isRoutine ? palette.border : color
@@ -131,7 +132,7 @@ function getArrowhead(points: readonly Point[], size: number, spread = 0.42): re
   ]
 }
 
-/** Paints a glyph for an undelivered or held message, and an open arrowhead for one in flight. */
+/** Paints a glyph for an undelivered or held message, and a dot for one in flight. */
 function paintEnd(pen: DiagramDrawingBackend, input: PaintInput, shape: ArrowShape): void {
   const { arrow, points, isRoutine, color } = shape
   const { palette, now } = input
@@ -153,7 +154,7 @@ function paintEnd(pen: DiagramDrawingBackend, input: PaintInput, shape: ArrowSha
     pen.glyph(pauseGlyph, hold, unit, undefined, { color: palette.ink, widthPx: 2.25 })
     return
   }
-  pen.lines([getArrowhead(points, HEAD_PX * unit * 1.1, 0.5)], { color, widthPx: 1.75 })
+  pen.glyph(circle, at, (isRoutine ? 2 : 4.5) * unit, color)
 }
 
 /** Adds a label to each message arrow. Arrows that were sent first get space first. */

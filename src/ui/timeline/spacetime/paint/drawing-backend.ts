@@ -12,7 +12,12 @@ export interface DiagramTextStyle {
   readonly weight: 400 | 600 | 700
   /** Color of an outline that separates the text from its background. */
   readonly halo?: string
+  /** Color of a box behind a label. */
+  readonly box?: string
 }
+
+/** An SVG path with radius 1, centered on (0, 0). */
+export const circle = 'M-1,0 a1,1 0 1 0 2,0 a1,1 0 1 0 -2,0'
 
 export const lineSegment = (x: number, y: number, toX: number, toY: number): readonly Point[] => [
   { x, y },

@@ -2,29 +2,33 @@ import { isSchedulerMove } from '../../../../core/engine/network/scheduler-moves
 import { isUnscriptedCrash, type TraceEvent } from '../../../../core/engine/trace.ts'
 import { formatRequest } from '../../../../view-model/scene/text/requests.ts'
 import type { Point } from '../../../../view-model/scene/layout/geometry.ts'
-import { getLaneY, isHiddenAsRoutine } from '../../../../view-model/scene/spacetime/coordinates.ts'
+import {
+  getEventX,
+  getLaneY,
+  getTimeRange,
+  isHiddenAsRoutine,
+} from '../../../../view-model/scene/spacetime/coordinates.ts'
 import { getProtocolNoteLabel, getEventLabel } from '../../../../view-model/scene/spacetime/event-labels.ts'
 import { findNamedEvent, getNamedEvents } from '../../../../view-model/scene/spacetime/named-events.ts'
 import { textWidth } from '../../../stage/draw/svg/text-width.ts'
 import type { LabelPlacer } from './label-placer.ts'
-import type { DiagramDrawingBackend } from './drawing-backend.ts'
+import { circle, type DiagramDrawingBackend } from './drawing-backend.ts'
 import { DIAGRAM_FADED_OPACITY, getDiagramIconScale, lanesHaveRoomForLabels, type PaintInput } from './input.ts'
 
 export function paintNodeEvents(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
   const { model, coords, cone, palette, writeRisks, dirtyX, isDense } = input
-  const { scale, right } = coords
-  const hasLabels = !isDense && lanesHaveRoomForLabels(input)
+  const hasLabels = !isDense && !coords.columns && lanesHaveRoomForLabels(input)
   // A label can extend into the dirty area from far to its left.
   const left = hasLabels || writeRisks.size > 0 ? coords.left : dirtyX
-  for (const { event, node } of model.marksBetween((left - 20) / scale, (right + 20) / scale)) {
-    const y = getLaneY(coords, node)
-    if (y === undefined || event.at > input.now) continue
+  for (const { event, node } of model.marksBetween(...getTimeRange(coords, left - 20, coords.right + 20))) {
+    const [x, y] = [getEventX(coords, event), getLaneY(coords, node)]
+    if (x === undefined || y === undefined || event.at > input.now) continue
     // The arrow or the timer's own symbol already shows a move of manual delivery.
     if (event.kind === 'script' && isSchedulerMove(model.plan, model.plan.script[event.line])) continue
     if (isDense && !isImportant(event, input)) continue
     if (event.id !== cone?.id && isHiddenAsRoutine(event, model, coords)) continue
     const relation = cone?.relationOf(event.id)
-    const at = { x: event.at * scale, y }
+    const at = { x, y }
     pen.setOpacity(relation === 'concurrent' ? DIAGRAM_FADED_OPACITY : 1)
     paintEvent(pen, input, event, at, labels)
     if (hasLabels && relation !== 'concurrent') labelEvent(input, event, at, labels)
@@ -93,6 +97,12 @@ function paintEvent(
   if (named?.id === event.id)
     return pen.glyph(circle, at, 4 * unit, getNamedEvents(model).undone.has(named) ? bg : ink, outline(ink))
   if (named) return
+  // In columns, labels name the events, so every step is a dot.
+  const isFault = event.kind === 'script' || isUnscriptedCrash(event)
+  if (input.coords.columns && !isFault && !(event.kind === 'return' && writeRisks.has(event.op))) {
+    if (event.kind !== 'deliver') pen.glyph(circle, at, 3 * unit, ink)
+    return
+  }
   switch (event.kind) {
     case 'timer':
       return pen.glyph(circle, at, 2.5 * unit, bg, { color: muted, widthPx: 1 })
@@ -124,7 +134,6 @@ function paintEvent(
 }
 
 /** SVG paths with radius 1, centered on (0, 0). */
-const circle = 'M-1,0 a1,1 0 1 0 2,0 a1,1 0 1 0 -2,0'
 const square = 'M-1,-1 H1 V1 H-1 Z'
 const diamond = 'M0,-1.15 L1.15,0 L0,1.15 L-1.15,0 Z'
 const cross = 'M-1,-1 L1,1 M-1,1 L1,-1'

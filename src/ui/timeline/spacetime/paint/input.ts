@@ -1,17 +1,23 @@
 import type { Micros } from '../../../../core/engine/protocol.ts'
 import type { SpaceTimeDiagramModel } from '../../../../view-model/scene/spacetime/diagram-model.ts'
 import type { CausalCone } from '../../../../view-model/scene/spacetime/causal-cone.ts'
-import { isHiddenAsRoutine, type SpaceTimeCoordinates } from '../../../../view-model/scene/spacetime/coordinates.ts'
+import {
+  getTimeRange,
+  isHiddenAsRoutine,
+  type SpaceTimeCoordinates,
+} from '../../../../view-model/scene/spacetime/coordinates.ts'
 import type { AckedWriteRiskByOp } from '../../../../view-model/scene/nodes/stored-items.ts'
 import type { Player } from '../../../../runtime/player/player.ts'
 import type { AtRiskWritesCache } from '../../../state/selectors/at-risk-writes.ts'
-import { getFurthestPlayedMoment } from '../../furthest-moment.ts'
+import { getDrawnMoment } from '../../furthest-moment.ts'
 import type { DiagramPalette } from './palette.ts'
 
 export interface PaintInput {
   readonly model: SpaceTimeDiagramModel
   /** Events after this time are not drawn. */
   readonly now: Micros
+  /** Leaves out the highlight of the newest column. */
+  readonly isExport?: boolean
   readonly coords: SpaceTimeCoordinates
   readonly dirtyX: number
   readonly palette: DiagramPalette
@@ -46,11 +52,11 @@ export function createPaintInput(
   atRisk: AtRiskWritesCache,
   base: Pick<PaintInput, 'model' | 'coords' | 'palette' | 'fontSize' | 'cone'>,
 ): PaintInput {
-  const { left, right, scale } = base.coords
-  const inView = getVisibleArrows(base, left / scale, right / scale)
+  const { left, right } = base.coords
+  const inView = getVisibleArrows(base, ...getTimeRange(base.coords, left, right))
   return {
     ...base,
-    now: getFurthestPlayedMoment(player).at,
+    now: getDrawnMoment(player, base.coords.columns !== undefined).at,
     dirtyX: left,
     isDense: inView.length > (right - left) * DENSE_MESSAGES_PER_PX,
     writeRisks: atRisk.get(),

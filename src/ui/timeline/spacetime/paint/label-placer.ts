@@ -1,5 +1,5 @@
 import { textWidth } from '../../../stage/draw/svg/text-width.ts'
-import type { DiagramTextStyle, DiagramDrawingBackend } from './drawing-backend.ts'
+import { rectToPolygon, type DiagramTextStyle, type DiagramDrawingBackend } from './drawing-backend.ts'
 import { rectsOverlap, type Point, type Rect } from '../../../../view-model/scene/layout/geometry.ts'
 
 interface Label {
@@ -42,6 +42,10 @@ export class LabelPlacer {
     for (const { text, at, style, opacity } of this.labels) {
       if (at.x + textWidth(text, style.fontSize) + PADDING_PX < dirtyX) continue
       pen.setOpacity(opacity)
+      if (style.box) {
+        const rect = getLabelRect(at, textWidth(text, style.fontSize), style.fontSize)
+        pen.polygons([rectToPolygon({ ...rect, top: rect.top - 2, bottom: rect.bottom + 1 })], style.box)
+      }
       pen.text(text, at, style)
     }
     pen.setOpacity(1)

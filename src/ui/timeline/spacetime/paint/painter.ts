@@ -1,19 +1,26 @@
 import { LabelPlacer } from './label-placer.ts'
 import { paintMessageArrows } from './arrows.ts'
+import { paintColumns } from './columns.ts'
 import { paintLanes } from './lanes.ts'
 import { paintNodeEvents, placeNoteLabels } from './events.ts'
 import { labelPartitionSides, paintPartitions } from './partitions.ts'
 import type { DiagramDrawingBackend } from './drawing-backend.ts'
 import { lanesHaveRoomForLabels, type PaintInput } from './input.ts'
 import { CanvasDrawingBackend } from './canvas-backend.ts'
-import { getLaneY } from '../../../../view-model/scene/spacetime/coordinates.ts'
+import { getLaneY, getTimeX } from '../../../../view-model/scene/spacetime/coordinates.ts'
 import { getNamedEvents } from '../../../../view-model/scene/spacetime/named-events.ts'
 
 /** Paints the whole diagram, back to front. Labels are drawn last; those placed first win overlaps. */
-function paintSpaceTimeDiagram(pen: DiagramDrawingBackend, input: PaintInput): void {
-  const { repeatLabelX: left, labelRight: right = input.coords.right, lanes, laneSpacing } = input.coords
-  const labels = new LabelPlacer({ left, right, top: 0, bottom: lanes.length * laneSpacing })
-  placeNoteLabels(input, labels)
+export function paintSpaceTimeDiagram(pen: DiagramDrawingBackend, input: PaintInput): void {
+  const { repeatLabelX: left, labelRight: right = input.coords.right, height, columns } = input.coords
+  // In columns, a label keeps its place while the view scrolls.
+  const labels = new LabelPlacer({
+    ...(columns ? { left: 0, right: Infinity } : { left, right }),
+    top: 0,
+    bottom: height,
+  })
+  if (columns) paintColumns(pen, input, columns, labels)
+  else placeNoteLabels(input, labels)
   paintPartitions(pen, input)
   // In a dense view, paint arrows first so that they do not hide the lanes.
   if (input.isDense) paintMessageArrows(pen, input, labels)
@@ -44,8 +51,8 @@ export class SpaceTimePainter {
     this.pen = new CanvasDrawingBackend(context)
   }
 
-  repaint(input: PaintInput, height: number): void {
-    const { left, right } = input.coords
+  repaint(input: PaintInput): void {
+    const { left, right, height } = input.coords
     const ratio = devicePixelRatio
     this.context.canvas.width = Math.round((right - left) * ratio)
     this.context.canvas.height = Math.round(height * ratio)
@@ -57,6 +64,7 @@ export class SpaceTimePainter {
     const previous = this.lastInput
     const { left, scale } = input.coords
     if (!previous) return
+    if (input.coords.columns) return this.paintFrom(left, input)
     // Skip the paint if there are no new events and time has advanced by less than a pixel.
     if (input.model.step === this.step && Math.floor(previous.now * scale) === Math.floor(input.now * scale)) return
     // A new event's label may displace others anywhere in the view.
@@ -106,7 +114,7 @@ function paintCheckpointRollbacks(pen: DiagramDrawingBackend, input: PaintInput)
   for (const { node, at, to } of getNamedEvents(model).rollbacks) {
     const count = counts.get(node) ?? 0
     counts.set(node, count + 1)
-    const [x, end, laneY] = [at * coords.scale, to * coords.scale, getLaneY(coords, node) ?? 0]
+    const [x, end, laneY] = [getTimeX(coords, at, node), getTimeX(coords, to, node), getLaneY(coords, node) ?? 0]
     const y = laneY + fontSize * 2 + (count % 3) * HEAD_PX * 1.25
     const path = [
       { x, y: laneY },

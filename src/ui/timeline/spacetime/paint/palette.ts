@@ -12,6 +12,9 @@ const tokens = [
   'candidate',
   'client',
   'lost',
+  'committed',
+  'panel',
+  'leader-soft',
   'side-a',
   'side-b',
 ] as const

@@ -1,6 +1,11 @@
 import { formatPartitionSideName } from '../../../../view-model/scene/text/format.ts'
 import type { Point, Rect } from '../../../../view-model/scene/layout/geometry.ts'
-import { getLaneY, type SpaceTimeCoordinates } from '../../../../view-model/scene/spacetime/coordinates.ts'
+import {
+  getLaneEndX,
+  getLaneY,
+  getTimeX,
+  type SpaceTimeCoordinates,
+} from '../../../../view-model/scene/spacetime/coordinates.ts'
 import type { PartitionInterval } from '../../../../view-model/scene/fault-intervals.ts'
 import type { LabelPlacer } from './label-placer.ts'
 import { rectToPolygon, lineSegment, type DiagramDrawingBackend } from './drawing-backend.ts'
@@ -22,7 +27,7 @@ export function paintPartitions(pen: DiagramDrawingBackend, input: PaintInput): 
         pen.lines(getHatchLines(box, isEven), { color: palette.line, widthPx: 1.25 })
       }
     }
-    const edges = [partition.from, partition.to].filter((at) => at <= now).map((at) => at * coords.scale)
+    const edges = [partition.from, partition.to].filter((at) => at <= now).map((at) => getTimeX(coords, at))
     const boxes = partition.sides
       .flat()
       .flatMap((node) => getLaneY(coords, node) ?? [])
@@ -38,8 +43,8 @@ export function paintPartitions(pen: DiagramDrawingBackend, input: PaintInput): 
 export function labelPartitionSides(input: PaintInput, labels: LabelPlacer): void {
   const { model, coords, palette, fontSize, now } = input
   for (const { from, to, sides, isCut } of model.partitions) {
-    const x = from * coords.scale + 5
-    const isShort = (Math.min(to, now) - from) * coords.scale < fontSize * 5
+    const x = getTimeX(coords, from) + 5
+    const isShort = Math.min(getTimeX(coords, to), getLaneEndX(coords, now)) - x < fontSize * 5
     if (isShort || from > now || x < coords.left - fontSize * 5 || x > coords.right) continue
     for (const [i, [node = '']] of sides.entries()) {
       const y = getLaneY(coords, node)
@@ -51,16 +56,11 @@ export function labelPartitionSides(input: PaintInput, labels: LabelPlacer): voi
   }
 }
 
-const getLaneRect = (
-  { from, to }: PartitionInterval,
-  { scale, left, right, laneSpacing, lanes }: SpaceTimeCoordinates,
-  now: number,
-  y: number,
-): Rect => ({
-  left: Math.max(left, from * scale),
-  right: Math.min(right, Math.min(to, now) * scale),
-  top: y - laneSpacing / 2,
-  bottom: Math.min(y + laneSpacing / 2, lanes.length * laneSpacing),
+const getLaneRect = ({ from, to }: PartitionInterval, coords: SpaceTimeCoordinates, now: number, y: number): Rect => ({
+  left: Math.max(coords.left, getTimeX(coords, from)),
+  right: Math.min(coords.right, getTimeX(coords, to), getLaneEndX(coords, now)),
+  top: y - coords.laneSpacing / 2,
+  bottom: Math.min(y + coords.laneSpacing / 2, coords.height),
 })
 
 /** Returns diagonal lines within a rectangle, aligned to time 0 so that incremental repaints line up. */

@@ -1,0 +1,58 @@
+import { memo, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import type { Micros } from '../../../core/engine/protocol.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import type { CausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
+import type { SpaceTimeCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
+import type { SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
+import { useStableCallback } from '../../hooks/useStableCallback.ts'
+import { subscribeThrottled } from '../../state/scheduling/throttled-subscription.ts'
+import { AtRiskWritesCache } from '../../state/selectors/at-risk-writes.ts'
+import { getDrawnMoment, getFurthestPlayedMoment } from '../furthest-moment.ts'
+import { createPaintInput } from './paint/input.ts'
+import { SpaceTimePainter } from './paint/painter.ts'
+import { useDiagramPalette } from './paint/palette.ts'
+
+interface DiagramCanvasProps {
+  readonly player: Player
+  readonly model: SpaceTimeDiagramModel
+  readonly cone: CausalCone | undefined
+  readonly coords: SpaceTimeCoordinates
+  readonly fontSize: number
+  /** The furthest time that playback has reached. Passed, like the next two, only to trigger a repaint. */
+  readonly frontierAt: Micros
+  readonly modelStep: number
+  readonly version: number
+}
+
+/** Minimum time between paints during playback. The playhead still moves on every frame. */
+const PAINT_INTERVAL_MS = 45
+
+/** The diagram's canvas. Repaints fully on each render, and incrementally during playback. */
+export const DiagramCanvas = memo(function DiagramCanvas(props: DiagramCanvasProps) {
+  const { player, model, cone, coords, fontSize } = props
+  const canvas = useRef<HTMLCanvasElement>(null)
+  const painter = useRef<SpaceTimePainter>(null)
+  const paintedAt = useRef(0)
+  const [atRisk] = useState(() => new AtRiskWritesCache(player, getFurthestPlayedMoment))
+  const palette = useDiagramPalette()
+  const getInput = () => palette && createPaintInput(player, atRisk, { model, coords, palette, fontSize, cone })
+  useLayoutEffect(() => {
+    const input = getInput()
+    if (!canvas.current || !input || coords.right <= coords.left) return
+    painter.current ??= new SpaceTimePainter(canvas.current)
+    painter.current.repaint(input)
+  })
+  const onFrame = useStableCallback(() => {
+    const now = performance.now()
+    if (player.getState().status !== 'playing' || now - paintedAt.current < PAINT_INTERVAL_MS) return
+    paintedAt.current = now
+    model.advance(getDrawnMoment(player, coords.columns !== undefined))
+    cone?.grow()
+    const input = getInput()
+    if (input) painter.current?.update(input)
+  })
+  useEffect(() => player.onFrame(onFrame), [player, onFrame])
+  useEffect(() => subscribeThrottled(player, () => atRisk.refresh()), [player, atRisk])
+  const { left, right, height } = coords
+  return <canvas ref={canvas} aria-hidden="true" style={{ left, width: right - left, height }} />
+})

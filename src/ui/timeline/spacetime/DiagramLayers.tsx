@@ -1,0 +1,52 @@
+import { useDeferredValue, useImperativeHandle, type Ref } from 'react'
+import type { Micros } from '../../../core/engine/protocol.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import type { CausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
+import type { SpaceTimeCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
+import type { SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
+import { useStableCallback } from '../../hooks/useStableCallback.ts'
+import { DiagramCanvas } from './DiagramCanvas.tsx'
+import { EventButtons } from './EventButtons.tsx'
+import { FaultTargets } from './FaultTargets.tsx'
+
+/** The part of the diagram that is on screen, for an export. */
+export interface DiagramView {
+  readonly coords: SpaceTimeCoordinates
+  readonly fontSize: number
+}
+
+/** The props of the diagram on either axis. */
+export interface ChartProps {
+  readonly player: Player
+  /** The player's version, which increases on every change except ordinary playback. */
+  readonly version: number
+  readonly frontierAt: Micros
+  readonly modelStep: number
+  readonly model: SpaceTimeDiagramModel
+  readonly cone: CausalCone | undefined
+  /** `strip` is in the timeline or beside the graph, `full` is in the graph's place, and `main` is the main figure. */
+  readonly size: 'strip' | 'full' | 'main'
+  /** Receives the event's trace id, or `undefined` when the selection is cleared. */
+  readonly onSelect: (event: number | undefined) => void
+  readonly onHover: (event: number | undefined) => void
+  readonly viewRef: Ref<DiagramView>
+}
+
+/** The diagram on a canvas, overlaid with buttons for keyboard and screen reader users, and for the fault tools. */
+export function DiagramLayers(props: ChartProps & DiagramView & { readonly reveal: (at: Micros) => void }) {
+  const { player, version, frontierAt, modelStep, model, cone, coords, fontSize, reveal, viewRef } = props
+  useImperativeHandle(viewRef, () => ({ coords, fontSize }))
+  const onSelect = useStableCallback(props.onSelect)
+  // Deferred so that content for screen readers does not slow down scrubbing.
+  const deferredVersion = useDeferredValue(version)
+  return (
+    <>
+      <DiagramCanvas
+        {...{ player, model, cone, coords, fontSize, frontierAt, modelStep }}
+        version={coords.columns ? version : 0}
+      />
+      <EventButtons {...{ player, model, cone, coords, reveal, onSelect }} version={deferredVersion} />
+      <FaultTargets {...{ model, coords }} />
+    </>
+  )
+}

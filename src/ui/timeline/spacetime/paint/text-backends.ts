@@ -1,0 +1,123 @@
+import { escapeLatex } from '../../../../practice/figure/tikz.ts'
+import { PAGE_WIDTH_PT } from '../../../../practice/figure/figure.ts'
+import type { Point, Rect } from '../../../../view-model/scene/layout/geometry.ts'
+import { escapeHtml } from '../../../browser/html.ts'
+import { formatSvgPoint, roundToTenth } from '../../../stage/draw/svg/cached-element.ts'
+import { circle, type DiagramDrawingBackend, type DiagramTextStyle, type StrokeStyle } from './drawing-backend.ts'
+
+type Polylines = readonly (readonly Point[])[]
+
+/** Draws the diagram as SVG markup. */
+export class SvgBackend implements DiagramDrawingBackend {
+  private readonly elements: string[] = []
+  private opacity = 1
+
+  setOpacity(opacity: number): void {
+    this.opacity = opacity
+  }
+
+  lines(lines: Polylines, stroke: StrokeStyle): void {
+    this.add(`path d="${toSvgPath(lines, '')}" fill="none" ${toSvgStroke(stroke, 1)}`)
+  }
+
+  polygons(polygons: Polylines, fill: string): void {
+    this.add(`path d="${toSvgPath(polygons, 'Z')}" fill="${fill}"`)
+  }
+
+  glyph(path: string, at: Point, scale: number, fill = 'none', stroke?: StrokeStyle): void {
+    const transform = `translate(${formatSvgPoint(at)}) scale(${scale.toFixed(2)})`
+    this.add(`path d="${path}" transform="${transform}" fill="${fill}" ${stroke ? toSvgStroke(stroke, scale) : ''}`)
+  }
+
+  text(text: string, { x, y }: Point, { fontSize, color, weight, halo }: DiagramTextStyle): void {
+    const font = `font-size="${roundToTenth(fontSize)}" font-weight="${weight}" fill="${color}"`
+    const outline = halo ? ` stroke="${halo}" stroke-width="4" paint-order="stroke"` : ''
+    this.add(`text x="${roundToTenth(x)}" y="${roundToTenth(y)}" ${font}${outline}`, `>${escapeHtml(text)}</text>`)
+  }
+
+  toText({ left, top, right, bottom }: Rect): string {
+    const [x, width, height] = [left, right - left, bottom - top].map(Math.round)
+    const size = `width="${width}" height="${height}" viewBox="${x} ${top} ${width} ${height}"`
+    const style = `font-family="'Atkinson Hyperlegible Next', Helvetica, Arial, sans-serif" stroke-linecap="round" stroke-linejoin="round"`
+    return `<svg xmlns="http://www.w3.org/2000/svg" ${size} ${style}>\n${this.elements.join('\n')}\n</svg>\n`
+  }
+
+  private add(start: string, end = '/>'): void {
+    this.elements.push(`<${start}${this.opacity < 1 ? ` opacity="${this.opacity}"` : ''}${end}`)
+  }
+}
+
+const toSvgPath = (lines: Polylines, close: string): string =>
+  lines.map((points) => `M${points.map(formatSvgPoint).join('L')}${close}`).join('')
+
+const toSvgStroke = ({ color, widthPx, dash }: StrokeStyle, scale: number): string =>
+  `stroke="${color}" stroke-width="${(widthPx / scale).toFixed(2)}"${dash ? ` stroke-dasharray="${dash.join(' ')}"` : ''}`
+
+/** Draws the diagram as a `tikzpicture` that fits a page. It needs only `\usepackage{tikz}`. */
+export class TikzBackend implements DiagramDrawingBackend {
+  private readonly commands: string[] = []
+  private opacity = 1
+
+  setOpacity(opacity: number): void {
+    this.opacity = opacity
+  }
+
+  lines(lines: Polylines, stroke: StrokeStyle): void {
+    for (const points of lines) this.add(toTikzStroke(stroke), toTikzPath(points))
+  }
+
+  polygons(polygons: Polylines, fill: string): void {
+    for (const points of polygons) this.add(`fill=${toTikzColor(fill)}`, `${toTikzPath(points)} -- cycle`)
+  }
+
+  glyph(path: string, at: Point, scale: number, fill: string | undefined, stroke?: StrokeStyle): void {
+    const options = [fill && `fill=${toTikzColor(fill)}`, stroke && toTikzStroke(stroke)].filter(Boolean).join(', ')
+    if (path === circle) return this.add(options, `(${formatSvgPoint(at)}) circle (${roundToTenth(scale)})`)
+    for (const points of samplePath(path))
+      this.add(options, toTikzPath(points.map(({ x, y }) => ({ x: at.x + x * scale, y: at.y + y * scale }))))
+  }
+
+  text(text: string, at: Point, { fontSize, color, weight, halo }: DiagramTextStyle): void {
+    const size = Math.round(fontSize)
+    const font = String.raw`\sffamily\fontsize{${size}}{${size}}\selectfont${weight > 400 ? String.raw`\bfseries` : ''}`
+    const options = `anchor=base west, inner sep=0, font=${font}, text=${toTikzColor(color)}${halo ? ', fill=white' : ''}`
+    this.commands.push(String.raw`  \node[${options}] at (${formatSvgPoint(at)}) {${escapeLatex(text)}};`)
+  }
+
+  toText({ left, top, right, bottom }: Rect): string {
+    const scale = Math.min(1, PAGE_WIDTH_PT / (right - left)).toFixed(3)
+    return [
+      String.raw`\scalebox{${scale}}{\begin{tikzpicture}[x=1pt, y=-1pt, line cap=round]`,
+      String.raw`  \clip (${Math.round(left)},${top}) rectangle (${Math.round(right)},${bottom});`,
+      ...this.commands,
+      String.raw`\end{tikzpicture}}`,
+      '',
+    ].join('\n')
+  }
+
+  private add(options: string, path: string): void {
+    this.commands.push(String.raw`  \path[${options}${this.opacity < 1 ? `, opacity=${this.opacity}` : ''}] ${path};`)
+  }
+}
+
+const toTikzPath = (points: readonly Point[]): string => points.map((at) => `(${formatSvgPoint(at)})`).join(' -- ')
+
+function toTikzColor(cssColor: string): string {
+  const [red, green, blue] = cssColor.match(/\d+/g) ?? []
+  return `{rgb,255:red,${red};green,${green};blue,${blue}}`
+}
+
+const toTikzStroke = ({ color, widthPx, dash }: StrokeStyle): string =>
+  `draw=${toTikzColor(color)}, line width=${widthPx}pt${dash ? `, dash pattern=on ${dash[0]}pt off ${dash[1]}pt` : ''}`
+
+const SAMPLES = 24
+
+/** Approximates each part of an SVG path with a polyline. */
+function samplePath(path: string): Polylines {
+  return path.split(/(?=M)/).map((part) => {
+    const element = document.createElementNS('http://www.w3.org/2000/svg', 'path')
+    element.setAttribute('d', part)
+    const length = element.getTotalLength()
+    return Array.from({ length: SAMPLES + 1 }, (_, i) => element.getPointAtLength((length * i) / SAMPLES))
+  })
+}

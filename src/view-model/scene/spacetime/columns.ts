@@ -1,0 +1,268 @@
+import { groupBy, partitionPoint } from '../../../lib/lists.ts'
+import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import { isSchedulerMove } from '../../../core/engine/network/scheduler-moves.ts'
+import { isUnscriptedCrash, type TraceEvent, type TraceEventOf } from '../../../core/engine/trace.ts'
+import { getMessageLabel } from '../protocol-view-cache.ts'
+import { getSynchronousRounds } from '../synchronous-rounds.ts'
+import { getEventNode, isSendFromReplayFault } from './drawn-events.ts'
+
+/**
+ * Which request started a message's causal chain, counting from 0. `none` is a chain that a timer started, and
+ * `byzantine` a message from a Byzantine node.
+ */
+export type Thread = number | 'none' | 'byzantine'
+
+/** One message delay of the diagram. Nodes take their steps at its left edge. Lengths are in full column widths. */
+export interface Column {
+  readonly start: number
+  width: number
+  /** The time of its first step. */
+  readonly at: Micros
+  /** The types of the messages that are sent in it. */
+  readonly headings: { readonly type: string; readonly thread: Thread }[]
+  round?: string | undefined
+  /** The time that passes in a column without messages. */
+  silence?: Micros
+  hasArrival?: true
+  hasMarks?: true
+}
+
+/** A visible step of a node. `slot` numbers the node's steps in the same column. */
+export interface LaneStop {
+  readonly at: Micros
+  readonly column: number
+  readonly slot: number
+  /** How far into its column it is, from 0 to 1. Only a fault during a message's flight is not at the left edge. */
+  readonly progress: number
+  readonly hasMarks: boolean
+}
+
+export interface ColumnMessage {
+  readonly from: LaneStop
+  readonly thread: Thread
+  readonly isRoutine: boolean
+  /** The thread that its receiver continues, which is never `byzantine`. */
+  readonly chain: Thread
+}
+
+const SILENCE_WIDTH = 0.5
+
+/**
+ * Arranges a trace in columns by causality, as a paper draws an algorithm's phases:
+ *
+ * 1. A message arrives one column after its send, but never before the receiver's previous step, and at most one column
+ *    behind the newest.
+ * 2. Requests, timers and faults stand in the newest column. A silence becomes a column of its own.
+ * 3. Heartbeats, and retries to a node that did not get the last attempt, are left out.
+ *
+ * A position depends only on earlier events, so a longer run or a new fault never moves a finished shape.
+ */
+export class ColumnLayout {
+  readonly columns: Column[] = []
+  /** The messages that are drawn, by the trace id of their send. */
+  readonly messages = new Map<number, ColumnMessage>()
+  /** Where partitions start and end, by their time. */
+  readonly edges = new Map<Micros, { readonly column: number; readonly isAfterSteps: boolean }>()
+  hasHidden = false
+  private readonly plan: RunPlan
+  private readonly isShown: (node: NodeId) => boolean
+  private readonly stopsByEvent = new Map<number, LaneStop>()
+  private readonly stopsByLane = new Map<NodeId, LaneStop[]>()
+  private readonly inFlight = new Map<number, Micros>()
+  /** The links and types whose last message was blocked or refused. */
+  private readonly unreachable = new Set<string>()
+  private readonly byzantine = new Set<NodeId>()
+  private readonly clientThreads = new Map<NodeId, Thread>()
+  private threadCount = 0
+  /** No later step may stand before this column. */
+  private floor = 0
+  private lastAt = 0
+  private lastDelay = 0
+
+  constructor(plan: RunPlan, isShown: (node: NodeId) => boolean) {
+    this.plan = plan
+    this.isShown = isShown
+  }
+
+  /** Returns where an event is drawn, or `undefined` if its step is hidden. */
+  stopOf(event: number): LaneStop | undefined {
+    return this.stopsByEvent.get(event)
+  }
+
+  /** Returns the node's first visible step at exactly this time. */
+  stopAt(node: NodeId, at: Micros): LaneStop | undefined {
+    const stops = this.stopsByLane.get(node) ?? []
+    const stop = stops[partitionPoint(stops, (one) => one.at < at)]
+    return stop?.at === at ? stop : undefined
+  }
+
+  /** Returns the index of the newest column at a time. */
+  columnAt(at: Micros): number {
+    return Math.max(0, partitionPoint(this.columns, (column) => column.at <= at) - 1)
+  }
+
+  /** Returns where a column starts, even if it does not exist yet. */
+  startOf(index: number): number {
+    const last = this.columns.at(-1)
+    return this.columns[index]?.start ?? (last ? last.start + last.width : 0) + index - this.columns.length
+  }
+
+  /** Adds the events of one engine step. */
+  addStep(events: readonly TraceEvent[]): void {
+    for (const event of events) if (event.kind === 'script') this.addFault(event)
+    const own = events.filter(({ kind }) => kind !== 'script' && kind !== 'stall')
+    for (const [node, steps] of groupBy(own, (event) => getEventNode(event, this.plan.script)))
+      if (node !== undefined && this.isShown(node)) this.addNodeStep(node, steps)
+    for (const event of events) if (event.kind === 'undelivered') this.addLoss(event)
+  }
+
+  private addFault(event: TraceEventOf<'script'>): void {
+    const fault = this.plan.script[event.line]
+    if (!event.applied || !fault || isSchedulerMove(this.plan, fault)) return
+    const node = getEventNode(event, this.plan.script)
+    if (node !== undefined && this.isShown(node)) {
+      if (fault.do === 'byzantine') this.byzantine.add(node)
+      if (fault.do === 'restart' || fault.do === 'resume') this.unreachable.clear()
+      this.stopsByEvent.set(
+        event.id,
+        this.stand(node, this.findColumnForNow(event.at), event.at, true, this.getProgress(event.at)),
+      )
+    } else if (fault.do === 'partition' || fault.do === 'cut' || fault.do === 'heal') {
+      // A partition has straight edges, so every earlier step must be left of it, and every later one right.
+      const index = this.findColumnForNow(event.at)
+      const isUsed = this.reach(index, event.at).at < event.at
+      this.floor = isUsed ? index + 1 : index
+      this.edges.set(event.at, { column: index, isAfterSteps: isUsed })
+      this.unreachable.clear()
+    }
+  }
+
+  /** Returns how far the newest column's messages have traveled, within limits that keep a symbol off both edges. */
+  private getProgress(now: Micros): number {
+    const column = this.columns.at(-1)
+    const arrivals = [...this.inFlight.values()].filter((arrivesAt) => arrivesAt > now)
+    if (!column?.headings.length || column.at === now || arrivals.length === 0) return 0
+    return Math.max(0.25, Math.min(0.6, (now - column.at) / (Math.min(...arrivals) - column.at)))
+  }
+
+  private addLoss({ send, at, why, messageId }: TraceEventOf<'undelivered'>): void {
+    const message = this.messages.get(send)
+    if (!message) return
+    this.inFlight.delete(send)
+    if (why === 'blocked' || why === 'refused') this.unreachable.add(getRetryKey(messageId))
+    if (this.inFlight.size === 0) this.reach(message.from.column + 1, at).hasArrival = true
+  }
+
+  private addNodeStep(node: NodeId, events: readonly TraceEvent[]): void {
+    const [first] = events as [TraceEvent]
+    const arrival = first.kind === 'deliver' ? this.messages.get(first.send) : undefined
+    const hasMarks = events.some((event) => this.isMark(event))
+    const all = events.filter((event) => this.isArrow(event))
+    const isRetry = first.kind === 'timer' && !hasMarks && !this.plan.protocol.rounds
+    const isFutile = isRetry && all.every(({ messageId }) => this.unreachable.has(getRetryKey(messageId)))
+    const sends = isFutile ? [] : all.filter((send) => this.isWorthDrawing(send, arrival))
+    this.hasHidden ||= sends.length < all.length
+    if (!arrival && !hasMarks && sends.length === 0) return
+
+    if (first.kind === 'deliver') this.inFlight.delete(first.send)
+    const index = arrival ? this.findArrivalColumn(node, arrival, hasMarks) : this.findOwnColumn(node, first)
+    const stop = this.stand(node, index, first.at, hasMarks)
+    const column = this.columns[stop.column] as Column
+    if (arrival) column.hasArrival = true
+    for (const { id } of events) this.stopsByEvent.set(id, stop)
+
+    const chain = arrival?.chain ?? this.startThread(node, first, sends.length > 0)
+    const thread = this.byzantine.has(node) ? 'byzantine' : chain
+    for (const { id, at, arrivesAt, message, messageId } of sends) {
+      const isRoutine = getMessageLabel(this.plan.protocol, message).routine
+      this.messages.set(id, { from: stop, thread, chain, isRoutine })
+      this.inFlight.set(id, arrivesAt)
+      this.lastDelay = arrivesAt - at
+      if (column.headings.every(({ type }) => type !== messageId.type))
+        column.headings.push({ type: messageId.type, thread: chain })
+      column.round ??= getSynchronousRounds(this.plan).find(({ from, to }) => from <= at && at < to)?.label
+    }
+  }
+
+  private isMark(event: TraceEvent): boolean {
+    if (event.kind === 'start') return event.isRestart
+    if (event.kind === 'return') return event.outcome === 'unknown'
+    return event.kind === 'note' && (isUnscriptedCrash(event) || Boolean(this.plan.protocol.laneLabels?.[event.note]))
+  }
+
+  private isArrow(event: TraceEvent): event is TraceEventOf<'send'> {
+    return event.kind === 'send' && event.messageId.to !== event.node && this.isShown(event.messageId.to)
+  }
+
+  private isWorthDrawing(send: TraceEventOf<'send'>, arrival: ColumnMessage | undefined): boolean {
+    // Acknowledgements are routine too, but the answer to a visible message stays.
+    if (getMessageLabel(this.plan.protocol, send.message).routine) return arrival !== undefined && !arrival.isRoutine
+    return !isSendFromReplayFault(send)
+  }
+
+  private findArrivalColumn(node: NodeId, { from }: ColumnMessage, hasMarks: boolean): number {
+    const previous = this.stopsByLane.get(node)?.at(-1)
+    const index = Math.max(from.column + 1, previous?.column ?? 0, this.floor, this.columns.length - 2)
+    // An overtaken message with an effect gets a column of its own, so that the overtaking is visible.
+    const isOvertaken = hasMarks && previous?.hasMarks && previous.column === index && index > from.column + 1
+    return isOvertaken ? index + 1 : index
+  }
+
+  private findOwnColumn(node: NodeId, { kind, at }: TraceEvent): number {
+    const index = this.findColumnForNow(at)
+    const previous = this.stopsByLane.get(node)?.at(-1)
+    const followsStep = previous?.column === index && previous.at < at
+    return followsStep && (kind === 'timer' || kind === 'start') ? index + 1 : index
+  }
+
+  /** Returns the column for an event that no visible message caused. After a silence, it starts a new exchange. */
+  private findColumnForNow(at: Micros): number {
+    const last = this.columns.at(-1)
+    const isQuiet = [...this.inFlight.values()].every((arrivesAt) => arrivesAt < at)
+    const elapsed = at - this.lastAt
+    if (last?.headings.length === 0 && isQuiet && elapsed > (last.hasArrival ? 0 : this.lastDelay)) {
+      last.silence = elapsed
+      if (!last.hasMarks) last.width = SILENCE_WIDTH
+      this.floor = this.columns.length
+    }
+    return Math.max(this.columns.length - 1, this.floor)
+  }
+
+  /** A request starts a thread. A client's retries continue it. */
+  private startThread(node: NodeId, cause: TraceEvent, sends: boolean): Thread {
+    const isRequest = cause.kind === 'call' || (cause.kind === 'deliver' && !this.isShown(cause.messageId.from))
+    if (!isRequest || !sends) return this.clientThreads.get(node) ?? 'none'
+    if (cause.kind === 'call' && !cause.operator) this.clientThreads.set(node, this.threadCount)
+    return this.threadCount++
+  }
+
+  private stand(node: NodeId, index: number, at: Micros, hasMarks: boolean, progress = 0): LaneStop {
+    const stops = this.stopsByLane.get(node) ?? []
+    const previous = stops.at(-1)
+    const column = Math.max(index, previous?.column ?? 0)
+    const isSameColumn = previous?.column === column
+    const slot = isSameColumn ? previous.slot + 1 : 0
+    const stop = {
+      at,
+      column,
+      slot,
+      progress: Math.max(progress, isSameColumn ? previous.progress : 0),
+      hasMarks: hasMarks || (isSameColumn && previous.hasMarks),
+    }
+    stops.push(stop)
+    this.stopsByLane.set(node, stops)
+    const reached = this.reach(column, at)
+    if (hasMarks) reached.hasMarks = true
+    return stop
+  }
+
+  private reach(index: number, at: Micros): Column {
+    this.lastAt = at
+    while (this.columns.length <= index)
+      this.columns.push({ start: this.startOf(this.columns.length), width: 1, at, headings: [] })
+    return this.columns[index] as Column
+  }
+}
+
+const getRetryKey = ({ from, to, type }: TraceEventOf<'send'>['messageId']): string => `${from} ${to} ${type}`

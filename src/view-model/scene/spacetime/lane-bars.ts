@@ -1,0 +1,53 @@
+import { msToMicros, type Micros, type NodeId, type Protocol } from '../../../core/engine/protocol.ts'
+import type { LaneBarSpec } from '../../../core/engine/protocol/visuals.ts'
+import type { TraceEvent } from '../../../core/engine/trace.ts'
+
+/** An interval of one node, such as being in doubt or holding a lease. It has no `end` while it lasts. */
+export interface LaneBar {
+  readonly spec: LaneBarSpec
+  readonly node: NodeId
+  readonly start: TraceEvent
+  /** The event that ends the bar, or only a time if its length was known at its start. */
+  end?: { readonly id: number; readonly at: Micros }
+}
+
+/** Collects the intervals that a protocol declares in `laneBars`. */
+export class LaneBarIndex {
+  readonly all: LaneBar[] = []
+  private open: LaneBar[] = []
+  private readonly specs: readonly LaneBarSpec[]
+
+  constructor({ laneBars = [] }: Protocol) {
+    this.specs = laneBars
+  }
+
+  add(event: TraceEvent): void {
+    if (event.kind !== 'note' && event.kind !== 'state' && event.kind !== 'start') return
+    const { node } = event
+    for (const bar of this.open) if (bar.node === node && isEnd(bar, event)) bar.end = event
+    this.open = this.open.filter(({ end }) => !end)
+    for (const spec of this.specs.filter((one) => isStart(one, event))) {
+      const bar: LaneBar = { spec, node, start: event }
+      const lengthMs = 'lastsMs' in spec && getNoteValue(event, spec.lastsMs)
+      if (typeof lengthMs === 'number') bar.end = { id: -1, at: event.at + msToMicros(lengthMs) }
+      else this.open.push(bar)
+      this.all.push(bar)
+    }
+  }
+}
+
+const isWithin = (path: string, state: string): boolean => path === state || path.startsWith(`${state}.`)
+
+const getNoteValue = (event: TraceEvent, name = '') => (event.kind === 'note' ? event.values[name] : undefined)
+
+function isStart(spec: LaneBarSpec, event: TraceEvent): boolean {
+  if (!('state' in spec)) return event.kind === 'note' && spec.from.includes(event.note)
+  return event.kind === 'state' && isWithin(event.to, spec.state) && !isWithin(event.from, spec.state)
+}
+
+function isEnd({ spec, start }: LaneBar, event: TraceEvent): boolean {
+  if (event.kind === 'start') return true
+  if ('state' in spec) return event.kind === 'state' && !isWithin(event.to, spec.state)
+  if (!('until' in spec) || event.kind !== 'note' || !spec.until.includes(event.note)) return false
+  return getNoteValue(event, spec.by) === getNoteValue(start, spec.by)
+}
