@@ -34,7 +34,12 @@ export function parseArguments<const Options extends NonNullable<ParseArgsConfig
   try {
     return parseArgs({ args: [...args], allowPositionals: true, options: { ...options, help } })
   } catch (error) {
-    throw new UsageError(`${(error as Error).message}\n\n${usage}`)
+    const { message } = error as Error
+    const unknown = /^Unknown option '([^']+)'/.exec(message)?.[1]
+    const known = Object.keys(options).map((name) => `--${name}`)
+    throw new UsageError(
+      `${unknown ? `Unknown option '${unknown}'${formatDidYouMean(unknown, known)}` : message}\n\n${usage}`,
+    )
   }
 }
 
