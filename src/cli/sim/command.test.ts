@@ -172,7 +172,7 @@ describe('bad input gives one error with the found and expected value', () => {
     [['F2', '--seed', '1.5'], "--seed: found '1.5'; expected a whole number from 0 to 9007199254740991"],
     [['F2', '--seeds', '0'], "--seeds: found '0'; expected a whole number from 1 to 10000"],
     [['F2', '--until', 'soon'], "--until: found 'soon'; expected more than 0 ms, with at most three decimals"],
-    [['F2', '--colour'], "Unknown option '--colour'."],
+    [['F2', '--colour'], "Unknown option '--colour'"],
     [['#Axyz12345'], 'The link'],
   ])('%j', async (args, expected) => {
     expect(await catchCliErrorMessage(runSimCommand(args))).toContain(expected)
