@@ -141,7 +141,7 @@ function getVerdicts(parsed: RaftCase, { fields }: RaftSolution): PracticeFigure
   if (possible === false && problems.length === 0)
     problems.push(`Impossible with only ${servers} servers and terms up to ${getRaftTermLimit(parsed)}.`)
   const verdicts = problems.map((text): PracticeFigureNote => ({ text, tone: 'wrong', isBold: true }))
-  if (possibleFrom) verdicts.push({ text: `Possible with ${possibleFrom} or more servers.`, isBold: true })
+  if (possibleFrom) return [...verdicts, { text: `Possible with ${possibleFrom} or more servers.`, isBold: true }]
   if (voters) verdicts.push({ text: `Votes and safety assume a cluster of ${countWithNoun(servers, 'server')}.` })
   if (possible === null) verdicts.push({ text: 'It is undecided whether these logs can occur.' })
   if (safe)

@@ -168,9 +168,10 @@ export function explainRaftCase(
   solution: RaftSolution,
   view: WorksheetViewState,
 ): WorksheetAnswerSection[] {
-  const { onMajority, voters } = solution.fields
+  const { onMajority, voters, possibleFrom } = solution.fields
   const logs = explainRaftLogs(parsed, solution, findRaftSelection(parsed, view['selected'])?.server)
-  if (!voters) return logs
+  // If the logs need a larger cluster, an election among only these servers means nothing.
+  if (!voters || possibleFrom) return logs
   const unknown: WorksheetAnswer = {
     statement: 'It is undecided which entries are safe',
     verdict: 'undecided',
