@@ -114,7 +114,7 @@ export const scenario: Scenario = {
       ],
       price: {
         measure: 'messagesSent',
-        says: 'The generals send twice as many messages. Disagreement is still possible, and it is less likely only if fewer than about 38% of the messages are lost.',
+        says: 'The generals send twice as many messages. Disagreement is still possible, and if many messages are lost, it even becomes more likely.',
       },
     },
     {

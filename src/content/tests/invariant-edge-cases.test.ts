@@ -21,7 +21,9 @@ async function describeVerdict(id: string, check: string, overrides: Partial<Sce
   const { holds, why } = runScenarioHeadless(clusterTestScenario(protocol, overrides), protocol).verdicts.find(
     (verdict) => verdict.check === check,
   )!
-  return holds === true ? 'holds' : `${holds === null ? 'open' : 'violated'}: ${why}`
+  // `departures.test.ts` covers the sentence about the system model.
+  const [explanation] = why.split(' This run is outside')
+  return holds === true ? 'holds' : `${holds === null ? 'open' : 'violated'}: ${explanation}`
 }
 
 const wipeAt = (atMs: number, node: string): Intervention => ({ atMs, do: 'wipe', node })

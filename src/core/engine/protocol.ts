@@ -1,4 +1,3 @@
-import type { LaneBarSpec } from './protocol/visuals.ts'
 import type { ProgramSource } from './program/source.ts'
 import type { ClockAdjustment, NodeClock } from './nodes/clock.ts'
 import type { OptionalCheckSpec } from './protocol/optional-checks.ts'
@@ -17,7 +16,7 @@ import type { RoundSchedule, SystemAssumptions, WorkloadGenerator } from './prot
 import type { ProtocolOperationSpec } from './protocol/operations.ts'
 import type { ByzantineCapabilities } from './byzantine/types.ts'
 import type { Tape } from './tape.ts'
-import type { ProtocolVisual } from './protocol/visuals.ts'
+import type { LaneBarSpec, MessageLabel, ProtocolVisual } from './protocol/visuals.ts'
 import type { Config, Message, Micros, NodeId, NodeState, SendMessageParams } from './protocol/base-types.ts'
 
 export type { Config, Message, Micros, NodeId, NodeState, SendMessageParams }
@@ -280,16 +279,6 @@ export interface NodeRoleDisplay {
   readonly successor?: NodeId
   /** The nodes to highlight while this node is selected, such as its voting set. */
   readonly related?: readonly NodeId[]
-}
-
-export interface MessageLabel {
-  readonly text: string
-  /** True for heartbeats and plain acknowledgements, which are drawn thin. */
-  readonly routine: boolean
-  /** The operation ids of the writes in the message. The message is drawn in the style of those writes. */
-  readonly carries?: readonly string[]
-  /** Draws the messages with this name that are sent on one link at one instant as one packet, such as `5 × ORDER`. */
-  readonly bundleName?: string
 }
 
 export interface Protocol {

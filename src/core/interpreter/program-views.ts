@@ -1,4 +1,5 @@
-import type { ReplicaEntry, MessageLabel, Message, NodeRoleDisplay } from '../engine/protocol.ts'
+import type { ReplicaEntry, Message, NodeRoleDisplay } from '../engine/protocol.ts'
+import type { MessageLabel } from '../engine/protocol/visuals.ts'
 import { isRecord } from '../engine/scenario/errors.ts'
 import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../engine/protocol/visuals.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'

@@ -1,4 +1,5 @@
-import type { NodeId, MessageLabel, Value } from '../engine/protocol.ts'
+import type { NodeId, Value } from '../engine/protocol.ts'
+import type { MessageLabel } from '../engine/protocol/visuals.ts'
 
 /** A client request. `session` (new at each client boot) and `serial` let a server recognize a retry. */
 export interface ClientRequestMessage {

@@ -1,12 +1,5 @@
-import type {
-  Invariant,
-  MessageLabel,
-  Metric,
-  NodeState,
-  Protocol,
-  NodeKind,
-  NodeRoleDisplay,
-} from '../engine/protocol.ts'
+import type { Invariant, Metric, NodeState, Protocol, NodeKind, NodeRoleDisplay } from '../engine/protocol.ts'
+import type { MessageLabel } from '../engine/protocol/visuals.ts'
 import type { AssumptionMonitor } from '../engine/protocol/assumption-monitor.ts'
 import type { ByzantineCapabilities } from '../engine/byzantine/types.ts'
 import type { RoundSchedule, SystemAssumptions, WorkloadGenerator } from '../engine/protocol/system-model.ts'

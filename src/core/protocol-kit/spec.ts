@@ -1,4 +1,5 @@
-import type { ByzantineStrategyEvent, Message, MessageEventOf, MessageLabel } from '../engine/protocol.ts'
+import type { ByzantineStrategyEvent, Message, MessageEventOf } from '../engine/protocol.ts'
+import type { MessageLabel } from '../engine/protocol/visuals.ts'
 import type { NodeEventBase, NodeStartEvent, NoteSignificance, OpRequestEvent } from '../engine/protocol.ts'
 import type { ProtocolKnob, SafetyRule } from '../engine/protocol/settings.ts'
 import type { ClientRequestMessage } from './client-messages.ts'

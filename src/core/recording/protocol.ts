@@ -1,6 +1,7 @@
 import type { ProtocolWithOwnCheckers } from '../checkers/checker.ts'
 import { DEFAULT_LIVENESS_GRACE_MS } from '../checkers/optional-checkers.ts'
-import { msToMicros, type MessageLabel, type NodeRoleDisplay, type NodeState } from '../engine/protocol.ts'
+import { msToMicros, type NodeRoleDisplay, type NodeState } from '../engine/protocol.ts'
+import type { MessageLabel } from '../engine/protocol/visuals.ts'
 import type { Scenario } from '../engine/scenario/schema.ts'
 import { RECORDED_PROTOCOL_ID, type Tape } from '../engine/tape.ts'
 import { createNodeKind } from '../protocol-kit/node-kind.ts'

@@ -1,5 +1,5 @@
-import type { NodeRoleDisplay, Message, NodeState, MessageLabel, Protocol } from '../../core/engine/protocol.ts'
-import type { ProtocolVisual, CollectionVisual } from '../../core/engine/protocol/visuals.ts'
+import type { NodeRoleDisplay, Message, NodeState, Protocol } from '../../core/engine/protocol.ts'
+import type { MessageLabel, ProtocolVisual, CollectionVisual } from '../../core/engine/protocol/visuals.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 
 // Node states and messages are immutable, so the results of the protocol's callbacks are memoized per object.

@@ -1,4 +1,5 @@
-import type { MessageLabel, NodeId } from '../../../core/engine/protocol.ts'
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { MessageLabel } from '../../../core/engine/protocol/visuals.ts'
 import type { RoundSchedule } from '../../../core/engine/protocol/system-model.ts'
 import { ProtocolNode, setup } from '../../../core/protocol-kit/node.ts'
 import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'

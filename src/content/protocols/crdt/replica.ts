@@ -1,5 +1,6 @@
 import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
-import type { MessageLabel, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
+import type { Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
+import type { MessageLabel } from '../../../core/engine/protocol/visuals.ts'
 import { sampleUniform } from '../../../core/engine/primitives/random.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'

@@ -1,4 +1,5 @@
-import { msToMicros, type MessageLabel, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
+import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
+import type { MessageLabel } from '../../../core/engine/protocol/visuals.ts'
 import { sampleUniform, sampleUniformPerId } from '../../../core/engine/primitives/random.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { getOtherMembers, indexOfMember, type ClusterMember } from '../../../core/protocol-kit/quorum.ts'

@@ -1,4 +1,5 @@
-import type { MessageLabel, Op, Value } from '../../../core/engine/protocol.ts'
+import type { Op, Value } from '../../../core/engine/protocol.ts'
+import type { MessageLabel } from '../../../core/engine/protocol/visuals.ts'
 import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
 
 /**

@@ -22,7 +22,7 @@ export interface Departure extends Horizon {
   readonly isExcused?: (until: Micros) => boolean
 }
 
-export interface Outage {
+interface Outage {
   readonly at: Micros
   endsAt: Micros
   /** The last step in which the node handled an event. */

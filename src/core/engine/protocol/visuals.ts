@@ -99,3 +99,13 @@ export type LaneBarSpec =
   | { readonly state: string }
   | { readonly from: readonly string[]; readonly until: readonly string[]; readonly by?: string }
   | { readonly from: readonly string[]; readonly lastsMs: string }
+
+export interface MessageLabel {
+  readonly text: string
+  /** True for heartbeats and plain acknowledgements, which are drawn thin. */
+  readonly routine: boolean
+  /** The operation ids of the writes in the message. The message is drawn in the style of those writes. */
+  readonly carries?: readonly string[]
+  /** Draws the messages with this name that are sent on one link at one instant as one packet, such as `5 × ORDER`. */
+  readonly bundleName?: string
+}

@@ -131,7 +131,7 @@ export function drawLinearizationPoints(
   const points = own ?? (validOrder && assignLinearizationPoints(history, validOrder))
   const order = points ? sortByPoints(history, points) : []
   const wrong = isChecked && own ? findMisorderedOps(history, order, true).map(({ index }) => index) : []
-  const isWrong = (index: number) => (own ? wrong.includes(index) : index === solution?.evidence.culprit)
+  const isWrong = (index: number) => (own ? wrong : (solution?.evidence.culprits ?? [])).includes(index)
 
   const stripAcross = (layout.isVertical ? layout.width : layout.height) + STRIP_PT / 2 + 2
   const placed = layout.bars.flatMap((bar, i) => (points ? [{ bar, time: points[i] ?? 0 }] : []))

@@ -1,11 +1,5 @@
-import type {
-  NodeRoleDisplay,
-  Message,
-  Micros,
-  NodeState,
-  MessageLabel,
-  Protocol,
-} from '../../../core/engine/protocol.ts'
+import type { NodeRoleDisplay, Message, Micros, NodeState, Protocol } from '../../../core/engine/protocol.ts'
+import type { MessageLabel } from '../../../core/engine/protocol/visuals.ts'
 import { NO_ON_OFF_NODE_FAULTS } from '../../../core/engine/faults/interventions.ts'
 import type { RunPlan } from '../../../core/engine/plan.ts'
 import type { MessageId, MessageLossReason } from '../../../core/engine/trace.ts'

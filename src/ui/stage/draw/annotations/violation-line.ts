@@ -10,6 +10,7 @@ import {
 } from '../../../../view-model/scene/layout/annotations/violation-line.ts'
 import type { StageSpotlight } from '../../../../view-model/scene/stage-scene.ts'
 import { shouldDrawViolationLine } from '../../../../view-model/scene/hidden-nodes.ts'
+import { isForComparison } from '../../../../view-model/narration/verdict-summary.ts'
 import { captionCueAt, getCaptionCues } from '../../../../runtime/player/caption-pacing.ts'
 import type { Player } from '../../../../runtime/player/player.ts'
 import { isOutcomeHidden } from '../../../../runtime/player/spoilers.ts'
@@ -49,9 +50,10 @@ export function findViolationNodePath(run: Run, moment: RunMoment): ConflictPath
   for (const [op, { lostAt, lostBy }] of run.writeStatusesAt(moment)) {
     if (lostAt !== undefined && lostBy) conflicts.push({ at: lostAt, nodeIds: [clientOf(op), lostBy.node] })
   }
-  for (const { check, holds, at = 0, until, again, evidence, isNotGuaranteed } of verdictsAt(run, moment)) {
+  for (const verdict of verdictsAt(run, moment)) {
+    const { check, holds, at = 0, until, again, evidence } = verdict
     if (holds !== false || at >= plan.endsAt || until !== undefined) continue
-    if (isNotGuaranteed && !hasCaptions && !evidence.isCycle) continue
+    if (isForComparison(verdict, plan) && !hasCaptions && !evidence.isCycle) continue
     // Nodes that are stuck without a cycle are not in conflict with each other.
     const isLiveness = plan.protocol.invariants.some(({ id, findWaiting }) => id === check && findWaiting)
     if (isLiveness && evidence.trace === undefined && !evidence.isCycle) continue
