@@ -26,15 +26,15 @@ test("reports whether a link's checksum and protocol version match", async () =>
     /^This run matches the shared run \(checksum \w{4}\)\.$/,
   )
   expect(await getNoticeText(createLink(3))).toMatch(/Its checksum is \w{4} instead of AAAA\.$/)
-  expect(await getNoticeText(createLink(2))).toMatch(/^This link was created with version 2 of .* The run may differ/)
-  expect(await getNoticeText(createLink(300))).toMatch(/^This link was created with version 300 of /)
+  expect(await getNoticeText(createLink(2))).toMatch(/^This run differs .* created with version 2 of /)
+  expect(await getNoticeText(createLink(300))).toMatch(/created with version 300 of /)
 })
 
 test('shows no notice for a link without a checksum', async () => {
   expect(await getNoticeText(createLink(1))).toBeUndefined()
 })
 
-test('compares the checksum of a protocol that still has version 1', async () => {
+test('compares the checksum of a link with protocol version 1', async () => {
   const getNotice = (checksum: string) =>
     getNoticeText(encodeLinkFormatA({ base: { preset: 'Q1' }, edits: {}, protocolVersion: 1, checksum }))
   expect(await getNotice('AAAA')).toBeUndefined()

@@ -64,15 +64,15 @@ function describeDeletedServers({ origin }: Workspace, opened: Run): string | un
     : `This scenario refers to deleted servers: ${missing.join(', ')}. Messages to them are not sent.`
 }
 
-/** Returns a warning if the protocol version or checksum differs from the link's. Simulates the full run. */
+/** Returns a warning if the checksum differs from the link's. Simulates the full run. */
 function describeMismatch({ shared, protocol }: Workspace, opened: Run): string | undefined {
   if (!shared) return undefined
-  if (shared.protocolVersion !== protocol.version) {
-    const present = protocol.version
-    return `This link was created with version ${shared.protocolVersion} of ${protocol.title}, but this page has version ${present}. The run may differ from the one that was shared.`
-  }
+  // A new version of a protocol leaves most of its runs as they were.
   const checksum = opened.timeline.checksum()
-  return checksum === shared.checksum
-    ? undefined
-    : `This run differs from the one that was shared. Its checksum is ${checksum} instead of ${shared.checksum}.`
+  if (checksum === shared.checksum) return undefined
+  const cause =
+    shared.protocolVersion === protocol.version
+      ? `Its checksum is ${checksum} instead of ${shared.checksum}.`
+      : `The link was created with version ${shared.protocolVersion} of ${protocol.title}, but this page has version ${protocol.version}.`
+  return `This run differs from the one that was shared. ${cause}`
 }
