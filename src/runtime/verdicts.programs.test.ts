@@ -27,7 +27,7 @@ describe('no-duplicate-effects in a program', () => {
   const CHECK = 'no-duplicate-effects'
   const list = (stored: string, applied: string) => `
     disk = { log: [], done: 0, list: [] }
-    holds('log', 'done')
+    track('log', 'done')
     serve('append', (r) => { disk.done = disk.log.push(${stored}); disk.list.push(${applied}); reply(r) })
     serve('read', (r) => reply(r, disk.list))`
 
@@ -52,11 +52,11 @@ describe('no-duplicate-effects in a program', () => {
   })
 })
 
-describe('a program that serves add and calls holds()', () => {
+describe('a program that serves add and calls track()', () => {
   const checkWithRead = (response: string) =>
     checkProgram(
       `disk = { adds: [] }
-      holds('adds')
+      track('adds')
       serve('add', (r) => { disk.adds.push(r); reply(r) })
       serve('read', (r) => reply(r, ${response}))`,
       ['read'],

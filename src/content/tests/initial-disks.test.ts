@@ -59,7 +59,7 @@ describe('Log Matching on initial logs', () => {
     expect(checkLogMatching(raftDisk([1, 1, 3, 3]), raftDisk([1, 2, 2, 3]))).toMatchObject({
       holds: false,
       at: 0,
-      why: 'n1 and n2 both stored an entry with index 4 and term 3, but the preceding entries had terms 3 and 2.',
+      why: 'n1 and n2 both stored an entry with index 4 and term 3, but the preceding entries had terms 3 and 2. This guarantee assumes that the run starts in a state that the algorithm can reach, but the setup chose the contents of n1’s disk.',
     })
   })
 

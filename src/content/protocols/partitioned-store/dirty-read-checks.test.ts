@@ -24,7 +24,8 @@ function checkDirtyReads(script: readonly Intervention[], overrides: Partial<Sce
 const isolateN1 = partitionNetworkAt(305, 'n1 c1 c2', 'n2 n3')
 
 test('reports a dirty read if the majority continues without a row that was read', () => {
-  const why = 'c2 read seat 1 = Ana from n1, but n2 continued as the leader without that row.'
+  const why =
+    'c2 read seat 1 = Ana from n1, but n2 continued as the leader without that row. The algorithm does not guarantee this property with fast reads.'
   expect(checkDirtyReads([isolateN1])).toEqual([false, why, 1])
 })
 

@@ -24,7 +24,7 @@ describe('`acknowledged-everywhere`', () => {
     expect(runCheck('acknowledged-everywhere', [wipe(4000, node)])).toMatchObject({
       holds: false,
       at: 4_000_000,
-      why: `c1’s append of a was acknowledged, but ${node} lost the record.`,
+      why: `c1’s append of a was acknowledged, but ${node} lost the record. This run is outside the algorithm’s system model: ${node} lost its disk at 4000 ms.`,
     })
   })
 
@@ -41,7 +41,7 @@ describe('`counted-once`', () => {
   test('is violated when a reader misses records after a disk wipe', () => {
     expect(runCheck('counted-once', [wipe(4000, 'n1')])).toMatchObject({
       holds: false,
-      why: 'c2 counted 0 records. Missing records: a, b, c.',
+      why: 'c2 counted 0 records. Missing records: a, b, c. This run is outside the algorithm’s system model: n1 lost its disk at 4000 ms.',
     })
     expect(runCheck('counted-once', [wipe(4550, 'n3')])).toMatchObject({ holds: false, mistakes: 3 })
   })

@@ -58,7 +58,9 @@ export const vacuousIfNoWritableNode =
 /** Returns a reason if there are no two running replicas with data to compare, and none can appear later. */
 export function vacuousIfNoReplicasToCompare(input: CheckerInput): string | undefined {
   const running = input.nodes.filter(({ up }) => up === 'up')
-  if (input.nodes.length > 1 && !isOver(input)) return undefined
+  // A sandbox is never over, so it lists this check only once it has data.
+  const mayHaveData = input.endsAt !== Infinity || hasStoredData(input)
+  if (input.nodes.length > 1 && !isOver(input) && mayHaveData) return undefined
   if (running.length < 2) return 'Fewer than two servers are running, so there are no replicas to compare.'
   return hasStoredData(input) ? undefined : 'No server stores any written data.'
 }

@@ -15,7 +15,7 @@ afterEach(() => vi.unstubAllGlobals())
 
 let loadCount = 0
 /** Imports a fresh copy of the store, as after a page load. The unique query reloads only this module. */
-const loadStore = (): Promise<typeof Store> => import(`${import.meta.dirname}/store.ts?page=${++loadCount}`)
+const loadStore = (): Promise<typeof Store> => import(`${import.meta.dirname}/progress.ts?page=${++loadCount}`)
 
 test('merges recorded progress and restores it after a reload', async () => {
   const { recordScenarioProgress, setNarrationPreference } = await loadStore()

@@ -56,6 +56,7 @@ describe('diagram coordinates', () => {
     lanes: diagram.lanes,
     laneSpacing: 40,
     firstLaneY: 20,
+    height: 200,
   }
 
   test('spaces lanes evenly', () => {
@@ -65,9 +66,9 @@ describe('diagram coordinates', () => {
 
   test('hits an arrow along its length, and nothing in empty space', () => {
     const hit = (x: number, y: number, now = 12_000_000) => findEventAtPoint(diagram, coords, now, { x, y }, 6)
-    // From Ana at 3.9 s, on the fourth lane, to S1 at 4.1 s, on the first.
-    expect(hit(400, 80)).toBe(lostWrite)
-    expect(hit(395, 110)).toBe(lostWrite)
+    // From Ana at 3.9 s, on the first lane, to S1 at 4.1 s, on the second.
+    expect(hit(400, 40)).toBe(lostWrite)
+    expect(hit(395, 30)).toBe(lostWrite)
     expect(hit(200, 190)).toBeUndefined()
   })
 

@@ -24,7 +24,7 @@ test.each([
 
 test('renders lists, emphasis and code, and shows HTML as typed', () => {
   expect(render('- *a* `b<c`\n  - List<T>')).toContain(
-    '<ul><li><p><em>a</em> <code>b&lt;c</code></p><ul><li><p>List&lt;T&gt;</p></li></ul></li></ul>',
+    '<ul><li><p><em>a</em> <code translate="no">b&lt;c</code></p><ul><li><p>List&lt;T&gt;</p></li></ul></li></ul>',
   )
 })
 
