@@ -27,7 +27,7 @@ test.describe('on a laptop', () => {
       .getByRole('button', { name: /^Drop / })
       .last()
       .click()
-    await expect(narration(page).getByRole('button', { name: /^Undo/ })).toBeVisible()
+    await expect(narration(page)).toContainText('is dropped')
 
     await toolButton(page, 'Kill').click()
     await laneName(page, 'S4').click()

@@ -13,8 +13,7 @@ export const STATE_TABLE_MEDIA_QUERY = '(min-width: 1400px)'
 export function getDefaultStateTableSize({ scenario, protocol, nodes }: RunPlan, hasRoom: boolean): StateTableSize {
   if (protocol.tape) return 'closed'
   if (scenario.stage?.table) return scenario.stage.table
-  if (scenario.stage?.diagram) return 'closed'
-  if (scenario.sandbox) return 'open'
+  if (scenario.sandbox) return scenario.stage?.diagram ? 'closed' : 'open'
   const hasManyNames = nodes.length > MAX_NODES_BESIDE_TABLE && !usesRingLayout(nodes.length)
   const isCrowded = hasManyNames || hasProtocolOverlay(protocol) || nodes.some(({ region }) => region)
   return isCrowded || !hasRoom ? 'closed' : 'open'

@@ -2,7 +2,7 @@
 export const joinWithAnd = (items: readonly (string | number)[]): string =>
   items.length < 2 ? items.join() : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`
 
-/** Chooses the singular or the plural form of a text. */
+/** Chooses the singular or the plural form of a phrase. */
 export const plural = (count: number, one: string, other: string): string => (count === 1 ? one : other)
 
 /** Formats a count as `1 write` or `2 writes`. */
