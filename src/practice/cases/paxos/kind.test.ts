@@ -13,6 +13,7 @@ it.each([
   ['propose 1 red', 1, 'missing'],
   ['A: promised five', 2, 'syntax'],
   ['A: accepted 2', 2, 'syntax'],
+  ['acceptors A prepare', 2, 'syntax'],
   ['A:\nprepare 1', 3, 'syntax'],
   ['A: promised 3.9, accepted (3.10, red)', 2, 'range'],
   ['A:\nA:', 3, 'duplicate'],

@@ -25,8 +25,9 @@ export const paxosValueConventions = [
   { value: 'sent', label: 'Send the value as written' },
 ] as const
 
-export const parsePaxosLine = (line: NotationLine) =>
-  parseNotationLine(line, ['acceptors', 'prepare', 'accept', 'propose', 'values'])
+const KEYWORDS = ['acceptors', 'prepare', 'accept', 'propose', 'values'] as const
+
+export const parsePaxosLine = (line: NotationLine) => parseNotationLine(line, KEYWORDS)
 
 export const splitPaxosWords = (text: string): string[] => text.split(/[\s,;:=()[\]{}⟨⟩]/).filter((word) => word !== '')
 
@@ -100,7 +101,8 @@ export function parsePaxosCase({ kindLine, lines }: NotationSource): PaxosCase {
       values.set(normalizeProposalNumber(n), value)
     } else if (statement.keyword === 'acceptors') {
       for (const name of splitPaxosWords(statement.rest)) {
-        if (!NAME.test(name)) failSyntax(line, `'${name}' is not a name.`, 'acceptors')
+        const isKeyword = KEYWORDS.some((keyword) => keyword === name.toLowerCase())
+        if (isKeyword || !NAME.test(name)) failSyntax(line, `'${name}' is not a name.`, 'acceptors')
         declared.set(name, declared.get(name))
       }
     } else if (statement.keyword !== 'values') requests.push(readRequest(line, statement.keyword, statement.rest))
