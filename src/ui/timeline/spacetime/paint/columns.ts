@@ -84,7 +84,7 @@ function placeLaneLabels(input: PaintInput, labels: LabelPlacer): void {
   const { model, coords, cone, palette } = input
   const fontSize = input.fontSize - 1
   const rowHeight = fontSize * 1.3
-  const rows = [0, 1, -1, 2].filter((row) => Math.abs(row) * rowHeight < coords.laneSpacing * 0.6)
+  const rows = [0, 1, 2].filter((row) => row * rowHeight < coords.laneSpacing * 0.7)
   for (const { event, node } of model.marksBetween(...getTimeRange(coords, coords.left, coords.right))) {
     const [stop, x, y] = [coords.columns?.stopOf(event.id), getEventX(coords, event), getLaneY(coords, node)]
     const label = stop ? getColumnLabel(event, model) : ''
