@@ -21,6 +21,8 @@ const latexByChar: Readonly<Record<string, string>> = {
   '×': '$\\times$',
   '·': '$\\cdot$',
   '…': '\\dots{}',
+  δ: '$\\delta$',
+  θ: '$\\theta$',
   '∞': '$\\infty$',
   '⊥': '$\\bot$',
   '∅': '$\\emptyset$',
