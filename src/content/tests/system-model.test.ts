@@ -20,7 +20,7 @@ const sandboxes = await Promise.all(sandboxSlugs.map(loadScenario))
 /** Seeds that once gave a violation without an explanation. */
 const REGRESSION_SEEDS: Readonly<Record<string, readonly number[]>> = {
   crdt: [71, 20_070],
-  'partitioned-store': [52, 89, 116],
+  'partitioned-store': [52, 89, 116, 1_798_556_066, 1_798_556_096],
   register: [96, 149, 156],
   'viewstamped-replication': [15, 183],
 }

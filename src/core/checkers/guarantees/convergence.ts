@@ -33,6 +33,8 @@ export function createConvergenceChecker(changeReducer: RunStepReducer<StoredWri
       if (whyInProgress !== undefined) return { holds: null, why: whyInProgress }
       if (first !== undefined) {
         const why = describeGap(first, gaps.length, input)
+        if (replicas.every(({ node }) => input.protocol.hasShutDown?.(node)) && !haveDiverged(gaps))
+          return { holds: null, why: `${why} All servers have shut down, so a replica that is behind cannot catch up.` }
         if (convergesLater(input))
           return { holds: null, why: `${why} The replicas converge if the run continues without faults.` }
         return { holds: false, at, why, evidence: evidenceOf(gaps, input, changeLog) }
@@ -51,6 +53,15 @@ export function createConvergenceChecker(changeReducer: RunStepReducer<StoredWri
     },
   }
 }
+
+/** Returns true if two servers each lack a write to the same key that the other has, so that neither is just behind. */
+const haveDiverged = (gaps: readonly Gap[]): boolean =>
+  [...groupBy(gaps, ({ copy }) => copy.key).values()].some((ofKey) => {
+    const pairs = new Set(
+      ofKey.flatMap(({ holders, lacking }) => holders.flatMap((has) => lacking.map((lacks) => `${has} ${lacks}`))),
+    )
+    return [...pairs].some((pair) => pairs.has(pair.split(' ').toReversed().join(' ')))
+  })
 
 const isRunningCorrectly = ({ up, byzantine }: NodeState): boolean => up === 'up' && !byzantine
 
