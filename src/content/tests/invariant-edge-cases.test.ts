@@ -21,9 +21,7 @@ async function describeVerdict(id: string, check: string, overrides: Partial<Sce
   const { holds, why } = runScenarioHeadless(clusterTestScenario(protocol, overrides), protocol).verdicts.find(
     (verdict) => verdict.check === check,
   )!
-  // `departures.test.ts` covers the sentence about the system model.
-  const [explanation] = why.split(' This run is outside')
-  return holds === true ? 'holds' : `${holds === null ? 'open' : 'violated'}: ${explanation}`
+  return holds === true ? 'holds' : `${holds === null ? 'open' : 'violated'}: ${why}`
 }
 
 const wipeAt = (atMs: number, node: string): Intervention => ({ atMs, do: 'wipe', node })
@@ -84,13 +82,17 @@ describe('chain replication', () => {
 
   test('a wiped server is reported as missing the update, not as having a different one', async () => {
     const script = [wipeAt(300, 'n2')]
-    expect(await chainVerdict('update-propagation', { script })).toMatch(/its predecessor n2 had none\.$/)
+    expect(await chainVerdict('update-propagation', { script })).toMatch(
+      /its predecessor n2 had none\. This run is outside .*: n2 lost its disk at 300 ms\.$/,
+    )
   })
 
   test('a value tampered from a number to a string counts as a different update', async () => {
     const updates = [{ index: 1, id: 'c1@100', key: 'x', value: '1', client: 'c1' }]
     const script = [tamper('n2', 'n3', 'append', { updates })]
-    expect(await chainVerdict('update-propagation', { script })).toMatch(/had a different one\.$/)
+    expect(await chainVerdict('update-propagation', { script })).toMatch(
+      /had a different one\. This run is outside .* was altered\.$/,
+    )
   })
 
   test('a wiped tail is checked again even if it answered a query before the wipe', async () => {
@@ -103,7 +105,7 @@ describe('chain replication', () => {
     const workload = [write, workloadWriteOp(1000, 2, { key: 'y', to: 'n2' }), workloadReadOp(2000, { to: 'n3' })]
     const script = [wipeAt(300, 'n2'), wipeAt(300, 'n3')]
     expect(await chainVerdict('queries-see-acknowledged', { workload, script })).toBe(
-      'violated: n3 served a read that did not reflect the acknowledged update x = 1.',
+      'violated: n3 served a read that did not reflect the acknowledged update x = 1. This run is outside the algorithm’s system model: n2 lost its disk at 300 ms.',
     )
   })
 })
@@ -114,7 +116,9 @@ test('Chandy-Lamport: a payment delivered with a tampered amount is not in fligh
     { atMs: 500, op: 'count', to: 'n1' },
   ]
   const script = [tamper('n1', 'n2', 'payment', { amount: 4 })]
-  expect(await describeVerdict('money', 'counts-all-money', { workload, script })).toMatch(/started with \d+\.$/)
+  expect(await describeVerdict('money', 'counts-all-money', { workload, script })).toMatch(
+    /started with \d+\. This run is outside .* was altered\.$/,
+  )
 })
 
 describe('CRDTs', () => {
@@ -144,7 +148,7 @@ test('leases: a wiped monitor can safely reassign a task under a lower term', as
 test('streams: a gap is detected after the sender reuses a sequence number', async () => {
   const workload = ['a', 'b', 'c'].map((value, i) => ({ atMs: 100 + 400 * i, op: 'send', value }))
   expect(await describeVerdict('channel', 'no-silent-gaps', { nodes: 1, workload, script: [wipeAt(300, 'c1')] })).toBe(
-    'violated: n1 delivered c from c1 without detecting that it had missed number 2.',
+    'violated: n1 delivered c from c1 without detecting that it had missed number 2. This run is outside the algorithm’s system model: c1 lost its disk at 300 ms.',
   )
 })
 
@@ -171,7 +175,7 @@ describe('two-phase commit', () => {
   test('a participant that loses its committed part violates durability and atomicity', async () => {
     const overrides = { workload: [transfer(100, 'n2>n3', 100)], script: [wipeAt(500, 'n3')] }
     expect(await describeVerdict('two-phase-commit', 'acked-transfers-survive', overrides)).toBe(
-      'violated: n1 acknowledged T1, but n3 lost its part of the transfer.',
+      'violated: n1 acknowledged T1, but n3 lost its part of the transfer. This run is outside the algorithm’s system model: n3 lost its disk at 500 ms.',
     )
     expect(await describeVerdict('two-phase-commit', 'all-or-nothing', overrides)).toMatch(/^violated: n2 committed T1/)
   })
