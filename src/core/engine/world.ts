@@ -2,7 +2,7 @@ import type { ByzantineServerState } from './byzantine/types.ts'
 import type { NodeClock } from './nodes/clock.ts'
 import type { Config, RunStepReducer, Message, Micros, NodeId, NodeState, Op, OpOutcome, Value } from './protocol.ts'
 import type { DrawnPartitionLine, OnOffNodeFaultFlags } from './faults/interventions.ts'
-import type { MessageId } from './trace.ts'
+import type { MessageId, TraceEvent } from './trace.ts'
 
 /** An immutable snapshot of a whole simulation at one moment. Rendering and checkers read it. */
 export interface WorldSnapshot {
@@ -119,13 +119,18 @@ export const wasResponseAwaited = ({
 }: Pick<OperationRecord, 'outcome' | 'calledAt' | 'returnedAt'>): boolean =>
   outcome !== 'unknown' || returnedAt !== calledAt
 
-/** The state of a run from which a protocol builds visuals that belong to no node, such as a hash ring. */
-export interface ProtocolOverlayInput {
+/** The state of a run from which a protocol builds a figure, such as a hash ring. */
+export interface FigureInput {
   /** The playhead time, which also advances between events. */
   readonly at: Micros
   readonly endsAt: Micros
   readonly servers: readonly NodeState[]
   readonly world: WorldSnapshot
+  /** The run's trace. The first `eventCount` events have happened. */
+  readonly trace: readonly TraceEvent[]
+  readonly eventCount: number
+  /** The node that the user has selected. */
+  readonly selected: NodeId | undefined
   readonly nameOf: (id: NodeId) => string
   /** Returns the state of one of the protocol's metrics at this moment. */
   readonly getReducerState: <State>(reducer: RunStepReducer<State>) => State

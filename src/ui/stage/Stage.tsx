@@ -47,7 +47,10 @@ function mountStage(svg: SVGSVGElement, player: Player, onError: (error: unknown
 
   const cleanups = [
     useUiStore.subscribe((ui, before) => {
-      if (ui.selection !== before.selection) select()
+      if (ui.selection !== before.selection) {
+        select()
+        binding.redraw()
+      }
       if (ui.differingNodes !== before.differingNodes) markDiffering()
       if (ui.isLogInTable !== before.isLogInTable) renderer.hideRows(ui.isLogInTable)
       if (ui.theme !== before.theme) requestAnimationFrame(binding.measure)

@@ -1,11 +1,11 @@
-import type { RunStepReducer, Micros, Protocol } from '../../core/engine/protocol.ts'
+import type { RunStepReducer, Micros, NodeId, Protocol } from '../../core/engine/protocol.ts'
 import type { ProtocolVisual } from '../../core/engine/protocol/visuals.ts'
-import type { ProtocolOverlayInput } from '../../core/engine/world.ts'
+import type { FigureInput } from '../../core/engine/world.ts'
 import type { RunMoment } from '../../core/engine/timeline.ts'
 import { getNodeName } from '../../view-model/scene/text/format.ts'
 import type { Run } from '../../runtime/run.ts'
 
-type DrawOverlay = (input: ProtocolOverlayInput) => readonly ProtocolVisual[]
+type DrawOverlay = (input: FigureInput) => readonly ProtocolVisual[]
 
 const files = import.meta.glob<DrawOverlay>('../../content/protocols/*/overlay.ts', { import: 'overlay' })
 
@@ -29,7 +29,10 @@ export async function loadProtocolOverlay({ id }: Protocol): Promise<void> {
 }
 
 /** Returns the shapes of the protocol's extra drawing (such as a hash ring) at `at`. Empty until it loads. */
-export function getOverlayShapes(run: Run, moment: RunMoment, at: Micros): readonly ProtocolVisual[] {
+export const getOverlayShapes = (run: Run, moment: RunMoment, at: Micros): readonly ProtocolVisual[] =>
+  loaded.get(run.plan.protocol.id)?.(buildFigureInput(run, moment, at)) ?? []
+
+export function buildFigureInput(run: Run, moment: RunMoment, at: Micros, selected?: NodeId): FigureInput {
   const { plan, timeline } = run
   const { protocol } = plan
   const world = timeline.worldAt(moment)
@@ -37,14 +40,15 @@ export function getOverlayShapes(run: Run, moment: RunMoment, at: Micros): reado
   // Look up by id: `defineProtocol` wraps each reducer to see only servers, so it is a different object.
   const registered = <H>(reducer: RunStepReducer<H>): RunStepReducer<H> =>
     protocol.metrics.find(({ id }) => id === reducer.id) ?? reducer
-  const draw = loaded.get(protocol.id)
-  if (!draw) return []
-  return draw({
+  return {
     at,
     endsAt: plan.endsAt,
     servers,
     world,
+    trace: timeline.trace,
+    eventCount: timeline.traceCount(moment),
+    selected,
     nameOf: (id) => getNodeName(plan, id),
     getReducerState: (reducer) => timeline.reducerStateAt(registered(reducer), moment),
-  })
+  }
 }

@@ -11,12 +11,15 @@ import { usesManualDelivery } from '../../core/engine/network/scheduler-moves.ts
 import type { ProtocolVisual } from '../../core/engine/protocol/visuals.ts'
 import { isBehindPrerenderedPage } from '../browser/early-input.ts'
 import { markPagePartLoading } from '../browser/page-ready-marker.ts'
+import { isSeparateFigure } from '../../core/engine/protocol/figures/kinds.ts'
+import { createFigureCache } from './figure-cache.ts'
 import { hasProtocolOverlay, loadProtocolOverlay, getOverlayShapes } from './overlay-registry.ts'
 
 export interface StagePlayerBinding {
   readonly renderer: StageRenderer
   /** Measures the stage again. Call it when the text scale may have changed. */
   readonly measure: () => void
+  readonly redraw: () => void
   /** Unsubscribes and empties the SVG element. */
   readonly dispose: () => void
 }
@@ -45,6 +48,7 @@ export function bindStageToPlayer(
   const renderer = new StageRenderer(svg, () => reduced.matches, clock)
   const atRisk = new AtRiskWritesCache(player)
   const getOverlay = createOverlayCache(player, () => redraw())
+  const getFigure = createFigureCache(player, () => redraw())
 
   let needsWaitingMessages = false
   let isDisposed = false
@@ -68,6 +72,7 @@ export function bindStageToPlayer(
       risks: atRisk.get(),
       hidden: getSpoilerHiddenNodes(player).nodes,
       overlay: getOverlay(),
+      figure: isSeparateFigure(player.run().plan.scenario.stage?.figure) ? undefined : getFigure(),
       movedNodes: player.session().movedNodes,
       isPlaying,
     })
@@ -89,7 +94,7 @@ export function bindStageToPlayer(
     () => svg.replaceChildren(),
   ]
   reduced.addEventListener('change', redraw)
-  return { renderer, measure: size.measure, dispose: () => cleanups.forEach((cleanup) => cleanup()) }
+  return { renderer, measure: size.measure, redraw, dispose: () => cleanups.forEach((cleanup) => cleanup()) }
 }
 
 /** Time between updates of a protocol's extra drawing (such as a hash ring), which can take over a frame. */

@@ -1,6 +1,6 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { ProtocolOverlayInput } from '../../../core/engine/world.ts'
+import type { FigureInput } from '../../../core/engine/world.ts'
 import type { Config, State } from './server.ts'
 import {
   bivalentRoundsMetric,
@@ -26,7 +26,7 @@ function explainCount({ complete, finished, endedBy }: BivalentRoundCount): stri
  * Shows the valency of the current configuration or, where that is not computed, the progress of the nodes. In manual
  * delivery, the bar above the stage already shows the valency.
  */
-export function overlay({ world, getReducerState, ...input }: ProtocolOverlayInput): readonly ProtocolVisual[] {
+export function overlay({ world, getReducerState, ...input }: FigureInput): readonly ProtocolVisual[] {
   const [servers, config] = [input.servers as readonly NodeState<State>[], world.config as Config]
   const figure = (text: string, description: string) => [{ is: 'figure', key: 'valency', text, description } as const]
   if (explainUnknownValency(servers, config) === undefined) {

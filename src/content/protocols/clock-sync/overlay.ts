@@ -1,7 +1,7 @@
 import { readMonotonicClock, readWallClock, restoreNodeClock } from '../../../core/engine/nodes/clock.ts'
 import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
 import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { ProtocolOverlayInput } from '../../../core/engine/world.ts'
+import type { FigureInput } from '../../../core/engine/world.ts'
 import type { State } from './protocol.ts'
 import { formatMs, formatSignedMs, getCurrentOffset, getErrorBound, type Config } from './spec.ts'
 
@@ -20,7 +20,7 @@ const LABEL_LENGTH = 7
 
 const roundToTenthMs = (us: Micros): Micros => Math.round(us / 100) * 100
 
-function getPositions({ servers, world, at }: ProtocolOverlayInput): readonly ClockPosition[] {
+function getPositions({ servers, world, at }: FigureInput): readonly ClockPosition[] {
   const config = world.config as Config
   const clocks = new Map(world.nodes.map(({ state, clock }) => [state.id, restoreNodeClock(clock, world.at)]))
   const read = (id = '') => {
@@ -46,7 +46,7 @@ function getPositions({ servers, world, at }: ProtocolOverlayInput): readonly Cl
 }
 
 /** Draws each clock's true error, which no node knows, inside the interval that the algorithm claims for it. */
-export function overlay(input: ProtocolOverlayInput): readonly ProtocolVisual[] {
+export function overlay(input: FigureInput): readonly ProtocolVisual[] {
   const positions = getPositions(input)
   const isBerkeley = input.world.config['algorithm'] === 'berkeley'
   const errors = positions.map(({ error }) => error)

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { ProtocolVisual, CollectionItem } from '../../../core/engine/protocol/visuals.ts'
-import type { ProtocolOverlayInput } from '../../../core/engine/world.ts'
+import type { FigureInput } from '../../../core/engine/world.ts'
 import { listDowntimes, serviceDowntimeMetric } from './protocol.ts'
 import { getServices, MICROS_PER_MODEL_HOUR, type State } from './rack.ts'
 
@@ -29,7 +29,7 @@ interface DowntimeBudget {
 const AVAILABILITY_TARGETS_PCT = [99, 99.9, 99.99]
 
 export function summarizeAvailability(
-  { at, endsAt, servers }: Pick<ProtocolOverlayInput, 'at' | 'endsAt' | 'servers'>,
+  { at, endsAt, servers }: Pick<FigureInput, 'at' | 'endsAt' | 'servers'>,
   downtimes: ReturnType<typeof serviceDowntimeMetric.start>,
 ): AvailabilitySummary {
   const services = servers.reduce((sum, { context }) => sum + getServices(context as State).length, 0)
@@ -54,7 +54,7 @@ export function summarizeAvailability(
   }
 }
 
-export function overlay(input: ProtocolOverlayInput): readonly ProtocolVisual[] {
+export function overlay(input: FigureInput): readonly ProtocolVisual[] {
   const summary = summarizeAvailability(input, input.getReducerState(serviceDowntimeMetric))
   const { racks, services, progress, bars, count, meanOutageHours, downHours, budgets } = summary
   return [

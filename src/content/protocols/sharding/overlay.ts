@@ -1,7 +1,7 @@
 import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
 import type { ProtocolVisual, CollectionItemStatus } from '../../../core/engine/protocol/visuals.ts'
-import type { ProtocolOverlayInput } from '../../../core/engine/world.ts'
+import type { FigureInput } from '../../../core/engine/world.ts'
 import type { Disk, State } from './nodes.ts'
 import {
   getKeySpacePosition,
@@ -12,7 +12,7 @@ import {
 } from './placement.ts'
 
 /** Shows the shard map as a ring, before and after the last change, and counts the keys that move. */
-export function overlay({ servers, nameOf }: ProtocolOverlayInput): readonly ProtocolVisual[] {
+export function overlay({ servers, nameOf }: FigureInput): readonly ProtocolVisual[] {
   const diagram = buildRingDiagram(servers)
   if (!diagram) return []
   const { map, previous, before, after, keys } = diagram
@@ -65,7 +65,7 @@ const itemStates: Readonly<Record<MoveKind, CollectionItemStatus>> = {
 
 const formatCount = (count: number): string => String(count).replaceAll(/\B(?=(\d{3})+$)/g, ',')
 
-function describeNeededMoves(map: ShardMap, previous: ShardMap, nameOf: ProtocolOverlayInput['nameOf']): string {
+function describeNeededMoves(map: ShardMap, previous: ShardMap, nameOf: FigureInput['nameOf']): string {
   const formatNames = (ids: readonly string[]) => ids.map(nameOf).join(', ')
   const joined = map.shards.filter((shard) => !previous.shards.includes(shard))
   const left = previous.shards.filter((shard) => !map.shards.includes(shard))

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { figureKinds } from '../protocol/figures/kinds.ts'
 import { untrustedInputLimits } from './input-limits.ts'
 import { delayMixtureSchema } from '../network/delay-distribution.ts'
 import { isRecord, formatAllowedValues } from './errors.ts'
@@ -160,6 +161,8 @@ export const stageOptionsSchema = objectSchema({
   covered: v.optional(boundedListSchema(nodeRefSchema)),
   /** The initial size of the state table beside the graph. By default it is closed if the graph needs the width. */
   table: v.optional(v.picklist(['closed', 'open', 'wide'])),
+  /** Draws one of the protocol's figures, such as its identifier ring. */
+  figure: v.optional(v.picklist(figureKinds)),
   /** Makes the space-time diagram the main figure: in real time with `true`, or in columns by causality. */
   diagram: v.optional(v.union([booleanSchema, v.picklist(['causal'])])),
   /** The number of columns that the view of a causal diagram should fit. */

@@ -11,6 +11,7 @@ import { FaultAnimations } from '../../../ui/stage/draw/animations/faults.ts'
 import { StageRenderer } from '../../../ui/stage/draw/stage-renderer.ts'
 import type { AnimationFrameClock } from '../../../ui/stage/draw/animations/animator.ts'
 import { buildStageFrame } from '../../../ui/stage/draw/frame-diff.ts'
+import { getFigure, loadFigure } from '../../../ui/stage/figure-registry.ts'
 import { hasProtocolOverlay, loadProtocolOverlay, getOverlayShapes } from '../../../ui/stage/overlay-registry.ts'
 import { serializeSvg } from './svg-serializer.ts'
 import './offscreen-stage.css'
@@ -84,11 +85,12 @@ export class OffscreenStage {
     const { run, hidesOutcome, movedNodes } = subject
     const { plan } = run
     svg.toggleAttribute('data-resting', isPaused)
-    await loadProtocolOverlay(plan.protocol)
+    await Promise.all([loadProtocolOverlay(plan.protocol), loadFigure(plan)])
     this.renderer.draw({
       ...buildStageFrame(run, moment, at),
       risks: hidesOutcome ? new Map() : getLostOrAtRiskWrites(run, moment),
       overlay: hasProtocolOverlay(plan.protocol) ? getOverlayShapes(run, moment, at) : undefined,
+      figure: getFigure(run, moment, at),
       movedNodes,
       isPlaying: !isPaused,
     })

@@ -3,6 +3,7 @@ import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
+import type { Figure } from '../../../view-model/scene/figures/figure.ts'
 import { getMessageLabel } from '../../../view-model/scene/protocol-view-cache.ts'
 import { getMedianServerDelay } from '../../../view-model/scene/network/median-delay.ts'
 import { getLostLeaderCrownAt, type LostLeaderCrown } from '../../../view-model/scene/nodes/lost-crown.ts'
@@ -12,6 +13,7 @@ import { withoutHiddenNodes } from '../../../view-model/scene/hidden-nodes.ts'
 export interface StageFrame extends Omit<StageSceneInput, 'focus' | 'layout' | 'positions' | 'motion'> {
   readonly crown?: LostLeaderCrown | undefined
   readonly overlay?: readonly ProtocolVisual[] | undefined
+  readonly figure?: Figure | undefined
   readonly movedNodes?: readonly DraggedNodePosition[] | undefined
   readonly isPlaying: boolean
 }

@@ -19,6 +19,7 @@ import { splitStageForOverlay, type ProtocolOverlayKind } from '../../../view-mo
 import type { NodePositions } from '../../../view-model/scene/network/flight-path.ts'
 import { markPagePartLoading } from '../../browser/page-ready-marker.ts'
 import { nameFitsInNode } from '../../../view-model/scene/layout/nodes/text.ts'
+import type { Figure } from '../../../view-model/scene/figures/figure.ts'
 import { textWidth } from './svg/text-width.ts'
 import type { PartitionLayer } from './network/partition-layer.ts'
 import { easedProgress, type Animator } from './animations/animator.ts'
@@ -46,6 +47,8 @@ export class NodeLayoutController {
   /** Current node positions, interpolated during an animation. */
   positions: NodePositions = new Map()
   overlayRect: Rect | undefined
+  /** The whole stage at the current zoom. */
+  zoomedBox: StageViewport | undefined
   /** Resolves when the layout code that is loading has arrived and has been used. */
   loading: Promise<void> | undefined
   private overlayKind: ProtocolOverlayKind | undefined
@@ -90,12 +93,13 @@ export class NodeLayoutController {
     world: WorldSnapshot,
     plan: RunPlan,
     overlayKind: ProtocolOverlayKind | undefined,
+    placement: Figure['placement'],
     isLive: boolean,
     adjustments: Adjustments,
   ): void {
     if (overlayKind !== this.overlayKind) this.automaticLayout = undefined
     this.overlayKind = overlayKind
-    this.layOutNodes(world, plan)
+    this.layOutNodes(world, plan, placement)
     const hasMoved = this.adjust(adjustments)
     const partition = getEffectivePartition(world, plan)
     const sides = JSON.stringify(partition)
@@ -121,6 +125,7 @@ export class NodeLayoutController {
     const { left, top, right, bottom } = splitStageForOverlay(stageBox, this.overlayKind).overlay
     const overlayRect = { left: left * zoom, top: top * zoom, right: right * zoom, bottom: bottom * zoom }
     this.overlayRect = this.overlayKind && overlayRect
+    this.zoomedBox = { ...stageBox, width: stageBox.width * zoom, height: stageBox.height * zoom }
     this.baseLayout = next
     this.adjustments = adjustments
     if (this.animateNextLayout) this.moveTo(next.positions)
@@ -133,9 +138,9 @@ export class NodeLayoutController {
   }
 
   /** Recomputes the automatic layout if the nodes, their topology or the stage's size changed. */
-  private layOutNodes({ nodes }: WorldSnapshot, plan: RunPlan): void {
+  private layOutNodes({ nodes }: WorldSnapshot, plan: RunPlan, placement: Figure['placement']): void {
     if (!this.stageBox) return
-    const ids = nodes.map((view) => view.state.id).join() + getTopologyKey(plan)
+    const ids = nodes.map((view) => view.state.id).join() + getTopologyKey(plan) + placement?.key
     if (this.automaticLayout && ids === this.nodeIdsKey) return
     const layOut = this.getLayoutFunction(nodes.length, plan)
     if (!layOut) return
@@ -144,9 +149,11 @@ export class NodeLayoutController {
     const planned = new Map(plan.nodes.map((node) => [node.id, node]))
     const layoutNodes = nodes.map(({ state: { id }, client }) => ({ ...planned.get(id), id, client, name: nameOf(id) }))
     const isExact = plan.scenario.stage?.exact
+    const layOutGraph = (placed: readonly NodeLayoutInput[], box: StageViewport) =>
+      layOut(fitNodesToStage(placed, box, isExact), getAuthoredSides(plan), box)
     const next = findLegibleLayout(
       scaleFontForNodeCount(nodeBox, nodes.length),
-      (box) => layOut(fitNodesToStage(layoutNodes, box, isExact), getAuthoredSides(plan), box),
+      (box) => placement?.layOut(layoutNodes, box, layOutGraph) ?? layOutGraph(layoutNodes, box),
       layoutNodes,
     )
     this.layoutNodes = fitNodesToStage(layoutNodes, next.box, isExact)

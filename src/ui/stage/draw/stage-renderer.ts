@@ -39,6 +39,7 @@ import type { WaitingMessageLayer } from './network/waiting-message-layer.ts'
 import { WriteReceiptLayer } from './annotations/write-receipts.ts'
 import { RegionLabelLayer } from './annotations/region-label-layer.ts'
 import { ProtocolOverlayLayer } from './annotations/overlay-layer.ts'
+import { FigureLayer } from './annotations/figure-layer.ts'
 import { RequestCountLayer } from './network/request-count-layer.ts'
 import { NodeGroupLayer } from './annotations/node-group-layer.ts'
 import { StageTargetHighlighter } from '../input/highlighter.ts'
@@ -88,6 +89,7 @@ export class StageRenderer {
   private readonly requestCounter: RequestCountLayer
   private readonly nodeGroups: NodeGroupLayer
   private readonly protocolOverlay: ProtocolOverlayLayer
+  private readonly figure: FigureLayer
   private readonly receipts: WriteReceiptLayer
   private readonly regions: RegionLabelLayer
   private readonly partition: PartitionLayer
@@ -108,6 +110,7 @@ export class StageRenderer {
     const layer = (name: string) => this.content.add('g', name)
     this.createAnimator = () => new Animator(isMotionReduced, clock)
     const sides = layer('sides')
+    const figureShapes = layer('figure-shapes')
     this.nodeGroups = new NodeGroupLayer(layer('node-groups'))
     this.linkLayer = layer('wires')
     const cracks = layer('cracks')
@@ -115,6 +118,7 @@ export class StageRenderer {
     this.conflictLayer = layer('conflicts')
     this.regions = new RegionLabelLayer(layer('regions'))
     this.protocolOverlay = new ProtocolOverlayLayer(layer('protocol-overlay'))
+    this.figure = new FigureLayer(figureShapes, layer('figure-texts'))
     this.packetLayer = layer('packets')
     this.packets = new PacketLayer(this.packetLayer, this.createAnimator)
     const nodeLabels = layer('labels')
@@ -184,12 +188,13 @@ export class StageRenderer {
 
   private updateLayout(diff?: StageFrameDiff): void {
     if (!this.frame) return
-    const { world, plan, overlay, movedNodes } = this.frame
+    const { world, plan, overlay, figure, movedNodes } = this.frame
     const adjustments = { zoom: this.layoutZoom, movedNodes: this.previewedMovedNodes ?? movedNodes }
     this.layoutController.update(
       world,
       plan,
       overlay && getProtocolOverlayKind(overlay),
+      figure?.placement,
       diff?.isLive ?? false,
       adjustments,
     )
@@ -240,13 +245,13 @@ export class StageRenderer {
   /** Repaints the current frame. `diff` is given only for a new frame. */
   paint(diff?: StageFrameDiff): void {
     const { frame } = this
-    const { layout, positions } = this.layoutController
-    if (!frame || !layout) return
+    const { layout, positions, zoomedBox } = this.layoutController
+    if (!frame || !layout || !zoomedBox) return
     const { sizes } = layout
     if (sizes !== this.sizes) this.applySizes(sizes)
     const scene = buildStageScene({
       ...frame,
-      hidesRows: this.hidesRows,
+      hidesRows: this.hidesRows || Boolean(frame.figure?.hidesRows),
       focus: this.focus,
       layout,
       positions,
@@ -255,6 +260,7 @@ export class StageRenderer {
     const { partitionLabel, partitionLabelSlot } = scene
     const reserved = [
       ...getControlAreas(layout.box),
+      ...this.figure.draw(frame.figure, { box: zoomedBox, sizes, positions, at: frame.at }),
       ...layout.regionLabels.map(({ rect }) => rect),
       ...(partitionLabelSlot && partitionLabel ? [getTextSlotRect(partitionLabelSlot, sizes)] : []),
       ...scene.groups.flatMap(({ dots }) => dots.map((dot) => circularOccupiedArea(dot, 6 * sizes.unit))),

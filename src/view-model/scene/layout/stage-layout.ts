@@ -52,7 +52,15 @@ export function layOutSmallCluster(
   const minRadius = namedRadius * (box.minRadiusFraction ?? MIN_RADIUS_FRACTION)
   const fitsLabels = (radius: number) => hasSpaceForLabels(placeWith(radius), nodes, box)
   const labeledRadius = findLargestRadius(fitsLabels, minRadius, namedRadius)
-  const { sizes, positions } = placeWith(labeledRadius ?? namedRadius * MIN_RADIUS_FRACTION)
+  return layOutAt(nodes, placeWith(labeledRadius ?? namedRadius * MIN_RADIUS_FRACTION), box)
+}
+
+/** Returns the layout of nodes whose positions and sizes are already decided. */
+export function layOutAt(
+  nodes: readonly NodeLayoutInput[],
+  { sizes, positions }: NodePlacement,
+  box: StageViewport,
+): StageLayout {
   const placed = toPlacedNodes(nodes, positions)
   const slots = reserveSpaceAroundNodes(placed, box, sizes)
   const regionLabels = placeRegionLabels(nodes, placed, slots, box, sizes)

@@ -1,0 +1,68 @@
+import type { Figure, FigureCanvas, Mark, ShapeMark, TextMark } from '../../../../view-model/scene/figures/figure.ts'
+import { getTextRect } from '../../../../view-model/scene/figures/marks.ts'
+import type { Rect } from '../../../../view-model/scene/layout/geometry.ts'
+import { setElementStageTarget } from '../../input/element-targets.ts'
+import { CachedSvgElement } from '../svg/cached-element.ts'
+import { KeyedJoin } from '../svg/keyed-join.ts'
+import { textWidth } from '../svg/text-width.ts'
+
+/** The number of `--series-…` colors in the theme. */
+const SERIES_COLORS = 8
+
+/** Draws the marks of a figure: its shapes in one layer, and its texts in a higher one. */
+export class FigureLayer {
+  private readonly label: CachedSvgElement
+  private readonly drawShapes: (marks: readonly ShapeMark[]) => void
+  private readonly drawTexts: (marks: readonly TextMark[]) => void
+  private inputs: readonly unknown[] = []
+  private textAreas: readonly Rect[] = []
+
+  constructor(shapes: CachedSvgElement, texts: CachedSvgElement) {
+    this.label = texts.set('role', 'img')
+    this.drawShapes = createJoin(shapes, 'path', (svg, { path, fill, strokePx = 0, isDashed }: ShapeMark) => {
+      svg.setAll({ d: path, 'data-fill': fill ?? 'none', 'stroke-width': strokePx })
+      svg.set('stroke-dasharray', isDashed ? `${strokePx * 2.5} ${strokePx * 2.5}` : 'none')
+    })
+    this.drawTexts = createJoin(texts, 'text', (svg, { text, x, y, sizePx, anchor = 'middle', isBold }: TextMark) => {
+      svg.setTextAt(text, x, y + sizePx * 0.35, sizePx)
+      svg.setAll({ 'text-anchor': anchor, 'font-weight': isBold ? 700 : 500 })
+    })
+  }
+
+  /** Returns the areas that the texts cover. */
+  draw(figure: Figure | undefined, canvas: Omit<FigureCanvas, 'textWidth'>): readonly Rect[] {
+    const inputs = [figure, canvas.box, canvas.sizes, canvas.positions, figure?.isAnimated && canvas.at]
+    if (inputs.every((input, i) => input === this.inputs[i])) return this.textAreas
+    this.inputs = inputs
+    const marks = figure?.draw({ ...canvas, textWidth }) ?? []
+    const texts = marks.filter((mark) => 'text' in mark)
+    this.label.show(figure !== undefined).set('aria-label', figure?.description ?? '')
+    this.drawShapes(marks.filter((mark) => 'path' in mark))
+    this.drawTexts(texts)
+    return (this.textAreas = texts.map((text) => getTextRect(text, textWidth)))
+  }
+}
+
+/** Joins marks by their index, which keeps them in order from bottom to top. */
+function createJoin<M extends Mark>(
+  layer: CachedSvgElement,
+  tag: 'path' | 'text',
+  update: (svg: CachedSvgElement, mark: M) => void,
+): (marks: readonly M[]) => void {
+  const join = new KeyedJoin<[number, M], { element: SVGElement; svg: CachedSvgElement }>(layer, {
+    key: ([index]) => String(index),
+    enter: () => {
+      const svg = new CachedSvgElement(tag, 'figure-mark')
+      return { element: svg.node, svg }
+    },
+    exit: ({ element }) => element.remove(),
+  })
+  return (marks) =>
+    join.join([...marks.entries()], ({ svg }, [, mark]) => {
+      const { tone = 'ink', node } = mark
+      svg.set('data-tone', typeof tone === 'number' ? `series-${(tone % SERIES_COLORS) + 1}` : tone)
+      svg.set('pointer-events', node === undefined ? 'none' : 'visiblePainted')
+      if (node !== undefined) setElementStageTarget(svg.node, { kind: 'node', id: node })
+      update(svg, mark)
+    })
+}

@@ -1,0 +1,26 @@
+import type { Player } from '../../runtime/player/player.ts'
+import type { Figure } from '../../view-model/scene/figures/figure.ts'
+import { markPagePartLoading } from '../browser/page-ready-marker.ts'
+import { useUiStore } from '../state/ui-store.ts'
+import { getFigure, getFigureId, loadFigure } from './figure-registry.ts'
+
+/** Returns a getter for the figure at the playhead, which builds it once per step. Calls `onLoad` when its code arrives. */
+export function createFigureCache(player: Player, onLoad: () => void): () => Figure | undefined {
+  let requestedId: string | undefined
+  let inputs: readonly unknown[] = []
+  let figure: Figure | undefined
+  return () => {
+    const run = player.run()
+    const id = getFigureId(run.plan)
+    if (id === undefined) return undefined
+    if (id !== requestedId) void loadFigure(run.plan).then(onLoad).finally(markPagePartLoading())
+    requestedId = id
+    const { selection } = useUiStore.getState()
+    const selected = selection?.kind === 'node' ? selection.id : undefined
+    const next = [run, player.world(), selected]
+    if (figure && next.every((input, i) => input === inputs[i])) return figure
+    inputs = next
+    const { moment, at } = player.getState()
+    return (figure = getFigure(run, moment, at, selected))
+  }
+}

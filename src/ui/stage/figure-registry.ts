@@ -1,0 +1,48 @@
+import type { Micros, NodeId } from '../../core/engine/protocol.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
+import type { RunMoment } from '../../core/engine/timeline.ts'
+import type { FigureInput } from '../../core/engine/world.ts'
+import type { Run } from '../../runtime/run.ts'
+import type { Figure } from '../../view-model/scene/figures/figure.ts'
+import { buildFigureInput } from './overlay-registry.ts'
+
+/** What a protocol's `figures.ts` exports: for each kind, a function that returns the figure's data. */
+type ProtocolFigures = Readonly<Record<string, (input: FigureInput) => unknown>>
+
+const protocolFiles = import.meta.glob<ProtocolFigures>('../../content/protocols/*/figures.ts', { import: 'figures' })
+const protocolIds = import.meta.glob<string>('../../content/protocols/*/figures.ts', {
+  query: '?protocol-id',
+  import: 'id',
+  eager: true,
+})
+const kindFiles = import.meta.glob<(data: unknown) => Figure>('../../view-model/scene/figures/*/figure.ts', {
+  import: 'createFigure',
+})
+
+const loaded = new Map<string, (input: FigureInput) => Figure>()
+
+/** Names the code that a run's `stage.figure` needs, or is undefined if the run has no figure. */
+export const getFigureId = ({ protocol, scenario: { stage } }: RunPlan): string | undefined =>
+  stage?.figure && `${protocol.id} ${stage.figure}`
+
+export async function loadFigure(plan: RunPlan): Promise<void> {
+  const [id, kind] = [getFigureId(plan), plan.scenario.stage?.figure]
+  if (!id || !kind || loaded.has(id)) return
+  const file = Object.keys(protocolIds).find((path) => protocolIds[path] === plan.protocol.id) ?? ''
+  const [figures, createFigure] = await Promise.all([
+    protocolFiles[file]?.(),
+    kindFiles[`../../view-model/scene/figures/${kind}/figure.ts`]?.(),
+  ])
+  const getData = figures?.[kind]
+  const missing = createNotice(`${plan.protocol.title} has no “${kind}” figure. Remove stage.figure from the scenario.`)
+  loaded.set(id, getData && createFigure ? (input) => createFigure(getData(input)) : () => missing)
+}
+
+/** Returns the run's figure at a moment, or undefined if it has none or `loadFigure` has not finished. */
+export const getFigure = (run: Run, moment: RunMoment, at: Micros, selected?: NodeId): Figure | undefined =>
+  loaded.get(getFigureId(run.plan) ?? '')?.(buildFigureInput(run, moment, at, selected))
+
+const createNotice = (text: string): Figure => ({
+  description: text,
+  draw: ({ box, sizes }) => [{ text, x: box.width / 2, y: sizes.small, sizePx: sizes.small, tone: 'muted' }],
+})

@@ -1,0 +1,68 @@
+import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
+import type { Point } from '../layout/geometry.ts'
+import type { TextWidthMeasurer } from '../layout/occupied-areas.ts'
+import type { NodeLayoutInput } from '../layout/partition/columns.ts'
+import type { StageLayout } from '../layout/stage-layout.ts'
+import type { StageElementSizes, StageViewport } from '../layout/stage-sizes.ts'
+
+/**
+ * A textbook's figure at one step of a run, such as an identifier ring. A protocol describes it as data without
+ * positions, and `figures/<kind>/figure.ts` turns that data into a `Figure` with `createFigure`.
+ */
+export interface Figure {
+  /** What the figure shows, in sentences for screen readers. */
+  readonly description: string
+  /** Places the graph's nodes. It is called again only when `key`, the nodes or the stage's size change. */
+  readonly placement?: { readonly key: string; readonly layOut: FigureLayout }
+  /** True if the figure shows the nodes' rows of cells, so that the graph leaves them out. */
+  readonly hidesRows?: boolean
+  /** True if the marks change between steps, such as a timeout that runs down. */
+  readonly isAnimated?: boolean
+  /** Returns the marks from bottom to top. Texts are always above shapes. */
+  draw(canvas: FigureCanvas): readonly Mark[]
+}
+
+type NodeLayout = (nodes: readonly NodeLayoutInput[], box: StageViewport) => StageLayout
+/** `layOutGraph` is the layout without a figure. It respects the nodes' `at`, and can be given a smaller box. */
+export type FigureLayout = (...args: [...Parameters<NodeLayout>, layOutGraph: NodeLayout]) => StageLayout
+
+export interface FigureCanvas {
+  /** The whole area, including the user's zoom. */
+  readonly box: StageViewport
+  readonly sizes: StageElementSizes
+  /** Where the nodes are now. The user can drag them. Empty for a figure without nodes. */
+  readonly positions: ReadonlyMap<NodeId, Point>
+  readonly at: Micros
+  readonly textWidth: TextWidthMeasurer
+}
+
+/** A color of the theme. `lost` is only for violations. A number tells things of one kind apart, such as owners. */
+export type Tone = 'ink' | 'muted' | 'line' | 'bg' | 'leader' | 'candidate' | 'client' | 'committed' | 'lost' | number
+
+interface MarkBase {
+  /** Default: `ink`. */
+  readonly tone?: Tone | undefined
+  /** The node that a click on the mark selects, or applies the active fault tool to. */
+  readonly node?: NodeId | undefined
+}
+
+export interface ShapeMark extends MarkBase {
+  /** SVG path data. */
+  readonly path: string
+  /** `soft` is a translucent tint, and `bg` covers what is below. Default: no fill. */
+  readonly fill?: 'solid' | 'soft' | 'bg' | undefined
+  /** Default: no outline. */
+  readonly strokePx?: number | undefined
+  readonly isDashed?: boolean | undefined
+}
+
+/** One line of text. `y` is its vertical center. The graph's labels keep clear of it. */
+export interface TextMark extends MarkBase, Point {
+  readonly text: string
+  readonly sizePx: number
+  /** Default: `middle`. */
+  readonly anchor?: 'start' | 'middle' | 'end' | undefined
+  readonly isBold?: boolean | undefined
+}
+
+export type Mark = ShapeMark | TextMark

@@ -1,0 +1,40 @@
+import { distance, lerpPoint, type Point, type Rect } from '../layout/geometry.ts'
+import type { TextWidthMeasurer } from '../layout/occupied-areas.ts'
+import type { ShapeMark, TextMark } from './figure.ts'
+
+const round = (value: number): number => Math.round(value * 10) / 10
+const format = ({ x, y }: Point): string => `${round(x)},${round(y)}`
+
+export const linePath = (...points: readonly Point[]): string => `M${points.map(format).join('L')}`
+
+export function boxPath({ left, top, right, bottom }: Rect, cornerPx: number): string {
+  const r = round(Math.min(cornerPx, (right - left) / 2, (bottom - top) / 2))
+  const corner = (x: number, y: number) => `a${r},${r} 0 0 1 ${x * r},${y * r}`
+  const [width, height] = [round(right - left - 2 * r), round(bottom - top - 2 * r)]
+  const start = format({ x: left + r, y: top })
+  return `M${start}h${width}${corner(1, 1)}v${height}${corner(-1, 1)}h${-width}${corner(-1, -1)}v${-height}${corner(1, -1)}Z`
+}
+
+export const discPath = ({ x, y }: Point, r: number): string =>
+  boxPath({ left: x - r, top: y - r, right: x + r, bottom: y + r }, r)
+
+/** Returns the shaft and the head of an arrow whose tip is at `to`. With `via`, it is a quadratic curve. */
+export function drawArrow(
+  { from, to, via }: { readonly from: Point; readonly to: Point; readonly via?: Point | undefined },
+  { strokePx = 2, ...style }: Omit<ShapeMark, 'path' | 'fill'> = {},
+): readonly ShapeMark[] {
+  const back = via ?? from
+  const base = lerpPoint(to, back, Math.min(1, (5 + 3 * strokePx) / (distance(to, back) || 1)))
+  const half = { x: (to.y - base.y) * 0.45, y: (base.x - to.x) * 0.45 }
+  const wings = [1, -1].map((side) => ({ x: base.x + side * half.x, y: base.y + side * half.y }))
+  return [
+    { ...style, strokePx, path: via ? `M${format(from)}Q${format(via)} ${format(base)}` : linePath(from, base) },
+    { ...style, fill: 'solid', path: `${linePath(to, ...wings)}Z` },
+  ]
+}
+
+export function getTextRect({ text, x, y, sizePx, anchor = 'middle' }: TextMark, textWidth: TextWidthMeasurer): Rect {
+  const width = textWidth(text, sizePx)
+  const left = x - width * { start: 0, middle: 0.5, end: 1 }[anchor]
+  return { left, right: left + width, top: y - sizePx * 0.6, bottom: y + sizePx * 0.6 }
+}
