@@ -22,6 +22,7 @@ import { useApplyTheme, useIsPresenting } from '../ui/state/theme.ts'
 import { TimelineSlot } from './TimelineSlot.tsx'
 import { skipOnboardingFlag } from '../features/course/onboarding/skip-onboarding-flag.ts'
 import { isUneditedRun } from '../core/engine/scenario/user-edits.ts'
+import { isSeparateFigure } from '../core/engine/protocol/figures/kinds.ts'
 import { tickWhilePlaying } from '../ui/state/scheduling/playback-ticks.ts'
 import {
   useIsRecordingShown,
@@ -50,6 +51,7 @@ const StateTablePanel = lazyComponent(
 )
 const MessageCard = lazyComponent(() => import('../features/simulator/state-table/MessageCard.tsx'), 'MessageCard')
 const MainDiagram = lazyComponent(() => import('../ui/timeline/views/MainDiagram.tsx'), 'MainDiagram')
+const SeparateFigure = lazyComponent(() => import('../ui/stage/SeparateFigure.tsx'), 'SeparateFigure')
 const NoticeBar = lazyComponent(() => import('../ui/notifications/NoticeBar.tsx'), 'NoticeBar')
 const DiagnosticLogView = lazyComponent(
   () => import('../features/simulator/logs/DiagnosticLogView.tsx'),
@@ -177,7 +179,8 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
   const showsLogs = useLogOrder() !== null
   const canShowTable = isWide && !program && !isRecording && !isOnboarding && !isComparing && !showsLogs
   const hasTable = canShowTable && tableSize !== 'closed'
-  const hasDiagram = Boolean(workspace.origin.stage?.diagram) && !isComparing && !showsLogs && !program
+  const isSeparate = isSeparateFigure(workspace.origin.stage?.figure)
+  const hasDiagram = (isSeparate || Boolean(workspace.origin.stage?.diagram)) && !isComparing && !showsLogs && !program
   const [graphMainIn, setGraphMainIn] = useState<Workspace>()
   const isGraphMain = graphMainIn === workspace
   const swapLabel = isGraphMain ? 'Show diagram' : 'Show graph'
@@ -215,7 +218,7 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
           {!isWide && <ThirdPartyWarning isAlone />}
           {!isComparing && !showsLogs && <ManualDeliveryControls />}
           {isComparing ? <CompareView /> : <StageOrLogs />}
-          {hasDiagram && <MainDiagram isSmall={isGraphMain} />}
+          {hasDiagram && (isSeparate ? <SeparateFigure /> : <MainDiagram isSmall={isGraphMain} />)}
           {hasDiagram && (
             <Button
               variant="outline"

@@ -36,7 +36,7 @@ function StageSvg({ player }: { player: Player }) {
 
 /** Mounts the interactive stage in `svg` and returns an unmount function. Errors after mounting go to `onError`. */
 function mountStage(svg: SVGSVGElement, player: Player, onError: (error: unknown) => void): () => void {
-  const binding = bindStageToPlayer(svg, player, onError)
+  const binding = bindStageToPlayer(svg, player, onError, { keepsGraph: true })
   const { renderer } = binding
   const select = (): void => renderer.highlighter.select(useUiStore.getState().selection)
   const markDiffering = (): void => renderer.highlighter.setDiffering(useUiStore.getState().differingNodes)

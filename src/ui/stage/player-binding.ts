@@ -24,11 +24,15 @@ export interface StagePlayerBinding {
   readonly dispose: () => void
 }
 
-/** Draws a player's run into `svg` and keeps it up to date. Errors after the first draw go to `onError`. */
+/**
+ * Draws a player's run into `svg` and keeps it up to date. Errors after the first draw go to `onError`. A figure that
+ * has no nodes replaces the graph, unless `keepsGraph` is set.
+ */
 export function bindStageToPlayer(
   svg: SVGSVGElement,
   player: Player,
   onError: (error: unknown) => void,
+  { keepsGraph = false } = {},
 ): StagePlayerBinding {
   const guarded =
     <Args extends readonly unknown[], Result>(fn: (...args: Args) => Result) =>
@@ -72,7 +76,8 @@ export function bindStageToPlayer(
       risks: atRisk.get(),
       hidden: getSpoilerHiddenNodes(player).nodes,
       overlay: getOverlay(),
-      figure: isSeparateFigure(player.run().plan.scenario.stage?.figure) ? undefined : getFigure(),
+      figure: keepsGraph && isSeparateFigure(player.run().plan.scenario.stage?.figure) ? undefined : getFigure(),
+      keepsGraph,
       movedNodes: player.session().movedNodes,
       isPlaying,
     })

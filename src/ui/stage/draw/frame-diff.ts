@@ -14,6 +14,8 @@ export interface StageFrame extends Omit<StageSceneInput, 'focus' | 'layout' | '
   readonly crown?: LostLeaderCrown | undefined
   readonly overlay?: readonly ProtocolVisual[] | undefined
   readonly figure?: Figure | undefined
+  /** True if the graph is drawn although the run has a figure that would replace it. */
+  readonly keepsGraph?: boolean
   readonly movedNodes?: readonly DraggedNodePosition[] | undefined
   readonly isPlaying: boolean
 }

@@ -47,6 +47,7 @@ export class NodeLayoutController {
   /** Current node positions, interpolated during an animation. */
   positions: NodePositions = new Map()
   overlayRect: Rect | undefined
+  stageBox: StageViewport | undefined
   /** The whole stage at the current zoom. */
   zoomedBox: StageViewport | undefined
   /** Resolves when the layout code that is loading has arrived and has been used. */
@@ -55,7 +56,6 @@ export class NodeLayoutController {
   private readonly partitionLayer: PartitionLayer
   private readonly onMove: () => void
   private readonly animator: Animator
-  private stageBox: StageViewport | undefined
   private automaticLayout: StageLayout | undefined
   /** The automatic layout with the `adjustments`, but without a partition. */
   private baseLayout: StageLayout | undefined

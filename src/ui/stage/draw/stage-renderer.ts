@@ -15,6 +15,8 @@ import { getRingArrowAreas } from '../../../view-model/scene/layout/annotations/
 import { getControlAreas } from '../../../view-model/scene/layout/nodes/extents.ts'
 import { getTextSlotRect } from '../../../view-model/scene/layout/nodes/reserved-space.ts'
 import type { StageViewport, StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
+import { isSeparateFigure } from '../../../core/engine/protocol/figures/kinds.ts'
+import { getSeparateCanvas } from '../../../view-model/scene/figures/separate-canvas.ts'
 import {
   buildStageScene,
   type StageSpotlight,
@@ -188,7 +190,10 @@ export class StageRenderer {
 
   private updateLayout(diff?: StageFrameDiff): void {
     if (!this.frame) return
-    const { world, plan, overlay, figure, movedNodes } = this.frame
+    const { world, plan, overlay, figure, movedNodes, keepsGraph, at } = this.frame
+    const { stageBox } = this.layoutController
+    if (isSeparateFigure(plan.scenario.stage?.figure) && !keepsGraph)
+      return void (stageBox && this.figure.draw(figure, { ...getSeparateCanvas(stageBox), at }))
     const adjustments = { zoom: this.layoutZoom, movedNodes: this.previewedMovedNodes ?? movedNodes }
     this.layoutController.update(
       world,

@@ -1,0 +1,45 @@
+import { useEffect, useRef } from 'react'
+import type { Player } from '../../runtime/player/player.ts'
+import { useThrowToBoundary } from '../components/ErrorBoundary.tsx'
+import { openNodeInInspector } from '../state/actions/inspector.ts'
+import { useUiStore } from '../state/ui-store.ts'
+import { usePlayer } from '../state/usePlayer.ts'
+import { findEnclosingStageTarget } from './input/element-targets.ts'
+import { bindStageToPlayer } from './player-binding.ts'
+import { applyActiveFaultTool } from './tools/active-tool.ts'
+import './stage.css'
+
+/** A figure that has no nodes, such as a block tree. It is small while the graph is the main figure. */
+export function SeparateFigure() {
+  const player = usePlayer()
+  const svg = useRef<SVGSVGElement>(null)
+  const onError = useThrowToBoundary()
+  useEffect(() => {
+    if (svg.current) return mountFigure(svg.current, player, onError)
+  }, [player, onError])
+  return (
+    <section aria-label="Diagram" className="page-diagram">
+      <svg ref={svg} {...{ translate: 'no' }} className="stage" />
+    </section>
+  )
+}
+
+function mountFigure(svg: SVGSVGElement, player: Player, onError: (error: unknown) => void): () => void {
+  const binding = bindStageToPlayer(svg, player, onError)
+  const onClick = (event: MouseEvent): void => {
+    const target = findEnclosingStageTarget(event.target)?.target
+    if (applyActiveFaultTool(player, target, { x: event.clientX, y: event.clientY })) return
+    if (target?.kind === 'node') openNodeInInspector(target.id)
+    else useUiStore.getState().select(null)
+  }
+  svg.addEventListener('click', onClick)
+  const unsubscribe = useUiStore.subscribe((ui, before) => {
+    if (ui.selection !== before.selection) binding.redraw()
+    if (ui.theme !== before.theme) requestAnimationFrame(binding.measure)
+  })
+  return () => {
+    svg.removeEventListener('click', onClick)
+    unsubscribe()
+    binding.dispose()
+  }
+}
