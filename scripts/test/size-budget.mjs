@@ -10,9 +10,9 @@ import { root } from '../process.mjs'
 /** Budgets are in kB of 1000 bytes, gzipped. Set each 10% above the actual size: it should catch a new library, not a new sentence. */
 const budgets = {
   firstScreen: { requests: 9, kB: 232 },
-  scenarioPage: { requests: 9, kB: 238 },
-  algorithmPage: { requests: 13, kB: 243 },
-  shareLink: { requests: 10, kB: 263 },
+  scenarioPage: { requests: 12, kB: 255 },
+  algorithmPage: { requests: 16, kB: 260 },
+  shareLink: { requests: 13, kB: 280 },
   sitePage: { requests: 14, kB: 254 },
   app: { requests: 10, kB: 400 },
   chapter: { kB: 271 },
@@ -103,7 +103,7 @@ function getChapterModules(page) {
   if (protocol === undefined) throw new Error(`${page} names no protocol`)
   return [
     'src/features/course/essays/static/main.ts',
-    ...['protocol', 'overlay'].map(
+    ...['protocol', 'figures', 'overlay'].map(
       (part) => `src/content/protocols/${basename(findProtocolFolder(protocol))}/${part}.ts`,
     ),
   ]

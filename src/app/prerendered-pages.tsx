@@ -93,9 +93,10 @@ export async function getSimulatorPageSources({ kind, path, picture = '' }: Site
   // Challenges and recordings load their runs together with the app.
   if (kind !== 'algorithm' && !(kind === 'scenario' && picture)) return []
   const [, , slug = ''] = path.split('/')
-  const { protocol } = await loadScenario(kind === 'scenario' ? picture : slug)
+  const { protocol, stage } = await loadScenario(kind === 'scenario' ? picture : slug)
   return [
     `src/content/protocols/${getProtocolFolder(protocol)}/protocol.ts`,
+    ...(stage?.figure ? [`src/view-model/scene/figures/${stage.figure}/figure.ts`] : []),
     ...(kind === 'scenario'
       ? [`src/content/scenarios/${picture.toLowerCase()}-`]
       : ['src/features/algorithms/sandbox/route.ts', `src/content/sandboxes/${slug}.ts`]),

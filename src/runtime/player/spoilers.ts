@@ -39,6 +39,12 @@ export function getSpoilerHiddenNodes(player: Player, at = player.getState().at)
   return at >= hidden.since && isOutcomeHidden(player) ? hidden : NONE_HIDDEN
 }
 
+/** Returns the nodes whose state is hidden at time `at` if the first question is still open. */
+export function getQuestionHiddenNodes(plan: RunPlan, at: Micros): ReadonlySet<NodeId> {
+  const { nodes, since } = getNodesToHide(plan)
+  return at >= since ? nodes : NONE_HIDDEN.nodes
+}
+
 /** Returns true if playback will still stop at an unanswered question, or is waiting at one. */
 export function hasQuestionAhead(player: Player): boolean {
   const { answers, narration, moment } = player.session()

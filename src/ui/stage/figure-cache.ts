@@ -1,4 +1,5 @@
 import type { Player } from '../../runtime/player/player.ts'
+import { getSpoilerHiddenNodes } from '../../runtime/player/spoilers.ts'
 import type { Figure } from '../../view-model/scene/figures/figure.ts'
 import { markPagePartLoading } from '../browser/page-ready-marker.ts'
 import { useUiStore } from '../state/ui-store.ts'
@@ -17,10 +18,11 @@ export function createFigureCache(player: Player, onLoad: () => void): () => Fig
     requestedId = id
     const { selection } = useUiStore.getState()
     const selected = selection?.kind === 'node' ? selection.id : undefined
-    const next = [run, player.world(), selected]
+    const hidden = getSpoilerHiddenNodes(player).nodes
+    const next = [run, player.world(), selected, hidden]
     if (figure && next.every((input, i) => input === inputs[i])) return figure
     inputs = next
     const { moment, at } = player.getState()
-    return (figure = getFigure(run, moment, at, selected))
+    return (figure = getFigure(run, moment, at, { selected, hidden }))
   }
 }

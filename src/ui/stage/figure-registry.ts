@@ -4,6 +4,7 @@ import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { FigureInput } from '../../core/engine/world.ts'
 import type { Run } from '../../runtime/run.ts'
 import type { Figure } from '../../view-model/scene/figures/figure.ts'
+import { getNodesWithHiddenState } from '../../view-model/scene/hidden-nodes.ts'
 import { buildFigureInput } from './overlay-registry.ts'
 
 /** What a protocol's `figures.ts` exports: for each kind, a function that returns the figure's data. */
@@ -25,6 +26,11 @@ const loaded = new Map<string, (input: FigureInput) => Figure>()
 export const getFigureId = ({ protocol, scenario: { stage } }: RunPlan): string | undefined =>
   stage?.figure && `${protocol.id} ${stage.figure}`
 
+export function isFigureLoading(plan: RunPlan): boolean {
+  const id = getFigureId(plan)
+  return id !== undefined && !loaded.has(id)
+}
+
 export async function loadFigure(plan: RunPlan): Promise<void> {
   const [id, kind] = [getFigureId(plan), plan.scenario.stage?.figure]
   if (!id || !kind || loaded.has(id)) return
@@ -38,9 +44,23 @@ export async function loadFigure(plan: RunPlan): Promise<void> {
   loaded.set(id, getData && createFigure ? (input) => createFigure(getData(input)) : () => missing)
 }
 
-/** Returns the run's figure at a moment, or undefined if it has none or `loadFigure` has not finished. */
-export const getFigure = (run: Run, moment: RunMoment, at: Micros, selected?: NodeId): Figure | undefined =>
-  loaded.get(getFigureId(run.plan) ?? '')?.(buildFigureInput(run, moment, at, selected))
+interface FigureOptions {
+  readonly selected?: NodeId | undefined
+  /** The nodes whose state would give away the answer to an open question. */
+  readonly hidden?: ReadonlySet<NodeId> | undefined
+}
+
+/**
+ * Returns the run's figure at a moment, or undefined if it has none or `loadFigure` has not finished. While the state
+ * of any node is secret, the figure has no marks, and only keeps the nodes in their places.
+ */
+export function getFigure(run: Run, moment: RunMoment, at: Micros, options: FigureOptions = {}): Figure | undefined {
+  const figure = loaded.get(getFigureId(run.plan) ?? '')?.(buildFigureInput(run, moment, at, options.selected))
+  const secret = getNodesWithHiddenState(run.plan) ?? options.hidden
+  if (!figure || !secret?.size) return figure
+  const { placement } = figure
+  return { description: 'The figure is hidden for now.', draw: () => [], ...(placement && { placement }) }
+}
 
 const createNotice = (text: string): Figure => ({
   description: text,

@@ -13,6 +13,7 @@ import { isBehindPrerenderedPage } from '../browser/early-input.ts'
 import { markPagePartLoading } from '../browser/page-ready-marker.ts'
 import { isSeparateFigure } from '../../core/engine/protocol/figures/kinds.ts'
 import { createFigureCache } from './figure-cache.ts'
+import { isFigureLoading } from './figure-registry.ts'
 import { hasProtocolOverlay, loadProtocolOverlay, getOverlayShapes } from './overlay-registry.ts'
 
 export interface StagePlayerBinding {
@@ -68,6 +69,11 @@ export function bindStageToPlayer(
 
   const draw = (): void => {
     if (!needsWaitingMessages && usesManualDelivery(player.run().plan.scenario)) void loadWaitingMessages()
+    const { plan } = player.run()
+    const hasFigure = !keepsGraph || !isSeparateFigure(plan.scenario.stage?.figure)
+    const figure = hasFigure ? getFigure() : undefined
+    // The nodes would jump when the figure's layout arrives.
+    if (hasFigure && isFigureLoading(plan)) return
     const { at, moment, status } = player.getState()
     const isPlaying = status === 'playing'
     svg.toggleAttribute('data-resting', !isPlaying)
@@ -76,7 +82,7 @@ export function bindStageToPlayer(
       risks: atRisk.get(),
       hidden: getSpoilerHiddenNodes(player).nodes,
       overlay: getOverlay(),
-      figure: keepsGraph && isSeparateFigure(player.run().plan.scenario.stage?.figure) ? undefined : getFigure(),
+      figure,
       keepsGraph,
       movedNodes: player.session().movedNodes,
       isPlaying,

@@ -37,7 +37,7 @@ export async function renderStaticStage(
     ...spoilerGuard,
     risks: spoilerGuard ? new Map() : getLostOrAtRiskWrites(run, moment),
     overlay: hasProtocolOverlay(plan.protocol) ? getOverlayShapes(run, moment, at) : undefined,
-    figure: getFigure(run, moment, at),
+    figure: getFigure(run, moment, at, spoilerGuard),
     isPlaying: false,
   })
   await renderer.layoutController.loading

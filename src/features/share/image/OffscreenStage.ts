@@ -1,6 +1,7 @@
 import type { DraggedNodePosition } from '../../../core/engine/scenario/node-position.ts'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
+import { getQuestionHiddenNodes } from '../../../runtime/player/spoilers.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { getThemePalette, type DiagramPalette } from '../../../ui/timeline/spacetime/paint/palette.ts'
 import { escapeHtml } from '../../../ui/browser/html.ts'
@@ -24,7 +25,7 @@ import { mediaExportSizes, type MediaExportOptions } from './settings.ts'
 /** Text is enlarged because exported images are viewed at small sizes or from a distance. */
 const FONT_SCALE = 1.1
 
-/** The run to export. `hidesOutcome` omits lost-write markers, which would give away an open question. */
+/** The run to export. `hidesOutcome` omits whatever would give away the answer to an open question. */
 export interface RunForMediaExport {
   readonly run: Run
   readonly hidesOutcome: boolean
@@ -86,11 +87,13 @@ export class OffscreenStage {
     const { plan } = run
     svg.toggleAttribute('data-resting', isPaused)
     await Promise.all([loadProtocolOverlay(plan.protocol), loadFigure(plan)])
+    const hidden = hidesOutcome ? getQuestionHiddenNodes(plan, at) : undefined
     this.renderer.draw({
       ...buildStageFrame(run, moment, at),
       risks: hidesOutcome ? new Map() : getLostOrAtRiskWrites(run, moment),
       overlay: hasProtocolOverlay(plan.protocol) ? getOverlayShapes(run, moment, at) : undefined,
-      figure: getFigure(run, moment, at),
+      figure: getFigure(run, moment, at, { hidden }),
+      hidden,
       movedNodes,
       isPlaying: !isPaused,
     })

@@ -5,6 +5,7 @@ import { escapeHtml } from '../../../ui/browser/html.ts'
 /** The CSS properties that SVG elements inherit, with their default values. */
 const inheritedDefaults: Readonly<Record<string, string>> = {
   fill: 'rgb(0, 0, 0)',
+  'fill-opacity': '1',
   stroke: 'none',
   'stroke-width': '1px',
   'stroke-opacity': '1',

@@ -30,7 +30,7 @@ export interface FigureCanvas {
   /** The whole area, including the user's zoom. */
   readonly box: StageViewport
   readonly sizes: StageElementSizes
-  /** Where the nodes are now. The user can drag them. Empty for a figure without nodes. */
+  /** Where the nodes are now. The user can drag them, and `stage.without` omits some. Empty for a separate figure. */
   readonly positions: ReadonlyMap<NodeId, Point>
   readonly at: Micros
   readonly textWidth: TextWidthMeasurer

@@ -6,6 +6,7 @@ import { getControlValuesKey, getControlDefaults } from '../../../../view-model/
 import { seekToFigureOutcome, skipPlaybackWarmUp } from '../../../../view-model/essay/figure/playback.ts'
 import { createPlayer, type UntimedIntervention, type Player } from '../../../../runtime/player/player.ts'
 import { Run } from '../../../../runtime/run.ts'
+import { loadFigure } from '../../../../ui/stage/figure-registry.ts'
 import { runTimeSliced } from '../../../../ui/state/scheduling/time-slicing.ts'
 import type { RunPlan } from '../../../../core/engine/plan.ts'
 
@@ -194,7 +195,7 @@ export class FigureController {
       const scenario = buildFigureScenario(figure, this.options.origin, setting)
       const run = Run.create(scenario, await this.options.loadProtocol(scenario))
       const at = getFigureStartTime(figure, scenario)
-      await simulateUntil(run, this.isLive ? at : Infinity)
+      await Promise.all([loadFigure(run.plan), simulateUntil(run, this.isLive ? at : Infinity)])
       const player = this.createFigurePlayer(run, setting, at)
       // Keep the reader's faults when the setting changes, as the prose expects.
       if (this.current && this.isLive && this.hasUserActions) replayUserInterventions(this.current.player, player)
