@@ -384,6 +384,11 @@ export interface Protocol {
   clusterOf?(node: NodeState): string | undefined
   /** Returns the ids of writes that read repair would overwrite, because another server has a higher version. */
   repairOverwrites?(servers: readonly NodeState[], config: Config): readonly string[]
+  /**
+   * Returns true if the server `from`, in its current state, regularly sends to the server `to`. The graph draws other
+   * links only while they carry a message or have a fault. Default: every server sends to every other.
+   */
+  usesLink?(from: NodeState, to: NodeState): boolean
   label(message: Message): MessageLabel
   /** A sentence template for each note, cause first: `{node} did not hear from {leader} for {silentMs} ms …`. */
   readonly noteTemplates: Readonly<Record<string, string>>

@@ -15,7 +15,6 @@ import {
   buildLinkModels,
   unorderedNodePairKey,
   getEffectivePartition,
-  withoutLinkFaults,
   type LinkViewModel,
 } from './network/link-model.ts'
 import {
@@ -80,6 +79,8 @@ export interface ScenePacket extends Point {
 export interface StageScene {
   readonly nodes: readonly SceneNode[]
   readonly links: readonly LinkViewModel[]
+  /** The bend of each link, in the order of `links`. Empty in a large cluster, whose links are straight. */
+  readonly bends: readonly (Point | undefined)[]
   readonly groups: readonly GroupLineModel[]
   readonly packets: readonly ScenePacket[]
   readonly markers: readonly UndeliveredMarker[]
@@ -101,6 +102,8 @@ export interface StageSceneInput {
   readonly hidden?: ReadonlySet<NodeId> | undefined
   /** Leaves out each node's row of cells, such as its log. */
   readonly hidesRows?: boolean
+  /** Leaves out the links that have neither a message nor a fault. */
+  readonly hidesLinks?: boolean | undefined
   /** The elements to highlight. All others are dimmed. */
   readonly focus?: StageSpotlight | undefined
   readonly layout: StageLayout
@@ -117,8 +120,10 @@ const flightPaths = createWeakCache<Map<NodeId, Map<NodeId, MessageFlightPath | 
 
 export function buildStageScene(input: StageSceneInput): StageScene {
   const { world, at, plan, layout, positions } = input
-  const stepData = stepDataCache(world, [input.risks, input.hidden, input.hidesRows, layout.box.isSmall], () =>
-    buildStepData(input),
+  const stepData = stepDataCache(
+    world,
+    [input.risks, input.hidden, input.hidesRows, input.hidesLinks, layout.box.isSmall],
+    () => buildStepData(input),
   )
   const { undelivered, nameOf, clients } = stepData
   const radiusOf = (id: NodeId) => (clients.has(id) ? layout.sizes.client : layout.sizes.radius)
@@ -146,6 +151,7 @@ export function buildStageScene(input: StageSceneInput): StageScene {
       }
     }),
     links: stepData.links,
+    bends: layout.sizes.crowded ? [] : stepData.links.map(({ a, b }) => getPath(a, b)?.bend),
     groups: buildGroupLines(stepData.groups, positions, layout.sizes, stepData.isUp),
     receipts: stepData.receipts,
     packets: getScenePackets(stepData.packets, input, getPath),
@@ -218,6 +224,7 @@ function buildStepData({
   risks,
   hidden,
   hidesRows,
+  hidesLinks,
   layout,
 }: StageSceneInput): StepData {
   const { isSmall } = layout.box
@@ -228,10 +235,8 @@ function buildStepData({
   const isCovered = hidden !== undefined && hidden === getNodesWithHiddenState(plan)
   const groups = getNodeGroups(world, plan, hidden)
   const getLastContacted = (client: NodeId) => getLastContactedServers(client, trace, eventCount, plan)
-  const hasGroups = groups.some(({ nodeIds }) => nodeIds.length > 1)
-  const links = buildLinkModels(world, plan, nameOf, getLastContacted, hasGroups).map((link) =>
-    isVisible({ from: link.a, to: link.b }) ? link : withoutLinkFaults(link),
-  )
+  const hasNodeGroups = groups.some(({ nodeIds }) => nodeIds.length > 1)
+  const links = buildLinkModels(world, plan, nameOf, { getLastContacted, hasNodeGroups, hidesLinks, hidden })
   // Hide the markers of blocked messages once their link is healed.
   const intact = new Set(links.flatMap(({ a, b, state }) => (state === 'whole' ? [unorderedNodePairKey(a, b)] : [])))
   const isHealed = ({ why, messageId }: UndeliveredEvent) =>

@@ -354,6 +354,8 @@ export const protocol = defineProtocol(
     }),
     invariants: [boundedStaleness, writesComplete, boundedWriteDelay, noStaleValueAtRest],
     metrics: [cacheHits, staleHits, serverReads, writeWait],
+    usesLink: ({ context: from }, { context: to }) =>
+      from.role === 'server' || (from.role === 'webServer' && to.role !== 'webServer'),
     view,
     visuals,
     // A cached copy is not a replica: it may be missing or discarded at any time, and it never makes a write durable.

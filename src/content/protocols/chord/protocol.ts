@@ -636,6 +636,7 @@ export const protocol = defineProtocol(spec, machine, {
   // Without fingers, a lookup carries a path around the ring.
   estimateStepCost: ({ context: { suspected, pending, rules, members } }: NodeState<State>) =>
     1 + (suspected.length + pending.length) / 16 + (rules.fingers ? 0 : members.length / 64),
+  usesLink: () => false,
   view,
   visuals,
   replicates: false,

@@ -332,6 +332,7 @@ export const protocol = defineProtocol(
     }),
     invariants,
     metrics,
+    usesLink: (from) => view(from).kind === 'leader',
     view,
     visuals,
     replicates: false,

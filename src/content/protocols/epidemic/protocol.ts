@@ -400,6 +400,7 @@ export const protocol = defineProtocol(spec, machine, {
   invariants: [],
   metrics,
   estimateStepCost: ({ context }: NodeState<State>) => 1 + context.disk.known.length / 10,
+  usesLink: () => false,
   view,
   visuals,
   replicates: false,

@@ -325,6 +325,7 @@ export const protocol = defineProtocol(
     ],
     invariants: [oneOwnerPerTask],
     metrics,
+    usesLink: ({ context }) => context.kind !== 'worker',
     view,
     visuals,
     replicates: false,

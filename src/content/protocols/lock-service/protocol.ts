@@ -258,6 +258,7 @@ export const protocol = defineProtocol(
     disclaimers: () => ({ 'one-writer-at-once': 'with leases, because a lease can expire before its holder notices' }),
     invariants,
     metrics,
+    usesLink: () => false,
     view,
     visuals,
     client: createNodeKind(clientMachine),

@@ -451,6 +451,7 @@ export const protocol = defineProtocol(
     }),
     invariants,
     metrics,
+    usesLink: ({ context }) => context.role === 'coordinator',
     view,
     visuals,
     replicates: false,

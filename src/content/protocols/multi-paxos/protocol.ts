@@ -162,6 +162,7 @@ export const protocol = defineProtocol(spec, servers, {
         ],
   invariants,
   metrics,
+  usesLink: (from) => ['leader', 'candidate'].includes(view(from).kind),
   view,
   visuals,
   ...replicaAccessors,

@@ -168,6 +168,7 @@ export const protocol = defineProtocol(
     configWarnings: getWarnings,
     invariants,
     metrics,
+    usesLink: ({ context }) => context.kind !== 'central' && context.kind !== 'maekawa',
     view,
     visuals,
     replicates: false,

@@ -302,6 +302,7 @@ export const protocol = defineProtocol(spec, machine, {
     { check: 'enough-answered' },
   ],
   metrics: [rolledBack, snapshotRestores, overlapByClocksMs, failovers],
+  usesLink: (from) => ['leader', 'candidate'].includes(view(from).kind),
   view,
   // An insert has no key until the primary assigns a row id.
   label: (message) =>

@@ -132,6 +132,7 @@ export const protocol = defineProtocol(
     ],
     invariants,
     metrics,
+    usesLink: ({ context }) => context.kind === 'controller',
     view,
     visuals,
     replica,

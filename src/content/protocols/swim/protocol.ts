@@ -204,6 +204,7 @@ export const protocol = defineProtocol(spec, machine, {
   invariants: [suspectedBeforeDead],
   metrics,
   estimateStepCost: ({ context }: NodeState<State>) => 1 + listChangedEntries(context.changedEntries).length / 16,
+  usesLink: () => false,
   view,
   visuals,
   replicates: false,

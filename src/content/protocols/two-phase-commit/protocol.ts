@@ -195,6 +195,7 @@ export const protocol = defineProtocol(
     invariants,
     metrics,
     optionalChecks: [{ check: 'falls-silent' }],
+    usesLink: ({ context }) => context.kind === 'coordinator',
     view,
     visuals,
     // Each account exists at exactly one bank.

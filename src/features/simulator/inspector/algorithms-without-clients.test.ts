@@ -83,12 +83,7 @@ test.each([4, 20])('a ring of %i nodes shows only its own links, with arrows', (
     successor: `n${(Number(id.slice(1)) % size) + 1}`,
   })
   const { world, plan } = runUntil(5, [], { view }, size)
-  const shown = buildLinkModels(
-    world,
-    plan,
-    (id) => id,
-    () => [],
-  ).filter(({ idle }) => !idle)
+  const shown = buildLinkModels(world, plan, (id) => id).filter(({ idle }) => !idle)
   expect(shown.map(({ arrowsTo }) => arrowsTo.length)).toEqual(Array.from({ length: size }, () => 1))
   expect(shown.find(({ key }) => key === `n1|n${size}`)?.arrowsTo).toEqual(['n1'])
 })

@@ -257,6 +257,7 @@ export class StageRenderer {
     const scene = buildStageScene({
       ...frame,
       hidesRows: this.hidesRows || Boolean(frame.figure?.hidesRows),
+      hidesLinks: frame.figure?.hidesLinks,
       focus: this.focus,
       layout,
       positions,
@@ -281,7 +282,7 @@ export class StageRenderer {
     occupied.push(...this.receipts.draw(scene, occupied, layout))
     // Links and messages are frozen until the crack has crossed the stage.
     const isCrackDone = !this.partition.isSpreading
-    if (isCrackDone) occupied.push(...this.links.draw(scene.links, positions, layout, this.focus, occupied))
+    if (isCrackDone) occupied.push(...this.links.draw(scene, positions, layout, this.focus, occupied))
     for (const draw of this.drawHooks) occupied.push(...draw(scene.nodes, layout, occupied, frame))
     if (isCrackDone) this.drawTraffic(scene, layout, occupied, diff)
     this.highlighter.updateMenuButton()

@@ -1,4 +1,4 @@
-import { distance, lerpPoint, type Point } from '../../../view-model/scene/layout/geometry.ts'
+import { distance, type Point } from '../../../view-model/scene/layout/geometry.ts'
 import { messageIdToKey } from '../../../view-model/scene/network/packet-model.ts'
 import type { UiSelection } from '../../state/ui-store.ts'
 import type { StageClickTarget } from '../../state/stage-targets.ts'
@@ -110,7 +110,7 @@ export class StageTargetHighlighter {
       case 'link': {
         const link = this.layers.links.get(target.from, target.to)
         // On a short link too, the button must leave the middle free for a click.
-        return link && lerpPoint(link.a, link.b, Math.max(0.62, 0.5 + MENU_BUTTON_SIZE / distance(link.a, link.b)))
+        return link?.pointAt(Math.max(0.62, 0.5 + MENU_BUTTON_SIZE / distance(link.a, link.b)))
       }
       // A region's label opens its menu directly.
       case 'region':

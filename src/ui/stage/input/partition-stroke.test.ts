@@ -21,12 +21,7 @@ function draw(count: number, points: readonly Point[], faults: Partial<WorldSnap
   )
   const plan = stubRunPlan(cluster)
   const positions = new Map(cluster.nodes.map(({ state: { id } }, i) => [id, polar(i / count, 400)]))
-  const links = buildLinkModels(
-    cluster,
-    plan,
-    (id) => id,
-    () => [],
-  )
+  const links = buildLinkModels(cluster, plan, (id) => id)
   return drawnLineToInterventions({ points, box, positions, links, isExtended: false }, cluster, plan)
 }
 

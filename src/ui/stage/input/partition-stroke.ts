@@ -19,7 +19,10 @@ export interface DrawnPartitionStroke {
   readonly points: readonly Point[]
   readonly box: StageViewport
   readonly positions: NodePositions
+  /** The visible links. */
   readonly links: readonly LinkViewModel[]
+  /** The keys of the visible links that the line crosses, which may be curved. By default, all count as straight. */
+  readonly crossed?: ReadonlySet<string>
   /** Whether the line partitions the cluster even if it does not cross all links between its two sides. */
   readonly isExtended: boolean
 }
@@ -74,7 +77,10 @@ export function drawnLineToInterventions(
     : buildLinkHeals(endsOf(visible), world)
 }
 
-/** Returns the visible links (in a large cluster, all links), shortest first so that healing merges adjacent sides. */
+/**
+ * Returns the visible links and those between servers (in a large cluster, all links), shortest first so that healing
+ * merges adjacent sides.
+ */
 function collectLinks(
   stroke: DrawnPartitionStroke,
   { nodes, sides }: WorldSnapshot,
@@ -88,14 +94,17 @@ function collectLinks(
       const ends = [node.state.id, other.state.id] as const
       const [a, b] = ends.map((id) => positions.get(id))
       const shown = visible.get(unorderedNodePairKey(...ends))
-      if (!a || !b || !(shown ?? (isLarge && areNodesLinked(...ends, plan)))) return []
+      const hasClient = node.client || other.client
+      if (!a || !b || !(shown ?? ((isLarge || !hasClient) && areNodesLinked(...ends, plan)))) return []
       return {
         ends,
         lengthPx: distance(a, b),
-        hasClient: node.client || other.client,
+        hasClient,
         isVisible: shown !== undefined,
         isIntact: shown ? shown.state === 'whole' : !arePartitioned(...ends, { sides }),
-        isCrossed: points.some((point, k) => intersectSegments(points[k - 1] ?? point, point, a, b) !== undefined),
+        isCrossed:
+          (shown && stroke.crossed?.has(shown.key)) ??
+          points.some((point, k) => intersectSegments(points[k - 1] ?? point, point, a, b) !== undefined),
       }
     }),
   )

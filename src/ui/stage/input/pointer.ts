@@ -1,4 +1,4 @@
-import { intersectSegments, type Point } from '../../../view-model/scene/layout/geometry.ts'
+import { type Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { StageClickTarget } from '../../state/stage-targets.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
 import type { StageGestureHandlers } from './fault-gestures.ts'
@@ -193,7 +193,8 @@ class Stroke {
   finish(isExtended: boolean): DrawnPartitionStroke | undefined {
     const { layout, positions } = this.renderer.layoutController
     const links = this.renderer.links.all().map(({ model }) => model)
-    return layout && { points: this.points, box: layout.box, positions, links, isExtended }
+    const crossed = new Set([...this.crossed].map(({ model }) => model.key))
+    return layout && { points: this.points, box: layout.box, positions, links, crossed, isExtended }
   }
 
   extendTo(pointer: Point): void {
@@ -201,7 +202,7 @@ class Stroke {
     if (!last) return
     this.points.push(next)
     for (const link of this.renderer.links.all()) {
-      if (intersectSegments(last, next, link.a, link.b) === undefined) continue
+      if (!link.isCrossedBy(last, next)) continue
       this.crossed.add(link)
       link.setHighlighted(link.isIntact)
     }

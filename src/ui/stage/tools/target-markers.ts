@@ -45,6 +45,7 @@ export function highlightToolTargets(svg: SVGSVGElement, renderer: StageRenderer
     }),
     useUiStore.subscribe((ui, before) => {
       if (ui.tool === before.tool) return
+      renderer.links.showIdle(ui.tool === 'cut')
       // In a large cluster, painting gives each message an element.
       renderer.paint()
       mark()

@@ -16,6 +16,8 @@ export interface Figure {
   readonly placement?: { readonly key: string; readonly layOut: FigureLayout }
   /** True if the figure shows the nodes' rows of cells, so that the graph leaves them out. */
   readonly hidesRows?: boolean
+  /** True if the figure draws its own connections. The graph then draws only links with a message or a fault. */
+  readonly hidesLinks?: boolean
   /** True if the marks change between steps, such as a timeout that runs down. */
   readonly isAnimated?: boolean
   /** Returns the marks from bottom to top. Texts are always above shapes. */

@@ -3,9 +3,10 @@ import type { NodeId } from '../../../core/engine/protocol.ts'
 import { findPartitionCrossing } from '../layout/partition/zigzag.ts'
 import { lerpPoint, distance, type Point } from '../layout/geometry.ts'
 import type { StageLayout } from '../layout/stage-layout.ts'
+import { bendPoint, findLinkBend, NO_BEND, type LinkCurve } from './link-curve.ts'
 
-/** The straight path of a message, from the edge of its sender to the edge of its receiver. */
-export interface MessageFlightPath {
+/** The path of a message, from the edge of its sender to the edge of its receiver. */
+export interface MessageFlightPath extends LinkCurve {
   readonly start: Point
   readonly end: Point
   readonly length: number
@@ -31,11 +32,18 @@ export function getMessageFlightPath(
   const length = Math.max(distance(a, b), 1)
   const toFraction = (pixels: number): number => Math.min(0.45, pixels / length)
   const [start, end] = [lerpPoint(a, b, toFraction(radiusOf(from))), lerpPoint(b, a, toFraction(radiusOf(to)))]
+  const gap = layout.sizes.small
+  const toObstacle = ([id, { x, y }]: [NodeId, Point]) =>
+    id === from || id === to ? [] : { x, y, radius: radiusOf(id) + gap }
+  const bend = layout.sizes.crowded ? NO_BEND : findLinkBend(a, b, [...positions].flatMap(toObstacle), layout.box)
   return {
+    a,
+    b,
+    bend,
     start,
     end,
     length: distance(start, end),
-    nearReceiver: lerpPoint(b, a, toFraction(radiusOf(to) + 24 * layout.sizes.unit)),
+    nearReceiver: bendPoint(lerpPoint(b, a, toFraction(radiusOf(to) + 24 * layout.sizes.unit)), { a, b, bend }),
     barrier: lerpPoint(a, b, findPartitionCrossing(a, b, layout.cracks) ?? 0.5),
   }
 }
@@ -61,9 +69,9 @@ export function getPacketPosition(
   const extent = getBoxExtentAlongLink(path, halfSize)
   const inset = Math.min(extent / length, (1 - MIN_TRAVEL_FRACTION) / 2)
   const first = lerpPoint(start, end, inset)
-  if (!isBlocked) return lerpPoint(first, lerpPoint(end, start, inset), progress)
+  if (!isBlocked) return bendPoint(lerpPoint(first, lerpPoint(end, start, inset), progress), path)
   const stop = lerpPoint(barrier, first, Math.min(0.6, extent / Math.max(distance(barrier, first), 1)))
-  return lerpPoint(first, stop, Math.min(1, progress * 2))
+  return bendPoint(lerpPoint(first, stop, Math.min(1, progress * 2)), path)
 }
 
 /** Returns how far a box of the given half size extends from its center along the path. */

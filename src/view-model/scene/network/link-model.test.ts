@@ -10,7 +10,7 @@ const servers = (count: number) => Array.from({ length: count }, (_, i) => stubN
 
 /** Builds the links of a world in which each client last contacted n1. */
 const linksOf = (world: WorldSnapshot, topology?: readonly (readonly [string, string])[]) =>
-  buildLinkModels(world, stubRunPlan(world, topology), nameOf, () => ['n1'])
+  buildLinkModels(world, stubRunPlan(world, topology), nameOf, { getLastContacted: () => ['n1'] })
 const getLink = (overrides: Partial<WorldSnapshot>, key = 'n1|n2') =>
   linksOf(stubWorld([...three, stubNode('c1'), stubNode('c2')], overrides)).find((link) => link.key === key)
 
@@ -131,6 +131,34 @@ test('marks a client link idle unless it was used last, carries a message or has
   expect(idle({ inFlight: [stubInFlightMessage('n2', 'c1', 10, 20)] })).toBe(false)
   expect(idle({ links: [stubFaultyLink('c1', 'n2', { cut: true })] })).toBe(false)
   expect(getLink({}, 'n2|n3')?.idle).toBe(false)
+})
+
+describe('a protocol that uses only the links of n1', () => {
+  const drawn = (overrides: Partial<WorldSnapshot>, options?: Parameters<typeof buildLinkModels>[3]) => {
+    const world = stubWorld(three, overrides)
+    const plan = stubRunPlan(world)
+    const protocol = { ...plan.protocol, usesLink: ({ id }: { id: string }) => id === 'n1' }
+    return buildLinkModels(world, { ...plan, protocol }, nameOf, options).flatMap(({ key, idle }) => (idle ? [] : key))
+  }
+  const inFlight = [stubInFlightMessage('n2', 'n3', 0, 10)]
+  const links = [stubFaultyLink('n3', 'n2', { cut: true })]
+
+  test('has a star, and any link with a message or a fault', () => {
+    expect(drawn({})).toEqual(['n1|n2', 'n1|n3'])
+    expect(drawn({ inFlight })).toContain('n2|n3')
+    expect(drawn({ links })).toContain('n2|n3')
+  })
+
+  test('keeps only links with a message or a fault under a figure that draws its own', () => {
+    expect(drawn({}, { hidesLinks: true })).toEqual([])
+    expect(drawn({ inFlight }, { hidesLinks: true })).toEqual(['n2|n3'])
+  })
+
+  test('reveals neither the role nor the link faults of a hidden node', () => {
+    const hidden = new Set(['n2'])
+    expect(drawn({}, { hidden })).toHaveLength(3)
+    expect(drawn({ links }, { hidden, hidesLinks: true })).toEqual([])
+  })
 })
 
 test('draws a declared topology even if it has more than 66 links', () => {

@@ -15,7 +15,7 @@ export interface LinkViewModel {
   readonly b: NodeId
   /** True if either end of the link is a client. */
   readonly client: boolean
-  /** True for a client link, or a link across a ring, with no fault, no message in flight and no recent request. */
+  /** True if the link is not drawn: the algorithm does not use it now, and it has no fault and no message in flight. */
   readonly idle: boolean
   /** True if the link is dimmed because the graph is dense and the link has no traffic and no fault. */
   readonly isFaint: boolean
@@ -29,7 +29,9 @@ export interface LinkViewModel {
   readonly title: string
 }
 
-export const withoutLinkFaults = (link: LinkViewModel): LinkViewModel => ({
+type LinkCondition = Omit<LinkViewModel, 'idle' | 'isFaint' | 'arrowsTo'>
+
+const withoutFaults = (link: LinkCondition): LinkCondition => ({
   ...link,
   state: 'whole',
   lineStyle: 'plain',
@@ -44,16 +46,22 @@ const MAX_DRAWN_LINKS = 66
 /** The most links to draw if the scenario lists its own links: four per node in the largest cluster. */
 const MAX_TOPOLOGY_LINKS = 512
 
-/**
- * Builds the view models of the links to draw. `getLastContacted` returns the servers that a client last sent to.
- * `hasNodeGroups` dims quiet links, so that the lines of the node groups stand out.
- */
+interface LinkOptions {
+  /** Returns the servers that a client last sent to. */
+  readonly getLastContacted?: (client: NodeId) => readonly NodeId[]
+  /** Dims quiet links, so that the lines of the node groups stand out. */
+  readonly hasNodeGroups?: boolean
+  /** Leaves out the links that have neither a message nor a fault. */
+  readonly hidesLinks?: boolean | undefined
+  /** Nodes whose state must not be revealed. Their links to servers are all drawn. */
+  readonly hidden?: ReadonlySet<NodeId> | undefined
+}
+
 export function buildLinkModels(
   world: WorldSnapshot,
   plan: RunPlan,
   nameOf: NodeNameLookup,
-  getLastContacted: (client: NodeId) => readonly NodeId[],
-  hasNodeGroups = false,
+  { getLastContacted = () => [], hasNodeGroups = false, hidesLinks = false, hidden }: LinkOptions = {},
 ): readonly LinkViewModel[] {
   const successors = new Map<NodeId, NodeId>()
   for (const { state, client } of world.nodes) {
@@ -63,23 +71,26 @@ export function buildLinkModels(
   const pairs = getCandidatePairs(world, plan, successors)
   if (pairs.length === 0) return NO_LINKS
   const busy = new Set(world.inFlight.map(({ messageId }) => unorderedNodePairKey(messageId.from, messageId.to)))
-  for (const { state, client } of world.nodes) {
-    if (client) for (const server of getLastContacted(state.id)) busy.add(unorderedNodePairKey(state.id, server))
+  const sendsTo = ({ state: from, client }: NodeSnapshot, to: NodeSnapshot): boolean => {
+    if (client || to.client) return client && getLastContacted(from.id).includes(to.state.id)
+    if (successors.size > 0) return successors.get(from.id) === to.state.id
+    if (!plan.protocol.usesLink || getTopology(plan) || hidden?.has(from.id)) return true
+    return plan.protocol.usesLink(from, to.state)
   }
   const partition = getEffectivePartition(world, plan)
   const isDense = world.nodes.filter(({ client }) => !client).length > MAX_SERVERS_WITHOUT_FADING
-  const isMesh = hasNodeGroups || (isDense && !usesForceLayout(plan))
+  const isMesh = hasNodeGroups || (isDense && !usesForceLayout(plan) && !plan.protocol.usesLink)
   const models = pairs.map(([a, b]) => {
     const severed = arePartitioned(a.state.id, b.state.id, partition)
-    const model = buildLinkModel(a.state.id, b.state.id, a.client || b.client, severed, world, nameOf)
+    const built = buildLinkModel(a.state.id, b.state.id, a.client || b.client, severed, world, nameOf)
+    const model = hidden?.has(built.a) || hidden?.has(built.b) ? withoutFaults(built) : built
     const isQuiet = model.faultLabel === '' && !busy.has(model.key)
     const arrowsTo = [model.a, model.b].filter((id) => successors.get(id === model.a ? model.b : model.a) === id)
-    const isOffRing = successors.size > 0 && arrowsTo.length === 0
     return {
       ...model,
       arrowsTo,
-      idle: isQuiet && (model.client || isOffRing),
-      isFaint: isQuiet && isMesh && arrowsTo.length === 0,
+      idle: isQuiet && (hidesLinks || !(sendsTo(a, b) || sendsTo(b, a))),
+      isFaint: isQuiet && isMesh && !model.client && arrowsTo.length === 0,
     }
   })
   const limit = getTopology(plan) || successors.size > 0 ? MAX_TOPOLOGY_LINKS : MAX_DRAWN_LINKS
@@ -233,7 +244,7 @@ function buildLinkModel(
   severed: boolean,
   world: WorldSnapshot,
   nameOf: NodeNameLookup,
-): Omit<LinkViewModel, 'idle' | 'isFaint' | 'arrowsTo'> {
+): LinkCondition {
   const find = (from: NodeId, to: NodeId) => world.links.find((link) => link.from === from && link.to === to)
   const [ab, ba] = [find(a, b), find(b, a)]
   const name = `Link ${nameOf(a)} – ${nameOf(b)}`

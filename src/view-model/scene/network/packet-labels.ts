@@ -9,6 +9,7 @@ import {
 import type { StageLayout } from '../layout/stage-layout.ts'
 import { isPhoneWidthStage, type StageElementSizes } from '../layout/stage-sizes.ts'
 import type { ScenePacket } from '../stage-scene.ts'
+import { bendPoint } from './link-curve.ts'
 
 type StageMetrics = Pick<StageLayout, 'box' | 'sizes'>
 
@@ -80,7 +81,9 @@ export function placePacketLabels(
     const fitsAt = (position: Point, around: readonly OccupiedStageArea[], { halfSize }: (typeof pills)[number]) =>
       isStageRectUnoccupied(rectAround(position, halfSize.x - 1, halfSize.y - 1), around, box)
     const findPillAlong = (...fractions: readonly number[]) =>
-      pills.find((shape) => fractions.every((at) => fitsAt(lerpPoint(path.start, path.end, at), fixed, shape)))
+      pills.find((shape) =>
+        fractions.every((at) => fitsAt(bendPoint(lerpPoint(path.start, path.end, at), path), fixed, shape)),
+      )
     // Keep the same text along the whole path, and prefer one that stays visible for a good part of it.
     const moving = isPaused ? undefined : (findPillAlong(0.35, 0.65) ?? findPillAlong(0.5))
     const here = (moving ? [moving] : pills).find((shape) => fitsAt(packet, occupied, shape))

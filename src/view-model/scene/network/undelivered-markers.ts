@@ -5,6 +5,7 @@ import type { Point } from '../layout/geometry.ts'
 import type { NodeNameLookup } from '../text/format.ts'
 import { messageIdToKey } from './packet-model.ts'
 import { getPacketPosition, easePacketProgress, type MessageFlightPath } from './flight-path.ts'
+import { bendPoint } from './link-curve.ts'
 
 export type UndeliveredEvent = TraceEventOf<'undelivered'>
 
@@ -96,6 +97,6 @@ const lossTexts = {
 export const formatLossReason = (reason: MessageLossReason): string => lossTexts[reason].label
 
 function getMarkerPosition({ why, progress }: UndeliveredEvent, path: MessageFlightPath): Point {
-  if (why === 'blocked') return path.barrier
+  if (why === 'blocked') return bendPoint(path.barrier, path)
   return why === 'refused' ? path.nearReceiver : getPacketPosition(path, easePacketProgress(progress), false)
 }

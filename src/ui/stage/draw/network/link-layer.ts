@@ -1,14 +1,15 @@
 import type { NodeId } from '../../../../core/engine/protocol.ts'
 import type { CaptionFocus } from '../../../../core/engine/scenario/schema.ts'
-import { lerpPoint, type Point } from '../../../../view-model/scene/layout/geometry.ts'
+import { intersectSegments, lerpPoint, type Point } from '../../../../view-model/scene/layout/geometry.ts'
 import type { OccupiedStageArea } from '../../../../view-model/scene/layout/occupied-areas.ts'
 import { getTextSlotRect } from '../../../../view-model/scene/layout/nodes/reserved-space.ts'
 import type { StageLayout } from '../../../../view-model/scene/layout/stage-layout.ts'
 import { findLinkLabelSlot, getFaultIconPosition } from '../../../../view-model/scene/layout/annotations/link-labels.ts'
 import { unorderedNodePairKey, type LinkViewModel } from '../../../../view-model/scene/network/link-model.ts'
-import { isOutsideSpotlight } from '../../../../view-model/scene/stage-scene.ts'
+import { bendPoint, NO_BEND } from '../../../../view-model/scene/network/link-curve.ts'
+import { isOutsideSpotlight, type StageScene } from '../../../../view-model/scene/stage-scene.ts'
 import type { NodePositions } from '../../../../view-model/scene/network/flight-path.ts'
-import { roundToTenth, CachedSvgElement } from '../svg/cached-element.ts'
+import { formatSvgPoint, roundToTenth, CachedSvgElement } from '../svg/cached-element.ts'
 import { KeyedJoin } from '../svg/keyed-join.ts'
 import { scissorsGlyph, getArrowheadPath } from '../svg/glyphs.ts'
 import { setElementStageTarget } from '../../input/element-targets.ts'
@@ -19,6 +20,7 @@ export class LinkLayer {
   private links: readonly LinkViewModel[] | undefined
   private positions: NodePositions | undefined
   private focus: CaptionFocus | undefined
+  private showsIdle = false
 
   /** `layer` holds the link lines. `iconLayer` holds their fault icons and labels, above any partition line. */
   constructor(layer: CachedSvgElement, iconLayer: CachedSvgElement) {
@@ -31,7 +33,7 @@ export class LinkLayer {
 
   /** Draws the links, with their fault labels outside the `occupied` areas. Returns the areas of the labels. */
   draw(
-    links: readonly LinkViewModel[],
+    { links, bends }: StageScene,
     positions: NodePositions,
     layout: StageLayout,
     focus?: CaptionFocus,
@@ -43,7 +45,9 @@ export class LinkLayer {
       this.positions = positions
       this.renderers.join(links, (renderer, link) => {
         const [a, b] = [positions.get(link.a), positions.get(link.b)]
-        if (a && b) renderer.draw(link, a, b, layout, isOutsideSpotlight(focus, link.a, link.b))
+        if (!a || !b) return
+        renderer.place(a, b, bends[links.indexOf(link)] ?? NO_BEND)
+        renderer.draw(link, layout, this.showsIdle, isOutsideSpotlight(focus, link.a, link.b))
       })
     }
     const labelRects: OccupiedStageArea[] = []
@@ -58,8 +62,17 @@ export class LinkLayer {
     return this.renderers.views.get(unorderedNodePairKey(from, to))
   }
 
+  /** Sets whether the next `draw` also shows the idle links, so that the user can cut any link. */
+  showIdle(showsIdle: boolean): void {
+    this.showsIdle = showsIdle
+    this.links = undefined
+  }
+
+  /** Returns the visible links, with the idle ones last. */
   all(): readonly LinkRenderer[] {
-    return [...this.renderers.views.values()].filter(({ model }) => !model.idle)
+    const links = [...this.renderers.views.values()]
+    const idle = this.showsIdle ? links.filter(({ model }) => model.idle) : []
+    return [...links.filter(({ model }) => !model.idle), ...idle]
   }
 }
 
@@ -67,9 +80,10 @@ export class LinkRenderer {
   model: LinkViewModel
   a: Point = { x: 0, y: 0 }
   b: Point = { x: 0, y: 0 }
+  bend = NO_BEND
   private readonly group: CachedSvgElement<'g'>
-  private readonly innerLine: CachedSvgElement<'line'>
-  private readonly lines: readonly CachedSvgElement<'line'>[]
+  private readonly innerLine: CachedSvgElement<'path'>
+  private readonly lines: readonly CachedSvgElement<'path'>[]
   private readonly arrowheads: CachedSvgElement<'path'>
   private readonly icon: CachedSvgElement<'g'>
   private readonly label: CachedSvgElement<'text'>
@@ -77,8 +91,8 @@ export class LinkRenderer {
   constructor(iconLayer: CachedSvgElement, link: LinkViewModel) {
     this.model = link
     this.group = new CachedSvgElement('g', 'target link').setAll({ role: 'button', tabindex: -1 })
-    this.innerLine = this.group.addLazy('line', 'inner-line')
-    this.lines = [this.group.add('line', 'hit'), this.group.add('line', 'wire'), this.innerLine]
+    this.innerLine = this.group.addLazy('path', 'inner-line')
+    this.lines = [this.group.add('path', 'hit'), this.group.add('path', 'wire'), this.innerLine]
     this.arrowheads = this.group.addLazy('path', 'arrowhead')
     this.icon = iconLayer.addLazy('g', 'scissors')
     this.icon.add('circle', 'gap').set('r', 12)
@@ -103,24 +117,39 @@ export class LinkRenderer {
     for (const part of [this.group, this.icon, this.label]) part.node.remove()
   }
 
-  draw(link: LinkViewModel, a: Point, b: Point, layout: StageLayout, isDimmed: boolean): void {
-    this.model = link
-    this.group.show(!link.idle)
+  /** Returns the point at a fraction of the way from `a` to `b`. */
+  readonly pointAt = (fraction: number): Point => bendPoint(lerpPoint(this.a, this.b, fraction), this)
+
+  isCrossedBy(from: Point, to: Point): boolean {
+    return [this.a, this.b].some((end) => intersectSegments(from, to, end, this.pointAt(0.5)) !== undefined)
+  }
+
+  place(a: Point, b: Point, bend: Point): void {
     this.a = a
     this.b = b
+    this.bend = bend
+    const control = lerpPoint(lerpPoint(a, b, 0.5), this.pointAt(0.5), 2)
+    const path = `M${formatSvgPoint(a)}Q${formatSvgPoint(control)} ${formatSvgPoint(b)}`
+    for (const line of this.lines) line.set('d', path)
+  }
+
+  draw(link: LinkViewModel, layout: StageLayout, showsIdle: boolean, isDimmed: boolean): void {
+    const { a, b } = this
+    this.model = link
+    this.group.show(showsIdle || !link.idle)
     this.group.setAll({
       'aria-label': getAriaLabel(this.group, 'link', link.title),
       'data-state': link.state,
       'data-line': link.lineStyle,
       'data-client': String(link.client),
+      'data-idle': String(link.idle),
       'data-faint': String(link.isFaint),
       'data-ring': String(link.arrowsTo.length > 0),
       'data-dimmed': String(isDimmed),
     })
-    for (const line of this.lines) line.setRounded({ x1: a.x, y1: a.y, x2: b.x, y2: b.y })
     this.innerLine.show(link.lineStyle === 'narrow')
     const fraction = getFaultIconPosition(link, a, b, layout)
-    const middle = lerpPoint(a, b, fraction)
+    const middle = this.pointAt(fraction)
     const { unit, radius } = layout.sizes
     const toArrowhead = (id: NodeId) =>
       getArrowheadPath(id === link.b ? a : b, id === link.b ? b : a, Math.max(16 * unit, 8), radius + 4 * unit)
@@ -132,7 +161,7 @@ export class LinkRenderer {
   }
 
   drawLabel(layout: StageLayout, occupied: readonly OccupiedStageArea[]): OccupiedStageArea | undefined {
-    const slot = findLinkLabelSlot(this.model, this.a, this.b, layout, occupied)
+    const slot = findLinkLabelSlot(this.model, this.a, this.b, layout, occupied, this.pointAt)
     this.label.show(slot !== undefined)
     if (!slot) return undefined
     this.label.setTextAt(this.model.faultLabel, slot.x, slot.y + layout.sizes.small * 0.35)

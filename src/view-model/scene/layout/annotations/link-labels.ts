@@ -27,6 +27,7 @@ export function findLinkLabelSlot(
   b: Point,
   layout: StageLayout,
   occupied: readonly OccupiedStageArea[],
+  pointAt = (fraction: number): Point => lerpPoint(a, b, fraction),
 ): TextLabelSlot | undefined {
   if (link.faultLabel === '') return undefined
   const { box, sizes } = layout
@@ -37,7 +38,7 @@ export function findLinkLabelSlot(
   const width = link.faultLabel.length * CHAR_WIDTH_EM * small
   const isSteep = Math.abs(b.y - a.y) > Math.abs(b.x - a.x) * 0.6
   const at = (along: number, side: 1 | -1, offset: number): TextLabelSlot => {
-    const { x, y } = lerpPoint(a, b, along)
+    const { x, y } = pointAt(along)
     return isSteep
       ? singleLineLabelSlot(x + side * 18 * unit, y, side > 0 ? 'start' : 'end', width)
       : singleLineLabelSlot(x, y + side * (small * 0.65 + 12 * unit + offset * small), 'middle', width)
