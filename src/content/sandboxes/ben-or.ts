@@ -25,7 +25,9 @@ export const sandbox: AlgorithmSandbox = {
     clients: 0,
     knobs: { f: Math.floor((size - 1) / 2) },
     network: { delayMs: [7, 12] },
-    pace: 8,
+    // With this seed, a node flips a coin in round 1.
+    seed: 6,
+    pace: 13,
   }),
   requests: [{ label: 'Run again', restartsRun: 'withNewSeed', create: () => [] }],
 }

@@ -20,10 +20,7 @@ export const sandbox: AlgorithmSandbox = {
     source: 'Cachin, Guerraoui and Rodrigues, 2011',
     defaultSize: 4,
     knobs: { reliability: 'best-effort' },
-    workload: [
-      { atMs: 50, node: 'n1', op: 'broadcast', value: 'a' },
-      { atMs: 700, node: 'n2', op: 'broadcast', value: 'b' },
-    ],
+    workload: [{ atMs: 50, node: 'n1', op: 'broadcast', value: 'a' }],
   }),
   figure: { diagram: 'causal', columns: 3 },
 }

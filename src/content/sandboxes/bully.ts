@@ -46,7 +46,7 @@ export const sandbox: AlgorithmSandbox = {
     clients: 0,
     knobs: { algorithm: 'bully', answerTimeoutMs: 25 },
     network: { delayMs: [8, 10] },
-    pace: 9,
+    pace: 12,
     workload: [{ atMs: 2, node: 'n1', op: 'elect' }],
   }),
   requests: [

@@ -30,11 +30,10 @@ export const sandbox: AlgorithmSandbox = {
     knobs: { clientTimeoutMs: 1000 },
     // The links may reorder messages, because the banks' own rule provides the FIFO channels.
     network: { delayMs: [100, 140], clientDelayMs: [60, 80] },
-    pace: 130,
-    // Payments continue in both directions, so that a snapshot often finds one in flight, as the first one does.
+    pace: 150,
+    // The snapshot starts while the payment is in flight.
     workload: [
-      { atMs: 0, every: 800, client: 'c1', op: 'pay', key: 'n2', value: 20, to: 'n1' },
-      { atMs: 400, every: 800, client: 'c1', op: 'pay', key: 'n1', value: 20, to: 'n2' },
+      { atMs: 0, client: 'c1', op: 'pay', key: 'n2', value: 20, to: 'n1' },
       { atMs: 50, client: 'c2', op: 'count', to: 'n2' },
     ],
   }),

@@ -22,12 +22,13 @@ export const sandbox: AlgorithmSandbox = {
   source: 'Corbett et al., 2012',
   figure: { diagram: true, spanMs: 420 },
   sizes: [2, 3, 4, 5],
-  defaultSize: 3,
+  defaultSize: 2,
   setup: (size) => ({
     ...createRegisterSetup(size, { order: 'server clock', waitOutMs: 100, clientTimeoutMs: 300 }),
     nodes: CLOCK_OFFSETS_MS.slice(0, size).map((offsetMs, i) => ({ id: `n${i + 1}`, clock: { offsetMs } })),
     // One client, because unlike in Spanner, another client could read a write during its commit wait.
     clients: 1,
+    pace: 55,
     stage: { clocks: true },
     // The second write is sent as soon as the first is acknowledged. Without the wait, its timestamp would be lower.
     workload: [write(0, 'c1', 'a', 'n1'), write(1, 'c1', 'b', 'n2'), { atMs: 300, op: 'read', key: 'x', to: 'n1' }],

@@ -15,6 +15,6 @@ export const algorithm: Algorithm = {
 }
 
 export const sandbox: AlgorithmSandbox = {
-  ...createClockSyncSandbox('Cristian, 1989', 3, { algorithm: 'cristian', minDelayMs: 10 }),
+  ...createClockSyncSandbox('Cristian, 1989', 2, { algorithm: 'cristian', minDelayMs: 10 }),
   figure: { diagram: true, spanMs: 700 },
 }

@@ -30,7 +30,7 @@ export const sandbox: AlgorithmSandbox = {
       clientTimeoutMs: 150,
     },
     network: { delayMs: [10, 15], clientDelayMs: [10, 15] },
-    pace: 20,
+    pace: 40,
   }),
   requests: [
     {

@@ -40,7 +40,7 @@ export const sandbox: AlgorithmSandbox = {
     // The delay before the write is long enough to pause the client after its lease check.
     knobs: { leaseMs: 600, workMs: 50, prepareMs: 100, askAgainMs: 700, clientTimeoutMs: 3000 },
     network: { delayMs: [40, 50], clientDelayMs: [40, 50] },
-    pace: 60,
+    pace: 90,
     workload: [
       { atMs: 0, client: 'c1', op: 'edit', key: 'file', value: 'a' },
       { atMs: 100, client: 'c2', op: 'edit', key: 'file', value: 'b' },

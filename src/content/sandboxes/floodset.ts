@@ -26,7 +26,7 @@ export const sandbox: AlgorithmSandbox = {
     knobs: { f: Math.min(2, size - 2) },
     // The messages are in flight for most of a round, so there is time to crash their sender.
     network: { delayMs: [13, 16] },
-    pace: 7,
+    pace: 14,
     endMs: 110,
   }),
   requests: [{ label: 'Run again', restartsRun: 'withNewSeed', create: () => [] }],

@@ -17,7 +17,7 @@ export const algorithm: Algorithm = {
 }
 
 export const sandbox: AlgorithmSandbox = {
-  ...createClockSyncSandbox('Mills and others, RFC 5905, 2010', 3, {
+  ...createClockSyncSandbox('Mills and others, RFC 5905, 2010', 2, {
     algorithm: 'ntp',
     processingMs: 10,
     correction: 'slew',

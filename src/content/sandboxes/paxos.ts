@@ -43,7 +43,7 @@ export const sandbox: AlgorithmSandbox = {
     clients: 2,
     knobs: { retryMs: [80, 160], clientTimeoutMs: 200, clientRetries: 3 },
     network: { delayMs: [10, 12], clientDelayMs: [10, 12] },
-    pace: 11,
+    pace: 16,
     // The second Prepare arrives just after the first Accept, so the second proposer has to adopt red.
     workload: [
       { atMs: 0, client: 'c1', op: 'propose', value: 'red', to: 'n1' },

@@ -19,8 +19,8 @@ export const algorithm: Algorithm = {
   },
 }
 
-/** The opening requests are A to D. X is left out, because it names a forged request. */
-const LETTERS = 'EFGHIJKLMNOPQRSTUVWYZ'
+/** The opening request is A. X is left out, because it names a forged request. */
+const LETTERS = 'BCDEFGHIJKLMNOPQRSTUVWYZ'
 
 function createRequest(index: number) {
   const round = Math.floor(index / LETTERS.length)
@@ -43,13 +43,8 @@ export const sandbox: AlgorithmSandbox = {
     // A request takes at most 75 ms. A lost message is resent before the primary is suspected.
     knobs: { clientTimeoutMs: 120, statusMs: 90, viewTimeoutMs: 160 },
     network: { delayMs: [10, 15], clientDelayMs: [10, 15] },
-    pace: 15,
-    workload: ['A', 'B', 'C', 'D'].map((value, i) => ({
-      atMs: 100 * i,
-      op: 'submit',
-      client: `c${(i % 2) + 1}`,
-      value,
-    })),
+    pace: 18,
+    workload: [{ atMs: 0, op: 'submit', client: 'c1', value: 'A' }],
   }),
   requests: [{ label: 'Submit', create: (count) => [createRequest(count - 1)] }],
 }

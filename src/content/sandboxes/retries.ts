@@ -22,8 +22,8 @@ export const sandbox: AlgorithmSandbox = {
     network: { clientDelayMs: [18, 25], lossPct: 25 },
     // With this seed, the first response is lost.
     seed: 3,
-    pace: 25,
-    workload: [100, 50].map((value, i) => ({ atMs: 300 * i, op: 'charge', key: 'Ana', value })),
+    pace: 35,
+    workload: [{ atMs: 0, op: 'charge', key: 'Ana', value: 100 }],
   }),
   requests: [
     { label: 'Pay', create: () => [{ op: 'charge', key: 'Ana', value: 10 }] },

@@ -49,8 +49,8 @@ export const sandbox: AlgorithmSandbox = {
       clients: 1,
       knobs: { algorithm: 'three-phase', voteTimeoutMs: 300, inDoubtMs: 1000, resendMs: 600, clientTimeoutMs: 3000 },
       network: { delayMs: [100, 140], clientDelayMs: [80, 100], fifo: true },
-      pace: 140,
-      workload: [0, 1].map((turn) => ({ atMs: 1400 * turn, ...createTransfer(banks, turn, 50) })),
+      pace: 180,
+      workload: [{ atMs: 0, ...createTransfer(banks, 0, 50) }],
     }
   },
   requests: [

@@ -29,7 +29,7 @@ export const sandbox: AlgorithmSandbox = {
     // The night is long enough for ten messages.
     knobs: { nightMs: 100 },
     network: { delayMs: [9, 10] },
-    pace: 9,
+    pace: 15,
   }),
   requests: [{ label: 'New night', create: () => ['n1', 'n2'].map((node) => ({ op: 'nightfall', node })) }],
 }

@@ -40,12 +40,8 @@ export const sandbox: AlgorithmSandbox = {
     clients: 2,
     knobs: { voteTimeoutMs: 500, inDoubtMs: 700, resendMs: 600, clientTimeoutMs: 1500 },
     network: { delayMs: [100, 140], clientDelayMs: [80, 100], fifo: true },
-    pace: 140,
-    workload: [
-      { atMs: 0, client: 'c1', op: 'transfer', key: 'n2>n3', value: 100, to: 'n1' },
-      { atMs: 900, client: 'c1', op: 'transfer', key: 'n2>n3', value: EXCESSIVE_AMOUNT, to: 'n1' },
-      { atMs: 1800, client: 'c1', op: 'transfer', key: `n${size}>n2`, value: 50, to: 'n1' },
-    ],
+    pace: 160,
+    workload: [{ atMs: 0, client: 'c1', op: 'transfer', key: 'n2>n3', value: 100, to: 'n1' }],
   }),
   requests: [
     { label: 'Transfer', create: createTransfer(100) },

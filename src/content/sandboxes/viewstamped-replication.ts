@@ -29,10 +29,7 @@ export const sandbox: AlgorithmSandbox = {
     knobs: { commitIntervalMs: 60, viewChangeTimeoutMs: 140, clientTimeoutMs: 100, clientRetries: 10 },
     network: { delayMs: [10, 15], clientDelayMs: [10, 15] },
     pace: 20,
-    workload: [
-      { atMs: 0, op: 'write', key: 'x', value: 1 },
-      { atMs: 150, op: 'write', key: 'y', value: 1 },
-    ],
+    workload: [{ atMs: 0, op: 'write', key: 'x', value: 1 }],
   }),
   requests: [
     { label: 'Write', create: (count) => [{ op: 'write', key: 'x', value: count + 1 }] },

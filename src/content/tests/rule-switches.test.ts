@@ -55,6 +55,7 @@ const PINNED_SCRIPTS: Readonly<Record<string, Readonly<Record<string, Script>>>>
           ['n2', 'n3'],
         ],
       },
+      { atMs: 150, do: 'op', client: 'c1', op: 'write', key: 'y', value: 1 },
       { atMs: 400, do: 'crash', node: 'n2' },
       { atMs: 400, do: 'heal' },
     ],
@@ -65,7 +66,11 @@ const PINNED_SCRIPTS: Readonly<Record<string, Readonly<Record<string, Script>>>>
     ],
   },
   pbft: {
-    'check-new-view': () => [makeByzantineAt(0, 'n2', 'lieInViewChange'), { atMs: 90, do: 'crash', node: 'n1' }],
+    'check-new-view': () => [
+      makeByzantineAt(0, 'n2', 'lieInViewChange'),
+      { atMs: 90, do: 'crash', node: 'n1' },
+      { atMs: 100, do: 'op', client: 'c2', op: 'submit', value: 'B' },
+    ],
   },
   nakamoto: { 'validate-blocks': () => [makeByzantineAt(0, 'n1', 'invalid-blocks')] },
   'record-append': { 'readers-check': () => [{ atMs: 0, do: 'duplicate', from: 'c1', to: 'n1', type: 'request' }] },

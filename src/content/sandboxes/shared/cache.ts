@@ -3,6 +3,12 @@ import type { AlgorithmSandbox, SandboxSetup } from './definition.ts'
 
 /** The parts that the caching sandboxes have in common. */
 
+/** The write's DELETE reaches the cache between the read's miss and its SET. */
+const OUTDATED_FILL = [
+  { atMs: 0, client: 'c2', op: 'read', key: 'x' },
+  { atMs: 58, client: 'c1', op: 'write', key: 'x', value: 100 },
+]
+
 function createSetup(size: number, knobs: NonNullable<SandboxSetup['knobs']>): SandboxSetup {
   const isLookAside = knobs['mode'] === 'look-aside'
   const backEnd: SandboxSetup['nodes'] = isLookAside
@@ -25,14 +31,16 @@ function createSetup(size: number, knobs: NonNullable<SandboxSetup['knobs']>): S
     clients: columns.map(({ server, client, y }) => ({ id: client, at: [0.04, y], disk: [server] })),
     knobs,
     network: { delayMs: [20, 25], clientDelayMs: [13, 16] },
-    pace: 25,
-    workload: [
-      { atMs: 0, client: 'c1', op: 'write', key: 'x', value: 100 },
-      ...columns.slice(1).map(({ client }, i) => ({ atMs: 130 + 15 * i, client, op: 'read', key: 'x' })),
-      { atMs: 400, client: 'c2', op: 'read', key: 'x' },
-      { atMs: 450, client: 'c1', op: 'write', key: 'x', value: 200 },
-      { atMs: 600, client: 'c2', op: 'read', key: 'x' },
-    ],
+    pace: isLookAside ? 40 : 25,
+    workload: isLookAside
+      ? OUTDATED_FILL
+      : [
+          { atMs: 0, client: 'c1', op: 'write', key: 'x', value: 100 },
+          ...columns.slice(1).map(({ client }, i) => ({ atMs: 130 + 15 * i, client, op: 'read', key: 'x' })),
+          { atMs: 400, client: 'c2', op: 'read', key: 'x' },
+          { atMs: 450, client: 'c1', op: 'write', key: 'x', value: 200 },
+          { atMs: 600, client: 'c2', op: 'read', key: 'x' },
+        ],
   }
 }
 
@@ -42,7 +50,7 @@ const getClientIds = ({ nodes }: WorldSnapshot): readonly string[] =>
 /** Creates a caching sandbox in which the first client writes, and the others read in turn. */
 export const createCacheSandbox = (source: string, knobs: Parameters<typeof createSetup>[1]): AlgorithmSandbox => ({
   source,
-  ...(knobs['mode'] === 'look-aside' ? { sizes: [4, 5, 6], defaultSize: 5 } : { sizes: [3, 4, 5], defaultSize: 4 }),
+  ...(knobs['mode'] === 'look-aside' ? { sizes: [4, 5, 6], defaultSize: 4 } : { sizes: [3, 4, 5], defaultSize: 4 }),
   setup: (size) => createSetup(size, knobs),
   requests: [
     {

@@ -7,7 +7,7 @@ export const createGeneralsSetup = (size: number, algorithm: 'oral' | 'signed', 
   clients: 0,
   knobs: { algorithm, m },
   network: { delayMs: [45, 60] },
-  pace: 50,
+  pace: 70,
   endMs: 700,
   workload: [{ atMs: 2, node: 'n1', op: 'orderAttack' }],
 })

@@ -18,7 +18,7 @@ const getHeadings = ({ columns }: SpaceTimeDiagramModel) =>
 
 test('a PBFT request has the five columns of the paper', async () => {
   const headings = getHeadings(buildTestDiagram(await simulate('pbft')))
-  expect(headings.slice(0, 7)).toEqual(['request', 'prePrepare', 'prepare', 'commit', 'reply', '…', 'request'])
+  expect(headings.slice(0, 5)).toEqual(['request', 'prePrepare', 'prepare', 'commit', 'reply'])
 })
 
 test('retries to a crashed coordinator are left out, while the participants stay in doubt', async () => {
