@@ -75,6 +75,10 @@ const SandboxRequestButtons = lazyComponent(
   () => import('../features/algorithms/sandbox/SandboxRequestButtons.tsx'),
   'SandboxRequestButtons',
 )
+const FeaturedSettings = lazyComponent(
+  () => import('../features/algorithms/sandbox/FeaturedSettings.tsx'),
+  'FeaturedSettings',
+)
 const NextRoundButton = lazyComponent(() => import('../ui/timeline/stepping/NextRoundButton.tsx'), 'NextRoundButton')
 const RunSwitcher = lazyComponent(() => import('../features/simulator/runs/compare/RunSwitcher.tsx'), 'RunSwitcher')
 const MobilePlaybackControls = lazyComponent<'MobilePlaybackControls', { children: ReactNode }>(
@@ -216,6 +220,7 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
         {program && <ChallengeEditor setWorkspace={setWorkspace} />}
         <div className="page-stage">
           {!isWide && <ThirdPartyWarning isAlone />}
+          {isSandbox && !isComparing && <FeaturedSettings />}
           {!isComparing && !showsLogs && <ManualDeliveryControls />}
           {isComparing ? <CompareView /> : <StageOrLogs />}
           {hasDiagram && (isSeparate ? <SeparateFigure /> : <MainDiagram isSmall={isGraphMain} />)}

@@ -36,6 +36,7 @@ export const sandbox: AlgorithmSandbox = {
   source: 'Berenson et al., 1995; Cahill, Röhm and Fekete, 2008',
   sizes: [1],
   defaultSize: 1,
+  settings: [{ knob: 'level', label: 'Level' }],
   setup: () => ({
     protocol: 'transactions',
     nodes: [{ id: 'n1', name: 'Database', disk: { rows: { x: 1, y: 2 } } }],

@@ -47,12 +47,24 @@ export interface AlgorithmSandbox {
   /** The numbers of servers that the user can choose, in ascending order. */
   readonly sizes: readonly number[]
   readonly defaultSize: number
+  /** The knobs that get a menu above the figure. Each is a choice or a number with few values. At most three menus fit. */
+  readonly settings?: readonly FeaturedKnob[]
+  /** The name of the cluster size, such as `N`, if its menu goes beside those of `settings`. */
+  readonly sizeLabel?: string
   /** The shapes of network that the user can choose. The first is the default. If omitted, `setup` decides. */
   readonly topologies?: readonly SandboxTopology[]
   /** Returns a cluster of `size` servers and its automatic background requests. */
   readonly setup: (size: number) => SandboxSetup
   /** The requests that one click sends. The first gets the main button. */
   readonly requests: readonly SandboxRequest[]
+}
+
+export interface FeaturedKnob {
+  readonly knob: string
+  /** A short name. The menu reads `R = 3` or `Level: serializable`. */
+  readonly label: string
+  /** The menu ends at the number of servers. */
+  readonly countsServers?: true
 }
 
 export type SandboxTopology = 'mesh' | 'grid' | 'tree' | 'racks'

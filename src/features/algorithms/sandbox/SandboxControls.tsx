@@ -90,7 +90,7 @@ function Controls({ sandbox }: { sandbox: AlgorithmSandbox }) {
   )
   return (
     <>
-      {sandbox.sizes.length > 1 && (
+      {sandbox.sizes.length > 1 && !sandbox.sizeLabel && (
         <fieldset aria-label="Cluster size" className="me-2 flex items-center rounded-card ring ring-line ring-inset">
           {renderStep('minus', 'Restart with fewer servers', smaller)}
           {supportsMembershipChanges(plan) ? (

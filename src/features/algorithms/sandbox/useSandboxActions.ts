@@ -13,7 +13,7 @@ import { ScenarioError } from '../../../core/engine/scenario/errors.ts'
 import { describeSetupError } from '../../simulator/setup/setup-error.ts'
 
 /** Returns the actions that replace the shown sandbox with a new run. `smaller` and `larger` are unset at the limits. */
-export function useSandboxActions({ sizes, setup, topologies }: AlgorithmSandbox, liveChangeHint: string) {
+export function useSandboxActions({ sizes, setup, topologies }: AlgorithmSandbox, liveChangeHint?: string) {
   const workspace = useWorkspace()
   const opener = useWorkspaceOpener()
   const { player } = workspace
@@ -43,7 +43,7 @@ export function useSandboxActions({ sizes, setup, topologies }: AlgorithmSandbox
       const canChangeLive = supportsMembershipChanges(plan) && !plan.scenario.network?.topology
       const restarted = `Restarted with ${countWithNoun(countServers(size), 'server')}.`
       useUiStore.getState().showToast({
-        text: canChangeLive ? `${restarted} ${liveChangeHint}` : restarted,
+        text: canChangeLive && liveChangeHint ? `${restarted} ${liveChangeHint}` : restarted,
         ...(previous && { undo: () => navigate(previous.href) }),
       })
       return next
@@ -54,6 +54,7 @@ export function useSandboxActions({ sizes, setup, topologies }: AlgorithmSandbox
   return {
     serverCount,
     topology,
+    resize,
     smaller: smaller === undefined ? undefined : () => resize(smaller),
     larger: larger === undefined ? undefined : () => resize(larger),
     setTopology: (shape: SandboxTopology) =>

@@ -1,0 +1,38 @@
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { scenarioWithSetting } from '../../../core/engine/scenario/setting-change.ts'
+import { navigate } from '../../../ui/state/navigation.ts'
+import type { Workspace, WorkspaceOpener } from '../../../ui/state/workspace.ts'
+import {
+  createCustomWorkspace,
+  getEditableScenario,
+  replaceWorkspaceUndoably,
+  tryChangeRunSetup,
+} from '../../simulator/setup/changes.ts'
+import { toCustomScenario } from '../../simulator/setup/edits/new-scenario.ts'
+import { describeSetupError } from '../../simulator/setup/setup-error.ts'
+import { findSandboxForSetting } from './matching-sandbox.ts'
+
+/**
+ * Sets a knob that cannot change during a run. That restarts the run, or opens another algorithm's sandbox. If the
+ * value does not fit the cluster, returns the reason.
+ */
+export async function restartWithKnob(
+  workspace: Workspace,
+  opener: WorkspaceOpener,
+  knob: string,
+  value: unknown,
+): Promise<string | undefined> {
+  const { plan } = workspace.player.run()
+  if (value === plan.config[knob]) return undefined
+  const withValue = (scenario: Scenario) => scenarioWithSetting(scenario, { do: 'set', knob, value })
+  const slug = await findSandboxForSetting(plan, knob, value)
+  if (slug === plan.scenario.sandbox) {
+    const problem = tryChangeRunSetup(workspace.player, withValue)
+    return problem && describeSetupError(problem, plan.protocol, knob)
+  }
+  if (slug === undefined) {
+    const custom = { ...toCustomScenario(getEditableScenario(workspace)), title: plan.protocol.title }
+    await replaceWorkspaceUndoably(opener, workspace, () => createCustomWorkspace(withValue(custom), workspace))
+  } else navigate(`/algorithms/${slug}/`)
+  return undefined
+}
