@@ -1,3 +1,4 @@
+import type { NetworkLinkSpec } from '../../core/engine/scenario/schema.ts'
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 
 export const algorithm: Algorithm = {
@@ -10,27 +11,42 @@ export const algorithm: Algorithm = {
   aliases: ['quorum replication', 'leaderless replication', 'Dynamo'],
 }
 
+const getMajority = (size: number) => Math.floor(size / 2) + 1
+
+/** Ana is close to the first majority of the replicas and Ben to the last, so that different replicas answer them first. */
+const createDistantLinks = (size: number): NetworkLinkSpec[] =>
+  Array.from({ length: size - getMajority(size) }).flatMap((_, i) => [
+    { from: 'c1', to: `n${size - i}`, both: true, delayMs: [55, 65] },
+    { from: 'c2', to: `n${i + 1}`, both: true, delayMs: [55, 65] },
+  ])
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Gifford, 1979; Attiya, Bar-Noy and Dolev, 1995',
   sizes: [1, 2, 3, 4, 5, 7, 9],
-  defaultSize: 3,
+  defaultSize: 5,
+  sizeLabel: 'N',
+  settings: [
+    { knob: 'writeQuorum', label: 'W', countsServers: true },
+    { knob: 'readQuorum', label: 'R', countsServers: true },
+  ],
   setup: (size) => ({
     protocol: 'quorum',
     nodes: size,
     clients: 2,
     knobs: {
-      readQuorum: Math.floor(size / 2) + 1,
-      writeQuorum: Math.floor(size / 2) + 1,
+      readQuorum: getMajority(size),
+      writeQuorum: getMajority(size),
       coordination: 'client',
       repair: 'before-answer',
       quorumTimeoutMs: 150,
     },
-    network: { delayMs: [13, 25] },
-    pace: 25,
+    network: { delayMs: [11, 14], links: createDistantLinks(size) },
+    pace: 22,
     workload: [
       { atMs: 0, client: 'c1', op: 'write', key: 'x', value: 'a' },
-      { atMs: 160, client: 'c2', op: 'read', key: 'x' },
-      { atMs: 280, client: 'c2', op: 'write', key: 'x', value: 'b' },
+      { atMs: 57, client: 'c2', op: 'read', key: 'x' },
+      { atMs: 220, client: 'c1', op: 'write', key: 'x', value: 'b' },
+      { atMs: 277, client: 'c2', op: 'read', key: 'x' },
     ],
   }),
   requests: [
