@@ -1,5 +1,5 @@
 import type { Algorithm } from './shared/definition.ts'
-import { createLockingSandbox, createDeadlockRingSchedule } from './shared/locking.ts'
+import { createLockingSandbox, createDeadlockRingSchedule, DETECTION_TIMING } from './shared/locking.ts'
 
 export const algorithm: Algorithm = {
   name: 'Central deadlock detection',
@@ -15,4 +15,10 @@ export const algorithm: Algorithm = {
   },
 }
 
-export const sandbox = createLockingSandbox('central', 'Ho and Ramamoorthy, 1982', createDeadlockRingSchedule)
+export const sandbox = createLockingSandbox(
+  'central',
+  'Ho and Ramamoorthy, 1982',
+  // The cycle closes on another site than the detector's, so the detector learns of it late.
+  (size) => createDeadlockRingSchedule(size, { isYoungestFirst: true }),
+  { ...DETECTION_TIMING, pace: 62 },
+)

@@ -1,5 +1,5 @@
 import type { Algorithm } from './shared/definition.ts'
-import { createLockingSandbox, createDeadlockRingSchedule } from './shared/locking.ts'
+import { createLockingSandbox, createDeadlockRingSchedule, DETECTION_TIMING } from './shared/locking.ts'
 
 export const algorithm: Algorithm = {
   name: 'Edge chasing',
@@ -15,4 +15,9 @@ export const algorithm: Algorithm = {
   },
 }
 
-export const sandbox = createLockingSandbox('edge-chasing', 'Chandy, Misra and Haas, 1983', createDeadlockRingSchedule)
+export const sandbox = createLockingSandbox(
+  'edge-chasing',
+  'Chandy, Misra and Haas, 1983',
+  createDeadlockRingSchedule,
+  DETECTION_TIMING,
+)

@@ -61,7 +61,9 @@ export const sandbox: AlgorithmSandbox = {
     clients: 0,
     knobs: { shares: '40', blockIntervalMs: 60 },
     network: { delayMs: [9, 12] },
-    pace: 20,
+    // Every miner finds one of the first blocks, and there is a fork.
+    seed: 41,
+    pace: 45,
     workload: [{ atMs: 2, node: 'n3', op: 'pay', key: 'n2' }],
   }),
   requests: [

@@ -10,10 +10,12 @@ const KEYS = ['x', 'y', 'z', 'u', 'v', 'w']
 const getRingKeys = (size: number): readonly string[] => KEYS.slice(0, Math.max(2, size))
 
 /** Returns a schedule in which each transaction locks the key on its own site, and then needs the next site's key. */
-export const createDeadlockRingSchedule = (size: number): string =>
-  [0, 1]
-    .flatMap((offset) => getRingKeys(size).map((_, i, keys) => `w${i + 1}(${keys[(i + offset) % keys.length]})`))
-    .join(' ')
+export function createDeadlockRingSchedule(size: number, { isYoungestFirst = false } = {}): string {
+  const keys = getRingKeys(size)
+  const locks = keys.map((key, i) => `w${i + 1}(${key})`)
+  const waits = keys.map((_, i) => `w${i + 1}(${keys[(i + 1) % keys.length]})`)
+  return [...locks, ...(isYoungestFirst ? waits.toReversed() : waits)].join(' ')
+}
 
 const getSites = ({ nodes }: WorldSnapshot): readonly string[] =>
   nodes.flatMap(({ state, client }) => (client || state.role === 'newcomer' ? [] : state.id))
@@ -40,10 +42,16 @@ const requests: readonly SandboxRequest[] = [
   },
 ]
 
+/** An abort releases its locks before the next step, so that a typed schedule gives the textbook's result. */
+const TEXTBOOK_TIMING = { stepMs: 160, pace: 160 }
+/** The steps follow each other quickly, so that reports and probes can move slowly. */
+export const DETECTION_TIMING = { stepMs: 50, pace: 68 }
+
 export const createLockingSandbox = (
   algorithm: string,
   source: string,
   getSchedule: (size: number) => string,
+  { stepMs, pace } = TEXTBOOK_TIMING,
 ): AlgorithmSandbox => ({
   source,
   sizes: [1, 2, 3, 4, 5, 6],
@@ -52,10 +60,9 @@ export const createLockingSandbox = (
     protocol: 'locking',
     nodes: size,
     clients: 0,
-    // An abort releases its locks before the next step, so that a typed schedule gives the textbook's result.
-    knobs: { algorithm, schedule: getSchedule(size), stepMs: 160 },
+    knobs: { algorithm, schedule: getSchedule(size), stepMs },
     network: { delayMs: [38, 42] },
-    pace: 80,
+    pace,
   }),
   requests,
 })
