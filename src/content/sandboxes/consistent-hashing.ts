@@ -41,7 +41,8 @@ export const sandbox: AlgorithmSandbox = {
     // Two servers start as spares. The first one joins after the opening write.
     knobs: {
       placement: 'ring',
-      tokens: 2,
+      tokens: 1,
+      drawsTokens: true,
       keys: KEYS,
       shards: size - 3,
       resendMs: 100,
@@ -49,6 +50,8 @@ export const sandbox: AlgorithmSandbox = {
       clientRetries: 2,
     },
     network: { delayMs: [10, 15], clientDelayMs: [10, 15] },
+    // This seed spreads the first five tokens around the ring, and gives each of them some keys.
+    seed: 1695,
     pace: 20,
     workload: [
       { atMs: 0, op: 'write', key: 'k1', value: 0 },
