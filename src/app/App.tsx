@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState, useSyncExternalStore, type ReactNode } from 'react'
+import { useEffect, useMemo, useState, useSyncExternalStore } from 'react'
 import { CaptionBand } from '../features/course/lesson/caption/CaptionBand.tsx'
 import { TitleBar } from './header/TitleBar.tsx'
 import { isSimulatorPath } from '../ui/browser/page-url.ts'
@@ -34,6 +34,7 @@ import {
 } from '../ui/state/usePlayer.ts'
 import type { Workspace } from '../ui/state/workspace.ts'
 import { Icon } from '../ui/components/Icon.tsx'
+import { useExerciseKind } from '../ui/state/selectors/useExerciseKind.ts'
 import { useIsPanelBelowStage } from '../ui/state/selectors/layout.ts'
 import { getDefaultStateTableSize, STATE_TABLE_MEDIA_QUERY, type StateTableSize } from './state-table-size.ts'
 import './docked-panel.css'
@@ -41,10 +42,6 @@ import './main-figure.css'
 
 // Components that the first paint does not need are loaded lazily.
 const Inspector = lazyComponent(() => import('../features/simulator/inspector/Inspector.tsx'), 'Inspector')
-const MobileReplicatedLogHider = lazyComponent(
-  () => import('../features/simulator/state-table/StateTablePanel.tsx'),
-  'MobileReplicatedLogHider',
-)
 const StateTablePanel = lazyComponent(
   () => import('../features/simulator/state-table/StateTablePanel.tsx'),
   'StateTablePanel',
@@ -81,10 +78,6 @@ const FeaturedSettings = lazyComponent(
 )
 const NextRoundButton = lazyComponent(() => import('../ui/timeline/stepping/NextRoundButton.tsx'), 'NextRoundButton')
 const RunSwitcher = lazyComponent(() => import('../features/simulator/runs/compare/RunSwitcher.tsx'), 'RunSwitcher')
-const MobilePlaybackControls = lazyComponent<'MobilePlaybackControls', { children: ReactNode }>(
-  () => import('../ui/timeline/transport/PlaybackBar.tsx'),
-  'MobilePlaybackControls',
-)
 const PlaybackBar = lazyComponent(() => import('../ui/timeline/transport/PlaybackBar.tsx'), 'PlaybackBar')
 const loadWelcome = () => import('../features/course/onboarding/Welcome.tsx')
 const OnboardingRunner = lazyComponent(loadWelcome, 'OnboardingRunner')
@@ -181,8 +174,9 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
   const tableSize = useStateTableSize()
   // Server logs replace the state: an operator sees nothing else.
   const showsLogs = useLogOrder() !== null
-  const canShowTable = isWide && !program && !isRecording && !isOnboarding && !isComparing && !showsLogs
-  const hasTable = canShowTable && tableSize !== 'closed'
+  const canShowTable = !program && !isRecording && !isOnboarding && !isComparing && !showsLogs
+  const isTall = useMediaQuery('(min-height: 760px)')
+  const hasTable = canShowTable && tableSize !== 'closed' && (isWide || (isSandbox && isTall && !isDocked))
   const isSeparate = isSeparateFigure(workspace.origin.stage?.figure)
   const hasDiagram = (isSeparate || Boolean(workspace.origin.stage?.diagram)) && !isComparing && !showsLogs && !program
   const [graphMainIn, setGraphMainIn] = useState<Workspace>()
@@ -201,6 +195,7 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
       data-authored={isAuthored || undefined}
       data-table={hasTable ? tableSize : undefined}
       data-figure={hasDiagram ? (isGraphMain ? 'graph' : 'diagram') : undefined}
+      data-sandbox={isSandbox || undefined}
       data-docked={isDocked || undefined}
       data-workshop={program && ''}
       data-details={isInspectorOpen || undefined}
@@ -208,11 +203,13 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
       {hasTools && <SkipLinks />}
       <ErrorBoundary view="Header" className="page-header">
         <header className="page-header">
-          <SiteNav />
           {hasTools ? (
             <TitleBar title={title} />
           ) : (
-            <h1 className="sr-only">Learn distributed systems by breaking them</h1>
+            <>
+              <SiteNav />
+              <h1 className="sr-only">Learn distributed systems by breaking them</h1>
+            </>
           )}
         </header>
       </ErrorBoundary>
@@ -236,7 +233,6 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
             </Button>
           )}
           {hasTable && <StateTablePanel isBesideGraph />}
-          {isDocked && <MobileReplicatedLogHider />}
           {!isOnboarding && !isComparing && !showsLogs && <MessageCard />}
           {onboardingStep === 'stage' ? <DrawPartitionHint /> : <FixAppliedBanner />}
         </div>
@@ -247,30 +243,23 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
         )}
         {!isComparing && onboardingStep !== 'stage' && (
           <>
-            {isRecording && <ReadOnlyNotice />}
+            {isRecording && <ReadOnlyNotice trailing={!isWide && <PanelButton />} />}
             {hasTools && !isRecording && (
-              <FaultToolbar trailing={canShowTable && <StateTableToggle isOpen={hasTable} />}>
+              <FaultToolbar
+                trailing={
+                  isWide ? canShowTable && <StateTableToggle isOpen={hasTable} /> : !isSandbox && <PanelButton />
+                }
+              >
                 {isSandbox && <SandboxRequestButtons />}
-                {hasRounds && <NextRoundButton className="tool max-laptop:hidden!" />}
+                {hasRounds && <NextRoundButton />}
               </FaultToolbar>
             )}
             <div className="page-below">
               <ErrorBoundary view="CaptionBand" className="page-caption">
                 <CaptionBand />
               </ErrorBoundary>
-              <div className="page-controls">
-                <MobilePlaybackControls>
-                  <RunSwitcher />
-                </MobilePlaybackControls>
-                {hasRounds && (
-                  <NextRoundButton className="min-h-11 w-14 text-13 leading-tight font-semibold laptop:hidden" />
-                )}
-                <Button variant="outline" className="text-14" onClick={() => openInspector('evidence')}>
-                  Why?
-                </Button>
-              </div>
               <aside aria-label="Checks and details" className="page-side bg-panel">
-                {hasPanel && !isOnboarding && ((isWide && !program) || isDocked || isInspectorOpen) && <Inspector />}
+                {hasPanel && !isOnboarding && ((isWide && !program) || isInspectorOpen) && <Inspector />}
               </aside>
             </div>
           </>
@@ -296,6 +285,17 @@ function StateTableToggle({ isOpen }: { isOpen: boolean }) {
     <button type="button" className="tool" aria-expanded={isOpen} onClick={toggle}>
       <Icon name="table" size={28} />
       State
+    </button>
+  )
+}
+
+/** Opens the side panel, which a narrow screen hides. An exercise is solved in its Setup tab. */
+function PanelButton() {
+  const isExercise = useExerciseKind() === 'goal'
+  return (
+    <button type="button" className="tool" onClick={() => openInspector(isExercise ? 'script' : 'evidence')}>
+      <Icon name={isExercise ? 'settings' : 'ask'} />
+      {isExercise ? 'Setup' : 'Why?'}
     </button>
   )
 }

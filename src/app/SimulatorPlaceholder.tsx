@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
-import { SiteNav, SiteRouter } from '../ui/components/SiteLayout.tsx'
+import { SiteRouter } from '../ui/components/SiteLayout.tsx'
 import { PlayButtonView } from '../ui/timeline/transport/PlayButtonView.tsx'
 import { Breadcrumbs, type ParentPage } from './header/Breadcrumbs.tsx'
 
@@ -18,9 +18,13 @@ interface SimulatorPlaceholderProps {
 /** The simulator's layout on a prerendered page. */
 export function SimulatorPlaceholder({ kind, caption, children, ...heading }: SimulatorPlaceholderProps) {
   return (
-    <div className="page page-lab placeholder" data-kind={kind} data-authored>
+    <div
+      className="page page-lab placeholder"
+      data-kind={kind}
+      data-sandbox={kind === 'sandbox' || undefined}
+      data-authored
+    >
       <header className="page-header">
-        <SiteNav />
         <Breadcrumbs subtitle={undefined} {...heading} />
       </header>
       <main className="contents">
@@ -38,7 +42,7 @@ export function SimulatorPlaceholder({ kind, caption, children, ...heading }: Si
           )}
         </section>
         {kind !== 'other' && <div className="page-side bg-panel" />}
-        <output className="page-timeline loading-note border-t border-line">Loading …</output>
+        <output className="page-timeline loading-note">Loading …</output>
       </main>
     </div>
   )

@@ -8,11 +8,9 @@ import { ThirdPartyWarning } from '../features/teach/lecture/ThirdPartyWarning.t
 import type { TextSlide } from '../runtime/lecture/text-slide.ts'
 import { Button } from '../ui/components/Button.tsx'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
-import { SiteNav } from '../ui/components/SiteLayout.tsx'
 import { useLecturePosition } from '../ui/state/lecture-position.ts'
 import { useUiStore } from '../ui/state/ui-store.ts'
 import { useWorkspace, useWorkspaceOpener } from '../ui/state/usePlayer.ts'
-import { PresentButton } from './header/TitleBar.tsx'
 import { Breadcrumbs } from './header/Breadcrumbs.tsx'
 
 const VotingStatus = lazyComponent(
@@ -37,7 +35,6 @@ export function TextSlidePage({ slide }: { slide: TextSlide }) {
   return (
     <div className="page page-slide">
       <header className="page-header">
-        <SiteNav />
         <Breadcrumbs title={title} subtitle={undefined} parent={{ href: '/course/', title: 'Course' }}>
           <MainWindowLectureMenu className="ms-auto laptop:flex-1 max-laptop:shrink-0" />
           <PresentButton />
@@ -61,5 +58,23 @@ export function TextSlidePage({ slide }: { slide: TextSlide }) {
       </main>
       {isLecturer && <VotingStatus />}
     </div>
+  )
+}
+
+function PresentButton() {
+  const isPresenting = useUiStore((ui) => ui.theme === 'projector')
+  return (
+    <Button
+      variant="outline"
+      className="ms-2 min-w-24 text-14 max-laptop:hidden"
+      aria-pressed={isPresenting}
+      onClick={({ currentTarget }) => {
+        // Blur, so that Space controls playback instead of pressing this button again.
+        currentTarget.blur()
+        useUiStore.getState().setTheme(isPresenting ? 'system' : 'projector')
+      }}
+    >
+      Present
+    </Button>
   )
 }

@@ -27,7 +27,7 @@ const SandboxControls = lazyComponent(loadSandboxControls, 'SandboxControls')
 const SandboxSubtitle = lazyComponent(loadSandboxControls, 'SandboxSubtitle')
 const DisabledRulesBadge = lazyComponent(loadSandboxControls, 'DisabledRulesBadge')
 
-/** The simulator's title and actions. On a phone it replaces the site header, and links back to the run's section. */
+/** The simulator's title and actions. It replaces the site header, and links back to the run's section. */
 export function TitleBar({ title }: { title: string }) {
   const isInLecture = useLecturePosition(({ lecture }) => lecture !== null)
   const { origin, parentPage } = useWorkspace()
@@ -39,7 +39,6 @@ export function TitleBar({ title }: { title: string }) {
       parent={
         isSandbox ? algorithmsPage : (parentPage ?? getScenarioParentLink(origin.chapter, origin.program !== undefined))
       }
-      grandparent={parentPage?.href.startsWith('/algorithms/') ? algorithmsPage : undefined}
     >
       <ThirdPartyWarning />
       {isSandbox ? <DisabledRulesBadge /> : <OriginalRunToggle />}
@@ -48,18 +47,18 @@ export function TitleBar({ title }: { title: string }) {
       )}
       {/* The buttons have minimum widths, so that they do not shift when the web font loads. */}
       <nav aria-label="Run actions" className="ms-auto flex shrink-0 items-center laptop:gap-1">
+        {isSandbox && <SandboxControls />}
         <Link
           href="/search/"
           onClick={handleSearchLinkClick}
           aria-label="Search"
-          className="grid size-11 place-items-center laptop:hidden [fieldset~nav>&]:hidden"
+          aria-keyshortcuts="/"
+          className="grid size-11 place-items-center rounded-card hover:bg-panel max-laptop:[fieldset~nav>&]:hidden"
         >
           <Icon name="search" />
         </Link>
-        {isSandbox && <SandboxControls />}
         <ToolsButton />
         <ShareButton />
-        <PresentButton />
       </nav>
     </Breadcrumbs>
   )
@@ -75,30 +74,12 @@ export function getScenarioParentLink(chapter: string, hasProgram: boolean): Par
   return { href: getChapterPath(cover), title: `${cover.number} ${cover.title}` }
 }
 
-export function PresentButton() {
-  const isPresenting = useUiStore((ui) => ui.theme === 'projector')
-  return (
-    <Button
-      variant="outline"
-      className="ms-2 min-w-24 text-14 max-laptop:hidden"
-      aria-pressed={isPresenting}
-      onClick={({ currentTarget }) => {
-        // Blur, so that Space controls playback instead of pressing this button again.
-        currentTarget.blur()
-        useUiStore.getState().setTheme(isPresenting ? 'system' : 'projector')
-      }}
-    >
-      Present
-    </Button>
-  )
-}
-
 /** The button that opens the Share panel. Hidden on phones, where the Tools menu has this entry. */
 function ShareButton() {
   const isOpen = useUiStore((ui) => ui.drawer === 'share')
   return (
     <Button
-      className="min-w-20 text-14 max-laptop:hidden"
+      className="min-w-16 text-14 max-laptop:hidden"
       aria-expanded={isOpen}
       onPointerEnter={preloadShare}
       onClick={() => useUiStore.getState().openDrawer(isOpen ? null : 'share')}
@@ -115,7 +96,7 @@ function ToolsButton() {
     <>
       <Button
         ref={button}
-        className="text-14 laptop:min-w-18"
+        className="text-14 laptop:min-w-16"
         aria-label="Tools"
         aria-haspopup="menu"
         aria-expanded={isOpen}

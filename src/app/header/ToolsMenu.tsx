@@ -1,7 +1,7 @@
 import type { RefObject } from 'react'
 import { Menu, Popover } from 'react-aria-components'
 import { DropdownMenuItem as Item, menuPopoverClassName } from '../../ui/components/DropdownMenu.tsx'
-import { SandboxMenuItems } from '../../features/algorithms/sandbox/SandboxControls.tsx'
+import { RelatedMenuItems, SandboxMenuItems } from '../../features/algorithms/sandbox/SandboxControls.tsx'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { openInspector } from '../../ui/state/actions/inspector.ts'
 import { useUiStore, type DrawerId } from '../../ui/state/ui-store.ts'
@@ -42,6 +42,7 @@ export function ToolsMenu({ button, onClose }: ToolsMenuProps) {
     >
       {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- opening a menu should move the focus into it */}
       <Menu aria-label="Tools" autoFocus="first" onClose={onClose} className="outline-none">
+        <Item title="Present" onAction={() => setTheme('projector')} />
         <SandboxMenuItems />
         <IfEditable>
           <Item
@@ -64,7 +65,8 @@ export function ToolsMenu({ button, onClose }: ToolsMenuProps) {
           <Item title="Pause points" onAction={() => openDrawer('stops')} />
         )}
         {!isWide && <Item title="Checks and details" onAction={() => openInspector('evidence')} />}
-        {!isWide && <Item title="Present" onAction={() => setTheme('projector')} />}
+
+        <RelatedMenuItems />
       </Menu>
     </Popover>
   )

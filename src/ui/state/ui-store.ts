@@ -81,6 +81,8 @@ interface UiState {
   readonly logs: { readonly player: Player; readonly order: LogSortOrder | null } | null
   readonly tab: InspectorTab
   readonly timeView: TimelineViewId
+  /** Whether the timeline has a lane for each node. Otherwise it is only a slider. */
+  readonly isTimelineOpen: boolean
   /** Whether the history, message or chart view takes the graph's place, instead of that of the timeline's lanes. */
   readonly isTimeViewExpanded: boolean
   /** Whether the user has opened or closed the state table. If `undefined`, the scenario decides. */
@@ -130,6 +132,7 @@ export const useUiStore = create<UiState>()((set) => ({
   logs: null,
   tab: 'evidence',
   timeView: 'lanes',
+  isTimelineOpen: false,
   isTimeViewExpanded: false,
   isStateTableOpen: undefined,
   isLogInTable: false,

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import { useIsPresenting } from '../../../ui/state/theme.ts'
 import { revealInspectorTab } from '../../../ui/state/actions/inspector.ts'
 import { getReadOnlyReason } from '../../../ui/state/selectors/read-only-recording.ts'
@@ -5,9 +6,9 @@ import { usePlayer } from '../../../ui/state/usePlayer.ts'
 import '../../../ui/stage/tools/tools.css'
 
 /** Replaces the fault tools below the graph, and says why there are none. */
-export function ReadOnlyNotice() {
+export function ReadOnlyNotice({ trailing }: { trailing: ReactNode }) {
   const { recording } = usePlayer().run().plan.scenario
-  // A presentation has no title bar, so the audience would not know what was recorded.
+  // A presentation has no subtitle, so the audience would not know what was recorded.
   const namesSource = useIsPresenting()
   return (
     <div className="page-tools">
@@ -19,6 +20,7 @@ export function ReadOnlyNotice() {
         {namesSource && <b>{`Recording of ${String(recording?.['source'])}`} · </b>}
         {getReadOnlyReason()}
       </button>
+      {trailing}
     </div>
   )
 }

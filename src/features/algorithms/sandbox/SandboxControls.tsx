@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { Header, MenuSection, Separator } from 'react-aria-components'
 import type { AlgorithmSandbox } from '../../../content/sandboxes/shared/definition.ts'
-import { algorithmCatalog, algorithmGroups } from '../../../content/algorithms.ts'
+import { algorithmCatalog } from '../../../content/algorithms.ts'
 import {
   countUnjoinedServers,
   supportsMembershipChanges,
@@ -16,15 +16,14 @@ import { isPlayheadAtStepLimit } from '../../../runtime/player/session.ts'
 import { getChapterPath } from '../../../ui/browser/page-url.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { DropdownMenu, DropdownMenuItem } from '../../../ui/components/DropdownMenu.tsx'
-import { Icon } from '../../../ui/components/Icon.tsx'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
+import { openInspector, WIDE_SCREEN_QUERY } from '../../../ui/state/actions/inspector.ts'
 import { navigate } from '../../../ui/state/navigation.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector, useSandboxSlug } from '../../../ui/state/usePlayer.ts'
 import { findChapterSummary } from '../../../view-model/essay/book/summaries.ts'
-import { sendSandboxRequest } from './requests.ts'
-import { useAlgorithmSandbox, useSandboxRequests } from './useAlgorithmSandbox.ts'
+import { useAlgorithmSandbox } from './useAlgorithmSandbox.ts'
 import { useSandboxOpener } from './useSandboxOpener.ts'
 import { useSandboxActions } from './useSandboxActions.ts'
 import { getApplicableRules } from '../../../core/engine/protocol/applicable-settings.ts'
@@ -33,17 +32,12 @@ import { getNodeName } from '../../../view-model/scene/text/format.ts'
 
 const topologyNames = { mesh: 'Full mesh', grid: 'Grid', tree: 'Tree', racks: 'Racks' }
 
-/** Match screens whose title bar has room for the cluster's controls, and for all. The rest are in the Tools menu. */
-const ROOM_FOR_CLUSTER_QUERY = '(min-width: 1000px)'
-const ROOM_FOR_ALL_QUERY = '(min-width: 1500px), (min-width: 1200px) and (min-height: 760px)'
-
-export function SandboxSubtitle() {
+function useAlgorithm() {
   const slug = useSandboxSlug()
-  const source = useAlgorithmSandbox()?.source
-  const group = algorithmGroups.find(({ algorithms }) => algorithms.some((algorithm) => algorithm.slug === slug))
-  if (!group || source === undefined) return null
-  return <span className="max-[559px]:hidden laptop:text-15">{`${group.title} · ${source}`}</span>
+  return algorithmCatalog.find((algorithm) => algorithm.slug === slug)
 }
+
+export const SandboxSubtitle = () => <span className="max-tablet:hidden">{useAlgorithm()?.summary}</span>
 
 export function DisabledRulesBadge() {
   const count = usePlayerSelector((player) => {
@@ -58,68 +52,39 @@ export function DisabledRulesBadge() {
   )
 }
 
-/** The title bar's controls for a sandbox: cluster size, topology, scenarios and Reset. */
+/** The title bar's controls for a sandbox: the cluster and Reset, or on a narrow screen the button for the pseudocode. */
 export function SandboxControls() {
   const sandbox = useAlgorithmSandbox()
   return sandbox && <Controls sandbox={sandbox} />
 }
 
 function Controls({ sandbox }: { sandbox: AlgorithmSandbox }) {
-  const { serverCount, topology, smaller, larger, setTopology, reset, restart } = useSandboxActions(
-    sandbox,
-    'To add or remove a server without a restart, click the number of servers.',
-  )
-  const cards = useScenarioCards()
-  const { plan } = usePlayer().run()
+  const { serverCount, reset, restart } = useSandboxActions(sandbox)
   const unjoined = usePlayerSelector((player) => countUnjoinedServers(player.run().plan, player.world()))
+  const isPanelOpen = useUiStore((ui) => ui.isInspectorOpen)
   const sizeLabel =
     unjoined > 0 ? `${serverCount - unjoined} of ${serverCount} servers joined` : countWithNoun(serverCount, 'server')
   useStepLimitNotice(restart)
-  const hasRoomForAll = useMediaQuery(ROOM_FOR_ALL_QUERY)
-  if (!useMediaQuery(ROOM_FOR_CLUSTER_QUERY)) return null
-  const renderStep = (icon: 'minus' | 'plus', label: string, onClick?: () => void) => (
-    <Button
-      aria-label={label}
-      title={label}
-      aria-disabled={!onClick}
-      className="aria-disabled:opacity-30"
-      onClick={onClick}
-    >
-      <Icon name={icon} size={16} />
-    </Button>
-  )
+  if (!useMediaQuery(WIDE_SCREEN_QUERY))
+    return (
+      <Button
+        className="px-2 text-14"
+        aria-expanded={isPanelOpen}
+        onClick={() => (isPanelOpen ? useUiStore.setState({ isInspectorOpen: false }) : openInspector('algorithm'))}
+      >
+        Algorithm
+      </Button>
+    )
   return (
     <>
-      {sandbox.sizes.length > 1 && !sandbox.sizeLabel && (
-        <fieldset aria-label="Cluster size" className="me-2 flex items-center rounded-card ring ring-line ring-inset">
-          {renderStep('minus', 'Restart with fewer servers', smaller)}
-          {supportsMembershipChanges(plan) ? (
-            <DropdownMenu label={sizeLabel} className="px-1">
-              <MembershipMenuItems />
-            </DropdownMenu>
-          ) : (
-            <output className="min-w-16 text-center text-14 font-semibold">{sizeLabel}</output>
-          )}
-          {renderStep('plus', 'Restart with more servers', larger)}
-        </fieldset>
-      )}
-      {sandbox.topologies && (
-        <DropdownMenu label={topology ? topologyNames[topology] : 'Topology'}>
-          {sandbox.topologies.map((name) => (
-            <DropdownMenuItem key={name} title={topologyNames[name]} onAction={() => setTopology(name)} />
-          ))}
+      {(sandbox.sizes.length > 1 || sandbox.topologies) && !sandbox.sizeLabel && (
+        <DropdownMenu label={sizeLabel}>
+          <ClusterItems sandbox={sandbox} />
         </DropdownMenu>
       )}
-      {hasRoomForAll && (
-        <>
-          <DropdownMenu label={countWithNoun(cards.length, 'scenario')}>
-            <ScenarioItems />
-          </DropdownMenu>
-          <Button className="text-14" onClick={reset}>
-            Reset
-          </Button>
-        </>
-      )}
+      <Button className="text-14" onClick={reset}>
+        Reset
+      </Button>
     </>
   )
 }
@@ -140,103 +105,85 @@ function useStepLimitNotice(restart: () => void): void {
   }, [isAtLimit, onClick])
 }
 
-function useScenarioCards() {
-  const slug = useSandboxSlug()
-  const ids = algorithmCatalog.find((algorithm) => algorithm.slug === slug)?.scenarios ?? []
-  return ids.flatMap((id) => scenarioCards.get(id) ?? [])
-}
-
 const MenuSeparator = () => <Separator className="my-1 border-t border-line" />
 
-function ScenarioItems() {
-  const slug = useSandboxSlug() ?? ''
-  const cards = useScenarioCards()
-  const chapter = findChapterSummary(cards[0]?.chapter ?? '')
+/** The entries that change the cluster. With `isBrief`, only the next smaller and larger sizes are offered. */
+function ClusterItems({ sandbox, isBrief = false }: { sandbox: AlgorithmSandbox; isBrief?: boolean }) {
+  const { serverCount, sizes, topology, setTopology } = useSandboxActions(sandbox)
+  const nearest = [
+    sizes.findLast(({ servers }) => servers < serverCount),
+    sizes.find(({ servers }) => servers > serverCount),
+  ]
+  const canChangeLive = supportsMembershipChanges(usePlayer().run().plan)
   return (
     <>
-      {cards.map(({ id, title }) => (
-        <DropdownMenuItem key={id} title={title} onAction={() => navigate(getScenarioPath(id))} />
-      ))}
-      <MenuSeparator />
-      {chapter && (
-        <DropdownMenuItem
-          title={`Chapter ${chapter.number}: ${chapter.title}`}
-          onAction={() => navigate(getChapterPath(chapter))}
-        />
-      )}
-      {questionCatalog
-        .filter(({ algorithms }) => algorithms.includes(slug))
-        .map(({ id, title }) => (
-          <DropdownMenuItem key={id} title={`Practice: ${title}`} onAction={() => navigate(getQuestionTypePath(id))} />
+      {canChangeLive && <MembershipMenuItems isBrief={isBrief} />}
+      {canChangeLive && !isBrief && <MenuSeparator />}
+      {sandbox.topologies
+        ?.filter((name) => name !== topology)
+        .map((name) => (
+          <DropdownMenuItem key={name} title={`Topology: ${topologyNames[name]}`} onAction={() => setTopology(name)} />
+        ))}
+      {sizes
+        .filter((size) => (isBrief ? nearest.includes(size) : size.servers !== serverCount))
+        .map(({ servers, open }) => (
+          <DropdownMenuItem key={servers} title={`Restart with ${countWithNoun(servers, 'server')}`} onAction={open} />
         ))}
     </>
   )
 }
 
-/** The Tools menu's entries for a sandbox, or the entry that leads from a scenario into its sandbox. */
+/** The Tools menu's entries for a sandbox on a narrow screen, or the entry that leads from a scenario into its sandbox. */
 export function SandboxMenuItems() {
   const sandbox = useAlgorithmSandbox()
   const link = useSandboxOpener()
-  const hasRoom = useMediaQuery(ROOM_FOR_ALL_QUERY)
-  const isNarrow = !useMediaQuery(ROOM_FOR_CLUSTER_QUERY)
-  const isEndless = useSandboxSlug() !== undefined
+  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
   if (link) return <DropdownMenuItem title={link.label} onAction={link.open} />
+  return sandbox && !isWide && <CompactControls sandbox={sandbox} />
+}
+
+function CompactControls({ sandbox }: { sandbox: AlgorithmSandbox }) {
+  const { reset } = useSandboxActions(sandbox)
   return (
     <>
-      {isEndless && isNarrow && <OtherRequestItems />}
-      {sandbox && !hasRoom && <CompactControls sandbox={sandbox} />}
+      <DropdownMenuItem title="Reset" onAction={reset} />
+      <ClusterItems sandbox={sandbox} isBrief />
+      <MenuSeparator />
     </>
   )
 }
 
-/** The requests for which a phone's toolbar has no room. */
-function OtherRequestItems() {
-  const player = usePlayer()
-  return useSandboxRequests()
-    .slice(1)
-    .map((request) => (
-      <DropdownMenuItem
-        key={request.label}
-        title={request.label}
-        onAction={() => sendSandboxRequest(player, request)}
-      />
-    ))
-}
-
-function CompactControls({ sandbox }: { sandbox: AlgorithmSandbox }) {
-  const { topology, smaller, larger, setTopology, reset } = useSandboxActions(
-    sandbox,
-    'To add or remove a server without a restart, use the Tools menu.',
-  )
-  const isNarrow = !useMediaQuery(ROOM_FOR_CLUSTER_QUERY)
-  const cards = useScenarioCards()
+/** The Tools menu's last section in a sandbox: the algorithm's source, scenarios, chapter and practice questions. */
+export function RelatedMenuItems() {
+  const algorithm = useAlgorithm()
+  const source = useAlgorithmSandbox()?.source
+  if (!algorithm) return null
+  const cards = algorithm.scenarios.flatMap((id) => scenarioCards.get(id) ?? [])
+  const chapter = findChapterSummary(cards[0]?.chapter ?? '')
   return (
     <>
-      {isNarrow && (
-        <>
-          <MembershipMenuItems isBrief />
-          {larger && <DropdownMenuItem title="Restart with more servers" onAction={larger} />}
-          {smaller && <DropdownMenuItem title="Restart with fewer servers" onAction={smaller} />}
-          {sandbox.topologies
-            ?.filter((name) => name !== topology)
-            .map((name) => (
-              <DropdownMenuItem
-                key={name}
-                title={`Topology: ${topologyNames[name]}`}
-                onAction={() => setTopology(name)}
-              />
-            ))}
-        </>
-      )}
-      <DropdownMenuItem title="Reset" onAction={reset} />
       <MenuSeparator />
       <MenuSection>
-        <Header className="px-3 pt-2 text-13 font-semibold text-muted">
-          {countWithNoun(cards.length, 'scenario')}
-        </Header>
-        <ScenarioItems />
+        <Header className="px-3 pt-2 text-13 font-semibold text-muted">{`${algorithm.name} · ${source}`}</Header>
+        {chapter && (
+          <DropdownMenuItem
+            title={`Chapter ${chapter.number}: ${chapter.title}`}
+            onAction={() => navigate(getChapterPath(chapter))}
+          />
+        )}
+        {cards.map(({ id, title }) => (
+          <DropdownMenuItem key={id} title={`Scenario: ${title}`} onAction={() => navigate(getScenarioPath(id))} />
+        ))}
+        {questionCatalog
+          .filter(({ algorithms }) => algorithms.includes(algorithm.slug))
+          .map(({ id, title }) => (
+            <DropdownMenuItem
+              key={id}
+              title={`Practice: ${title}`}
+              onAction={() => navigate(getQuestionTypePath(id))}
+            />
+          ))}
       </MenuSection>
-      <MenuSeparator />
     </>
   )
 }
@@ -249,7 +196,7 @@ const obstacleDescriptions = {
 }
 
 /** The menu entries that add or remove a server during the run. With `isBrief`, there is at most one of each kind. */
-function MembershipMenuItems({ isBrief = false }: { isBrief?: boolean }) {
+function MembershipMenuItems({ isBrief }: { isBrief: boolean }) {
   const player = usePlayer()
   const { plan } = player.run()
   const all = usePlayerSelector(() => getMembershipActions(player.run().plan, player.world()))

@@ -1,6 +1,5 @@
 import { countWithNoun } from '../../../lib/format-text.ts'
 import type { AlgorithmSandbox, SandboxTopology } from '../../../content/sandboxes/shared/definition.ts'
-import { supportsMembershipChanges } from '../../../content/sandboxes/shared/membership.ts'
 import { getSandboxScenarioId } from '../../../content/sandbox-registry.ts'
 import { toNodeSpecs } from '../../../core/engine/scenario/node-names.ts'
 import { navigate } from '../../../ui/state/navigation.ts'
@@ -12,8 +11,8 @@ import { resetSandbox, restartSandbox, switchSandboxCluster } from './workspaces
 import { ScenarioError } from '../../../core/engine/scenario/errors.ts'
 import { describeSetupError } from '../../simulator/setup/setup-error.ts'
 
-/** Returns the actions that replace the shown sandbox with a new run. `smaller` and `larger` are unset at the limits. */
-export function useSandboxActions({ sizes, setup, topologies }: AlgorithmSandbox, liveChangeHint?: string) {
+/** Returns the actions that replace the shown sandbox with a new run. */
+export function useSandboxActions({ sizes, setup, topologies }: AlgorithmSandbox) {
   const workspace = useWorkspace()
   const opener = useWorkspaceOpener()
   const { player } = workspace
@@ -39,24 +38,18 @@ export function useSandboxActions({ sizes, setup, topologies }: AlgorithmSandbox
       const { getSandboxPage } = await import('../../share/link/sandbox-page.ts')
       const previous = await getSandboxPage(workspace)
       const next = await switchSandboxCluster(player, getSandboxScenarioId(slug, size, topology))
-      const { plan } = next.player.run()
-      const canChangeLive = supportsMembershipChanges(plan) && !plan.scenario.network?.topology
-      const restarted = `Restarted with ${countWithNoun(countServers(size), 'server')}.`
       useUiStore.getState().showToast({
-        text: canChangeLive && liveChangeHint ? `${restarted} ${liveChangeHint}` : restarted,
+        text: `Restarted with ${countWithNoun(countServers(size), 'server')}.`,
         ...(previous && { undo: () => navigate(previous.href) }),
       })
       return next
     })
-  const smaller = sizes.findLast((size) => countServers(size) < serverCount)
-  const larger = sizes.find((size) => countServers(size) > serverCount)
   const nearest = sizes.find((size) => countServers(size) >= serverCount) ?? Math.max(...sizes)
   return {
     serverCount,
     topology,
     resize,
-    smaller: smaller === undefined ? undefined : () => resize(smaller),
-    larger: larger === undefined ? undefined : () => resize(larger),
+    sizes: sizes.map((size) => ({ servers: countServers(size), open: () => resize(size) })),
     setTopology: (shape: SandboxTopology) =>
       open(() => switchSandboxCluster(player, getSandboxScenarioId(slug, nearest, shape))),
     reset: () => open(() => resetSandbox(player)),

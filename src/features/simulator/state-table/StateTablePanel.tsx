@@ -29,17 +29,6 @@ export function StateTablePanel({ isBesideGraph = false }: { isBesideGraph?: boo
   )
 }
 
-/** Hides the logs on a crowded graph on a phone, even while the tab with the state table is closed. Renders nothing. */
-export function MobileReplicatedLogHider() {
-  const loaded = useTableDefinition()
-  return loaded && <UnshownTables key={loaded.id} definition={loaded.definition} />
-}
-
-function UnshownTables({ definition }: { definition: StateTableDefinition | undefined }) {
-  useTables(definition, true, true)
-  return null
-}
-
 function TableList(props: { definition: StateTableDefinition | undefined; isBesideGraph: boolean }) {
   const isProjector = useUiStore(({ theme }) => theme === 'projector')
   const { tables, selected } = useTables(props.definition, props.isBesideGraph, isProjector)

@@ -1,7 +1,6 @@
-import { useEffect, useLayoutEffect, useRef } from 'react'
 import { createWorkspaceSwitcher } from '../lecture/playback/navigation.ts'
 import { useWindowSync } from './speaker/WindowSync.ts'
-import { useWorkspaceOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { usePlayerSelector, useWorkspaceOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { isSimulatorPath } from '../../../ui/browser/page-url.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
@@ -34,7 +33,7 @@ export function PresentationLayer() {
   return (
     <>
       {isPresenting && <PresentationMenu isSimulator={isSimulator} />}
-      {isPresenting && isSimulator && <Corner />}
+      {isPresenting && isSimulator && <TitleRow />}
       {isSpotlightOn && isSimulator && <Spotlight />}
       {isDrawing && isSimulator && <DrawingCanvas />}
       <TypedNumberOverlay />
@@ -43,29 +42,19 @@ export function PresentationLayer() {
   )
 }
 
-/** The lecture menu in a corner of the projected view. Sets `--corner-width`, so that labels can avoid it. */
-function Corner() {
-  const corner = useRef<HTMLDivElement>(null)
-  useEffect(() => {
-    const { style } = document.documentElement
-    const observer = new ResizeObserver(([entry]) =>
-      style.setProperty('--corner-width', `${entry?.target.getBoundingClientRect().right ?? 0}px`),
-    )
-    if (corner.current) observer.observe(corner.current)
-    return () => {
-      observer.disconnect()
-      style.removeProperty('--corner-width')
-    }
-  }, [])
-  // In a lecture, the part's title gets a row of its own above the stage.
+/** The row above the projected figure: the position in the lecture, or else the run's title. */
+function TitleRow() {
   const isInLecture = useLecturePosition(({ lecture }) => lecture !== null)
-  useLayoutEffect(() => {
-    document.documentElement.toggleAttribute('data-part-title', isInLecture)
-    return () => document.documentElement.removeAttribute('data-part-title')
-  }, [isInLecture])
+  const title = usePlayerSelector((player) => player.run().plan.scenario.title)
   return (
-    <div ref={corner} className="lecture-position flex min-h-11 items-center gap-3">
-      <MainWindowLectureMenu showsPartTitle />
+    <div className="lecture-position flex min-h-11 items-center gap-3">
+      {isInLecture ? (
+        <MainWindowLectureMenu showsPartTitle />
+      ) : (
+        <p aria-hidden="true" className="truncate text-24 font-bold">
+          {title}
+        </p>
+      )}
       <ThirdPartyWarning />
     </div>
   )

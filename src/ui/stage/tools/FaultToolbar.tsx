@@ -2,24 +2,41 @@ import { useState, type KeyboardEvent, type ReactNode } from 'react'
 import { getArrowKeyDirection } from '../../browser/arrow-key-direction.ts'
 import { Icon } from '../../components/Icon.tsx'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
+import { WIDE_SCREEN_QUERY } from '../../state/actions/inspector.ts'
 import { useUiStore } from '../../state/ui-store.ts'
 import { applyUserInterventions } from '../../state/actions/interventions.ts'
 import { usePlayer, usePlayerSelector, useSandboxSlug } from '../../state/usePlayer.ts'
 import { deactivateFaultTool, toggleFaultTool } from './active-tool.ts'
 import { faultToolShortcuts, faultTools } from './fault-tools.ts'
-import { ManualDeliverySwitch } from './ManualDeliverySwitch.tsx'
 import './tools.css'
 
 const toolNames = { drop: 'Drop', cut: 'Partition', kill: 'Kill', skew: 'Skew clock' }
 
-/** The dock below the graph. `children`, such as request buttons, come before the fault tools, and `trailing` after. */
+/**
+ * The row below the caption. `children`, such as request buttons, come before the fault tools, and `trailing` after.
+ * A phone has room for a sandbox's requests or for the fault tools, and a button switches between them.
+ */
 export function FaultToolbar({ children, trailing }: { children?: ReactNode; trailing?: ReactNode }) {
-  const isSandbox = useSandboxSlug() !== undefined
+  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
+  const isFoldable = useSandboxSlug() !== undefined && !isWide
+  const hasTool = useUiStore((ui) => ui.tool !== null)
+  const player = usePlayer()
+  const [isUnfolded, setUnfolded] = useState(false)
+  const showsFaults = !isFoldable || isUnfolded || hasTool
+  const toggleFaults = () => {
+    deactivateFaultTool(player)
+    setUnfolded(!showsFaults)
+  }
   return (
-    <div className="page-tools" data-sandbox={isSandbox || undefined}>
-      {children}
-      <FaultTools />
-      {isSandbox && <ManualDeliverySwitch className="tool" />}
+    <div className="page-tools">
+      {!(isFoldable && showsFaults) && children}
+      {showsFaults && <FaultTools />}
+      {isFoldable && (
+        <button type="button" className="tool" aria-expanded={showsFaults} onClick={toggleFaults}>
+          <Icon name={showsFaults ? 'close' : 'crack'} />
+          Faults
+        </button>
+      )}
       {trailing}
     </div>
   )
@@ -30,7 +47,7 @@ function FaultTools() {
   const activeTool = useUiStore((ui) => ui.tool)
   const openDrawer = useUiStore((ui) => ui.openDrawer)
   const hasProgramEditor = useUiStore((ui) => ui.hasProgramEditor)
-  const isColumn = useMediaQuery('(min-width: 1000px)') && hasProgramEditor
+  const isColumn = useMediaQuery(WIDE_SCREEN_QUERY) && hasProgramEditor
   const isCut = usePlayerSelector(() => {
     const { sides, links } = player.world()
     return sides.length > 0 || links.some(({ cut }) => cut)

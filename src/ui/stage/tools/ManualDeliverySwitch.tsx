@@ -15,14 +15,12 @@ export function ManualDeliverySwitch({ className }: { className: string }) {
       type="button"
       role="switch"
       aria-checked={useIsDeliveryManual()}
-      aria-label="Manual delivery"
       aria-keyshortcuts="y"
       className={`manual-switch ${className}`}
       onClick={() => toggleManualDelivery(player)}
     >
       <span className="manual-switch-track" />
-      <span className="manual-switch-name">Manual delivery</span>
-      <span className="manual-switch-short-name">Manual</span>
+      Manual delivery
     </button>
   )
 }

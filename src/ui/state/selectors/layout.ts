@@ -1,5 +1,6 @@
 import { useIsPresenting } from '../theme.ts'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
+import { useUiStore } from '../ui-store.ts'
 import { useSandboxSlug } from '../usePlayer.ts'
 
 /** Matches screens on which theme.css increases the root font size by a quarter or more. */
@@ -12,8 +13,9 @@ export function useIsLargeTextMode(): boolean {
   return isPresenting || isHugeScreen
 }
 
-/** Whether the side panel is always open below the graph: in a sandbox, on an upright phone or tablet. */
+/** Whether the side panel is open below the figure, without covering it: in a sandbox, on an upright phone or tablet. */
 export function useIsPanelBelowStage(): boolean {
   const isUpright = useMediaQuery('(max-width: 999px) and (min-height: 660px)')
-  return useSandboxSlug() !== undefined && isUpright
+  const isOpen = useUiStore((ui) => ui.isInspectorOpen)
+  return useSandboxSlug() !== undefined && isUpright && isOpen
 }

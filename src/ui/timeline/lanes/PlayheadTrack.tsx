@@ -1,12 +1,56 @@
-import { Playhead } from './Playhead.tsx'
+import { useRef } from 'react'
+import { describeIntervention } from '../../../view-model/scene/text/intervention-labels.ts'
+import { Icon, ViolationIcon } from '../../components/Icon.tsx'
+import { getRunProgressFraction, usePlayheadEffect } from '../usePlayheadEffect.ts'
+import { interventionIcons } from './intervention-icons.ts'
+import { useLanes } from './useLanes.ts'
 import './lanes.css'
 
-const MIDDLE_PX = 9
+/** With more faults than this, only the latest are marked. */
+const MAX_FAULT_MARKS = 12
 
+/** The timeline as a slider, with marks for the faults and the first violation that have been played. */
 export function PlayheadTrack() {
+  const { run, lanes } = useLanes()
+  const handle = useRef<HTMLSpanElement>(null)
+  const progress = useRef<HTMLSpanElement>(null)
+  usePlayheadEffect((player) => {
+    const fraction = getRunProgressFraction(player.getState().at, player)
+    if (handle.current) handle.current.style.transform = `translateX(${fraction * 100}%)`
+    if (progress.current) progress.current.style.transform = `scaleX(${fraction})`
+  })
+  const place = (at: number) => ({ 'data-at': at, style: { left: `${(100 * at) / run.plan.endsAt}%` } })
+  const faults = [
+    ...lanes.partitions.map(({ from, isCut }) => ({
+      at: from,
+      icon: 'cut' as const,
+      title: isCut ? 'Link cut' : 'Partition',
+    })),
+    ...lanes.interventions
+      .filter(({ intervention }) => !['partition', 'cut', 'op'].includes(intervention.do))
+      .map(({ at, intervention }) => ({
+        at,
+        icon: interventionIcons[intervention.do],
+        title: describeIntervention(intervention, run.plan),
+      })),
+  ].toSorted((a, b) => a.at - b.at)
+  const violatedAt = Math.min(...lanes.violations.map(({ at }) => at))
   return (
     <div className="lanes lanes-track" aria-hidden="true">
-      <Playhead top={MIDDLE_PX + 10} bottom={MIDDLE_PX - 6} />
+      <span ref={progress} className="lanes-progress" />
+      {[...new Map(faults.map((fault) => [fault.at, fault])).values()]
+        .slice(-MAX_FAULT_MARKS)
+        .map(({ at, icon, title }) => (
+          <span key={at} className="lanes-fault" title={title} {...place(at)}>
+            <Icon name={icon} size={14} />
+          </span>
+        ))}
+      {violatedAt < Infinity && (
+        <span className="lanes-violation" title="Violation" {...place(violatedAt)}>
+          <ViolationIcon size={20} />
+        </span>
+      )}
+      <span ref={handle} className="lanes-playhead" />
     </div>
   )
 }

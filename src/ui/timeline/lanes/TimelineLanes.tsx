@@ -1,18 +1,11 @@
-import { useMemo, useRef, useEffect, useState } from 'react'
-import { flushSync } from 'react-dom'
+import { useMemo, useRef } from 'react'
 import { scaleLinear } from 'd3-scale'
 import { useIsLargeTextMode } from '../../state/selectors/layout.ts'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
 import { useUiStore } from '../../state/ui-store.ts'
-import { usePlayerState, usePlayer } from '../../state/usePlayer.ts'
-import type { RunMoment } from '../../../core/engine/timeline.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import { getSpoilerHiddenNodes, isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
-import type { Run } from '../../../runtime/run.ts'
+import { usePlayerState } from '../../state/usePlayer.ts'
 import { useElementSize } from '../pane/useAxisZoom.ts'
-import { subscribeThrottled } from '../../state/scheduling/throttled-subscription.ts'
 import { useCounterfactualLaneDiff } from '../useCounterfactual.ts'
-import { getFurthestPlayedMoment } from '../furthest-moment.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { RunPlan } from '../../../core/engine/plan.ts'
 import type { PlaybackLoopInterval } from '../../../runtime/player/session.ts'
@@ -27,7 +20,7 @@ import { NodeTimelineRow } from './NodeTimelineRow.tsx'
 import { LaneMarkers } from './LaneMarkers.tsx'
 import { Playhead, UnplayedTimelineMask } from './Playhead.tsx'
 import { LARGE_LANE_SIZES, getMaxLanes, getLaneLayout, COMPACT_LANE_SIZES, DEFAULT_LANE_SIZES } from './layout.ts'
-import { buildTimelineLanes, type TimelineLanesModel } from '../../../view-model/lanes/lanes.ts'
+import { useLanes } from './useLanes.ts'
 import './lanes.css'
 
 const COMPACT_QUERY = '(max-width: 999px)'
@@ -124,43 +117,6 @@ export function TimelineLanes() {
       )}
     </div>
   )
-}
-
-interface LanesSnapshot {
-  readonly run: Run
-  readonly frontier: RunMoment
-  readonly isOutcomeHidden: boolean
-  readonly lanes: TimelineLanesModel
-}
-
-function useLanes(): LanesSnapshot {
-  const player = usePlayer()
-  const [snapshot, setSnapshot] = useState(() => getSnapshot(player))
-  const last = useRef(snapshot)
-  useEffect(() => {
-    const update = () => {
-      last.current = getSnapshot(player, last.current)
-      return () => setSnapshot(last.current)
-    }
-    update()()
-    return subscribeThrottled(player, update, flushSync)
-  }, [player])
-  return snapshot
-}
-
-/** Returns `previous` if nothing has changed, to avoid a re-render. */
-function getSnapshot(player: Player, previous?: LanesSnapshot): LanesSnapshot {
-  const run = player.run()
-  const frontier = getFurthestPlayedMoment(player)
-  const hideOutcome = isOutcomeHidden(player)
-  const isSame =
-    previous?.run === run &&
-    previous.isOutcomeHidden === hideOutcome &&
-    previous.frontier.step === frontier.step &&
-    previous.frontier.at === frontier.at
-  if (isSame) return previous
-  const lanes = buildTimelineLanes(run, frontier, hideOutcome, getSpoilerHiddenNodes(player, frontier.at))
-  return { run, frontier, isOutcomeHidden: hideOutcome, lanes }
 }
 
 interface AxisRowProps {

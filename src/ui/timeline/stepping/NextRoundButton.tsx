@@ -17,7 +17,7 @@ function goToNextRound(player: Player, schedule: RoundSchedule): void {
 }
 
 /** The button that steps a synchronous algorithm by one round. It renders nothing for other algorithms. */
-export function NextRoundButton({ className }: { className: string }) {
+export function NextRoundButton() {
   const player = usePlayer()
   const { plan } = player.run()
   const schedule = plan.protocol.rounds?.(plan.config)
@@ -26,11 +26,11 @@ export function NextRoundButton({ className }: { className: string }) {
     schedule && (
       <button
         type="button"
-        className={`${className} disabled:opacity-50`}
+        className="tool disabled:opacity-50"
         disabled={isOver}
         onClick={() => goToNextRound(player, schedule)}
       >
-        <Icon name="steps" size={22} className="max-laptop:hidden" />
+        <Icon name="steps" size={22} />
         Next round
       </button>
     )

@@ -40,7 +40,7 @@ export function InlineTimelineView({ view }: { view: PaneView }) {
   )
 }
 
-/** Shows a timeline view in the graph's place, with the lanes still visible below. */
+/** Shows a timeline view in the graph's place, with the timeline still visible below. */
 export function ExpandedTimelineView({ view }: { view: PaneView }) {
   const showTimeView = useUiStore((ui) => ui.showTimeView)
   const containerRef = useRef<HTMLDivElement>(null)
@@ -75,7 +75,7 @@ export function ExpandedTimelineView({ view }: { view: PaneView }) {
             <Icon name="chevron" />
           </Button>
         )}
-        <Button variant="bare" aria-label="Back to the Roles view" onClick={close}>
+        <Button variant="bare" aria-label="Close this view" onClick={close}>
           <Icon name="close" />
         </Button>
       </div>

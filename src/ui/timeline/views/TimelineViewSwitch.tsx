@@ -7,7 +7,7 @@ const views: readonly TimelineViewId[] = ['lanes', 'calls', 'messages', 'charts'
 
 export function TimelineViewSwitch() {
   const timeView = useUiStore((ui) => ui.timeView)
-  const showTimeView = useUiStore((ui) => ui.showTimeView)
+  const isOpen = useUiStore((ui) => ui.isTimelineOpen || ui.timeView !== 'lanes')
   const hasClients = usePlayerSelector((player) => player.run().plan.nodes.some(({ client }) => client))
   // A main figure is on screen already.
   const hasDiagram = usePlayerSelector((player) => Boolean(player.run().plan.scenario.stage?.diagram))
@@ -17,7 +17,7 @@ export function TimelineViewSwitch() {
       {views
         .filter((id) => isUseful[id] || id === timeView)
         .map((id) => (
-          <button key={id} type="button" aria-pressed={id === timeView} onClick={() => showTimeView(id)}>
+          <button key={id} type="button" aria-pressed={isOpen && id === timeView} onClick={() => openView(id)}>
             {timelineViewNames[id]}
           </button>
         ))}
@@ -25,7 +25,12 @@ export function TimelineViewSwitch() {
   )
 }
 
-/** Opens `view`, or returns to the lanes if it is already open. */
+function openView(view: TimelineViewId): void {
+  useUiStore.getState().showTimeView(view)
+  if (view === 'lanes') useUiStore.setState({ isTimelineOpen: true })
+}
+
+/** Opens `view`, or closes it if it is already open. */
 export function toggleTimelineView(view: TimelineViewId): void {
   const { timeView, showTimeView } = useUiStore.getState()
   showTimeView(timeView === view ? 'lanes' : view)

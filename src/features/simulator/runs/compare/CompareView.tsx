@@ -137,7 +137,7 @@ export function TimelineRunLabel() {
   const entry = runs[shown]
   return (
     entry && (
-      <p className="absolute start-6 top-2 max-w-64 truncate text-13 font-semibold max-laptop:hidden">
+      <p className="ms-4 max-w-64 truncate text-13 font-semibold max-laptop:hidden">
         {`Timeline: ${getRunLabel(entry)}`}
       </p>
     )

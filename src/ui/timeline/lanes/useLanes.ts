@@ -1,0 +1,48 @@
+import { useEffect, useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
+import type { RunMoment } from '../../../core/engine/timeline.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { getSpoilerHiddenNodes, isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { buildTimelineLanes, type TimelineLanesModel } from '../../../view-model/lanes/lanes.ts'
+import { subscribeThrottled } from '../../state/scheduling/throttled-subscription.ts'
+import { usePlayer } from '../../state/usePlayer.ts'
+import { getFurthestPlayedMoment } from '../furthest-moment.ts'
+
+interface LanesSnapshot {
+  readonly run: Run
+  readonly frontier: RunMoment
+  readonly isOutcomeHidden: boolean
+  readonly lanes: TimelineLanesModel
+}
+
+/** Returns what the timeline shows of the run, up to the furthest moment played. */
+export function useLanes(): LanesSnapshot {
+  const player = usePlayer()
+  const [snapshot, setSnapshot] = useState(() => getSnapshot(player))
+  const last = useRef(snapshot)
+  useEffect(() => {
+    const update = () => {
+      last.current = getSnapshot(player, last.current)
+      return () => setSnapshot(last.current)
+    }
+    update()()
+    return subscribeThrottled(player, update, flushSync)
+  }, [player])
+  return snapshot
+}
+
+/** Returns `previous` if nothing has changed, to avoid a re-render. */
+function getSnapshot(player: Player, previous?: LanesSnapshot): LanesSnapshot {
+  const run = player.run()
+  const frontier = getFurthestPlayedMoment(player)
+  const hideOutcome = isOutcomeHidden(player)
+  const isSame =
+    previous?.run === run &&
+    previous.isOutcomeHidden === hideOutcome &&
+    previous.frontier.step === frontier.step &&
+    previous.frontier.at === frontier.at
+  if (isSame) return previous
+  const lanes = buildTimelineLanes(run, frontier, hideOutcome, getSpoilerHiddenNodes(player, frontier.at))
+  return { run, frontier, isOutcomeHidden: hideOutcome, lanes }
+}
