@@ -102,6 +102,8 @@ export interface StageSceneInput {
   readonly hidden?: ReadonlySet<NodeId> | undefined
   /** Leaves out each node's row of cells, such as its log. */
   readonly hidesRows?: boolean
+  /** Leaves out all that the nodes store, and their countdowns. */
+  readonly hidesData?: boolean | undefined
   /** Leaves out the links that have neither a message nor a fault. */
   readonly hidesLinks?: boolean | undefined
   /** The elements to highlight. All others are dimmed. */
@@ -122,7 +124,7 @@ export function buildStageScene(input: StageSceneInput): StageScene {
   const { world, at, plan, layout, positions } = input
   const stepData = stepDataCache(
     world,
-    [input.risks, input.hidden, input.hidesRows, input.hidesLinks, layout.box.isSmall],
+    [input.risks, input.hidden, input.hidesRows, input.hidesData, input.hidesLinks, layout.box.isSmall],
     () => buildStepData(input),
   )
   const { undelivered, nameOf, clients } = stepData
@@ -224,6 +226,7 @@ function buildStepData({
   risks,
   hidden,
   hidesRows,
+  hidesData,
   hidesLinks,
   layout,
 }: StageSceneInput): StepData {
@@ -248,9 +251,11 @@ function buildStepData({
     nodes: buildNodeModels(world, plan.protocol, nameOf, risks, plan.scenario.stage).map((model) =>
       hidden?.has(model.id)
         ? toHiddenStateNodeModel(model, isCovered ? 'hidden' : 'silent')
-        : hidesRows || isSmall
-          ? { ...model, store: isSmall ? NO_STORE : withoutRows(model.store) }
-          : model,
+        : hidesData
+          ? { ...model, store: NO_STORE, countdown: undefined }
+          : hidesRows || isSmall
+            ? { ...model, store: isSmall ? NO_STORE : withoutRows(model.store) }
+            : model,
     ),
     links,
     groups,

@@ -257,6 +257,7 @@ export class StageRenderer {
     const scene = buildStageScene({
       ...frame,
       hidesRows: this.hidesRows || Boolean(frame.figure?.hidesRows),
+      hidesData: frame.figure?.hidesData,
       hidesLinks: frame.figure?.hidesLinks,
       focus: this.focus,
       layout,

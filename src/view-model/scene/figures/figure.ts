@@ -1,5 +1,5 @@
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { Point } from '../layout/geometry.ts'
+import type { Point, Rect } from '../layout/geometry.ts'
 import type { TextWidthMeasurer } from '../layout/occupied-areas.ts'
 import type { NodeLayoutInput } from '../layout/partition/columns.ts'
 import type { StageLayout } from '../layout/stage-layout.ts'
@@ -16,6 +16,8 @@ export interface Figure {
   readonly placement?: { readonly key: string; readonly layOut: FigureLayout }
   /** True if the figure shows the nodes' rows of cells, so that the graph leaves them out. */
   readonly hidesRows?: boolean
+  /** True if the figure shows all that the nodes store, and their countdowns, so that the graph leaves them out. */
+  readonly hidesData?: boolean
   /** True if the figure draws its own connections. The graph then draws only links with a message or a fault. */
   readonly hidesLinks?: boolean
   /** True if the marks change between steps, such as a timeout that runs down. */
@@ -56,6 +58,8 @@ export interface ShapeMark extends MarkBase {
   /** Default: no outline. */
   readonly strokePx?: number | undefined
   readonly isDashed?: boolean | undefined
+  /** The area of a card. The shape is then above the graph's links, and the graph's labels keep clear of it. */
+  readonly covers?: Rect | undefined
 }
 
 /** One line of text. `y` is its vertical center. The graph's labels keep clear of it. */

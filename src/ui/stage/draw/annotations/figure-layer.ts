@@ -9,27 +9,30 @@ import { textWidth } from '../svg/text-width.ts'
 /** The number of `--series-…` colors in the theme. */
 const SERIES_COLORS = 8
 
-/** Draws the marks of a figure: its shapes in one layer, and its texts in a higher one. */
+/** Draws the marks of a figure: its shapes in one layer, and its cards and texts in a higher one. */
 export class FigureLayer {
   private readonly label: CachedSvgElement
   private readonly drawShapes: (marks: readonly ShapeMark[]) => void
+  private readonly drawCards: (marks: readonly ShapeMark[]) => void
   private readonly drawTexts: (marks: readonly TextMark[]) => void
   private inputs: readonly unknown[] = []
   private textAreas: readonly Rect[] = []
 
   constructor(shapes: CachedSvgElement, texts: CachedSvgElement) {
     this.label = texts.set('role', 'img')
-    this.drawShapes = createJoin(shapes, 'path', (svg, { path, fill, strokePx = 0, isDashed }: ShapeMark) => {
-      svg.setAll({ d: path, 'data-fill': fill ?? 'none', 'stroke-width': strokePx })
-      svg.set('stroke-dasharray', isDashed ? `${strokePx * 2.5} ${strokePx * 2.5}` : 'none')
-    })
-    this.drawTexts = createJoin(texts, 'text', (svg, { text, x, y, sizePx, anchor = 'middle', isBold }: TextMark) => {
-      svg.setTextAt(text, x, y + sizePx * 0.35, sizePx)
-      svg.setAll({ 'text-anchor': anchor, 'font-weight': isBold ? 700 : 500 })
-    })
+    this.drawShapes = createJoin(shapes, 'path', updateShape)
+    this.drawCards = createJoin(texts.add('g', 'figure-cards'), 'path', updateShape)
+    this.drawTexts = createJoin(
+      texts.add('g', 'figure-words'),
+      'text',
+      (svg, { text, x, y, sizePx, anchor = 'middle', isBold }: TextMark) => {
+        svg.setTextAt(text, x, y + sizePx * 0.35, sizePx)
+        svg.setAll({ 'text-anchor': anchor, 'font-weight': isBold ? 700 : 500 })
+      },
+    )
   }
 
-  /** Returns the areas that the texts cover. */
+  /** Returns the areas that the texts and cards cover. */
   draw(figure: Figure | undefined, canvas: Omit<FigureCanvas, 'textWidth'>): readonly Rect[] {
     const inputs = [figure, canvas.box, canvas.sizes, canvas.positions, figure?.isAnimated && canvas.at]
     if (inputs.every((input, i) => input === this.inputs[i])) return this.textAreas
@@ -37,10 +40,18 @@ export class FigureLayer {
     const marks = figure?.draw({ ...canvas, textWidth }) ?? []
     const texts = marks.filter((mark) => 'text' in mark)
     this.label.show(figure !== undefined).set('aria-label', figure?.description ?? '')
-    this.drawShapes(marks.filter((mark) => 'path' in mark))
+    const shapes = marks.filter((mark) => 'path' in mark)
+    this.drawShapes(shapes.filter(({ covers }) => !covers))
+    this.drawCards(shapes.filter(({ covers }) => covers))
     this.drawTexts(texts)
-    return (this.textAreas = texts.map((text) => getTextRect(text, textWidth)))
+    const cards = shapes.flatMap(({ covers }) => covers ?? [])
+    return (this.textAreas = [...cards, ...texts.map((text) => getTextRect(text, textWidth))])
   }
+}
+
+function updateShape(svg: CachedSvgElement, { path, fill, strokePx = 0, isDashed }: ShapeMark): void {
+  svg.setAll({ d: path, 'data-fill': fill ?? 'none', 'stroke-width': strokePx })
+  svg.set('stroke-dasharray', isDashed ? `${strokePx * 2.5} ${strokePx * 2.5}` : 'none')
 }
 
 /** Joins marks by their index, which keeps them in order from bottom to top. */
