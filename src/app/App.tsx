@@ -18,7 +18,7 @@ import { WIDE_SCREEN_QUERY, openInspector } from '../ui/state/actions/inspector.
 import { useTextSlide } from '../ui/state/lecture-position.ts'
 import type { TextSlide } from '../runtime/lecture/text-slide.ts'
 import { useUiStore } from '../ui/state/ui-store.ts'
-import { useApplyTheme, useIsPresenting } from '../ui/state/theme.ts'
+import { useApplyTheme } from '../ui/state/theme.ts'
 import { TimelineSlot } from './TimelineSlot.tsx'
 import { skipOnboardingFlag } from '../features/course/onboarding/skip-onboarding-flag.ts'
 import { isUneditedRun } from '../core/engine/scenario/user-edits.ts'
@@ -36,7 +36,7 @@ import type { Workspace } from '../ui/state/workspace.ts'
 import { Icon } from '../ui/components/Icon.tsx'
 import { useExerciseKind } from '../ui/state/selectors/useExerciseKind.ts'
 import { useIsPanelBelowStage } from '../ui/state/selectors/layout.ts'
-import { getDefaultStateTableSize, STATE_TABLE_MEDIA_QUERY, type StateTableSize } from './state-table-size.ts'
+import { getDefaultStateTableSize, type StateTableSize } from './state-table-size.ts'
 import './docked-panel.css'
 import './main-figure.css'
 
@@ -317,10 +317,9 @@ function StageOrLogs() {
 function useStateTableSize(): StateTableSize {
   const player = usePlayer()
   const choice = useUiStore((ui) => ui.isStateTableOpen)
-  const hasRoom = useMediaQuery(useIsPresenting() ? '(min-width: 1600px)' : STATE_TABLE_MEDIA_QUERY)
   return useSyncExternalStore(player.subscribe, () => {
     const plan = player.run().plan
-    if (choice === undefined) return getDefaultStateTableSize(plan, hasRoom)
+    if (choice === undefined) return getDefaultStateTableSize(plan)
     return choice ? (plan.scenario.stage?.table === 'wide' ? 'wide' : 'open') : 'closed'
   })
 }

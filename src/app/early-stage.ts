@@ -11,7 +11,7 @@ import { isRecordingShown } from '../ui/state/selectors/read-only-recording.ts'
 import { tickWhilePlaying } from '../ui/state/scheduling/playback-ticks.ts'
 import { useUiStore } from '../ui/state/ui-store.ts'
 import type { Workspace } from '../ui/state/workspace.ts'
-import { getDefaultStateTableSize, STATE_TABLE_MEDIA_QUERY } from './state-table-size.ts'
+import { getDefaultStateTableSize } from './state-table-size.ts'
 
 /** If a link's run takes longer to simulate, the app is loaded meanwhile, for its progress bar and Cancel button. */
 const LONG_TASK_MS = 1000
@@ -75,7 +75,7 @@ function showWorkspace({ player, isWelcome }: Workspace, slot: Element, input: E
     page.toggleAttribute('data-authored', isUneditedRun(plan))
     page.querySelector('h1')?.replaceChildren(plan.scenario.title)
     // Leave room for the state table, so that the graph stays in place when the app appears.
-    const tableSize = getDefaultStateTableSize(plan, matchMedia(STATE_TABLE_MEDIA_QUERY).matches)
+    const tableSize = getDefaultStateTableSize(plan)
     if (tableSize !== 'closed' && matchMedia(WIDE_SCREEN_QUERY).matches) page.setAttribute('data-table', tableSize)
   }
 

@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { allNodesRequest, createMutexSetup, oneNodeRequest } from './shared/mutex.ts'
+import { allNodesRequest, createContendedSetup, oneNodeRequest } from './shared/mutex.ts'
 
 export const algorithm: Algorithm = {
   name: 'Central server mutual exclusion',
@@ -24,12 +24,7 @@ export const sandbox: AlgorithmSandbox = {
   defaultSize: 4,
   // The coordinator is S0, so that the processes are numbered from 1.
   setup: (size) => ({
-    ...createMutexSetup('central', size - 1, [
-      [0, 1],
-      [5, 3],
-      [12, 2],
-      [130, 1],
-    ]),
+    ...createContendedSetup('central', size - 1, [1, 3, 2], 22),
     nodes: Array.from({ length: size }, (_, i) => ({ id: `n${i}` })),
   }),
   requests: [oneNodeRequest, allNodesRequest],

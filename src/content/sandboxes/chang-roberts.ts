@@ -26,7 +26,7 @@ export const sandbox: AlgorithmSandbox = {
     clients: 0,
     knobs: { algorithm: 'chang-roberts', order: 'random' },
     network: { delayMs: [8, 10] },
-    pace: 10,
+    pace: 7,
     workload: ['n1', `n${Math.floor(size / 2) + 1}`].map((node) => ({ atMs: 2, node, op: 'elect' })),
   }),
   requests: [

@@ -37,7 +37,7 @@ export const sandbox: AlgorithmSandbox = {
     workload: [
       { atMs: 0, client: 'c1', op: 'increment', key: 'x', value: 2, to: 'n1' },
       { atMs: 10, client: 'c2', op: 'increment', key: 'x', value: 3, to: 'n2' },
-      { atMs: 250, client: 'c2', op: 'decrement', key: 'x', value: 1, to: `n${size}` },
+      { atMs: 250, client: 'c2', op: 'increment', key: 'x', value: 1, to: `n${size}` },
     ],
   }),
   requests: [

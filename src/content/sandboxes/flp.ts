@@ -29,5 +29,5 @@ export const sandbox: AlgorithmSandbox = {
     network: { manual: true, delayMs: [8, 10] },
     pace: 15,
   }),
-  requests: [{ label: 'Start over', restartsRun: 'withNewSeed', create: () => [] }],
+  requests: [],
 }

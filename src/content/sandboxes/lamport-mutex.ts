@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { allNodesRequest, createMutexSetup, oneNodeRequest } from './shared/mutex.ts'
+import { allNodesRequest, createContendedSetup, oneNodeRequest } from './shared/mutex.ts'
 
 export const algorithm: Algorithm = {
   name: 'Lamport’s mutual exclusion',
@@ -15,11 +15,6 @@ export const sandbox: AlgorithmSandbox = {
   source: 'Lamport, 1978',
   sizes: [2, 3, 4, 5, 6],
   defaultSize: 3,
-  setup: (size) =>
-    createMutexSetup('lamport', size, [
-      [0, 2],
-      [4, 1],
-      [45, 3],
-    ]),
+  setup: (size) => createContendedSetup('lamport', size, [2, 1, 3, 1, 2, 3, 1, 2], 11),
   requests: [oneNodeRequest, allNodesRequest],
 }

@@ -20,12 +20,11 @@ export const sandbox: AlgorithmSandbox = {
   defaultSize: 3,
   setup: (size) => ({
     ...createRegisterSetup(size, { order: 'server clock' }),
-    // The second and third writes are concurrent, so one of them is discarded.
+    // The writes are concurrent, so one of them is discarded.
     workload: [
       write(0, 'c1', 'a', 'n1'),
-      write(120, 'c1', 'b', 'n1'),
-      write(128, 'c2', 'c', 'n2'),
-      { atMs: 260, client: 'c1', op: 'read', key: 'x', to: 'n1' },
+      write(8, 'c2', 'b', 'n2'),
+      { atMs: 200, client: 'c1', op: 'read', key: 'x', to: 'n1' },
     ],
   }),
   requests: registerRequests,

@@ -12,6 +12,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Alsberg and Day, 1976; elections as in MongoDB',
+  figure: { table: 'open', roles: { replica: 'backup' } },
   sizes: [2, 3, 4, 5, 7, 9],
   defaultSize: 3,
   setup: (size) => ({

@@ -16,15 +16,19 @@ export const algorithm: Algorithm = {
   },
 }
 
+const INITIAL_LOG = ['a', 'b', 'c'].map((key) => ({ term: 1, key, value: 1 }))
+
 const writeValue = (value: number) => ({ op: 'write', key: 'x', value })
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Ongaro and Ousterhout, 2014',
+  figure: { table: 'open' },
   sizes: [3, 4, 5, 7],
   defaultSize: 3,
   setup: (size) => ({
     protocol: 'raft',
-    nodes: size,
+    // With the new leader's no-op, these entries are enough for the first snapshot.
+    nodes: Array.from({ length: size }, (_, i) => ({ id: `n${i + 1}`, disk: { log: INITIAL_LOG } })),
     knobs: {
       compaction: 'snapshots',
       snapshotEvery: 4,
@@ -36,8 +40,8 @@ export const sandbox: AlgorithmSandbox = {
     // With this seed, n2 is elected at once.
     seed: 1498,
     network: { delayMs: [10, 15], clientDelayMs: [10, 15] },
-    pace: 25,
-    workload: [1, 2, 3, 4].map((value) => ({ atMs: 0, ...writeValue(value) })),
+    pace: 30,
+    workload: [1, 2].map((value) => ({ atMs: 0, ...writeValue(value) })),
   }),
   requests: [
     { label: 'Write', create: (count) => [writeValue(10 * count)] },

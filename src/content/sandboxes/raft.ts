@@ -23,6 +23,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Ongaro and Ousterhout, 2014',
+  figure: { table: 'open' },
   sizes: [1, 2, 3, 4, 5, 6, 7, 9, 15, 25],
   defaultSize: 5,
   setup: (size) => ({

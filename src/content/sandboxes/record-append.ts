@@ -16,6 +16,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Ghemawat, Gobioff and Leung, 2003',
+  figure: { table: 'open' },
   sizes: [2, 3, 4, 5, 7],
   defaultSize: 3,
   setup: (size) => ({
@@ -26,14 +27,16 @@ export const sandbox: AlgorithmSandbox = {
       { id: 'c1', disk: ['n1'] },
       { id: 'c2', disk: ['n1'] },
     ],
-    knobs: { clientTimeoutMs: 100, clientRetries: 3 },
-    network: { delayMs: [12, 18], clientDelayMs: [10, 15] },
-    pace: 20,
+    knobs: { clientTimeoutMs: 80, clientRetries: 3 },
+    // With this seed, the lossy link loses the first record, and the retry leaves a gap and duplicates.
+    seed: 48,
+    network: { delayMs: [12, 18], clientDelayMs: [10, 15], links: [{ from: 'n1', to: `n${size}`, lossPct: 5 }] },
+    pace: 30,
     workload: [
       { atMs: 0, client: 'c1', op: 'append', value: 'a' },
-      { atMs: 100, client: 'c1', op: 'append', value: 'b' },
-      { atMs: 100, client: 'c2', op: 'append', value: 'c' },
-      { atMs: 220, client: 'c2', op: 'read', to: `n${size}` },
+      { atMs: 200, client: 'c1', op: 'append', value: 'b' },
+      { atMs: 200, client: 'c2', op: 'append', value: 'c' },
+      { atMs: 320, client: 'c2', op: 'read', to: `n${size}` },
     ],
   }),
   requests: [

@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { allNodesRequest, createMutexSetup, oneNodeRequest } from './shared/mutex.ts'
+import { allNodesRequest, createContendedSetup, oneNodeRequest } from './shared/mutex.ts'
 
 export const algorithm: Algorithm = {
   name: 'Ricart–Agrawala',
@@ -15,11 +15,6 @@ export const sandbox: AlgorithmSandbox = {
   source: 'Ricart and Agrawala, 1981',
   sizes: [2, 3, 4, 5, 6, 7],
   defaultSize: 4,
-  setup: (size) =>
-    createMutexSetup('ricart-agrawala', size, [
-      [0, 2],
-      [4, 1],
-      [45, 3],
-    ]),
+  setup: (size) => createContendedSetup('ricart-agrawala', size, [2, 1, 3, 4], 11),
   requests: [oneNodeRequest, allNodesRequest],
 }

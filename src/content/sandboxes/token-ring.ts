@@ -19,11 +19,19 @@ export const sandbox: AlgorithmSandbox = {
   source: 'Le Lann, 1977',
   sizes: [2, 3, 4, 5, 6, 7, 8],
   defaultSize: 5,
-  setup: (size) =>
-    createMutexSetup('token-ring', size, [
-      [5, 3],
+  setup: (size) => ({
+    ...createMutexSetup('token-ring', size, [
+      [5, 5],
       [15, 2],
-      [30, 5],
+      [40, 4],
+      [110, 1],
+      [170, 3],
+      [230, 5],
+      [290, 2],
+      [340, 4],
+      [400, 1],
     ]),
+    knobs: { algorithm: 'token-ring', criticalSectionMs: 45 },
+  }),
   requests: [oneNodeRequest, allNodesRequest],
 }

@@ -23,11 +23,13 @@ export const sandbox: AlgorithmSandbox = {
   setup: (size) => ({
     ...createRegisterSetup(size, { order: 'version vector', after: 'client' }),
     // Two concurrent writes become siblings. A client reads both, so its next write replaces them.
+    // The other client has not seen that write, so its own becomes a sibling again.
     workload: [
       write(0, 'c1', 'a', 'n1'),
       write(6, 'c2', 'b', 'n2'),
       { atMs: 160, client: 'c1', op: 'read', key: 'x', to: 'n1' },
       write(280, 'c1', 'ab', 'n1'),
+      write(400, 'c2', 'c', 'n2'),
     ],
   }),
   requests: registerRequests,

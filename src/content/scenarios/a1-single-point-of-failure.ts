@@ -57,8 +57,6 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 14_000,
   pace: 1000,
-  // The table shows when the leases end, which answers the question.
-  stage: { table: 'closed' },
   script: [{ atMs: 5100, do: 'crash', node: 'hq' }],
   stops: [
     {

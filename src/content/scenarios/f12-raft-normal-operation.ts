@@ -34,6 +34,7 @@ export const scenario: Scenario = {
     links: ['n4', 'n5'].map((to) => ({ from: 'n1', to, both: true, delayMs: [35, 35] })),
   },
   seed: 1586,
+  stage: { table: 'open' },
   endMs: 390,
   quietMs: 40,
   pace: 22,

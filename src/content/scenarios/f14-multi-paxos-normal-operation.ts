@@ -36,8 +36,7 @@ export const scenario: Scenario = {
     { id: 'c2', name: 'Ben', at: [0.08, 0.78] },
   ],
   network: { delayMs: [10, 10], clientDelayMs: [10, 10] },
-  // The table's formulas would give away the first answer.
-  stage: { table: 'closed' },
+  stage: { table: 'open' },
   seed: 1,
   endMs: 200,
   quietMs: 20,

@@ -70,6 +70,7 @@ export const scenario: Scenario = {
   ],
   network: { delayMs: [10, 10], clientDelayMs: [2, 2] },
   seed: 1,
+  stage: { table: 'open' },
   endMs: 4600,
   pace: 100,
   workload: [

@@ -49,6 +49,7 @@ export const scenario: Scenario = {
     ],
   },
   seed: 1,
+  stage: { table: 'open' },
   endMs: 6000,
   pace: 400,
   workload: [

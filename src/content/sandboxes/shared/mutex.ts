@@ -21,6 +21,31 @@ export const createMutexSetup = (
   ),
 })
 
+/** The critical section is long compared with a message, so that a node is inside most of the time. */
+const CRITICAL_SECTION_MS = 60
+const TURNS = 8
+
+/**
+ * Returns a setup in which the nodes of `order` take turns, and two of them wait while one is inside. `handoverMs` is
+ * the time from one node's exit to the next one's entry.
+ */
+export function createContendedSetup(
+  algorithm: string,
+  processes: number,
+  order: readonly number[],
+  handoverMs: number,
+): SandboxSetup {
+  const turnMs = CRITICAL_SECTION_MS + handoverMs
+  const requests = Array.from({ length: TURNS }, (_, turn) => {
+    const atMs = turn < 2 ? 4 * turn : 35 + (turn - 2) * turnMs
+    return [atMs, order[turn % order.length] ?? 1] as const
+  })
+  return {
+    ...createMutexSetup(algorithm, processes, requests),
+    knobs: { algorithm, criticalSectionMs: CRITICAL_SECTION_MS },
+  }
+}
+
 /** If no node can make a request, returns `n1`, which then explains why it refuses. */
 export function getReleasedMutexNodes({ nodes }: WorldSnapshot): readonly string[] {
   const ids = nodes.flatMap(({ state }) => (state.up === 'up' && state.leaf.path === 'released' ? state.id : []))

@@ -159,7 +159,7 @@ export const stageOptionsSchema = objectSchema({
   thread: v.optional(booleanSchema),
   /** Nodes whose state and link faults are hidden. Only the messages that get through are shown. */
   covered: v.optional(boundedListSchema(nodeRefSchema)),
-  /** The initial size of the state table beside the graph. By default it is closed if the graph needs the width. */
+  /** Makes the state table a part of the figure, as for aligned logs. By default, it is closed. */
   table: v.optional(v.picklist(['closed', 'open', 'wide'])),
   /** Draws one of the protocol's figures, such as its identifier ring. */
   figure: v.optional(v.picklist(figureKinds)),
