@@ -11,6 +11,9 @@ export async function openTab(page: Page, name: string): Promise<void> {
   if (!(await tab(page, name).isVisible())) await why.click()
   await tab(page, name).click()
 }
+/** Expands the pseudocode, so that every line and every safety rule's switch is shown. */
+export const showAllRules = (page: Page): Promise<void> =>
+  inspector(page).getByRole('button', { name: 'Show all', exact: true }).click()
 export async function expandSection(page: Page, tabName: 'Checks' | 'Node' | 'Setup', name: string): Promise<void> {
   await openTab(page, tabName)
   const summary = inspector(page).locator('summary', { hasText: name })

@@ -126,3 +126,21 @@ export function isSignificantEvent(event: TraceEvent): boolean {
   if (event.kind === 'start') return event.isRestart
   return event.kind === 'state' || event.kind === 'script' || event.kind === 'call' || event.kind === 'return'
 }
+
+/** Whether an event gets a caption: a response, restart, scripted action, command or non-routine decision. */
+export function isCaptionWorthy(event: TraceEvent): boolean {
+  switch (event.kind) {
+    case 'note':
+      return event.significance !== 'routine'
+    case 'return':
+    case 'script':
+      return true
+    case 'start':
+      return event.isRestart
+    case 'call':
+      // A scripted operator command already has a caption from its `script` event.
+      return event.operator && event.cause < 0
+    default:
+      return false
+  }
+}

@@ -209,7 +209,9 @@ describe('stops and questions', () => {
     expect(player.getState()).toMatchObject({ status: 'paused', at: 300_000, stop: { index: 0, answer: 1 } })
     player.continueFromStop()
     playTestPlayerFor(player, 0.1)
-    expect(getTestPlayheadMs(player)).toBe(400)
+    expect(player.getState().status).toBe('playing')
+    // A caption slows playback here.
+    expect(getTestPlayheadMs(player)).toBe(332.583)
   })
 
   test.each([

@@ -36,6 +36,7 @@ import { PlayerCommandQueue } from './command-queue.ts'
 import { playerMachine, type PlayerMachineEvent } from './machine.ts'
 import type { SteppingEventFilter } from './stepping.ts'
 import { getPlayheadAdvanceUs } from './caption-pacing.ts'
+import { getReadingSlowMotion } from './reading-time.ts'
 import {
   createPlayerSession,
   continueAfterRunEnd,
@@ -227,7 +228,8 @@ export function createPlayer(options: PlayerOptions): Player {
     const idleFrom = isPreparedDemo ? findUneventfulTailStart(run) : Infinity
     const us = getPlayheadAdvanceUs(plan, exactAt, elapsedMs, { speed, idleFrom })
     timeline.advanceTo(Math.min(Math.floor(exactAt + us), plan.endsAt))
-    const slowIntervals = [...getEventSlowMotion(plan), ...getMessageSlowMotion(timeline)]
+    const reading = getReadingSlowMotion(timeline, exactAt, exactAt + us, speed)
+    const slowIntervals = [...getEventSlowMotion(plan), ...getMessageSlowMotion(timeline), ...reading]
     return getPlayheadAdvanceUs(plan, exactAt, elapsedMs, { speed, slowIntervals, idleFrom })
   }
 

@@ -2,12 +2,14 @@ import { isRunUneditedUpTo } from '../../core/engine/scenario/user-edits.ts'
 import { isEndlessRun } from '../../core/engine/run/extension.ts'
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import type { RunMoment } from '../../core/engine/timeline.ts'
-import type { TraceEvent } from '../../core/engine/trace.ts'
+import { isCaptionWorthy, type TraceEvent } from '../../core/engine/trace.ts'
 import { captionCueAt, getCaptionCues, getPreviousCaptionTime } from '../../runtime/player/caption-pacing.ts'
+import type { PlayerStatus } from '../../runtime/player/player.ts'
+import { READING_MS } from '../../runtime/player/reading-time.ts'
 import type { Run } from '../../runtime/run.ts'
 import { formatList, formatTime, getNodeName, formatViolationTime } from '../scene/text/format.ts'
 import { formatQuotedRequest } from '../scene/text/requests.ts'
-import { isCaptionWorthy, narrateSimultaneousEvents, toSentence } from '../scene/text/event-sentences.ts'
+import { narrateEvent, narrateSimultaneousEvents, toSentence } from '../scene/text/event-sentences.ts'
 import { getHarmBeyondThreshold, getWritesWithDurability, getImpactMetricAt } from './counterfactual/visible-state.ts'
 import { spellOutSmallCount, describeImpactMetric } from './counterfactual/text/phrases.ts'
 import {
@@ -44,11 +46,24 @@ export function getRecentNarratedEvents(run: Run, moment: RunMoment, count: numb
   return events
 }
 
+/** Returns true if an event is so far in the past that its caption may no longer describe the picture. */
+export const isCaptionStale = ({ plan }: Run, event: TraceEvent, { at }: RunMoment): boolean =>
+  at - event.at > msToMicros(plan.pace * CURRENT_CAPTION_SECONDS)
+
+/** Returns the event that began the step at `moment`, if that step has just happened and has no caption of its own. */
+function findUncaptionedStep({ timeline }: Run, moment: RunMoment): TraceEvent | undefined {
+  const events: TraceEvent[] = []
+  for (let id = timeline.traceCount(moment) - 1; timeline.trace[id]?.step === moment.step; id--)
+    events.unshift(timeline.trace[id] as TraceEvent)
+  return moment.at > 0 && events[0]?.at === moment.at && !events.some(isCaptionWorthy) ? events[0] : undefined
+}
+
 /**
  * Returns the sentence to show under the simulation at `moment`. The scenario's own captions take priority. Otherwise
  * it describes the latest event or violated guarantee, and at the end of the run the most severe violation.
+ * A sandbox that is paused on a routine event, because the user has stepped to it, describes that event.
  */
-export function getStageCaption(run: Run, moment: RunMoment): StageCaption {
+export function getStageCaption(run: Run, moment: RunMoment, status?: PlayerStatus): StageCaption {
   const { plan } = run
   const cue = captionCueAt(plan, moment.at)
   if (cue) {
@@ -64,11 +79,15 @@ export function getStageCaption(run: Run, moment: RunMoment): StageCaption {
   const latestEvent = events.find(({ kind }) => kind !== 'return')
   const isOver = moment.at >= plan.endsAt
   const violation = isOver ? getWorstViolation(run, moment) : getViolations(run, moment)[0]
-  if (violation && (isOver || since(violation) >= (latestEvent?.at ?? 0)))
+  // Playback does not wait for a violation to be read, so the next events must not replace it at once.
+  const isUnread = violation && status === 'playing' && moment.at - since(violation) < READING_MS * plan.pace
+  if (violation && (isOver || isUnread || since(violation) >= (latestEvent?.at ?? 0)))
     return { ...describeViolation(violation, run, moment), tone: isForComparison(violation, plan) ? 'plain' : 'broken' }
+  const stepped = status === 'paused' && isEndlessRun(plan) ? findUncaptionedStep(run, moment) : undefined
+  if (stepped) return plain(narrateEvent(stepped, { plan, trace: run.timeline.trace }))
   const [last] = events
   if (last) {
-    const isOld = isEndlessRun(plan) && moment.at - last.at > msToMicros(plan.pace * CURRENT_CAPTION_SECONDS)
+    const isOld = isEndlessRun(plan) && isCaptionStale(run, last, moment)
     const heading = isOld ? `Earlier, at ${formatTime(last.at, plan)}` : ''
     return { ...plain(narrateSimultaneousEvents(last, { plan, trace: run.timeline.trace })), heading }
   }

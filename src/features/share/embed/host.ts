@@ -5,7 +5,8 @@ import { openPresetScenario, openLinkedWorkspace, type Workspace } from '../../.
 import { parseEmbedCommand, EMBED_API_VERSION, type EmbedCommand, type EmbedEvent } from './api.ts'
 import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
 import { getNodeName } from '../../../view-model/scene/text/format.ts'
-import { isCaptionWorthy, narrateEvent } from '../../../view-model/scene/text/event-sentences.ts'
+import { isCaptionWorthy } from '../../../core/engine/trace.ts'
+import { narrateEvent } from '../../../view-model/scene/text/event-sentences.ts'
 import type { Player, UntimedIntervention } from '../../../runtime/player/player.ts'
 import { getRunVerdictSummary, type ReadableVerdict } from '../../../view-model/narration/verdict-summary.ts'
 

@@ -3,7 +3,7 @@ import { loadPseudocode } from '../../../content/protocol-displays.ts'
 import type { Config } from '../../../core/engine/protocol.ts'
 import type { Pseudocode } from '../../../core/engine/protocol/pseudocode.ts'
 import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { countWithNoun, capitalize } from '../../../lib/format-text.ts'
+import { capitalize } from '../../../lib/format-text.ts'
 import { disabledRuleUnderTest, withFixedSettings } from '../../../runtime/fault-search/setting-under-test.ts'
 import { markPagePartLoading } from '../../../ui/browser/page-ready-marker.ts'
 import { Button } from '../../../ui/components/Button.tsx'
@@ -73,6 +73,7 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
   const isPresenting = useUiStore(({ theme }) => theme === 'projector')
   const isTouch = useMediaQuery('(pointer: coarse)')
   const outline = useMemo(() => getPseudocodeOutline(pseudocode, config), [pseudocode, config])
+  const [isExpanded, setExpanded] = useState(false)
   const [openLine, setOpenLine] = useState<PseudocodeLine>()
   const [unreached, setUnreached] = useState<UnreachedLine & { line: PseudocodeLine; key: string }>()
   const [search, setSearch] = useState<FailureSearch>()
@@ -93,7 +94,8 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
     toggleDetails: (line) => setOpenLine(line === openLine ? undefined : line),
     switchRule: (line, on) => {
       changeProtocolSetting(player, { do: 'set', rule: line.rule, on })
-      if (!on) setOpenLine(line)
+      // On a touch screen, the switch is in the details.
+      setOpenLine(on && !isTouch ? undefined : line)
     },
   }
   const findFailure = () => {
@@ -121,7 +123,7 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
     ) : (
       <PseudocodeRow
         key={line.index}
-        {...{ line, outcome, isTouch, actions }}
+        {...{ line, outcome, isTouch, isExpanded, actions }}
         rule={plan.protocol.rules.find(({ id }) => id === line.rule)}
         isOff={isOff(line)}
         isOpen={line === openLine}
@@ -132,24 +134,18 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
         {search?.line === line && searchView}
       </PseudocodeRow>
     )
-  const offCount = new Set(offLines.map(({ rule }) => rule)).size
-  const hint = lines.some(({ rule }) => rule !== undefined)
-    ? 'Switch off a line to see why it is needed.'
-    : 'Select a line to run to it.'
   // A phone or a projector has few lines to spare.
-  const isFooterFixed = (isWide && !isPresenting) || offCount > 0
+  const isFooterFixed = (isWide && !isPresenting) || offLines.length > 0
   const footer = (
     <div className="pseudocode-footer">
-      <p>
-        {covered.length > 0
-          ? 'Answer the question to search for failures.'
-          : offCount > 0
-            ? `${countWithNoun(offCount, 'safety rule is', 'safety rules are')} off.`
-            : hint}
-      </p>
-      <Button variant={offCount > 0 ? 'filled' : 'outline'} disabled={covered.length > 0} onClick={findFailure}>
-        Find a failure
+      <Button aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
+        {isExpanded ? 'Show less' : 'Show all'}
       </Button>
+      {covered.length === 0 && (
+        <Button {...(offLines.length > 0 && { variant: 'filled' })} onClick={findFailure}>
+          Find a failure
+        </Button>
+      )}
     </div>
   )
   return (
@@ -164,10 +160,10 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
       )}
       <ModelDepartureNotice />
       <PseudocodeListing
-        {...{ pseudocode, outline, node, renderLine }}
-        isProminent={isOff}
+        {...{ pseudocode, outline, node, isExpanded, isCovered, renderLine }}
+        isProminent={(line) => isOff(line) || line === openLine || line === search?.line}
         followsHighlight={search?.version !== version}
-        header={<SystemModelList pseudocode={pseudocode} config={config} />}
+        header={isExpanded && <SystemModelList pseudocode={pseudocode} config={config} />}
       >
         {!isFooterFixed && footer}
         {!search?.line && searchView}

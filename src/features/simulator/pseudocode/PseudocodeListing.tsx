@@ -1,20 +1,23 @@
 import { memo, useMemo, useRef, useState, type KeyboardEvent, type ReactNode } from 'react'
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { Pseudocode } from '../../../core/engine/protocol/pseudocode.ts'
-import { Icon } from '../../../ui/components/Icon.tsx'
+import type { Pseudocode, PseudocodeLineOutcome } from '../../../core/engine/protocol/pseudocode.ts'
+import type { Player } from '../../../runtime/player/player.ts'
 import { usePlayerSelector } from '../../../ui/state/usePlayer.ts'
-import type { PseudocodeLineOutcome } from '../../../core/engine/protocol/pseudocode.ts'
 import type { PseudocodeLine } from '../../../view-model/scene/pseudocode/parser.ts'
 import type { PseudocodeHandler, OutlineSection } from '../../../view-model/scene/pseudocode/outline.ts'
-import { createHighlightSelector, type HandlerExecution, type PseudocodeHighlight } from './highlight.ts'
+import { createHighlightSelector, type HandlerExecution } from './highlight.ts'
 import { useStableScroll } from './useStableScroll.ts'
 
 interface PseudocodeListingProps {
   readonly pseudocode: Pseudocode
   readonly outline: readonly OutlineSection[]
   readonly node: NodeId | undefined
-  /** Returns true for a line whose section must be open, even if it has not run. */
+  /** If false, only the current handlers are open, and the others are listed by their first lines. */
+  readonly isExpanded: boolean
+  /** Returns true for a line whose handler must stay open. */
   readonly isProminent: (line: PseudocodeLine) => boolean
+  /** Returns true for a line that would reveal the answer to a question. */
+  readonly isCovered: (line: PseudocodeLine | undefined) => boolean
   readonly renderLine: (line: PseudocodeLine, outcome: PseudocodeLineOutcome | undefined) => ReactNode
   readonly followsHighlight: boolean
   readonly header: ReactNode
@@ -22,34 +25,70 @@ interface PseudocodeListingProps {
 }
 
 /** The scrolling pseudocode. During playback, it renders again only when another step is highlighted. */
-export function PseudocodeListing({
-  pseudocode,
-  outline,
-  node,
-  followsHighlight,
-  header,
-  children,
-  ...rest
-}: PseudocodeListingProps) {
+export function PseudocodeListing(props: PseudocodeListingProps) {
+  const { pseudocode, outline, node, isExpanded, isProminent, isCovered, renderLine, followsHighlight } = props
   const getHighlight = useMemo(() => createHighlightSelector(pseudocode, node), [pseudocode, node])
-  const { highlight, isPlaying, hasStarted } = usePlayerSelector((player) => ({
+  const { highlight, isPlaying, hasStarted, isStill } = usePlayerSelector((player) => ({
     highlight: getHighlight(player),
     isPlaying: player.getState().status === 'playing',
     hasStarted: player.getState().at > 0,
+    isStill: isUserInListing(player),
   }))
+  const [current, setCurrent] = useState(highlight.current)
+  if (!isStill && String(current) !== String(highlight.current)) setCurrent(highlight.current)
+  const isOpen = ({ index, lines }: PseudocodeHandler) =>
+    isExpanded || current.includes(index) || lines.some(isProminent) || isCovered(lines[0])
+
   const box = useRef<HTMLElement>(null)
-  // At the start, the system model and the first rules matter more than the servers' start-up.
-  useStableScroll(box, hasStarted && followsHighlight ? highlight.step : undefined, isPlaying)
+  // At the start, the first rules matter more than the servers' start-up.
+  const currentKey = hasStarted && followsHighlight ? [isExpanded && highlight.step, ...current].join() : undefined
+  useStableScroll(box, currentKey, isPlaying && (isExpanded || isStill))
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- handles the keys of the lines in it
-    <section ref={box} aria-label="Pseudocode" className="pseudocode" onKeyDown={moveFocusBetweenLines}>
-      {header}
-      {outline.map((section) => (
-        <Section key={section.title} section={section} highlight={highlight} {...rest} />
+    <section
+      ref={box}
+      aria-label="Pseudocode"
+      className="pseudocode"
+      data-expanded={isExpanded || undefined}
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, and may contain no control
+      tabIndex={0}
+      onKeyDown={moveFocusBetweenLines}
+    >
+      {props.header}
+      {outline.map(({ title, isExtension, handlers }) => (
+        <div key={title}>
+          {title !== '' && (isExpanded || isExtension) && (
+            <h2
+              className="pseudocode-heading"
+              data-folded={!isExpanded || undefined}
+              data-lit={
+                (!isExpanded && handlers.some((one) => one.index in highlight.runs && !isOpen(one))) || undefined
+              }
+            >
+              {title}
+            </h2>
+          )}
+          {(isExtension ? handlers.filter(isOpen) : handlers).map((handler) => (
+            <Handler
+              key={handler.index}
+              handler={handler}
+              run={highlight.runs[handler.index]}
+              isOpen={isOpen(handler)}
+              isCurrent={current.includes(handler.index)}
+              renderLine={renderLine}
+            />
+          ))}
+        </div>
       ))}
-      {children}
+      {props.children}
     </section>
   )
+}
+
+/** No handler opens or closes while the user may be reaching for a switch. The highlight still moves. */
+function isUserInListing(player: Player): boolean {
+  const followsPointer = player.getState().status === 'playing' && matchMedia('(hover: hover)').matches
+  return document.querySelector(`.pseudocode :focus-visible${followsPointer ? ', .pseudocode:hover' : ''}`) !== null
 }
 
 /** Tab visits the handlers and the switches. The up and down arrows visit every line. */
@@ -63,71 +102,40 @@ function moveFocusBetweenLines(event: KeyboardEvent<HTMLElement>): void {
   lines[index + direction]?.focus()
 }
 
-interface SectionProps extends Pick<PseudocodeListingProps, 'isProminent' | 'renderLine'> {
-  readonly section: OutlineSection
-  readonly highlight: PseudocodeHighlight
-}
-
-function Section({ section: { title, isExtension, handlers }, highlight, isProminent, renderLine }: SectionProps) {
-  // Undefined until the section first runs or the user opens it. After that, only the user closes it.
-  const [isExpanded, setExpanded] = useState<boolean>()
-  const isNeeded = handlers.some(({ index, lines }) => index in highlight.runs || lines.some(isProminent))
-  if (isExtension && isNeeded && isExpanded === undefined) setExpanded(true)
-  const isOpen = !isExtension || isExpanded === true
-  const isLit = (index: number) => index in highlight.runs && highlight.runs[index]?.step === highlight.step
-  return (
-    <>
-      {title !== '' && (
-        <h2
-          className="pseudocode-heading"
-          data-lit={(!isOpen && handlers.some(({ index }) => isLit(index))) || undefined}
-        >
-          {isExtension ? (
-            <button type="button" aria-expanded={isOpen} onClick={() => setExpanded(!isOpen)}>
-              {title}
-              <Icon name="chevron" size={16} />
-            </button>
-          ) : (
-            title
-          )}
-        </h2>
-      )}
-      {isOpen &&
-        handlers.map((handler) => (
-          <Handler
-            key={handler.index}
-            handler={handler}
-            run={highlight.runs[handler.index]}
-            isLit={isLit(handler.index)}
-            renderLine={renderLine}
-          />
-        ))}
-    </>
-  )
-}
-
 interface HandlerProps extends Pick<PseudocodeListingProps, 'renderLine'> {
   readonly handler: PseudocodeHandler
+  /** Defined while the handler is lit. */
   readonly run: HandlerExecution | undefined
-  readonly isLit: boolean
+  readonly isOpen: boolean
+  readonly isCurrent: boolean
 }
 
-const Handler = memo(function Handler({ handler: { number, lines }, run, isLit, renderLine }: HandlerProps) {
-  const hasValues = Object.values(run?.outcomes ?? {}).some(({ values }) => values !== undefined)
-  const shown = isLit || hasValues ? run : undefined
+const Handler = memo(function Handler({
+  handler: { number, lines },
+  run,
+  isOpen,
+  isCurrent,
+  renderLine,
+}: HandlerProps) {
   return (
     <div
       className="pseudocode-handler"
-      aria-current={isLit ? 'step' : undefined}
-      data-lit={isLit || undefined}
-      data-earlier={(hasValues && !isLit) || undefined}
-      data-routine={shown?.isRoutine || undefined}
+      aria-current={run ? 'step' : undefined}
+      data-lit={run ? true : undefined}
+      data-current={isCurrent || undefined}
+      data-folded={!isOpen || undefined}
     >
       <span className="pseudocode-number">{number}</span>
-      {shown && <span className="pseudocode-label">{isLit ? shown.label : `Earlier: ${shown.label}`}</span>}
-      {lines.map((line) => (
-        <Line key={line.index} line={line} renderLine={renderLine} {...shown?.outcomes[line.index]} />
-      ))}
+      {run && isOpen && <span className="pseudocode-label">{run.label}</span>}
+      {isOpen ? (
+        lines.map((line) => (
+          <Line key={line.index} line={line} renderLine={renderLine} {...run?.outcomes[line.index]} />
+        ))
+      ) : (
+        <p translate="no" className="pseudocode-summary">
+          {lines[0]?.text}
+        </p>
+      )}
     </div>
   )
 })

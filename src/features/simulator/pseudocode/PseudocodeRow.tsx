@@ -18,6 +18,8 @@ interface PseudocodeRowProps {
   readonly isOpen: boolean
   /** On a touch screen a line is too low for a switch, so a tap opens its details, which have one. */
   readonly isTouch: boolean
+  /** In the folded listing, the switches are the only controls. */
+  readonly isExpanded: boolean
   readonly actions: PseudocodeLineActions
   readonly children: ReactNode
 }
@@ -25,10 +27,12 @@ interface PseudocodeRowProps {
 const MARKS = { passed: '✓', failed: '✗' }
 
 /** One line of pseudocode, with its values in the last step and the switch of its safety rule. */
-export function PseudocodeRow({ line, outcome, rule, isOff, isOpen, isTouch, actions, children }: PseudocodeRowProps) {
+export function PseudocodeRow(props: PseudocodeRowProps) {
+  const { line, outcome, rule, isOff, isOpen, isTouch, isExpanded, actions, children } = props
   const opensOnTap = isTouch && rule !== undefined
   const { result, values } = (isOff ? undefined : outcome) ?? {}
   const Text = isOff ? 's' : 'span'
+  const text = <Text translate="no">{line.text}</Text>
   const ruleSwitch = rule && (
     <input
       type="checkbox"
@@ -36,6 +40,7 @@ export function PseudocodeRow({ line, outcome, rule, isOff, isOpen, isTouch, act
       className="pseudocode-switch"
       data-rule={rule.id}
       aria-label={rule.title}
+      title={`Without this rule: ${rule.why}`}
       aria-checked={!isOff}
       checked={!isOff}
       onChange={({ target }) => actions.switchRule(line, target.checked)}
@@ -44,32 +49,34 @@ export function PseudocodeRow({ line, outcome, rule, isOff, isOpen, isTouch, act
   return (
     <div className="pseudocode-line" data-depth={line.depth} data-result={result}>
       <div className="pseudocode-code">
-        <button
-          type="button"
-          className="pseudocode-text"
-          tabIndex={line.depth === 0 ? 0 : -1}
-          title={opensOnTap || isOff ? undefined : 'Run to this line'}
-          aria-expanded={opensOnTap ? isOpen : undefined}
-          onClick={() => (opensOnTap || isOff ? actions.toggleDetails(line) : actions.runTo(line))}
-        >
-          <Text translate="no">{line.text}</Text>
-          {opensOnTap && <span className="pseudocode-switch" data-off={isOff || undefined} />}
-        </button>
-        {rule && !isTouch && (
-          <>
-            <button
-              type="button"
-              className="pseudocode-why"
-              aria-label={`Why is this rule needed? ${rule.title}`}
-              title={`Without this rule: ${rule.why}`}
-              aria-expanded={isOpen}
-              onClick={() => actions.toggleDetails(line)}
-            >
-              ?
-            </button>
-            {ruleSwitch}
-          </>
+        {isExpanded || opensOnTap ? (
+          <button
+            type="button"
+            className="pseudocode-text"
+            tabIndex={line.depth === 0 || !isExpanded ? 0 : -1}
+            title={opensOnTap || isOff ? undefined : 'Run to this line'}
+            aria-expanded={opensOnTap ? isOpen : undefined}
+            onClick={() => (opensOnTap || isOff ? actions.toggleDetails(line) : actions.runTo(line))}
+          >
+            {text}
+            {opensOnTap && <span className="pseudocode-switch" data-off={isOff || undefined} />}
+          </button>
+        ) : (
+          <p className="pseudocode-text">{text}</p>
         )}
+        {rule && !isTouch && (isExpanded || isOpen) && (
+          <button
+            type="button"
+            className="pseudocode-why"
+            aria-label={`Why is this rule needed? ${rule.title}`}
+            title={`Without this rule: ${rule.why}`}
+            aria-expanded={isOpen}
+            onClick={() => actions.toggleDetails(line)}
+          >
+            ?
+          </button>
+        )}
+        {!isTouch && ruleSwitch}
       </div>
       <p className="pseudocode-values">
         {result === 'ran' && values === undefined && <span className="sr-only">This line ran.</span>}

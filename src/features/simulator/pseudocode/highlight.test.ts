@@ -10,6 +10,7 @@ import { Run } from '../../../runtime/run.ts'
 import { getOverallGuaranteeStatus } from '../../../ui/state/selectors/guarantee-status.ts'
 import { applyUserInterventions } from '../../../ui/state/actions/interventions.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { getRecentNarratedEvents, getStageCaption } from '../../../view-model/narration/caption.ts'
 import { formatTime, getNodeName } from '../../../view-model/scene/text/format.ts'
 import { getPseudocodeLines } from '../../../view-model/scene/pseudocode/parser.ts'
 import {
@@ -32,8 +33,8 @@ const open = (scenario: Scenario) => createPlayer({ run: Run.create(scenario, pr
 const runTo = (player: Player, start: string, node?: string) => runToLine(player, pseudocode, findLine(start), node)
 
 function getLitHandlers(player: Player, node?: string) {
-  const { step, runs } = getPseudocodeHighlight(player, pseudocode, node)
-  return lines.filter(({ index }) => index in runs && runs[index]?.step === step).map(({ text }) => text)
+  const { runs } = getPseudocodeHighlight(player, pseudocode, node)
+  return lines.filter(({ index }) => index in runs).map(({ text }) => text)
 }
 
 test('a highlight stays for a moment during playback, and is current after a pause', () => {
@@ -42,8 +43,9 @@ test('a highlight stays for a moment during playback, and is current after a pau
   const player = open({ ...lesson, stops: [] })
   const select = createHighlightSelector(pseudocode, undefined)
   const playToNextHighlight = () => {
-    const { step } = getPseudocodeHighlight(player, pseudocode)
-    for (let i = 0; i < 2000 && getPseudocodeHighlight(player, pseudocode).step === step; i++) player.tick(16)
+    const getCurrent = () => String(getPseudocodeHighlight(player, pseudocode).current)
+    const current = getCurrent()
+    for (let i = 0; i < 2000 && getCurrent() === current; i++) player.tick(16)
   }
   player.play()
   const first = select(player)
@@ -61,7 +63,8 @@ test('every handler is labelled with the node and the time of its own step', () 
   const { timeline, plan } = player.run()
   const property = fc.property(fc.nat(plan.endsAt), fc.constantFrom(undefined, 'n1', 'n3'), (at, selected) => {
     player.seek(at)
-    for (const { step, label } of Object.values(getPseudocodeHighlight(player, pseudocode, selected).runs)) {
+    const { step = 0, runs } = getPseudocodeHighlight(player, pseudocode, selected)
+    for (const { label } of Object.values(runs)) {
       const event = timeline.trace.find((one) => one.step === step && one.kind !== 'script')
       const node = event && 'node' in event ? event.node : ''
       expect(step).toBeLessThanOrEqual(player.getState().moment.step)
@@ -78,6 +81,7 @@ test('a heartbeat is lit only while playback is paused on it', () => {
   player.seek(800_000)
   expect(runTo(player, 'on heartbeat timeout')).toBeUndefined()
   expect(getLitHandlers(player)).toEqual(['on heartbeat timeout, as leader'])
+  expect(getStageCaption(player.run(), player.getState().moment, 'paused').text).toMatch(/heartbeat timer fires/)
   player.play()
   expect(getLitHandlers(player)).not.toContain('on heartbeat timeout, as leader')
 })
@@ -133,13 +137,21 @@ test('the fault search gets a bounded part of a sandbox', () => {
   expect(searched.sandbox).toBeUndefined()
 })
 
-test('with a node filter, only the lit step has values', () => {
+test('during playback, only the step of a recent caption is lit', () => {
   const player = open(sandbox)
-  runTo(player, 'then commitIndex')
-  const countSteps = (node?: string) =>
-    new Set(Object.values(getPseudocodeHighlight(player, pseudocode, node).runs).map(({ step }) => step)).size
-  expect(countSteps()).toBeGreaterThan(1)
-  expect(countSteps('n3')).toBe(1)
+  const select = createHighlightSelector(pseudocode, undefined)
+  const litSteps = new Set<number>()
+  player.play()
+  for (let frame = 0; frame < 300; frame++) {
+    player.tick(50)
+    const [run, { moment }] = [player.run(), player.getState()]
+    const [event] = getRecentNarratedEvents(run, moment, 1)
+    const { step } = select(player)
+    if (!event || step === undefined || getStageCaption(run, moment).heading !== '') continue
+    expect(step).toBe(event.step)
+    litSteps.add(step)
+  }
+  expect(litSteps.size).toBeGreaterThan(3)
 })
 
 test('a node that was selected for a fault or a menu does not filter the pseudocode', () => {

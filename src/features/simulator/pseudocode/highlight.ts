@@ -4,10 +4,12 @@ import type { Pseudocode } from '../../../core/engine/protocol/pseudocode.ts'
 import type { RunPlan } from '../../../core/engine/plan.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { Player } from '../../../runtime/player/player.ts'
+import { isNarratedByEvents } from '../../../runtime/player/reading-time.ts'
 import { getShownRunEntry } from '../../../runtime/player/run-list.ts'
 import { extendShownRun, seekToMoment } from '../../../runtime/player/session.ts'
 import { getSpoilerHiddenNodes, hasQuestionAhead } from '../../../runtime/player/spoilers.ts'
 import type { useUiStore } from '../../../ui/state/ui-store.ts'
+import { getRecentNarratedEvents, isCaptionStale } from '../../../view-model/narration/caption.ts'
 import { formatTime, getNodeName } from '../../../view-model/scene/text/format.ts'
 import { withNodeDisplayNames } from '../../../view-model/scene/text/event-sentences.ts'
 import type { PseudocodeLineOutcome } from '../../../core/engine/protocol/pseudocode.ts'
@@ -18,7 +20,6 @@ import { getPseudocodeTracker } from '../../../view-model/scene/pseudocode/track
 import { getNodesWithHiddenState, withoutHiddenNodes } from '../../../view-model/scene/hidden-nodes.ts'
 
 export interface HandlerExecution {
-  readonly step: number
   /** The node and the time, such as `S2 at 0.12 s`. */
   readonly label: string
   /** True if only routine lines of this handler ran. */
@@ -30,54 +31,68 @@ export interface HandlerExecution {
 export interface PseudocodeHighlight {
   /** The step whose handlers are lit. */
   readonly step: number | undefined
-  /** The latest run of each handler, by the index of its first line. Earlier steps stay readable in this way. */
+  /** True if the caption decides what is lit. */
+  readonly followsCaption: boolean
+  /** The lit handlers, by the index of their first lines. */
   readonly runs: Readonly<Record<number, HandlerExecution>>
+  /** The handlers that the folded listing opens. They stay open, but not lit, during an event that runs no line. */
+  readonly current: readonly number[]
 }
-
-const RECENT_FIRINGS = 64
 
 /** Returns the node to whose steps the pseudocode is limited. */
 export const getFilterNode = (ui: ReturnType<typeof useUiStore.getState>): NodeId | undefined =>
   ui.selection?.kind === 'node' && !ui.isSelectionForAction ? ui.selection.id : undefined
 
-/** Returns the handlers that ran most recently, on `node` or on any node that the scenario shows. */
+/**
+ * Returns the handlers of the step that the user is paused on, or else of the caption's event. Without a recent caption,
+ * or for one `node`, returns those of the last step that was not routine.
+ */
 export function getPseudocodeHighlight(player: Player, pseudocode: Pseudocode, node?: NodeId): PseudocodeHighlight {
-  const { timeline, plan } = player.run()
+  const run = player.run()
   const { status, at, moment } = player.getState()
+  const [caption] = node === undefined && isNarratedByEvents(run.plan) ? getRecentNarratedEvents(run, moment, 1) : []
+  const followsCaption = caption !== undefined && !isCaptionStale(run, caption, moment)
   const isShown = createNodeFilter(player, node)
-  const isPausedOn = (firing: ExecutedLines) =>
-    status !== 'playing' && firing.step === moment.step && firing.at === at && firing.lines.size > 0
-  const firings = getPseudocodeTracker(timeline, pseudocode).findRecent(
-    moment.step,
-    // One node's earlier steps can be very old, and would seem to contradict the caption.
-    node === undefined ? RECENT_FIRINGS : 1,
-    (firing) => (!firing.isRoutine || isPausedOn(firing)) && isShown(firing),
-  )
-  const runs = Object.fromEntries(
-    firings.toReversed().flatMap((firing) => Object.entries(getHandlerRuns(firing, plan))),
-  )
-  return { step: firings[0]?.step, runs }
+  const isCandidate = (firing: ExecutedLines) => {
+    const isPausedOn = status !== 'playing' && firing.step === moment.step && firing.at === at
+    if (isPausedOn || firing.step === caption?.step) return firing.lines.size > 0
+    return !firing.isRoutine && !(followsCaption && firing.step > caption.step)
+  }
+  const tracker = getPseudocodeTracker(run.timeline, pseudocode)
+  const firing = tracker.findLast(moment.step, (candidate) => isCandidate(candidate) && isShown(candidate))
+  const runs = firing ? getHandlerRuns(firing, run.plan) : {}
+  const handlers = Object.keys(runs).map(Number)
+  const significant = handlers.filter((index) => !runs[index]?.isRoutine)
+  const current = significant.length > 0 ? significant : handlers
+  return firing && firing.step >= (caption?.step ?? 0)
+    ? { step: firing.step, followsCaption, runs, current }
+    : { step: undefined, followsCaption, runs: {}, current }
 }
 
-/** During playback, a highlighted step stays for at least this long, which is about the time needed to read it. */
-const MIN_HIGHLIGHT_MS = 700
+/** During playback, the listing changes at most this often, which is about the time needed to read a rule. */
+const MIN_SHOWN_MS = 700
 
-/** Returns a selector for `getPseudocodeHighlight` that does not change too often during playback. */
+/**
+ * Returns a selector for `getPseudocodeHighlight` that does not change too often during playback. The lit handler
+ * follows the caption at once, even if it is not open yet.
+ */
 export function createHighlightSelector(pseudocode: Pseudocode, node: NodeId | undefined) {
   let last: { highlight: PseudocodeHighlight; version: number; since: number } | undefined
   return (player: Player): PseudocodeHighlight => {
     const { status, version } = player.getState()
     const now = performance.now()
-    const held = status === 'playing' && last?.version === version ? last : undefined
-    if (held && now - held.since < MIN_HIGHLIGHT_MS) return held.highlight
     const highlight = getPseudocodeHighlight(player, pseudocode, node)
-    last = { highlight, version, since: held && held.highlight.step === highlight.step ? held.since : now }
+    const shown = status === 'playing' && last?.version === version ? last : undefined
+    if (shown && now - shown.since < MIN_SHOWN_MS)
+      return highlight.followsCaption ? { ...highlight, current: shown.highlight.current } : shown.highlight
+    const isSame = shown && String(shown.highlight.current) === String(highlight.current)
+    last = { highlight, version, since: isSame ? shown.since : now }
     return highlight
   }
 }
 
 const getHandlerRuns = memoizeWeak((firing: ExecutedLines, plan: RunPlan): PseudocodeHighlight['runs'] => {
-  const { step, from, lines } = firing
+  const { from, lines } = firing
   const place = formatNodeAtTime(firing, plan)
   const label = from === undefined ? place : `${place}, from ${getNodeName(plan, from)}`
   const runs: Record<number, HandlerExecution> = {}
@@ -86,7 +101,6 @@ const getHandlerRuns = memoizeWeak((firing: ExecutedLines, plan: RunPlan): Pseud
     const { outcomes, isRoutine = true } = runs[index] ?? {}
     const outcome = values === undefined ? { result } : { result, values: withNodeDisplayNames(values, plan) }
     runs[index] = {
-      step,
       label,
       isRoutine: isRoutine && (line.isRoutine || result === 'failed'),
       outcomes: { ...outcomes, [line.index]: outcome },
@@ -159,7 +173,7 @@ export function runToLine(
       ? 'This line does not run'
       : `${getNodeName(plan, node)} does not run this line`
   const message = `${claim} between now and ${formatTime(next, plan)}.`
-  return { message, previous: tracker.findRecent(moment.step - 1, 1, matches)[0] }
+  return { message, previous: tracker.findLast(moment.step - 1, matches) }
 }
 
 /** Pauses right after a handler has run. Extends the timeline of a sandbox if the firing is beyond its end. */

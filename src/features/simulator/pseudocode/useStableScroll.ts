@@ -5,13 +5,14 @@ const USER_SCROLL_MS = 3000
 const MARGIN_PX = 12
 
 /**
- * Keeps the pseudocode in `ref` steady while values appear between its lines, and scrolls to the active handler.
- * During playback the rows of values never shrink. The line under the pointer stays where it is.
+ * Keeps the pseudocode in `ref` steady while values appear between its lines, and scrolls to the current
+ * handlers whenever `currentKey` changes.
+ * While `isSteady`, the rows of values never shrink. The line under the pointer stays where it is.
  */
 export function useStableScroll(
   ref: RefObject<HTMLElement | null>,
-  step: number | undefined,
-  isPlaying: boolean,
+  currentKey: string | undefined,
+  isSteady: boolean,
 ): void {
   const user = useRef<{ activeUntil: number; line?: HTMLElement | null; top: number }>({ activeUntil: 0, top: 0 })
   useEffect(() => {
@@ -34,7 +35,7 @@ export function useStableScroll(
     const box = ref.current
     if (!box) return
     const rows = [...box.querySelectorAll<HTMLElement>('.pseudocode-values')]
-    const heights = rows.map((row) => (isPlaying ? `${row.offsetHeight}px` : ''))
+    const heights = rows.map((row) => (isSteady ? `${row.offsetHeight}px` : ''))
     rows.forEach((row, index) => (row.style.minHeight = heights[index] ?? ''))
     const { line, top } = user.current
     if (!line?.isConnected || line.offsetTop === top) return
@@ -43,22 +44,20 @@ export function useStableScroll(
   })
 
   useEffect(() => {
-    const box = step === undefined ? null : ref.current
-    const isPointing = isPlaying && matchMedia('(hover: hover)').matches && box?.matches(':hover')
-    if (box && !isPointing && performance.now() >= user.current.activeUntil) scrollToLitHandlers(box)
-  }, [ref, step, isPlaying])
+    const box = currentKey === undefined ? null : ref.current
+    const isPointing = isSteady && matchMedia('(hover: hover)').matches && box?.matches(':hover')
+    if (box && !isPointing && performance.now() >= user.current.activeUntil) scrollToCurrentHandlers(box)
+  }, [ref, currentKey, isSteady])
 }
 
-/** Scrolls as little as possible to show the lit handlers. Those that ran only routine lines have no priority. */
-function scrollToLitHandlers(box: HTMLElement): void {
-  const findLit = (selector: string) => [...box.querySelectorAll<HTMLElement>(selector)]
-  const significant = findLit('[data-lit]:not([data-routine])')
-  const lit = significant.length > 0 ? significant : findLit('[data-lit]')
-  const [first] = lit
+/** Scrolls as little as possible to show the current handlers. */
+function scrollToCurrentHandlers(box: HTMLElement): void {
+  const handlers = [...box.querySelectorAll<HTMLElement>('[data-current]')]
+  const [first] = handlers
   if (!first) return
   const start = first.offsetTop - MARGIN_PX
   const height = box.clientHeight - (Number.parseFloat(getComputedStyle(box).scrollPaddingBottom) || MARGIN_PX)
-  const ends = lit.map(({ offsetTop, offsetHeight }) => offsetTop + offsetHeight - height)
+  const ends = handlers.map(({ offsetTop, offsetHeight }) => offsetTop + offsetHeight - height)
   const top = Math.min(start, Math.max(box.scrollTop, ...ends.filter((end, index) => index === 0 || end <= start)))
   if (top !== box.scrollTop)
     box.scrollTo({ top, behavior: matchMedia('(prefers-reduced-motion)').matches ? 'auto' : 'smooth' })

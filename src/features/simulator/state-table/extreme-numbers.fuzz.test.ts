@@ -70,7 +70,7 @@ function show(
     const stage = { world, at, plan, trace, eventCount, risks: new Map(), layout, positions: layout.positions }
     if (plan.nodes.length <= 12) buildStageScene({ ...stage, motion: true })
     getSpaceTimeDiagram(timeline, moment)
-    getPseudocodeTracker(timeline, pseudocode).findRecent(moment.step, 20, () => true)
+    getPseudocodeTracker(timeline, pseudocode).findLast(moment.step, ({ step }) => step <= moment.step - 20)
     const shown = JSON.stringify([
       buildStateTableModels(source),
       layOutProtocolOverlay(getOverlayShapes(run, moment, at), splitStageForOverlay(BOX).overlay, layout.sizes),

@@ -29,7 +29,7 @@ export interface PseudocodeLine {
 
 export interface PseudocodeSection {
   readonly title: string
-  /** True for details beyond the core algorithm, which are collapsed until they run. */
+  /** True for details beyond the core algorithm, which the folded listing names only by the section's title. */
   readonly isExtension: boolean
 }
 

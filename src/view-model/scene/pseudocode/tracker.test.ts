@@ -32,7 +32,7 @@ test('the last firing depends only on the step, in any order of seeking', () => 
   const check = (step: number, node?: string) => {
     const isRecent = (firing: ExecutedLines) => firing.step <= step && firing.step > step - PSEUDOCODE_LOOKBACK_STEPS
     const expected = firings.findLast((firing) => isRecent(firing) && !firing.isRoutine && isOn(firing, node))
-    expect(tracker.findRecent(step, 1, (firing) => !firing.isRoutine && isOn(firing, node))[0]).toEqual(expected)
+    expect(tracker.findLast(step, (firing) => !firing.isRoutine && isOn(firing, node))).toEqual(expected)
   }
   for (let step = 0; step < timeline.frontier.step; step += 401) check(step)
   fc.assert(fc.property(steps, nodes, check), { numRuns: 40 })

@@ -26,17 +26,14 @@ class PseudocodeTracker {
     this.evaluate = memoizeWeak((dispatched) => evaluatePseudocodeStep(pseudocode, dispatched))
   }
 
-  /** Returns the last `count` firings up to and including `step` that match `filter`, the latest first. */
-  findRecent(step: number, count: number, filter: FiringFilter): ExecutedLines[] {
+  /** Returns the last firing up to and including `step` that matches `filter`. */
+  findLast(step: number, filter: FiringFilter): ExecutedLines | undefined {
     const from = Math.max(0, step - PSEUDOCODE_LOOKBACK_STEPS)
     this.record(from, step)
-    const found: ExecutedLines[] = []
-    for (let index = this.recorded.length - 1; index >= 0 && found.length < count; index--) {
-      const dispatched = this.recorded[index] as DispatchedEvent
-      if (dispatched.step <= from) break
-      if (dispatched.step <= step && filter(this.evaluate(dispatched))) found.push(this.evaluate(dispatched))
-    }
-    return found
+    const found = this.recorded.findLast(
+      (dispatched) => dispatched.step > from && dispatched.step <= step && filter(this.evaluate(dispatched)),
+    )
+    return found && this.evaluate(found)
   }
 
   /**

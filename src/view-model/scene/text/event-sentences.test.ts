@@ -4,7 +4,7 @@ import { interventionKinds, type Intervention } from '../../../core/engine/fault
 import { applyScenarioVariant } from '../../../core/engine/scenario/parser.ts'
 import { createRunPlan, type RunPlan } from '../../../core/engine/plan.ts'
 import { Timeline } from '../../../core/engine/timeline.ts'
-import type { TraceEvent } from '../../../core/engine/trace.ts'
+import { isCaptionWorthy, type TraceEvent } from '../../../core/engine/trace.ts'
 import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { protocol as channel } from '../../../content/protocols/message-delivery/protocol.ts'
 import { protocol as lockService } from '../../../content/protocols/lock-service/protocol.ts'
@@ -22,7 +22,7 @@ import {
   formatOpValue,
 } from './requests.ts'
 import { describeIntervention, formatKnobValue } from './intervention-labels.ts'
-import { humanizeIdsAndTimes, isCaptionWorthy, narrateEvent } from './event-sentences.ts'
+import { humanizeIdsAndTimes, narrateEvent } from './event-sentences.ts'
 import { formatDuration, formatTimeOffset } from './durations.ts'
 
 const planOf = (script?: readonly Intervention[]): RunPlan => {

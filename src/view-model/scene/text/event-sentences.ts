@@ -339,21 +339,3 @@ function getNodesOnNoSide({ id, nodes }: TraceEventOf<'script'>, { plan, trace }
   }
   return [...present].filter((node) => !nodes.includes(node))
 }
-
-/** Whether an event gets a caption: a response, restart, scripted action, command or non-routine decision. */
-export function isCaptionWorthy(event: TraceEvent): boolean {
-  switch (event.kind) {
-    case 'note':
-      return event.significance !== 'routine'
-    case 'return':
-    case 'script':
-      return true
-    case 'start':
-      return event.isRestart
-    case 'call':
-      // A scripted operator command already has a caption from its `script` event.
-      return event.operator && event.cause < 0
-    default:
-      return false
-  }
-}

@@ -1,3 +1,4 @@
+import { useState } from 'react'
 import { isEndlessRun } from '../../../../core/engine/run/extension.ts'
 import { usesManualDelivery } from '../../../../core/engine/network/scheduler-moves.ts'
 import { getUserEditsUpTo } from '../../../../core/engine/scenario/user-edits.ts'
@@ -10,7 +11,6 @@ import { useUiStore } from '../../../../ui/state/ui-store.ts'
 import { usePlayerState, usePlayerSelector, useWorkspace } from '../../../../ui/state/usePlayer.ts'
 import { getStageCaption } from '../../../../view-model/narration/caption.ts'
 import { CaptionBox, useScrollToCaption } from './CaptionBox.tsx'
-import { useHeldCaption } from './useHeldCaption.ts'
 import { ShowFixButton } from '../ShowFixButton.tsx'
 
 /** The caption at the playhead: the narration or, after a user edit, the effect of that edit. */
@@ -29,16 +29,17 @@ export function Caption() {
 }
 
 function NarrationCaption() {
-  const caption = usePlayerSelector((player) => getStageCaption(player.run(), player.getState().moment))
-  // A plain caption with a heading is an old one, which must not delay the next.
-  const { tone, heading, text, detail, isNew } = useHeldCaption(
-    caption,
-    (shown) => shown.tone === 'broken' || shown.heading === '',
+  const { status, at } = usePlayerState()
+  const { tone, heading, text, detail } = usePlayerSelector((player) =>
+    getStageCaption(player.run(), player.getState().moment, status),
   )
+  // Only a caption that appears during playback is animated.
+  const [pausedText, setPausedText] = useState(text)
+  if (status !== 'playing' && text !== pausedText) setPausedText(text)
   useScrollToCaption(undefined)
   const goal = useLearnerGoalText()
   const startsAt = getCurrentGoal(useWorkspace())?.startsAt ?? 0
-  const hasStarted = usePlayerState().at > startsAt
+  const hasStarted = at > startsAt
   // In a presentation, the button must match what the next clicker press does.
   const isPresenting = useUiStore((ui) => ui.theme === 'projector')
   if (goal && !hasStarted) {
@@ -52,7 +53,7 @@ function NarrationCaption() {
     <CaptionBox
       action={tone === 'broken' && !isPresenting ? <ShowFixButton /> : <BigPlayButton />}
       tone={tone}
-      isNew={isNew}
+      isNew={text !== pausedText}
       heading={heading}
       text={text}
     >

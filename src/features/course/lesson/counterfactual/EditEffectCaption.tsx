@@ -16,7 +16,7 @@ import { getUnansweredQuestions } from '../../../../runtime/player/pause-points.
 import { getStageCaption } from '../../../../view-model/narration/caption.ts'
 import { BigPlayButton } from '../../../../ui/timeline/transport/BigPlayButton.tsx'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
-import { MIN_CAPTION_MS, useHeldCaption } from '../caption/useHeldCaption.ts'
+import { MIN_CAPTION_MS, useHeldEffect } from './useHeldEffect.ts'
 import { getGoalAttemptStatus } from '../goal/attempt.ts'
 import { GoalStatusBar, useLearnerGoalText } from '../goal/GoalStatusBar.tsx'
 import { askAdHocQuestion, useAdHocFeedback } from '../ad-hoc-question.ts'
@@ -82,7 +82,7 @@ export function EditEffectCaption() {
     isGoalReached,
     outcomes: [predictionText, answerText],
   })
-  const model = useHeldCaption(
+  const model = useHeldEffect(
     { ...latest, finding },
     (previous) => {
       const { moment } = player.getState()

@@ -7,17 +7,17 @@ import { usePlayer, usePlayerState } from '../../../../ui/state/usePlayer.ts'
 export const MIN_CAPTION_MS = 1500
 
 /**
- * Returns the caption to display, keeping each one on screen long enough to be read during playback. `caption` must be
+ * Keeps the description of an edit's effect on screen long enough to be read, while it is still true. `caption` must be
  * JSON-serializable. The result's `isNew` is true if it appeared during playback, not after a seek.
  * - `isValid`: if it returns false for the displayed caption, that caption is replaced immediately.
  * - `contextKey`: a value, such as the leader's id, whose change ends the wait.
  * - `isImportant`: if false, `caption` replaces only a caption that is no longer valid.
  */
-export function useHeldCaption<T extends { readonly text: string }>(
+export function useHeldEffect<T extends { readonly text: string }>(
   caption: T,
-  isValid: (current: T) => boolean = () => true,
-  contextKey?: string,
-  isImportant = true,
+  isValid: (current: T) => boolean,
+  contextKey: string | undefined,
+  isImportant: boolean,
 ): T & { readonly isNew: boolean } {
   const player = usePlayer()
   const isPlaying = usePlayerState().status === 'playing'
