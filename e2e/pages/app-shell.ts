@@ -74,7 +74,7 @@ export const drawer = (page: Page, name: string): Locator => page.getByRole('dia
 
 export const handInButton = (page: Page): Locator => page.getByRole('banner').getByRole('button', { name: 'Hand in' })
 
-/** The drawer buttons in the header, plus the button that starts a presentation. */
+/** The buttons in the header. */
 export const drawerButtons = (page: Page): Locator =>
   page.getByRole('navigation', { name: 'Run actions' }).getByRole('button')
 

@@ -9,7 +9,6 @@ export const scenarioCard = (page: Page, title: string): Locator =>
 
 /** Goes from the simulator to the chapter of its scenario, without reloading the page. */
 export async function openParentChapter(page: Page): Promise<void> {
-  // A short laptop screen has no link to the parent page, but the course opens at the current chapter.
-  await page.locator('.title-bar > a, .site-nav a[href="./course/"]').filter({ visible: true }).last().click()
+  await page.locator('.title-bar > a').click()
   await expect(page.getByRole('link', { name: 'Read the chapter' })).toBeVisible()
 }

@@ -14,6 +14,8 @@ export async function openHistoryFile(
   file: string | { name: string; mimeType: string; buffer: Buffer },
 ): Promise<void> {
   if (!page.url().includes('/check/')) {
+    const parentLink = page.locator('.title-bar > a')
+    if (await parentLink.isVisible()) await parentLink.click()
     await page.getByRole('link', { name: 'Algorithms', exact: true }).click()
     await page.getByRole('link', { name: /^Linearizability checker/ }).click()
   }

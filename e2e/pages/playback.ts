@@ -78,3 +78,7 @@ export async function setHighestSpeed(page: Page): Promise<void> {
   await timeTools(page).getByRole('slider', { name: 'Speed' }).press('End')
   await timeButton(page).click()
 }
+
+/** Opens the slider into the lanes and the buttons of the other views. */
+export const openTimeline = (page: Page): Promise<void> =>
+  transport(page).getByRole('button', { name: 'Timeline', exact: true }).click()

@@ -37,3 +37,9 @@ export async function choosePresentationAction(page: Page, name: string): Promis
   await page.getByRole('button', { name: 'Presentation menu' }).click()
   await page.getByRole('menuitem', { name }).click()
 }
+
+export async function startPresenting(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Tools', exact: true }).click()
+  await page.getByRole('menuitem', { name: 'Present', exact: true }).click()
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'projector')
+}
