@@ -19,24 +19,16 @@ export const algorithm: Algorithm = {
 const findChainEnd = ({ nodes }: WorldSnapshot, end: 'head' | 'tail'): string =>
   nodes.find(({ state }) => state.up === 'up' && [end, 'alone'].includes(state.leaf.path))?.state.id ?? 'm'
 
-/** Places the chain on an arc around the master, so that no link passes through a server. */
-function getChainPosition(index: number, length: number): readonly [number, number] {
-  const offset = (2 * index) / (length - 1) - 1
-  return [0.5 + 0.4 * offset, 0.08 + 0.6 * offset * offset]
-}
-
 export const sandbox: AlgorithmSandbox = {
   source: 'van Renesse and Schneider, 2004',
+  figure: { figure: 'flow' },
   // The master is one of the servers.
   sizes: [3, 4, 5, 6],
   defaultSize: 4,
   setup: (size) => ({
     protocol: 'chain-replication',
-    nodes: [
-      { id: 'm', name: 'Master', at: [0.5, 0.45] },
-      ...Array.from({ length: size - 1 }, (_, i) => ({ id: `n${i + 1}`, at: getChainPosition(i, size - 1) })),
-    ],
-    clients: [{ id: 'c1', at: [0.5, 0.92] }],
+    nodes: [{ id: 'm', name: 'Master' }, ...Array.from({ length: size - 1 }, (_, i) => ({ id: `n${i + 1}` }))],
+    clients: 1,
     knobs: { beatMs: 100, timeoutMs: 200, leaseMs: 200, resendMs: 1000, clientTimeoutMs: 250, clientRetries: 5 },
     network: { delayMs: [13, 20], clientDelayMs: [13, 16] },
     pace: 25,

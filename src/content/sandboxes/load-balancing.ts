@@ -21,6 +21,7 @@ const BURST_SIZE = 6
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Mitzenmacher, 2001; Dean and Barroso, 2013',
+  figure: { figure: 'flow' },
   // The first server is the load balancer.
   sizes: [3, 4, 5, 7, 9],
   defaultSize: 4,
@@ -30,15 +31,14 @@ export const sandbox: AlgorithmSandbox = {
     return {
       protocol: 'services',
       nodes: [
-        { id: 'n1', name: 'Balancer', at: [0.5, 0.25], disk: { asks: [pool], workMs: 2 } },
+        { id: 'n1', name: 'Balancer', disk: { asks: [pool], workMs: 2 } },
         ...pool.map((id, i) => ({
           id,
           name: `S${i + 1}`,
-          at: [(i + 0.5) / pool.length, 0.75] as const,
           disk: { workMs, varies: true },
         })),
       ],
-      clients: [{ id: 'c1', at: [0.15, 0.25], disk: ['n1'] }],
+      clients: [{ id: 'c1', disk: ['n1'] }],
       knobs: { balance: 'least', queueMax: 10, callTimeoutMs: 10 * workMs, clientTimeoutMs: 25 * workMs },
       network: { delayMs: [10, 14], clientDelayMs: [10, 14] },
       pace: 20,

@@ -23,6 +23,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Dean and Ghemawat, 2004',
+  figure: { figure: 'flow' },
   sizes: [3, 4, 5, 6, 7],
   defaultSize: 5,
   setup: (size) => ({

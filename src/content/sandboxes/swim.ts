@@ -17,6 +17,7 @@ const PERIOD_MS = 100
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Das, Gupta and Motivala, 2002',
+  figure: { figure: 'matrix' },
   sizes: [3, 4, 5, 6, 9, 12, 16, 25, 36, 64, 100, 128],
   defaultSize: 6,
   topologies: ['mesh', 'grid', 'tree', 'racks'],

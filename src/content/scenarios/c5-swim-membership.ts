@@ -39,6 +39,7 @@ export const scenario: Scenario = {
   nodes: positions.map((at, i) => ({ id: `n${i + 1}`, at })),
   clients: 0,
   network: { delayMs: [10, 10], lossPct: 20 },
+  stage: { figure: 'matrix' },
   seed: 83,
   endMs: 12_000,
   pace: 400,

@@ -28,16 +28,15 @@ export const scenario: Scenario = {
   protocol: 'mapreduce',
   rulesOff: ['rerun-completed-maps'],
   nodes: [
-    { id: 'n1', name: 'Coordinator', at: [0.5, 0.1] },
-    { id: 'n2', name: 'W1', at: [0.12, 0.42] },
-    { id: 'n3', name: 'W2', at: [0.38, 0.68] },
-    { id: 'n4', name: 'W3', at: [0.88, 0.42] },
-    { id: 'n5', name: 'Store', at: [0.74, 0.88] },
+    { id: 'n1', name: 'Coordinator' },
+    { id: 'n2', name: 'W1' },
+    { id: 'n3', name: 'W2' },
+    { id: 'n4', name: 'W3' },
+    { id: 'n5', name: 'Store' },
   ],
   clients: 0,
   network: { delayMs: [20, 20] },
-  // The table shows which output is unavailable, which would answer the question.
-  stage: { table: 'closed' },
+  stage: { figure: 'flow' },
   seed: 1,
   endMs: 1100,
   pace: 45,
@@ -103,7 +102,6 @@ export const scenario: Scenario = {
       title: 'Rerun the maps',
       patch: {
         rulesOff: [],
-        stage: { table: 'open' },
         stops: [
           {
             when: { note: 'resetsCompleted' },

@@ -35,17 +35,16 @@ export const scenario: Scenario = {
   protocol: 'cache',
   knobs: { mode: 'leases', termMs: 10_000, marginMs: 100, clientTimeoutMs: 10_000 },
   nodes: [
-    { id: 'n1', name: 'Server', at: [0.5, 0.12] },
-    { id: 'n2', name: 'C1', at: [0.16, 0.56] },
-    { id: 'n3', name: 'C2', at: [0.84, 0.56] },
+    { id: 'n1', name: 'Server' },
+    { id: 'n2', name: 'C1' },
+    { id: 'n3', name: 'C2' },
   ],
   clients: [
-    { id: 'c1', name: 'Ana', at: [0.04, 0.98], disk: ['n2'] },
-    { id: 'c2', name: 'Ben', at: [0.96, 0.98], disk: ['n3'] },
+    { id: 'c1', name: 'Ana', disk: ['n2'] },
+    { id: 'c2', name: 'Ben', disk: ['n3'] },
   ],
   network: { delayMs: [200, 200], clientDelayMs: [100, 100] },
-  // The table shows when the lease ends, which would answer the question.
-  stage: { table: 'closed' },
+  stage: { figure: 'flow' },
   seed: 1,
   endMs: 12_500,
   pace: 400,
@@ -112,7 +111,6 @@ export const scenario: Scenario = {
       title: 'A 2 s term',
       patch: {
         knobs: { termMs: 2000 },
-        stage: { table: 'open' },
         stops: [
           {
             when: 5450,

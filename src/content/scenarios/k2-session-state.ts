@@ -4,7 +4,6 @@ const END_MS = 8000
 const loadBalancer: ScenarioNodeSpec = {
   id: 'door',
   name: 'Load balancer',
-  at: [0.5, 0.2],
   disk: { asks: [['s1', 's2']], workMs: 0 },
 }
 const links: NonNullable<NetworkSpec['topology']> = [
@@ -47,16 +46,13 @@ export const scenario: Scenario = {
   },
   protocol: 'services',
   knobs: { balance: 'turns' },
-  nodes: [
-    loadBalancer,
-    { id: 's1', name: 'S1', at: [0.3, 0.55], disk: {} },
-    { id: 's2', name: 'S2', at: [0.7, 0.55], disk: {} },
-  ],
+  nodes: [loadBalancer, { id: 's1', name: 'S1', disk: {} }, { id: 's2', name: 'S2', disk: {} }],
   clients: [
-    { id: 'c1', name: 'Ana', at: [0.14, 0.2], disk: ['door'] },
-    { id: 'c2', name: 'Ben', at: [0.86, 0.2], disk: ['door'] },
+    { id: 'c1', name: 'Ana', disk: ['door'] },
+    { id: 'c2', name: 'Ben', disk: ['door'] },
   ],
   network: { delayMs: [5, 5], clientDelayMs: [5, 5], topology: links },
+  stage: { figure: 'flow' },
   seed: 1,
   endMs: END_MS,
   pace: 400,
@@ -133,9 +129,9 @@ export const scenario: Scenario = {
       patch: {
         nodes: [
           loadBalancer,
-          { id: 's1', name: 'S1', at: [0.3, 0.55], disk: { asks: [['store']] } },
-          { id: 's2', name: 'S2', at: [0.7, 0.55], disk: { asks: [['store']] } },
-          { id: 'store', name: 'Store', at: [0.5, 0.85], disk: {} },
+          { id: 's1', name: 'S1', disk: { asks: [['store']] } },
+          { id: 's2', name: 'S2', disk: { asks: [['store']] } },
+          { id: 'store', name: 'Store', disk: {} },
         ],
         network: { topology: [...links, ['s1', 'store'], ['s2', 'store']] },
         stops: [

@@ -143,13 +143,10 @@ function view({ leaf, context }: NodeState<State>): NodeRoleDisplay {
   }
 }
 
-/** Returns the visuals of a node: the chain for the master, the update log for a server. */
+/** Returns a server's log of updates. */
 function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
-  const { membership, hist, ackedIndex } = context.disk
-  if (isRunningMaster(context)) {
-    const description = 'The chain, from head to tail'
-    return [{ is: 'group', key: 'chain', as: 'chain', nodeIds: membership.chain, description }]
-  }
+  if (isRunningMaster(context)) return []
+  const { hist, ackedIndex } = context.disk
   const items = hist.map((update) => toItem(update, update.index <= ackedIndex))
   return [createRowVisual('log', 'Log', items)]
 }
@@ -192,6 +189,10 @@ export const protocol = defineProtocol(
       { check: 'enough-answered' },
     ],
     metrics: [],
+    usesLink: ({ id, context: { kind, disk } }, to) => {
+      const { chain } = disk.membership
+      return kind === 'master' || (chain.includes(id) && chain[chain.indexOf(id) + 1] === to.id)
+    },
     view,
     visuals,
     replica: ({ context: { disk } }: NodeState<State>) =>

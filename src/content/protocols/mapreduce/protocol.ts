@@ -451,7 +451,7 @@ export const protocol = defineProtocol(
     }),
     invariants,
     metrics,
-    usesLink: ({ context }) => context.role === 'coordinator',
+    usesLink: (from, to) => from.context.role === 'coordinator' && to.context.role === 'worker',
     view,
     visuals,
     replicates: false,

@@ -36,6 +36,12 @@ export function sumCountsByWord(pairs: readonly Pair[]): readonly Pair[] {
   return [...sums].toSorted(([a], [b]) => (a < b ? -1 : 1))
 }
 
+/** The map function: emits `weight` for each word of a split, and applies the combiner if it is on. */
+export function mapSplit(config: Config, split: number, weight: number): readonly Pair[] {
+  const emitted = (getInputSplits(config)[split] ?? []).map((word) => [word, weight] as const)
+  return config.combiner ? sumCountsByWord(emitted) : emitted
+}
+
 export function formatWordCounts(pairs: readonly Pair[], limit = 12): string {
   const shown = pairs.slice(0, limit).map(([word, count]) => `${word}:${count}`)
   return [...shown, ...(pairs.length > limit ? ['…'] : [])].join(' ') || '∅'

@@ -5,6 +5,7 @@ import {
   formatWordCounts,
   getInputSplits,
   getPartitionOfWord,
+  mapSplit,
   Server,
   spec,
   sumCountsByWord,
@@ -82,8 +83,7 @@ class Worker extends Server {
     const { map, job, config } = this
     if (map === null || job === null) return
     const weight = config.nondeterministic ? 1 + Math.floor(this.random() * 6) : 1
-    const emitted = (getInputSplits(config)[map] ?? []).map((word) => [word, weight] as const)
-    const pairs = config.combiner ? sumCountsByWord(emitted) : emitted
+    const pairs = mapSplit(config, map, weight)
     const partitions = Array.from({ length: config.reduceTasks }, (_, reduce) =>
       pairs.filter(([word]) => getPartitionOfWord(word, config.reduceTasks) === reduce),
     )

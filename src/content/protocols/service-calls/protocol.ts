@@ -120,11 +120,16 @@ const besideIdlePct: Metric<QueueStats, State> = {
   value: ({ arrivals, besideIdle }) => (arrivals === 0 ? null : (100 * besideIdle) / arrivals),
 }
 
+export const meanResponseTime = createRequestMetric(
+  'answeredAfterMs',
+  'Mean response time',
+  'ms',
+  ({ answered, totalLatency }) => (answered === 0 ? null : microsToMs(totalLatency / answered)),
+)
+
 const metrics = [
   paidTwice,
-  createRequestMetric('answeredAfterMs', 'Mean response time', 'ms', ({ answered, totalLatency }) =>
-    answered === 0 ? null : microsToMs(totalLatency / answered),
-  ),
+  meanResponseTime,
   createRequestMetric('refusedPct', 'Rejected requests, %', '%', ({ total, refused }) =>
     total === 0 ? null : (100 * refused) / total,
   ),
@@ -214,6 +219,8 @@ export const protocol = defineProtocol(spec, machine, {
   ],
   invariants,
   metrics,
+  usesLink: ({ context: { disk } }, { id }) =>
+    [...disk.spec.asks.flat(), disk.spec.ledger, disk.spec.directory].includes(id),
   view,
   label(message) {
     if (message.type === 'request') return { text: formatRequest(message), routine: false }

@@ -152,7 +152,7 @@ export const spec = defineSpec({
   },
 })
 
-type Config = ConfigOf<typeof spec>
+export type Config = ConfigOf<typeof spec>
 export type Message = MessageOf<typeof spec>
 export type On<Type> = EventOf<typeof spec, Type>
 

@@ -9,6 +9,15 @@ const OUTDATED_FILL = [
   { atMs: 58, client: 'c1', op: 'write', key: 'x', value: 100 },
 ]
 
+/** The second write finds a copy in every cache. The readers then read during the first term, and again after it. */
+const createWorkload = (readers: readonly string[]) =>
+  [
+    ...[100, 200].map((value, i) => ({ atMs: 95 * i, client: 'c1', op: 'write', key: 'x', value })),
+    ...[10, 300, 700].flatMap((atMs) =>
+      readers.map((client, i) => ({ atMs: atMs + 8 * i, client, op: 'read', key: 'x' })),
+    ),
+  ].toSorted((a, b) => a.atMs - b.atMs)
+
 function createSetup(size: number, knobs: NonNullable<SandboxSetup['knobs']>): SandboxSetup {
   const isLookAside = knobs['mode'] === 'look-aside'
   const backEnd: SandboxSetup['nodes'] = isLookAside
@@ -32,15 +41,7 @@ function createSetup(size: number, knobs: NonNullable<SandboxSetup['knobs']>): S
     knobs,
     network: { delayMs: [20, 25], clientDelayMs: [13, 16] },
     pace: isLookAside ? 40 : 25,
-    workload: isLookAside
-      ? OUTDATED_FILL
-      : [
-          { atMs: 0, client: 'c1', op: 'write', key: 'x', value: 100 },
-          ...columns.slice(1).map(({ client }, i) => ({ atMs: 130 + 15 * i, client, op: 'read', key: 'x' })),
-          { atMs: 400, client: 'c2', op: 'read', key: 'x' },
-          { atMs: 450, client: 'c1', op: 'write', key: 'x', value: 200 },
-          { atMs: 600, client: 'c2', op: 'read', key: 'x' },
-        ],
+    workload: isLookAside ? OUTDATED_FILL : createWorkload(columns.slice(1).map(({ client }) => client)),
   }
 }
 
@@ -50,7 +51,9 @@ const getClientIds = ({ nodes }: WorldSnapshot): readonly string[] =>
 /** Creates a caching sandbox in which the first client writes, and the others read in turn. */
 export const createCacheSandbox = (source: string, knobs: Parameters<typeof createSetup>[1]): AlgorithmSandbox => ({
   source,
-  ...(knobs['mode'] === 'look-aside' ? { sizes: [4, 5, 6], defaultSize: 4 } : { sizes: [3, 4, 5], defaultSize: 4 }),
+  ...(knobs['mode'] === 'look-aside'
+    ? { sizes: [4, 5, 6], defaultSize: 4 }
+    : { sizes: [3, 4, 5], defaultSize: 4, figure: { figure: 'flow' } }),
   setup: (size) => createSetup(size, knobs),
   requests: [
     {

@@ -38,8 +38,10 @@ export function getLastContactedServers(
   return last?.to ?? getFirstContact(client, plan)
 }
 
-/** Returns the target of the client's first request, which defaults to the first server. */
+/** Returns the target of the client's first request, which defaults to the client's home server or the first server. */
 function getFirstContact(client: NodeId, { workload, nodes }: RunPlan): readonly NodeId[] {
-  const to = workload.find((op) => op.client === client)?.to ?? nodes.find((node) => !node.client)?.id
+  const known = nodes.find(({ id }) => id === client)?.disk
+  const home = Array.isArray(known) && typeof known[0] === 'string' ? known[0] : undefined
+  const to = workload.find((op) => op.client === client)?.to ?? home ?? nodes.find((node) => !node.client)?.id
   return to === undefined ? [] : [to]
 }

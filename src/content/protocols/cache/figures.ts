@@ -1,0 +1,124 @@
+import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
+import type { FlowArrow, FlowCard, NodeFlow } from '../../../core/engine/protocol/figures/flow.ts'
+import type { FigureInput, NodeSnapshot } from '../../../core/engine/world.ts'
+import type { State } from './protocol.ts'
+import { formatEntry, formatValue, getStoredValue, type Config, type Holder } from './spec.ts'
+
+type Role<Name extends State['role']> = Extract<State, { role: Name }>
+
+/** The heading of the server's list of holders, and the word for what each holder has. */
+const GRANTS: Partial<Record<Config['mode'], { readonly heading: string; readonly label: string }>> = {
+  callbacks: { heading: 'Holders', label: 'callback' },
+  leases: { heading: 'Leases', label: 'lease' },
+}
+
+const getContext = ({ state }: NodeSnapshot): State => state.context as State
+
+/** Converts a period that ends at a time on the node's own clock, which may run fast or slow, to true time. */
+function toDial({ clock }: NodeSnapshot, endsAt: Micros | null, durationMs: number, now: Micros): FlowCard['dial'] {
+  if (endsAt === null) return undefined
+  const rate = 1 + clock.driftPpm / 1e6
+  const leftUs = endsAt - clock.mono
+  return { endsAt: now + leftUs / rate, durationUs: Math.max(leftUs, msToMicros(durationMs)) / rate }
+}
+
+function getCacheCards(node: NodeSnapshot, origin: State | undefined, { world }: FigureInput): readonly FlowCard[] {
+  const cache = getContext(node)
+  if (node.state.up === 'down' || !('copies' in cache)) return []
+  if (cache.copies.length === 0) return [{ text: 'no copy', status: 'empty' }]
+  const { termMs } = world.config as Config
+  return cache.copies.flatMap((copy): readonly FlowCard[] => {
+    const dial = 'expiresAt' in copy ? toDial(node, copy.expiresAt, termMs, world.at) : undefined
+    const current = origin && 'disk' in origin ? getStoredValue(origin.disk, copy.key) : copy.value
+    const card = { text: formatEntry(copy), dial }
+    if (formatValue(current) === formatValue(copy.value)) return [{ ...card, status: 'granted' }]
+    return [
+      { ...card, status: 'waiting' },
+      { text: 'stale', status: 'waiting', isCaption: true },
+    ]
+  })
+}
+
+const isAwaited = ({ waiting }: Role<'server'>, { key }: Holder): boolean => waiting.some((write) => write.key === key)
+
+function getServerCards(node: NodeSnapshot, { world, nameOf }: FigureInput): readonly FlowCard[] {
+  const server = getContext(node)
+  if (!('disk' in server)) return []
+  const stored = server.disk.data.map((entry): FlowCard => ({ text: formatEntry(entry), status: 'done' }))
+  if (server.role !== 'server' || node.state.up === 'down') return stored
+  const { mode, termMs, marginMs } = world.config as Config
+  const grant = GRANTS[mode]
+  if (!grant) return [...stored, { text: 'No list of holders', isCaption: true }]
+
+  const hasOneKey = new Set([...server.holders, ...server.disk.data].map(({ key }) => key)).size <= 1
+  const holders = server.holders
+    .toSorted((a, b) => (a.cache < b.cache ? -1 : Number(a.cache > b.cache)))
+    .map((holder): FlowCard => {
+      const name = hasOneKey ? nameOf(holder.cache) : `${nameOf(holder.cache)}: ${holder.key}`
+      const dial = toDial(node, holder.expiresAt, termMs + marginMs, world.at)
+      if (!isAwaited(server, holder)) return { text: name, dial, status: 'granted' }
+      return { text: dial ? name : `${name}: no ACK yet`, dial, status: 'waiting' }
+    })
+  const recovery = node.timers.find(({ name }) => name === 'recovery')
+  if (recovery) {
+    const dial = { endsAt: recovery.dueAt, durationUs: recovery.dueAt - recovery.startedAt }
+    holders.push({ text: 'recovery', dial, status: 'waiting' })
+  }
+  return [
+    ...stored,
+    ...server.waiting.map((write): FlowCard => ({ text: `${formatEntry(write)} waits`, status: 'waiting' })),
+    { text: grant.heading, isCaption: true },
+    ...(holders.length > 0 ? holders : [{ text: 'none', status: 'empty' } as const]),
+  ]
+}
+
+/** Returns the arrow between a cache and the server. It points at the cache while the server lists it as a holder. */
+function connectCache(cache: NodeId, server: NodeSnapshot, { mode }: Config): FlowArrow {
+  const [origin, { id, up }] = [getContext(server), server.state]
+  const held = origin.role === 'server' && up !== 'down' ? origin.holders.filter((one) => one.cache === cache) : []
+  if (origin.role !== 'server' || held.length === 0) return { from: cache, to: id, status: 'empty' }
+  return held.some(({ invalidatedAt }) => invalidatedAt !== null)
+    ? { from: id, to: cache, label: 'invalidate', status: 'waiting' }
+    : { from: id, to: cache, label: GRANTS[mode]?.label ?? '', status: 'granted' }
+}
+
+function flow(input: FigureInput): NodeFlow {
+  const { world, servers, nameOf } = input
+  const config = world.config as Config
+  const members = world.nodes.filter(({ state }) => servers.includes(state))
+  const isFront = (node: NodeSnapshot) => ['cache', 'webServer'].includes(getContext(node).role)
+  const [fronts, backs] = [members.filter(isFront), members.filter((node) => !isFront(node))]
+  const clients = world.nodes.filter(({ client }) => client)
+  const origin = backs[0] && getContext(backs[0])
+  const toNode = (node: NodeSnapshot) => ({
+    id: node.state.id,
+    cards: [...getCacheCards(node, origin, input), ...(isFront(node) ? [] : getServerCards(node, input))],
+  })
+  const isLookAside = config.mode === 'look-aside'
+  const [frontNodes, backNodes] = [fronts.map(toNode), backs.map(toNode)]
+  const described = [...frontNodes, ...backNodes].filter(({ cards }) => cards.length > 0)
+  return {
+    description: described
+      .map(({ id, cards }) => `${nameOf(id)}: ${cards.map(({ text }) => text).join(', ')}.`)
+      .join(' '),
+    columns: [
+      { heading: 'Clients', nodes: clients.map(({ state }) => ({ id: state.id })) },
+      {
+        heading: isLookAside ? 'Web servers' : 'Caches',
+        nodes: frontNodes,
+        cardCount: config.mode === 'ttl' ? 1.75 : 1,
+      },
+      {
+        heading: isLookAside ? 'Back end' : 'Server',
+        nodes: backNodes,
+        cardCount: GRANTS[config.mode] ? 3 + fronts.length : 2,
+      },
+    ],
+    arrows: [
+      ...clients.flatMap(({ state: { id }, disk }) => (Array.isArray(disk) ? { from: id, to: String(disk[0]) } : [])),
+      ...fronts.flatMap(({ state }) => backs.map((back) => connectCache(state.id, back, config))),
+    ],
+  }
+}
+
+export const figures = { flow }

@@ -1,0 +1,47 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { FlowArrow, NodeFlow } from '../../../core/engine/protocol/figures/flow.ts'
+import type { FigureInput } from '../../../core/engine/world.ts'
+import type { State } from './nodes.ts'
+
+/** The chain as the master has configured it, after Figure 2 of the paper. */
+function flow({ servers, world, nameOf }: FigureInput): NodeFlow {
+  const [master, ...others] = servers
+  const { chain = [], full = 0 } = (master?.context as State | undefined)?.disk.membership ?? {}
+  const [head, tail] = [chain[0], chain.at(-1)]
+  const isJoining = (id: NodeId) => chain.indexOf(id) >= full
+  const getHeading = (id: NodeId): string => {
+    if (!chain.includes(id)) return 'Removed'
+    if (isJoining(id)) return 'Joining'
+    if (id === head) return id === tail ? 'Head and tail' : 'Head'
+    if (id === tail) return 'Tail'
+    // One heading serves all servers in the middle.
+    return id === chain[Math.floor(chain.length / 2)] ? 'Middle' : ''
+  }
+  // A removed server keeps its place, so that the chain visibly passes it by.
+  const unplaced = chain.filter((id) => others.some((server) => server.id === id))
+  const order = others.map(({ id }) => (chain.includes(id) ? (unplaced.shift() ?? id) : id))
+  const clients = world.nodes.flatMap(({ state, client }) => (client ? state.id : []))
+  const connectClient = (client: NodeId): readonly FlowArrow[] => {
+    if (head === undefined || tail === undefined) return []
+    const response: FlowArrow = { from: tail, to: client, label: 'responses', status: 'done' }
+    if (head === tail) return [{ from: client, to: head, label: 'requests', status: 'granted' }, response]
+    const write: FlowArrow = { from: client, to: head, label: 'writes', status: 'granted' }
+    return isJoining(tail) ? [write] : [write, { from: client, to: tail, label: 'reads' }, response]
+  }
+  const connectServers = (to: NodeId, i: number): readonly FlowArrow[] => {
+    const from = chain[i] ?? to
+    return [
+      { from, to, label: 'updates', status: 'granted' },
+      { from: to, to: from, label: 'acks', status: 'empty' },
+    ]
+  }
+  return {
+    description: `The chain from head to tail is ${chain.map(nameOf).join(', ')}. Writes enter at the head, and the tail responds.`,
+    columns: order.map((id) => ({ heading: getHeading(id), nodes: [{ id }] })),
+    above: clients,
+    arrows: [...chain.slice(1).flatMap(connectServers), ...clients.flatMap(connectClient)],
+    keepsData: true,
+  }
+}
+
+export const figures = { flow }

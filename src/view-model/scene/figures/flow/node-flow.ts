@@ -1,0 +1,213 @@
+import type { NodeId } from '../../../../core/engine/protocol.ts'
+import type { FlowArrow, FlowNode, NodeColumn, NodeFlow } from '../../../../core/engine/protocol/figures/flow.ts'
+import { clamp, distance, isRectWithin, lerpPoint, rectsOverlap, type Point } from '../../layout/geometry.ts'
+import { CROWN_HEIGHT, getNodeRect, getStageBounds, NODE_RIM_WIDTH } from '../../layout/nodes/extents.ts'
+import type { NodeLayoutInput } from '../../layout/partition/columns.ts'
+import { layOutAt, type StageLayout } from '../../layout/stage-layout.ts'
+import { getMaxNodeRadius, getStageElementSizes, type StageViewport } from '../../layout/stage-sizes.ts'
+import { findLinkBend } from '../../network/link-curve.ts'
+import type { Figure, FigureCanvas, Mark, TextMark } from '../figure.ts'
+import { drawArrow, getTextRect } from '../marks.ts'
+import { CARD_EM, drawCards, drawHeading, drawQueue, STATUS_TONES, truncate, type FlowCanvas } from './cards.ts'
+
+/** The space above the columns for their headings. */
+const HEADING_EM = 2.4
+/** The width from which the last column has its cards beside its nodes instead of below them. */
+const WIDE_EM = 48
+const SIDE_EM = 11
+/** The vertical positions of the three rows of a flow that has nodes above its columns, as fractions of the height. */
+const TIERS = { above: 0.09, columns: 0.52, below: 0.88 }
+
+/** Nodes in columns, with cards for what they hold and arrows for the way that requests take. */
+export const createNodeFlow = (flow: NodeFlow): Figure => ({
+  description: flow.description,
+  placement: {
+    key: flow.columns.map(({ nodes }) => nodes.map(({ id }) => id)).join('|'),
+    layOut: (nodes, box) => layOut(flow, nodes, box),
+  },
+  hidesLinks: true,
+  hidesData: !flow.keepsData,
+  isAnimated: flow.columns.some(({ nodes }) => nodes.some(({ cards }) => cards?.some(({ dial }) => dial))),
+  draw: (canvas) => draw(flow, canvas),
+})
+
+/** Returns the measures that the placement and the marks share. */
+function measure({ columns, above }: NodeFlow, box: StageViewport) {
+  const { small } = getStageElementSizes(1, box)
+  const isWide = box.width > WIDE_EM * small
+  const em = small * (isWide && box.height > 36 * small ? 1.2 : 1)
+  const last = columns.at(-1)
+  const hasQueues = last?.queueHeading !== undefined
+  const hasSide = hasQueues || (isWide && Boolean(last?.cardCount))
+  const margin = 0.5 / Math.max(1, columns.length)
+  const first = above ? margin : columns.length > 2 ? 0.09 : 0.16
+  const end = hasQueues ? 0.6 : hasSide ? 0.73 : above ? 1 - margin : 0.8
+  const spacing = (box.width * (end - first)) / Math.max(1, columns.length - 1) || box.width / 2
+  const getX = (index: number): number => box.width * first + spacing * index
+  const hasCardsBeside = (column: NodeColumn): boolean => column === last && hasSide && !hasQueues
+  return { em, spacing, getX, hasCardsBeside }
+}
+
+function layOut(flow: NodeFlow, nodes: readonly NodeLayoutInput[], box: StageViewport): StageLayout {
+  const { em, spacing, getX, hasCardsBeside } = measure(flow, box)
+  const { width, height } = box
+  const ids = nodes.map(({ id }) => id)
+  const above = ids.filter((id) => flow.above?.includes(id))
+  const inColumns = new Set(flow.columns.flatMap((column) => column.nodes.map(({ id }) => id)))
+  const below = ids.filter((id) => !inColumns.has(id) && !above.includes(id))
+  const [top, bottom] = [HEADING_EM * em, height * (below.length > 0 ? 0.8 : 1) - 4]
+  const columns = flow.columns.map((column) => {
+    const placed = column.nodes.filter(({ id }) => ids.includes(id))
+    const slot = (bottom - top) / Math.max(1, placed.length)
+    const cards = hasCardsBeside(column) ? 0 : Math.min((column.cardCount ?? 0) * CARD_EM * em, slot * 0.6)
+    return { placed, slot, cards }
+  })
+  const radius = clamp(
+    Math.min(
+      ...columns.map(({ slot, cards }) => (slot - cards) * 0.42),
+      spacing * (flow.above ? 0.26 : 0.31),
+      height / (flow.above ? 11 : 8),
+    ),
+    7,
+    getMaxNodeRadius(box, inColumns.size),
+  )
+  const positions = new Map<NodeId, Point>()
+  for (const [index, { placed, slot }] of columns.entries()) {
+    // Columns with equally many nodes line up, so that the arrows between them are level.
+    const peers = columns.filter((other) => other.placed.length === placed.length)
+    const offset = Math.min(slot / 2, slot - Math.max(...peers.map(({ cards }) => cards)) - radius * 1.19)
+    for (const [row, { id }] of placed.entries())
+      positions.set(id, { x: getX(index), y: flow.above ? height * TIERS.columns : top + slot * row + offset })
+  }
+  const placeRow = (row: readonly NodeId[], y: number) => {
+    for (const [i, id] of row.entries()) positions.set(id, { x: (width * (i + 1)) / (row.length + 1), y })
+  }
+  placeRow(above, height * TIERS.above)
+  placeRow(below, height * TIERS.below)
+  return layOutAt(nodes, { sizes: getStageElementSizes(radius, box), positions }, box)
+}
+
+function draw(flow: NodeFlow, stage: FigureCanvas): readonly Mark[] {
+  const canvas = { ...stage, em: measure(flow, stage.box).em }
+  const marks = [
+    ...flow.columns.flatMap((column, index) => [
+      ...drawHeadings(flow, column, index, canvas),
+      ...column.nodes.flatMap((node) => drawContents(flow, column, node, canvas)),
+    ]),
+    ...drawResult(flow, canvas),
+  ]
+  const taken = [
+    ...marks.flatMap((mark) => ('text' in mark ? getTextRect(mark, canvas.textWidth) : (mark.covers ?? []))),
+    ...[...canvas.positions.values()].map((center) => {
+      const { left, right, bottom } = getNodeRect({ ...center, client: false }, canvas.sizes)
+      return { left, right, bottom, top: center.y - canvas.sizes.radius }
+    }),
+  ]
+  // An arrow's label is left out where it has no space.
+  for (const mark of flow.arrows.flatMap((arrow) => drawLink(flow, arrow, canvas))) {
+    const rect = 'text' in mark ? getTextRect(mark, canvas.textWidth) : undefined
+    if (rect && (taken.some((other) => rectsOverlap(rect, other)) || !isRectWithin(rect, getStageBounds(canvas.box))))
+      continue
+    if (rect) taken.push(rect)
+    marks.push(mark)
+  }
+  return marks
+}
+
+/** Returns the distance from a node's center at which its cards and arrows begin. */
+const getReach = ({ sizes }: FlowCanvas): number => sizes.radius + NODE_RIM_WIDTH * sizes.unit
+
+function drawHeadings(flow: NodeFlow, column: NodeColumn, index: number, canvas: FlowCanvas): readonly TextMark[] {
+  const { box, sizes, positions, em, textWidth } = canvas
+  const { getX, spacing } = measure(flow, box)
+  // Between two rows of nodes, a heading stays with its node.
+  const node = flow.above && positions.get(column.nodes[0]?.id ?? '')
+  const x = node?.x ?? getX(index)
+  const y = node ? node.y - sizes.radius - CROWN_HEIGHT * sizes.unit - em * 0.8 : em * 1.3
+  const heading = truncate(column.heading, Math.min(spacing * 1.2, 2 * x - 6), em * 1.1, textWidth)
+  const queueX = (x + getReach(canvas) + box.width) / 2
+  return [
+    drawHeading(heading, { x, y }, em),
+    ...(column.queueHeading ? [drawHeading(column.queueHeading, { x: queueX, y }, em)] : []),
+  ]
+}
+
+/** Draws a node's queue and cards. They follow the node when the user drags it. */
+function drawContents(flow: NodeFlow, column: NodeColumn, node: FlowNode, canvas: FlowCanvas): readonly Mark[] {
+  const { box, sizes, positions, em } = canvas
+  const center = positions.get(node.id)
+  if (!center) return []
+  const { x, y } = center
+  const { spacing, hasCardsBeside } = measure(flow, box)
+  const reach = getReach(canvas)
+  const stage = getStageBounds(box)
+  const beside = { left: x + reach + em * 0.3, right: stage.right - em * 0.3 }
+  if (hasCardsBeside(column) && column.nodes.length === 1)
+    return drawCards(
+      node,
+      {
+        ...beside,
+        right: Math.min(beside.right, beside.left + SIDE_EM * em),
+        top: Math.max(HEADING_EM * em, y - 2 * CARD_EM * em),
+        bottom: stage.bottom,
+      },
+      canvas,
+    )
+
+  const half = Math.min(spacing * (column.queueHeading ? 0.5 : 0.6), x - stage.left, stage.right - x)
+  const lower = column.nodes.flatMap(({ id }) => positions.get(id) ?? []).filter((other) => other.y > y)
+  const bottom = Math.min(stage.bottom, ...lower.map((other) => other.y - sizes.radius))
+  const under = { left: x - half, right: x + half, top: y + reach, bottom }
+  const cell = Math.min(em * (box.width > WIDE_EM * em ? 2.6 : 1.8), 2 * reach)
+  if (column.queueHeading)
+    return [
+      ...drawQueue(node, { ...beside, top: y - cell / 2, bottom: y + cell / 2 }, true, canvas),
+      ...drawCards(node, under, canvas),
+    ]
+  const top = under.top + (node.queue?.length ? cell : 0)
+  return [...drawQueue(node, { ...under, bottom: top }, false, canvas), ...drawCards(node, { ...under, top }, canvas)]
+}
+
+function drawResult({ result }: NodeFlow, { box, em }: FlowCanvas): readonly TextMark[] {
+  if (!result) return []
+  const line = { x: em * 0.8, anchor: 'start' } as const
+  return [
+    { ...line, text: result.label, y: box.height - em * 3.4, sizePx: em, tone: 'muted' },
+    { ...line, text: result.value, y: box.height - em * 1.6, sizePx: em * 1.8, isBold: true },
+  ]
+}
+
+/** Draws an arrow along the link between two nodes. Opposite arrows run side by side, each with its label outside. */
+function drawLink(flow: NodeFlow, arrow: FlowArrow, canvas: FlowCanvas): readonly Mark[] {
+  const { box, sizes, positions, em, textWidth } = canvas
+  const [a, b] = [positions.get(arrow.from), positions.get(arrow.to)]
+  const reach = getReach(canvas)
+  if (!a || !b || distance(a, b) < 2 * reach + 4) return []
+  const length = distance(a, b)
+  const normal = { x: (b.y - a.y) / length, y: (a.x - b.x) / length }
+  const shift = ({ x, y }: Point, by: number): Point => ({ x: x + normal.x * by, y: y + normal.y * by })
+  const lane = flow.arrows.some(({ from, to }) => from === arrow.to && to === arrow.from) ? em * 0.5 : 0
+  const others = [...positions.values()].filter((center) => center !== a && center !== b)
+  const bend = findLinkBend(
+    a,
+    b,
+    others.map(({ x, y }) => ({ x, y, radius: sizes.radius + sizes.small })),
+    box,
+  )
+  const bentBy = (times: number): Point => {
+    const { x, y } = shift(lerpPoint(a, b, 0.5), lane)
+    return { x: x + bend.x * times, y: y + bend.y * times }
+  }
+  const via = bentBy(2)
+  const leave = (center: Point) => lerpPoint(shift(center, lane), via, reach / distance(center, via))
+  const { status = 'plain', label } = arrow
+  const tone = STATUS_TONES[status]
+  const isStrong = status !== 'plain' && status !== 'empty'
+  const style = { tone, strokePx: em * (isStrong ? 0.16 : 0.09), isDashed: status === 'empty' }
+  const shape = drawArrow({ from: leave(a), to: leave(b), via }, style)
+  if (label === undefined) return shape
+  // The gap leaves space for a message on the link.
+  const gap = (Math.abs(normal.x) * textWidth(label, em)) / 2 + em * 1.7 - lane
+  const side = lane === 0 && normal.y > 0 ? -1 : 1
+  return [...shape, { text: label, ...shift(bentBy(1), side * gap), sizePx: em, tone }]
+}
