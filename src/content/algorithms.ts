@@ -25,6 +25,12 @@ export const algorithmGroups: readonly {
 
 export const algorithmCatalog: readonly AlgorithmCatalogEntry[] = algorithmGroups.flatMap((group) => group.algorithms)
 
+/** Returns the algorithms that share a page with this one, including itself. */
+export function getFamilyMembers(slug: string): readonly AlgorithmCatalogEntry[] {
+  const { family } = algorithmCatalog.find((algorithm) => algorithm.slug === slug) ?? {}
+  return algorithmCatalog.filter((other) => (family === undefined ? other.slug === slug : other.family === family))
+}
+
 /** An algorithm or system that users may search for but that the simulator cannot run, such as Zab. */
 export interface UnsupportedAlgorithm {
   /** The name in the singular, spelled as in the middle of a sentence: `erasure coding`. */

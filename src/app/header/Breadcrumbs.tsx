@@ -8,7 +8,7 @@ export interface ParentPage {
 }
 
 interface TitleBarFrameProps {
-  readonly title: string
+  readonly title: ReactNode
   readonly subtitle: ReactNode
   readonly parent: ParentPage
   readonly children?: ReactNode

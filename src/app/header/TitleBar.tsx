@@ -22,6 +22,10 @@ const OriginalRunToggle = lazyComponent(
   () => import('../../features/course/lesson/counterfactual/OriginalRunToggle.tsx'),
   'OriginalRunToggle',
 )
+const AlgorithmMenu = lazyComponent(
+  () => import('../../features/algorithms/sandbox/AlgorithmMenu.tsx'),
+  'AlgorithmMenu',
+)
 const loadSandboxControls = () => import('../../features/algorithms/sandbox/SandboxControls.tsx')
 const SandboxControls = lazyComponent(loadSandboxControls, 'SandboxControls')
 const SandboxSubtitle = lazyComponent(loadSandboxControls, 'SandboxSubtitle')
@@ -34,7 +38,7 @@ export function TitleBar({ title }: { title: string }) {
   const isSandbox = useSandboxSlug() !== undefined
   return (
     <Breadcrumbs
-      title={title}
+      title={isSandbox && !isInLecture ? <AlgorithmMenu title={title} fallback={title} /> : title}
       subtitle={isSandbox ? <SandboxSubtitle /> : !isInLecture && title === origin.title ? origin.subtitle : undefined}
       parent={
         isSandbox ? algorithmsPage : (parentPage ?? getScenarioParentLink(origin.chapter, origin.program !== undefined))

@@ -4,6 +4,7 @@ import { createClockSyncSandbox } from './shared/clock-sync.ts'
 export const algorithm: Algorithm = {
   name: 'Berkeley algorithm',
   group: 'Time and order',
+  family: 'Clock synchronization',
   order: 40,
   keywords: 'internal synchronization',
   summary: 'A coordinator averages the clocks that nearly agree and sends each node an adjustment.',

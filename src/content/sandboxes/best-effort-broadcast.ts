@@ -4,6 +4,7 @@ import { createBroadcastSandbox } from './shared/broadcast.ts'
 export const algorithm: Algorithm = {
   name: 'Best-effort broadcast',
   group: 'Broadcast',
+  family: 'Reliable broadcast',
   order: 10,
   keywords: 'basic multicast',
   summary: 'The sender sends one copy to each node. If it crashes, only some nodes may deliver the message.',

@@ -4,6 +4,7 @@ import { createGeneralsSetup, generalsRequests } from './shared/generals.ts'
 export const algorithm: Algorithm = {
   name: 'Byzantine generals',
   group: 'Byzantine faults',
+  family: 'Byzantine generals',
   order: 10,
   keywords: 'oral messages, OM(m)',
   summary: 'With unsigned messages, agreement despite f faulty nodes takes at least 3f\u00A0+\u00A01 nodes.',

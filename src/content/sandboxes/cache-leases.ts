@@ -4,6 +4,7 @@ import { createCacheSandbox } from './shared/cache.ts'
 export const algorithm: Algorithm = {
   name: 'Cache leases',
   group: 'Caching',
+  family: 'Cache consistency',
   order: 30,
   keywords: 'Gray–Cheriton',
   summary:

@@ -4,6 +4,7 @@ import { createBroadcastSandbox } from './shared/broadcast.ts'
 export const algorithm: Algorithm = {
   name: 'Causal broadcast',
   group: 'Broadcast',
+  family: 'Ordered broadcast',
   order: 50,
   keywords: 'Birman–Schiper–Stephenson',
   summary: 'A vector in each message lets a node hold it back until its causes are delivered.',

@@ -4,6 +4,7 @@ import { createLockingSandbox, createDeadlockRingSchedule, DETECTION_TIMING } fr
 export const algorithm: Algorithm = {
   name: 'Central deadlock detection',
   group: 'Locking and deadlock',
+  family: 'Locking and deadlock',
   order: 30,
   keywords: 'global wait-for graph',
   summary: 'One site merges the wait-for graphs of all sites and aborts a transaction in each cycle.',

@@ -4,6 +4,7 @@ import { createBroadcastSandbox } from './shared/broadcast.ts'
 export const algorithm: Algorithm = {
   name: 'FIFO broadcast',
   group: 'Broadcast',
+  family: 'Ordered broadcast',
   order: 40,
   keywords: 'hold-back queue',
   summary: 'Sequence numbers make every node deliver each sender’s messages in the order they were sent.',

@@ -4,6 +4,7 @@ import { createBroadcastSandbox } from './shared/broadcast.ts'
 export const algorithm: Algorithm = {
   name: 'Total order: ISIS',
   group: 'Broadcast',
+  family: 'Ordered broadcast',
   order: 80,
   keywords: 'proposed and agreed priorities',
   summary: 'Every node proposes a priority for a message, and the highest proposal fixes its place in the order.',

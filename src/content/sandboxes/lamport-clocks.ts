@@ -4,6 +4,7 @@ import { createLogicalClocksSetup, CLUSTER_SIZES, logicalClocksRequests } from '
 export const algorithm: Algorithm = {
   name: 'Lamport clocks',
   group: 'Time and order',
+  family: 'Logical clocks',
   order: 50,
   keywords: 'happens-before',
   summary: 'A counter on each node gives every event a higher timestamp than its causes.',

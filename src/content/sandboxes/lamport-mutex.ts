@@ -4,6 +4,7 @@ import { allNodesRequest, createContendedSetup, oneNodeRequest } from './shared/
 export const algorithm: Algorithm = {
   name: 'Lamport’s mutual exclusion',
   group: 'Mutual exclusion and election',
+  family: 'Mutual exclusion',
   order: 30,
   keywords: 'request queue',
   summary: 'Every node keeps a copy of the request queue, sorted by Lamport timestamp.',

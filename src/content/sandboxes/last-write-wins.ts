@@ -4,6 +4,7 @@ import { createRegisterSetup, createWrite as write, registerRequests } from './s
 export const algorithm: Algorithm = {
   name: 'Last write wins',
   group: 'Time and order',
+  family: 'Conflicting writes',
   order: 10,
   keywords: 'clock skew, tombstones',
   summary: 'Each replica keeps the write with the highest timestamp and discards the others.',

@@ -4,6 +4,7 @@ import { createMutexSetup, getReleasedMutexNodes, oneNodeRequest } from './share
 export const algorithm: Algorithm = {
   name: 'Maekawa',
   group: 'Mutual exclusion and election',
+  family: 'Mutual exclusion',
   order: 50,
   keywords: 'voting sets',
   summary: 'A node needs the votes of only about √n nodes, because any two voting sets intersect.',

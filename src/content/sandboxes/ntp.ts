@@ -4,6 +4,7 @@ import { createClockSyncSandbox } from './shared/clock-sync.ts'
 export const algorithm: Algorithm = {
   name: 'NTP',
   group: 'Time and order',
+  family: 'Clock synchronization',
   order: 30,
   keywords: 'offset and delay, slewing',
   summary:

@@ -4,6 +4,7 @@ import { allNodesRequest, createContendedSetup, oneNodeRequest } from './shared/
 export const algorithm: Algorithm = {
   name: 'Ricart–Agrawala',
   group: 'Mutual exclusion and election',
+  family: 'Mutual exclusion',
   order: 40,
   keywords: 'mutual exclusion',
   summary: 'A node enters once all other nodes have replied. A node with an older request defers its reply.',

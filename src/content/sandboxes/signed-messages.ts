@@ -4,6 +4,7 @@ import { createGeneralsSetup, generalsRequests } from './shared/generals.ts'
 export const algorithm: Algorithm = {
   name: 'Signed messages',
   group: 'Byzantine faults',
+  family: 'Byzantine generals',
   order: 20,
   keywords: 'SM(m)',
   summary:

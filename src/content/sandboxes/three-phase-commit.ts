@@ -4,6 +4,7 @@ import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 export const algorithm: Algorithm = {
   name: 'Three-phase commit',
   group: 'Consensus and commit',
+  family: 'Atomic commit',
   order: 70,
   keywords: '3PC, termination protocol',
   summary:

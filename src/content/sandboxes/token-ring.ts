@@ -4,6 +4,7 @@ import { allNodesRequest, createMutexSetup, oneNodeRequest } from './shared/mute
 export const algorithm: Algorithm = {
   name: 'Token ring',
   group: 'Mutual exclusion and election',
+  family: 'Mutual exclusion',
   order: 20,
   keywords: 'mutual exclusion',
   summary: 'One token circulates around a ring, and only its holder may enter the critical section.',

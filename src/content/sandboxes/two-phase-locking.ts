@@ -4,6 +4,7 @@ import { createLockingSandbox } from './shared/locking.ts'
 export const algorithm: Algorithm = {
   name: 'Two-phase locking',
   group: 'Locking and deadlock',
+  family: 'Locking and deadlock',
   order: 10,
   keywords: '2PL, wait-for graph',
   summary: 'A transaction locks each key before it uses it, and keeps its locks until it ends. Deadlocks are possible.',

@@ -4,6 +4,7 @@ import { createBroadcastSandbox } from './shared/broadcast.ts'
 export const algorithm: Algorithm = {
   name: 'Uniform reliable broadcast',
   group: 'Broadcast',
+  family: 'Reliable broadcast',
   order: 30,
   keywords: 'majority-ack',
   summary: 'A node delivers a message only after a majority has relayed it.',

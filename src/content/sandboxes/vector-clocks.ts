@@ -4,6 +4,7 @@ import { createLogicalClocksSetup, CLUSTER_SIZES, logicalClocksRequests } from '
 export const algorithm: Algorithm = {
   name: 'Vector clocks',
   group: 'Time and order',
+  family: 'Logical clocks',
   order: 60,
   keywords: 'concurrent events',
   summary: 'With one counter per process, two timestamps show whether their events are ordered or concurrent.',

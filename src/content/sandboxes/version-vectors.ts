@@ -4,6 +4,7 @@ import { createRegisterSetup, createWrite as write, registerRequests } from './s
 export const algorithm: Algorithm = {
   name: 'Version vectors',
   group: 'Time and order',
+  family: 'Conflicting writes',
   order: 70,
   keywords: 'siblings',
   summary:

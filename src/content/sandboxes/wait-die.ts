@@ -4,6 +4,7 @@ import { createLockingSandbox, createDeadlockRingSchedule } from './shared/locki
 export const algorithm: Algorithm = {
   name: 'Wait-die',
   group: 'Locking and deadlock',
+  family: 'Locking and deadlock',
   order: 50,
   keywords: 'deadlock prevention',
   summary: 'An older transaction waits for a younger one. A younger one aborts instead of waiting for an older one.',

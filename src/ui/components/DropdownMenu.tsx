@@ -29,7 +29,7 @@ export const DropdownMenu = ({ label, className = 'px-3', children }: DropdownMe
 export const DropdownMenuItem = ({ title, ...props }: MenuItemProps & { title: string }) => (
   <MenuItem
     {...props}
-    className="flex min-h-11 min-w-52 cursor-pointer items-center rounded-card px-3 text-16 outline-none data-disabled:cursor-default data-disabled:opacity-50 data-focused:bg-panel data-focused:font-semibold"
+    className="flex min-h-11 min-w-52 cursor-pointer items-center rounded-card px-3 text-16 outline-none data-disabled:cursor-default data-disabled:opacity-50 data-focused:bg-panel data-focused:font-semibold data-selected:font-bold"
   >
     {title}
   </MenuItem>

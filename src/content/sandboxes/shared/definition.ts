@@ -25,6 +25,8 @@ export interface Algorithm {
   /** The textbook name. */
   readonly name: string
   readonly group: (typeof algorithmGroupTitles)[number]
+  /** The name of the page that similar algorithms of one group share. Its title is a menu that switches between them. */
+  readonly family?: string
   /** The position in the group, lowest first. */
   readonly order: number
   /** Other names and subtopics, shown next to the name. */

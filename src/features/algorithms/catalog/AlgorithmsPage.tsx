@@ -1,5 +1,11 @@
 import { Link } from 'wouter'
-import { unsupportedAlgorithms, algorithmGroups, algorithmCatalog } from '../../../content/algorithms.ts'
+import {
+  unsupportedAlgorithms,
+  algorithmGroups,
+  algorithmCatalog,
+  getFamilyMembers,
+  type AlgorithmCatalogEntry,
+} from '../../../content/algorithms.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { PageHeading } from '../../../ui/components/PageHeading.tsx'
 import { getAlgorithmPath, getTopLevelPage } from '../../course/catalog/site-pages.ts'
@@ -27,20 +33,14 @@ export const AlgorithmsPage = () => (
         <section key={group.title}>
           <h2 className="pb-1 text-14 font-semibold text-muted">{group.title}</h2>
           <ul>
-            {group.algorithms.map((algorithm) => (
-              <li key={algorithm.slug} className="border-t border-line">
-                <Link
-                  href={getAlgorithmPath(algorithm)}
-                  className="flex min-h-11 items-center gap-2 py-1 hover:bg-panel"
-                >
-                  <span className="flex flex-1 flex-wrap items-baseline gap-x-2">
-                    <b className="text-18">{algorithm.name}</b>{' '}
-                    <span className="text-13 text-muted">{algorithm.keywords}</span>
-                  </span>
-                  <Icon name="chevron" size={16} className="-rotate-90 text-muted" />
-                </Link>
-              </li>
-            ))}
+            {group.algorithms.map((algorithm) => {
+              const members = getFamilyMembers(algorithm.slug)
+              return (
+                members[0] === algorithm && (
+                  <AlgorithmCard key={algorithm.slug} algorithm={algorithm} members={members} />
+                )
+              )
+            })}
           </ul>
         </section>
       ))}
@@ -54,6 +54,39 @@ export const AlgorithmsPage = () => (
       <AbsentAlgorithms />
     </div>
   </div>
+)
+
+interface AlgorithmCardProps {
+  readonly algorithm: AlgorithmCatalogEntry
+  /** The algorithms that share its page. */
+  readonly members: readonly AlgorithmCatalogEntry[]
+}
+
+const AlgorithmCard = ({ algorithm, members }: AlgorithmCardProps) => (
+  <li className="border-t border-line">
+    <Link href={getAlgorithmPath(algorithm)} className="flex min-h-11 items-center gap-2 py-1 hover:bg-panel">
+      <span className="flex flex-1 flex-wrap items-baseline gap-x-2">
+        <b className="text-18">{algorithm.family ?? algorithm.name}</b>{' '}
+        {members.length === 1 && <span className="text-13 text-muted">{algorithm.keywords}</span>}
+      </span>
+      <Icon name="chevron" size={16} className="-rotate-90 text-muted" />
+    </Link>
+    {members.length > 1 && (
+      <ul className="flex flex-wrap gap-x-4 pb-2 text-14">
+        {members.map((member) => (
+          <li key={member.slug}>
+            <Link
+              href={getAlgorithmPath(member)}
+              title={member.keywords}
+              className="flex min-h-11 min-w-11 items-center text-muted underline decoration-line underline-offset-4 hover:text-ink pointer-fine:min-h-7"
+            >
+              {member.name}
+            </Link>
+          </li>
+        ))}
+      </ul>
+    )}
+  </li>
 )
 
 /** Names the best-known algorithms that the site does not have, and expands to list the others. */

@@ -42,7 +42,8 @@ export function useAutosave(): void {
   }, [workspace])
   useEffect(() => {
     const onAbandoned = (slot: AutosaveRecord) => {
-      if (!isPresenting()) offer(`Your work on “${slot.title}” was autosaved.`, 'Reopen', slot)
+      // The faults of the introduction are not the user's work.
+      if (!isPresenting() && !workspace.isWelcome) offer(`Your work on “${slot.title}” was autosaved.`, 'Reopen', slot)
     }
     return startAutosave(workspace, onAbandoned)
   }, [workspace, offer])
