@@ -32,9 +32,9 @@ export const stageOverlay = (page: Page, name: string | RegExp): Locator =>
   page.locator('.stage').getByRole('img', { name })
 
 export const expectDown = (within: Page | Locator | FrameLocator, name: string): Promise<void> =>
-  expect(node(within, name)).toHaveAccessibleName(/down/i)
+  expect(node(within, name)).toHaveAccessibleName(/crashed/i)
 export const expectUp = (within: Page | Locator, name: string): Promise<void> =>
-  expect(node(within, name)).not.toHaveAccessibleName(/down/i)
+  expect(node(within, name)).not.toHaveAccessibleName(/crashed/i)
 
 export async function chooseNodeAction(page: Page, name: string, action: RegExp): Promise<void> {
   await nodeCircle(page, name).click({ button: 'right' })

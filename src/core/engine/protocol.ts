@@ -298,7 +298,7 @@ export interface Protocol {
   /** If set, one virtual second represents one day, and times are displayed in days. */
   readonly timeUnit?: 'day'
   /** The operations that depend on the wall clock. If omitted, clock skew has no effect on the protocol. */
-  readonly wallClockOps?: readonly string[]
+  wallClockOps?(config: Config): readonly string[]
   /** The nodes set their wall clocks, so clock skew matters even without one of `wallClockOps`. */
   readonly adjustsClocks?: true
   /** Returns the clock faults that affect a client's behaviour, apart from its timeouts. Default: none. */

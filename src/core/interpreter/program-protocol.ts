@@ -58,7 +58,7 @@ export function createProgramProtocol(program: CompiledProgram): UserProgramProt
     // Since version 2, share links include the run's checksum.
     version: 2,
     title: 'A program',
-    wallClockOps: served,
+    wallClockOps: () => served,
     operations: served.map((op) => buildOperationSpec(op, served, tracked.length > 0)),
     invariants: [noProgramErrorsInvariant, ...(hasRoles || hasTerms ? [programElectionSafety] : [])],
     optionalChecks: getOptionalChecks(served),

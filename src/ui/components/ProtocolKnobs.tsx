@@ -135,7 +135,7 @@ export function SafetyRuleRow({ rule, isOn, onChange, children }: RuleRowProps) 
           onChange={(event) => onChange(event.target.checked)}
         />
         <div>
-          <label htmlFor={id} className={`block text-14 ${isOn ? '' : 'font-bold text-lost'}`}>
+          <label htmlFor={id} className={`block text-14 ${isOn ? '' : 'font-bold'}`}>
             {isOn ? rule.title : `${rule.title}: off`}
           </label>
           <p id={`${id}-why`} className="text-13 text-muted">

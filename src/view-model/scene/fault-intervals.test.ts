@@ -32,8 +32,8 @@ test('ends a down band at any restart, and a pause band at a crash', () => {
   ])
   expect(bands).toEqual([
     ['S2 paused', 1000, 2000],
-    ['S2 down', 2000, 3000],
-    ['S3 down', 2500, 4000],
+    ['S2 crashed', 2000, 3000],
+    ['S3 crashed', 2500, 4000],
   ])
 })
 
@@ -100,7 +100,7 @@ test('has no band for an intervention that did not apply', () => {
     { atMs: 1000, do: 'crash', node: 'n1' },
     { atMs: 2000, do: 'pause', node: 'n1' },
   ])
-  expect(bands).toEqual([['S1 down', 1000, Infinity]])
+  expect(bands).toEqual([['S1 crashed', 1000, Infinity]])
 })
 
 test('has no band for slowness while the server is down', () => {
@@ -109,7 +109,7 @@ test('has no band for slowness while the server is down', () => {
     { atMs: 2000, do: 'slow', node: 'n1', delayMs: 600 },
     { atMs: 3000, do: 'slow', node: 'n1', delayMs: 0 },
   ])
-  expect(bands).toEqual([['S1 down', 1000, Infinity]])
+  expect(bands).toEqual([['S1 crashed', 1000, Infinity]])
 })
 
 test('hides slowness while a server is paused, but shows a full disk', () => {

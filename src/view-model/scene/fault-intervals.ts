@@ -237,7 +237,7 @@ const isInactiveFault = (node: NodeId) => (fault: FaultKey) =>
 
 const getCrashTransition = (node: NodeId, plan: RunPlan): FaultTransition => ({
   ends: isInactiveFault(node),
-  begins: { kind: 'down', nodes: [node], text: `${getNodeName(plan, node)} down` },
+  begins: { kind: 'down', nodes: [node], text: `${getNodeName(plan, node)} crashed` },
 })
 
 /** Describes a partition as `S1 isolated` if it isolates a single node, and otherwise by listing its sides. */

@@ -507,6 +507,7 @@ export const protocol = defineProtocol(spec, machine, {
       takes: [],
       changes: false,
       template: 'count the money',
+      response: '{client} learns that the total is {result}.',
     },
   ],
   invariants: [snapshotConservesMoney],

@@ -628,6 +628,7 @@ export const protocol = defineProtocol(spec, machine, {
       takes: ['key'],
       changes: false,
       template: 'look up {key}',
+      response: '{client} learns that {result} is responsible for {key}.',
     },
   ],
   validateSetup: validateRing,

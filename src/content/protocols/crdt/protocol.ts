@@ -77,7 +77,7 @@ export const protocol = defineProtocol(spec, machine, {
   id: 'crdt',
   version: 3,
   title: 'Conflict-free replicated data types',
-  wallClockOps: ['write', 'remove'],
+  wallClockOps: () => ['write', 'remove'],
   operations: [
     {
       op: 'increment',

@@ -575,7 +575,7 @@ export const protocol = defineProtocol(spec, machine, {
   },
   laneBars: [{ from: ['waitsOut'], lastsMs: 'waitMs' }],
   idLabels: { timers: { stamp: 'commit wait' } },
-  wallClockOps: ['write'],
+  wallClockOps: ({ order }) => (['server clock', 'client clock', 'hybrid'].includes(String(order)) ? ['write'] : []),
   clientClockFaults: ({ order }) => (order === 'client clock' ? ['skew', 'drift'] : []),
   client: clientHooks,
   clientView: getClientRoleDisplay,

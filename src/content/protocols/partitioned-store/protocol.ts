@@ -146,7 +146,7 @@ export const protocol = defineProtocol(spec, machine, {
   title: 'Sharded in-memory database (VoltDB)',
   positionFields: ['stock'],
   idLabels: { states: { leading: 'leader of shard 1', following: 'member' } },
-  wallClockOps: ['stamp'],
+  wallClockOps: () => ['stamp'],
   // Only `order` is in the checked history: reads also return `roll` and `stamp` values, which no request contains.
   operations: [
     {

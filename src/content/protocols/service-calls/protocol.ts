@@ -215,7 +215,7 @@ export const protocol = defineProtocol(spec, machine, {
       template: 'set {key} to {value}',
     },
     { op: 'look', label: 'Read a stored value', by: 'client', takes: ['key'], changes: false, template: 'get {key}' },
-    { op: 'job', label: 'Submit a job', by: 'operator', takes: ['key'], template: 'get {key}' },
+    { op: 'job', label: 'Submit a job', by: 'operator', takes: ['key'], template: 'handle a request for {key}' },
   ],
   invariants,
   metrics,

@@ -188,6 +188,7 @@ export const protocol = defineProtocol(
         takes: ['key'],
         changes: false,
         template: 'read the balance at {key}',
+        response: '{client} reads a balance of {result} at {key}.',
         serverArgument: { in: 'key', label: 'Bank', except: 'first' },
       },
     ],

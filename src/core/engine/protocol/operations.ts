@@ -21,6 +21,8 @@ export interface ProtocolOperationSpec extends SettingDependent {
   readonly changes?: false
   /** A description with `{key}`, `{value}` and `{to}` placeholders. Default: based on `semantics` or `label`. */
   readonly template?: string
+  /** For an operation without `semantics`: the caption of its result, with `{client}`, `{key}` and `{result}`. */
+  readonly response?: string
   readonly serverArgument?: ServerIdArgumentSpec
   /** The operation's value can be a server id or any other value. */
   readonly valueMayBeServer?: true

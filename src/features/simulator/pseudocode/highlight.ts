@@ -56,7 +56,8 @@ export function getPseudocodeHighlight(player: Player, pseudocode: Pseudocode, n
   const isCandidate = (firing: ExecutedLines) => {
     const isPausedOn = status !== 'playing' && firing.step === moment.step && firing.at === at
     if (isPausedOn || firing.step === caption?.step) return firing.lines.size > 0
-    return !firing.isRoutine && !(followsCaption && firing.step > caption.step)
+    const isUnderCaption = caption && firing.step > caption.step && !isCaptionStale(run, caption, firing)
+    return !firing.isRoutine && !isUnderCaption
   }
   const tracker = getPseudocodeTracker(run.timeline, pseudocode)
   const firing = tracker.findLast(moment.step, (candidate) => isCandidate(candidate) && isShown(candidate))

@@ -26,7 +26,7 @@ const statusLabels = {
   blocked: 'lost on a cut link',
   lost: 'lost',
   dropped: 'dropped',
-  refused: 'lost because the receiver was down',
+  refused: 'lost because the receiver had crashed',
 }
 
 /** Shows the fields of the message that the user points at, with buttons to hold or drop it. */

@@ -33,6 +33,8 @@ const MAX_FIELDS = 12
 const MAX_VALUE_LENGTH = 90
 
 function formatValue(value: unknown): string {
+  // A vector looks as it does on the message and in the tables.
+  if (Array.isArray(value) && value.every(Number.isInteger)) return `[${value.join(',')}]`
   if (Array.isArray(value)) return `[${value.map(formatValue).join(', ')}]`
   if (typeof value !== 'object' || value === null) return String(value)
   const entries = Object.entries(value).map(([key, item]) => `${key}: ${formatValue(item)}`)

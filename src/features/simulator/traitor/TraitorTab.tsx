@@ -11,7 +11,6 @@ import { replayWithoutComposedMessages } from '../../../ui/state/actions/traitor
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '../../../ui/state/usePlayer.ts'
 import { getNodeName } from '../../../view-model/scene/text/format.ts'
-import { formatNodeStatus } from '../../../view-model/scene/nodes/node-model.ts'
 import { getNodesWithHiddenState } from '../../../view-model/scene/hidden-nodes.ts'
 import { MessageComposer, TraitorTurnForm } from './MessageForms.tsx'
 import { getTraitorViewModels, type TraitorViewModel } from './view-model.ts'
@@ -96,7 +95,7 @@ function TraitorSection({ traitor }: { traitor: TraitorViewModel }) {
           </details>
         </>
       ) : (
-        <p className="text-14">{`${name} is ${formatNodeStatus(node.up)} and cannot send anything.`}</p>
+        <p className="text-14">{`${name} ${node.up === 'down' ? 'has crashed' : 'is paused'} and cannot send anything.`}</p>
       )}
     </section>
   )

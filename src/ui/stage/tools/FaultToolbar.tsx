@@ -7,7 +7,7 @@ import { useUiStore } from '../../state/ui-store.ts'
 import { applyUserInterventions } from '../../state/actions/interventions.ts'
 import { usePlayer, usePlayerSelector, useSandboxSlug } from '../../state/usePlayer.ts'
 import { deactivateFaultTool, toggleFaultTool } from './active-tool.ts'
-import { faultToolShortcuts, faultTools } from './fault-tools.ts'
+import { faultToolShortcuts, getOfferedFaultTools } from './fault-tools.ts'
 import './tools.css'
 
 const toolNames = { drop: 'Drop', cut: 'Partition', kill: 'Kill', skew: 'Skew clock' }
@@ -52,6 +52,7 @@ function FaultTools() {
     const { sides, links } = player.world()
     return sides.length > 0 || links.some(({ cut }) => cut)
   })
+  const faultTools = usePlayerSelector(() => getOfferedFaultTools(player.run().plan, player.world()))
   const lastIndex = faultTools.length + (isCut ? 1 : 0)
   // Roving focus: one tab stop, on the last focused button. Arrow keys move between buttons.
   const [focusIndex, setFocusIndex] = useState(0)

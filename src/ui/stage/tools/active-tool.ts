@@ -6,7 +6,7 @@ import { useUiStore } from '../../state/ui-store.ts'
 import {
   interventionForTool,
   canApplyFaultTool,
-  getFaultToolFormId,
+  getOfferedFaultTools,
   resolveFaultToolTarget,
   pauseWithMessageInFlight,
 } from './fault-tools.ts'
@@ -18,6 +18,7 @@ let wasPlaying = false
 export function toggleFaultTool(player: Player, tool: FaultTool): void {
   const { tool: active } = useUiStore.getState()
   if (active === tool) return deactivateFaultTool(player)
+  if (!getOfferedFaultTools(player.run().plan, player.world()).includes(tool)) return
   if (!active) wasPlaying = player.getState().status === 'playing'
   if (tool === 'drop') pauseWithMessageInFlight(player)
   else player.pause()
@@ -44,6 +45,6 @@ export function applyActiveFaultTool(player: Player, clicked: StageClickTarget |
   const intervention = interventionForTool(tool, target, world)
   if (intervention) applyUserInterventions(player, intervention)
   deactivateFaultTool(player)
-  if (!intervention) openMenu(target, pointer, getFaultToolFormId(tool, target, world, plan))
+  if (!intervention) openMenu(target, pointer, tool)
   return true
 }

@@ -2,10 +2,12 @@ import { describe, expect, test } from 'vitest'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import type { InFlightMessage } from '../../../core/engine/world.ts'
 import { buildDropIntervention } from '../input/interventions.ts'
+import { buildInterventionFromForm } from '../input/actions/menu-action.ts'
+import { getMenuActions } from '../input/actions/target-actions.ts'
 import {
   interventionForTool,
   canApplyFaultTool,
-  getFaultToolFormId,
+  getOfferedFaultTools,
   resolveFaultToolTarget,
   pauseWithMessageInFlight,
 } from './fault-tools.ts'
@@ -20,6 +22,11 @@ const message: StageClickTarget = { kind: 'message', messageId }
 const s2: StageClickTarget = { kind: 'node', id: 'n2' }
 const ana: StageClickTarget = { kind: 'node', id: 'c1' }
 const link: StageClickTarget = { kind: 'link', from: 'n1', to: 'n2' }
+
+function getSkewIntervention(...context: Parameters<typeof getMenuActions>) {
+  const action = getMenuActions(...context).find(({ id }) => id === 'skew')
+  return action && buildInterventionFromForm(action, {})
+}
 
 describe('stage tools', () => {
   test('each tool applies to one kind of target, and Kill and Skew skip clients', () => {
@@ -57,8 +64,25 @@ describe('stage tools', () => {
     const world = timeline.worldAt(timeline.momentAt(0))
     expect(canApplyFaultTool('skew', ana, world, plan)).toBe(true)
     expect(canApplyFaultTool('kill', ana, world, plan)).toBe(false)
-    expect(getFaultToolFormId('skew', ana, world, plan)).toBe('drift')
-    expect(getFaultToolFormId('skew', { kind: 'node', id: 'n1' }, world, plan)).toBe('skew')
+    expect(getSkewIntervention(ana, world, plan)).toEqual({ do: 'drift', node: 'c1', driftPpm: 1_000_000 })
+  })
+
+  test.each([
+    ['raft', 'drift'],
+    ['version-vectors', 'drift'],
+    ['last-write-wins', 'skew'],
+    ['ntp', 'skew'],
+  ])('in %s, Skew clock injects a %s', async (id, kind) => {
+    const { plan, timeline } = await loadLibraryRunForTest(id)
+    expect(getSkewIntervention(s2, timeline.worldAt(timeline.momentAt(0)), plan)?.do).toBe(kind)
+  })
+
+  test.each([
+    ['raft', 'drop cut kill skew'],
+    ['chandy-lamport', 'drop cut kill'],
+  ])('%s offers only the tools that can have an effect', async (id, tools) => {
+    const { plan, timeline } = await loadLibraryRunForTest(id)
+    expect(getOfferedFaultTools(plan, timeline.worldAt(timeline.momentAt(0))).join(' ')).toBe(tools)
   })
 
   test('Kill restarts a crashed server and Cut heals a blocked link', () => {

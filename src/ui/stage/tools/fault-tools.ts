@@ -1,8 +1,11 @@
+import type { AnyStateMachine } from 'xstate'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { RunPlan } from '../../../core/engine/plan.ts'
+import { usesWallClock } from '../../../core/engine/protocol/clock-use.ts'
 import type { Timeline } from '../../../core/engine/timeline.ts'
 import type { WorldSnapshot } from '../../../core/engine/world.ts'
 import type { UntimedIntervention, Player } from '../../../runtime/player/player.ts'
+import { topologyHasLinks } from '../../../view-model/scene/network/link-model.ts'
 import type { StageClickTarget, FaultTool } from '../../state/stage-targets.ts'
 import {
   getDroppableMessages,
@@ -16,6 +19,18 @@ import { runOrRetryAsLongTask } from '../../state/scheduling/time-slicing.ts'
 export const faultTools: readonly FaultTool[] = ['drop', 'cut', 'kill', 'skew']
 
 export const faultToolShortcuts: Readonly<Record<FaultTool, string>> = { drop: 'd', cut: 'p', kill: 'k', skew: 's' }
+
+/** Returns the tools that can have an effect: Drop and Partition need links, and Skew clock needs a clock or a timer. */
+export function getOfferedFaultTools(plan: RunPlan, world: WorldSnapshot): readonly FaultTool[] {
+  const hasLinks = topologyHasLinks(plan)
+  const hasTimers = world.nodes.some(({ state, client }) => !client && handlesTimeouts(state.leaf.machine))
+  const hasClock = hasTimers || usesWallClock(plan) || getClientClockFaults(world, plan).length > 0
+  const isOffered = { drop: hasLinks, cut: hasLinks, kill: true, skew: hasClock }
+  return faultTools.filter((tool) => isOffered[tool])
+}
+
+const handlesTimeouts = ({ events }: AnyStateMachine): boolean =>
+  (events as string[]).some((type) => type === '*' || type.endsWith('Timeout'))
 
 export function canApplyFaultTool(
   tool: FaultTool,
@@ -46,16 +61,6 @@ const isClient = (node: NodeId, { nodes }: WorldSnapshot): boolean =>
 
 const getClientClockFaults = ({ config }: WorldSnapshot, { protocol }: RunPlan): readonly string[] =>
   protocol.clientClockFaults?.(config) ?? []
-
-export function getFaultToolFormId(
-  tool: FaultTool,
-  target: StageClickTarget,
-  world: WorldSnapshot,
-  plan: RunPlan,
-): string {
-  const isClientSkew = tool === 'skew' && target.kind === 'node' && isClient(target.id, world)
-  return (isClientSkew && getClientClockFaults(world, plan)[0]) || tool
-}
 
 /** Returns the intervention for applying the tool, or `undefined` if the user must fill in a form first. */
 export function interventionForTool(

@@ -1,5 +1,6 @@
 import type { MouseEvent } from 'react'
 import type { NodeId } from '../../../core/engine/protocol.ts'
+import { usesWallClock } from '../../../core/engine/protocol/clock-use.ts'
 import {
   getLaneY,
   hasRolesOnLanes,
@@ -8,7 +9,7 @@ import {
 import type { SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
 import { getLaneRoleAt, getLaneRoleSpans } from '../../../view-model/scene/spacetime/role-spans.ts'
 import { formatTimeOffset } from '../../../view-model/scene/text/durations.ts'
-import { getNodeName } from '../../../view-model/scene/text/format.ts'
+import { getNodeName, formatClockSpeed } from '../../../view-model/scene/text/format.ts'
 import { applyActiveFaultTool } from '../../stage/tools/active-tool.ts'
 import { canApplyFaultTool } from '../../stage/tools/fault-tools.ts'
 import { useUiStore } from '../../state/ui-store.ts'
@@ -51,12 +52,14 @@ export function LaneNames({ model, coords, height }: LaneNamesProps) {
   )
 }
 
-/** Returns a node's clock offset if it has one. Where the lane does not show it, also its role. */
+/** Returns a node's clock speed or offset if it has one. Where the lane does not show it, also its role. */
 function describeLane(model: SpaceTimeDiagramModel, coords: SpaceTimeCoordinates, node: NodeId, at: number) {
   const spans = getLaneRoleSpans(model.roleChanges).get(node)
   const state = hasRolesOnLanes(model, coords) ? undefined : getLaneRoleAt(spans, at)
   if (state && state.up !== 'up') return state.up === 'down' ? 'crashed' : 'paused'
   if (state?.isByzantine) return 'Byzantine'
+  const driftPpm = model.clocks.driftAt(node, at)
+  if (driftPpm !== 0 && !usesWallClock(model.plan)) return `clock ${formatClockSpeed(driftPpm)}`
   const offset = model.clocks.offsetAt(node, at)
   if (offset !== 0) return formatTimeOffset(offset, model.plan.protocol)
   return state?.kind === 'leader' ? state.label.toLowerCase() : ''

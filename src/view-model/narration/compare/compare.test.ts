@@ -106,7 +106,7 @@ describe('diffNodeStates', () => {
         node: 'n2',
         name: 'S2',
         differences: [
-          { label: 'State', a: 'replica E1', b: 'down' },
+          { label: 'State', a: 'replica E1', b: 'crashed' },
           { label: 'Log: 1', a: 'x = 1 · term 1, confirmed', b: 'x = 1 · term 1, not final' },
           { label: 'Store: x', a: '1, confirmed', b: '1, not final' },
         ],

@@ -73,7 +73,9 @@ test('still reports writes as out of reach after the run is extended', async () 
     authored.edit([...authored.plan.script, { atMs: 1100, do: 'crash', node: 'n2' }]).extend(),
   )
   const texts = [5, 5.5, 6.25].map((at) => describeLastEditEffect(run, run.timeline.momentAt(at * 1_000_000))?.now)
-  expect(new Set(texts)).toEqual(new Set(['So 235 acknowledged writes are unavailable because S1 and S2 are down.']))
+  expect(new Set(texts)).toEqual(
+    new Set(['So 235 acknowledged writes are unavailable because S1 and S2 have crashed.']),
+  )
 })
 
 test('names crashed servers as the reason only if they store every unreachable write', async () => {

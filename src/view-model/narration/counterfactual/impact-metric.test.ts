@@ -39,7 +39,7 @@ test('reports unreachable writes next to lost ones until the run ends', async ()
   const kill = { atMs: 2200, do: 'crash', node: 'n2' } as const
   const expected = 'So five acknowledged writes are lost instead of ten, but four are unavailable.'
   expect(await describeEffectAt('#ABwBzNhE12aoQDA', kill, 3, 3.5, 5.9, 6)).toEqual([
-    'So four of Ben’s writes are unavailable because S2 is down.',
+    'So four of Ben’s writes are unavailable because S2 has crashed.',
     expected,
     expected,
     'So nine acknowledged writes are lost instead of ten, but two fewer of Ben’s requests succeed.',

@@ -7,6 +7,7 @@ import type { Run } from '../../../runtime/run.ts'
 import type { VisibleState } from './visible-state.ts'
 import type { CounterfactualClaim, NoEffectReason } from './claims.ts'
 import { isNodeLocalEvent } from './divergence.ts'
+import { usesWallClock } from '../../../core/engine/protocol/clock-use.ts'
 import { omit } from '../../../lib/omit.ts'
 
 /** Explains a user edit that did nothing: not applied (yet), already in effect, or skewing a clock that is not read. */
@@ -20,7 +21,7 @@ export function getNoOpEditClaim({ world, run }: VisibleState, edit: UserScriptE
   const isInEffect = (entry: Intervention) => wasAlreadyInEffect(run, entry)
   const { setsState } = getInterventionTraits(edit.intervention.do)
   if (setsState && getEditInterventions(edit).every(isInEffect)) return { is: 'already' }
-  return edit.intervention.do === 'skew' && !usesTimeOfDay(run) ? { is: 'noClock' } : undefined
+  return edit.intervention.do === 'skew' && !usesWallClock(run.plan) ? { is: 'noClock' } : undefined
 }
 
 /** Returns true if an intervention changed nothing, such as cutting a link that was already cut. */
@@ -112,12 +113,4 @@ export function findResentMessageClaim(
     )
   const after = (next?.at ?? 0) - sent.arrivesAt
   return after > 0 ? { is: 'resent', from, to, after } : undefined
-}
-
-/** Whether the time of day matters in this run: an operation or the round timer reads it, or the scenario shows logs. */
-function usesTimeOfDay({ plan }: Run): boolean {
-  const { wallClockOps = [], adjustsClocks, rounds } = plan.protocol
-  if (adjustsClocks || rounds) return true
-  const requests = [...plan.workload, ...plan.script.filter((intervention) => intervention.do === 'op')]
-  return plan.scenario.logs !== undefined || requests.some(({ op }) => wallClockOps.includes(op))
 }

@@ -23,7 +23,7 @@ test.each([
     'refused',
     'the receiver',
     0.5,
-    { x: 290, text: 'not received', title: 'Append from N1 to N2: destination was down' },
+    { x: 290, text: 'not received', title: 'Append from N1 to N2: destination had crashed' },
   ],
 ] as const)('marks a %s message at %s', (why, _, progress, expected) => {
   expect(markersFor([stubUndeliveredEvent('n1', 'n2', 100, why, { progress })])[0]).toMatchObject(expected)

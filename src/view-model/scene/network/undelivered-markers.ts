@@ -90,7 +90,7 @@ const lossTexts = {
   blocked: { label: 'blocked', explanation: 'blocked by a partition or cut link' },
   lost: { label: 'lost', explanation: 'lost at random' },
   dropped: { label: 'dropped', explanation: 'dropped in flight' },
-  refused: { label: 'not received', explanation: 'destination was down' },
+  refused: { label: 'not received', explanation: 'destination had crashed' },
 } as const satisfies Record<MessageLossReason, unknown>
 
 /** Returns a short label for why a message was not delivered, such as `not received`. */

@@ -36,7 +36,7 @@ describe('stale leaders', () => {
 test('labels a node with its role, or with its status if it is down or paused', () => {
   expect(modelOf(stubLeaderRoleDisplay(3))).toMatchObject({ label: 'leader', detail: '' })
   const down = modelsOf(stubNodeWithStatus(stubNode('n1', { ...stubLeaderRoleDisplay(3), badge: '2/3' }), 'down'))[0]
-  expect(down).toMatchObject({ label: 'down', kind: 'other', badge: '', timer: undefined })
+  expect(down).toMatchObject({ label: 'crashed', kind: 'other', badge: '', timer: undefined })
   const paused = modelsOf(
     stubNodeWithStatus(stubNode('n1', stubLeaderRoleDisplay(3), { deferredCount: 4 }), 'paused'),
   )[0]
@@ -106,10 +106,11 @@ describe('getTimerFractionLeft', () => {
 
 describe('formatNodeClock', () => {
   const clock = (offset: number, driftPpm = 0) => ({ wall: 4_000_000 + offset, mono: 0, offset, driftPpm })
-  const textAt = (at: number, view: Partial<NodeSnapshot>) => {
+  const textAt = (at: number, view: Partial<NodeSnapshot>, adjustsClocks = true) => {
     const world = stubWorld([stubNode('n1', {}, view)], { at: 4_000_000 })
     const [model] = buildNodeModels(world, stubProtocol, (id) => id, new Map())
-    return formatNodeClock(model!, at, { pace: 1000, protocol: stubProtocol })
+    const plan = { pace: 1000, protocol: { ...stubProtocol, adjustsClocks }, scenario: {}, workload: [], script: [] }
+    return formatNodeClock(model!, at, plan as never)
   }
 
   test('shows the clock and its offset only if it differs from simulation time', () => {
@@ -120,6 +121,10 @@ describe('formatNodeClock', () => {
 
   test('applies drift between two events', () => {
     expect(textAt(5_000_000, { clock: clock(0, 10_000) })).toBe('5.01 s +10 ms')
+  })
+
+  test('shows the speed of a clock that only drives timers', () => {
+    expect(textAt(5_000_000, { clock: clock(0, -500_000) }, false)).toBe('clock speed 0.5×')
   })
 })
 
@@ -133,6 +138,6 @@ test('names at-risk writes that are not the newest, and accounts for other repli
     return models.map(({ storageWarning }) => storageWarning)
   }
   expect([[], ['y = 3'], ['x = 2']].flatMap((ops) => warningsFor(ops))).toEqual(['', 'only copy', 'only copy: x = 2'])
-  expect(warningsFor(['y = 3'], stubNodeWithStatus(stubNode('n2'), 'down'))).toEqual(['replicas down', ''])
+  expect(warningsFor(['y = 3'], stubNodeWithStatus(stubNode('n2'), 'down'))).toEqual(['replicas crashed', ''])
   expect(warningsFor(['y = 3'], stubNode('n2'))).toEqual(['', ''])
 })

@@ -1,3 +1,5 @@
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import { usesWallClock } from '../../../core/engine/protocol/clock-use.ts'
 import { readWallClock, restoreNodeClock } from '../../../core/engine/nodes/clock.ts'
 import type { NodeRoleDisplay, Micros, NodeId, NodeState, Protocol } from '../../../core/engine/protocol.ts'
 import type { ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
@@ -16,7 +18,13 @@ import {
 import { toggleFaultLabels } from '../text/toggle-fault-labels.ts'
 import { getStableCollectionModels, getAtRiskWritesWarning, getAtRiskWriteIds } from './store-model.ts'
 import type { CollectionViewModel, AckedWriteRiskByOp } from './stored-items.ts'
-import { joinWithCommas, formatTime, type NodeNameLookup, type TimeFormatContext } from '../text/format.ts'
+import {
+  joinWithCommas,
+  formatTime,
+  type NodeNameLookup,
+  type TimeFormatContext,
+  formatClockSpeed,
+} from '../text/format.ts'
 import { formatDuration, formatTimeOffset } from '../text/durations.ts'
 
 /** View model of a node. Valid until the next simulation step. */
@@ -262,7 +270,7 @@ function findCountdown(
   return undefined
 }
 
-export const formatNodeStatus = (up: NodeState['up']): string => (up === 'up' ? '' : up)
+export const formatNodeStatus = (up: NodeState['up']): string => ({ up: '', down: 'crashed', paused: 'paused' })[up]
 
 type FaultFormatter = (view: NodeSnapshot) => string
 
@@ -328,11 +336,12 @@ export interface CountdownModel {
   readonly text: string
 }
 
-/** Formats the node's clock reading and its offset from simulation time: `4.26 s +50 ms`. */
-export function formatNodeClock({ clock }: NodeViewModel, at: Micros, context: TimeFormatContext): string {
+/** Formats the node's clock reading and offset, `4.26 s +50 ms`, or its speed if that is all that matters. */
+export function formatNodeClock({ clock }: NodeViewModel, at: Micros, plan: RunPlan): string {
   if (!clock) return ''
+  if (clock.driftPpm !== 0 && !usesWallClock(plan)) return `clock speed ${formatClockSpeed(clock.driftPpm)}`
   const wall = readWallClock(restoreNodeClock(clock, clock.at), at)
-  return `${formatTime(wall, context)} ${formatTimeOffset(wall - at, context.protocol)}`
+  return `${formatTime(wall, plan)} ${formatTimeOffset(wall - at, plan.protocol)}`
 }
 
 /** Describes the node's clock as `clock 50 ms ahead` or `clock correct`, for stages shown without a timeline. */

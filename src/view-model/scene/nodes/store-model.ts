@@ -37,7 +37,7 @@ export function getAtRiskWritesWarning(
   const rows = store.filter(({ as }) => as === 'row')
   const atRiskOps = getAtRiskWriteIds(store)
   const atRisk = atRiskOps.some((op) => onDisks.has(op))
-    ? describe('risk', 'replicas down')
+    ? describe('risk', 'replicas crashed')
     : atRiskOps.some((op) => shared.has(op))
       ? ''
       : describe('risk', 'only copy')

@@ -52,6 +52,10 @@ export class ClockSkewOverTime {
     return change ? readWallClock(change.clock, at) - at : 0
   }
 
+  driftAt(node: NodeId, at: Micros): number {
+    return this.changes.get(node)?.findLast((change) => change.at <= at)?.clock.driftPpm ?? 0
+  }
+
   /**
    * Returns the simulation times at which the node's clock shows a multiple of `interval`, or none if the clock is
    * always correct. A clock that is set back repeats ticks, and one that is set forward skips some.

@@ -149,9 +149,9 @@ describe('narrateEvent', () => {
     const opening = applyScenarioVariant(scenario, 'opening')
     const asks = (overrides: Partial<Scenario>) =>
       captionsOf(play(createRunPlan({ ...opening, script: [], workload: [], ...overrides }, protocol))).filter(
-        (sentence) => sentence.includes('An operator sends S2 a command: '),
+        (sentence) => sentence.includes('An operator asks S2 to '),
       )
-    const once = ['3000 An operator sends S2 a command: promote to primary.']
+    const once = ['3000 An operator asks S2 to promote to primary.']
     expect(asks({ script: [{ ...command, do: 'op' }] })).toEqual(once)
     expect(asks({ workload: [command] })).toEqual(once)
   })

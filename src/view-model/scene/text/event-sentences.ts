@@ -194,7 +194,7 @@ function narrateMessage(
     case 'lost':
       return `${message} from ${from} to ${to} is lost at random.`
     case 'refused':
-      return `${to} is down, so ${message} from ${from} is lost.`
+      return `${to} has crashed, so ${message} from ${from} is lost.`
     case 'dropped': {
       const cause = trace[event.cause]
       return cause?.kind === 'script' && plan.script[cause.line]?.do === 'crash'
@@ -269,7 +269,7 @@ function narrateScriptEvent(
       const starts = trace.some(({ kind, cause }) => kind === 'start' && cause === event.id)
       return starts
         ? `${node}’s disk is wiped, and ${node} restarts with no data.`
-        : `${node} is down, and now its disk is wiped too.`
+        : `${node} has crashed, and now its disk is wiped too.`
     }
     case 'pause':
       return `${node} is paused. Its messages and timers wait until it resumes.`

@@ -4,7 +4,7 @@ import type { ProtocolKnob } from '../../../core/engine/protocol/settings.ts'
 import { isOnOffNodeFault, type Intervention, type InterventionOf } from '../../../core/engine/faults/interventions.ts'
 import type { RunPlan } from '../../../core/engine/plan.ts'
 import { isLifecycleIntervention } from '../../../core/engine/scenario/user-edits.ts'
-import { formatList, getNodeName, getIdLabel, formatTime } from './format.ts'
+import { formatList, getNodeName, getIdLabel, formatTime, formatClockSpeed, isClockSpeed } from './format.ts'
 import { toggleFaultLabels } from './toggle-fault-labels.ts'
 import { formatRequest } from './requests.ts'
 
@@ -47,7 +47,9 @@ export function describeIntervention(intervention: Intervention, plan: RunPlan):
     case 'skew':
       return `Set ${node}’s clock offset to ${formatSignedMs(intervention.offsetMs)}`
     case 'drift':
-      return `Set ${node}’s clock drift to ${intervention.driftPpm} ppm`
+      return isClockSpeed(intervention.driftPpm)
+        ? `Set ${node}’s clock speed to ${formatClockSpeed(intervention.driftPpm)}`
+        : `Set ${node}’s clock drift to ${intervention.driftPpm} ppm`
     case 'timeout': {
       const { times = 1 } = intervention
       const timer = getIdLabel(plan.protocol, 'timers', intervention.timer)

@@ -25,7 +25,7 @@ test('describes exactly what each partition, heal, crash and wipe does', () => {
     'All of S1’s links are healed. The partition remains.',
     'The link between S1 and S2 is healed. The partition remains.',
     'S3 crashes. Only the data on its disk survives.',
-    'S3 is down, and now its disk is wiped too.',
+    'S3 has crashed, and now its disk is wiped too.',
     'The network is healed. Any crashed or paused nodes are running again.',
     'All of S2’s links are healed.',
     'All the listed nodes are on the same side, so the network is not partitioned now.',
@@ -69,9 +69,9 @@ test('says that slowness and a full disk have no effect on a server that is down
   )
   expect(sentences).toEqual(
     expect.arrayContaining([
-      'S2 is down. If it were running, it would take 600 ms longer than usual to handle each event.',
-      'S2 is down. If it were running, it would run at normal speed.',
-      'S2’s disk is full. However, S2 is down.',
+      'S2 has crashed. If it were running, it would take 600 ms longer than usual to handle each event.',
+      'S2 has crashed. If it were running, it would run at normal speed.',
+      'S2’s disk is full. However, S2 has crashed.',
       'S2 now takes 600 ms longer than usual to handle each event.',
     ]),
   )

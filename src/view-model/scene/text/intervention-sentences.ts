@@ -6,7 +6,7 @@ import {
   type InterventionOf,
 } from '../../../core/engine/faults/interventions.ts'
 import type { RunPlan } from '../../../core/engine/plan.ts'
-import { getIdLabel } from './format.ts'
+import { formatClockSpeed, getIdLabel, isClockSpeed } from './format.ts'
 import type { DownOrPaused } from '../fault-intervals.ts'
 import { toggleFaultLabels } from './toggle-fault-labels.ts'
 import {
@@ -58,6 +58,7 @@ export function narrateIntervention(
     case 'drift': {
       const ppm = intervention.driftPpm
       if (ppm === 0) return `${node}’s clock now has no drift.`
+      if (isClockSpeed(ppm)) return `${node}’s clock and timers now run at ${formatClockSpeed(ppm)} speed.`
       return `${node}’s clock now runs ${Math.abs(ppm)} ppm ${ppm > 0 ? 'fast' : 'slow'}.`
     }
     case 'timeout':
@@ -116,9 +117,7 @@ export function narrateIntervention(
 /** Returns a sentence for a client's request, or for an operator's command to a server. */
 export function narrateRequest(node: string, request: string, isCommand: boolean, { protocol }: RunPlan): string {
   if (!isCommand) return `${node} makes a request: ${request}.`
-  return hasNodeInitiatedCommands(protocol)
-    ? `${node} starts an operation: ${request}.`
-    : `An operator sends ${node} a command: ${request}.`
+  return hasNodeInitiatedCommands(protocol) ? `${node} wants to ${request}.` : `An operator asks ${node} to ${request}.`
 }
 
 /** Returns a sentence for an intervention that was applied to a server that is down or paused. */
@@ -129,15 +128,16 @@ export function narrateFaultOnInactiveNode(
   plan: RunPlan,
 ): string {
   const [node = ''] = names
+  const status = state === 'down' ? `${node} has crashed` : `${node} is paused`
   switch (intervention.do) {
     case 'slow':
       return intervention.delayMs === 0
-        ? `${node} is ${state}. If it were running, it would run at normal speed.`
-        : `${node} is ${state}. If it were running, it would take ${formatMs(intervention.delayMs)} longer than usual to handle each event.`
+        ? `${status}. If it were running, it would run at normal speed.`
+        : `${status}. If it were running, it would take ${formatMs(intervention.delayMs)} longer than usual to handle each event.`
     case 'noFsync':
-      return `${node} is ${state}. If it were running, it ${intervention.on ? 'would not' : 'would'} sync its writes to disk.`
+      return `${status}. If it were running, it ${intervention.on ? 'would not' : 'would'} sync its writes to disk.`
     default:
-      return `${narrateIntervention(intervention, names, plan)} However, ${node} is ${state}.`
+      return `${narrateIntervention(intervention, names, plan)} However, ${status}.`
   }
 }
 

@@ -1,5 +1,6 @@
 import type { RunPlan } from '../../../core/engine/plan.ts'
 import type { TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
+import { fillTemplate } from '../../../lib/format-text.ts'
 import { getNodeName } from './format.ts'
 import {
   formatQuotedRequest,
@@ -16,7 +17,7 @@ export function narrateResponse(event: TraceEventOf<'return'>, plan: RunPlan, tr
   const call = findCall(event, trace)
   const chosen = event.key === undefined ? {} : { key: event.key }
   const request = call ? formatQuotedRequest({ ...call.op, ...chosen }, plan) : event.op
-  const semantics = plan.protocol.operations.find(({ op }) => op === call?.op.op)?.semantics
+  const { semantics, response } = plan.protocol.operations.find(({ op }) => op === call?.op.op) ?? {}
   // A response is not late if the client never waited for it.
   if (event.late && !(call && returnsImmediately(call, trace)))
     return `${client} receives a late response to ${request}. Until now, the outcome was unknown.`
@@ -29,9 +30,15 @@ export function narrateResponse(event: TraceEventOf<'return'>, plan: RunPlan, tr
       if (semantics === 'txn') return `${client}’s transaction commits: ${formatTransactionSteps(event.value)}.`
       if (semantics === 'read') return `${client} reads ${call?.op.key ? `${call.op.key} = ` : ''}${value}.`
       if (isNoEffectResponse(event, semantics)) return `${client}’s request ${request} is rejected${noEffect}.`
-      if (semantics === undefined && event.value !== undefined)
-        return `The response to ${client}’s ${request} is ${replaceNodeIdsWithNames(value, (id) => getNodeName(plan, id))}.`
-      return `${client} gets an OK for ${request}.`
+      if (semantics !== undefined || event.value === undefined) return `${client} gets an OK for ${request}.`
+      const key = call?.op.key ?? ''
+      const sentence = fillTemplate(response ?? '{client} gets the result {result} for {request}.', {
+        client,
+        request,
+        key,
+        result: value,
+      })
+      return replaceNodeIdsWithNames(sentence, (id) => getNodeName(plan, id))
     }
     case 'failed':
       if (semantics === 'txn')

@@ -6,7 +6,6 @@ import { useUiStore } from '../../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../../../ui/state/usePlayer.ts'
 import { deactivateFaultTool } from '../../../../ui/stage/tools/active-tool.ts'
 import type { FaultTool } from '../../../../ui/state/stage-targets.ts'
-import { topologyHasLinks } from '../../../../view-model/scene/network/link-model.ts'
 
 const instructions: Readonly<Record<FaultTool, { task: string; byMouse: string; byTouch: string }>> = {
   drop: {
@@ -50,9 +49,7 @@ export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
         ? 'No message is in flight now. Cancel and answer the question to continue the run.'
         : 'No more messages are in flight for the rest of this run.'
     if (hasNoTargets && tool === 'cut')
-      return topologyHasLinks(player.run().plan)
-        ? 'Links are hidden in this view. Draw a line across the whole cluster to partition it. Draw a second line to heal the partition.'
-        : 'This scenario has no links to cut.'
+      return 'Links are hidden in this view. Draw a line across the whole cluster to partition it. Draw a second line to heal the partition.'
     return instructions[tool][isTouch ? 'byTouch' : 'byMouse']
   }
   return (

@@ -107,10 +107,10 @@ function SimulatedNode({ summary: { id, name, rows, isProgram } }: { summary: In
             {beliefs.map(({ belief, truth, isWrong }) => (
               <li
                 key={belief}
-                className={`flex items-baseline justify-between gap-4 border-t border-line py-2.5 ${isWrong ? '-mx-3 rounded-card border-transparent bg-lost-soft px-3' : ''}`}
+                className={`flex items-baseline justify-between gap-4 border-t border-line py-2.5 ${isWrong ? '-mx-3 rounded-card border-transparent bg-bg px-3' : ''}`}
               >
                 <span className="font-semibold">{belief}</span>
-                <span className={`text-end ${isWrong ? 'font-bold text-lost' : 'text-muted'}`}>{truth}</span>
+                <span className={`text-end ${isWrong ? 'font-bold' : 'text-muted'}`}>{truth}</span>
               </li>
             ))}
           </ul>
@@ -229,7 +229,7 @@ function StateTable({ rows, valueHeading }: { rows: readonly NodeStateFieldRow[]
               {memory}
             </td>
             {hasDisk && (
-              <td translate="no" className={`py-1 font-mono break-words ${differs ? 'font-bold text-lost' : ''}`}>
+              <td translate="no" className={`py-1 font-mono break-words ${differs ? 'font-bold' : ''}`}>
                 {disk ?? <span className="font-sans text-muted">volatile</span>}
               </td>
             )}

@@ -161,7 +161,7 @@ function InterventionRow({ intervention, description, status, onMove, onDelete }
       </span>
       <div className="min-w-0 py-1">
         <p className="text-14">{description}</p>
-        <p className={`text-13 ${status?.state === 'skipped' ? 'font-semibold text-lost' : 'text-muted'}`}>
+        <p className={`text-13 ${status?.state === 'skipped' ? 'font-semibold' : 'text-muted'}`}>
           {describeStatus(status, (text) => humanizeIdsAndTimes(text, player.run().plan))}
         </p>
       </div>

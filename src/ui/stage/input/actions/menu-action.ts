@@ -25,6 +25,8 @@ interface ChoiceField {
   readonly choices: readonly Choice[]
   /** Name of another field whose value this field must not repeat. */
   readonly distinctFrom?: string
+  /** True if the chosen value goes into the intervention as a number. */
+  readonly isNumeric?: boolean
 }
 interface Choice {
   /** An empty string omits the property from the intervention. */
@@ -100,6 +102,7 @@ function parseField(field: FormFieldSpec, input: FormValue): Value | undefined {
       return typeof input === 'string' && /^\s*-?\d+(\.\d+)?\s*$/.test(input) ? Number(input) : input
     case 'text':
     case 'choice':
+      if (field.kind === 'choice' && field.isNumeric) return Number(input)
       return input === '' ? undefined : String(input)
     case 'toggle':
       return input === true

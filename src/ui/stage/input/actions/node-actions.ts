@@ -1,11 +1,12 @@
 import { microsToMs, type NodeId } from '../../../../core/engine/protocol.ts'
 import { getByzantineStrategies } from '../../../../core/engine/byzantine/strategies.ts'
 import { onOffNodeFaultKinds } from '../../../../core/engine/faults/interventions.ts'
+import { usesWallClock } from '../../../../core/engine/protocol/clock-use.ts'
 import type { RunPlan } from '../../../../core/engine/plan.ts'
 import type { NodeSnapshot, WorldSnapshot } from '../../../../core/engine/world.ts'
 import { buildPartitionIntervention } from '../interventions.ts'
 import { createMenuAction, createNumberFormField, type InterventionMenuAction } from './menu-action.ts'
-import { getIdLabel, getNodeName } from '../../../../view-model/scene/text/format.ts'
+import { getIdLabel, getNodeName, formatClockSpeed } from '../../../../view-model/scene/text/format.ts'
 import { toggleFaultLabels } from '../../../../view-model/scene/text/toggle-fault-labels.ts'
 import { getClientRequestActions, getAdminActions, getServerRequestActions } from './request-actions.ts'
 
@@ -31,7 +32,7 @@ export function getNodeMenuActions(
     ...networkActions(node, world),
     ...getServerRequestActions(node, world, plan),
     ...commands.filter(({ isNodeOperation }) => !isNodeOperation),
-    ...clockActions(node, view),
+    ...clockActions(node, view, plan),
     ...diskFaultActions(node, view, hasDisk),
     ...(isAboutTraitors ? [] : byzantine),
   ]
@@ -69,7 +70,7 @@ function clientActions(
   return [
     ...getClientRequestActions(node, world, plan),
     ...lifecycleActions(node, view).filter(({ id }) => id === 'pause' || id === 'resume' || id === 'restart'),
-    ...clockActions(node, view).filter(({ id }) => clockFaults.includes(id)),
+    ...clockActions(node, view, plan).filter(({ intervention }) => clockFaults.includes(intervention.do)),
   ]
 }
 
@@ -186,26 +187,58 @@ function getRemainingSides(node: NodeId, servers: readonly NodeId[], { sides }: 
   return [...remaining, others].filter((part) => part.length > 0)
 }
 
-function clockActions(node: NodeId, { slowUs, clock }: NodeSnapshot): readonly InterventionMenuAction[] {
+function clockActions(node: NodeId, { slowUs, clock }: NodeSnapshot, plan: RunPlan): readonly InterventionMenuAction[] {
   const delayMs = slowUs > 0 ? microsToMs(slowUs) : 50
-  const offsetMs = clock.offset === 0 ? 5000 : Math.round(microsToMs(clock.offset))
+  const skewForm = usesWallClock(plan) || clock.offset !== 0 ? clockOffsetForm : clockSpeedForm
   const driftRange = { min: -500_000, max: 1_000_000 }
   return [
     {
       ...createMenuAction({ do: 'slow', node, delayMs: 50 }, 'Slow down…', 'Enter 0 to restore normal speed.'),
       form: [createNumberFormField('delayMs', 'Processing delay per event', 'ms', delayMs, { min: 0 })],
     },
-    {
-      id: 'skew',
-      label: 'Skew clock…',
-      intervention: { do: 'skew', node, offsetMs: 5000 },
-      form: [createNumberFormField('offsetMs', 'Offset from real time', 'ms', offsetMs)],
-    },
+    { id: 'skew', label: 'Skew clock…', ...skewForm(node, clock) },
     {
       ...createMenuAction({ do: 'drift', node, driftPpm: 10_000 }, 'Set clock drift…', '10,000 ppm is 1%.'),
       form: [createNumberFormField('driftPpm', 'Drift rate', 'ppm', clock.driftPpm || 10_000, driftRange)],
     },
   ]
+}
+
+type ClockForm = (node: NodeId, clock: NodeSnapshot['clock']) => Pick<InterventionMenuAction, 'intervention' | 'form'>
+
+const clockOffsetForm: ClockForm = (node, { offset }) => ({
+  intervention: { do: 'skew', node, offsetMs: 5000 },
+  form: [
+    createNumberFormField(
+      'offsetMs',
+      'Offset from real time',
+      'ms',
+      offset === 0 ? 5000 : Math.round(microsToMs(offset)),
+    ),
+  ],
+})
+
+const clockSpeeds = [
+  [1_000_000, 'timers fire early'],
+  [500_000, 'timers fire early'],
+  [0, 'correct'],
+  [-250_000, 'timers fire late'],
+  [-500_000, 'timers fire late'],
+] as const
+
+/** An offset has no effect on an algorithm that only uses timers, so its clock is skewed by running fast or slow. */
+const clockSpeedForm: ClockForm = (node, clock) => {
+  const driftPpm = clock.driftPpm === 0 ? 1_000_000 : 0
+  const choices = clockSpeeds.map(([ppm, effect]) => ({
+    value: String(ppm),
+    label: `${formatClockSpeed(ppm)} (${effect})`,
+  }))
+  return {
+    intervention: { do: 'drift', node, driftPpm },
+    form: [
+      { name: 'driftPpm', label: 'Clock speed', kind: 'choice', isNumeric: true, value: String(driftPpm), choices },
+    ],
+  }
 }
 
 const diskFaultActions = (node: NodeId, view: NodeSnapshot, hasDisk: boolean): readonly InterventionMenuAction[] =>

@@ -43,10 +43,12 @@ test.each(['E3', 'F3'])('%s: the engine applies every offered action', async (id
   expect(tried).toBeGreaterThan(100)
 })
 
-test('every fault kind except replay appears in some menu', () => {
+test('every fault kind except replay appears in some menu', async () => {
   const offered = [49, 497, 945, 1000].flatMap((atMs) =>
     getTargets(advanceTestRunToMs(run, atMs).world).flatMap((target) => actionsAt(run, atMs, target)),
   )
+  // A clock's offset is offered only where the algorithm reads the time of day.
+  offered.push(...actionsAt(await loadLibraryRunForTest('D2'), 0, { kind: 'node', id: 'S1' }))
   const kinds = new Set<string>(offered.map(({ intervention }) => intervention.do))
   // A replayed message is no longer on the stage, so only a script can pick it.
   expect(interventionKinds.filter((kind) => isFaultKind(kind) && !kinds.has(kind))).toEqual(['replay'])
@@ -99,7 +101,13 @@ describe('getMenuActions', () => {
 
   test('offers clock drift for a client that uses its own clock', async () => {
     const locks = await loadLibraryRunForTest('E11')
-    expect(ids(actionsAt(locks, 500, { kind: 'node', id: 'c1' }))).toEqual(['op-edit', 'op-read', 'pause', 'drift'])
+    expect(ids(actionsAt(locks, 500, { kind: 'node', id: 'c1' }))).toEqual([
+      'op-edit',
+      'op-read',
+      'pause',
+      'skew',
+      'drift',
+    ])
   })
 
   test('offers heal only if the network has a fault', () => {

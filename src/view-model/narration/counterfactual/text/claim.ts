@@ -176,7 +176,7 @@ function describeNoEffectReason(reason: NoEffectReason, plan: RunPlan): string {
   const node = getNodeNameInSentence(plan, reason.node)
   switch (reason.is) {
     case 'stillDown':
-      return `${node} is down`
+      return `${node} has crashed`
     case 'nothingToStore':
       return `${node} has had no new data to store since then`
     case 'nothingToDo':
@@ -229,7 +229,7 @@ function describeWritesClaim(claim: ClaimOf<'writes'>, { plan, isOver, preceding
   const text = describeWriteOutcome(claim, what)
   if (count === 0 && !isOver) return `${text} yet`
   if (on.length === 0) return text
-  return `${text} because ${formatNodeNames(on, plan)} ${plural(on.length, 'is', 'are')} down`
+  return `${text} because ${formatNodeNames(on, plan)} ${plural(on.length, 'has', 'have')} crashed`
 }
 
 function describeWriteOutcome({ outcome, writes }: ClaimOf<'writes'>, what: string): string {
