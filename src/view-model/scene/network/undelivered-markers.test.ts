@@ -3,10 +3,14 @@ import type { TraceEvent } from '../../../core/engine/trace.ts'
 import { buildUndeliveredMarkers, getUndeliveredEvents, type UndeliveredEvent } from './undelivered-markers.ts'
 import { stubUndeliveredEvent, stubProtocol } from '../testing/world-builders.ts'
 import type { MessageFlightPath } from './flight-path.ts'
+import { NO_BEND } from './link-curve.ts'
 
 const path: MessageFlightPath = {
   start: { x: 100, y: 0 },
   end: { x: 300, y: 0 },
+  a: { x: 80, y: 0 },
+  b: { x: 320, y: 0 },
+  bend: NO_BEND,
   length: 200,
   nearReceiver: { x: 290, y: 0 },
   barrier: { x: 180, y: 0 },
