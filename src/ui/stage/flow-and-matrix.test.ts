@@ -6,7 +6,7 @@ import { figures as mapReduce } from '../../content/protocols/mapreduce/figures.
 import { figures as services } from '../../content/protocols/service-calls/figures.ts'
 import { figures as swim } from '../../content/protocols/swim/figures.ts'
 import { createRandomFaultScenario } from '../../content/protocols/testing/random-faults.ts'
-import { loadAlgorithmSandbox, loadSandboxScenario } from '../../content/sandbox-registry.ts'
+import { loadAlgorithmSandbox } from '../../content/sandbox-registry.ts'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { Run } from '../../runtime/run.ts'
@@ -28,8 +28,7 @@ const BOXES = {
 const textWidth = (text: string, px: number) => text.length * px * 0.52
 
 async function createRun(source: string | Scenario, patch: Partial<Scenario> = {}): Promise<Run> {
-  const base =
-    typeof source === 'string' ? ((await loadSandboxScenario(source)) ?? (await loadScenario(source))) : source
+  const base = typeof source === 'string' ? await loadScenario(source) : source
   const run = Run.create({ ...base, ...patch }, await loadProtocolById(base.protocol))
   await loadFigure(run.plan)
   return run

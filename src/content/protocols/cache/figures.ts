@@ -56,7 +56,8 @@ function getServerCards(node: NodeSnapshot, { world, nameOf }: FigureInput): rea
     .map((holder): FlowCard => {
       const name = hasOneKey ? nameOf(holder.cache) : `${nameOf(holder.cache)}: ${holder.key}`
       const dial = toDial(node, holder.expiresAt, termMs + marginMs, world.at)
-      if (!isAwaited(server, holder)) return { text: name, dial, status: 'granted' }
+      // The server's time matters only once a write waits for it.
+      if (!isAwaited(server, holder)) return { text: name, dial, hidesTime: true, status: 'granted' }
       return { text: dial ? name : `${name}: no ACK yet`, dial, status: 'waiting' }
     })
   const recovery = node.timers.find(({ name }) => name === 'recovery')

@@ -72,7 +72,7 @@ function toReduceTask(task: TaskRecord, job: Job): FlowTask {
     const keys = [...new Set(splits.flat())].filter((word) => getPartitionOfWord(word, config.reduceTasks) === group)
     return keys.toSorted().map((key) => {
       const counts = pairs.flatMap(([word, count]) => (word === key ? count : []))
-      return { text: `${key}:[${counts.join()}]`, group }
+      return { text: counts.length > 0 ? `${key}:[${counts.join()}]` : `${key}:?`, group }
     })
   }
   // Without the barrier, a completed task may not have read every partition.

@@ -41,6 +41,8 @@ export interface FlowCard {
   readonly isCaption?: boolean
   /** A period that runs down, such as a lease. Both values are in true simulation time. */
   readonly dial?: { readonly endsAt: Micros; readonly durationUs: Micros } | undefined
+  /** True if the dial is shown without the time that is left. */
+  readonly hidesTime?: boolean
 }
 
 export interface FlowArrow {

@@ -85,7 +85,7 @@ function drawCard(card: FlowCard, node: string, row: Rect, { em, at, textWidth }
   const essentialWidth = textWidth(text, em) + dialWidth + 2 * padding
   // The width does not follow the digits, which change in every frame.
   const timeWidth = textWidth('000 ms', em) + padding / 2
-  const showsTime = dial !== undefined && essentialWidth + timeWidth <= maxWidth
+  const showsTime = dial !== undefined && !card.hidesTime && essentialWidth + timeWidth <= maxWidth
   const frame = rectAround({ x, y }, (essentialWidth + (showsTime ? timeWidth : 0)) / 2, em * 0.88)
   const label = { y, sizePx: em, anchor: 'start', node } as const
   const marks = [

@@ -104,7 +104,7 @@ function drawInputs({ inputs }: FlowTask, sources: readonly Rect[], box: Rect, e
     const count = Math.min(inputs.length, sources.length)
     const from = { x: source.right, y: (source.top + source.bottom) / 2 }
     const to = { x: box.left - 1, y: box.top + ((box.bottom - box.top) * (i + 0.5)) / count }
-    return drawArrow({ from, to }, { tone: group ?? 'muted', strokePx: em * (isRead ? 0.12 : 0.06), isDashed: !isRead })
+    return drawArrow({ from, to }, { tone: group ?? 'muted', strokePx: em * (isRead ? 0.13 : 0.08), isDashed: !isRead })
   })
 }
 

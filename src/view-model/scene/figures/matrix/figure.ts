@@ -1,5 +1,5 @@
 import type { Belief, MatrixData, MatrixRow } from '../../../../core/engine/protocol/figures/matrix.ts'
-import type { Rect } from '../../layout/geometry.ts'
+import { clamp, type Rect } from '../../layout/geometry.ts'
 import type { Figure, FigureCanvas, Mark, TextMark, Tone } from '../figure.ts'
 import { boxPath } from '../marks.ts'
 import { splitStage } from '../stage-split.ts'
@@ -9,6 +9,7 @@ const GRAPH_SHARE = 0.54
 /** The heights of the title, the column headings and the legend, and the width of the row headings. */
 const MARGINS_EM = { title: 1.9, heading: 1.5, legend: 1.7, side: 2.8 }
 const MAX_CELL_EM = { width: 5.4, height: 4.2 }
+const WORD_CELL_EM = 4.4
 const TONES = { suspect: 'candidate', dead: 'ink' } as const satisfies Partial<Record<Belief['is'], Tone>>
 
 /** The graph with the path of one probe, beside a matrix of what each member believes about the others. */
@@ -33,8 +34,12 @@ interface Grid {
 }
 
 function layOutGrid({ members, rows }: MatrixData, area: Rect, { sizes, textWidth }: FigureCanvas): Grid {
-  const em = sizes.small
   const { title, heading, legend, side } = MARGINS_EM
+  const fittingEm = Math.min(
+    (area.right - area.left) / (side + members.length * WORD_CELL_EM),
+    (area.bottom - area.top) / (3 * rows.length + title + heading),
+  )
+  const em = clamp(fittingEm, sizes.small, sizes.small * 1.25)
   const free = { width: area.right - area.left - side * em, height: area.bottom - area.top - (title + heading) * em }
   const width = Math.min(free.width / Math.max(1, members.length), MAX_CELL_EM.width * em)
   const hasWords = width > textWidth('suspect', em) + 6 && free.height / rows.length > em * 1.5
