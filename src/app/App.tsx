@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react'
 import { CaptionBand } from '../features/course/lesson/caption/CaptionBand.tsx'
+import { hasMainDiagram } from '../core/engine/scenario/main-diagram.ts'
 import { TitleBar } from './header/TitleBar.tsx'
 import { isSimulatorPath } from '../ui/browser/page-url.ts'
 import { SiteLayout, SiteNav } from '../ui/components/SiteLayout.tsx'
@@ -178,7 +179,7 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
   const isTall = useMediaQuery('(min-height: 760px)')
   const hasTable = canShowTable && tableSize !== 'closed' && (isWide || (isSandbox && isTall && !isDocked))
   const isSeparate = isSeparateFigure(workspace.origin.stage?.figure)
-  const hasDiagram = (isSeparate || Boolean(workspace.origin.stage?.diagram)) && !isComparing && !showsLogs && !program
+  const hasDiagram = (isSeparate || hasMainDiagram(workspace.origin)) && !isComparing && !showsLogs && !program
   const [graphMainIn, setGraphMainIn] = useState<Workspace>()
   const isGraphMain = graphMainIn === workspace
   const swapLabel = isGraphMain ? 'Show diagram' : 'Show graph'

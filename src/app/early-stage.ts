@@ -1,4 +1,5 @@
 import { isUneditedRun } from '../core/engine/scenario/user-edits.ts'
+import { hasMainDiagram } from '../core/engine/scenario/main-diagram.ts'
 import { startOnboarding } from '../features/course/onboarding/onboarding.ts'
 import { loadTabAutosaveSlot } from '../features/share/saved-work/reload-state.ts'
 import type { Player } from '../runtime/player/player.ts'
@@ -57,11 +58,11 @@ const waitForLongTask = () =>
     })
   })
 
-/** Returns false if the run needs a notice or an explanation, or if the user is not meant to see its graph. */
+/** Returns false if the run needs a notice or an explanation, or if the user is not meant to see its graph first. */
 function canShowWithoutApp({ player, shareLinkHasCustomText, origin, notice }: Workspace): boolean {
   const ui = useUiStore.getState()
   const needsText = Boolean(notice ?? ui.notice ?? shareLinkHasCustomText) || isRecordingShown(player)
-  const hidesGraph = player.run().plan.scenario.logs !== undefined
+  const hidesGraph = player.run().plan.scenario.logs !== undefined || hasMainDiagram(origin)
   return !needsText && !hidesGraph && !origin.program && ui.theme !== 'projector'
 }
 

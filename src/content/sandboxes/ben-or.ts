@@ -16,7 +16,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Ben-Or, 1983',
-  figure: { diagram: 'causal' },
+  figure: { diagram: 'causal', colorsByType: true },
   sizes: [3, 4, 5, 6, 7],
   defaultSize: 3,
   setup: (size) => ({

@@ -23,5 +23,5 @@ export const sandbox: AlgorithmSandbox = {
     knobs: { reliability: 'best-effort' },
     workload: [{ atMs: 50, node: 'n1', op: 'broadcast', value: 'a' }],
   }),
-  figure: { diagram: 'causal', columns: 3 },
+  figure: { diagram: 'causal' },
 }

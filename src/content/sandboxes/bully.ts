@@ -37,7 +37,7 @@ const commandLowest = (op: string, world: WorldSnapshot) => [{ op, node: getRunn
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Garcia-Molina, 1982',
-  figure: { diagram: 'causal' },
+  figure: { diagram: 'causal', colorsByType: true },
   sizes: [3, 4, 5, 6, 7, 8],
   defaultSize: 5,
   setup: (size) => ({

@@ -25,7 +25,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Lamport, Shostak and Pease, 1982',
-  figure: { diagram: 'causal', columns: 5 },
+  figure: { diagram: 'causal' },
   sizes: [3, 4, 5, 7, 10],
   defaultSize: 4,
   // Three generals run OM(1) too, which works only as long as none of them lies.

@@ -32,5 +32,5 @@ export const sandbox: AlgorithmSandbox = {
       ],
     },
   }),
-  figure: { diagram: 'causal', columns: 4 },
+  figure: { diagram: 'causal' },
 }

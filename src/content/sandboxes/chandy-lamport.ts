@@ -20,7 +20,7 @@ const getRunningBanks = ({ nodes }: WorldSnapshot): readonly string[] =>
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Chandy and Lamport, 1985',
-  figure: { diagram: 'causal', columns: 5, clientLanes: false },
+  figure: { diagram: 'causal', colorsByType: true, clientLanes: false },
   sizes: [2, 3, 4, 5, 6],
   defaultSize: 3,
   setup: (size) => ({

@@ -20,7 +20,7 @@ const CLOCK_OFFSETS_MS = [45, -45, 0, 20, -20]
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Corbett et al., 2012',
-  figure: { diagram: true, spanMs: 420 },
+  figure: { diagram: true },
   sizes: [2, 3, 4, 5],
   defaultSize: 2,
   setup: (size) => ({

@@ -17,5 +17,5 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   ...createClockSyncSandbox('Cristian, 1989', 2, { algorithm: 'cristian', minDelayMs: 10 }),
-  figure: { diagram: true, spanMs: 700 },
+  figure: { diagram: true, spanMs: 260 },
 }

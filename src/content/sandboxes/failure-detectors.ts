@@ -13,7 +13,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Chandra and Toueg, 1996',
-  figure: { diagram: true, spanMs: 600 },
+  figure: { diagram: true, spanMs: 260, colorsByType: true },
   sizes: [3, 4, 5, 6, 7, 9],
   defaultSize: 4,
   setup: (size) => ({

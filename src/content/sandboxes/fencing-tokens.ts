@@ -23,7 +23,7 @@ function pickClient(count: number, { nodes }: WorldSnapshot): string {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Burrows, 2006; Kleppmann, 2016',
-  figure: { diagram: true, spanMs: 1200 },
+  figure: { diagram: true, outerLanes: ['n1', 'n2'] },
   // One file needs only the lock service and one storage server.
   sizes: [2],
   defaultSize: 2,

@@ -26,5 +26,5 @@ export const sandbox: AlgorithmSandbox = {
         ['a', 'b'].map((part) => ({ op: 'broadcast', node: pickNode(0), value: `m${count}${part}` })),
     },
   }),
-  figure: { diagram: true, spanMs: 400 },
+  figure: { diagram: true },
 }

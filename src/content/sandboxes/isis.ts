@@ -26,5 +26,5 @@ export const sandbox: AlgorithmSandbox = {
       { atMs: 50, node: 'n2', op: 'broadcast', value: 'b' },
     ],
   }),
-  figure: { diagram: 'causal', columns: 4 },
+  figure: { diagram: 'causal' },
 }

@@ -25,5 +25,5 @@ export const sandbox: AlgorithmSandbox = {
     waitMs: 80,
     resendMs: 250,
   }),
-  figure: { diagram: true, spanMs: 750, clientLanes: false },
+  figure: { diagram: true, outerLanes: ['n2', 'n1'], clientLanes: false },
 }

@@ -24,5 +24,5 @@ export const sandbox: AlgorithmSandbox = {
     correction: 'slew',
     slewPpm: 100_000,
   }),
-  figure: { diagram: true, spanMs: 700 },
+  figure: { diagram: true, spanMs: 260 },
 }

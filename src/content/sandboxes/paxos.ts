@@ -34,7 +34,7 @@ function propose(count: number, { nodes }: WorldSnapshot, to: string) {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Lamport, 1998 and 2001',
-  figure: { diagram: 'causal', columns: 8 },
+  figure: { diagram: 'causal', clientLanes: false },
   sizes: [3, 4, 5, 6, 7, 9],
   defaultSize: 3,
   setup: (size) => ({

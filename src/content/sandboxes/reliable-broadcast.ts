@@ -23,5 +23,5 @@ export const sandbox: AlgorithmSandbox = {
     knobs: { reliability: 'reliable' },
     workload: [{ atMs: 50, node: 'n1', op: 'broadcast', value: 'a' }],
   }),
-  figure: { diagram: 'causal', columns: 4 },
+  figure: { diagram: 'causal' },
 }

@@ -33,5 +33,5 @@ export const sandbox: AlgorithmSandbox = {
       { atMs: 50, node: 'n3', op: 'broadcast', value: 'b' },
     ],
   }),
-  figure: { diagram: 'causal', columns: 4 },
+  figure: { diagram: 'causal' },
 }

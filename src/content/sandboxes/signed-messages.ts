@@ -15,7 +15,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Lamport, Shostak and Pease, 1982',
-  figure: { diagram: 'causal', columns: 5 },
+  figure: { diagram: 'causal' },
   sizes: [3, 4, 5, 7, 10],
   defaultSize: 3,
   setup: (size) => createGeneralsSetup(size, 'signed', Math.min(3, size - 2)),

@@ -39,7 +39,7 @@ const getBanks = ({ nodes }: WorldSnapshot) =>
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Skeen, 1981',
-  figure: { diagram: 'causal', columns: 8 },
+  figure: { diagram: 'causal', clientLanes: false },
   sizes: [3, 4, 5],
   defaultSize: 4,
   setup(size) {

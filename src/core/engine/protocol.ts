@@ -16,7 +16,7 @@ import type { RoundSchedule, SystemAssumptions, WorkloadGenerator } from './prot
 import type { ProtocolOperationSpec } from './protocol/operations.ts'
 import type { ByzantineCapabilities } from './byzantine/types.ts'
 import type { Tape } from './tape.ts'
-import type { LaneBarSpec, MessageLabel, ProtocolVisual } from './protocol/visuals.ts'
+import type { LaneBarSpec, LaneLabelSpec, MessageLabel, ProtocolVisual } from './protocol/visuals.ts'
 import type { Config, Message, Micros, NodeId, NodeState, SendMessageParams } from './protocol/base-types.ts'
 
 export type { Config, Message, Micros, NodeId, NodeState, SendMessageParams }
@@ -393,7 +393,7 @@ export interface Protocol {
   /** A sentence template for each note, cause first: `{node} did not hear from {leader} for {silentMs} ms …`. */
   readonly noteTemplates: Readonly<Record<string, string>>
   /** Short labels for the space-time diagram, by note: `deliver {text}`. If set, other notes get no label. */
-  readonly laneLabels?: Readonly<Record<string, string>>
+  readonly laneLabels?: Readonly<Record<string, LaneLabelSpec>>
   /** Intervals that the space-time diagram draws as bars on a node's lane. A crash of the node ends them. */
   readonly laneBars?: readonly LaneBarSpec[]
 }

@@ -1,10 +1,10 @@
 import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { Player } from '../../runtime/player/player.ts'
 
-/** Returns the moment up to which the space-time diagram is drawn. Columns have no playhead, so they end at it. */
-export function getDrawnMoment(player: Player, isCausal: boolean): RunMoment {
+/** Returns the moment up to which the space-time diagram is drawn. A figure ends at the playhead. */
+export function getDrawnMoment(player: Player, isFigure = false): RunMoment {
   const { moment, at } = player.getState()
-  return isCausal ? { ...moment, at } : getFurthestPlayedMoment(player)
+  return isFigure ? { ...moment, at } : getFurthestPlayedMoment(player)
 }
 
 export function getFurthestPlayedMoment(player: Player): RunMoment {

@@ -47,7 +47,7 @@ export const protocol = defineProtocol(spec, machine, {
     proposesValue: 'propose {value}',
     proposesWithoutMajority: 'propose {value}',
     proposesNothing: 'propose ?',
-    decides: 'decide {value}',
+    decides: { text: 'decide {value}', is: 'outcome' },
     adopts: 'adopt {value}',
     takesFixedCoin: 'coin 0',
     flipsCoin: 'coin {value}',

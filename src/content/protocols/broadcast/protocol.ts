@@ -1,4 +1,5 @@
 import type { NodeBootInfo, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
+import type { LaneLabelSpec } from '../../../core/engine/protocol/visuals.ts'
 import type { InvalidKnobReason } from '../../../core/engine/protocol/settings.ts'
 import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import type { WorkloadOpSpec } from '../../../core/engine/scenario/schema.ts'
@@ -128,12 +129,19 @@ function visuals({ context: node }: NodeState<State>): readonly ProtocolVisual[]
   ]
 }
 
-const laneLabels = Object.keys(spec.sentences).flatMap((name) => {
-  const verb = /^(broadcast|deliver|hold)s/.exec(name)?.[1]
-  return verb ? [[name, `${verb} {text}`] as const] : []
-})
-
 const findNotes = (verb: string) => Object.keys(spec.sentences).filter((name) => name.startsWith(verb))
+
+const laneLabels: Record<string, LaneLabelSpec> = {
+  ...Object.fromEntries(findNotes('holds').map((name) => [name, 'hold {text}'])),
+  broadcasts: 'broadcast {text}',
+  relays: 'relay',
+  countsRelay: { text: '{count} of {size} have it', is: 'state' },
+  numbers: '{text} is #{number}',
+  agrees: 'agree on {stamp}',
+  ...Object.fromEntries(
+    findNotes('delivers').map((name) => [name, { text: 'deliver {text}', is: 'outcome' } as const]),
+  ),
+}
 
 /** Broadcast to a fixed group, with any combination of a reliability and a delivery order. */
 export const protocol = defineProtocol(
@@ -148,7 +156,7 @@ export const protocol = defineProtocol(
       states: { fifo: 'FIFO', lamport: 'Lamport', isis: 'ISIS' },
       guards: { isHoldBackQueueEmpty: 'hold-back queue is empty' },
     },
-    laneLabels: Object.fromEntries(laneLabels),
+    laneLabels,
     laneBars: [{ from: findNotes('holds'), until: findNotes('delivers'), by: 'text' }],
     operations: [
       { op: 'broadcast', label: 'Broadcast', by: 'operator', takes: ['value'], template: 'broadcast “{value}”' },

@@ -334,7 +334,9 @@ export const protocol = defineProtocol(
       rejectsSet: 'reject SET',
       deletes: 'delete',
     },
-    laneBars: [{ from: ['issuesToken'], until: ['fills', 'deletes', 'issuesToken'], by: 'key' }],
+    laneBars: [
+      { from: ['issuesToken'], until: ['fills', 'deletes', 'issuesToken'], by: 'key', label: 'token is valid' },
+    ],
     idLabels: { states: { ttlServer: 'TTL server', lookAsideCache: 'look-aside cache' } },
     operations: defineWriteAndRead('x'),
     validateSetup: ({ mode }, { length }) =>

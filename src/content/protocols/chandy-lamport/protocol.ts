@@ -154,7 +154,8 @@ class Bank extends ProtocolNode<typeof spec> {
     const id = `${self}/${disk.globalSnapshots.length + 1}`
     const snapshot = { id, client: from, requestId: request.id, awaitedBanks: [self, ...others], sum: 0 }
     this.store({ globalSnapshots: [...disk.globalSnapshots, snapshot] })
-    this.note('begins', { balance: disk.balance })
+    const recorded = { balance: disk.balance, snapshot: id }
+    this.note('begins', recorded)
     const marker = { type: 'marker', count: id, starter: self } as const
     this.sendMarkers(marker)
     this.recordState(marker, this.rule('markers') ? others : [])
@@ -183,7 +184,8 @@ class Bank extends ProtocolNode<typeof spec> {
         : 'this is the first marker of the snapshot',
     )
     if (!snapshot) {
-      this.note('isCounted', { from, balance: this.disk.balance })
+      const recorded = { from, balance: this.disk.balance, snapshot: marker.count }
+      this.note('isCounted', recorded)
       if (this.rule('markers')) this.sendMarkers(marker)
       this.recordState(marker, this.rule('markers') ? this.others.filter((other) => other !== from) : [])
     } else if (snapshot.openChannels.includes(from)) {
@@ -487,8 +489,8 @@ export const protocol = defineProtocol(spec, machine, {
   laneLabels: {
     begins: 'record {balance}',
     isCounted: 'record {balance}',
-    countsArrival: 'channel: {amount}',
-    finds: 'total {sum}',
+    countsArrival: 'in channel: {amount}',
+    finds: { text: 'total {sum}', is: 'outcome' },
   },
   operations: [
     {

@@ -88,7 +88,8 @@ export class Responder extends ClockNode {
     const t3 = this.wallTime
     const t2 = t3 - (this.now - receivedAt)
     this.send(from, { type: 'time', origin, ...(this.config.algorithm === 'ntp' && { t2 }), t3 })
-    this.note('responds', { to: from, clock: formatMs(t3) }, 'routine')
+    const readings = this.config.algorithm === 'ntp' ? { t2: formatMs(t2), t3: formatMs(t3) } : { t: formatMs(t3) }
+    this.note('responds', { to: from, clock: formatMs(t3), ...readings }, 'routine')
   }
 }
 
@@ -176,7 +177,13 @@ class CristianClient extends Requester {
     const bound = this.getBound(sample)
     this.estimate = { sample, bound }
     const action = this.correctClock(this.getOffset(sample))
-    this.note('corrects', { action, bound: formatMs(bound) })
+    // The bound is about the estimate, which a slewing clock reaches only later.
+    const values = {
+      action,
+      bound: formatMs(bound),
+      ...(this.config.correction === 'step' && { clockErrorMs: bound / 1000 }),
+    }
+    this.note('corrects', values)
   }
 
   protected getBound(sample: Sample) {

@@ -310,7 +310,10 @@ export const protocol = defineProtocol(
       losesTask: 'stop task {task}',
       leaseOver: 'lease expired',
     },
-    laneBars: [{ from: ['takesTask'], until: ['losesTask', 'leaseOver'], by: 'task' }],
+    laneBars: [
+      { from: ['takesTask'], until: ['losesTask', 'leaseOver'], by: 'task', label: 'lease' },
+      { since: 'beat', label: 'silent for' },
+    ],
     idLabels: { timers: { beat: 'heartbeat', silence: 'failure detection' } },
     operations: [
       {

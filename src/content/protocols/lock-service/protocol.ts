@@ -230,7 +230,7 @@ export const protocol = defineProtocol(
       refused: 'reject {token} < {seen}',
       lapsed: 'lease expired',
     },
-    laneBars: [{ from: ['granted'], until: ['released', 'ranOut'], by: 'token' }, { state: 'holding' }],
+    laneBars: [{ from: ['granted'], until: ['released', 'ranOut'], by: 'token', label: 'lease' }, { state: 'holding' }],
     idLabels: {
       timers: { ask: 'lock retry', prepare: 'write delay' },
       states: {

@@ -422,7 +422,7 @@ export const protocol = defineProtocol(spec, serverMachine, {
     heldBack: 'buffer {what}',
     gapFilled: 'deliver {shown}',
     repetition: 'duplicate',
-    charged: 'charge {amount}',
+    charged: { text: 'charge {amount}', is: 'outcome' },
     recognised: 'duplicate',
     takenForDone: 'duplicate',
     askedAgain: 'retry',

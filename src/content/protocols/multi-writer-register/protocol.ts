@@ -215,7 +215,8 @@ class Server extends ProtocolNode<typeof spec> {
     if (this.isInCommitWait(version.op)) return
     this.commitWaits = [...this.commitWaits, wait]
     this.startCommitWaitTimer()
-    this.note('waitsOut', { client, waitMs: waitOutMs })
+    const values = { client, waitMs: waitOutMs, clockErrorMs: waitOutMs / 2 }
+    this.note('waitsOut', values)
   }
 
   private isInCommitWait(id: string) {
@@ -566,14 +567,13 @@ export const protocol = defineProtocol(spec, machine, {
   title: 'Multi-writer registers',
   laneLabels: {
     stamps: '{what} at {stamp}',
-    waitsOut: 'wait {waitMs} ms',
+    waitsOut: '',
     saysOkAndDrops: 'discard {what}',
     drops: 'discard {what}',
-    replaces: 'store {what}',
     keepsBoth: 'siblings',
     objects: 'reject {stamp}',
   },
-  laneBars: [{ from: ['waitsOut'], lastsMs: 'waitMs' }],
+  laneBars: [{ from: ['waitsOut'], lastsMs: 'waitMs', label: 'commit wait' }],
   idLabels: { timers: { stamp: 'commit wait' } },
   wallClockOps: ({ order }) => (['server clock', 'client clock', 'hybrid'].includes(String(order)) ? ['write'] : []),
   clientClockFaults: ({ order }) => (order === 'client clock' ? ['skew', 'drift'] : []),

@@ -82,7 +82,7 @@ export const protocol = defineProtocol(spec, machine, {
   ],
   laneLabels: {
     prepared: 'prepared {request}',
-    executes: 'execute {request}',
+    executes: { text: 'execute {request}', is: 'outcome' },
     executesNull: 'execute ∅',
     stabilizes: 'stable #{seq}',
     installsState: 'install #{seq}',

@@ -342,7 +342,11 @@ export const protocol = defineProtocol(spec, machine, {
       isOffered: () => false,
     },
   ],
-  laneLabels: { attacks: 'attack', attacksUnconfirmed: 'attack', staysInCamp: 'no attack' },
+  laneLabels: {
+    attacks: { text: 'attack', is: 'outcome' },
+    attacksUnconfirmed: { text: 'attack', is: 'outcome' },
+    staysInCamp: 'no attack',
+  },
   assumes: () => ({ tolerates: ['drop', 'lossy', 'cut', 'partition', 'slowLink', 'hold', 'duplicate'] }),
   createAssumptionMonitor() {
     const nightfalls = new Map<string, Micros>()

@@ -92,13 +92,22 @@ export const formatVersionedItem = ({ text, version }: CollectionItem): string =
   version === undefined ? text : `${text} · ${version}`.trimStart()
 
 /**
- * An interval in the space-time diagram. It lasts while a node is in a `state`, or starts with one of the notes `from`.
- * It then ends with one of the notes `until` that has the same value `by`, or after the note's value `lastsMs`.
+ * A note's label in the space-time diagram. A line that names a value which the note lacks is left out. An `outcome`,
+ * such as a delivery, is highlighted. A `state` replaces the same note's previous label in its column.
  */
-export type LaneBarSpec =
+export type LaneLabelSpec = string | { readonly text: string; readonly is: 'outcome' | 'state' }
+
+/**
+ * An interval in the space-time diagram. It lasts while a node is in a `state`, or starts with one of the notes `from`.
+ * It then ends with one of the notes `until` that has the same value `by`, or after the note's value `lastsMs`. With
+ * `since`, it is the time since a node's last message of that type arrived.
+ */
+export type LaneBarSpec = { readonly label?: string; readonly hasMidpoint?: true } & (
   | { readonly state: string }
   | { readonly from: readonly string[]; readonly until: readonly string[]; readonly by?: string }
   | { readonly from: readonly string[]; readonly lastsMs: string }
+  | { readonly since: string }
+)
 
 export interface MessageLabel {
   readonly text: string

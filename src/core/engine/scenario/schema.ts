@@ -165,12 +165,14 @@ export const stageOptionsSchema = objectSchema({
   figure: v.optional(v.picklist(figureKinds)),
   /** Makes the space-time diagram the main figure: in real time with `true`, or in columns by causality. */
   diagram: v.optional(v.union([booleanSchema, v.picklist(['causal'])])),
-  /** The number of columns that the view of a causal diagram should fit. */
-  columns: v.optional(integerRangeSchema(2, 16)),
-  /** The time that the view of a diagram in real time should fit. */
+  /** The time that the view of a diagram in real time should fit. By default, it fits the whole run. */
   spanMs: v.optional(integerRangeSchema(10, 1_000_000)),
   /** `false` leaves the clients out of the space-time diagram. */
   clientLanes: v.optional(booleanSchema),
+  /** The ids of the nodes whose lanes are at the top and at the bottom of the space-time diagram. */
+  outerLanes: v.optional(boundedListSchema(labelSchema)),
+  /** Gives each type of message its own color in the space-time diagram. By default, a color follows one request. */
+  colorsByType: v.optional(booleanSchema),
   /** Draws a cut in the space-time diagram, just after each of these named events. */
   cut: v.optional(boundedListSchema(labelSchema)),
 })

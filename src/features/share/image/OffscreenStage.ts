@@ -1,4 +1,6 @@
 import type { DraggedNodePosition } from '../../../core/engine/scenario/node-position.ts'
+import { hasMainDiagram } from '../../../core/engine/scenario/main-diagram.ts'
+import { drawDiagram } from '../../../ui/timeline/spacetime/picture.ts'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
 import { getQuestionHiddenNodes } from '../../../runtime/player/spoilers.ts'
@@ -82,8 +84,27 @@ export class OffscreenStage {
 
   /** Returns a complete SVG file. `isPaused` adds the labels that are shown only while playback is paused. */
   async renderSvg(at: Micros, moment: RunMoment, isPaused: boolean): Promise<string> {
-    const { subject, svg, width, height, palette } = this
-    const { run, hidesOutcome, movedNodes } = subject
+    const { subject, width, height, palette } = this
+    const { run, hidesOutcome } = subject
+    const { plan } = run
+    const box = { width, height: height - LEGEND_PX, scale: FONT_SCALE }
+    const figure = hasMainDiagram(plan.scenario)
+      ? drawDiagram(run, { ...moment, at }, box, { palette, hidesOutcome, isPlaying: !isPaused })
+      : await this.drawGraph(at, moment, isPaused)
+    const y = height - LEGEND_PX
+    return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" font-family="'Atkinson Hyperlegible Next Variable', 'Atkinson Hyperlegible Next', system-ui, sans-serif">
+<title>${escapeHtml(plan.scenario.title)}</title>
+<style>${this.fonts}</style>
+<rect width="${width}" height="${height}" fill="${palette.bg}"/>
+${figure}
+${renderLegend(run, { at, step: moment.step }, { width, y, palette })}
+</svg>
+`
+  }
+
+  private async drawGraph(at: Micros, moment: RunMoment, isPaused: boolean): Promise<string> {
+    const { svg } = this
+    const { run, hidesOutcome, movedNodes } = this.subject
     const { plan } = run
     svg.toggleAttribute('data-resting', isPaused)
     await Promise.all([loadProtocolOverlay(plan.protocol), loadFigure(plan)])
@@ -98,15 +119,7 @@ export class OffscreenStage {
       isPlaying: !isPaused,
     })
     await this.renderer.layoutController.loading
-    const y = height - LEGEND_PX
-    return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" font-family="'Atkinson Hyperlegible Next Variable', 'Atkinson Hyperlegible Next', system-ui, sans-serif">
-<title>${escapeHtml(plan.scenario.title)}</title>
-<style>${this.fonts}</style>
-<rect width="${width}" height="${height}" fill="${palette.bg}"/>
-${serializeSvg(svg)}
-${renderLegend(run, { at, step: moment.step }, { width, y, palette })}
-</svg>
-`
+    return serializeSvg(svg)
   }
 
   close(): void {

@@ -86,7 +86,7 @@ export function watchInspectedMessage(
     }, DWELL_MS)
   })
   on('pointerdown', ({ target, pointerType, clientY }) => {
-    pressY = target instanceof SVGElement && target.closest('.stage') ? clientY : undefined
+    pressY = target instanceof Element && target.closest('.stage, .spacetime-lane') ? clientY : undefined
     if (pressY === undefined) return
     close()
     if (pointerType !== 'mouse' && getMessageAt(target)) player.holdPlayback(PRESS_HOLD_MS)

@@ -4,18 +4,19 @@ import { getVisibleAxisWindow, roundScrollOffset, type TimeAxisRange, type TimeP
 
 /** Maximum zoom, as a multiple of the smallest legible zoom. */
 const MAX_EXTRA_ZOOM = 16
+/** A time that is scrolled into view ends up at this part of the width. */
+const REVEAL_FRACTION = 0.4
 
 export type TimeAxisZoomState = ReturnType<typeof useAxisZoom>
 
 /**
  * Manages scrolling and zooming of a time axis. Until the user zooms, the zoom comes from `getLegibleZoom`, which
- * receives the available width. A time that is scrolled into view ends up at `revealFraction` of that width.
+ * receives the available width.
  */
 export function useAxisZoom(
   extent: TimeAxisRange,
   labelWidth: number,
   getLegibleZoom: (width: number) => number = () => 1,
-  revealFraction = 0.4,
 ) {
   const pane = useRef<HTMLFieldSetElement>(null)
   const size = useElementSize(pane)
@@ -64,7 +65,7 @@ export function useAxisZoom(
   const { origin, scale, visibleWidth } = axisWindow
   const revealX = (x: number) => {
     const { left } = scrollOffset.current
-    if (x < left || x > left + visibleWidth * 0.95) scrollTo({ left: Math.max(0, x - visibleWidth * revealFraction) })
+    if (x < left || x > left + visibleWidth * 0.95) scrollTo({ left: Math.max(0, x - visibleWidth * REVEAL_FRACTION) })
   }
   const reveal = useStableCallback((at: number) => revealX((at - origin) * scale))
   /**
@@ -79,7 +80,7 @@ export function useAxisZoom(
         : (from >= left && from <= left + visibleWidth) || Math.abs(to - from) > visibleWidth * 0.1
     if (!isFollowed) return
     // A smaller scale may leave room for more of the past.
-    const needed = Math.max(0, to - visibleWidth * revealFraction)
+    const needed = Math.max(0, to - visibleWidth * REVEAL_FRACTION)
     if (from === undefined && needed < left) scrollTo({ left: needed })
     else revealX(to)
   }

@@ -18,7 +18,7 @@ import {
 import type { SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
 import { getNamedEvents, type NamedEvent } from '../../../view-model/scene/spacetime/named-events.ts'
 import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
-import { getFurthestPlayedMoment } from '../furthest-moment.ts'
+import { getDrawnMoment } from '../furthest-moment.ts'
 import './cut.css'
 
 interface CutOverlayProps {
@@ -35,10 +35,8 @@ const CHECKPOINT_GAP_PX = 16
 
 /** A cut through the space-time diagram, with one handle per lane. It highlights the messages that cross it. */
 export function CutOverlay({ model, coords, status }: CutOverlayProps) {
-  const frontier = getFurthestPlayedMoment(usePlayer())
-  const [isCovered] = usePlayerSelector(
-    (player) => [hasQuestionAhead(player), getFurthestPlayedMoment(player).step] as const,
-  )
+  const frontier = getDrawnMoment(usePlayer(), true)
+  const [isCovered] = usePlayerSelector((player) => [hasQuestionAhead(player), player.getState().moment.step] as const)
   model.advance(frontier)
   const [moved, setMoved] = useState<SpaceTimeCut>({})
   const cut = { ...getCutAfterEvents(model, model.plan.scenario.stage?.cut ?? []), ...moved }

@@ -1,13 +1,17 @@
 import { memo, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { Micros } from '../../../core/engine/protocol.ts'
+import { captionCueAt } from '../../../runtime/player/caption-pacing.ts'
 import type { Player } from '../../../runtime/player/player.ts'
+import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
 import type { CausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
 import type { SpaceTimeCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
 import type { SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
+import { findViolationNodePath } from '../../stage/draw/annotations/violation-line.ts'
 import { subscribeThrottled } from '../../state/scheduling/throttled-subscription.ts'
 import { AtRiskWritesCache } from '../../state/selectors/at-risk-writes.ts'
-import { getDrawnMoment, getFurthestPlayedMoment } from '../furthest-moment.ts'
+import { usePlayerSelector } from '../../state/usePlayer.ts'
+import { getDrawnMoment } from '../furthest-moment.ts'
 import { createPaintInput } from './paint/input.ts'
 import { SpaceTimePainter } from './paint/painter.ts'
 import { useDiagramPalette } from './paint/palette.ts'
@@ -18,24 +22,35 @@ interface DiagramCanvasProps {
   readonly cone: CausalCone | undefined
   readonly coords: SpaceTimeCoordinates
   readonly fontSize: number
+  readonly preview: SpaceTimeDiagramModel | undefined
   /** The furthest time that playback has reached. Passed, like the next two, only to trigger a repaint. */
   readonly frontierAt: Micros
   readonly modelStep: number
   readonly version: number
 }
 
+const findShownViolation = (player: Player) =>
+  isOutcomeHidden(player) ? undefined : findViolationNodePath(player.run(), player.getState().moment)
+
 /** Minimum time between paints during playback. The playhead still moves on every frame. */
 const PAINT_INTERVAL_MS = 45
 
 /** The diagram's canvas. Repaints fully on each render, and incrementally during playback. */
 export const DiagramCanvas = memo(function DiagramCanvas(props: DiagramCanvasProps) {
-  const { player, model, cone, coords, fontSize } = props
+  const { player, model, cone, coords, fontSize, preview } = props
   const canvas = useRef<HTMLCanvasElement>(null)
   const painter = useRef<SpaceTimePainter>(null)
   const paintedAt = useRef(0)
-  const [atRisk] = useState(() => new AtRiskWritesCache(player, getFurthestPlayedMoment))
+  const [atRisk] = useState(() => new AtRiskWritesCache(player, (source) => getDrawnMoment(source, coords.isFigure)))
+  const violation = usePlayerSelector(() => (coords.isFigure && findShownViolation(player)) || [])
   const palette = useDiagramPalette()
-  const getInput = () => palette && createPaintInput(player, atRisk, { model, coords, palette, fontSize, cone })
+  const getInput = () => {
+    const { status, at } = player.getState()
+    const focus = coords.isFigure && status === 'playing' ? captionCueAt(model.plan, at)?.focus?.nodes : undefined
+    return (
+      palette && createPaintInput(player, atRisk, { model, coords, palette, fontSize, cone, preview, focus, violation })
+    )
+  }
   useLayoutEffect(() => {
     const input = getInput()
     if (!canvas.current || !input || coords.right <= coords.left) return
@@ -46,7 +61,7 @@ export const DiagramCanvas = memo(function DiagramCanvas(props: DiagramCanvasPro
     const now = performance.now()
     if (player.getState().status !== 'playing' || now - paintedAt.current < PAINT_INTERVAL_MS) return
     paintedAt.current = now
-    model.advance(getDrawnMoment(player, coords.columns !== undefined))
+    model.advance(getDrawnMoment(player, coords.isFigure))
     cone?.grow()
     const input = getInput()
     if (input) painter.current?.update(input)

@@ -13,6 +13,7 @@ import { FaultTargets } from './FaultTargets.tsx'
 export interface DiagramView {
   readonly coords: SpaceTimeCoordinates
   readonly fontSize: number
+  readonly preview?: SpaceTimeDiagramModel | undefined
 }
 
 /** The props of the diagram on either axis. */
@@ -26,6 +27,7 @@ export interface ChartProps {
   readonly cone: CausalCone | undefined
   /** `strip` is in the timeline or beside the graph, `full` is in the graph's place, and `main` is the main figure. */
   readonly size: 'strip' | 'full' | 'main'
+  readonly hidesRoutine: boolean
   /** Receives the event's trace id, or `undefined` when the selection is cleared. */
   readonly onSelect: (event: number | undefined) => void
   readonly onHover: (event: number | undefined) => void
@@ -34,7 +36,7 @@ export interface ChartProps {
 
 /** The diagram on a canvas, overlaid with buttons for keyboard and screen reader users, and for the fault tools. */
 export function DiagramLayers(props: ChartProps & DiagramView & { readonly reveal: (at: Micros) => void }) {
-  const { player, version, frontierAt, modelStep, model, cone, coords, fontSize, reveal, viewRef } = props
+  const { player, version, frontierAt, modelStep, model, cone, coords, fontSize, preview, reveal, viewRef } = props
   useImperativeHandle(viewRef, () => ({ coords, fontSize }))
   const onSelect = useStableCallback(props.onSelect)
   // Deferred so that content for screen readers does not slow down scrubbing.
@@ -42,8 +44,8 @@ export function DiagramLayers(props: ChartProps & DiagramView & { readonly revea
   return (
     <>
       <DiagramCanvas
-        {...{ player, model, cone, coords, fontSize, frontierAt, modelStep }}
-        version={coords.columns ? version : 0}
+        {...{ player, model, cone, coords, fontSize, preview, frontierAt, modelStep }}
+        version={coords.isFigure ? version : 0}
       />
       <EventButtons {...{ player, model, cone, coords, reveal, onSelect }} version={deferredVersion} />
       <FaultTargets {...{ model, coords }} />

@@ -1,15 +1,12 @@
 import type { MouseEvent } from 'react'
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { usesWallClock } from '../../../core/engine/protocol/clock-use.ts'
-import {
-  getLaneY,
-  hasRolesOnLanes,
-  type SpaceTimeCoordinates,
-} from '../../../view-model/scene/spacetime/coordinates.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { getLaneY, type SpaceTimeCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
 import type { SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
-import { getLaneRoleAt, getLaneRoleSpans } from '../../../view-model/scene/spacetime/role-spans.ts'
 import { formatTimeOffset } from '../../../view-model/scene/text/durations.ts'
 import { getNodeName, formatClockSpeed } from '../../../view-model/scene/text/format.ts'
+import { textWidth } from '../../stage/draw/svg/text-width.ts'
 import { applyActiveFaultTool } from '../../stage/tools/active-tool.ts'
 import { canApplyFaultTool } from '../../stage/tools/fault-tools.ts'
 import { useUiStore } from '../../state/ui-store.ts'
@@ -19,13 +16,16 @@ interface LaneNamesProps {
   readonly model: SpaceTimeDiagramModel
   readonly coords: SpaceTimeCoordinates
   readonly height: number
+  /** The width in em. A role that does not fit is left out. */
+  readonly room?: number
 }
 
 /** The nodes' names. A click selects a node, or applies the active fault tool to it. */
-export function LaneNames({ model, coords, height }: LaneNamesProps) {
+export function LaneNames(props: LaneNamesProps) {
+  const { model, coords, height } = props
   const player = usePlayer()
   const { lanes, plan } = model
-  const details = usePlayerSelector(() => lanes.map((node) => describeLane(model, coords, node, player.getState().at)))
+  const details = usePlayerSelector(() => lanes.map((node) => describeLane(player, props, node)))
   const tool = useUiStore((ui) => ui.tool)
   const selected = useUiStore(({ selection }) => selection?.kind === 'node' && selection.id)
   const onClick = (id: NodeId, { clientX: x, clientY: y }: MouseEvent) => {
@@ -52,15 +52,21 @@ export function LaneNames({ model, coords, height }: LaneNamesProps) {
   )
 }
 
-/** Returns a node's clock speed or offset if it has one. Where the lane does not show it, also its role. */
-function describeLane(model: SpaceTimeDiagramModel, coords: SpaceTimeCoordinates, node: NodeId, at: number) {
-  const spans = getLaneRoleSpans(model.roleChanges).get(node)
-  const state = hasRolesOnLanes(model, coords) ? undefined : getLaneRoleAt(spans, at)
+/** Returns a node's fault, clock speed or offset, or else in a figure the parts of its role that fit into `room`. */
+function describeLane(player: Player, { model, coords, room = Infinity }: LaneNamesProps, node: NodeId): string {
+  const { protocol } = model.plan
+  const { state, client } = (coords.isFigure && player.world().nodes.find((one) => one.state.id === node)) || {}
   if (state && state.up !== 'up') return state.up === 'down' ? 'crashed' : 'paused'
-  if (state?.isByzantine) return 'Byzantine'
+  if (state?.byzantine) return 'Byzantine'
+  const { at } = player.getState()
   const driftPpm = model.clocks.driftAt(node, at)
   if (driftPpm !== 0 && !usesWallClock(model.plan)) return `clock ${formatClockSpeed(driftPpm)}`
   const offset = model.clocks.offsetAt(node, at)
-  if (offset !== 0) return formatTimeOffset(offset, model.plan.protocol)
-  return state?.kind === 'leader' ? state.label.toLowerCase() : ''
+  if (offset !== 0) return formatTimeOffset(offset, protocol)
+  if (!state || client || coords.laneSpacing < MIN_ROLE_SPACING_PX) return ''
+  const { label, detail = '' } = protocol.view(state)
+  const parts = [...label.split(', '), detail].filter((part) => part !== '' && textWidth(part, 0.8) <= room - 0.7)
+  return parts.slice(0, 2).join('\n')
 }
+
+const MIN_ROLE_SPACING_PX = 56

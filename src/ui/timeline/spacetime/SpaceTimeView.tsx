@@ -18,8 +18,8 @@ import { getDrawnMoment } from '../furthest-moment.ts'
 import { DropdownMenu, DropdownMenuItem } from '../../components/DropdownMenu.tsx'
 import { Prose } from '../../components/Prose.tsx'
 import { navigate } from '../../state/navigation.ts'
-import { ColumnChart } from './ColumnChart.tsx'
 import type { ChartProps, DiagramView } from './DiagramLayers.tsx'
+import { FigureChart } from './FigureChart.tsx'
 import { TimeChart } from './TimeChart.tsx'
 import './spacetime.css'
 
@@ -37,8 +37,9 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
   const { timeline, plan } = player.run()
   const { diagram, cut } = plan.scenario.stage ?? {}
   const [isCausal, setCausal] = useState(diagram === 'causal')
-  const frontier = getDrawnMoment(player, isCausal)
-  const model = getSpaceTimeDiagram(timeline, frontier, isCausal ? 'columns' : 'time')
+  const isFigure = isCausal || Boolean(diagram)
+  const frontier = getDrawnMoment(player, isFigure)
+  const model = getSpaceTimeDiagram(timeline, frontier, isFigure ? 'figure' : 'timeline')
   const [loadedChunks, loadNextChunk] = useReducer((count: number) => count + 1, 0)
   const { step } = model
   useEffect(() => {
@@ -69,8 +70,8 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
     const event = timeline.trace[findNamedEvent(model, id)?.id ?? id ?? -1]
     setPicked(event && { id: event.id, selection: selectEvent(player, model, event), previous: selected })
     if (!event) useUiStore.getState().select(null)
-    // Columns end at the playhead, so seeking would hide the event's effects.
-    else if (!isCausal) player.seek(event.at)
+    // A figure ends at the playhead, so seeking would hide the event's effects.
+    else if (!isFigure) player.seek(event.at)
   }
 
   const [named, other] = [selected, selected === picked?.id ? picked?.previous : undefined].map((id) =>
@@ -84,6 +85,7 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
   const getHint = () => {
     if (!described && isCausal)
       return `A column is one message delay.${model.columns.hasHidden ? ' Routine messages and repeated retries are hidden.' : ''}`
+    if (!described && isFigure && !hasNamedEvents) return ''
     if (!described)
       return hasNamedEvents
         ? 'Select two events to see whether they are ordered or concurrent.'
@@ -96,6 +98,7 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
     model,
     cone,
     size,
+    hidesRoutine,
     viewRef,
     onSelect,
     onHover: setHovered,
@@ -136,7 +139,7 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
         </DropdownMenu>
       </div>
       {canCut && showsCut && <p ref={setCutStatus} className="spacetime-cut" aria-live="polite" />}
-      {isCausal ? <ColumnChart {...chart} /> : <TimeChart {...chart} {...{ hidesRoutine, cutStatus }} />}
+      {isFigure ? <FigureChart {...chart} {...{ isCausal, cutStatus }} /> : <TimeChart {...chart} />}
     </div>
   )
 }

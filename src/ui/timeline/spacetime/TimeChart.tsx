@@ -1,11 +1,7 @@
 import { useEffect, useMemo, useState, type CSSProperties, type RefObject } from 'react'
 import { findEventAtPoint, type SpaceTimeCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
-import { formatTime, getNodeName } from '../../../view-model/scene/text/format.ts'
-import { lazyComponent } from '../../components/lazy-component.tsx'
-import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
-import { WIDE_SCREEN_QUERY } from '../../state/actions/inspector.ts'
+import { formatTime } from '../../../view-model/scene/text/format.ts'
 import { useIsLargeTextMode } from '../../state/selectors/layout.ts'
-import { usePlayerSelector } from '../../state/usePlayer.ts'
 import { getFurthestPlayedMoment } from '../furthest-moment.ts'
 import { fitRowSpacingToHeight } from '../pane/time-axis.ts'
 import { useAxisZoom } from '../pane/useAxisZoom.ts'
@@ -15,55 +11,26 @@ import { LaneNames } from './LaneNames.tsx'
 import {
   LARGE_SPACE_TIME_SIZES,
   getLegibleSpaceTimeZoom,
-  getMainSpaceTimeDuration,
-  getMainSpaceTimeZoom,
   DEFAULT_SPACE_TIME_SIZES,
   withFullSizeLanes,
-  withMainSpaceTimeSizes,
 } from './sizes.ts'
 
-const CutOverlay = lazyComponent(() => import('./CutOverlay.tsx'), 'CutOverlay')
-
-/** A main picture scrolls only a little at a time, because it is empty to the right of the playhead. */
-const MAIN_PICTURE_REVEAL_FRACTION = 0.8
-
-interface TimeChartProps extends ChartProps {
-  readonly hidesRoutine: boolean
-  /** The element that says whether the cut is consistent. Without it, there is no cut. */
-  readonly cutStatus: HTMLElement | null
-}
-
-/** The space-time diagram in real time. */
-export function TimeChart(props: TimeChartProps) {
-  const { player, model, cone, size, hidesRoutine, cutStatus, onSelect, onHover } = props
+/** The timeline's space-time diagram: in real time, with an axis that zooms. */
+export function TimeChart(props: ChartProps) {
+  const { player, model, cone, size, hidesRoutine, onSelect, onHover } = props
   const { plan, lanes } = model
   const stripSizes = useIsLargeTextMode() ? LARGE_SPACE_TIME_SIZES : DEFAULT_SPACE_TIME_SIZES
-  const isMain = size === 'main'
-  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
-  const longestName = Math.max(...lanes.map((node) => getNodeName(plan, node).length))
-  const fullSizes = isMain ? withMainSpaceTimeSizes(stripSizes, longestName, isWide) : withFullSizeLanes(stripSizes)
-  const sizes = size === 'strip' ? stripSizes : fullSizes
+  const sizes = size === 'strip' ? stripSizes : withFullSizeLanes(stripSizes)
   // A run that is over usually ends with an idle cluster, so show all of it.
   const [isOverview] = useState(player.getState().status === 'ended')
-  const span = usePlayerSelector(() => isMain && getMainSpaceTimeDuration(plan, getFurthestPlayedMoment(player).at))
-  const time = useAxisZoom(
-    [0, plan.endsAt],
-    sizes.labelWidth,
-    (width) => {
-      if (span) return getMainSpaceTimeZoom(plan, width, span, sizes.fontSize)
-      return size === 'strip' || isOverview ? 1 : getLegibleSpaceTimeZoom(plan, width)
-    },
-    isMain ? MAIN_PICTURE_REVEAL_FRACTION : undefined,
+  const time = useAxisZoom([0, plan.endsAt], sizes.labelWidth, (width) =>
+    size === 'strip' || isOverview ? 1 : getLegibleSpaceTimeZoom(plan, width),
   )
   const { scale, left, right, reveal } = time
   const repeatLabelX = useSettledScrollLeft(time.pane, scale)
   const labelRight = repeatLabelX + time.visibleWidth
   const { laneSpacing, height, preferredHeight } = fitRowSpacingToHeight(sizes, lanes.length, time.view.height)
-  // A main picture has a label below its last lane too.
-  const aboveFirstLane = isMain
-    ? Math.max(laneSpacing - sizes.fontSize * 1.7, sizes.fontSize * 1.7)
-    : laneSpacing * 0.64
-  const firstLaneY = Math.max(Math.min(Math.round(aboveFirstLane), sizes.fontSize * 2.2), sizes.fontSize + 5)
+  const firstLaneY = Math.max(Math.min(Math.round(laneSpacing * 0.64), sizes.fontSize * 2.2), sizes.fontSize + 5)
   const lanesHeight = height - sizes.axisHeight
   const coords = useMemo<SpaceTimeCoordinates>(
     () => ({
@@ -88,7 +55,7 @@ export function TimeChart(props: TimeChartProps) {
       label="Space-time diagram of the messages between nodes"
       hasPlayhead
       formatAt={(at, tickInterval) => formatTime(at, plan, tickInterval)}
-      className={isMain ? 'spacetime-lane spacetime-main' : 'spacetime-lane'}
+      className="spacetime-lane"
       style={{ '--preferred-height': `${preferredHeight}px` } as CSSProperties}
       rowLabels={<LaneNames {...{ model, coords, height }} />}
       picking={{
@@ -99,7 +66,6 @@ export function TimeChart(props: TimeChartProps) {
       }}
     >
       <DiagramLayers {...props} {...{ coords, reveal }} fontSize={sizes.fontSize} />
-      {cutStatus && <CutOverlay {...{ model, coords }} status={cutStatus} />}
     </ZoomableTimePane>
   )
 }

@@ -8,8 +8,8 @@ import { getSynchronousRounds } from '../synchronous-rounds.ts'
 import { getEventNode, isSendFromReplayFault } from './drawn-events.ts'
 
 /**
- * Which request started a message's causal chain, counting from 0. `none` is a chain that a timer started, and
- * `byzantine` a message from a Byzantine node.
+ * Which request started a message's causal chain, counting from 0, or with `stage.colorsByType` which type it has.
+ * `none` is a chain that a timer started after a request, and `byzantine` a message from a Byzantine node.
  */
 export type Thread = number | 'none' | 'byzantine'
 
@@ -68,12 +68,14 @@ export class ColumnLayout {
   private readonly plan: RunPlan
   private readonly isShown: (node: NodeId) => boolean
   private readonly stopsByEvent = new Map<number, LaneStop>()
+  private readonly chainsByEvent = new Map<number, Thread>()
   private readonly stopsByLane = new Map<NodeId, LaneStop[]>()
   private readonly inFlight = new Map<number, Micros>()
   /** The links and types whose last message was blocked or refused. */
   private readonly unreachable = new Set<string>()
   private readonly byzantine = new Set<NodeId>()
   private readonly clientThreads = new Map<NodeId, Thread>()
+  private readonly types: string[] = []
   private threadCount = 0
   /** No later step may stand before this column. */
   private floor = 0
@@ -108,8 +110,24 @@ export class ColumnLayout {
     return this.columns[index]?.start ?? (last ? last.start + last.width : 0) + index - this.columns.length
   }
 
+  /** The width of all columns. The last one needs little room if nothing leaves it. */
+  get width(): number {
+    const last = this.columns.at(-1)
+    if (!last) return 0
+    return last.start + (last.headings.length > 0 ? 1.1 : last.hasMarks ? 0.85 : 0.2)
+  }
+
+  /** Returns the thread of a type of message, if the colors are by type. */
+  threadOfType(type: string): Thread | undefined {
+    if (!this.plan.scenario.stage?.colorsByType) return undefined
+    if (!this.types.includes(type)) this.types.push(type)
+    return this.types.indexOf(type)
+  }
+
   /** Adds the events of one engine step. */
   addStep(events: readonly TraceEvent[]): void {
+    for (const event of events)
+      if (this.isArrow(event) && this.isShown(event.node)) this.threadOfType(event.messageId.type)
     for (const event of events) if (event.kind === 'script') this.addFault(event)
     const own = events.filter(({ kind }) => kind !== 'script' && kind !== 'stall')
     for (const [node, steps] of groupBy(own, (event) => getEventNode(event, this.plan.script)))
@@ -172,17 +190,26 @@ export class ColumnLayout {
     if (arrival) column.hasArrival = true
     for (const { id } of events) this.stopsByEvent.set(id, stop)
 
-    const chain = arrival?.chain ?? this.startThread(node, first, sends.length > 0)
-    const thread = this.byzantine.has(node) ? 'byzantine' : chain
+    const inherited = first.kind === 'timer' ? this.chainsByEvent.get(first.cause) : arrival?.chain
+    const chain =
+      inherited === undefined
+        ? this.startThread(node, first, sends.length > 0)
+        : (this.clientThreads.get(node) ?? inherited)
+    for (const { id } of events) this.chainsByEvent.set(id, chain)
     for (const { id, at, arrivesAt, message, messageId } of sends) {
       const isRoutine = getMessageLabel(this.plan.protocol, message).routine
-      this.messages.set(id, { from: stop, thread, chain, isRoutine })
+      const thread = this.threadOfType(messageId.type) ?? chain
+      this.messages.set(id, { from: stop, thread: this.byzantine.has(node) ? 'byzantine' : thread, chain, isRoutine })
       this.inFlight.set(id, arrivesAt)
       this.lastDelay = arrivesAt - at
       if (column.headings.every(({ type }) => type !== messageId.type))
-        column.headings.push({ type: messageId.type, thread: chain })
-      column.round ??= getSynchronousRounds(this.plan).find(({ from, to }) => from <= at && at < to)?.label
+        column.headings.push({ type: messageId.type, thread })
+      column.round ??= this.findRound(at)
     }
+  }
+
+  private findRound(at: Micros): string | undefined {
+    return getSynchronousRounds(this.plan).find(({ from, to }) => from <= at && at < to)?.label
   }
 
   private isMark(event: TraceEvent): boolean {
@@ -212,7 +239,7 @@ export class ColumnLayout {
   private findOwnColumn(node: NodeId, { kind, at }: TraceEvent): number {
     const index = this.findColumnForNow(at)
     const previous = this.stopsByLane.get(node)?.at(-1)
-    const followsStep = previous?.column === index && previous.at < at
+    const followsStep = previous?.column === index && previous.at < at && !this.plan.protocol.rounds
     return followsStep && (kind === 'timer' || kind === 'start') ? index + 1 : index
   }
 
@@ -221,7 +248,10 @@ export class ColumnLayout {
     const last = this.columns.at(-1)
     const isQuiet = [...this.inFlight.values()].every((arrivesAt) => arrivesAt < at)
     const elapsed = at - this.lastAt
-    if (last?.headings.length === 0 && isQuiet && elapsed > (last.hasArrival ? 0 : this.lastDelay)) {
+    if (this.plan.protocol.rounds) {
+      // A round is one column, however long its nodes wait.
+      if (last?.round !== undefined && last.round !== this.findRound(at)) this.floor = this.columns.length
+    } else if (last?.headings.length === 0 && isQuiet && elapsed > (last.hasArrival ? 0 : this.lastDelay)) {
       last.silence = elapsed
       if (!last.hasMarks) last.width = SILENCE_WIDTH
       this.floor = this.columns.length
@@ -231,8 +261,11 @@ export class ColumnLayout {
 
   /** A request starts a thread. A client's retries continue it. */
   private startThread(node: NodeId, cause: TraceEvent, sends: boolean): Thread {
-    const isRequest = cause.kind === 'call' || (cause.kind === 'deliver' && !this.isShown(cause.messageId.from))
-    if (!isRequest || !sends) return this.clientThreads.get(node) ?? 'none'
+    const isRequest =
+      (cause.kind === 'call' && !this.plan.protocol.rounds) ||
+      (cause.kind === 'deliver' && !this.isShown(cause.messageId.from))
+    if (!isRequest || !sends)
+      return this.clientThreads.get(node) ?? (this.threadCount === 0 || this.plan.protocol.rounds ? 0 : 'none')
     if (cause.kind === 'call' && !cause.operator) this.clientThreads.set(node, this.threadCount)
     return this.threadCount++
   }

@@ -21,6 +21,8 @@ export interface SpaceTimeCoordinates {
   readonly repeatLabelX: number
   /** The right edge of the view, if it is not `right`. No label crosses it. */
   readonly labelRight?: number
+  /** A figure is calm: its lanes are plain, its events are dots, and it ends at the playhead. Columns are always one. */
+  readonly isFigure?: boolean
   readonly lanes: readonly NodeId[]
   readonly laneSpacing: number
   readonly firstLaneY: number
@@ -34,20 +36,18 @@ export function getLaneY({ lanes, laneSpacing, firstLaneY }: SpaceTimeCoordinate
   return index < 0 ? undefined : firstLaneY + index * laneSpacing
 }
 
-/** Whether the lanes are labeled with their roles. A main figure keeps that room for the labels of events. */
-export const hasRolesOnLanes = ({ plan }: SpaceTimeDiagramModel, { columns }: SpaceTimeCoordinates): boolean =>
-  !columns && !plan.scenario.stage?.diagram
-
-/** The room left of the first column, and the part of a column's width that its steps may take. */
+/** The room left of the first column. */
 const MARGIN_PX = 10
-export const STEPS_WIDTH = 0.16
+
+/** Returns the part of a column's width that its steps may take. */
+export const getStepsWidth = ({ scale }: SpaceTimeCoordinates): number => Math.min(scale * 0.16, 26)
 
 export const getColumnX = ({ columns, scale }: SpaceTimeCoordinates, index: number): number =>
   MARGIN_PX + (columns?.startOf(index) ?? 0) * scale
 
 /** A node's steps in one column keep their order. Each takes less room than the one before. */
 const getStopX = (coords: SpaceTimeCoordinates, { column, slot, progress }: LaneStop): number =>
-  getColumnX(coords, column) + coords.scale * (progress + STEPS_WIDTH * (1 - 0.72 ** slot))
+  getColumnX(coords, column) + coords.scale * progress + getStepsWidth(coords) * (1 - 0.72 ** slot)
 
 /** Returns the position of an event on its lane, or `undefined` if the columns leave it out. */
 export function getEventX(coords: SpaceTimeCoordinates, { id, at }: Pick<TraceEvent, 'id' | 'at'>): number | undefined {
@@ -63,12 +63,12 @@ export function getTimeX(coords: SpaceTimeCoordinates, at: Micros, node?: NodeId
   const stop = node === undefined ? undefined : columns.stopAt(node, at)
   if (stop) return getStopX(coords, stop)
   const { column, isAfterSteps } = columns.edges.get(at) ?? { column: columns.columnAt(at) }
-  return getColumnX(coords, column) + (isAfterSteps ? STEPS_WIDTH * coords.scale : -MARGIN_PX)
+  return getColumnX(coords, column) + (isAfterSteps ? getStepsWidth(coords) : -MARGIN_PX)
 }
 
-/** Returns where the lanes end. Columns have no position for the current time, so their lanes fill the view. */
-export const getLaneEndX = ({ columns, scale, right }: SpaceTimeCoordinates, now: Micros): number =>
-  columns ? right : now * scale
+/** Returns where an interval that has not ended is drawn to. In columns, that is the end of the newest. */
+export const getNowX = ({ columns, scale }: SpaceTimeCoordinates, now: Micros): number =>
+  columns ? MARGIN_PX + columns.width * scale : now * scale
 
 /** Returns the times between which the events from `left` to `right` happened. */
 export function getTimeRange(coords: SpaceTimeCoordinates, left: number, right: number): readonly [Micros, Micros] {

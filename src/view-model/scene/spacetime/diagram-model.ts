@@ -1,4 +1,5 @@
 import { partitionPoint, groupBy } from '../../../lib/lists.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { NodeId, Micros } from '../../../core/engine/protocol.ts'
 import type { RunPlan } from '../../../core/engine/plan.ts'
 import { getRoleChanges, type RoleChange } from '../../../core/engine/run/role-history.ts'
@@ -43,8 +44,11 @@ export class SpaceTimeDiagramModel {
     this.columns = new ColumnLayout(plan, (node) => this.hasLane(node))
     const idsOf = (client: boolean) => plan.nodes.filter((node) => node.client === client).map(({ id }) => id)
     // The first client is above the servers, as in the papers. The others are below, so that their arrows cross less.
-    const clients = idsOf(true)
-    this.laneIds = [...clients.slice(0, 1), ...idsOf(false), ...clients.slice(1)].filter((id) => this.hasLane(id))
+    const clients = idsOf(true).filter((id, i) => !plan.scenario.stage?.diagram || hasRequests(plan, id, i === 0))
+    const ids = [...clients.slice(0, 1), ...idsOf(false), ...clients.slice(1)].filter((id) => this.hasLane(id))
+    const [top, bottom] = plan.scenario.stage?.outerLanes ?? []
+    const rank = (id: NodeId) => Number(id === bottom) - Number(id === top)
+    this.laneIds = ids.toSorted((a, b) => rank(a) - rank(b))
   }
 
   private hasLane(node: NodeId): boolean {
@@ -83,6 +87,10 @@ export class SpaceTimeDiagramModel {
     return this.marks.slice(this.firstMarkIndex(from), this.firstMarkIndex(to + 1))
   }
 
+  getLastMarks(count: number): readonly SpaceTimeEventMarker[] {
+    return this.marks.slice(-count)
+  }
+
   /** Processes events up to `moment`, at most `MAX_STEPS_PER_FRAME` steps. Returns true if it has caught up. */
   advance(moment: RunMoment): boolean {
     const { timeline } = this
@@ -103,7 +111,8 @@ export class SpaceTimeDiagramModel {
     this.bars.add(event)
     const node = getEventNode(event, this.plan.script)
     if (node === undefined || !this.hasLane(node)) return
-    if (hasSpaceTimeMarker(event, this.plan.protocol)) this.marks.push({ event, node })
+    if (!hasSpaceTimeMarker(event, this.plan.protocol)) return
+    this.marks.push({ event, node })
     if (!this.laneIds.includes(node)) this.laneIds = [...this.laneIds, node]
   }
 
@@ -112,24 +121,41 @@ export class SpaceTimeDiagramModel {
   }
 }
 
+/** A main figure adds the lane of any other client at its first event. A request that names no client is the first's. */
+const hasRequests = ({ scenario, script }: RunPlan, id: NodeId, isFirst: boolean): boolean =>
+  [...(scenario.workload ?? []), ...script].some(
+    (entry) => 'op' in entry && (entry.client === undefined ? isFirst && !entry.node : entry.client === id),
+  )
+
+/** The timeline's diagram is drawn up to the furthest moment shown, and a figure up to the playhead. */
 const caches = {
-  time: new WeakMap<Timeline, SpaceTimeDiagramModel>(),
-  columns: new WeakMap<Timeline, SpaceTimeDiagramModel>(),
+  timeline: new WeakMap<Timeline, SpaceTimeDiagramModel>(),
+  figure: new WeakMap<Timeline, SpaceTimeDiagramModel>(),
 }
 
 /** Returns the cached diagram of a run, advanced toward `moment`. Starts over if `moment` has moved backward. */
 export function getSpaceTimeDiagram(
   timeline: Timeline,
   moment: RunMoment,
-  axis: keyof typeof caches = 'time',
+  view: keyof typeof caches = 'timeline',
 ): SpaceTimeDiagramModel {
-  const diagrams = caches[axis]
+  const diagrams = caches[view]
   const cached = diagrams.get(timeline)
   const diagram = cached && cached.step <= moment.step ? cached : new SpaceTimeDiagramModel(timeline)
   diagrams.set(timeline, diagram)
   diagram.advance(moment)
   return diagram
 }
+
+const MAX_PREVIEW_STEPS = 1000
+
+/** Returns the diagram of a run that is simulated to its end, or of its beginning if it is long. */
+export const getPreviewDiagram = memoizeWeak((timeline: Timeline): SpaceTimeDiagramModel => {
+  while (timeline.frontier.step < MAX_PREVIEW_STEPS && timeline.advanceStep());
+  const diagram = new SpaceTimeDiagramModel(timeline)
+  diagram.advance(timeline.momentOfStep(Math.min(timeline.frontier.step, MAX_PREVIEW_STEPS)))
+  return diagram
+})
 
 export const getEventMarkers = (diagram: SpaceTimeDiagramModel, node: string): readonly SpaceTimeEventMarker[] =>
   diagram.marksBetween(0, Infinity).filter((mark) => mark.node === node)

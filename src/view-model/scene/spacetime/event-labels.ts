@@ -22,12 +22,12 @@ export function isRoutineTimer(timer: TraceEvent, { plan, trace }: TraceSource):
   return true
 }
 
-/** Returns the label of an event in a diagram with columns, where a symbol alone does not say what happened. */
-export function getColumnLabel(event: TraceEvent, source: TraceSource): string {
+/** Returns the label of an event in a figure, where its dot does not say what happened. It may have several lines. */
+export function getFigureLabel(event: TraceEvent, source: TraceSource): string {
   const { plan, trace } = source
   switch (event.kind) {
     case 'note':
-      return isUnscriptedCrash(event) ? 'crash' : getProtocolNoteLabel(event, source).replaceAll('\n', ' ')
+      return isUnscriptedCrash(event) ? 'crash' : getProtocolNoteLabel(event, source)
     case 'start':
       return 'restart'
     case 'return':
@@ -36,7 +36,7 @@ export function getColumnLabel(event: TraceEvent, source: TraceSource): string {
       const step = trace
         .slice(event.id + 1, event.id + 1 + MAX_EVENTS_PER_STEP)
         .filter((one) => one.step === event.step)
-      return plan.protocol.rounds || step.some((one) => getColumnLabel(one, source)) ? '' : 'timeout'
+      return plan.protocol.rounds || step.some((one) => getFigureLabel(one, source)) ? '' : 'timeout'
     }
     case 'script':
       return faultLabels[plan.script[event.line]?.do ?? 'heal'] ?? ''
@@ -71,13 +71,23 @@ const getNoteLabel = memoizeWeak((note: TraceEvent, source: TraceSource): string
 /** Returns the protocol's own label for a note, from `laneLabels`. Empty for any other event. */
 export const getProtocolNoteLabel = memoizeWeak((event: TraceEvent, { plan }: TraceSource): string => {
   if (event.kind !== 'note') return ''
-  return humanizeIdsAndTimes(fillNoteTemplate(plan.protocol.laneLabels?.[event.note] ?? '', event), plan)
+  const spec = plan.protocol.laneLabels?.[event.note] ?? ''
+  const hasValues = (line: string) =>
+    [...line.matchAll(/\{(\w+)\}/g)].every(([, key = '']) => key === 'node' || key in event.values)
+  const lines = (typeof spec === 'string' ? spec : spec.text).split('\n').filter(hasValues)
+  return humanizeIdsAndTimes(fillNoteTemplate(lines.join('\n'), event), plan)
 })
+
+/** Returns whether a note's label is an outcome or a state. */
+export function getLabelKind(event: TraceEvent, { plan }: TraceSource): 'outcome' | 'state' | undefined {
+  const spec = event.kind === 'note' ? plan.protocol.laneLabels?.[event.note] : undefined
+  return typeof spec === 'object' ? spec.is : undefined
+}
 
 /** Returns a few words for an event's symbol. Empty if an arrow or the lane's own label already names the event. */
 export function getEventLabel(event: TraceEvent, source: TraceSource): string {
   // A protocol with `laneLabels` has chosen which of its notes get a label.
   if (event.kind === 'note') return source.plan.protocol.laneLabels ? '' : getNoteLabel(event, source)
-  if (event.kind !== 'timer' || isRoutineTimer(event, source) || source.plan.scenario.stage?.diagram) return ''
+  if (event.kind !== 'timer' || isRoutineTimer(event, source)) return ''
   return getStatechartEventLabel(source.plan.protocol, `${event.name}Timeout`)
 }

@@ -1,6 +1,6 @@
 import { msToMicros, type Micros, type NodeId, type Protocol } from '../../../core/engine/protocol.ts'
 import type { LaneBarSpec } from '../../../core/engine/protocol/visuals.ts'
-import type { TraceEvent } from '../../../core/engine/trace.ts'
+import type { TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
 
 /** An interval of one node, such as being in doubt or holding a lease. It has no `end` while it lasts. */
 export interface LaneBar {
@@ -14,6 +14,10 @@ export interface LaneBar {
 /** Collects the intervals that a protocol declares in `laneBars`. */
 export class LaneBarIndex {
   readonly all: LaneBar[] = []
+  /** The notes that would have started a bar that was already open. */
+  readonly repeats = new Set<number>()
+  /** Each node's bar of the kind `since`. Only the latest is kept. */
+  readonly silences = new Map<NodeId, LaneBar>()
   private open: LaneBar[] = []
   private readonly specs: readonly LaneBarSpec[]
 
@@ -22,17 +26,28 @@ export class LaneBarIndex {
   }
 
   add(event: TraceEvent): void {
+    if (event.kind === 'deliver') return this.addArrival(event)
     if (event.kind !== 'note' && event.kind !== 'state' && event.kind !== 'start') return
     const { node } = event
     for (const bar of this.open) if (bar.node === node && isEnd(bar, event)) bar.end = event
     this.open = this.open.filter(({ end }) => !end)
     for (const spec of this.specs.filter((one) => isStart(one, event))) {
+      if (this.open.some((bar) => bar.spec === spec && bar.node === node && isAboutSame(bar, event))) {
+        this.repeats.add(event.id)
+        continue
+      }
       const bar: LaneBar = { spec, node, start: event }
       const lengthMs = 'lastsMs' in spec && getNoteValue(event, spec.lastsMs)
       if (typeof lengthMs === 'number') bar.end = { id: -1, at: event.at + msToMicros(lengthMs) }
       else this.open.push(bar)
       this.all.push(bar)
     }
+  }
+
+  private addArrival(event: TraceEventOf<'deliver'>): void {
+    const { from: node, type } = event.messageId
+    const spec = this.specs.find((one) => 'since' in one && one.since === type)
+    if (spec) this.silences.set(node, { spec, node, start: event })
   }
 }
 
@@ -41,13 +56,16 @@ const isWithin = (path: string, state: string): boolean => path === state || pat
 const getNoteValue = (event: TraceEvent, name = '') => (event.kind === 'note' ? event.values[name] : undefined)
 
 function isStart(spec: LaneBarSpec, event: TraceEvent): boolean {
-  if (!('state' in spec)) return event.kind === 'note' && spec.from.includes(event.note)
+  if (!('state' in spec)) return 'from' in spec && event.kind === 'note' && spec.from.includes(event.note)
   return event.kind === 'state' && isWithin(event.to, spec.state) && !isWithin(event.from, spec.state)
 }
 
-function isEnd({ spec, start }: LaneBar, event: TraceEvent): boolean {
+const isAboutSame = ({ spec, start }: LaneBar, event: TraceEvent): boolean =>
+  'until' in spec && getNoteValue(event, spec.by) === getNoteValue(start, spec.by)
+
+function isEnd(bar: LaneBar, event: TraceEvent): boolean {
+  const { spec } = bar
   if (event.kind === 'start') return true
   if ('state' in spec) return event.kind === 'state' && !isWithin(event.to, spec.state)
-  if (!('until' in spec) || event.kind !== 'note' || !spec.until.includes(event.note)) return false
-  return getNoteValue(event, spec.by) === getNoteValue(start, spec.by)
+  return 'until' in spec && event.kind === 'note' && spec.until.includes(event.note) && isAboutSame(bar, event)
 }

@@ -1,11 +1,12 @@
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { TraceEvent } from '../../../core/engine/trace.ts'
+import type { TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
 import { formatList } from '../text/format.ts'
 import type { SpaceTimeDiagramModel } from './diagram-model.ts'
 
 /**
  * The events of a textbook's diagram: a, b, c and so on. A protocol marks them with the values of its `laneLabels` notes:
- * `event` and `time` for an event, `checkpoint` for a checkpoint, and `rollbackTo` for a return to a checkpoint.
+ * `event` and `time` for an event, `checkpoint` for a checkpoint, `rollbackTo` for a return to a checkpoint, and
+ * `snapshot` for recording a part of a global snapshot.
  */
 
 export interface NamedEvent {
@@ -32,9 +33,12 @@ interface NamedEventIndex {
   size: number
   readonly byStep: Map<number, NamedEvent>
   readonly byLane: Map<NodeId, NamedEvent[]>
-  readonly checkpoints: Map<string, Extract<TraceEvent, { kind: 'note' }>>
+  readonly checkpoints: Map<string, TraceEventOf<'note'>>
+  /** The notes with which the nodes recorded their states, by snapshot. */
+  readonly snapshots: Map<string | number, TraceEventOf<'note'>[]>
   readonly rollbacks: Rollback[]
   readonly undone: Set<NamedEvent>
+  readonly undoneCheckpoints: Set<TraceEvent>
 }
 
 const indexes = new WeakMap<SpaceTimeDiagramModel, NamedEventIndex>()
@@ -46,8 +50,10 @@ export function getNamedEvents(diagram: SpaceTimeDiagramModel): Readonly<NamedEv
     byStep: new Map(),
     byLane: new Map(),
     checkpoints: new Map(),
+    snapshots: new Map(),
     rollbacks: [],
     undone: new Set(),
+    undoneCheckpoints: new Set(),
   }
   indexes.set(diagram, index)
   for (const event of diagram.trace.slice(index.size, diagram.order.size)) addNote(index, event, diagram)
@@ -58,12 +64,15 @@ export function getNamedEvents(diagram: SpaceTimeDiagramModel): Readonly<NamedEv
 function addNote(index: NamedEventIndex, note: TraceEvent, { plan, trace }: SpaceTimeDiagramModel): void {
   if (note.kind !== 'note' || plan.protocol.laneLabels?.[note.note] === undefined) return
   const { id, step, at, node } = note
-  const { event: name, time, checkpoint, rollbackTo } = note.values
+  const { event: name, time, checkpoint, rollbackTo, snapshot } = note.values
   const lane = index.byLane.get(node) ?? []
   if (checkpoint !== undefined) index.checkpoints.set(`${node} ${checkpoint}`, note)
+  if (snapshot !== undefined) index.snapshots.set(snapshot, [...(index.snapshots.get(snapshot) ?? []), note])
   if (rollbackTo !== undefined) {
     const restored = index.checkpoints.get(`${node} ${rollbackTo}`)
     index.rollbacks.push({ node, at, to: restored?.at ?? 0 })
+    for (const later of index.checkpoints.values())
+      if (later.node === node && later.id > (restored?.id ?? -1)) index.undoneCheckpoints.add(later)
     for (const event of lane) if (event.id > (restored?.id ?? -1)) index.undone.add(event)
   }
   if (name === undefined) return

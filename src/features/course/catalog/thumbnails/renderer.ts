@@ -1,4 +1,6 @@
 import { renderStaticStage } from '../../../../ui/stage/static-stage.ts'
+import { hasMainDiagram } from '../../../../core/engine/scenario/main-diagram.ts'
+import { renderStaticDiagram } from '../../../../ui/timeline/spacetime/picture.ts'
 import { msToMicros, type Micros } from '../../../../core/engine/protocol.ts'
 import { Run } from '../../../../runtime/run.ts'
 import { thumbnailSize, type ThumbnailMarkup } from './thumbnail-size.ts'
@@ -6,8 +8,9 @@ import { loadScenario, scenarioIds } from '../../../../content/scenario-registry
 import { loadProtocolFor } from '../../../../content/protocol-registry.ts'
 
 /** Draws the cluster as it is when the lesson asks its first question, without revealing the answer. */
-export function renderThumbnail(run: Run): Promise<ThumbnailMarkup> {
+export async function renderThumbnail(run: Run): Promise<ThumbnailMarkup> {
   const at = getQuestionTime(run)
+  if (hasMainDiagram(run.plan.scenario)) return renderStaticDiagram(run, at, { ...thumbnailSize, scale: 1 }, true)
   const hidingCue = run.plan.scenario.beats?.find(({ hides, atMs }) => hides && msToMicros(atMs) <= at)
   return renderStaticStage(run, at, { ...thumbnailSize, scale: 1 }, { hidden: new Set(hidingCue?.hides) })
 }

@@ -1,4 +1,5 @@
 import { splitAtNotation } from '../../../../ui/browser/notation.ts'
+import { hasMainDiagram } from '../../../../core/engine/scenario/main-diagram.ts'
 import { mountEssayStageFigure, type MountedEssayFigure } from '../../../../ui/stage/essay-figure.ts'
 import { ScenarioError } from '../../../../core/engine/scenario/errors.ts'
 import type { EssayFigure, FigureCaption } from '../../../../view-model/essay/figure/types.ts'
@@ -125,7 +126,8 @@ export class FigureView {
     const { strip, table } = controller.figure
     // A table summarizes many runs, so an intervention in one run would make the caption wrong.
     const mountOptions = { onIntervene: table ? undefined : onIntervene, onError }
-    this.stage = strip ? mountGanttChart(svg, player.run(), strip) : mountEssayStageFigure(svg, player, mountOptions)
+    const mountRun = hasMainDiagram(player.run().plan.scenario) ? mountDiagramLazily : mountEssayStageFigure
+    this.stage = strip ? mountGanttChart(svg, player.run(), strip) : mountRun(svg, player, mountOptions)
     this.cleanups = [this.stage.unmount, startAnimationLoop(player, onError)]
     if (controller.figure.runs === 'live') this.cleanups.push(subscribeThrottled(player, () => this.updateCaption()))
     else this.cleanups.push(player.onFrame(() => this.updateProgress()))
@@ -163,6 +165,17 @@ export class FigureView {
     bold.append(...toProseNodes(lead))
     this.getPart('span', '.essay-live').replaceChildren(bold, ...toProseNodes(rest))
     this.options.onChange(this)
+  }
+}
+
+/** Most chapters have no space-time diagram, so its code loads on demand. */
+const mountDiagramLazily: typeof mountEssayStageFigure = (svg, player, { onError }) => {
+  const mounted = import('../../../../ui/timeline/spacetime/picture.ts')
+    .then(({ mountEssayDiagram }) => mountEssayDiagram(svg, player))
+    .catch(onError)
+  return {
+    pointAt: (node) => void mounted.then((figure) => figure?.pointAt(node)),
+    unmount: () => void mounted.then((figure) => figure?.unmount()),
   }
 }
 

@@ -1,4 +1,6 @@
 import { renderStaticStage } from '../../../../ui/stage/static-stage.ts'
+import { hasMainDiagram } from '../../../../core/engine/scenario/main-diagram.ts'
+import { renderStaticDiagram } from '../../../../ui/timeline/spacetime/picture.ts'
 import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
 import { getNonTextInlineNodes, getEssaySectionTexts, type Essay } from '../../../../view-model/essay/ast.ts'
 import type { EssayFigure } from '../../../../view-model/essay/figure/types.ts'
@@ -38,7 +40,7 @@ export async function renderFigureStills(
   const still = async (size: Pick<StageViewport, 'width' | 'height'>) =>
     strip
       ? renderStaticGanttChart(run, strip, { ...size, scale: 1 })
-      : renderStaticStage(run, at, { ...size, scale: 1 })
+      : (hasMainDiagram(scenario) ? renderStaticDiagram : renderStaticStage)(run, at, { ...size, scale: 1 })
   return {
     caption: getFigureCaption(figure, {}, run, moment),
     narrow: await still(figureStillSizesPx.narrow),

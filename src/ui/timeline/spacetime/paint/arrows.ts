@@ -45,6 +45,31 @@ export function paintMessageArrows(pen: DiagramDrawingBackend, input: PaintInput
   else labelArrows(input, labels, all)
 }
 
+const PREVIEW_OPACITY = 0.22
+
+/** Paints the messages that have not arrived yet faintly, so that the shape of the exchange is visible from the start. */
+export function paintPreviewArrows(pen: DiagramDrawingBackend, input: PaintInput): void {
+  const { preview: model, now } = input
+  if (!model || input.isDense) return
+  const coords = { ...input.coords, ...(input.coords.columns && { columns: model.columns }) }
+  const ahead = { ...input, model, coords, cone: undefined, now: Infinity }
+  const [, to] = getTimeRange(coords, coords.left, coords.right)
+  const arrows = getVisibleArrows(ahead, now, to).filter(({ end }) => end && end.id >= input.model.order.size)
+  if (arrows.length > CROWDED_ARROW_COUNT) return
+  pen.setOpacity(PREVIEW_OPACITY)
+  paintShapes(pen, ahead, getArrowShapes(ahead, arrows))
+  pen.setOpacity(1)
+}
+
+const MAX_AVOIDED_ARROWS = 100
+
+/** Returns the arrows that a figure's labels should avoid. */
+export function getAvoidedArrows(input: PaintInput): readonly (readonly Point[])[] {
+  const { coords, now } = input
+  const arrows = coords.isFigure ? getVisibleArrows(input, ...getTimeRange(coords, coords.left, coords.right)) : []
+  return arrows.length > MAX_AVOIDED_ARROWS ? [] : arrows.map((arrow) => getMessageArrowPixels(arrow, coords, now))
+}
+
 function getArrowShapes(
   { model, coords, now, palette }: PaintInput,
   arrows: readonly MessageArrow[],
@@ -52,9 +77,9 @@ function getArrowShapes(
   const { plan } = model
   const spans = getLaneRoleSpans(model.roleChanges)
   const clients = new Set(plan.nodes.filter(({ client }) => client).map(({ id }) => id))
-  const colorOf = ({ id, messageId: { from, to }, sentAt }: MessageArrow): string => {
-    const thread = coords.columns?.messages.get(id)?.thread
-    if (thread !== undefined) return getThreadColor(thread, palette)
+  const colorOf = ({ id, messageId: { from, to, type }, sentAt }: MessageArrow): string => {
+    const thread = model.columns.messages.get(id)?.thread ?? model.columns.threadOfType(type)
+    if (coords.isFigure) return getThreadColor(thread ?? 'none', palette)
     if (clients.has(from) || clients.has(to)) return palette.client
     const kind = getLaneRoleAt(spans.get(from), sentAt)?.kind
     return kind === 'leader' || kind === 'candidate' ? palette[kind] : palette.follower
@@ -62,18 +87,19 @@ function getArrowShapes(
   return arrows.flatMap((arrow): ArrowShape[] => {
     const points = getMessageArrowPixels(arrow, coords, now)
     if (points.length === 0) return []
-    const isRoutine = !coords.columns && getMessageLabel(plan.protocol, arrow.message).routine
+    const isRoutine =
+      !coords.columns && !plan.scenario.stage?.colorsByType && getMessageLabel(plan.protocol, arrow.message).routine
     return [{ arrow, points, isRoutine, color: colorOf(arrow) }]
   })
 }
 
 /** Paints arrows, batching those with the same stroke into one draw call. */
 function paintShapes(pen: DiagramDrawingBackend, input: PaintInput, shapes: readonly ArrowShape[]): void {
-  const { palette, cone, isDense } = input
+  const { cone, isDense } = input
   const batches = new Map<string, { readonly stroke: StrokeStyle; readonly lines: (readonly Point[])[] }>()
   for (const { arrow, points, isRoutine, color } of shapes) {
     const isSelected = arrow.id === cone?.id
-    const stroke = getArrowStroke(arrow, isRoutine || (isDense && !isSelected), color, palette, isSelected)
+    const stroke = getArrowStroke(input, arrow, isRoutine || (isDense && !isSelected), color)
     const key = JSON.stringify(stroke)
     const batch = batches.get(key) ?? { stroke, lines: [] }
     batches.set(key, batch)
@@ -85,19 +111,19 @@ function paintShapes(pen: DiagramDrawingBackend, input: PaintInput, shapes: read
 }
 
 function getArrowStroke(
-  { end }: MessageArrow,
+  { palette, cone, fontSize }: PaintInput,
+  { id, end }: MessageArrow,
   isRoutine: boolean,
   color: string,
-  palette: DiagramPalette,
-  isSelected: boolean,
 ): StrokeStyle {
-  const widthPx = (isRoutine ? 0.75 : 1.75) + (isSelected ? 1.75 : 0)
+  const isSelected = id === cone?.id
+  const widthPx = (isRoutine ? 0.75 : Math.max(1.3, fontSize / 9.5)) + (isSelected ? 1.75 : 0)
   if (!end || end.outcome === 'arrived') return { color: isRoutine && !isSelected ? palette.border : color, widthPx }
   return { color: lossColor(end.outcome, palette), widthPx, dash: [2, 4] }
 }
 
 const lossColor = (outcome: keyof typeof undeliveredGlyphs, palette: DiagramPalette): string =>
-  outcome === 'dropped' ? palette.ink : outcome === 'refused' ? palette.muted : palette.lost
+  outcome === 'refused' ? palette.muted : palette.ink
 
 const HEAD_PX = 7
 const LABEL_GAP_PX = 7
@@ -159,8 +185,9 @@ function paintEnd(pen: DiagramDrawingBackend, input: PaintInput, shape: ArrowSha
 
 /** Adds a label to each message arrow. Arrows that were sent first get space first. */
 function labelArrows(input: PaintInput, labels: LabelPlacer, shapes: readonly ArrowShape[]): void {
-  const { model, coords, palette, fontSize, cone } = input
+  const { model, coords, palette, cone } = input
   const { plan } = model
+  const fontSize = input.fontSize - (coords.isFigure ? 2 : 0)
   const labeled = shapes.filter(({ arrow, isRoutine }) => !isRoutine && (!cone || cone.includesArrow(arrow)))
   if (!lanesHaveRoomForLabels(input)) return
   // The messages of one broadcast share a label.
@@ -169,19 +196,26 @@ function labelArrows(input: PaintInput, labels: LabelPlacer, shapes: readonly Ar
     const [from, to] = [points[0], points[1]]
     if (!from || !to) continue
     const text = formatMessageLabel(plan.protocol, arrow.message, (id) => getNodeName(plan, id))
-    const broadcast = `${arrow.messageId.from} ${arrow.sentAt} ${text}`
+    const { from: sender, type } = arrow.messageId
+    // Where a color tells the types apart, one label for each is enough.
+    const broadcast = plan.scenario.stage?.colorsByType ? type : `${sender} ${arrow.sentAt} ${text}`
     if (broadcasts.has(broadcast)) continue
     // Try the middle of each gap between lanes that the arrow has crossed.
     const rise = Math.abs(to.y - from.y)
-    const crossings = Array.from({ length: Math.round(rise / coords.laneSpacing) }, (_, gap) =>
-      lerpPoint(from, to, ((gap + 0.5) * coords.laneSpacing) / rise),
+    const crossings = (coords.isFigure ? [0.5, 0.34, 0.66] : [0.5]).flatMap((part) =>
+      Array.from({ length: Math.round(rise / coords.laneSpacing) }, (_, gap) =>
+        lerpPoint(from, to, ((gap + part) * coords.laneSpacing) / rise),
+      ),
     )
     const style = { fontSize, color, weight: 600, halo: palette.bg } as const
     const place = (label: string) => {
-      const offsets = [LABEL_GAP_PX, -LABEL_GAP_PX - textWidth(label, fontSize)]
+      const gap = LABEL_GAP_PX + (Math.abs(to.x - from.x) / rise) * fontSize * 0.6
+      const offsets = [gap, -gap - textWidth(label, fontSize)]
       const positions = offsets.flatMap((dx) => crossings.map(({ x, y }) => ({ x: x + dx, y: y + fontSize * 0.3 })))
-      return labels.place(label, positions, style)
+      // A label on another arrow would seem to belong to it, unless it has the color of its type.
+      const mayCover = plan.scenario.stage?.colorsByType
+      return labels.place(label, mayCover ? positions : labels.filterClear(label, positions, fontSize), style)
     }
-    if (place(text) || place(getIdLabel(plan.protocol, 'messages', arrow.messageId.type))) broadcasts.add(broadcast)
+    if (place(text) || place(getIdLabel(plan.protocol, 'messages', type))) broadcasts.add(broadcast)
   }
 }

@@ -56,7 +56,7 @@ export class CanvasDrawingBackend implements DiagramDrawingBackend {
     const { context } = this
     context.font = `${weight} ${fontSize}px ${FONT_FAMILY}`
     if (halo !== undefined) {
-      this.applyStroke({ color: halo, widthPx: 4 })
+      this.applyStroke({ color: halo, widthPx: fontSize * 0.4 })
       context.strokeText(text, x, y)
     }
     context.fillStyle = color

@@ -1,21 +1,23 @@
-import { lerpPoint, type Point } from '../../../../view-model/scene/layout/geometry.ts'
+import { groupBy } from '../../../../lib/lists.ts'
+import { clamp, lerpPoint, type Point } from '../../../../view-model/scene/layout/geometry.ts'
 import { formatMessageLabel } from '../../../../view-model/scene/protocol-view-cache.ts'
 import type { Column, ColumnLayout, Thread } from '../../../../view-model/scene/spacetime/columns.ts'
 import {
   getColumnX,
-  getEventX,
   getLaneY,
+  getStepsWidth,
   getTimeRange,
-  STEPS_WIDTH,
 } from '../../../../view-model/scene/spacetime/coordinates.ts'
-import { getColumnLabel } from '../../../../view-model/scene/spacetime/event-labels.ts'
+import type { SpaceTimeEventMarker } from '../../../../view-model/scene/spacetime/diagram-model.ts'
+import { getFigureLabel, getLabelKind } from '../../../../view-model/scene/spacetime/event-labels.ts'
+import { MAX_HEADINGS } from '../../../../view-model/scene/spacetime/figure-layout.ts'
 import type { MessageArrow } from '../../../../view-model/scene/spacetime/message-arrows.ts'
 import { formatDuration } from '../../../../view-model/scene/text/durations.ts'
 import { getIdLabel, getNodeName } from '../../../../view-model/scene/text/format.ts'
 import { textWidth, truncateToWidth } from '../../../stage/draw/svg/text-width.ts'
 import { lineSegment, rectToPolygon, type DiagramDrawingBackend } from './drawing-backend.ts'
 import { DIAGRAM_FADED_OPACITY, lanesHaveRoomForLabels, type PaintInput } from './input.ts'
-import type { LabelPlacer } from './label-placer.ts'
+import { getLabelWidth, LINE_HEIGHT, type LabelPlacer } from './label-placer.ts'
 import type { DiagramPalette } from './palette.ts'
 
 export interface ArrowShape {
@@ -38,78 +40,131 @@ export function paintColumns(
   layout: ColumnLayout,
   labels: LabelPlacer,
 ): void {
-  const { coords, palette, isExport } = input
-  const current = isExport ? undefined : layout.columns.length - 1
+  const { coords, palette, isStill, preview } = input
+  const newest = layout.columns.length - 1
   const [from] = getTimeRange(coords, coords.left, coords.right)
-  for (let index = Math.max(0, layout.columnAt(from) - 2); getColumnX(coords, index) < coords.right; index++) {
-    const column = layout.columns[index]
+  // The preview has the same columns, with all their headings.
+  const all = preview && preview.columns.columns.length > newest ? preview.columns : layout
+  const xOf = (index: number) => getColumnX({ ...coords, columns: all }, index)
+  for (let index = Math.max(0, layout.columnAt(from) - 2); xOf(index) < coords.right; index++) {
+    const column = all.columns[index]
     if (!column) break
-    const [left, right] = [getColumnX(coords, index), getColumnX(coords, index + 1)]
-    if (index === current && column.headings.length > 0)
+    const [left, right] = [xOf(index), xOf(index + 1)]
+    if (index === newest && !isStill && layout.columns[index]?.headings.length)
       pen.polygons([rectToPolygon({ left, right, top: 0, bottom: coords.height })], palette['leader-soft'])
     pen.lines([lineSegment(left, 0, left, coords.height)], { color: palette.line, widthPx: 1 })
-    placeHeadings(input, labels, column, left, right - left)
+    placeHeadings(input, labels, column, { left, width: right - left, isAhead: index > newest })
   }
-  if (!input.isDense) placeLaneLabels(input, labels)
-}
-
-const MAX_HEADINGS = 2
-
-function placeHeadings(input: PaintInput, labels: LabelPlacer, column: Column, left: number, width: number): void {
-  const { model, palette, fontSize } = input
-  const { round, silence } = column
-  const headings = column.headings.map(({ type, thread }) => ({
-    text: getIdLabel(model.plan.protocol, 'messages', type),
-    color: getThreadColor(thread, palette),
-  }))
-  const lines = round ? [{ text: round, color: palette.ink }] : headings.slice(0, MAX_HEADINGS)
-  const last = lines.at(-1)
-  if (lines[0] && lines.length > 1) lines[0].text += ','
-  if (last && !round && headings.length > MAX_HEADINGS) last.text += ', …'
-  if (silence !== undefined) lines.push({ text: `+${formatDuration(silence)}`, color: palette.muted })
-  for (const [row, { text, color }] of lines.entries()) {
-    const size = Math.max(MIN_FONT_PX, Math.min(fontSize, (fontSize * (width - 10)) / textWidth(text, fontSize)))
-    const fitted = truncateToWidth(text, size, width - 8.5)
-    // A number must not lose digits.
-    if (silence !== undefined && fitted !== text) continue
-    const at = { x: left + (width - textWidth(fitted, size)) / 2, y: fontSize * (1.3 + row * 1.15) }
-    labels.place(fitted, [at], { fontSize: size, color, weight: silence === undefined ? 700 : 400 })
+  if (input.isDense) return
+  const marks = input.model.marksBetween(...getTimeRange(coords, coords.left, coords.right))
+  const stopKey = ({ event, node }: SpaceTimeEventMarker) => `${node} ${layout.stopOf(event.id)?.column}`
+  const isMidColumn = ({ event }: SpaceTimeEventMarker) => Boolean(layout.stopOf(event.id)?.progress)
+  for (const group of groupBy(marks, stopKey).values()) {
+    // What precedes a fault in the middle of a column is written above the lane, so that it does not seem to follow it.
+    const [early, late] = [group.filter((mark) => !isMidColumn(mark)), group.filter(isMidColumn)]
+    placeLaneLabels(input, labels, late, false)
+    placeLaneLabels(input, labels, early, late.length > 0)
   }
 }
 
 const MIN_FONT_PX = 10
 
-/** A label lies on the lane just after its step, where no arrow runs. Further labels follow it, or go below it. */
-function placeLaneLabels(input: PaintInput, labels: LabelPlacer): void {
-  const { model, coords, cone, palette } = input
-  const fontSize = input.fontSize - 1
-  const rowHeight = fontSize * 1.3
-  const rows = [0, 1, 2].filter((row) => row * rowHeight < coords.laneSpacing * 0.7)
-  for (const { event, node } of model.marksBetween(...getTimeRange(coords, coords.left, coords.right))) {
-    const [stop, x, y] = [coords.columns?.stopOf(event.id), getEventX(coords, event), getLaneY(coords, node)]
-    const label = stop ? getColumnLabel(event, model) : ''
-    if (!stop || x === undefined || y === undefined || label === '') continue
-    const stepsWidth = Math.max(14, STEPS_WIDTH * coords.scale)
-    const start = getColumnX(coords, stop.column) + stop.progress * coords.scale + stepsWidth
-    const room = coords.scale - stepsWidth
-    const size = Math.max(MIN_FONT_PX, Math.min(fontSize, (fontSize * (room - 6)) / textWidth(label, fontSize)))
-    const text = truncateToWidth(label, size, room + coords.scale * 0.3)
-    const width = textWidth(text, size)
-    const shifts = [0, ...[1, 2, 3, 4, 5, 6].map((i) => (i * room) / 8).filter((dx) => dx + width < room - 6)]
-    const positions = rows.flatMap((row) =>
-      shifts.map((dx) => ({ x: start + dx, y: y + size * 0.3 + row * rowHeight })),
-    )
-    const style = { fontSize: size, color: palette.ink, weight: 600, box: palette.line } as const
-    labels.place(text, positions, style, cone?.relationOf(event.id) === 'concurrent' ? DIAGRAM_FADED_OPACITY * 3 : 1)
+/** Fits a text into a width: by shrinking it a little, then by breaking it into lines, and last by truncating them. */
+function fitText(text: string, fontSize: number, width: number): { readonly text: string; readonly size: number } {
+  const minSize = Math.max(MIN_FONT_PX, fontSize * 0.82)
+  const lines: string[] = []
+  for (const word of text.split(/(?<=[ -])/)) {
+    const line = `${lines.at(-1) ?? ''}${word}`
+    if (lines.length > 0 && textWidth(line.trimEnd(), minSize) <= width) lines[lines.length - 1] = line
+    else lines.push(word)
+  }
+  const wrapped = lines.map((line) => truncateToWidth(line.trimEnd(), MIN_FONT_PX, width * 1.5)).join('\n')
+  return { text: wrapped, size: clamp((fontSize * width) / getLabelWidth(wrapped, fontSize), MIN_FONT_PX, fontSize) }
+}
+
+function placeHeadings(
+  { model, palette, fontSize }: PaintInput,
+  labels: LabelPlacer,
+  { round, silence, headings }: Column,
+  { left, width, isAhead }: { readonly left: number; readonly width: number; readonly isAhead: boolean },
+): void {
+  const types = headings.map(({ type, thread }, i) => ({
+    text:
+      i < MAX_HEADINGS - 1 || headings.length === MAX_HEADINGS
+        ? getIdLabel(model.plan.protocol, 'messages', type)
+        : '…',
+    color: isAhead ? palette.muted : getThreadColor(thread, palette),
+  }))
+  const titles = round ? [{ text: round, color: isAhead ? palette.muted : palette.ink }] : types.slice(0, MAX_HEADINGS)
+  if (silence !== undefined) titles.push({ text: `+${formatDuration(silence)}`, color: palette.muted })
+  let y = fontSize * 1.35
+  for (const { text: title, color } of titles) {
+    const { text, size } = fitText(title, fontSize, width - 7)
+    const x = left + (width - getLabelWidth(text, size)) / 2
+    // A long word may reach into the next column's heading. It then takes the row below.
+    const positions = [0, 1].map((row) => ({ x, y: y + row * fontSize * LINE_HEIGHT }))
+    labels.place(text, positions, { fontSize: size, color, weight: silence === undefined ? 700 : 400 })
+    y += text.split('\n').length * size * LINE_HEIGHT
   }
 }
 
-/** Labels the arrows, unless a column's heading and its other labels already say the same. */
+/** Places the labels of a node's steps in one column. They lie on the lane after the steps, in rows if they are many. */
+function placeLaneLabels(
+  input: PaintInput,
+  labels: LabelPlacer,
+  marks: readonly SpaceTimeEventMarker[],
+  isRaised: boolean,
+): void {
+  const { model, coords, cone, palette } = input
+  const fontSize = input.fontSize - 1
+  const events = marks.map(({ event }) => event).filter(({ id }) => !model.bars.repeats.has(id))
+  const stop = coords.columns?.stopOf(events.at(-1)?.id ?? -1)
+  const y = getLaneY(coords, marks[0]?.node ?? '')
+  if (!stop || y === undefined) return
+  const gap = fontSize * 1.05
+  const indent =
+    stop.progress * coords.scale + Math.max(fontSize * 0.9, getStepsWidth(coords) + (stop.slot > 0 ? 4 : 0))
+  const left = getColumnX(coords, stop.column) + indent
+  const room = Math.max(Math.min(coords.scale - indent, coords.right - left) - fontSize * 0.6, fontSize * 3.2)
+  const shown = events.filter(
+    (event, i) =>
+      getLabelKind(event, model) !== 'state' ||
+      events.slice(i + 1).every((later) => getLabelKind(later, model) !== 'state'),
+  )
+
+  const pills = []
+  let [x, row] = [0, -1]
+  for (const event of shown) {
+    for (const line of getFigureLabel(event, model).split('\n').filter(Boolean)) {
+      const { text, size } = fitText(line, fontSize, room)
+      const [width, rows] = [getLabelWidth(text, size), text.split('\n').length]
+      if (row < 0 || rows > 1 || x + width > room) [x, row] = [0, row + 1]
+      pills.push({ event, text, size, x, row })
+      ;[x, row] = rows > 1 ? [room, row + rows - 1] : [x + width + gap, row]
+    }
+  }
+  // If the rows do not fit between the lanes, the last ones matter most.
+  const rowHeight = fontSize * 1.45
+  const firstRow = Math.max(0, row + 1 - Math.max(1, Math.floor(coords.laneSpacing / rowHeight)))
+  const laneRow = isRaised ? row + 1 : (firstRow + row) / 2
+  for (const pill of pills.filter((one) => one.row >= firstRow)) {
+    const at = {
+      x: left + pill.x,
+      y: y + pill.size * 0.32 + (pill.row - laneRow) * rowHeight,
+    }
+    const isOutcome = getLabelKind(pill.event, model) === 'outcome'
+    const [color, box] = isOutcome ? [palette.committed, palette['committed-soft']] : [palette.ink, palette.line]
+    const opacity = cone?.relationOf(pill.event.id) === 'concurrent' ? DIAGRAM_FADED_OPACITY * 3 : 1
+    labels.place(pill.text, [at], { fontSize: pill.size, color, weight: isOutcome ? 700 : 600, box }, opacity)
+  }
+}
+
+/** Labels the arrows. A heading names their type, so a label has only the values, once for each column and color. */
 export function labelColumnArrows(input: PaintInput, labels: LabelPlacer, shapes: readonly ArrowShape[]): void {
   const { model, coords, cone, palette } = input
   const { plan } = model
   if (!lanesHaveRoomForLabels(input)) return
-  const fontSize = input.fontSize - 1
+  const fontSize = Math.max(MIN_FONT_PX, input.fontSize - 2)
   const placed = new Set<string>()
   // A traitor's messages get their labels first.
   const isLie = ({ arrow }: ArrowShape) => Number(coords.columns?.messages.get(arrow.id)?.thread === 'byzantine')
@@ -122,17 +177,20 @@ export function labelColumnArrows(input: PaintInput, labels: LabelPlacer, shapes
     const full = formatMessageLabel(plan.protocol, arrow.message, (id) => getNodeName(plan, id))
     const name = getIdLabel(plan.protocol, 'messages', arrow.messageId.type)
     const values = withoutName(full, name)
-    const isCryptic = values !== '' && values.length <= 8 && full.length <= 16
-    const text = column.headings.length === 1 && !isCryptic ? values : full
-    const keyIn = (at: number) => `${at} ${color} ${text}`
+    const isCryptic = values !== '' && values.length <= 8 && textWidth(full, fontSize) < coords.scale * 0.8
+    const text =
+      (column.headings.length === 1 && !isCryptic) || textWidth(full, fontSize) > coords.scale * 1.1 ? values : full
+    // Where a color already tells the types apart, one label for each is enough.
+    const subject = plan.scenario.stage?.colorsByType && text === full && values !== full ? name : text
+    const keyIn = (at: number) => `${at} ${color} ${subject}`
     // The phases of one request repeat the same values.
     const isRepeated = text.length > 4 && !isLie(shape) && placed.has(keyIn(index - 1))
     if (text === '' || isRepeated || placed.has(keyIn(index))) {
       placed.add(keyIn(index))
       continue
     }
-    const fitted = truncateToWidth(text, fontSize, coords.scale * 1.3)
-    const width = textWidth(fitted, fontSize)
+    const fitted = fitText(text, fontSize, coords.scale * 1.15)
+    const width = getLabelWidth(fitted.text, fitted.size)
     const rise = Math.abs(to.y - from.y)
     const isLost = arrow.end !== undefined && arrow.end.outcome !== 'arrived'
     const along = LABEL_STOPS.map((gaps) => (gaps * coords.laneSpacing) / rise)
@@ -141,9 +199,10 @@ export function labelColumnArrows(input: PaintInput, labels: LabelPlacer, shapes
       .map(({ x, y }) => ({ x: Math.max(x - width / 2, getColumnX(coords, index) - 4), y }))
     const positions = (isLost ? [{ x: to.x + fontSize, y: to.y }] : along).map(({ x, y }) => ({
       x,
-      y: y + fontSize * 0.3,
+      y: y + fitted.size * (0.9 - 0.6 * fitted.text.split('\n').length),
     }))
-    if (labels.place(fitted, positions, { fontSize, color, weight: 600, halo: palette.bg })) placed.add(keyIn(index))
+    const style = { fontSize: fitted.size, color, weight: 600, box: palette.bg } as const
+    if (labels.place(fitted.text, positions, style)) placed.add(keyIn(index))
   }
 }
 

@@ -1,23 +1,31 @@
+import { groupBy } from '../../../../lib/lists.ts'
 import { isSchedulerMove } from '../../../../core/engine/network/scheduler-moves.ts'
 import { isUnscriptedCrash, type TraceEvent } from '../../../../core/engine/trace.ts'
 import { formatRequest } from '../../../../view-model/scene/text/requests.ts'
-import type { Point } from '../../../../view-model/scene/layout/geometry.ts'
+import { clamp, type Point } from '../../../../view-model/scene/layout/geometry.ts'
 import {
   getEventX,
   getLaneY,
   getTimeRange,
   isHiddenAsRoutine,
 } from '../../../../view-model/scene/spacetime/coordinates.ts'
-import { getProtocolNoteLabel, getEventLabel } from '../../../../view-model/scene/spacetime/event-labels.ts'
+import type { SpaceTimeEventMarker } from '../../../../view-model/scene/spacetime/diagram-model.ts'
+import {
+  getFigureLabel,
+  getLabelKind,
+  getProtocolNoteLabel,
+  getEventLabel,
+  isRoutineTimer,
+} from '../../../../view-model/scene/spacetime/event-labels.ts'
 import { findNamedEvent, getNamedEvents } from '../../../../view-model/scene/spacetime/named-events.ts'
 import { textWidth } from '../../../stage/draw/svg/text-width.ts'
-import type { LabelPlacer } from './label-placer.ts'
+import { getLabelWidth, LINE_HEIGHT, type LabelPlacer } from './label-placer.ts'
 import { circle, type DiagramDrawingBackend } from './drawing-backend.ts'
 import { DIAGRAM_FADED_OPACITY, getDiagramIconScale, lanesHaveRoomForLabels, type PaintInput } from './input.ts'
 
 export function paintNodeEvents(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
   const { model, coords, cone, palette, writeRisks, dirtyX, isDense } = input
-  const hasLabels = !isDense && !coords.columns && lanesHaveRoomForLabels(input)
+  const hasLabels = !isDense && !coords.isFigure && lanesHaveRoomForLabels(input)
   // A label can extend into the dirty area from far to its left.
   const left = hasLabels || writeRisks.size > 0 ? coords.left : dirtyX
   for (const { event, node } of model.marksBetween(...getTimeRange(coords, left - 20, coords.right + 20))) {
@@ -37,32 +45,60 @@ export function paintNodeEvents(pen: DiagramDrawingBackend, input: PaintInput, l
   pen.setOpacity(1)
 }
 
-/** Places the labels from the protocol's `laneLabels`: below the lane if there is room. A first line goes above it, and has priority. */
+/** Places the labels of each step in real time, above or below its lane. The name of an event is above, and has priority. */
 export function placeNoteLabels(input: PaintInput, labels: LabelPlacer): void {
-  const { model, coords, cone, palette, fontSize, now } = input
-  if (!model.plan.protocol.laneLabels || input.isDense || !lanesHaveRoomForLabels(input)) return
-  const style = { fontSize, color: palette.ink, weight: 600, halo: palette.bg } as const
-  const { left, right, scale } = coords
-  const lines = [...model.marksBetween(left / scale, Math.min(now, right / scale))].flatMap(({ event, node }) => {
-    const y = getLaneY(coords, node)
-    const texts = y === undefined ? [] : getProtocolNoteLabel(event, model).split('\n')
-    return texts.map((text, i) => ({ event, text, y: y ?? 0, isName: i < texts.length - 1 }))
+  const { model, coords, now } = input
+  if (input.isDense || !lanesHaveRoomForLabels(input)) return
+  const marks = model.marksBetween(coords.left / coords.scale, Math.min(now, coords.right / coords.scale))
+  const getLabel = ({ event }: SpaceTimeEventMarker) =>
+    model.bars.repeats.has(event.id) || event.kind === 'timer'
+      ? ''
+      : (coords.isFigure ? getFigureLabel : getProtocolNoteLabel)(event, model)
+  const blocks = [...groupBy(marks, ({ event, node }) => `${event.step} ${node}`).values()].flatMap((step) => {
+    const [{ event, node }] = step as [SpaceTimeEventMarker]
+    const name = findNamedEvent(model, event.id)?.name
+    const lines = step.flatMap((mark) => getLabel(mark).split('\n')).filter((line) => line !== '' && line !== name)
+    const isOutcome = step.some((mark) => getLabelKind(mark.event, model) === 'outcome')
+    const block = { event, node, text: lines.join('\n'), isName: false, isOutcome, hasName: name !== undefined }
+    return name === undefined ? [block] : [{ ...block, text: name, isName: true }, block]
   })
-  // A second row of labels must not seem to belong to the next lane.
-  const rowOffsets = coords.laneSpacing >= fontSize * 4.5 ? [fontSize * 1.15] : []
-  for (const { event, text, y, isName } of lines.toSorted((a, b) => Number(b.isName) - Number(a.isName))) {
-    if (text === '') continue
-    const [x, width] = [event.at * scale, textWidth(text, fontSize)]
-    const [below, above] = [y + fontSize * 1.35, y - fontSize * 0.85]
-    const baselines = isName
-      ? [above, ...rowOffsets.map((offset) => above - offset)]
-      : [below, ...rowOffsets.map((offset) => below + offset), above]
-    // A centered label is the easiest to match with its event.
-    const positions = [x - width / 2, x, x - width].flatMap((start) =>
-      baselines.map((baseline) => ({ x: start, y: baseline })),
-    )
-    labels.place(text, positions, style, cone?.relationOf(event.id) === 'concurrent' ? DIAGRAM_FADED_OPACITY * 3 : 1)
+  for (const block of blocks.toSorted((a, b) => +b.isName - +a.isName)) if (block.text) placeBlock(input, labels, block)
+}
+
+interface LabelBlock extends SpaceTimeEventMarker {
+  readonly text: string
+  readonly isName: boolean
+  /** The step has a name above the lane, so its other labels go below. */
+  readonly hasName: boolean
+  readonly isOutcome: boolean
+}
+
+function placeBlock({ coords, cone, palette, fontSize }: PaintInput, labels: LabelPlacer, block: LabelBlock): void {
+  const { event, node, text, isName, hasName, isOutcome } = block
+  const [x, y] = [event.at * coords.scale, getLaneY(coords, node) ?? -Infinity]
+  const getPositions = (size: number, aligns: readonly number[], shift = 0) => {
+    const width = getLabelWidth(text, size)
+    const above = y - shift - fontSize * 1.05 - (text.split('\n').length - 1) * size * LINE_HEIGHT
+    const below = y + shift + fontSize * 0.85 + size * 0.8
+    const baselines = isName ? [above] : hasName ? [below] : [below, above]
+    const toStart = (align: number) =>
+      x < coords.left || x > coords.right
+        ? -Infinity
+        : clamp(x - width * align, coords.repeatLabelX + 4, (coords.labelRight ?? coords.right) - width - 4)
+    return aligns.flatMap((align) => baselines.map((baseline) => ({ x: toStart(align), y: baseline })))
   }
+  const color = isOutcome ? palette.committed : palette.ink
+  const opacity = cone?.relationOf(event.id) === 'concurrent' ? DIAGRAM_FADED_OPACITY * 3 : 1
+  const place = (size: number, positions: readonly Point[]) =>
+    labels.place(text, positions, { fontSize: size, color, weight: 600, halo: palette.bg }, opacity)
+  const placeClear = (size: number, aligns: readonly number[]) =>
+    place(size, labels.filterClear(text, getPositions(size, aligns), size))
+  // A centered label is the easiest to match with its event.
+  const [small, centered, anywhere] = [Math.max(10, fontSize * 0.8), [0.5], [0.5, 0, 1]]
+  if (placeClear(fontSize, centered) || placeClear(small, centered) || placeClear(fontSize, anywhere)) return
+  if (place(small, getPositions(small, anywhere))) return
+  // A second row of labels must not seem to belong to the next lane.
+  if (coords.laneSpacing >= fontSize * 5.5) place(small, getPositions(small, anywhere, fontSize * LINE_HEIGHT))
 }
 
 function labelEvent(input: PaintInput, event: TraceEvent, { x, y }: Point, labels: LabelPlacer): void {
@@ -97,10 +133,14 @@ function paintEvent(
   if (named?.id === event.id)
     return pen.glyph(circle, at, 4 * unit, getNamedEvents(model).undone.has(named) ? bg : ink, outline(ink))
   if (named) return
-  // In columns, labels name the events, so every step is a dot.
+  if (event.kind === 'note' && 'checkpoint' in event.values) {
+    const isUndone = getNamedEvents(model).undoneCheckpoints.has(event)
+    return pen.glyph(square, at, 5 * unit, isUndone ? bg : palette.committed, outline(palette.committed))
+  }
+  // In a figure, labels name the events, so every step is a dot.
   const isFault = event.kind === 'script' || isUnscriptedCrash(event)
-  if (input.coords.columns && !isFault && !(event.kind === 'return' && writeRisks.has(event.op))) {
-    if (event.kind !== 'deliver') pen.glyph(circle, at, 3 * unit, ink)
+  if (input.coords.isFigure && !isFault && !(event.kind === 'return' && writeRisks.has(event.op))) {
+    if (event.kind !== 'deliver' && !isRoutineTimer(event, model)) pen.glyph(circle, at, 2.8 * unit, ink)
     return
   }
   switch (event.kind) {

@@ -1,4 +1,4 @@
-import type { Micros } from '../../../../core/engine/protocol.ts'
+import type { Micros, NodeId } from '../../../../core/engine/protocol.ts'
 import type { SpaceTimeDiagramModel } from '../../../../view-model/scene/spacetime/diagram-model.ts'
 import type { CausalCone } from '../../../../view-model/scene/spacetime/causal-cone.ts'
 import {
@@ -16,8 +16,14 @@ export interface PaintInput {
   readonly model: SpaceTimeDiagramModel
   /** Events after this time are not drawn. */
   readonly now: Micros
-  /** Leaves out the highlight of the newest column. */
-  readonly isExport?: boolean
+  /** Leaves out the highlight of the newest column, and the playhead. */
+  readonly isStill?: boolean
+  /** The rest of the run, which a figure draws faintly. */
+  readonly preview?: SpaceTimeDiagramModel | undefined
+  /** The nodes that the caption is about. */
+  readonly focus?: readonly NodeId[] | undefined
+  /** The nodes between which a guarantee is violated. */
+  readonly violation?: readonly NodeId[] | undefined
   readonly coords: SpaceTimeCoordinates
   readonly dirtyX: number
   readonly palette: DiagramPalette
@@ -50,13 +56,13 @@ export const lanesHaveRoomForLabels = ({ coords, fontSize }: PaintInput): boolea
 export function createPaintInput(
   player: Player,
   atRisk: AtRiskWritesCache,
-  base: Pick<PaintInput, 'model' | 'coords' | 'palette' | 'fontSize' | 'cone'>,
+  base: Pick<PaintInput, 'model' | 'coords' | 'palette' | 'fontSize' | 'cone' | 'preview' | 'focus' | 'violation'>,
 ): PaintInput {
   const { left, right } = base.coords
   const inView = getVisibleArrows(base, ...getTimeRange(base.coords, left, right))
   return {
     ...base,
-    now: getDrawnMoment(player, base.coords.columns !== undefined).at,
+    now: getDrawnMoment(player, base.coords.isFigure).at,
     dirtyX: left,
     isDense: inView.length > (right - left) * DENSE_MESSAGES_PER_PX,
     writeRisks: atRisk.get(),

@@ -1,6 +1,12 @@
+import {
+  isRectWithin,
+  rectsOverlap,
+  segmentTouchesRect,
+  type Point,
+  type Rect,
+} from '../../../../view-model/scene/layout/geometry.ts'
 import { textWidth } from '../../../stage/draw/svg/text-width.ts'
-import { rectToPolygon, type DiagramTextStyle, type DiagramDrawingBackend } from './drawing-backend.ts'
-import { rectsOverlap, type Point, type Rect } from '../../../../view-model/scene/layout/geometry.ts'
+import { lineSegment, type DiagramTextStyle, type DiagramDrawingBackend } from './drawing-backend.ts'
 
 interface Label {
   readonly text: string
@@ -9,54 +15,84 @@ interface Label {
   readonly opacity: number
 }
 
-/** Places labels so that they do not overlap. Earlier labels take priority. */
+export const LINE_HEIGHT = 1.2
+
+/** Returns the width of a label's longest line. */
+export const getLabelWidth = (text: string, fontSize: number): number =>
+  Math.max(...text.split('\n').map((line) => textWidth(line, fontSize)))
+
+/** Places labels so that they do not overlap, and cover few arrows. Earlier labels take priority. */
 export class LabelPlacer {
   private readonly labels: Label[] = []
   private readonly taken: Rect[] = []
-
   private readonly bounds: Rect
+  private readonly arrows: readonly (readonly Point[])[]
 
-  constructor(bounds: Rect) {
+  constructor(bounds: Rect, arrows: readonly (readonly Point[])[]) {
     this.bounds = bounds
+    this.arrows = arrows
   }
 
-  /** Places a label at the first position that is within bounds and overlaps no other label. Returns false if none is. */
+  /**
+   * Places a label at the free position that covers the fewest arrows, or the first of those. A position is the start of
+   * the first line's baseline. Returns false if none is free.
+   */
   place(text: string, candidates: readonly Point[], style: DiagramTextStyle, opacity = 1): boolean {
-    const width = textWidth(text, style.fontSize)
-    const { left, right, top, bottom } = this.bounds
-    const isFree = (rect: Rect) =>
-      rect.left >= left &&
-      rect.right <= right &&
-      rect.top >= top &&
-      rect.bottom <= bottom &&
-      this.taken.every((other) => !rectsOverlap(other, rect))
-    const at = candidates.find((point) => isFree(getLabelRect(point, width, style.fontSize)))
-    if (!at) return false
-    this.taken.push(getLabelRect(at, width, style.fontSize))
-    this.labels.push({ text, at, style, opacity })
+    const { fontSize } = style
+    const [lines, width] = [text.split('\n'), getLabelWidth(text, fontSize)]
+    const [best] = candidates
+      .map((at) => ({ at, rect: getLabelRect(at, width, fontSize, lines.length) }))
+      .filter(({ rect }) => isRectWithin(rect, this.bounds) && !this.taken.some((other) => rectsOverlap(other, rect)))
+      .map(({ at, rect }) => ({ at, rect, covered: this.countArrows(rect) }))
+      .toSorted((a, b) => a.covered - b.covered)
+    if (!best) return false
+    this.taken.push(best.rect)
+    for (const [row, line] of lines.entries()) {
+      const at = { x: best.at.x + (width - textWidth(line, fontSize)) / 2, y: best.at.y + row * fontSize * LINE_HEIGHT }
+      this.labels.push({ text: line, at, style, opacity })
+    }
     return true
+  }
+
+  /** Returns the positions at which a label would cover no arrow. */
+  filterClear(text: string, candidates: readonly Point[], fontSize: number): readonly Point[] {
+    const [lines, width] = [text.split('\n').length, getLabelWidth(text, fontSize)]
+    return candidates.filter((at) => this.countArrows(getLabelRect(at, width, fontSize, lines)) === 0)
+  }
+
+  /** Keeps later labels out of an area. */
+  reserve(rect: Rect): void {
+    this.taken.push(rect)
   }
 
   /** Draws the labels that reach into the area being repainted, which starts at `dirtyX`. */
   draw(pen: DiagramDrawingBackend, dirtyX: number): void {
-    for (const { text, at, style, opacity } of this.labels) {
-      if (at.x + textWidth(text, style.fontSize) + PADDING_PX < dirtyX) continue
+    const shown = this.labels.filter(({ text, at, style }) => at.x + textWidth(text, style.fontSize) + 10 >= dirtyX)
+    for (const { text, at, style } of shown) {
+      const { fontSize, box } = style
+      // A thick line with round ends is a pill.
+      const [inset, y] = [fontSize * 0.28, at.y - fontSize * 0.32]
+      const middle = lineSegment(at.x + inset, y, at.x + Math.max(inset, textWidth(text, fontSize) - inset), y)
+      if (box) pen.lines([middle], { color: box, widthPx: fontSize * 1.36 })
+    }
+    for (const { text, at, style, opacity } of shown) {
       pen.setOpacity(opacity)
-      if (style.box) {
-        const rect = getLabelRect(at, textWidth(text, style.fontSize), style.fontSize)
-        pen.polygons([rectToPolygon({ ...rect, top: rect.top - 2, bottom: rect.bottom + 1 })], style.box)
-      }
       pen.text(text, at, style)
     }
     pen.setOpacity(1)
   }
+
+  private countArrows(rect: Rect): number {
+    return this.arrows.filter((points) => points.some((end, i) => segmentTouchesRect(rect, points[i - 1] ?? end, end)))
+      .length
+  }
 }
 
-const PADDING_PX = 4
+const PADDING_PX = 3
 
-const getLabelRect = ({ x, y }: Point, width: number, fontSize: number): Rect => ({
+const getLabelRect = ({ x, y }: Point, width: number, fontSize: number, lines: number): Rect => ({
   left: x - PADDING_PX,
   right: x + width + PADDING_PX,
   top: y - fontSize * 0.8,
-  bottom: y + fontSize * 0.25,
+  bottom: y + fontSize * (0.25 + (lines - 1) * LINE_HEIGHT),
 })

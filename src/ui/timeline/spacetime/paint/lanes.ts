@@ -1,14 +1,7 @@
 import type { NodeId } from '../../../../core/engine/protocol.ts'
-import type { TraceEvent } from '../../../../core/engine/trace.ts'
 import { formatTime } from '../../../../view-model/scene/text/format.ts'
 import { formatNodeStatus } from '../../../../view-model/scene/nodes/node-model.ts'
-import {
-  getEventX,
-  getLaneEndX,
-  getLaneY,
-  getTimeX,
-  hasRolesOnLanes,
-} from '../../../../view-model/scene/spacetime/coordinates.ts'
+import { getLaneY, getTimeX } from '../../../../view-model/scene/spacetime/coordinates.ts'
 import {
   getLaneRoleSpans,
   type LaneRoleAndStatus,
@@ -18,24 +11,22 @@ import { getSynchronousRounds } from '../../../../view-model/scene/synchronous-r
 import { getAxisTickInterval } from '../../pane/time-axis.ts'
 import type { LabelPlacer } from './label-placer.ts'
 import type { DiagramPalette } from './palette.ts'
-import { lineSegment, rectToPolygon, type DiagramDrawingBackend, type StrokeStyle } from './drawing-backend.ts'
+import { lineSegment, type DiagramDrawingBackend, type StrokeStyle } from './drawing-backend.ts'
 import { DIAGRAM_FADED_OPACITY, type PaintInput } from './input.ts'
 
 /** Paints each node's lane with its roles, and ticks for its local clock if that is skewed. */
 export function paintLanes(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
   const { model, coords } = input
   if (!coords.columns) paintRounds(pen, input, labels)
-  paintBars(pen, input)
   const spans = getLaneRoleSpans(model.roleChanges)
   for (const node of coords.lanes) {
     const y = getLaneY(coords, node)
     if (y === undefined) continue
     for (const [i, span] of (spans.get(node) ?? []).entries()) {
       paintSpan(pen, input, node, y, span)
-      if (hasRolesOnLanes(model, coords) && (i > 0 || span.state.kind !== 'client'))
-        labelSpan(input, labels, node, y, span)
+      if (!coords.isFigure && (i > 0 || span.state.kind !== 'client')) labelSpan(input, labels, node, y, span)
     }
-    if (!coords.columns) paintClock(pen, input, labels, node, y)
+    if (!coords.isFigure) paintClock(pen, input, labels, node, y)
   }
   pen.setOpacity(1)
 }
@@ -51,43 +42,27 @@ function paintRounds(pen: DiagramDrawingBackend, input: PaintInput, labels: Labe
   }
 }
 
-const BAR_OPACITY = 0.28
-
-/** Paints the intervals that the protocol declares, such as being in doubt, as bars behind their lanes. */
-function paintBars(pen: DiagramDrawingBackend, { model, coords, now, palette, fontSize }: PaintInput): void {
-  const spans = getLaneRoleSpans(model.roleChanges)
-  const xOf = (event: Pick<TraceEvent, 'id' | 'at'>, node: NodeId) =>
-    getEventX(coords, event) ?? getTimeX(coords, event.at, node)
-  const rects = model.bars.all.flatMap(({ node, start, end }) => {
-    const y = getLaneY(coords, node)
-    const crash = spans.get(node)?.find(({ from, state }) => from >= start.at && state.up === 'down')
-    const ends = [
-      end ? xOf(end, node) : Infinity,
-      getLaneEndX(coords, now),
-      getTimeX(coords, crash?.from ?? Infinity, node),
-    ]
-    const [left, right] = [Math.max(coords.left, xOf(start, node)), Math.min(coords.right, ...ends)]
-    if (y === undefined || right <= left) return []
-    return [rectToPolygon({ left, right, top: y - fontSize * 0.8, bottom: y + fontSize * 0.8 })]
-  })
-  pen.setOpacity(BAR_OPACITY)
-  pen.polygons(rects, palette.candidate)
-  pen.setOpacity(1)
-}
-
 /** Paints the part of a node's line in which it had one role. Fades what is concurrent with the selected event. */
 function paintSpan(
   pen: DiagramDrawingBackend,
-  { coords, palette, now, cone }: PaintInput,
+  { coords, palette, now, cone, focus }: PaintInput,
   node: NodeId,
   y: number,
   { from, to, state }: LaneRoleSpan,
 ): void {
   const line = (begin: number, end: number) => {
     const left = Math.max(coords.left, getTimeX(coords, Math.max(from, begin), node))
-    const right = Math.min(coords.right, getTimeX(coords, Math.min(to, end), node), getLaneEndX(coords, now))
+    const right = Math.min(
+      coords.right,
+      getTimeX(coords, Math.min(to, end), node),
+      coords.isFigure ? Infinity : now * coords.scale,
+    )
     if (right <= left) return
-    pen.lines([lineSegment(left, y, right, y)], getLaneStroke(state, palette, coords.columns !== undefined))
+    const stroke = getLaneStroke(state, palette, coords.isFigure)
+    pen.lines(
+      [lineSegment(left, y, right, y)],
+      focus?.includes(node) ? { ...stroke, color: palette.ink, widthPx: 3 } : stroke,
+    )
   }
   const bounds = cone?.boundsOf(node)
   pen.setOpacity(bounds ? DIAGRAM_FADED_OPACITY : 1)
@@ -99,7 +74,7 @@ function paintSpan(
 }
 
 /** With `isPlain`, the stroke does not show the role, because the lane's name does. */
-function getLaneStroke(state: LaneRoleAndStatus, palette: DiagramPalette, isPlain: boolean): StrokeStyle {
+function getLaneStroke(state: LaneRoleAndStatus, palette: DiagramPalette, isPlain = false): StrokeStyle {
   const { kind, up, stale, isByzantine } = state
   if (up === 'down') return { color: palette.border, widthPx: 1.5, dash: [2, 6] }
   if (up === 'paused') return { color: palette.ink, widthPx: 2.5, dash: [1, 7] }

@@ -1,35 +1,59 @@
+import { formatTime } from '../../../../view-model/scene/text/format.ts'
+import { getAxisTickInterval, getAxisTicks } from '../../pane/time-axis.ts'
 import { LabelPlacer } from './label-placer.ts'
-import { paintMessageArrows } from './arrows.ts'
+import { getAvoidedArrows, paintMessageArrows, paintPreviewArrows } from './arrows.ts'
+import { paintBars, paintClockIntervals, paintSilences } from './bars.ts'
 import { paintColumns } from './columns.ts'
+import { paintCuts, paintRollbacks, paintViolation } from './cuts.ts'
 import { paintLanes } from './lanes.ts'
 import { paintNodeEvents, placeNoteLabels } from './events.ts'
 import { labelPartitionSides, paintPartitions } from './partitions.ts'
-import type { DiagramDrawingBackend } from './drawing-backend.ts'
+import { lineSegment, type DiagramDrawingBackend } from './drawing-backend.ts'
 import { lanesHaveRoomForLabels, type PaintInput } from './input.ts'
 import { CanvasDrawingBackend } from './canvas-backend.ts'
-import { getLaneY, getTimeX } from '../../../../view-model/scene/spacetime/coordinates.ts'
-import { getNamedEvents } from '../../../../view-model/scene/spacetime/named-events.ts'
 
 /** Paints the whole diagram, back to front. Labels are drawn last; those placed first win overlaps. */
 export function paintSpaceTimeDiagram(pen: DiagramDrawingBackend, input: PaintInput): void {
-  const { repeatLabelX: left, labelRight: right = input.coords.right, height, columns } = input.coords
-  // In columns, a label keeps its place while the view scrolls.
-  const labels = new LabelPlacer({
-    ...(columns ? { left: 0, right: Infinity } : { left, right }),
-    top: 0,
-    bottom: height,
-  })
+  const { repeatLabelX: left, labelRight: right = input.coords.right, height, columns, isFigure } = input.coords
+  const labels = new LabelPlacer({ left, right, top: 0, bottom: height }, getAvoidedArrows(input))
   if (columns) paintColumns(pen, input, columns, labels)
-  else placeNoteLabels(input, labels)
+  else {
+    if (isFigure) paintTimeAxis(pen, input, labels)
+    paintClockIntervals(pen, input, labels)
+    placeNoteLabels(input, labels)
+  }
   paintPartitions(pen, input)
   // In a dense view, paint arrows first so that they do not hide the lanes.
   if (input.isDense) paintMessageArrows(pen, input, labels)
+  paintBars(pen, input, labels)
   paintLanes(pen, input, labels)
+  paintPreviewArrows(pen, input)
+  paintCuts(pen, input, labels)
+  paintSilences(pen, input, labels)
   if (!input.isDense) paintMessageArrows(pen, input, labels)
-  paintCheckpointRollbacks(pen, input)
+  paintRollbacks(pen, input)
   paintNodeEvents(pen, input, labels)
   labelPartitionSides(input, labels)
   labels.draw(pen, input.dirtyX)
+  paintViolation(pen, input)
+}
+
+/** Paints a figure's scale of real time along its top, and its playhead. */
+function paintTimeAxis(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
+  const { model, coords, palette, fontSize, now, isStill } = input
+  const minGapPx = fontSize * 7
+  for (const at of getAxisTicks({ ...coords, origin: 0 }, minGapPx)) {
+    const x = at * coords.scale
+    pen.lines([lineSegment(x, 0, x, fontSize * 1.5)], { color: palette.border, widthPx: 1 })
+    const text = formatTime(at, model.plan, getAxisTickInterval(coords.scale, minGapPx))
+    labels.place(text, [{ x: x + 5, y: fontSize * 1.2 }], {
+      fontSize: Math.max(10, fontSize - 4),
+      color: palette.muted,
+      weight: 400,
+    })
+  }
+  const playhead = lineSegment(now * coords.scale, 0, now * coords.scale, coords.height)
+  if (!isStill) pen.lines([playhead], { color: palette['leader-soft'], widthPx: 6 })
 }
 
 /** Maximum distance by which labels and glyphs extend beyond their event. */
@@ -64,7 +88,7 @@ export class SpaceTimePainter {
     const previous = this.lastInput
     const { left, scale } = input.coords
     if (!previous) return
-    if (input.coords.columns) return this.paintFrom(left, input)
+    if (input.coords.isFigure) return this.paintFrom(left, input)
     // Skip the paint if there are no new events and time has advanced by less than a pixel.
     if (input.model.step === this.step && Math.floor(previous.now * scale) === Math.floor(input.now * scale)) return
     // A new event's label may displace others anywhere in the view.
@@ -103,30 +127,3 @@ const getSignature = (input: PaintInput): readonly unknown[] => [
   input.model.partitions,
   input.writeRisks,
 ]
-
-const HEAD_PX = 8
-
-/** Paints each rollback as an arrow below the lane, back to the checkpoint that it restores. */
-function paintCheckpointRollbacks(pen: DiagramDrawingBackend, input: PaintInput): void {
-  const { model, coords, palette, fontSize } = input
-  if (!lanesHaveRoomForLabels(input)) return
-  const counts = new Map<string, number>()
-  for (const { node, at, to } of getNamedEvents(model).rollbacks) {
-    const count = counts.get(node) ?? 0
-    counts.set(node, count + 1)
-    const [x, end, laneY] = [getTimeX(coords, at, node), getTimeX(coords, to, node), getLaneY(coords, node) ?? 0]
-    const y = laneY + fontSize * 2 + (count % 3) * HEAD_PX * 1.25
-    const path = [
-      { x, y: laneY },
-      { x, y },
-      { x: end + HEAD_PX, y },
-    ]
-    pen.lines([path], { color: palette.candidate, widthPx: 2, dash: [5, 5] })
-    const head = [
-      { x: end, y },
-      { x: end + HEAD_PX, y: y - HEAD_PX / 2 },
-      { x: end + HEAD_PX, y: y + HEAD_PX / 2 },
-    ]
-    pen.polygons([head], palette.candidate)
-  }
-}

@@ -13,6 +13,7 @@ const tokens = [
   'client',
   'lost',
   'committed',
+  'committed-soft',
   'panel',
   'leader-soft',
   'side-a',

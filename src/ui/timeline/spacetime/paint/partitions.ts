@@ -1,7 +1,7 @@
 import { formatPartitionSideName } from '../../../../view-model/scene/text/format.ts'
 import type { Point, Rect } from '../../../../view-model/scene/layout/geometry.ts'
 import {
-  getLaneEndX,
+  getNowX,
   getLaneY,
   getTimeX,
   type SpaceTimeCoordinates,
@@ -44,7 +44,7 @@ export function labelPartitionSides(input: PaintInput, labels: LabelPlacer): voi
   const { model, coords, palette, fontSize, now } = input
   for (const { from, to, sides, isCut } of model.partitions) {
     const x = getTimeX(coords, from) + 5
-    const isShort = Math.min(getTimeX(coords, to), getLaneEndX(coords, now)) - x < fontSize * 5
+    const isShort = Math.min(getTimeX(coords, to), getNowX(coords, now)) - x < fontSize * 5
     if (isShort || from > now || x < coords.left - fontSize * 5 || x > coords.right) continue
     for (const [i, [node = '']] of sides.entries()) {
       const y = getLaneY(coords, node)
@@ -58,7 +58,7 @@ export function labelPartitionSides(input: PaintInput, labels: LabelPlacer): voi
 
 const getLaneRect = ({ from, to }: PartitionInterval, coords: SpaceTimeCoordinates, now: number, y: number): Rect => ({
   left: Math.max(coords.left, getTimeX(coords, from)),
-  right: Math.min(coords.right, getTimeX(coords, to), getLaneEndX(coords, now)),
+  right: Math.min(coords.right, getTimeX(coords, to), getNowX(coords, now)),
   top: y - coords.laneSpacing / 2,
   bottom: Math.min(y + coords.laneSpacing / 2, coords.height),
 })

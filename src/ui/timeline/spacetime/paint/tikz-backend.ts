@@ -1,57 +1,10 @@
 import { escapeLatex } from '../../../../practice/figure/tikz.ts'
 import { PAGE_WIDTH_PT } from '../../../../practice/figure/figure.ts'
 import type { Point, Rect } from '../../../../view-model/scene/layout/geometry.ts'
-import { escapeHtml } from '../../../browser/html.ts'
 import { formatSvgPoint, roundToTenth } from '../../../stage/draw/svg/cached-element.ts'
 import { circle, type DiagramDrawingBackend, type DiagramTextStyle, type StrokeStyle } from './drawing-backend.ts'
 
 type Polylines = readonly (readonly Point[])[]
-
-/** Draws the diagram as SVG markup. */
-export class SvgBackend implements DiagramDrawingBackend {
-  private readonly elements: string[] = []
-  private opacity = 1
-
-  setOpacity(opacity: number): void {
-    this.opacity = opacity
-  }
-
-  lines(lines: Polylines, stroke: StrokeStyle): void {
-    this.add(`path d="${toSvgPath(lines, '')}" fill="none" ${toSvgStroke(stroke, 1)}`)
-  }
-
-  polygons(polygons: Polylines, fill: string): void {
-    this.add(`path d="${toSvgPath(polygons, 'Z')}" fill="${fill}"`)
-  }
-
-  glyph(path: string, at: Point, scale: number, fill = 'none', stroke?: StrokeStyle): void {
-    const transform = `translate(${formatSvgPoint(at)}) scale(${scale.toFixed(2)})`
-    this.add(`path d="${path}" transform="${transform}" fill="${fill}" ${stroke ? toSvgStroke(stroke, scale) : ''}`)
-  }
-
-  text(text: string, { x, y }: Point, { fontSize, color, weight, halo }: DiagramTextStyle): void {
-    const font = `font-size="${roundToTenth(fontSize)}" font-weight="${weight}" fill="${color}"`
-    const outline = halo ? ` stroke="${halo}" stroke-width="4" paint-order="stroke"` : ''
-    this.add(`text x="${roundToTenth(x)}" y="${roundToTenth(y)}" ${font}${outline}`, `>${escapeHtml(text)}</text>`)
-  }
-
-  toText({ left, top, right, bottom }: Rect): string {
-    const [x, width, height] = [left, right - left, bottom - top].map(Math.round)
-    const size = `width="${width}" height="${height}" viewBox="${x} ${top} ${width} ${height}"`
-    const style = `font-family="'Atkinson Hyperlegible Next', Helvetica, Arial, sans-serif" stroke-linecap="round" stroke-linejoin="round"`
-    return `<svg xmlns="http://www.w3.org/2000/svg" ${size} ${style}>\n${this.elements.join('\n')}\n</svg>\n`
-  }
-
-  private add(start: string, end = '/>'): void {
-    this.elements.push(`<${start}${this.opacity < 1 ? ` opacity="${this.opacity}"` : ''}${end}`)
-  }
-}
-
-const toSvgPath = (lines: Polylines, close: string): string =>
-  lines.map((points) => `M${points.map(formatSvgPoint).join('L')}${close}`).join('')
-
-const toSvgStroke = ({ color, widthPx, dash }: StrokeStyle, scale: number): string =>
-  `stroke="${color}" stroke-width="${(widthPx / scale).toFixed(2)}"${dash ? ` stroke-dasharray="${dash.join(' ')}"` : ''}`
 
 /** Draws the diagram as a `tikzpicture` that fits a page. It needs only `\usepackage{tikz}`. */
 export class TikzBackend implements DiagramDrawingBackend {

@@ -1,0 +1,95 @@
+import { useLayoutEffect, useMemo, useRef, useState, type CSSProperties, type PointerEvent } from 'react'
+import type { Micros } from '../../../core/engine/protocol.ts'
+import { findEventAtPoint, getTimeX } from '../../../view-model/scene/spacetime/coordinates.ts'
+import { getPreviewDiagram } from '../../../view-model/scene/spacetime/diagram-model.ts'
+import {
+  DEFAULT_EXTENT,
+  getFollowedLeft,
+  layOutDiagram,
+  measureDiagram,
+  scrollDiagram,
+} from '../../../view-model/scene/spacetime/figure-layout.ts'
+import { lazyComponent } from '../../components/lazy-component.tsx'
+import { useStableCallback } from '../../hooks/useStableCallback.ts'
+import { useIsLargeTextMode } from '../../state/selectors/layout.ts'
+import { useElementSize } from '../pane/useAxisZoom.ts'
+import { usePlayheadEffect } from '../usePlayheadEffect.ts'
+import { DiagramLayers, type ChartProps } from './DiagramLayers.tsx'
+import { LaneNames } from './LaneNames.tsx'
+import '../pane/pane.css'
+
+const CutOverlay = lazyComponent(() => import('./CutOverlay.tsx'), 'CutOverlay')
+
+const HIT_RADIUS_PX = { mouse: 9, finger: 22 }
+const LARGE_TEXT_SCALE = 1.3
+
+interface FigureChartProps extends ChartProps {
+  readonly isCausal: boolean
+  /** The element that says whether the cut is consistent. Without it, there is no cut. */
+  readonly cutStatus: HTMLElement | null
+}
+
+/** The space-time diagram as a figure, in columns or in real time. It fits the run, and scrolls to its latest events. */
+export function FigureChart(props: FigureChartProps) {
+  const { player, model, isCausal, hidesRoutine, cutStatus, onSelect, onHover } = props
+  const { timeline, plan } = player.run()
+  const { stage, sandbox } = plan.scenario
+  const pane = useRef<HTMLFieldSetElement>(null)
+  const { width, height } = useElementSize(pane)
+  const scale = useIsLargeTextMode() ? LARGE_TEXT_SCALE : 1
+  const [extent] = useState(() => (stage?.diagram ? measureDiagram(getPreviewDiagram(timeline)) : DEFAULT_EXTENT))
+  const layout = useMemo(
+    () => layOutDiagram(model, extent, { width, height, scale, isCausal, hidesRoutine }),
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the model adds lanes as it advances
+    [model, model.lanes, extent, width, height, scale, isCausal, hidesRoutine],
+  )
+  const { fontSize, namesWidth } = layout
+  // What follows the user's own change is for the user to predict.
+  const preview = sandbox && stage?.diagram && plan.script.length === 0 ? getPreviewDiagram(timeline) : undefined
+
+  // The user may scroll back until the figure moves on.
+  const [followedLeft, setFollowedLeft] = useState(0)
+  const [scrollLeft, setScrollLeft] = useState(0)
+  usePlayheadEffect(() => setFollowedLeft(width > 0 ? getFollowedLeft(model, layout.coords, player.getState().at) : 0))
+  useLayoutEffect(() => {
+    pane.current?.scrollTo({ left: followedLeft, behavior: 'instant' })
+    setScrollLeft(followedLeft)
+  }, [followedLeft])
+  const coords = useMemo(() => scrollDiagram(layout.coords, scrollLeft), [layout, scrollLeft])
+  const reveal = useStableCallback((at: Micros) => {
+    const x = getTimeX(coords, at)
+    if (x < coords.left || x > coords.right) pane.current?.scrollTo({ left: x - fontSize * 4, behavior: 'instant' })
+  })
+
+  const hitTest = ({ currentTarget, clientX, clientY, pointerType }: PointerEvent<HTMLElement>) => {
+    const { left, top } = currentTarget.getBoundingClientRect()
+    const radius = pointerType === 'mouse' ? HIT_RADIUS_PX.mouse : HIT_RADIUS_PX.finger
+    const point = { x: clientX - left, y: clientY - top }
+    return findEventAtPoint(model, coords, player.getState().at, point, radius)
+  }
+  return (
+    <div
+      className="chart"
+      style={{ '--names-width': `${namesWidth}px`, '--lane-text': `${fontSize}px` } as CSSProperties}
+    >
+      <fieldset
+        ref={pane}
+        aria-label="Space-time diagram of the messages between nodes"
+        className="chart-pane figure-pane"
+        onScroll={({ currentTarget }) => setScrollLeft(currentTarget.scrollLeft)}
+      >
+        <LaneNames {...{ model, coords }} height={coords.height} room={namesWidth / fontSize} />
+        <div
+          className="chart-lane spacetime-lane"
+          style={{ width: followedLeft + layout.coords.right, height: coords.height }}
+          onPointerUp={(event) => event.target instanceof HTMLCanvasElement && onSelect(hitTest(event))}
+          onPointerMove={(event) => event.pointerType === 'mouse' && onHover(hitTest(event))}
+          onPointerLeave={() => onHover(undefined)}
+        >
+          {width > 0 && <DiagramLayers {...props} {...{ coords, fontSize, preview, reveal }} />}
+          {cutStatus && <CutOverlay {...{ model, coords }} status={cutStatus} />}
+        </div>
+      </fieldset>
+    </div>
+  )
+}

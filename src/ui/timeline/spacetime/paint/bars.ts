@@ -1,0 +1,94 @@
+import { msToMicros, type NodeId } from '../../../../core/engine/protocol.ts'
+import type { TraceEvent } from '../../../../core/engine/trace.ts'
+import {
+  getEventX,
+  getLaneY,
+  getNowX,
+  getTimeRange,
+  getTimeX,
+} from '../../../../view-model/scene/spacetime/coordinates.ts'
+import { getLaneRoleSpans } from '../../../../view-model/scene/spacetime/role-spans.ts'
+import { formatDuration } from '../../../../view-model/scene/text/durations.ts'
+import { textWidth } from '../../../stage/draw/svg/text-width.ts'
+import { circle, lineSegment, rectToPolygon, type DiagramDrawingBackend } from './drawing-backend.ts'
+import { lanesHaveRoomForLabels, type PaintInput } from './input.ts'
+import type { LabelPlacer } from './label-placer.ts'
+
+const BAR_OPACITY = 0.22
+
+/** Paints the intervals that the protocol declares, such as being in doubt, as bars behind their lanes. */
+export function paintBars(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
+  const { model, coords, now, palette, fontSize } = input
+  const spans = getLaneRoleSpans(model.roleChanges)
+  const xOf = (event: Pick<TraceEvent, 'id' | 'at'>, node: NodeId) =>
+    getEventX(coords, event) ?? getTimeX(coords, event.at, node)
+  const bars = model.bars.all.flatMap(({ spec, node, start, end }) => {
+    const y = getLaneY(coords, node)
+    const crash = spans.get(node)?.find(({ from, state }) => from >= start.at && state.up === 'down')
+    const ends = [
+      end ? xOf(end, node) : Infinity,
+      getNowX(coords, now),
+      getTimeX(coords, crash?.from ?? Infinity, node),
+    ]
+    const [from, to] = [xOf(start, node), Math.min(...ends)]
+    const [left, right] = [Math.max(coords.left, from), Math.min(coords.right, to)]
+    const midpoint = spec.hasMidpoint && end && !coords.columns ? (from + to) / 2 : undefined
+    if (y === undefined || right <= left) return []
+    return [{ label: spec.label, midpoint, y, left, right, top: y - fontSize * 0.7, bottom: y + fontSize * 0.7 }]
+  })
+  pen.setOpacity(BAR_OPACITY)
+  pen.polygons(bars.map(rectToPolygon), palette.candidate)
+  pen.setOpacity(1)
+  if (!coords.isFigure) return
+  const style = { fontSize: fontSize - 2, color: palette.candidate, weight: 700, box: palette.bg } as const
+  for (const { label = '', midpoint, y, left, right, top, bottom } of bars) {
+    if (midpoint !== undefined)
+      pen.lines([lineSegment(midpoint, top - 6, midpoint, bottom + 6)], { color: palette.candidate, widthPx: 2.5 })
+    const width = textWidth(label, style.fontSize)
+    if (label === '' || right - left < width + fontSize * 1.5) continue
+    // The label leaves a midpoint visible.
+    const baseline = midpoint === undefined ? y + style.fontSize * 0.32 : top - fontSize * 0.7
+    labels.place(label, [{ x: (left + right - width) / 2, y: baseline }], style)
+  }
+}
+
+/** Paints the time since each node's last heartbeat arrived, as a growing bar above its lane. */
+export function paintSilences(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
+  const { model, coords, now, palette, fontSize } = input
+  if (!coords.isFigure || coords.columns || !lanesHaveRoomForLabels(input)) return
+  for (const { spec, node, start } of model.bars.silences.values()) {
+    const y = (getLaneY(coords, node) ?? -Infinity) - fontSize * 1.2
+    const [left, right] = [Math.max(coords.left, start.at * coords.scale), Math.min(coords.right, now * coords.scale)]
+    if (y < 0 || right < left) continue
+    pen.lines([lineSegment(left, y, right, y)], { color: palette.committed, widthPx: fontSize * 0.45 })
+    const text = `${spec.label ?? ''} ${formatDuration(Math.floor((now - start.at) / 1000) * 1000)}`
+    const style = { fontSize: fontSize - 2, color: palette.committed, weight: 700, halo: palette.bg } as const
+    const x = Math.min(left, (coords.labelRight ?? coords.right) - textWidth(text, style.fontSize) - 4)
+    labels.place(text, [{ x: Math.max(x, coords.repeatLabelX + 4), y: y - fontSize * 0.6 }], style)
+  }
+}
+
+/**
+ * Paints a note's value `clockErrorMs` as an interval around the node's clock reading, on the axis of real time. If the
+ * bound holds, the interval contains the note.
+ */
+export function paintClockIntervals(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
+  const { model, coords, palette, fontSize } = input
+  if (!coords.isFigure || coords.columns || coords.laneSpacing < fontSize * 8) return
+  for (const { event, node } of model.marksBetween(...getTimeRange(coords, coords.left, coords.right))) {
+    const errorMs = event.kind === 'note' ? event.values['clockErrorMs'] : undefined
+    const laneY = getLaneY(coords, node)
+    if (typeof errorMs !== 'number' || laneY === undefined) continue
+    const [x, y, tick] = [event.at * coords.scale, laneY + fontSize * 3.4, fontSize * 0.35]
+    const center = x + model.clocks.offsetAt(node, event.at) * coords.scale
+    const [left, right] = [-1, 1].map((sign) => center + sign * msToMicros(errorMs) * coords.scale) as [number, number]
+    const ends = [left, right].map((end) => lineSegment(end, y - tick, end, y + tick))
+    pen.lines([lineSegment(left, y, right, y), ...ends], { color: palette.committed, widthPx: 2 })
+    pen.lines([lineSegment(x, laneY, x, y + tick)], { color: palette.committed, widthPx: 1.25, dash: [2, 4] })
+    pen.glyph(circle, { x: center, y }, tick * 0.8, palette.committed)
+    labels.reserve({ left, right, top: y - tick, bottom: y + tick })
+    const text = `clock ± ${Math.round(errorMs)} ms`
+    const style = { fontSize: fontSize - 2, color: palette.committed, weight: 600, halo: palette.bg } as const
+    labels.place(text, [{ x: Math.max(4, center - textWidth(text, style.fontSize) / 2), y: y + fontSize * 1.3 }], style)
+  }
+}

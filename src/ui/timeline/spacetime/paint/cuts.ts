@@ -1,0 +1,93 @@
+import type { Point } from '../../../../view-model/scene/layout/geometry.ts'
+import { getEventX, getLaneY, getNowX, getTimeX } from '../../../../view-model/scene/spacetime/coordinates.ts'
+import { getNamedEvents } from '../../../../view-model/scene/spacetime/named-events.ts'
+import { findRecoveryLine } from '../../../../view-model/scene/spacetime/recovery-line.ts'
+import { textWidth } from '../../../stage/draw/svg/text-width.ts'
+import { circle, lineSegment, type DiagramDrawingBackend } from './drawing-backend.ts'
+import { lanesHaveRoomForLabels, type PaintInput } from './input.ts'
+import type { LabelPlacer } from './label-placer.ts'
+
+/** Older snapshots have scrolled out of view. */
+const MAX_SNAPSHOTS = 4
+
+/** Paints the cut of each global snapshot, and the recovery line of the checkpoints. */
+export function paintCuts(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
+  const { model, coords } = input
+  const { snapshots, checkpoints } = getNamedEvents(model)
+  for (const notes of [...snapshots.values()].slice(-MAX_SNAPSHOTS)) {
+    const points = notes.map((note) => ({ x: getEventX(coords, note) ?? 0, y: getLaneY(coords, note.node) ?? 0 }))
+    paintCut(
+      pen,
+      input,
+      labels,
+      points.toSorted((a, b) => a.y - b.y),
+      'cut',
+    )
+  }
+  // The user's own cut takes its place, and a question may ask for it.
+  const { sandbox, stage } = model.plan.scenario
+  if (checkpoints.size === 0 || !sandbox || stage?.cut) return
+  const points = [...findRecoveryLine(model)].map(([node, checkpoint]) => ({
+    x: (checkpoint && getEventX(coords, checkpoint)) ?? 4,
+    y: getLaneY(coords, node) ?? 0,
+  }))
+  paintCut(pen, input, labels, points, 'recovery line')
+}
+
+/** The line crosses each lane vertically, so that it passes no event on the wrong side. */
+function paintCut(
+  pen: DiagramDrawingBackend,
+  { palette, fontSize, coords }: PaintInput,
+  labels: LabelPlacer,
+  points: readonly Point[],
+  name: string,
+): void {
+  const reach = Math.min(coords.laneSpacing / 4, fontSize * 2)
+  const line = points.flatMap(({ x, y }) => [-reach, reach].map((dy) => ({ x, y: y + dy })))
+  pen.lines([line], { color: palette.committed, widthPx: fontSize / 5, dash: [fontSize / 2, fontSize / 2] })
+  const { x = 0, y = 0 } = line.at(-1) ?? {}
+  const positions = [x - textWidth(name, fontSize) / 2, x + 4].map((start) => ({ x: start, y: y + fontSize * 1.1 }))
+  labels.place(name, positions, { fontSize, color: palette.committed, weight: 700, halo: palette.bg })
+}
+
+/** Joins the lanes of the nodes that contradict each other, after the latest event. */
+export function paintViolation(pen: DiagramDrawingBackend, input: PaintInput): void {
+  const { coords, palette, fontSize, now, violation = [] } = input
+  const ys = violation.flatMap((node) => getLaneY(coords, node) ?? [])
+  if (ys.length === 0) return
+  const x = Math.min(getNowX(coords, now) + fontSize * 0.4, (coords.labelRight ?? coords.right) - fontSize * 0.7)
+  const [top, bottom] = [Math.min(...ys), Math.max(...ys)]
+  pen.lines([lineSegment(x, top, x, bottom)], { color: palette.lost, widthPx: 3 })
+  for (const y of ys) pen.glyph(circle, { x, y }, fontSize * 0.3, palette.lost)
+  const middle = { x, y: top + Math.min(bottom - top, coords.laneSpacing) / 2 }
+  pen.glyph(circle, middle, fontSize * 0.65, palette.lost)
+  const at = { x: x - textWidth('!', fontSize) / 2, y: middle.y + fontSize * 0.35 }
+  pen.text('!', at, { fontSize, color: palette.bg, weight: 700 })
+}
+
+const HEAD_PX = 8
+
+/** Paints each rollback as an arrow below the lane, back to the checkpoint that it restores. */
+export function paintRollbacks(pen: DiagramDrawingBackend, input: PaintInput): void {
+  const { model, coords, palette, fontSize } = input
+  if (!lanesHaveRoomForLabels(input)) return
+  const counts = new Map<string, number>()
+  for (const { node, at, to } of getNamedEvents(model).rollbacks) {
+    const count = counts.get(node) ?? 0
+    counts.set(node, count + 1)
+    const [x, end, laneY] = [getTimeX(coords, at, node), getTimeX(coords, to, node), getLaneY(coords, node) ?? 0]
+    const y = laneY + fontSize * 2 + (count % 3) * HEAD_PX * 1.25
+    const path = [
+      { x, y: laneY },
+      { x, y },
+      { x: end + HEAD_PX, y },
+    ]
+    pen.lines([path], { color: palette.candidate, widthPx: 2, dash: [5, 5] })
+    const head = [
+      { x: end, y },
+      { x: end + HEAD_PX, y: y - HEAD_PX / 2 },
+      { x: end + HEAD_PX, y: y + HEAD_PX / 2 },
+    ]
+    pen.polygons([head], palette.candidate)
+  }
+}

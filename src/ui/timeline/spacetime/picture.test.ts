@@ -1,0 +1,76 @@
+import { describe, expect, test, vi } from 'vitest'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
+import { sandboxSlugs } from '../../../content/sandbox-registry.ts'
+import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
+import { hasMainDiagram } from '../../../core/engine/scenario/main-diagram.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { Run } from '../../../runtime/run.ts'
+import { renderStaticDiagram } from './picture.ts'
+
+// Without a canvas, text widths are estimated.
+vi.stubGlobal('document', { createElement: () => ({ getContext: () => null }) })
+
+const sizes = { laptop: { width: 1080, height: 640, scale: 1 }, phone: { width: 390, height: 420, scale: 1 } }
+const sandboxes = (await Promise.all(sandboxSlugs.map(loadScenario))).filter(hasMainDiagram)
+
+async function draw(scenario: Scenario, size = sizes.laptop, hidesOutcome = false): Promise<string> {
+  const run = Run.create(scenario, await loadProtocolFor(scenario))
+  run.timeline.advanceTo(run.plan.endsAt)
+  return renderStaticDiagram(run, run.plan.endsAt, size, hidesOutcome).markup
+}
+
+const getTexts = (markup: string) =>
+  [...markup.matchAll(/<text x="([^"]+)" y="([^"]+)" font-size="([^"]+)"[^>]*>([^<]*)/g)].map(
+    ([, x, y, size, text = '']) => ({
+      text,
+      left: Number(x),
+      right: Number(x) + text.length * Number(size) * 0.55,
+      top: Number(y) - Number(size) * 0.7,
+      bottom: Number(y),
+    }),
+  )
+
+describe.each(sandboxes)('the sandbox $sandbox', (sandbox) => {
+  test.each(Object.entries(sizes))('has whole texts that do not overlap on a %s', async (_, size) => {
+    const markup = await draw(sandbox, size)
+    const dx = Number(/translate\(([^)]+)\)/.exec(markup)?.[1])
+    const texts = getTexts(markup)
+    const isCut = ({ text, left, right, top, bottom }: (typeof texts)[number]) =>
+      text.includes('…') || left + dx < 0 || right + dx > size.width + 1 || top < 0 || bottom > size.height
+    const overlaps = (a: (typeof texts)[number]) =>
+      texts.some((b) => a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)
+    expect(texts.filter((text) => isCut(text) || overlaps(text))).toEqual([])
+  })
+
+  test('is drawn after a crash and a restart', async () => {
+    const [crash, restart] = [0.02, 0.1].map((part) => Math.round(sandbox.endMs * part)) as [number, number]
+    const script = [
+      { atMs: crash, do: 'crash', node: 'n1' },
+      { atMs: restart, do: 'restart', node: 'n1' },
+    ] as const
+    expect(await draw({ ...sandbox, script })).not.toMatch(/NaN|Infinity|undefined|style=/)
+  })
+})
+
+test.each([
+  ['pbft', ['REQUEST', 'PRE-PREPARE', 'prepared A', 'execute A']],
+  ['paxos', ['adopt red', 'accept red', 'red chosen']],
+  ['chandy-lamport', ['record 80', 'in channel: 20', 'cut', 'total 300']],
+  ['look-aside-cache', ['miss, token 1', 'delete', 'reject SET']],
+  ['vector-clocks', ['a', 'f', '[2,2,2]']],
+  ['floodset', ['Round 1', 'Round 3', 'decide 0']],
+])('the opening exchange of %s stays in view', async (slug, labels) => {
+  const texts = getTexts(await draw(await loadScenario(slug))).map(({ text }) => text)
+  expect(texts).toEqual(expect.arrayContaining(labels))
+})
+
+test('a violation is marked, unless it would answer a question', async () => {
+  const scenario = await loadScenario('B5')
+  expect(await draw(scenario)).toContain('var(--lost)')
+  expect(await draw(scenario, sizes.laptop, true)).not.toContain('var(--lost)')
+})
+
+test('no scenario selects the diagram and also hides what it would show', async () => {
+  const scenarios = await Promise.all(scenarioIds.map(loadScenario))
+  expect(scenarios.filter((one) => one.stage?.diagram && !hasMainDiagram(one)).map(({ id }) => id)).toEqual([])
+})

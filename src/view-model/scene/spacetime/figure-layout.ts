@@ -1,0 +1,128 @@
+import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
+import { clamp } from '../layout/geometry.ts'
+import { getMedianServerDelay } from '../network/median-delay.ts'
+import { getNodeName } from '../text/format.ts'
+import { getNowX, isHiddenAsRoutine, type SpaceTimeCoordinates } from './coordinates.ts'
+import type { SpaceTimeDiagramModel } from './diagram-model.ts'
+
+/** How much of a run a figure should fit. It is measured once, so that the figure keeps its scale as the run changes. */
+export interface DiagramExtent {
+  readonly columns: number
+  readonly span: Micros
+  readonly headingRows: number
+}
+
+export const MAX_HEADINGS = 3
+
+/** The extent of a run that was not written for the diagram. */
+export const DEFAULT_EXTENT: DiagramExtent = { columns: 6, span: 0, headingRows: 2 }
+
+export function measureDiagram(preview: SpaceTimeDiagramModel): DiagramExtent {
+  const { plan, columns } = preview
+  const lastAt = preview.marksBetween(0, Infinity).findLast(({ event }) => columns.stopOf(event.id))?.event.at
+  const { spanMs } = plan.scenario.stage ?? {}
+  return {
+    columns: Math.max(1, columns.width),
+    span: spanMs ? msToMicros(spanMs) : (lastAt || plan.endsAt) * 1.16,
+    headingRows: clamp(Math.max(...columns.columns.map(({ headings }) => headings.length)), 2, MAX_HEADINGS),
+  }
+}
+
+export interface DiagramViewport {
+  readonly width: number
+  readonly height: number
+  /** Enlarges the text, as in a presentation. */
+  readonly scale: number
+  readonly isCausal: boolean
+  readonly hidesRoutine: boolean
+}
+
+export interface DiagramLayout {
+  /** The coordinates of a view that is not scrolled. */
+  readonly coords: SpaceTimeCoordinates
+  readonly fontSize: number
+  readonly namesWidth: number
+}
+
+const NARROW_PX = 600
+const MIN_FONT_PX = 11
+const COLUMN_EM = { min: 4.4, max: 32, text: 6.6 }
+const LANE_SPACING_EM = { min: 1.6, max: 16 }
+/** A typical message in real time is at least this wide. */
+const MIN_HOP_EM = 1.05
+
+/** Scales the lanes, the text and the columns or the time, so that the extent fills the view. */
+export function layOutDiagram(
+  model: SpaceTimeDiagramModel,
+  extent: DiagramExtent,
+  view: DiagramViewport,
+): DiagramLayout {
+  const { plan, lanes } = model
+  const { isCausal, hidesRoutine } = view
+  const isNarrow = view.width < NARROW_PX
+  const em = Math.max(
+    MIN_FONT_PX,
+    Math.min((8.5 + view.width / 115) * view.scale, view.height / (lanes.length * 2.4 + 6)),
+  )
+  const longestName = Math.max(...lanes.map((node) => getNodeName(plan, node).length))
+  const namesWidth = Math.round(em * clamp(1 + 0.62 * longestName, isNarrow ? 4 : 6, 7))
+  const width = Math.max(1, view.width - namesWidth)
+
+  const minColumn = COLUMN_EM.min * em * (isNarrow ? 0.95 : 1.2)
+  const scale = isCausal
+    ? clamp((width - em) / extent.columns, minColumn, COLUMN_EM.max * em)
+    : Math.max(width / extent.span, (MIN_HOP_EM * em) / (getMedianServerDelay(plan) || Infinity))
+  const fontSize = Math.round(isCausal ? clamp(scale / COLUMN_EM.text, Math.max(MIN_FONT_PX, em * 0.8), em) : em)
+
+  // Headings or labels are above the first lane, and labels are below the last. A low view has room for few.
+  const isLow = view.height < em * (lanes.length * 3.2 + 6)
+  const top = fontSize * (isCausal ? extent.headingRows * 1.15 + (isLow ? 1.2 : 2.4) : isLow ? 3.2 : 5.2)
+  const bottom = fontSize * (isLow ? 1.8 : isCausal ? 3.6 : 6.4)
+  const gaps = Math.max(1, lanes.length - 1)
+  const room = view.height - top - bottom
+  const laneSpacing = Math.floor(clamp(room / gaps, LANE_SPACING_EM.min * em, LANE_SPACING_EM.max * em))
+  const spare = Math.max(0, room - laneSpacing * gaps)
+  const coords = {
+    ...(isCausal && { columns: model.columns }),
+    isFigure: true,
+    hidesRoutine,
+    scale,
+    lanes,
+    laneSpacing,
+    firstLaneY: Math.round(top + spare / 2),
+    height: Math.floor(top + laneSpacing * gaps + bottom + spare),
+    left: 0,
+    right: width,
+    repeatLabelX: 0,
+  }
+  return { coords, fontSize, namesWidth }
+}
+
+/**
+ * Returns how far a figure scrolls to show its latest events. In real time, it rests while nothing happens, and an
+ * exchange that follows a long silence starts at its left edge.
+ */
+export function getFollowedLeft(model: SpaceTimeDiagramModel, coords: SpaceTimeCoordinates, now: Micros): number {
+  const { scale, right: width } = coords
+  if (coords.columns) return Math.max(0, Math.floor(getNowX(coords, now) - width))
+  // Routine messages count only where they are the subject, and have their own colors.
+  const hidesRoutine = coords.hidesRoutine || !model.plan.scenario.stage?.colorsByType
+  const isShown = (id: number) => !isHiddenAsRoutine(model.trace[id], model, { ...coords, hidesRoutine })
+  const xs = model.getLastMarks(MAX_SCANNED_EVENTS).flatMap(({ event }) => (isShown(event.id) ? event.at * scale : []))
+  const isInFlight = model.arrows.between(now, now).some(({ id, end }) => !end && isShown(id))
+  const latest = isInFlight ? now * scale : (xs.at(-1) ?? 0)
+  if (latest <= width * 0.9) return 0
+  const exchangeStart = xs.findLast((x, i) => x - (xs[i - 1] ?? x) > width * 0.6) ?? 0
+  const step = width / 4
+  return Math.round(Math.max(exchangeStart - width * 0.12, Math.ceil((latest - width * 0.9) / step) * step))
+}
+
+const MAX_SCANNED_EVENTS = 200
+
+/** Returns the coordinates of a view that is scrolled to `left`. */
+export const scrollDiagram = (coords: SpaceTimeCoordinates, left: number): SpaceTimeCoordinates => ({
+  ...coords,
+  left,
+  right: left + coords.right,
+  repeatLabelX: left,
+})

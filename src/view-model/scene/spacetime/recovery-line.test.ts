@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
+import { loadScenario } from '../../../content/scenario-registry.ts'
+import { buildTestDiagram, buildTestTimeline } from '../testing/diagram-fixtures.ts'
+import { getNamedEvents } from './named-events.ts'
+import { findRecoveryLine } from './recovery-line.ts'
+
+test('the recovery line is where a crash of P1 makes the processes roll back to', async () => {
+  const scenario = await loadScenario('checkpointing')
+  const protocol = await loadProtocolFor(scenario)
+  const line = findRecoveryLine(buildTestDiagram(buildTestTimeline(scenario, protocol)))
+  const script = (['crash', 'restart'] as const).map((fault) => ({ atMs: 1000, do: fault, node: 'n1' }))
+  const { rollbacks } = getNamedEvents(buildTestDiagram(buildTestTimeline({ ...scenario, script }, protocol)))
+  expect(new Map(rollbacks.map(({ node, to }) => [node, to]))).toEqual(
+    new Map([...line].map(([node, checkpoint]) => [node, checkpoint?.at ?? 0])),
+  )
+})
