@@ -44,6 +44,7 @@ export const scenario: Scenario = {
   endMs: 70,
   pace: 6,
   script: [captureMessenger],
+  stage: { diagram: 'causal' },
   stops: [
     {
       when: 5,

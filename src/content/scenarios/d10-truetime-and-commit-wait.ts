@@ -47,6 +47,7 @@ export const scenario: Scenario = {
   pace: 120,
   workload: [write('first', 'n1'), write('second', 'n2')],
   script: [skew('n1', 250)],
+  stage: { diagram: 'causal' },
   stops: [
     {
       when: 1010,

@@ -55,6 +55,7 @@ export const scenario: Scenario = {
     { atMs: 1105, client: 'c2', op: 'count', to: 'n2' },
   ],
   script: [],
+  stage: { diagram: 'causal', colorsByType: true, clientLanes: false },
   stops: [
     {
       when: 1206,

@@ -37,7 +37,7 @@ export const scenario: Scenario = {
   ],
   clients: 0,
   network: withDelays(10, 90),
-  stage: { clocks: true, roles: { server: '' } },
+  stage: { diagram: true, spanMs: 450, clocks: true, roles: { server: '' } },
   seed: 1,
   endMs: 1050,
   pace: 60,

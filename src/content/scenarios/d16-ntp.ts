@@ -36,7 +36,7 @@ export const scenario: Scenario = {
   ],
   clients: 0,
   network: { delayMs: [40, 40] },
-  stage: { clocks: true, roles: { server: '' } },
+  stage: { diagram: true, spanMs: 700, clocks: true, roles: { server: '' } },
   seed: 1,
   endMs: 2200,
   pace: 150,

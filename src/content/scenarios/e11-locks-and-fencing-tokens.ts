@@ -65,6 +65,7 @@ export const scenario: Scenario = {
     { atMs: 18_005, client: 'c2', op: 'read', key: 'file' },
   ],
   script: pauseAna(1011, 16_011),
+  stage: { diagram: 'causal', outerLanes: ['n1', 'n2'] },
   stops: [
     {
       when: { note: 'ranOut' },

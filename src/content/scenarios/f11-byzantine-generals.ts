@@ -38,6 +38,7 @@ export const scenario: Scenario = {
   pace: 300,
   workload: [{ atMs: 10, node: 'n1', op: 'orderAttack' }],
   script: [{ atMs: 0, do: 'byzantine', node: 'n3', strategy: 'retreat' }],
+  stage: { diagram: 'causal' },
   stops: [
     {
       when: 1855,

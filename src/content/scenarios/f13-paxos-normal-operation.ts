@@ -47,6 +47,7 @@ export const scenario: Scenario = {
     { atMs: 95, client: 'c2', op: 'propose', value: 'blue', to: 'n3' },
   ],
   script: [],
+  stage: { diagram: 'causal' },
   stops: [
     {
       when: 39,

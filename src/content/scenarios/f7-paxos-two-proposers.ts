@@ -51,6 +51,7 @@ export const scenario: Scenario = {
   pace: 12,
   workload: [proposal(100, 'c1', 'red', 'n1'), proposal(300, 'c2', 'blue', 'n3')],
   script: [cut],
+  stage: { diagram: 'causal', clientLanes: false },
   stops: [
     {
       when: 321,

@@ -33,6 +33,7 @@ export const scenario: Scenario = {
   pace: 500,
   workload: [{ atMs: 500, client: 'c1', op: 'transfer', value: 100, to: 'n1' }],
   script,
+  stage: { diagram: 'causal', clientLanes: false },
   stops: [
     {
       when: 1600,

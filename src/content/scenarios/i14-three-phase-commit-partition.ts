@@ -44,6 +44,7 @@ export const scenario: Scenario = {
     { atMs: 1900, do: 'partition', sides: [['n2'], ['n3', 'n4']] },
     { atMs: 10_000, do: 'heal' },
   ],
+  stage: { diagram: 'causal', clientLanes: false },
   stops: [
     {
       when: 2000,

@@ -55,6 +55,7 @@ export const scenario: Scenario = {
     { atMs: 1000, every: 2000, client: 'c2', op: 'read', key: 'n3', to: 'n3' },
   ],
   script: lostDecision,
+  stage: { diagram: 'causal', clientLanes: false },
   stops: [
     {
       when: 1305,

@@ -38,6 +38,7 @@ export const scenario: Scenario = {
     { atMs: 2300, client: 'c1', op: 'transfer', value: 5000, to: 'n1' },
   ],
   script: [],
+  stage: { diagram: 'causal' },
   stops: [
     {
       when: 840,

@@ -50,6 +50,7 @@ export const scenario: Scenario = {
     { atMs: 260, client: 'c1', op: 'write', key: 'x', value: 2 },
   ],
   script: [slowSet],
+  stage: { diagram: true, clientLanes: false, outerLanes: ['n2', 'n1'] },
   stops: [
     {
       when: 380,

@@ -38,6 +38,7 @@ export const scenario: Scenario = {
   pace: 80,
   workload: [{ atMs: 100, node: 'n1', op: 'broadcast', value: 'update' }],
   script: [{ atMs: 130, do: 'crash', node: 'n1', reaching: ['n2'] }],
+  stage: { diagram: 'causal' },
   stops: [
     {
       when: 125,

@@ -31,6 +31,7 @@ export const scenario: Scenario = {
   pace: 80,
   workload: [{ atMs: 100, node: 'n1', op: 'broadcast', value: 'ship the order' }],
   script: [{ atMs: 130, do: 'crash', node: 'n1', reaching: [] }],
+  stage: { diagram: 'causal' },
   stops: [
     {
       when: 125,

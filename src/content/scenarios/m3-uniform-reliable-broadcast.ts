@@ -38,6 +38,7 @@ export const scenario: Scenario = {
   pace: 80,
   workload: [{ atMs: 100, node: 'n1', op: 'broadcast', value: 'ship' }],
   script: [],
+  stage: { diagram: 'causal' },
   stops: [
     {
       when: 150,

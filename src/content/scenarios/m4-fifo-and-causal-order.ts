@@ -39,6 +39,7 @@ export const scenario: Scenario = {
     { atMs: 150, node: 'n2', op: 'reply', key: 'Lunch?', value: 'Yes' },
   ],
   script: [],
+  stage: { diagram: 'causal' },
   stops: [
     {
       when: 250,

@@ -44,6 +44,7 @@ export const scenario: Scenario = {
     { atMs: 100, node: 'n2', op: 'broadcast', value: 'add 10%' },
   ],
   script: [],
+  stage: { diagram: 'causal' },
   stops: [
     {
       when: 130,

@@ -35,6 +35,7 @@ export const scenario: Scenario = {
     { atMs: 150, node: 'n3', op: 'broadcast', value: 'blue' },
   ],
   script: [],
+  stage: { diagram: 'causal' },
   stops: [
     {
       when: 220,

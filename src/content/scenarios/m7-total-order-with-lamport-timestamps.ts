@@ -46,7 +46,7 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 500,
   pace: 80,
-  stage: { thread: false },
+  stage: { diagram: 'causal', thread: false },
   workload: [{ atMs: 100, node: 'n2', op: 'broadcast', value: 'red' }],
   script: [{ atMs: 50, do: 'crash', node: 'n4' }],
   stops: [

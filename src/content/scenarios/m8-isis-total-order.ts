@@ -41,6 +41,7 @@ export const scenario: Scenario = {
     { atMs: 100, node: 'n2', op: 'broadcast', value: 'blue' },
   ],
   script: [],
+  stage: { diagram: 'causal' },
   stops: [
     {
       when: 225,

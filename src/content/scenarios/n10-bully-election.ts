@@ -43,6 +43,7 @@ export const scenario: Scenario = {
   endMs: 150,
   pace: 8,
   script: [crashCoordinator, detectAt('n1'), { atMs: 35, do: 'crash', node: 'n4' }],
+  stage: { diagram: 'causal', colorsByType: true },
   stops: [
     {
       when: 15,

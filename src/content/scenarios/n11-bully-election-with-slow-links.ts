@@ -41,6 +41,7 @@ export const scenario: Scenario = {
   pace: 10,
   workload: [{ atMs: 10, node: 'n1', op: 'elect' }],
   script: [],
+  stage: { diagram: 'causal', colorsByType: true },
   stops: [
     {
       when: 15,

@@ -39,6 +39,7 @@ export const scenario: Scenario = {
   endMs: 55,
   pace: 5,
   script: [firstCrash],
+  stage: { diagram: 'causal' },
   stops: [
     {
       when: 27,

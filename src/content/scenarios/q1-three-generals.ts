@@ -38,6 +38,7 @@ export const scenario: Scenario = {
   pace: 40,
   workload: [{ atMs: 2, node: 'n1', op: 'orderAttack' }],
   script: [{ atMs: 0, do: 'byzantine', node: 'n3', strategy: 'retreat' }],
+  stage: { diagram: 'causal' },
   stops: [
     {
       when: 167,

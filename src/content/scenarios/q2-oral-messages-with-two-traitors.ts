@@ -37,6 +37,7 @@ export const scenario: Scenario = {
     { atMs: 0, do: 'byzantine', node: 'n1', strategy: 'split' },
     { atMs: 0, do: 'byzantine', node: 'n7', strategy: 'split' },
   ],
+  stage: { diagram: 'causal' },
   stops: [
     {
       when: 180,

@@ -37,7 +37,7 @@ export const scenario: Scenario = {
   workload: [{ atMs: 5, client: 'c1', op: 'submit', value: 'A' }],
   script: [],
   // The message counts beside the table would answer the question.
-  stage: { table: 'closed' },
+  stage: { diagram: 'causal', table: 'closed' },
   stops: [
     {
       when: 20,
