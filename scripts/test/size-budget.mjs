@@ -14,7 +14,7 @@ const budgets = {
   algorithmPage: { requests: 16, kB: 260 },
   shareLink: { requests: 13, kB: 280 },
   sitePage: { requests: 14, kB: 254 },
-  app: { requests: 10, kB: 400 },
+  app: { requests: 9, kB: 290 },
   chapter: { kB: 271 },
   editor: { kB: 495 },
 }

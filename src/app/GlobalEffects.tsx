@@ -14,6 +14,7 @@ import { trackLearnerProgress, syncProgressAcrossTabs } from '../features/course
 import { persistLecturePosition } from '../features/teach/lecture/playback/position-sync.ts'
 import { trackCurrentSlide } from '../features/teach/lecture/playback/slide-sync.ts'
 import { createWorkspaceSwitcher, stepToAdjacentSlide } from '../features/teach/lecture/playback/navigation.ts'
+import { usePresentation } from '../features/teach/presentation/store.ts'
 import { useAutosave } from '../features/share/saved-work/useAutosave.ts'
 import { syncUrlWithWorkspace, listenForNavigation } from './url-sync.ts'
 import { isTextField, listenForShortcuts } from '../ui/browser/keyboard-shortcuts.ts'
@@ -43,6 +44,11 @@ export function GlobalEffects() {
   const isSimulator = useNavigation(({ path }) => isSimulatorPath(path))
   const isInExercise = useExerciseKind() === 'goal'
   const isTextSlide = useTextSlide(workspace) !== undefined
+  const isPresenting = useUiStore((ui) => ui.theme === 'projector')
+  const hasPresentation = usePresentation(
+    ({ lectureId, isBlackedOut, isDrawing, isSpotlightOn }) =>
+      lectureId !== null || isBlackedOut || isDrawing || isSpotlightOn,
+  )
   useEffect(installFocusRestorer, [])
   useEffect(toastUncaughtErrors, [])
   useEffect(() => void enableOfflineCache(), [])
@@ -77,7 +83,7 @@ export function GlobalEffects() {
       {!hasOwnToasts && <ToastBar />}
       {!isOnboarding && !isTextSlide && <RunAnnouncer />}
       <FileDropHost />
-      <PresentationLayer />
+      {(isPresenting || hasPresentation) && <PresentationLayer />}
     </>
   )
 }

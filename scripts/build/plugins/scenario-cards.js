@@ -1,4 +1,4 @@
-/** Vite plugin. Importing `scenarios/x.ts?card` gives only the scenario's library metadata. */
+/** Vite plugin. Importing `scenarios/x.ts?card` gives only the scenario's library metadata, and `?chapter` its id and chapter. */
 import { readFile } from 'node:fs/promises'
 import { transformWithOxc } from 'vite'
 
@@ -65,12 +65,13 @@ export const scenarioCardsPlugin = () => ({
   name: 'scenario-cards',
   enforce: 'pre',
   load: {
-    filter: { id: /\?card$/ },
+    filter: { id: /\?(?:card|chapter)$/ },
     async handler(id) {
-      const file = id.replace(/\?card$/, '')
+      const file = id.replace(/\?\w+$/, '')
       this.addWatchFile(file)
       const card = buildCard(await loadScenarioFile(file))
-      return { code: `export const card = ${JSON.stringify(card)}`, moduleType: 'js' }
+      const shown = id.endsWith('?card') ? card : { id: card.id, chapter: card.chapter }
+      return { code: `export const card = ${JSON.stringify(shown)}`, moduleType: 'js' }
     },
   },
 })

@@ -1,4 +1,3 @@
-import { useRef, useState } from 'react'
 import { Link } from 'wouter'
 import { getChapterPath } from '../../ui/browser/page-url.ts'
 import { useSandboxSlug, useWorkspace } from '../../ui/state/usePlayer.ts'
@@ -7,12 +6,13 @@ import { Button } from '../../ui/components/Button.tsx'
 import { handleSearchLinkClick } from '../../ui/state/search.ts'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { lazyComponent } from '../../ui/components/lazy-component.tsx'
+import { MenuButton, type MenuProps } from '../../ui/components/MenuButton.tsx'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useLecturePosition } from '../../ui/state/lecture-position.ts'
 import { ThirdPartyWarning } from '../../features/teach/lecture/ThirdPartyWarning.tsx'
 import { Breadcrumbs, type ParentPage } from './Breadcrumbs.tsx'
 
-const ToolsMenu = lazyComponent(() => import('./ToolsMenu.tsx'), 'ToolsMenu')
+const ToolsMenu = lazyComponent<'ToolsMenu', MenuProps>(() => import('./ToolsMenu.tsx'), 'ToolsMenu')
 const preloadShare = () => void import('../../features/share/panel/SharePanel.tsx').catch(() => {})
 const MainWindowLectureMenu = lazyComponent(
   () => import('../../features/teach/lecture/playback/LectureMenu.tsx'),
@@ -61,7 +61,10 @@ export function TitleBar({ title }: { title: string }) {
         >
           <Icon name="search" />
         </Link>
-        <ToolsButton />
+        <MenuButton Menu={ToolsMenu} className="text-14 laptop:min-w-16" aria-label="Tools">
+          <span className="max-laptop:hidden">Tools</span>
+          <Icon name="more" className="laptop:hidden" />
+        </MenuButton>
         <ShareButton />
       </nav>
     </Breadcrumbs>
@@ -90,29 +93,5 @@ function ShareButton() {
     >
       Share
     </Button>
-  )
-}
-
-function ToolsButton() {
-  const [isOpen, setOpen] = useState(false)
-  const button = useRef<HTMLButtonElement>(null)
-  return (
-    <>
-      <Button
-        ref={button}
-        className="text-14 laptop:min-w-16"
-        aria-label="Tools"
-        aria-haspopup="menu"
-        aria-expanded={isOpen}
-        onPointerEnter={ToolsMenu.load}
-        onClick={() => setOpen(true)}
-      >
-        <span className="max-laptop:hidden">Tools</span>
-        <span className="laptop:hidden">
-          <Icon name="more" />
-        </span>
-      </Button>
-      {isOpen && <ToolsMenu button={button} onClose={() => setOpen(false)} />}
-    </>
   )
 }

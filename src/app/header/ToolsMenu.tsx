@@ -1,7 +1,6 @@
-import type { RefObject } from 'react'
-import { Menu, Popover } from 'react-aria-components'
-import { DropdownMenuItem as Item, menuPopoverClassName } from '../../ui/components/DropdownMenu.tsx'
-import { RelatedMenuItems, SandboxMenuItems } from '../../features/algorithms/sandbox/SandboxControls.tsx'
+import { DropdownMenuItem as Item, PopoverMenu } from '../../ui/components/DropdownMenu.tsx'
+import type { MenuProps } from '../../ui/components/MenuButton.tsx'
+import { RelatedMenuItems, SandboxMenuItems } from '../../features/algorithms/sandbox/SandboxMenus.tsx'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { openInspector } from '../../ui/state/actions/inspector.ts'
 import { useUiStore, type DrawerId } from '../../ui/state/ui-store.ts'
@@ -13,11 +12,6 @@ import { toggleDiagnosticLog, useLogOrder } from '../../features/simulator/logs/
 import { IfEditable } from '../../ui/components/IfEditable.tsx'
 import { canOpenDrawer } from '../../ui/state/selectors/read-only-recording.ts'
 
-interface ToolsMenuProps {
-  readonly button: RefObject<HTMLButtonElement | null>
-  readonly onClose: () => void
-}
-
 const drawers: readonly { readonly id: DrawerId; readonly title: string; readonly isNarrowOnly?: true }[] = [
   { id: 'share', title: 'Share', isNarrowOnly: true },
   { id: 'batch', title: 'Many runs' },
@@ -25,7 +19,7 @@ const drawers: readonly { readonly id: DrawerId; readonly title: string; readonl
   { id: 'help', title: 'Help and settings' },
 ]
 
-export function ToolsMenu({ button, onClose }: ToolsMenuProps) {
+export function ToolsMenu(props: MenuProps) {
   const isWide = useMediaQuery('(min-width: 1000px)')
   const player = usePlayer()
   const role = useClassroomRoleStore((state) => state.role)
@@ -33,41 +27,32 @@ export function ToolsMenu({ button, onClose }: ToolsMenuProps) {
   const hasLogs = useLogOrder() !== null
   const { openDrawer, setTheme, theme } = useUiStore()
   return (
-    <Popover
-      triggerRef={button}
-      isOpen
-      onOpenChange={(isOpen) => !isOpen && onClose()}
-      placement="bottom end"
-      className={menuPopoverClassName}
-    >
-      {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- opening a menu should move the focus into it */}
-      <Menu aria-label="Tools" autoFocus="first" onClose={onClose} className="outline-none">
-        <Item title="Present" onAction={() => setTheme('projector')} />
-        <SandboxMenuItems />
-        <IfEditable>
-          <Item
-            title={isManual ? 'Switch to automatic delivery' : 'Switch to manual delivery'}
-            onAction={() => toggleManualDelivery(player)}
-          />
-          <Item title="Edit setup" onAction={() => openInspector('script')} />
-        </IfEditable>
-        {drawers
-          .filter(({ id, isNarrowOnly }) => (!isWide || !isNarrowOnly) && canOpenDrawer(player, id))
-          .map(({ id, title }) => (
-            <Item key={id} title={title} onAction={() => openDrawer(id)} />
-          ))}
-        <Item title={hasLogs ? 'Show the graph' : 'Show server logs'} onAction={() => toggleDiagnosticLog(player)} />
-        {mqttBrokerConfig && role !== 'phone' && <Item title="Live voting" onAction={() => openDrawer('room')} />}
-        {mqttBrokerConfig && role === null && (
-          <Item title="Join a lecture" onAction={() => useClassroomRoleStore.setState({ role: 'phone' })} />
-        )}
-        {theme === 'projector' && canOpenDrawer(player, 'stops') && (
-          <Item title="Pause points" onAction={() => openDrawer('stops')} />
-        )}
-        {!isWide && <Item title="Checks and details" onAction={() => openInspector('evidence')} />}
+    <PopoverMenu label="Tools" {...props}>
+      <Item title="Present" onAction={() => setTheme('projector')} />
+      <SandboxMenuItems />
+      <IfEditable>
+        <Item
+          title={isManual ? 'Switch to automatic delivery' : 'Switch to manual delivery'}
+          onAction={() => toggleManualDelivery(player)}
+        />
+        <Item title="Edit setup" onAction={() => openInspector('script')} />
+      </IfEditable>
+      {drawers
+        .filter(({ id, isNarrowOnly }) => (!isWide || !isNarrowOnly) && canOpenDrawer(player, id))
+        .map(({ id, title }) => (
+          <Item key={id} title={title} onAction={() => openDrawer(id)} />
+        ))}
+      <Item title={hasLogs ? 'Show the graph' : 'Show server logs'} onAction={() => toggleDiagnosticLog(player)} />
+      {mqttBrokerConfig && role !== 'phone' && <Item title="Live voting" onAction={() => openDrawer('room')} />}
+      {mqttBrokerConfig && role === null && (
+        <Item title="Join a lecture" onAction={() => useClassroomRoleStore.setState({ role: 'phone' })} />
+      )}
+      {theme === 'projector' && canOpenDrawer(player, 'stops') && (
+        <Item title="Pause points" onAction={() => openDrawer('stops')} />
+      )}
+      {!isWide && <Item title="Checks and details" onAction={() => openInspector('evidence')} />}
 
-        <RelatedMenuItems />
-      </Menu>
-    </Popover>
+      <RelatedMenuItems />
+    </PopoverMenu>
   )
 }

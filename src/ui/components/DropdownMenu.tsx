@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { Button, Menu, MenuItem, MenuTrigger, Popover, type MenuItemProps } from 'react-aria-components'
 import { Icon } from './Icon.tsx'
+import type { MenuProps } from './MenuButton.tsx'
 
 export const menuPopoverClassName =
   'max-w-[calc(100vw-24px)] overflow-y-auto rounded-card border border-border bg-bg p-2'
@@ -24,6 +25,27 @@ export const DropdownMenu = ({ label, className = 'px-3', children }: DropdownMe
       <Menu className="outline-none">{children}</Menu>
     </Popover>
   </MenuTrigger>
+)
+
+/** The open menu of a `MenuButton`. Its children are `DropdownMenuItem`s. */
+export const PopoverMenu = ({
+  label,
+  button,
+  onClose,
+  children,
+}: MenuProps & { label: string; children: ReactNode }) => (
+  <Popover
+    triggerRef={button}
+    isOpen
+    onOpenChange={(isOpen) => !isOpen && onClose()}
+    placement="bottom end"
+    className={menuPopoverClassName}
+  >
+    {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- opening a menu should move the focus into it */}
+    <Menu aria-label={label} autoFocus="first" onClose={onClose} className="outline-none">
+      {children}
+    </Menu>
+  </Popover>
 )
 
 export const DropdownMenuItem = ({ title, ...props }: MenuItemProps & { title: string }) => (

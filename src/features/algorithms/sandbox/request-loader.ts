@@ -1,13 +1,13 @@
 import type { SandboxRequest } from '../../../content/sandboxes/shared/definition.ts'
 import { algorithmGroups } from '../../../content/algorithms.ts'
 import { loadAlgorithmSandbox, sandboxSlugs } from '../../../content/sandbox-registry.ts'
-import { scenarioCards } from '../../../content/scenario-cards.ts'
 import { getAlgorithmKnobNames } from '../../../core/engine/protocol/applicable-settings.ts'
 import { resolveInitialConfig, type RunPlan } from '../../../core/engine/plan.ts'
 
 /** Loads the sandboxes that run a protocol, each with the settings of its default cluster. */
 export async function loadSandboxesOfProtocol(protocol: RunPlan['protocol']) {
   if (protocol.source) return []
+  const { scenarioCards } = await import('../../../content/scenario-cards.ts')
   // Most groups need not be loaded, because a protocol usually has a scenario in its own group.
   const hasProtocol = (id: string) => scenarioCards.get(id)?.protocol === protocol.id
   const likely = algorithmGroups.filter(({ algorithms }) =>

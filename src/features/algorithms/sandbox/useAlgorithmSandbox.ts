@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { algorithmCatalog } from '../../../content/algorithms.ts'
 import type { AlgorithmSandbox, SandboxRequest } from '../../../content/sandboxes/shared/definition.ts'
 import { sandboxSlugs } from '../../../content/sandbox-registry.ts'
 import { usePlayer, useSandboxSlug } from '../../../ui/state/usePlayer.ts'
@@ -28,4 +29,10 @@ export function useSandboxRequests(): readonly SandboxRequest[] {
   }, [plan])
   const requests = sandbox?.requests ?? (custom?.protocol === plan.protocol.id ? custom.requests : [])
   return requests.filter((request) => canSendSandboxRequest(player, request))
+}
+
+/** Returns the catalog's entry for the open sandbox. */
+export function useAlgorithm() {
+  const slug = useSandboxSlug()
+  return algorithmCatalog.find((algorithm) => algorithm.slug === slug)
 }

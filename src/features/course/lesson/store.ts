@@ -2,11 +2,11 @@ import { create } from 'zustand'
 import type { RunListEntry } from '../../../runtime/player/run-list.ts'
 import type { PausingMode } from '../../../runtime/player/pause-points.ts'
 import { stopsAtPausePoints } from '../../../ui/state/lecture-position.ts'
-import { useLearnerProgress } from './progress.ts'
+import { useLearnerProgress, type ScenarioProgress } from './progress.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
-import { getFadingNarrationMode } from './curriculum.ts'
+import { scenarioChapters } from '../../../content/scenario-chapters.ts'
 import { hasEditedPausePoints } from './edited-pause-points.ts'
 import { getCurrentGoal, isGoalAttemptRun } from './goal/current-goal.ts'
 
@@ -28,6 +28,16 @@ export function updateLessonState(workspace: Workspace, patch: Omit<LessonState,
 
 /** Returns true for the scenario's main run, as opposed to a variant, fix or attempt. */
 const isBaseRun = ({ variant, title }: RunListEntry) => variant === undefined && title === undefined
+
+/**
+ * Returns `full` narration for the learner's first scenario in a chapter, and `half` (questions and outcomes only) for
+ * the rest, so that guidance decreases with experience (Renkl & Atkinson 2003). Never returns `none`: the goal follows
+ * the narration instead of replacing it.
+ */
+export function getFadingNarrationMode(id: string, progress: Readonly<Record<string, ScenarioProgress>>): PausingMode {
+  const isSibling = (other: string) => other !== id && scenarioChapters.get(other) === scenarioChapters.get(id)
+  return [...scenarioChapters.keys()].some((other) => isSibling(other) && progress[other]?.seen) ? 'half' : 'full'
+}
 
 /** Returns the narration mode for the displayed run. Presentations and demos ignore the learner's preference. */
 function getNarrationMode(workspace: Workspace): PausingMode {

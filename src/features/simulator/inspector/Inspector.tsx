@@ -11,9 +11,9 @@ import { useUiStore, type InspectorTab as TabId } from '../../../ui/state/ui-sto
 import { getOverallGuaranteeStatus } from '../../../ui/state/selectors/guarantee-status.ts'
 import { useIsDeliveryManual, useIsQueueAboveTabs } from '../../../ui/state/selectors/delivery-mode.ts'
 import { useIsRecordingShown, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { ChecksTab } from './checks/ChecksTab.tsx'
 
 const AlgorithmTab = lazyComponent(() => import('../pseudocode/AlgorithmTab.tsx'), 'AlgorithmTab')
+const ChecksTab = lazyComponent(() => import('./checks/ChecksTab.tsx'), 'ChecksTab')
 const NodeTab = lazyComponent(() => import('./node/NodeTab.tsx'), 'NodeTab')
 const SetupTab = lazyComponent(() => import('./setup/SetupTab.tsx'), 'SetupTab')
 const RecordingTab = lazyComponent(() => import('./setup/RecordingTab.tsx'), 'RecordingTab')

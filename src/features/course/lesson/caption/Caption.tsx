@@ -1,17 +1,19 @@
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import { isEndlessRun } from '../../../../core/engine/run/extension.ts'
 import { usesManualDelivery } from '../../../../core/engine/network/scheduler-moves.ts'
 import { getUserEditsUpTo } from '../../../../core/engine/scenario/user-edits.ts'
-import { EditEffectCaption } from '../counterfactual/EditEffectCaption.tsx'
+import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
 import { BigPlayButton } from '../../../../ui/timeline/transport/BigPlayButton.tsx'
 import { GoalStatusBar, useLearnerGoalText, GoalHint } from '../goal/GoalStatusBar.tsx'
 import { getCurrentGoal } from '../goal/current-goal.ts'
 import { useIsGoalHintOpen } from '../store.ts'
 import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import { usePlayerState, usePlayerSelector, useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import { usePlayerState, usePlayerSelector, useSandboxSlug, useWorkspace } from '../../../../ui/state/usePlayer.ts'
 import { getStageCaption } from '../../../../view-model/narration/caption.ts'
 import { CaptionBox, useScrollToCaption } from './CaptionBox.tsx'
 import { ShowFixButton } from '../ShowFixButton.tsx'
+
+const EditEffectCaption = lazyComponent(() => import('../counterfactual/EditEffectCaption.tsx'), 'EditEffectCaption')
 
 /** The caption at the playhead: the narration or, after a user edit, the effect of that edit. */
 export function Caption() {
@@ -22,10 +24,16 @@ export function Caption() {
     const last = getUserEditsUpTo(player.run().plan, at).at(-1)
     return last && JSON.stringify(last)
   })
+  const isSandbox = useSandboxSlug() !== undefined
+  useEffect(() => (isSandbox ? undefined : EditEffectCaption.load()), [isSandbox])
   const isHintOpen = useIsGoalHintOpen()
   if (isHintOpen) return <GoalHint />
   // The key remounts on each edit, so that the previous edit's caption is replaced immediately.
-  return editKey === undefined ? <NarrationCaption /> : <EditEffectCaption key={editKey} />
+  return editKey === undefined ? (
+    <NarrationCaption />
+  ) : (
+    <EditEffectCaption key={editKey} fallback={<NarrationCaption />} />
+  )
 }
 
 function NarrationCaption() {

@@ -1,0 +1,32 @@
+import { useRef, useState, type ComponentProps, type ComponentType, type RefObject } from 'react'
+import { Button } from './Button.tsx'
+
+export interface MenuProps {
+  readonly button: RefObject<HTMLButtonElement | null>
+  readonly onClose: () => void
+}
+
+interface MenuButtonProps extends ComponentProps<typeof Button> {
+  /** A lazy component that renders a `PopoverMenu`. */
+  readonly Menu: ComponentType<MenuProps> & { readonly load: () => void }
+}
+
+/** A button that opens a menu. The menu's code loads only when the user approaches the button. */
+export function MenuButton({ Menu, ...props }: MenuButtonProps) {
+  const [isOpen, setOpen] = useState(false)
+  const button = useRef<HTMLButtonElement>(null)
+  return (
+    <>
+      <Button
+        {...props}
+        ref={button}
+        aria-haspopup="menu"
+        aria-expanded={isOpen}
+        onPointerEnter={Menu.load}
+        onFocus={Menu.load}
+        onClick={() => setOpen(true)}
+      />
+      {isOpen && <Menu button={button} onClose={() => setOpen(false)} />}
+    </>
+  )
+}
