@@ -69,7 +69,7 @@ test('a translated practice question can be answered, and leads to the next one'
 test('pseudocode and state tables are not translated', async ({ page }) => {
   await openApp(page, 'algorithms/raft/')
   await startTranslation(page)
-  await expectText(page.locator('.state-table h2').first(), /^[^a-z]+$/)
+  await expectText(page.locator('.log-figure h2').first(), /^[^a-z]+$/)
   await expect(page.locator('.pseudocode-summary').first()).toBeVisible()
-  await expect(page.locator(':is(.pseudocode-text, .pseudocode-summary, .state-table table) font')).toHaveCount(0)
+  await expect(page.locator(':is(.pseudocode-text, .pseudocode-summary, .log-figure table) font')).toHaveCount(0)
 })

@@ -53,7 +53,6 @@ export const scenario: Scenario = {
   clients: [{ id: 'c1', name: 'Ana', at: [0.1, 0.5], disk: ['app1', 'app2'] }],
   network: { delayMs: [5, 5], clientDelayMs: [5, 5], topology: [...links, ['db2', 'storage']] },
   seed: 1,
-  stage: { table: 'closed' },
   endMs: 19_000,
   pace: 1000,
   workload: [{ atMs: 100, every: 500, client: 'c1', op: 'ask', key: 'the page' }],

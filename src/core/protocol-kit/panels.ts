@@ -15,6 +15,20 @@ export const getServerRows = <State>(
   rows: servers.map((node) => ({ label: node.id, cells: columns.map(([, getCell]) => getCell(node.context, node)) })),
 })
 
+const MIN_LOG_COLUMNS = 4
+const NEWEST_LOG_COLUMNS = 40
+
+/**
+ * Returns the indexes that a table of logs shows: the newest ones, a free one after them, and those near the `anchors`.
+ * The anchors must include the logs' lengths, so that even a log that is far behind is in view.
+ */
+export function listLogIndexes(anchors: readonly number[]): readonly number[] {
+  const last = Math.max(MIN_LOG_COLUMNS, ...anchors.map((anchor) => anchor + 1))
+  const newest = Array.from({ length: NEWEST_LOG_COLUMNS }, (_, i) => last - i)
+  const near = anchors.flatMap((anchor) => [anchor, anchor + 1])
+  return [...new Set([...newest, ...near])].filter((index) => index >= 1).toSorted((a, b) => a - b)
+}
+
 /** Returns `messageFields` for these message types. A message of any other type lists its properties as they are. */
 export const defineMessageCards =
   <M extends Message>(cards: { readonly [Type in M['type']]?: (message: Extract<M, { type: Type }>) => object }) =>

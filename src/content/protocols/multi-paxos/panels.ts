@@ -1,7 +1,7 @@
 import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
 import type { MessageComplexity, StateTable, StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
 import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
-import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
+import { defineMessageCards, listLogIndexes } from '../../../core/protocol-kit/panels.ts'
 import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { formatBalances, formatGroups, formatSlotNumbers, formatValue, getEntry } from './log.ts'
 import { isKnownChosen, listSlots, type ReportedSlot, type Txn } from './log.ts'
@@ -172,10 +172,10 @@ export const pseudocode: Pseudocode = {
 
 type Input = StateTableInput<State, Config>
 
-const LEGEND = { open: 'accepted', plain: 'chosen', confirmed: 'executed' }
+const LEGEND = { open: 'accepted', plain: 'chosen', confirmed: 'chosen and executed' }
 
-function listShownSlots({ servers }: Input, atLeast: number): readonly number[] {
-  const last = Math.max(atLeast, ...servers.map(({ context }) => context.log.length))
+function listShownSlots({ servers }: Input): readonly number[] {
+  const last = Math.max(2, ...servers.map(({ context }) => context.log.length))
   return listSlots(Math.max(1, last - MAX_SHOWN_SLOTS + 1), last)
 }
 
@@ -191,29 +191,30 @@ function getSlotCell({ log, groups }: State, slot: number): StateTableCell | nul
     text,
     status: SLOT_STYLES[status],
     description,
-    ...(groups.length === 0 && { detail: `b = ${ballot}` }),
+    ...(groups.length === 0 && { detail: `ballot ${ballot}`, epoch: ballot }),
   }
 }
 
 function getLogTable(input: Input): StateTable {
-  const slots = listShownSlots(input, 3)
+  const slots = listLogIndexes(input.servers.map(({ context }) => context.log.length))
   const [leader] = input.servers
     .filter((node) => node.up !== 'down' && isLeader(node))
     .toSorted((a, b) => b.context.promised - a.context.promised)
   return {
     title: 'Slots',
+    isLog: true,
     columns: [...slots.map(toSlotColumn), { label: 'promised' }],
     rows: input.servers.map(({ id, context }) => ({
       label: id,
       cells: [...slots.map((slot) => getSlotCell(context, slot)), String(context.promised)],
     })),
     legend: LEGEND,
-    footnote: `b is the ballot of a slot’s value.${leader ? ` ${leader.id}’s next free slot is ${leader.context.nextSlot}.` : ''}`,
+    footnote: leader ? `${leader.id}’s next free slot is ${leader.context.nextSlot}.` : '',
   }
 }
 
 function getGroupTable(input: Input): StateTable {
-  const slots = listShownSlots(input, 2)
+  const slots = listShownSlots(input)
   return {
     title: 'Logs of the groups',
     columns: [...slots.map(toSlotColumn), { label: 'balance' }, { label: 'lock' }],

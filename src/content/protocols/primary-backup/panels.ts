@@ -1,9 +1,10 @@
 import { chunkedListAt, chunkedListLast } from '../../../core/engine/primitives/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { StateTable, StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
+import type { StateTable, StateTableCell, StateTableRow } from '../../../core/engine/protocol/state-tables.ts'
 import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
-import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
+import type { OperationRecord } from '../../../core/engine/world.ts'
+import { defineMessageCards, listLogIndexes } from '../../../core/protocol-kit/panels.ts'
 import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { getEpochAt, type Entry } from './replicated-log.ts'
 import { DEFAULT_KEY, type State } from './server.ts'
@@ -156,9 +157,6 @@ export const pseudocode: Pseudocode = {
 }
 
 /** The number of most recent log indexes that the table contains. */
-const MAX_COLUMNS = 40
-const MIN_COLUMNS = 3
-
 const formatEntry = ({ write }: Entry): string => (write ? `${write.key}=${String(write.value)}` : 'no-op')
 
 function getLogCell({ disk, commitIndex }: State, index: number): StateTableCell | null {
@@ -167,20 +165,37 @@ function getLogCell({ disk, commitIndex }: State, index: number): StateTableCell
   return {
     text: formatEntry(entry),
     detail: `term ${entry.epoch}`,
+    epoch: entry.epoch,
     status: index <= commitIndex ? 'confirmed' : 'open',
   }
 }
 
-function getLogTable({ servers, selected }: StateTableInput<State>): StateTable {
+/** The operations that are searched for the writes in the table. */
+const RECENT_OPERATIONS = 500
+
+/** Returns a row that says which of the writes in `log` their clients got an OK for. */
+function getAcknowledgedRow(
+  { log }: State['disk'],
+  indexes: readonly number[],
+  operations: readonly OperationRecord[],
+): StateTableRow {
+  const outcomes = new Map(operations.slice(-RECENT_OPERATIONS).map(({ op, outcome }) => [op.id, outcome]))
+  const cells = indexes.map((index) => {
+    const outcome = outcomes.get(chunkedListAt(log, index - 1)?.write?.id ?? '')
+    return outcome === undefined ? null : outcome === 'ok' ? 'got OK' : 'no OK'
+  })
+  return { label: 'Client', cells: [...cells, null, null, null] }
+}
+
+function getLogTable({ servers, selected, operations }: StateTableInput<State>): StateTable {
   const primaries = servers
     .filter(({ leaf, up }) => leaf.path === 'primary' && up !== 'down')
     .toSorted((a, b) => b.context.disk.epoch - a.context.disk.epoch)
   const primary = primaries.find(({ id }) => id === selected) ?? primaries[0]
-  const last = Math.max(MIN_COLUMNS, ...servers.map(({ context }) => context.disk.log.length))
-  const length = Math.min(last, MAX_COLUMNS)
-  const indexes = Array.from({ length }, (_, i) => last - length + i + 1)
+  const indexes = listLogIndexes(servers.flatMap(({ context }) => [context.disk.log.length, context.commitIndex]))
   return {
     title: 'Logs',
+    isLog: true,
     columns: [
       ...indexes.map((index) => ({ label: String(index), isSeries: true as const })),
       // The newest columns may all be beyond the end of a lagging backup's log.
@@ -188,15 +203,18 @@ function getLogTable({ servers, selected }: StateTableInput<State>): StateTable 
       { label: 'term' },
       { label: 'acked' },
     ],
-    rows: servers.map(({ id, context }) => ({
-      label: id,
-      cells: [
-        ...indexes.map((index) => getLogCell(context, index)),
-        String(context.disk.log.length),
-        String(context.disk.epoch),
-        String(primary?.context.backups[id]?.ackedLength ?? '–'),
-      ],
-    })),
+    rows: [
+      ...servers.map(({ id, context }) => ({
+        label: id,
+        cells: [
+          ...indexes.map((index) => getLogCell(context, index)),
+          String(context.disk.log.length),
+          String(context.disk.epoch),
+          String(primary?.context.backups[id]?.ackedLength ?? '–'),
+        ],
+      })),
+      ...(primary && operations ? [getAcknowledgedRow(primary.context.disk, indexes, operations)] : []),
+    ],
     legend: { confirmed: 'committed', open: 'not known to be committed' },
     footnote: primary
       ? `acked is the last index that the backup has acknowledged to ${primary.id}.`

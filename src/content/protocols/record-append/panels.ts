@@ -2,7 +2,7 @@ import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/pr
 import type { MessageCardField, StateTable, StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
 import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
 import type { DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
-import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
+import { defineMessageCards, listLogIndexes } from '../../../core/protocol-kit/panels.ts'
 import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import type { Message, On, ReadResponse, ReadSummary, Replica, State } from './protocol.ts'
 
@@ -72,30 +72,29 @@ export const pseudocode: Pseudocode = {
 }
 
 /** The number of most recent offsets that the table contains. */
-const MAX_COLUMNS = 40
-const MIN_COLUMNS = 3
+/** A duplicate is recognized if its first copy is at most this far back, which bounds the cost. */
+const MAX_DUPLICATE_DISTANCE = 100
 
-/** Returns the cells of a replica after offset `skipped`. Finds duplicates only among those cells, to bound the cost. */
-function getFileCells(file: Replica, skipped: number, length: number): readonly (StateTableCell | null)[] {
-  const shown = file.slice(skipped)
-  return Array.from({ length }, (_, i) => {
-    const record = shown[i]
-    if (record === undefined) return null
-    if (record === null) return { text: '–', status: 'empty' }
-    const isDuplicate = shown.findIndex((other) => other?.id === record.id) < i
-    return { text: String(record.value), status: isDuplicate ? 'out' : 'plain' }
-  })
+function getFileCell(file: Replica, offset: number): StateTableCell | null {
+  const record = file[offset - 1]
+  if (record === undefined) return null
+  if (record === null) return { text: 'gap', status: 'empty' }
+  const earlier = file.slice(Math.max(0, offset - 1 - MAX_DUPLICATE_DISTANCE), offset - 1)
+  const value = String(record.value)
+  return earlier.some((other) => other?.id === record.id)
+    ? { text: value, detail: 'duplicate', status: 'out' }
+    : { text: value, status: 'plain' }
 }
 
 function getFileTable({ servers }: StateTableInput<State>): StateTable {
-  const last = Math.max(MIN_COLUMNS, ...servers.map(({ context }) => context.disk.file.length))
-  const length = Math.min(last, MAX_COLUMNS)
+  const offsets = listLogIndexes(servers.map(({ context }) => context.disk.file.length))
   return {
     title: 'Replicas of the file, by offset',
-    columns: Array.from({ length }, (_, i) => ({ label: String(last - length + i + 1), isSeries: true })),
+    isLog: true,
+    columns: offsets.map((offset) => ({ label: String(offset), isSeries: true })),
     rows: servers.map(({ id, context }) => ({
       label: id,
-      cells: getFileCells(context.disk.file, last - length, length),
+      cells: offsets.map((offset) => getFileCell(context.disk.file, offset)),
     })),
     legend: { plain: 'record', out: 'duplicate', empty: 'padding' },
   }

@@ -1,6 +1,6 @@
 import type { Config, Micros, NodeId, NodeState } from '../protocol.ts'
 import type { CollectionItemStatus } from './visuals.ts'
-import type { InFlightMessage, NodeSnapshot } from '../world.ts'
+import type { InFlightMessage, NodeSnapshot, OperationRecord } from '../world.ts'
 
 /**
  * Describes a protocol's state and messages as a textbook shows them. Exported as `stateTables` from `panels.ts`
@@ -82,6 +82,8 @@ export interface StateTableInput<State = unknown, C = Config> {
   readonly servers: readonly NodeState<State>[]
   /** All nodes, including clients, with their clocks and timers. */
   readonly nodes: readonly NodeSnapshot[]
+  /** The clients' operations. Left out while they could reveal a hidden node's state. */
+  readonly operations?: readonly OperationRecord[]
   readonly config: C
   /** The time of the last step. */
   readonly at: Micros
@@ -93,6 +95,11 @@ export type MessageCardField = readonly [name: string, value: string]
 
 export interface StateTable {
   readonly title: string
+  /**
+   * True if the series columns are log indexes. A scenario's `stage.table` then makes them a part of the figure, with
+   * the rows' `marks` in place of the other columns.
+   */
+  readonly isLog?: true
   /** The columns after the row headers. */
   readonly columns: readonly StateTableColumn[]
   readonly rows: readonly StateTableRow[]
@@ -113,12 +120,22 @@ export interface StateTableRow {
   readonly label: string
   /** One cell per column. `null` is an empty cell. */
   readonly cells: readonly (StateTableCell | string | null)[]
+  readonly marks?: readonly LogMark[]
+}
+
+/** A position in a log: a `bar` after `index`, an `arrow` that points at it, or a `block` that covers the log up to it. */
+export interface LogMark {
+  readonly as: 'bar' | 'arrow' | 'block'
+  readonly index: number
+  readonly name: string
 }
 
 export interface StateTableCell {
   readonly text: string
   /** A second, smaller line, such as `term 2`. */
   readonly detail?: string
+  /** The term or ballot of a log entry, which decides its color. */
+  readonly epoch?: number
   /** Draws the cell as a box in this style. */
   readonly status?: CollectionItemStatus
   /** A full sentence, for tooltips and screen readers. */

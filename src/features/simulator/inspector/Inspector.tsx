@@ -8,6 +8,7 @@ import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { WIDE_SCREEN_QUERY } from '../../../ui/state/actions/inspector.ts'
 import { ErrorBoundary } from '../../../ui/components/ErrorBoundary.tsx'
 import { useUiStore, type InspectorTab as TabId } from '../../../ui/state/ui-store.ts'
+import { useIsTableInFigure } from '../../../ui/state/selectors/layout.ts'
 import { getOverallGuaranteeStatus } from '../../../ui/state/selectors/guarantee-status.ts'
 import { useIsDeliveryManual, useIsQueueAboveTabs } from '../../../ui/state/selectors/delivery-mode.ts'
 import { useIsRecordingShown, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
@@ -42,9 +43,10 @@ const recordingTabs = [
 
 /** The simulator's side panel, with tabs for the pseudocode, a node's state, the run's results and its setup. */
 export function Inspector() {
-  // The state table is a tab only if there is no room for it beside the graph.
+  // The state table is a tab if there is no room for it beside the graph, or if the figure has only a part of it.
   const hasProgramEditor = useUiStore((ui) => ui.hasProgramEditor)
-  const hasStateTab = !useMediaQuery(WIDE_SCREEN_QUERY) || hasProgramEditor
+  const isTableInFigure = useIsTableInFigure()
+  const hasStateTab = !useMediaQuery(WIDE_SCREEN_QUERY) || isTableInFigure || hasProgramEditor
   const isProgram = useWorkspace().origin.program !== undefined
   const hasTraitorTab = usePlayerSelector((player) => {
     const { protocol, config, nodes, script } = player.run().plan

@@ -2,8 +2,10 @@ import { useEffect, useMemo, useState } from 'react'
 import type { StateTableDefinition } from '../../../core/engine/protocol/state-tables.ts'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { hasProtocolOverlay } from '../../../ui/stage/overlay-registry.ts'
+import { useIsTableInFigure } from '../../../ui/state/selectors/layout.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
+import { LogFigure } from './LogFigure.tsx'
 import { createStateTableSelector } from './selector.ts'
 import { StateTableView } from './StateTableView.tsx'
 import { useTableDefinition } from './useTableDefinition.ts'
@@ -24,7 +26,6 @@ export function StateTablePanel({ isBesideGraph = false }: { isBesideGraph?: boo
   return (
     <section aria-label="State table" className={`state-tables ${isBesideGraph ? 'page-table' : ''}`}>
       {loaded && <TableList key={loaded.id} definition={loaded.definition} isBesideGraph={isBesideGraph} />}
-      {loaded && <MessageCountSection key={`counts ${loaded.id}`} definition={loaded.definition} />}
     </section>
   )
 }
@@ -32,6 +33,8 @@ export function StateTablePanel({ isBesideGraph = false }: { isBesideGraph?: boo
 function TableList(props: { definition: StateTableDefinition | undefined; isBesideGraph: boolean }) {
   const isProjector = useUiStore(({ theme }) => theme === 'projector')
   const { tables, selected } = useTables(props.definition, props.isBesideGraph, isProjector)
+  const isInFigure = useIsTableInFigure() && props.isBesideGraph
+  if (isInFigure && tables[0]?.isLog) return <LogFigure table={tables[0]} />
   if (tables.length === 0) return <p className="text-14 text-muted">No state to show yet.</p>
   // oxlint-disable-next-line react/no-array-index-key -- a title may change while its table stays
   const [first, ...others] = tables.map((table, i) => <StateTableView key={i} table={table} selected={selected} />)
@@ -40,6 +43,7 @@ function TableList(props: { definition: StateTableDefinition | undefined; isBesi
       {first}
       {props.definition?.graphs && <StateGraphsView definition={props.definition} selected={selected} />}
       {others}
+      {!isInFigure && <MessageCountSection definition={props.definition} />}
     </>
   )
 }
@@ -49,8 +53,8 @@ function useTables(definition: StateTableDefinition | undefined, canReplaceLogs:
   const { tables } = usePlayerSelector(
     useMemo(() => createStateTableSelector(definition, selected), [definition, selected]),
   )
-  const { scenario, nodes, protocol } = usePlayer().run().plan
-  const isAboutTable = (scenario.stage?.table ?? 'closed') !== 'closed'
+  const { nodes, protocol } = usePlayer().run().plan
+  const isAboutTable = useIsTableInFigure()
   const maxServers = hasProtocolOverlay(protocol) ? MAX_SERVERS_WITH_CELLS_BESIDE_DIAGRAM : MAX_SERVERS_WITH_CELLS
   const isCrowded = isSpaceTight && nodes.filter(({ client }) => !client).length > maxServers
   const [first] = tables
@@ -71,19 +75,15 @@ interface MessageCountsProps {
   readonly definition: StateTableDefinition | undefined
 }
 
-/** Shows the number of messages sent by type. It starts collapsed unless the protocol has formulas to compare with. */
+/** Shows the number of messages sent by type. It starts collapsed. */
 function MessageCountSection({ definition }: MessageCountsProps) {
   const [isOpen, setOpen] = useState(false)
   return (
     <div className="message-counts">
-      {definition?.messageCost ? (
-        <CountTable definition={definition} />
-      ) : (
-        <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-          <summary>Messages sent</summary>
-          {isOpen && <CountTable definition={definition} />}
-        </details>
-      )}
+      <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+        <summary>Messages sent</summary>
+        {isOpen && <CountTable definition={definition} />}
+      </details>
     </div>
   )
 }

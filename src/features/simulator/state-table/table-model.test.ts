@@ -22,7 +22,7 @@ const formatRows = (table: StateTableModel | undefined) =>
 
 test('shows Raft’s logs with node names, and explains only the statuses that occur', async () => {
   const [logs] = await getTables(await runLibraryScenario('F2'), 3500)
-  expect(formatRows(logs)?.[0]).toBe('S1 | no-op | +a | +b | +c | no-op | 5 | 6 | 5')
+  expect(formatRows(logs)?.[0]).toBe('S1 | no-op | +a | +b | +c | no-op |  | 5 | 6 | 5')
   expect(logs?.rows.map(({ node }) => node?.kind)).toEqual(['follower', 'leader', 'follower'])
   expect(logs?.legend).toEqual([['confirmed', 'committed']])
   expect(logs?.footnote).toContain('S2')
@@ -31,8 +31,8 @@ test('shows Raft’s logs with node names, and explains only the statuses that o
 test('leaving out the oldest series columns keeps each cell below its own label', async () => {
   const logs = (await getTables(await runLibraryScenario('F2'), 3500))[0] as StateTableModel
   const newest = dropOldestColumns(logs, 2)
-  expect(newest.columns.map(({ label }) => label)).toEqual(['4', '5', 'commitIndex', 'nextIndex', 'matchIndex'])
-  expect(formatRows(newest)?.[0]).toBe('S1 | +c | no-op | 5 | 6 | 5')
+  expect(newest.columns.map(({ label }) => label)).toEqual(['5', '6', 'commitIndex', 'nextIndex', 'matchIndex'])
+  expect(formatRows(newest)?.[0]).toBe('S1 | no-op |  | 5 | 6 | 5')
   expect(dropOldestColumns(logs, Infinity)).toBe(logs)
 })
 
@@ -43,7 +43,7 @@ test('a lagging backup shows how long its log is, even if no entry is in view', 
 
 test('a hidden node has no row, and no other cell reveals its state', async () => {
   const [logs] = await getTables(await runLibraryScenario('F2'), 3500, ['n2'])
-  expect(formatRows(logs)).toEqual(['S1', 'S3'].map((name) => `${name} | no-op | +a | +b | +c | no-op | 5 | – | –`))
+  expect(formatRows(logs)).toEqual(['S1', 'S3'].map((name) => `${name} | no-op | +a | +b | +c | no-op |  | 5 | – | –`))
   expect(logs?.footnote).toBe('')
 })
 

@@ -7,6 +7,7 @@ import type {
   StateTableDefinition,
   StateTableInput,
   StateTable,
+  StateTableRow,
 } from '../../../core/engine/protocol/state-tables.ts'
 import type { WorldSnapshot } from '../../../core/engine/world.ts'
 import { getNodeName } from '../../../view-model/scene/text/format.ts'
@@ -21,13 +22,14 @@ import { compareNatural } from '../../../ui/browser/natural-sort.ts'
 /** A state table as it is displayed: with node names, and without hidden nodes. */
 export interface StateTableModel {
   readonly title: string
+  readonly isLog?: true
   readonly columns: readonly StateTableColumn[]
   readonly rows: readonly StateTableRowModel[]
   readonly legend: readonly (readonly [status: CollectionItemStatus, meaning: string])[]
   readonly footnote: string
 }
 
-export interface StateTableRowModel {
+export interface StateTableRowModel extends Pick<StateTableRow, 'marks'> {
   readonly label: string
   readonly node?: Pick<NodeState, 'id' | 'up'> & Pick<NodeRoleDisplay, 'kind'>
   readonly cells: readonly (StateTableCell | null)[]
@@ -50,7 +52,8 @@ export function buildStateTableModels(source: StateTableSource): readonly StateT
   const nodes = world.nodes.filter(({ state }) => !secret.has(state.id))
   const servers = nodes.flatMap(({ state, client }) => (client || state.role === 'newcomer' ? [] : [state]))
   if (servers.length === 0) return []
-  const input: StateTableInput = { servers, nodes, config: world.config, at: world.at, selected }
+  const { config, at, operations } = world
+  const input: StateTableInput = { servers, nodes, config, at, selected, ...(secret.size === 0 && { operations }) }
   const tables = definition?.tables(input as never) ?? buildProgramStateTables(plan.protocol, servers)
 
   const names = new Map(world.nodes.map(({ state }) => [state.id, getNodeName(plan, state.id)]))
@@ -62,19 +65,20 @@ export function buildStateTableModels(source: StateTableSource): readonly StateT
     formatted.set(text, result)
     return result
   }
-  const formatCell = ({ text, detail, description, status }: StateTableCell): StateTableCell => ({
+  const formatCell = ({ text, detail, description, ...style }: StateTableCell): StateTableCell => ({
     text: format(text),
-    ...(status && { status }),
+    ...style,
     ...(detail && { detail: format(detail) }),
     ...(description && { description: format(description) }),
   })
-  return tables.flatMap(({ title, columns, rows: allRows, legend = {}, footnote = '' }) => {
+  return tables.flatMap(({ title, isLog, columns, rows: allRows, legend = {}, footnote = '' }) => {
     const rows = allRows
       .filter(({ label }) => !names.has(label) || (shown.has(label) && !secret.has(label)))
-      .map(({ label, cells }): StateTableRowModel => {
+      .map(({ label, cells, marks }): StateTableRowModel => {
         const state = shown.get(label)
         return {
           label: format(label),
+          ...(marks && { marks }),
           ...(state && { node: { id: state.id, up: state.up, kind: getNodeRoleDisplay(plan.protocol, state).kind } }),
           cells: cells.map((cell) =>
             cell === null ? null : formatCell(typeof cell === 'string' ? { text: cell } : cell),
@@ -85,6 +89,7 @@ export function buildStateTableModels(source: StateTableSource): readonly StateT
     const statuses = new Set(rows.flatMap(({ cells }) => cells.map((cell) => cell?.status)))
     return {
       title: format(title),
+      ...(isLog && { isLog }),
       columns: columns.map((column) => ({ ...column, label: format(column.label) })),
       rows,
       legend: (Object.entries(legend) as [CollectionItemStatus, string][])

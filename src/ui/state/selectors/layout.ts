@@ -1,7 +1,7 @@
 import { useIsPresenting } from '../theme.ts'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
 import { useUiStore } from '../ui-store.ts'
-import { useSandboxSlug } from '../usePlayer.ts'
+import { usePlayerSelector, useSandboxSlug } from '../usePlayer.ts'
 
 /** Matches screens on which theme.css increases the root font size by a quarter or more. */
 const HUGE_SCREEN_QUERY = '(min-width: 3080px) and (min-height: 1740px)'
@@ -19,3 +19,7 @@ export function useIsPanelBelowStage(): boolean {
   const isOpen = useUiStore((ui) => ui.isInspectorOpen)
   return useSandboxSlug() !== undefined && isUpright && isOpen
 }
+
+/** Returns true if the scenario makes the state table a part of its figure, which then shows only the essentials. */
+export const useIsTableInFigure = (): boolean =>
+  usePlayerSelector((player) => (player.run().plan.scenario.stage?.table ?? 'closed') !== 'closed')

@@ -1,3 +1,4 @@
+import { omit } from '../../../../lib/omit.ts'
 import { clamp, rectAround, type Point } from '../../../../view-model/scene/layout/geometry.ts'
 import type { OccupiedStageArea } from '../../../../view-model/scene/layout/occupied-areas.ts'
 import {
@@ -45,10 +46,9 @@ function layOutRow(
 ): CellsLayout {
   const { y, stretch } = slot
   const maxWidth = stretch ? stretch.right - stretch.left : slot.width
-  const full = fitNewest(groups, maxWidth, sizes)
-  const shortened = groups.map((group) => ({ ...group, text: group.shortText ?? group.text }))
-  const brief = fitNewest(shortened, maxWidth, sizes)
-  const { shown, width } = brief.shown.length > full.shown.length ? brief : full
+  const { shown, width } = getShorterForms(groups)
+    .map((form) => fitNewest(form, maxWidth, sizes))
+    .reduce((best, next) => (next.shown.length > best.shown.length ? next : best))
   const label = as === 'box' ? fitName(name, sizes.small, maxWidth - width - sizes.cell) : ''
   const labelWidth = label === '' ? 0 : textWidth(label, sizes.small)
   const gap = label === '' ? 0 : sizes.cell * 0.7
@@ -70,6 +70,16 @@ function layOutRow(
     ...(as === 'box' && { frame: { x: left, y, width } }),
     ...(label !== '' && { name: { text: label, x: left + width + gap, y, width: labelWidth } }),
   }
+}
+
+/** Returns the cells in ever shorter forms, so that they shrink before any is left out. */
+function getShorterForms(groups: readonly StoredItemCell[]): readonly (readonly StoredItemCell[])[] {
+  const withoutKeys = groups.map((group) => ({ ...group, text: group.shortText ?? group.text }))
+  // Only the last of several cells with one version keeps its tag.
+  const withFewerTags = withoutKeys.map((group, i) =>
+    group.version === groups[i + 1]?.version ? omit(group, 'version') : group,
+  )
+  return [groups, withoutKeys, withFewerTags]
 }
 
 /** Lays out a queue with its head nearest the node. Items that do not fit are shown as a count. */

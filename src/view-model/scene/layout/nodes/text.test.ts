@@ -22,6 +22,14 @@ test('text stays inside the circle, and its lines do not overlap', () => {
   )
 })
 
+test('a leader and a follower show their role and term in the same places', () => {
+  const shown = (label: string, radius: number) =>
+    Object.keys(
+      layOutNodeText({ name: 'S1', label, detail: 'term 1', isDetailEssential: true }, sizesFor(radius), measure),
+    )
+  for (let radius = 10; radius < 60; radius++) expect(shown('leader', radius)).toEqual(shown('follower', radius))
+})
+
 test('a shrinking node drops its detail, then its role, then its name', () => {
   const shown = (radius: number) =>
     Object.keys(layOutNodeText({ name: 'S1', label: 'leader', detail: 'promised 7' }, sizesFor(radius), measure))

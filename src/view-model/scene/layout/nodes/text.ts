@@ -12,6 +12,8 @@ export interface NodeTextLine {
 
 type Part = 'name' | 'label' | 'detail'
 
+type NodeTexts = Pick<NodeViewModel, Part> & Partial<Pick<NodeViewModel, 'isDetailEssential'>>
+
 /** The lines that fit in a server's circle. */
 export type NodeTextLayout = Readonly<Partial<Record<Part, NodeTextLine>>>
 
@@ -27,6 +29,10 @@ const DENSITIES = [
 const OUTLINE_MARGIN_PX = 3
 /** The role and the detail that are shown, from the best choice to the last resort. */
 const CHOICES: readonly (readonly Part[])[] = [['label', 'detail'], ['label'], ['detail'], []]
+/** An essential detail, such as a term, stays inside, and the role goes beside the circle. */
+const ESSENTIAL_CHOICES: typeof CHOICES = [['label', 'detail'], ['detail'], ['label'], []]
+/** A shorter role needs as much room as this one, so that a leader and its followers look alike. */
+const TYPICAL_ROLE = 'follower'
 
 export const nameFitsInNode = (
   name: string,
@@ -51,25 +57,18 @@ const getLatestLayouts = memoizeWeak(
 )
 
 /** Lays out a server's name, role and detail inside its circle. Omits the lines that do not fit, the detail first. */
-export function layOutNodeText(
-  model: Pick<NodeViewModel, Part>,
-  sizes: StageElementSizes,
-  measure: TextWidthMeasurer,
-): NodeTextLayout {
+export function layOutNodeText(model: NodeTexts, sizes: StageElementSizes, measure: TextWidthMeasurer): NodeTextLayout {
   const layouts = getLatestLayouts(sizes)
   // The widths change when a font loads.
-  const key = [model.name, model.label, model.detail].map((text) => `${measure(text, 1)} ${text}`).join('\n')
+  const texts = [model.name, model.label, model.detail].map((text) => `${measure(text, 1)} ${text}`)
+  const key = [...texts, model.isDetailEssential].join('\n')
   const latest = layouts.get(model.name)
   const layout = latest?.key === key ? latest.layout : fitNodeText(model, sizes, measure)
   layouts.set(model.name, { key, layout })
   return layout
 }
 
-function fitNodeText(
-  model: Pick<NodeViewModel, Part>,
-  sizes: StageElementSizes,
-  measure: TextWidthMeasurer,
-): NodeTextLayout {
+function fitNodeText(model: NodeTexts, sizes: StageElementSizes, measure: TextWidthMeasurer): NodeTextLayout {
   const { radius, label } = sizes
   const isTiny = !doNamesFitInNodes(sizes)
   const small = sizes.small * (isTiny ? NUMBER_SCALE : 1)
@@ -77,11 +76,14 @@ function fitNodeText(
     getNameVariants(model.name, sizes).find((text) => nameFitsInNode(text, { ...sizes, small }, measure)) ?? ''
   const largestNamePx = Math.max(small, Math.min(isTiny ? sizes.small : sizes.name, (radius * 1.6) / measure(name, 1)))
   const texts = { ...model, name }
+  const isEssential = model.isDetailEssential === true && model.detail !== ''
+  const widen = (part: Part, line: NodeTextLine): NodeTextLine =>
+    isEssential && part === 'label' && line.text.length < TYPICAL_ROLE.length ? { ...line, text: TYPICAL_ROLE } : line
   const fits = ({ text, px, y }: NodeTextLine, margin: number): boolean => {
     const edge = Math.max(px * NODE_TEXT_EXTENT_EM.above - y, y + px * NODE_TEXT_EXTENT_EM.below)
     return Math.hypot(measure(text, px) / 2, edge) <= radius - margin
   }
-  for (const choice of CHOICES) {
+  for (const choice of isEssential ? ESSENTIAL_CHOICES : CHOICES) {
     const parts = (['name', ...choice] as const).filter((part) => texts[part] !== '')
     for (const namePx of [largestNamePx, (largestNamePx + small) / 2, small]) {
       for (const { scale, gap } of DENSITIES) {
@@ -93,7 +95,7 @@ function fitNodeText(
         })
         const centered = lines.map(([part, line]) => [part, { ...line, y: line.y - bottom / 2 }] as const)
         // Keep the role and the detail clear of the outline.
-        if (centered.every(([part, line]) => fits(line, part === 'name' ? 0 : OUTLINE_MARGIN_PX)))
+        if (centered.every(([part, line]) => fits(widen(part, line), part === 'name' ? 0 : OUTLINE_MARGIN_PX)))
           return Object.fromEntries(centered)
       }
     }

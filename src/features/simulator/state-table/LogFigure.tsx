@@ -1,0 +1,165 @@
+import { useId, useLayoutEffect, useRef, useState, type CSSProperties, type RefObject } from 'react'
+import type { StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
+import { layOutLogs, type LogColumn, type LogLayout } from './log-layout.ts'
+import type { StateTableModel, StateTableRowModel } from './table-model.ts'
+import './log-figure.css'
+
+/** The number of `--series-…` colors that terms use in turn. The last one of the theme is gray. */
+const SERIES_COLORS = 7
+/** The height of the title and the legend, in multiples of the small font size. */
+const TITLE_EM = 3.2
+const LEGEND_EM = 2.6
+/** In a lower area, the title is left out. */
+const MIN_HEIGHT_FOR_TITLE_EM = 20
+
+const getEpochStyle = (epoch: number | undefined) =>
+  (epoch ? { '--tone': `var(--series-${((epoch - 1) % SERIES_COLORS) + 1})` } : undefined) as CSSProperties | undefined
+
+/** Draws the servers' logs, aligned by index, as a part of the main figure. */
+export function LogFigure({ table }: { table: StateTableModel }) {
+  const titleId = useId()
+  const area = useRef<HTMLDivElement>(null)
+  const { width, height, smallPx } = useAreaSize(area)
+  const hasTitle = height > MIN_HEIGHT_FOR_TITLE_EM * smallPx
+  const layout = layOutLogs(table, width, height - smallPx * (LEGEND_EM + (hasTitle ? TITLE_EM : 0)), smallPx)
+  return (
+    <div ref={area} className="log-figure">
+      <h2 id={titleId} className={hasTitle ? '' : 'sr-only'}>
+        {table.title}
+      </h2>
+      {width > 0 && (
+        <table translate="no" aria-labelledby={titleId} style={{ fontSize: layout.fontPx }}>
+          <thead>
+            <tr>
+              <th scope="col" style={{ width: layout.headerWidthPx }}>
+                <span className="sr-only">Index</span>
+              </th>
+              {layout.columns.map(({ label, widthPx, followsGap }) => (
+                <th key={label} scope="col" data-gap={followsGap || undefined} style={{ width: widthPx }}>
+                  {label}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {table.rows.map((row) => (
+              <LogRow key={row.node?.id ?? row.label} row={row} layout={layout} legend={table.legend} />
+            ))}
+          </tbody>
+        </table>
+      )}
+      <Legend table={table} hasEpochs={!layout.hasDetails} />
+    </div>
+  )
+}
+
+interface LogRowProps extends Pick<StateTableModel, 'legend'> {
+  readonly row: StateTableRowModel
+  readonly layout: LogLayout
+}
+
+function LogRow({ row, layout, legend }: LogRowProps) {
+  const { label, node, cells, marks = [] } = row
+  const block = marks.find(({ as }) => as === 'block')
+  const covered = layout.columns.filter((column) => Number(column.label) <= (block?.index ?? 0))
+  const renderMarks = (column: LogColumn | undefined) =>
+    marks
+      .filter(({ as, index }) => as !== 'block' && String(index) === column?.label)
+      .map(({ as, name }) => (
+        <span key={as} className="log-mark" data-as={as} title={name}>
+          <span className="sr-only">{name}</span>
+        </span>
+      ))
+  return (
+    <tr data-up={node?.up} data-kind={node?.kind} style={{ height: layout.rowHeightPx }}>
+      <th scope="row">
+        {label}
+        {node?.up === 'down' && <small className={layout.hasDetails ? '' : 'sr-only'}> crashed</small>}
+      </th>
+      {block && covered.length > 0 && (
+        <td colSpan={covered.length}>
+          <span className="log-entry" data-status="block">
+            <span>{block.name}</span>
+          </span>
+          {renderMarks(covered.at(-1))}
+        </td>
+      )}
+      {layout.columns.slice(covered.length).map((column) => {
+        const cell = cells[column.position]
+        const meaning = legend.find(([status]) => status === cell?.status)?.[1]
+        return (
+          <td key={column.label} data-gap={column.followsGap || undefined}>
+            {cell ? (
+              <Entry {...{ cell, meaning }} isNarrow={column.isNarrow} hasDetail={layout.hasDetails} />
+            ) : (
+              node && <span className="log-entry" data-status="free" />
+            )}
+            {renderMarks(column)}
+          </td>
+        )
+      })}
+    </tr>
+  )
+}
+
+function Entry(props: { cell: StateTableCell; meaning: string | undefined; isNarrow: boolean; hasDetail: boolean }) {
+  const { text, detail, status, epoch } = props.cell
+  const title = [text, detail, props.meaning].filter(Boolean).join(', ')
+  return (
+    <span className="log-entry" data-status={status} style={getEpochStyle(epoch)} title={title}>
+      <span aria-hidden>{props.isNarrow ? (epoch ?? text.slice(0, 2)) : text}</span>
+      {props.hasDetail && !props.isNarrow && <small aria-hidden>{detail}</small>}
+      <span className="sr-only">{title}</span>
+    </span>
+  )
+}
+
+/** The most terms that the legend names, while the cells have no room to. */
+const MAX_LEGEND_EPOCHS = 3
+
+function Legend({ table: { rows, legend }, hasEpochs }: { table: StateTableModel; hasEpochs: boolean }) {
+  const marks = new Map(rows.flatMap((row) => row.marks ?? []).map(({ as, name }) => [as, name]))
+  marks.delete('block')
+  const epochs = new Map(
+    rows.flatMap(({ cells }) => cells.flatMap((cell) => (cell?.epoch ? [[cell.epoch, cell.detail]] : []))),
+  )
+  const newestEpochs = hasEpochs ? [...epochs].toSorted(([a], [b]) => a - b).slice(-MAX_LEGEND_EPOCHS) : []
+  return (
+    <ul className="log-legend">
+      {newestEpochs.map(([epoch, name]) => (
+        <li key={epoch} className="log-epoch" style={getEpochStyle(epoch)}>
+          {name}
+        </li>
+      ))}
+      {legend.map(([status, meaning]) => (
+        <li key={status}>
+          <span className="log-entry" data-status={status} />
+          {meaning}
+        </li>
+      ))}
+      {[...marks].map(([as, name]) => (
+        <li key={as}>
+          <span className="log-mark" data-as={as} />
+          {name}
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+function useAreaSize(area: RefObject<HTMLElement | null>) {
+  const [size, setSize] = useState({ width: 0, height: 0, smallPx: 13 })
+  useLayoutEffect(() => {
+    const element = area.current
+    if (!element) return undefined
+    const measure = () => {
+      const smallPx = Number.parseFloat(getComputedStyle(element).fontSize)
+      setSize({ width: element.clientWidth, height: element.clientHeight, smallPx })
+    }
+    const observer = new ResizeObserver(measure)
+    observer.observe(element)
+    measure()
+    return () => observer.disconnect()
+  }, [area])
+  return size
+}

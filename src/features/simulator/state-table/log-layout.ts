@@ -1,0 +1,89 @@
+import { sum } from '../../../lib/lists.ts'
+import type { StateTableModel, StateTableRowModel } from './table-model.ts'
+
+/** How the logs fit their area. No column is ever scrolled out of view. */
+export interface LogLayout {
+  readonly fontPx: number
+  readonly rowHeightPx: number
+  /** True if the cells have room for a second line, such as their term. */
+  readonly hasDetails: boolean
+  readonly headerWidthPx: number
+  readonly columns: readonly LogColumn[]
+}
+
+export interface LogColumn {
+  /** The column's position in the table. */
+  readonly position: number
+  readonly label: string
+  readonly widthPx: number
+  /** True if the cells have room only for the number of their term. */
+  readonly isNarrow: boolean
+  /** True if columns before this one are left out. */
+  readonly followsGap: boolean
+}
+
+/** Longer logs keep only their newest columns, and those near a mark or the end of a log. */
+const MAX_COMPLETE_COLUMNS = 20
+const NEWEST_COLUMNS = 10
+/** Longer texts are cut off. */
+const MAX_CHARS = 12
+const CHAR_EM = 0.63
+const DETAIL_CHAR_EM = 0.42
+const PADDING_EM = 1
+const HEIGHTS_EM = { header: 1.4, flat: 1.5, tall: 2.9, most: 3.9 }
+/** The font sizes, relative to the page's small text. Below `readable`, the oldest columns become narrow instead. */
+const FONT_SCALES = { largest: 1.35, readable: 0.92 }
+
+function listShownPositions({ columns, rows }: StateTableModel): readonly number[] {
+  const all = columns.flatMap(({ isSeries }, position) => (isSeries ? position : []))
+  if (all.length <= MAX_COMPLETE_COLUMNS) return all
+  const anchors = rows.flatMap(({ cells, marks = [] }) => [
+    all.findLast((position) => cells[position]) ?? Infinity,
+    ...marks.map(({ index }) => all.find((position) => columns[position]?.label === String(index)) ?? Infinity),
+  ])
+  return all.filter(
+    (position, i) => i >= all.length - NEWEST_COLUMNS || anchors.some((anchor) => Math.abs(anchor - position) <= 1),
+  )
+}
+
+function getContentEm(rows: readonly StateTableRowModel[], position: number): number {
+  const widths = rows.map(({ cells }) => {
+    const { text = '', detail = '' } = cells[position] ?? {}
+    return Math.max(Math.min(text.length, MAX_CHARS) * CHAR_EM, detail.length * DETAIL_CHAR_EM)
+  })
+  return Math.max(2 * CHAR_EM, ...widths) + PADDING_EM
+}
+
+/** Fits the logs into `width` × `height` pixels: first the font shrinks, and then the oldest cells lose their text. */
+export function layOutLogs(table: StateTableModel, width: number, height: number, smallPx: number): LogLayout {
+  const { rows } = table
+  const positions = listShownPositions(table)
+  const labels = positions.map((position) => table.columns[position]?.label ?? '')
+  const headerEm = Math.max(...rows.map(({ label }) => Math.min(label.length, MAX_CHARS))) * CHAR_EM + 1.6
+  const contentsEm = positions.map((position) => getContentEm(rows, position))
+  const widestEm = Math.max(...contentsEm)
+  const fitsEvenly = width / (headerEm + widestEm * positions.length) >= smallPx
+  const widthsEm = fitsEvenly ? contentsEm.map(() => widestEm) : contentsEm
+  const getFittingPx = () => width / (headerEm + sum(widthsEm))
+  let narrowCount = 0
+  for (; narrowCount < positions.length && getFittingPx() < smallPx * FONT_SCALES.readable; narrowCount++)
+    widthsEm[narrowCount] = Math.max(1.5, (labels[narrowCount]?.length ?? 0) * 0.5 + 0.3)
+  const getHighestPx = (rowEm: number) => height / (HEIGHTS_EM.header + rows.length * rowEm)
+  const hasDetails = getHighestPx(HEIGHTS_EM.tall) >= smallPx
+  const highestPx = getHighestPx(hasDetails ? HEIGHTS_EM.tall : HEIGHTS_EM.flat)
+  const fontPx = Math.min(smallPx * FONT_SCALES.largest, getFittingPx(), highestPx, hasDetails ? Infinity : smallPx)
+  const pxPerEm = (width - headerEm * fontPx) / sum(widthsEm)
+  return {
+    fontPx,
+    rowHeightPx: Math.min(HEIGHTS_EM.most * fontPx, (height - HEIGHTS_EM.header * fontPx) / rows.length),
+    hasDetails,
+    headerWidthPx: headerEm * fontPx,
+    columns: positions.map((position, i) => ({
+      position,
+      label: labels[i] ?? '',
+      widthPx: (widthsEm[i] ?? 0) * pxPerEm,
+      isNarrow: i < narrowCount,
+      followsGap: Number(labels[i]) > Number(labels[i - 1] ?? 0) + 1,
+    })),
+  }
+}
