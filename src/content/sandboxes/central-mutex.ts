@@ -21,6 +21,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Coulouris et al., 2011',
+  figure: { figure: 'cards' },
   sizes: [3, 4, 5, 6, 7, 8],
   defaultSize: 4,
   // The coordinator is S0, so that the processes are numbered from 1.

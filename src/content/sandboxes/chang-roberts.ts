@@ -17,6 +17,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Chang and Roberts, 1979',
+  figure: { figure: 'cards' },
   sizes: [2, 3, 4, 5, 6, 7, 8, 10, 12],
   defaultSize: 5,
   setup: (size) => ({

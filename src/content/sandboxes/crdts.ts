@@ -25,6 +25,7 @@ const createRequest = (
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Shapiro, Preguiça, Baquero and Zawirski, 2011',
+  figure: { figure: 'cards' },
   sizes: [2, 3, 4, 5, 7],
   defaultSize: 3,
   setup: (size) => ({

@@ -19,6 +19,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Fischer, Lynch and Paterson, 1985',
+  figure: { figure: 'cards' },
   sizes: [3, 4, 5],
   defaultSize: 3,
   setup: (size) => ({

@@ -16,6 +16,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Demers et al., 1987',
+  figure: { figure: 'cards' },
   sizes: [3, 4, 6, 8, 9, 12, 16, 25, 36, 64, 100, 128],
   defaultSize: 8,
   topologies: ['mesh', 'grid', 'tree', 'racks'],

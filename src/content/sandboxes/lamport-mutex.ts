@@ -14,6 +14,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Lamport, 1978',
+  figure: { figure: 'cards' },
   sizes: [2, 3, 4, 5, 6],
   defaultSize: 3,
   setup: (size) => createContendedSetup('lamport', size, [2, 1, 3, 1, 2, 3, 1, 2], 11),

@@ -17,6 +17,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Johnson and Thomas, 1975',
+  figure: { figure: 'cards' },
   sizes: [2, 3, 4, 5, 7],
   defaultSize: 3,
   setup: (size) => ({

@@ -14,6 +14,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Ricart and Agrawala, 1981',
+  figure: { figure: 'cards' },
   sizes: [2, 3, 4, 5, 6, 7],
   defaultSize: 4,
   setup: (size) => createContendedSetup('ricart-agrawala', size, [2, 1, 3, 4], 11),

@@ -18,6 +18,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Le Lann, 1977',
+  figure: { figure: 'cards' },
   sizes: [2, 3, 4, 5, 6, 7, 8],
   defaultSize: 5,
   setup: (size) => ({

@@ -19,6 +19,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Parker et al., 1983; Preguiça et al., 2010',
+  figure: { figure: 'cards' },
   sizes: [2, 3, 4, 5],
   defaultSize: 3,
   setup: (size) => ({

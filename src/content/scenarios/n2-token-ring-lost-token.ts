@@ -21,6 +21,7 @@ export const scenario: Scenario = {
   knobs: { algorithm: 'token-ring' },
   nodes: 5,
   clients: 0,
+  stage: { figure: 'cards' },
   seed: 1,
   endMs: 50,
   pace: 10,

@@ -24,6 +24,7 @@ export const scenario: Scenario = {
   rulesOff: ['fifo-links'],
   nodes: 3,
   clients: 0,
+  stage: { figure: 'cards' },
   seed: 1,
   endMs: 110,
   pace: 8,

@@ -27,6 +27,7 @@ export const scenario: Scenario = {
   rulesOff: ['tie-break'],
   nodes: 4,
   clients: 0,
+  stage: { figure: 'cards' },
   seed: 1,
   endMs: 105,
   pace: 8,

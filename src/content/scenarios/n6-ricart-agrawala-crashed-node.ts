@@ -30,6 +30,7 @@ export const scenario: Scenario = {
   knobs: { algorithm: 'ricart-agrawala' },
   nodes: 4,
   clients: 0,
+  stage: { figure: 'cards' },
   seed: 1,
   endMs: 190,
   pace: 12,

@@ -30,6 +30,7 @@ export const scenario: Scenario = {
   knobs: { algorithm: 'chang-roberts', order: 'descending' },
   nodes,
   clients: 0,
+  stage: { figure: 'cards' },
   network: { delayMs: [10, 10] },
   seed: 1,
   endMs: 160,

@@ -37,6 +37,7 @@ export const scenario: Scenario = {
   knobs: { algorithm: 'chang-roberts', ids: '2, 4, 1, 5, 3', skipCrashed: true, ackTimeoutMs: 25 },
   nodes: ['A', 'B', 'C', 'D', 'E'].map((name, i) => ({ id: `n${i + 1}`, name })),
   clients: 0,
+  stage: { figure: 'cards' },
   network: { delayMs: [10, 10] },
   seed: 1,
   endMs: 230,

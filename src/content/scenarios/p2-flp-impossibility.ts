@@ -53,7 +53,7 @@ export const scenario: Scenario = {
   nodes: 3,
   clients: 0,
   network: { manual: true, delayMs: [8, 8] },
-  stage: { table: 'open' },
+  stage: { figure: 'cards' },
   seed: 3,
   endMs: 90,
   pace: 10,

@@ -97,6 +97,17 @@ export const countPnCounterEntries = ({ plus, minus }: PnCounter): number =>
 export const getReplicaIds = ({ plus, minus }: PnCounter): readonly string[] =>
   [...new Set([...Object.keys(plus), ...Object.keys(minus)])].toSorted()
 
+/** Returns the entries of each counter that differ between two states. */
+export const getChangedEntries = (before: Payload, after: Payload): Readonly<Record<string, readonly string[]>> =>
+  Object.fromEntries(
+    Object.entries(after.counters).map(([key, counter]) => {
+      const { plus, minus } = before.counters[key] ?? emptyPnCounter
+      const isChanged = (id: string) =>
+        plus[id]?.sum !== counter.plus[id]?.sum || minus[id]?.sum !== counter.minus[id]?.sum
+      return [key, getReplicaIds(counter).filter(isChanged)]
+    }),
+  )
+
 export const listPnCounterOps = ({ plus, minus }: PnCounter): readonly Increment[] => [
   ...Object.values(plus).flatMap(({ ops }) => ops),
   ...Object.values(minus).flatMap(({ ops }) => ops.map(({ op, by }) => ({ op, by: -by }))),

@@ -208,6 +208,8 @@ class Replica extends ProtocolNode<typeof spec> {
   deltaBuffers: Readonly<Record<NodeId, DeltaBuffer>> = {}
   /** The replica id in each peer's latest gossip message. */
   peerReplicaIds: Readonly<Record<NodeId, string>> = {}
+  /** The entries of each counter that the last merge changed. Only for display. */
+  mergedEntries: Readonly<Record<string, readonly string[]>> = {}
 
   private get mergeMode(): MergeMode {
     return this.rule('larger-wins') ? 'larger' : 'sum'
@@ -469,6 +471,7 @@ class Replica extends ProtocolNode<typeof spec> {
     const state = crdt.joinStates(local, remote, this.mergeMode)
     if (state !== local) {
       this.disk = { ...this.disk, state }
+      this.mergedEntries = crdt.getChangedEntries(local, state)
       // The `sum` merge is not idempotent, so each update must come only from the replica that made it.
       const shouldForward = this.mergeMode === 'larger' && this.rule('repeat-until-confirmed')
       if (shouldForward)

@@ -40,6 +40,7 @@ function view({ context, leaf }: Node): NodeRoleDisplay {
   return {
     ...(ROLES[leaf.path] ?? { kind: 'follower', label: algorithm === 'bully' ? 'follower' : 'non-participant' }),
     detail: `id ${id}`,
+    isDetailEssential: algorithm === 'chang-roberts',
     ...(elected !== null && elected !== id && { badge: `elected ${elected}` }),
     ...(successor !== undefined && { successor }),
   }

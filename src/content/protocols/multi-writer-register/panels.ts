@@ -1,4 +1,3 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
 import type { MessageCardField, StateTable, StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
 import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
@@ -8,7 +7,7 @@ import type { State } from './protocol.ts'
 import { DEFAULT_KEY, usesCommitWait, usesLogicalClock } from './spec.ts'
 import type { CausalContext, ClientMemory, Config, Message, On, Response } from './spec.ts'
 import { formatCausalHistory, formatTimestamp, formatValue, formatVersion, formatVersionClock } from './versions.ts'
-import { getWriteCausalHistory, wallClockTimestamp, type Timestamp, type Version } from './versions.ts'
+import { wallClockTimestamp, type Timestamp } from './versions.ts'
 
 const VECTORS = 'only:order=version_vector'
 const TIMESTAMPS = 'only:!order=version_vector'
@@ -147,20 +146,14 @@ type Input = StateTableInput<State, Config>
 const MAX_COLUMNS = 40
 const MAX_LISTED_VERSIONS = 4
 
-/** Formats a version vector by position, followed by any writes that come after a gap: `[2,0,1]`, `[0,0,0]+n1:2`. */
-function formatVector(version: Version, members: readonly NodeId[]): string {
-  const { vector, dots } = getWriteCausalHistory(version)
-  return [`[${members.map((id) => vector[id] ?? 0).join(',')}]`, ...dots.map(({ by, n }) => `${by}:${n}`)].join('+')
-}
-
-function getVersionCell({ disk, members, commitWaits }: State, key: string, index: number): StateTableCell | null {
+function getVersionCell({ disk, commitWaits }: State, key: string, index: number): StateTableCell | null {
   const version = disk.store[key]?.[index]
   if (!version) return null
   const [text, clock] = [formatValue(version.value), formatVersionClock(version)]
   const isVector = version.stamp.kind === 'vector'
   return {
     text,
-    detail: isVector ? formatVector(version, members) : `t = ${clock}`,
+    detail: isVector ? clock : `t = ${clock}`,
     status: commitWaits.some(({ requestId }) => requestId === version.op) ? 'open' : 'plain',
     description: `${key} = ${text}, with ${isVector ? 'version vector' : 'timestamp'} ${clock}.`,
   }
@@ -189,8 +182,6 @@ function getReplicaTable(input: Input): StateTable {
     })
     .slice(-MAX_COLUMNS)
   const clock = getClockColumn(input)
-  const members = servers[0]?.context.members ?? []
-  const order = members.length > 5 ? `${members[0]} to ${members.at(-1)}` : members.join(', ')
   const isVector = config.order === 'version vector'
   return {
     title: isVector ? 'Dotted version vectors' : 'Replicas',
@@ -207,7 +198,7 @@ function getReplicaTable(input: Input): StateTable {
     })),
     legend: { open: 'in commit wait' },
     ...(isVector && {
-      footnote: `A vector counts the writes at ${order}. A vector clock would also count sends and receives.`,
+      footnote: 'A vector counts only writes. A vector clock would also count sends and receives.',
     }),
     ...(config.order === 'server clock' && { footnote: 'The clocks are shown as of the last event.' }),
   }

@@ -37,7 +37,7 @@ function view(state: NodeState<State>): NodeRoleDisplay {
   const needed = getPermissionsNeeded(node)
   return {
     ...shared,
-    ...(phase === 'wanted' && { badge: `${node.permissions.length}/${needed.length}` }),
+    ...(phase === 'wanted' && node.kind === 'maekawa' && { badge: `${node.permissions.length}/${needed.length}` }),
     ...(node.kind === 'maekawa'
       ? { detail: node.votedFor ? `voted ${node.votedFor.node}` : 'vote free', related: needed }
       : { detail: node.request ? formatRequest(node.request) : `clock ${node.clock}` }),

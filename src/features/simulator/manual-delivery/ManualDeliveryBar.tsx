@@ -34,7 +34,8 @@ export function ManualDeliveryBar() {
   }, [isTab])
   const { status, messages, timers } = choices
   const isQueueHidden = isTab && !isDocked
-  if (status === undefined && !isQueueHidden) return null
+  // Above the tabs, the queue shows the status itself.
+  if (!isTab || (status === undefined && !isQueueHidden)) return null
   const summary =
     messages.length > 0
       ? countWithNoun(messages.length, 'message is waiting.', 'messages are waiting.')

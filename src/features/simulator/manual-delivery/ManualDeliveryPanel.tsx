@@ -75,14 +75,16 @@ export function ManualDeliveryPanel({ isAboveTabs = false }: { isAboveTabs?: boo
         <Button aria-label="Undo" title="Undo" disabled={!canUndo} onClick={() => player.undo()}>
           <Icon name="undo" size={18} />
         </Button>
-        {isEndlessRun(plan) ? (
+        {/* If the sandbox starts with manual delivery, Reset does the same. */}
+        {isEndlessRun(plan) && !plan.scenario.network?.manual && (
           <Button
             title="Restart the run with manual delivery from the first event"
             onClick={() => void restartWithManualDelivery(player)}
           >
             Restart
           </Button>
-        ) : (
+        )}
+        {!isEndlessRun(plan) && (
           <Button title="Go to the end of the run without further deliveries" onClick={() => player.seekToEnd()}>
             End run
           </Button>
@@ -90,7 +92,7 @@ export function ManualDeliveryPanel({ isAboveTabs = false }: { isAboveTabs?: boo
       </div>
       {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- handles the events of the buttons inside */}
       <div className="delivery-choices" onFocus={onFocus} onKeyDown={onKeyDown}>
-        {isAboveTabs && status !== undefined && <p className="font-bold">{status}</p>}
+        {isAboveTabs && status !== undefined && <output className="block font-bold">{status}</output>}
         {hintLabel !== undefined && (
           <div className="delivery-advice">
             <Checkbox checked={showsHints} onChange={(isOn) => manualDeliveryStore.setState({ showsHints: isOn })}>

@@ -1,0 +1,57 @@
+import type { NodeState } from '../../../core/engine/protocol.ts'
+import type { Card, CardCell, CardsFigure } from '../../../core/engine/protocol/figures/cards.ts'
+import type { FigureInput } from '../../../core/engine/world.ts'
+import { getServerIds } from '../../../core/protocol-kit/cards.ts'
+import type { Config, State } from './server.ts'
+import { bivalentRoundsMetric, ROUNDS_TO_WIN, summarizeValency, type BivalentRoundCount } from './valency.ts'
+
+const REASONS = {
+  crash: 'Rounds after a crash do not count.',
+  unfairDelivery: 'A message waited too long, so later rounds do not count.',
+  settings: 'Valency was unknown for a while, so later rounds do not count.',
+  univalence: 'The configuration became univalent.',
+}
+
+function explainCount({ complete, finished, endedBy }: BivalentRoundCount): string {
+  if (complete >= ROUNDS_TO_WIN) return 'You have reached the goal.'
+  if (finished > complete) return `Round ${finished} counts once all its messages are delivered.`
+  return endedBy ? REASONS[endedBy] : `Goal: keep both 0 and 1 possible for ${ROUNDS_TO_WIN} rounds.`
+}
+
+function getRoundsCard({ complete }: BivalentRoundCount): Card {
+  const last = Math.max(complete, ROUNDS_TO_WIN)
+  const rounds = Array.from({ length: ROUNDS_TO_WIN }, (_, i) => last - ROUNDS_TO_WIN + 1 + i)
+  return {
+    title: `Bivalent rounds: ${complete}`,
+    cells: rounds.map((round) => ({ text: String(round), style: round <= complete ? 'confirmed' : 'open' })),
+  }
+}
+
+function getDecisionsCard(servers: readonly NodeState<State>[]): Card {
+  const correct = servers.flatMap(({ context, byzantine }) => (byzantine || context.hasCrashed ? [] : context))
+  const decided = correct.flatMap(({ decision }) => decision?.value ?? [])
+  return {
+    title: `Correct nodes that have decided: ${decided.length} of ${correct.length}`,
+    cells: [...new Set(decided)].map((value) => ({ text: `decided ${value}`, style: 'confirmed' })),
+  }
+}
+
+/** Shows the valency of the current configuration or, where that is not computed, the progress of the nodes. */
+function getCardsFigure(input: FigureInput): CardsFigure {
+  const [servers, config] = [input.servers as readonly NodeState<State>[], input.world.config as Config]
+  const graph = { shape: 'graph', servers: getServerIds(input) } as const
+  const { decisions } = summarizeValency({ ...input.world, servers, config })
+  if (!decisions) return { ...graph, summary: [getDecisionsCard(servers)], footnote: '' }
+  const count = input.getReducerState(bivalentRoundsMetric)
+  const cells = ([0, 1] as const).map((value): CardCell => ({
+    text: String(value),
+    style: decisions.includes(value) ? 'changed' : 'out',
+  }))
+  return {
+    ...graph,
+    summary: [{ title: 'Can still be decided', cells }, getRoundsCard(count)],
+    footnote: explainCount(count),
+  }
+}
+
+export const figures = { cards: getCardsFigure }

@@ -1,0 +1,60 @@
+import { readWallClock, restoreNodeClock } from '../../../core/engine/nodes/clock.ts'
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { Card, CardCell, CardsFigure } from '../../../core/engine/protocol/figures/cards.ts'
+import type { FigureInput } from '../../../core/engine/world.ts'
+import { createCards, getServerIds } from '../../../core/protocol-kit/cards.ts'
+import { createNoteIndex } from '../../../core/protocol-kit/event-index.ts'
+import type { State } from './protocol.ts'
+import type { Config } from './spec.ts'
+import { formatAssignment, formatTimestamp, formatVersionClock, wallClockTimestamp } from './versions.ts'
+
+/** The notes in which an incoming write wins against the stored one, and those in which it loses. */
+const WINS = ['replaces', 'tieTakes', 'tieByValueWon', 'tieByLotWon', 'takesLast']
+const LOSSES = ['drops', 'saysOkAndDrops', 'tieKeeps', 'tieByValueLost', 'tieByLotLost']
+const listConflicts = createNoteIndex(...WINS, ...LOSSES)
+
+/** Returns the write that a replica discarded last, if it lost against a write that is still `stored`. */
+function findDiscarded(id: NodeId, stored: readonly CardCell[], input: FigureInput): readonly CardCell[] {
+  const conflict = listConflicts(input, 100).findLast(({ node }) => node === id)
+  if (!conflict) return []
+  const toCell = (text: string, detail: string) => ({
+    text: String(conflict.values[text]),
+    detail: String(conflict.values[detail]),
+  })
+  const [incoming, held] = [toCell('what', 'stamp'), toCell('held', 'heldStamp')]
+  const [winner, loser] = WINS.includes(conflict.note) ? [incoming, held] : [held, incoming]
+  const isCurrent = stored.some(({ text, detail }) => text === winner.text && detail === winner.detail)
+  return isCurrent ? [{ ...loser, style: 'out' }] : []
+}
+
+function getClockTitle(id: NodeId, { world }: FigureInput): Card['title'] {
+  const clock = world.nodes.find(({ state }) => state.id === id)?.clock
+  if (!clock) return ''
+  const running = restoreNodeClock(clock, world.at)
+  return (at) => `clock ${formatTimestamp(wallClockTimestamp(readWallClock(running, at)))}`
+}
+
+function getCardsFigure(input: FigureInput): CardsFigure {
+  const { order } = input.world.config as Config
+  const nameServers = (clock: string) => clock.replaceAll(/[\w-]+(?=:)/g, input.nameOf)
+  const cards = createCards<State>(input, ({ id, context: { disk } }) => {
+    const entries = Object.entries(disk.store).toSorted(([a], [b]) => (a < b ? -1 : 1))
+    const stored = entries.flatMap(([key, versions]) =>
+      versions.map((version): CardCell => ({
+        text: formatAssignment(key, version),
+        detail: nameServers(formatVersionClock(version)),
+        style: 'changed',
+      })),
+    )
+    const hasSiblings = entries.some(([, versions]) => versions.length > 1)
+    return {
+      title: order === 'server clock' ? getClockTitle(id, input) : hasSiblings ? 'Siblings' : 'Stored',
+      as: 'tall',
+      cells: [...findDiscarded(id, stored, input), ...stored],
+      empty: 'no value',
+    }
+  })
+  return { shape: 'polygon', servers: getServerIds(input), cards }
+}
+
+export const figures = { cards: getCardsFigure }

@@ -1,0 +1,123 @@
+import type { NodeState } from '../../../core/engine/protocol.ts'
+import type { Card, CardCell, CardsFigure } from '../../../core/engine/protocol/figures/cards.ts'
+import type { FigureInput } from '../../../core/engine/world.ts'
+import { createCards, getServerIds } from '../../../core/protocol-kit/cards.ts'
+import { createNoteIndex } from '../../../core/protocol-kit/event-index.ts'
+import { getPermissionsNeeded, getPhase, type SeekerState, type State } from './invariants.ts'
+import { formatRequest, type Request } from './process.ts'
+import type { Config } from './spec.ts'
+
+type Node = NodeState<State>
+
+const SHOWN_ENTRIES = 5
+const listEntryNotes = createNoteIndex('multicasts', 'enters')
+
+const isIn = (node: Node, phase: ReturnType<typeof getPhase>): boolean => node.up !== 'down' && getPhase(node) === phase
+
+const nameRequest = ({ node, timestamp }: Request, { nameOf }: FigureInput): string =>
+  formatRequest({ node: nameOf(node), timestamp })
+
+/** Lists the latest requests that were granted, with their timestamps if the algorithm has any. */
+function getEntryOrder(input: FigureInput): Card {
+  const timestamps = new Map<string, number>()
+  const entries = listEntryNotes(input, 200).flatMap(({ note, node, values }): Request[] => {
+    if (note === 'enters') return [{ node, timestamp: timestamps.get(node) ?? 0 }]
+    timestamps.set(node, Number(values['timestamp']))
+    return []
+  })
+  const inside = (input.servers as readonly Node[]).filter((node) => isIn(node, 'held')).map(({ id }) => id)
+  const cells = entries.slice(-SHOWN_ENTRIES).map((entry): CardCell => {
+    const isInside = inside.includes(entry.node) && entry === entries.findLast(({ node }) => node === entry.node)
+    return { text: nameRequest(entry, input), style: isInside ? 'confirmed' : undefined }
+  })
+  const earlier: CardCell[] = entries.length > SHOWN_ENTRIES ? [{ text: '…', style: 'bare' }] : []
+  return { title: 'Order of entry', cells: [...earlier, ...cells], empty: 'none yet' }
+}
+
+function getCentralFigure(input: FigureInput): CardsFigure {
+  const cards = createCards<State>(input, ({ context: node, up }) => {
+    if (node.kind !== 'coordinator') return undefined
+    const cells = node.disk.queue.map((id): CardCell => ({ text: input.nameOf(id), style: 'open' }))
+    return { title: 'Queue', cells: up === 'down' ? [] : cells, empty: up === 'down' ? 'crashed' : 'empty' }
+  })
+  const servers = [...new Set([...cards.keys(), ...getServerIds(input)])]
+  return { shape: 'star', servers, cards, summary: [getEntryOrder(input)] }
+}
+
+/** Lists each token that a node holds or that is in flight. */
+function getTokens({ servers, world, nameOf }: FigureInput): Card {
+  const held = (servers as readonly Node[]).flatMap(({ id, up, context: node }): CardCell[] =>
+    node.kind === 'token-ring' && node.token !== null && up !== 'down'
+      ? [{ text: `at ${nameOf(id)}`, detail: `generation ${node.token}`, style: 'confirmed' }]
+      : [],
+  )
+  const moving = world.inFlight.flatMap(({ messageId: { from, to }, message }): CardCell[] =>
+    message.type === 'token' && 'generation' in message
+      ? [{ text: `${nameOf(from)} to ${nameOf(to)}`, detail: `generation ${String(message.generation)}` }]
+      : [],
+  )
+  const cells = [...held, ...moving]
+  return { title: cells.length > 1 ? 'Tokens' : 'Token', as: 'tall', cells, empty: 'none' }
+}
+
+function getRingFigure(input: FigureInput): CardsFigure {
+  const waiting = (input.servers as readonly Node[]).filter((node) => isIn(node, 'wanted'))
+  const cells = waiting.map(({ id }): CardCell => ({ text: input.nameOf(id), style: 'open' }))
+  const summary = [getTokens(input), { title: 'Waiting', cells, empty: 'none' }]
+  return { shape: 'ring', servers: getServerIds(input), summary }
+}
+
+function getLamportFigure(input: FigureInput): CardsFigure {
+  const cards = createCards<SeekerState>(input, (server) => {
+    const { id, context: node } = server
+    if (server.up === 'down') return { title: 'Queue', cells: [], empty: 'crashed', note: '' }
+    const ownStyle = isIn(server, 'held') ? 'confirmed' : 'open'
+    const cells = node.queue.map((request): CardCell => ({
+      text: nameRequest(request, input),
+      style: request.node === id ? ownStyle : undefined,
+    }))
+    const missing = getPermissionsNeeded(node).filter((other) => !node.permissions.includes(other))
+    const need = missing.length > 0 ? `needs ACK from ${missing.map(input.nameOf).join(', ')}` : 'needs no more ACKs'
+    return { title: 'Queue', cells, empty: 'empty', note: isIn(server, 'wanted') ? need : '' }
+  })
+  return { shape: 'polygon', servers: getServerIds(input), cards, summary: [getEntryOrder(input)] }
+}
+
+function getRicartAgrawalaFigure(input: FigureInput): CardsFigure {
+  const cards = createCards<SeekerState>(input, ({ up, context: node }) => {
+    if (up === 'down' || !node.request)
+      return { title: 'Replies received', cells: [], empty: up === 'down' ? 'crashed' : 'no request' }
+    const cells = getPermissionsNeeded(node).map((id): CardCell => ({
+      text: input.nameOf(id),
+      style: node.permissions.includes(id) ? 'confirmed' : 'open',
+    }))
+    return { title: `Replies received for ${nameRequest(node.request, input)}`, cells }
+  })
+  const parked = (input.servers as readonly NodeState<SeekerState>[]).flatMap(({ id, up, context: { queue } }) =>
+    up === 'down'
+      ? []
+      : queue.map(({ node }) => ({
+          from: id,
+          to: node,
+          text: 'REPLY',
+          detail: 'deferred',
+          description: `${input.nameOf(id)} holds back REPLY for ${input.nameOf(node)}.`,
+        })),
+  )
+  return { shape: 'polygon', servers: getServerIds(input), cards, parked, summary: [getEntryOrder(input)] }
+}
+
+export function getCardsFigure(input: FigureInput): CardsFigure {
+  switch ((input.world.config as Config).algorithm) {
+    case 'central':
+      return getCentralFigure(input)
+    case 'token-ring':
+      return getRingFigure(input)
+    case 'lamport':
+      return getLamportFigure(input)
+    case 'ricart-agrawala':
+      return getRicartAgrawalaFigure(input)
+    case 'maekawa':
+      return { shape: 'graph', servers: getServerIds(input), summary: [getEntryOrder(input)] }
+  }
+}

@@ -1,0 +1,3 @@
+import { getCardsFigure } from './cards.ts'
+
+export const figures = { cards: getCardsFigure }

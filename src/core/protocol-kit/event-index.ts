@@ -1,0 +1,21 @@
+import { memoizeWeak } from '../../lib/memoize.ts'
+import type { TraceEvent, TraceEventOf } from '../engine/trace.ts'
+import type { FigureInput } from '../engine/world.ts'
+
+/**
+ * Returns a function that lists the last `limit` matching events up to a figure's moment, oldest first. It reads each
+ * event of a trace only once, so a figure can look far back at every step.
+ */
+export function createEventIndex<Event extends TraceEvent>(matches: (event: TraceEvent) => event is Event) {
+  const getIndex = memoizeWeak((_trace: FigureInput['trace']) => ({ scanned: 0, positions: [] as number[] }))
+  return ({ trace, eventCount }: FigureInput, limit: number): readonly Event[] => {
+    const index = getIndex(trace)
+    for (; index.scanned < eventCount; index.scanned++)
+      if (matches(trace[index.scanned] as TraceEvent)) index.positions.push(index.scanned)
+    const end = index.positions.findLastIndex((position) => position < eventCount) + 1
+    return index.positions.slice(Math.max(0, end - limit), end).map((position) => trace[position] as Event)
+  }
+}
+
+export const createNoteIndex = (...names: readonly string[]) =>
+  createEventIndex((event): event is TraceEventOf<'note'> => event.kind === 'note' && names.includes(event.note))

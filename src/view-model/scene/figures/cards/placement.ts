@@ -1,0 +1,194 @@
+import type { NodeId } from '../../../../core/engine/protocol.ts'
+import type { CardsFigure } from '../../../../core/engine/protocol/figures/cards.ts'
+import { sum } from '../../../../lib/lists.ts'
+import {
+  clamp,
+  minPairDistance,
+  rectAround,
+  rectsOverlap,
+  segmentTouchesRect,
+  type Point,
+  type Rect,
+} from '../../layout/geometry.ts'
+import { CROWN_HEIGHT, getNodeRect, getStageBounds } from '../../layout/nodes/extents.ts'
+import { layOutAt } from '../../layout/stage-layout.ts'
+import { getMaxNodeRadius, getStageElementSizes, type StageViewport } from '../../layout/stage-sizes.ts'
+import type { FigureLayout } from '../figure.ts'
+import { getCardFontPx, getCardHeight, isWide, type CardCanvas } from './card.ts'
+
+const MARGIN_PX = 6
+const FOOTNOTE_EM = 1.6
+/** The distance from a server to its card, which leaves room for its timer. */
+const CARD_GAP_EM = 0.9
+/** The room around a ring for the arcs of its trips. */
+export const TRIPS_EM = 3.2
+
+const getCardWidth = (box: StageViewport, em: number): number =>
+  Math.min(14 * em, box.width * (isWide(box) ? 0.26 : 0.5) - 2 * MARGIN_PX)
+
+const hasSummaryInRing = ({ shape, servers }: CardsFigure): boolean => shape === 'ring' && servers.length > 3
+
+export function getCentroid(points: readonly Point[]): Point {
+  const count = points.length || 1
+  return { x: sum(points.map(({ x }) => x)) / count, y: sum(points.map(({ y }) => y)) / count }
+}
+
+/** Splits the stage into the graph's box and the summary's area. A chart goes beside the graph if there is room. */
+function splitStage(data: CardsFigure, box: StageViewport, em: number): { graph: StageViewport; summary: Rect } {
+  const { summary = [], footnote } = data
+  const { width, height } = box
+  if (isWide(box) && summary.some(({ as }) => as === 'bars')) {
+    const area = { left: width * 0.68, right: width - em, top: height * 0.25, bottom: height * 0.75 }
+    return { graph: { ...box, width: area.left }, summary: area }
+  }
+  const footnoteHeight = footnote === undefined ? 0 : FOOTNOTE_EM * em
+  const cardHeights = hasSummaryInRing(data) ? [] : summary.map((card) => getCardHeight(card, em))
+  const bottom = height - footnoteHeight
+  const top = bottom - Math.max(0, ...cardHeights)
+  const half = Math.min(width / 2, 18 * em)
+  return { graph: { ...box, height: top }, summary: { left: width / 2 - half, right: width / 2 + half, top, bottom } }
+}
+
+export const createNodeLayout =
+  (data: CardsFigure): FigureLayout =>
+  (nodes, box, layOutGraph) => {
+    if (box.isSmall) return layOutGraph(nodes, box)
+    const em = getCardFontPx(box, getStageElementSizes(0, box).small)
+    const { graph } = splitStage(data, box, em)
+    if (data.shape === 'graph') return layOutGraph(nodes, graph)
+    const [servers, clients] = [nodes.filter(({ client }) => !client), nodes.filter(({ client }) => client)]
+    const place = (radius: number) => placeServers(data, servers.length, clients.length > 0, graph, radius, em)
+    const largest = getMaxNodeRadius(box, Math.max(4, servers.length))
+    const radius = clamp(
+      minPairDistance(place(largest)) * (data.shape === 'ring' && isWide(box) ? 0.22 : 0.3),
+      em,
+      largest,
+    )
+    const sizes = getStageElementSizes(radius, box)
+    const points = place(radius)
+    // Clients alternate between the left and the right edge, between the first server and the last ones.
+    const inset = sizes.client + em * (isWide(box) ? 4 : 1.2)
+    const placeClient = (i: number): Point => ({
+      x: i % 2 === 0 ? inset : box.width - inset,
+      y: (points[0]?.y ?? 0) - (isWide(box) ? 0 : radius) + Math.floor(i / 2) * (2 * sizes.client + 2 * em),
+    })
+    const positions = new Map([
+      ...servers.map(({ id }, i) => [id, points[i] as Point] as const),
+      ...clients.map(({ id }, i) => [id, placeClient(i)] as const),
+    ])
+    return layOutAt(nodes, { sizes, positions }, graph)
+  }
+
+/** Returns the servers' positions. Cards need room beside them on a wide stage, and else above and below them. */
+function placeServers(
+  { shape, cards, trips }: CardsFigure,
+  count: number,
+  hasClients: boolean,
+  box: StageViewport,
+  radius: number,
+  em: number,
+): readonly Point[] {
+  const center = { x: box.width / 2, y: box.height / 2 }
+  const angles = Array.from({ length: count }, (_, i) => (2 * Math.PI * i) / count)
+  if (shape === 'ring') {
+    const outside = Math.max(trips ? TRIPS_EM * em : 2.4 * em, CROWN_HEIGHT * getStageElementSizes(radius, box).unit)
+    const ring = Math.min(center.x - (trips ? TRIPS_EM * em * 0.8 : 0), center.y - outside) - radius - MARGIN_PX
+    return angles.map((angle) => ({ x: center.x + ring * Math.sin(angle), y: center.y - ring * Math.cos(angle) }))
+  }
+  const [card] = cards?.values() ?? []
+  const cardHeight = card ? getCardHeight(card, em) : 0
+  const stacked = radius + CARD_GAP_EM * em + cardHeight + MARGIN_PX
+  const level = Math.max(radius + 1.9 * em, cardHeight / 2 + MARGIN_PX)
+  const side = isWide(box) ? radius + CARD_GAP_EM * em + getCardWidth(box, em) + em : box.width * 0.17
+  const isStar = shape === 'star'
+  const bounds = {
+    left: isStar && count > 4 ? radius + em : side,
+    top: isWide(box) && !hasClients && !isStar ? level : stacked,
+    bottom: box.height - (isWide(box) || isStar ? level : stacked),
+  }
+  // An even polygon stands on a side, so that no server is alone at the bottom.
+  const turn = count % 2 === 0 ? Math.PI / count : 0
+  const points = isStar
+    ? angles.map((_, i) => (i === 0 ? { x: count / 2, y: 0 } : { x: i, y: 1 }))
+    : angles.map((angle) => ({ x: Math.sin(angle - turn), y: -Math.cos(angle - turn) }))
+  const scaleX = createScale(points, 'x', bounds.left, box.width - bounds.left)
+  const scaleY = createScale(points, 'y', bounds.top, bounds.bottom)
+  return points.map(({ x, y }) => ({ x: scaleX(x), y: scaleY(y) }))
+}
+
+function createScale(points: readonly Point[], axis: keyof Point, from: number, to: number) {
+  const values = points.map((point) => point[axis])
+  const [min, max] = [Math.min(...values), Math.max(...values)]
+  return (value: number) => (max - min < 1e-6 ? (from + to) / 2 : from + ((value - min) / (max - min)) * (to - from))
+}
+
+/** Returns the areas of the summary's cards: stacked in the middle of a ring, or else side by side. */
+export function placeSummary(data: CardsFigure, servers: readonly Point[], canvas: CardCanvas): readonly Rect[] {
+  const { summary = [] } = data
+  const { box, em, sizes } = canvas
+  if (!hasSummaryInRing(data)) {
+    const area = splitStage(data, box, em).summary
+    const width = (area.right - area.left) / summary.length
+    return summary.map((_, i) => ({ ...area, left: area.left + i * width, right: area.left + (i + 1) * width }))
+  }
+  const center = getCentroid(servers)
+  const inner = Math.min(...servers.map(({ x, y }) => Math.hypot(x - center.x, y - center.y))) - sizes.radius
+  const half = Math.max(inner * 0.8, 4 * em)
+  let top = center.y - sum(summary.map((card) => getCardHeight(card, em))) / 2
+  return summary.map((card) => {
+    const rect = { left: center.x - half, right: center.x + half, top, bottom: top + getCardHeight(card, em) }
+    top = rect.bottom
+    return rect
+  })
+}
+
+const DIRECTIONS = [
+  { x: 0, y: -1 },
+  { x: 1, y: 0 },
+  { x: -1, y: 0 },
+  { x: 0, y: 1 },
+]
+const WIDTH_FRACTIONS = [1, 0.8, 0.6]
+
+/**
+ * Puts each card on the side of its server that is free, preferably away from the others and their links. The
+ * result does not depend on the cards' contents, so they stay in place. A card that has no free side is left out.
+ */
+export function placeCards(data: CardsFigure, canvas: CardCanvas): ReadonlyMap<NodeId, Rect> {
+  const { box, em, sizes, positions } = canvas
+  const bounds = getStageBounds(splitStage(data, box, em).graph)
+  const servers = data.servers.flatMap((id) => positions.get(id) ?? [])
+  const center = getCentroid(servers)
+  const taken = [...positions].map(([id, point]) =>
+    data.servers.includes(id)
+      ? rectAround(point, sizes.radius, sizes.radius)
+      : getNodeRect({ ...point, client: true }, sizes),
+  )
+  const placed = new Map<NodeId, Rect>()
+  for (const [id, card] of data.cards ?? []) {
+    const node = positions.get(id)
+    if (!node) continue
+    const [halfHeight, gap] = [getCardHeight(card, em) / 2, sizes.radius + CARD_GAP_EM * em]
+    const outward = Math.hypot(node.x - center.x, node.y - center.y) || 1
+    const candidates = WIDTH_FRACTIONS.flatMap((fraction) =>
+      DIRECTIONS.map(({ x, y }) => {
+        const half = (getCardWidth(box, em) * fraction) / 2
+        const middle = {
+          x: clamp(node.x + x * (gap + half), bounds.left + half, bounds.right - half),
+          y: clamp(node.y + y * (gap + halfHeight), bounds.top + halfHeight, bounds.bottom - halfHeight),
+        }
+        const rect = rectAround(middle, half, halfHeight)
+        const links = servers.filter((other) => other !== node && segmentTouchesRect(rect, node, other)).length
+        const direction = (x * (node.x - center.x) + y * (node.y - center.y)) / outward
+        return { rect, cost: 3 * links - 5 * fraction - direction }
+      }),
+    )
+    const [best] = candidates
+      .filter(({ rect }) => !taken.some((other) => rectsOverlap(rect, other)))
+      .toSorted((a, b) => a.cost - b.cost)
+    if (!best) continue
+    taken.push(best.rect)
+    placed.set(id, best.rect)
+  }
+  return placed
+}
