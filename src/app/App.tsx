@@ -304,7 +304,7 @@ function PanelButton() {
 function StageOrLogs() {
   const { player } = useWorkspace()
   const logOrder = useLogOrder()
-  if (logOrder === null) return <Stage player={player} />
+  if (logOrder === null) return <Stage player={player} keepsGraph />
   return (
     <DiagnosticLogView
       order={logOrder}

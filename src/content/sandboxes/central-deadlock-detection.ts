@@ -21,5 +21,5 @@ export const sandbox = createLockingSandbox(
   'Ho and Ramamoorthy, 1982',
   // The cycle closes on another site than the detector's, so the detector learns of it late.
   (size) => createDeadlockRingSchedule(size, { isYoungestFirst: true }),
-  { ...DETECTION_TIMING, pace: 62 },
+  { ...DETECTION_TIMING, pace: 92 },
 )

@@ -34,6 +34,7 @@ const deadlock = (base: number) =>
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Berenson et al., 1995; Cahill, Röhm and Fekete, 2008',
+  figure: { figure: 'schedule' },
   sizes: [1],
   defaultSize: 1,
   settings: [{ knob: 'level', label: 'Level' }],

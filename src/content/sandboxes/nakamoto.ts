@@ -53,6 +53,7 @@ const startAttack = (label: string, strategy: string): SandboxRequest => ({
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Nakamoto, 2008',
+  figure: { figure: 'tree' },
   sizes: [3, 4, 5, 6, 8],
   defaultSize: 4,
   setup: (size) => ({
@@ -63,7 +64,7 @@ export const sandbox: AlgorithmSandbox = {
     network: { delayMs: [9, 12] },
     // Every miner finds one of the first blocks, and there is a fork.
     seed: 41,
-    pace: 45,
+    pace: 80,
     workload: [{ atMs: 2, node: 'n3', op: 'pay', key: 'n2' }],
   }),
   requests: [

@@ -19,5 +19,5 @@ export const algorithm: Algorithm = {
 export const sandbox = createLockingSandbox(
   'none',
   'Eswaran, Gray, Lorie and Traiger, 1976',
-  () => 'r1(y) r2(y) w1(x) w3(y) r2(x) c1 c2 c3',
+  () => 'r1(y) r2(y) w3(y) w1(x) r2(x) c1 c2 c3',
 )

@@ -41,6 +41,7 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 9000,
   pace: 700,
+  stage: { figure: 'schedule' },
   workload: [
     {
       atMs: 1005,

@@ -40,7 +40,7 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 1200,
   pace: 60,
-  stage: { table: 'open' },
+  stage: { figure: 'schedule' },
   workload: [{ atMs: 480, op: 'abort', node: 'n1' }],
   script: [{ atMs: 470, do: 'hold', from: 'n1', to: 'n3', type: 'edges', nth: 1, forMs: 300 }],
   stops: [

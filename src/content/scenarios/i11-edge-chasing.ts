@@ -33,7 +33,7 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 700,
   pace: 40,
-  stage: { table: 'open' },
+  stage: { figure: 'schedule' },
   workload: [
     { atMs: 50, op: 'run', node: 'n1', value: 'w1(x) w1(y)' },
     { atMs: 50, op: 'run', node: 'n2', value: 'w2(y) w2(z)' },

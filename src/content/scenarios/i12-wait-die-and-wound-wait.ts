@@ -31,7 +31,7 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 1400,
   pace: 80,
-  stage: { table: 'open' },
+  stage: { figure: 'schedule' },
   script: [],
   stops: [
     {

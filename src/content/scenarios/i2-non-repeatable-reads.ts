@@ -78,6 +78,7 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 9000,
   pace: 700,
+  stage: { figure: 'schedule' },
   workload: auditAndMove(),
   script: [],
   stops: [

@@ -59,6 +59,7 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 11_000,
   pace: 800,
+  stage: { figure: 'schedule' },
   workload: bothBook([]),
   script: [],
   stops: [

@@ -59,6 +59,7 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 10_000,
   pace: 800,
+  stage: { figure: 'schedule' },
   workload: overlappingLikes(read, writeOneMore),
   script: [],
   stops: [

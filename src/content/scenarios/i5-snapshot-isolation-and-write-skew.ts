@@ -107,6 +107,7 @@ export const scenario: Scenario = {
   seed: 5,
   endMs: 12_000,
   pace: 1000,
+  stage: { figure: 'schedule' },
   workload: bothSignOff(begin, begin),
   script: [],
   stops: [

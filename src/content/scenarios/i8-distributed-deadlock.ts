@@ -39,7 +39,7 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 1500,
   pace: 80,
-  stage: { table: 'open' },
+  stage: { figure: 'schedule' },
   script: [],
   stops: [
     {

@@ -30,7 +30,7 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 2300,
   pace: 100,
-  stage: { table: 'open', wraps: true },
+  stage: { figure: 'schedule', wraps: true },
   script: [],
   stops: [
     {

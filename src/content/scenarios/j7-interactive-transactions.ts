@@ -54,6 +54,7 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 14_000,
   pace: 900,
+  stage: { figure: 'schedule' },
   workload: [
     sellTicket('c1', 1005, 'friday'),
     sellTicket('c2', 2005, 'friday'),

@@ -32,7 +32,7 @@ export const scenario: Scenario = {
   seed: 4010,
   endMs: 750,
   pace: 28,
-  stage: { table: 'open' },
+  stage: { figure: 'tree' },
   workload: [{ atMs: 20, node: 'n1', op: 'pay', key: 'n2' }],
   script: [
     {

@@ -41,7 +41,7 @@ export const scenario: Scenario = {
   seed: 54_946,
   endMs: 480,
   pace: 18,
-  stage: { table: 'open' },
+  stage: { figure: 'tree' },
   workload: [{ atMs: 68, node: 'n1', op: 'pay', key: 'n2' }],
   script: [mineInSecret, publishAt(275)],
   stops: [

@@ -34,7 +34,7 @@ export const scenario: Scenario = {
   seed: 191_382,
   endMs: 600,
   pace: 22,
-  stage: { table: 'open' },
+  stage: { figure: 'tree' },
   script: [{ atMs: 0, do: 'byzantine', node: 'n1', strategy: 'selfish' }],
   stops: [
     {

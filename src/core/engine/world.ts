@@ -131,6 +131,8 @@ export interface FigureInput {
   readonly eventCount: number
   /** The node that the user has selected. */
   readonly selected: NodeId | undefined
+  /** True until the user has answered the scenario's first question. The figure must not give away the answer. */
+  readonly isOutcomeHidden?: boolean | undefined
   readonly nameOf: (id: NodeId) => string
   /** Returns the state of one of the protocol's metrics at this moment. */
   readonly getReducerState: <State>(reducer: RunStepReducer<State>) => State

@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react'
+import { isSeparateFigure } from '../../core/engine/protocol/figures/kinds.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { ErrorBoundary, useThrowToBoundary } from '../components/ErrorBoundary.tsx'
 import { markPagePartLoading } from '../browser/page-ready-marker.ts'
@@ -7,20 +8,27 @@ import { bindStageToPlayer } from './player-binding.ts'
 import { attachStageInput } from './input/stage-input.ts'
 import './stage.css'
 
+interface StageProps {
+  readonly player: Player
+  /** Shows the graph even if the run has a figure without nodes, because `SeparateFigure` shows that one. */
+  readonly keepsGraph?: boolean
+}
+
 /** Shows the cluster as an SVG that fills its container. React only mounts it, and `StageRenderer` draws each frame. */
-export const Stage = ({ player }: { player: Player }) => (
+export const Stage = (props: StageProps) => (
   <ErrorBoundary view="Stage" className="h-full">
-    <StageSvg player={player} />
+    <StageSvg {...props} />
   </ErrorBoundary>
 )
 
-function StageSvg({ player }: { player: Player }) {
+function StageSvg({ player, keepsGraph = false }: StageProps) {
+  const isGraph = keepsGraph || !isSeparateFigure(player.run().plan.scenario.stage?.figure)
   const svg = useRef<SVGSVGElement>(null)
   const onError = useThrowToBoundary()
 
   useEffect(() => {
-    if (svg.current) return mountStage(svg.current, player, onError)
-  }, [player, onError])
+    if (svg.current) return mountStage(svg.current, player, isGraph, onError)
+  }, [player, isGraph, onError])
 
   return (
     <svg
@@ -29,14 +37,19 @@ function StageSvg({ player }: { player: Player }) {
       className="stage"
       // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- SVG has no group tag, and its default role hides its children
       role="group"
-      aria-label="Graph of nodes, messages and links"
+      aria-label={isGraph ? 'Graph of nodes, messages and links' : 'Diagram'}
     />
   )
 }
 
 /** Mounts the interactive stage in `svg` and returns an unmount function. Errors after mounting go to `onError`. */
-function mountStage(svg: SVGSVGElement, player: Player, onError: (error: unknown) => void): () => void {
-  const binding = bindStageToPlayer(svg, player, onError, { keepsGraph: true })
+function mountStage(
+  svg: SVGSVGElement,
+  player: Player,
+  isGraph: boolean,
+  onError: (error: unknown) => void,
+): () => void {
+  const binding = bindStageToPlayer(svg, player, onError, { keepsGraph: isGraph })
   const { renderer } = binding
   const select = (): void => renderer.highlighter.select(useUiStore.getState().selection)
   const markDiffering = (): void => renderer.highlighter.setDiffering(useUiStore.getState().differingNodes)
@@ -68,7 +81,7 @@ function mountStage(svg: SVGSVGElement, player: Player, onError: (error: unknown
     if (!isUnmounted) {
       responseCards.addResponseCards(renderer)
       cleanups.push(
-        attachStageInput(svg, renderer, player),
+        attachStageInput(svg, renderer, player, { hasNavigation: isGraph }),
         conflictLine.attachViolationLine(renderer, player),
         callout.attachPredictionCallout(renderer, player),
       )

@@ -1,5 +1,5 @@
 import type { Player } from '../../runtime/player/player.ts'
-import { getSpoilerHiddenNodes } from '../../runtime/player/spoilers.ts'
+import { getSpoilerHiddenNodes, isOutcomeHidden } from '../../runtime/player/spoilers.ts'
 import type { Figure } from '../../view-model/scene/figures/figure.ts'
 import { markPagePartLoading } from '../browser/page-ready-marker.ts'
 import { useUiStore } from '../state/ui-store.ts'
@@ -19,10 +19,10 @@ export function createFigureCache(player: Player, onLoad: () => void): () => Fig
     const { selection } = useUiStore.getState()
     const selected = selection?.kind === 'node' ? selection.id : undefined
     const hidden = getSpoilerHiddenNodes(player).nodes
-    const next = [run, player.world(), selected, hidden]
+    const next = [run, player.world(), selected, hidden, player.session().answers]
     if (figure && next.every((input, i) => input === inputs[i])) return figure
     inputs = next
     const { moment, at } = player.getState()
-    return (figure = getFigure(run, moment, at, { selected, hidden }))
+    return (figure = getFigure(run, moment, at, { selected, hidden, isOutcomeHidden: isOutcomeHidden(player) }))
   }
 }

@@ -48,6 +48,7 @@ interface FigureOptions {
   readonly selected?: NodeId | undefined
   /** The nodes whose state would give away the answer to an open question. */
   readonly hidden?: ReadonlySet<NodeId> | undefined
+  readonly isOutcomeHidden?: boolean
 }
 
 /**
@@ -55,7 +56,9 @@ interface FigureOptions {
  * of any node is secret, the figure has no marks, and only keeps the nodes in their places.
  */
 export function getFigure(run: Run, moment: RunMoment, at: Micros, options: FigureOptions = {}): Figure | undefined {
-  const figure = loaded.get(getFigureId(run.plan) ?? '')?.(buildFigureInput(run, moment, at, options.selected))
+  const { selected, isOutcomeHidden } = options
+  const createFigure = loaded.get(getFigureId(run.plan) ?? '')
+  const figure = createFigure?.({ ...buildFigureInput(run, moment, at, selected), isOutcomeHidden })
   const secret = getNodesWithHiddenState(run.plan) ?? options.hidden
   if (!figure || !secret?.size) return figure
   const { placement } = figure

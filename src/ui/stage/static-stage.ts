@@ -37,7 +37,7 @@ export async function renderStaticStage(
     ...spoilerGuard,
     risks: spoilerGuard ? new Map() : getLostOrAtRiskWrites(run, moment),
     overlay: hasProtocolOverlay(plan.protocol) ? getOverlayShapes(run, moment, at) : undefined,
-    figure: getFigure(run, moment, at, spoilerGuard),
+    figure: getFigure(run, moment, at, spoilerGuard && { ...spoilerGuard, isOutcomeHidden: true }),
     isPlaying: false,
   })
   await renderer.layoutController.loading

@@ -1,9 +1,9 @@
 import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
+import type { TreeVertex } from '../../../core/engine/protocol/figures/tree.ts'
 import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
 import type {
   MessageComplexity,
   StateTableGraph,
-  StateTableGraphVertex,
   StateTable,
   StateTableCell,
   StateTableDefinition,
@@ -189,14 +189,15 @@ function getOrderSetTable({ servers }: Input<Signed>): StateTable {
   }
 }
 
-function toGraphVertex({ value, isMissing, majority }: Tree, path: Path): StateTableGraphVertex {
+function toGraphVertex({ value, isMissing, majority }: Tree, path: Path): TreeVertex {
   const id = formatPath(path)
   const received = value === undefined ? 'nothing yet' : isMissing ? 'nothing, so retreat' : value
   return {
     id,
-    text: `${path.at(-1)}: ${value ? abbreviate(value) : '?'}`,
-    ...(majority && { detail: `→ ${abbreviate(majority)}` }),
-    status: isMissing ? 'uncertain' : 'plain',
+    parent: path.length > 1 ? formatPath(path.slice(0, -1)) : undefined,
+    depth: path.length - 1,
+    text: `${path.at(-1)}: ${value ? abbreviate(value) : '?'}${majority ? ` → ${abbreviate(majority)}` : ''}`,
+    status: isMissing ? 'tentative' : undefined,
     description: `Path ${id}: ${received}.${majority ? ` Majority: ${majority}.` : ''}`,
   }
 }
@@ -225,11 +226,8 @@ function getOrderTreeGraphs({ servers, selected, config }: Input<Oral>): readonl
   return [
     {
       title: `Tree of ${general.id}`,
-      layout: 'tree',
       vertices: paths.map(([vertex, path]) => toGraphVertex(vertex, path)),
-      edges: paths.slice(1).map(([, path]) => ({ from: formatPath(path.slice(0, -1)), to: formatPath(path) })),
-      legend: { uncertain: 'missing, so retreat' },
-      footnote: `Each box has a path’s last sender and the value received. ${ABBREVIATIONS} After → is the majority of the box and its children.${isPruned ? ' Only a part of the tree is shown.' : ''} Select a loyal lieutenant to see its tree.`,
+      footnote: `Each box has a path’s last sender and the value received. A dashed box got none, which counts as retreat. ${ABBREVIATIONS} After → is the majority of the box and its children.${isPruned ? ' Only a part of the tree is shown.' : ''} Select a loyal lieutenant to see its tree.`,
     },
   ]
 }

@@ -1,7 +1,7 @@
 import { microsToMs, type NodeId } from '../../../core/engine/protocol.ts'
 import { setup, type StateOf } from '../../../core/protocol-kit/node.ts'
+import { findCycle } from '../../../lib/cycles.ts'
 import {
-  findCycle,
   formatCycle,
   formatWaitForEdges,
   getWaitForEdges,

@@ -7,10 +7,9 @@ import type {
   Micros,
   NodeId,
 } from '../../../core/engine/protocol.ts'
+import { findCycle, findCycleThroughEdge } from '../../../lib/cycles.ts'
 import {
   areLocksInConflict,
-  findCycle,
-  findCycleThroughEdge,
   formatCycle,
   getTxnNumber,
   getWaitForEdges,

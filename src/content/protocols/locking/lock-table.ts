@@ -69,27 +69,6 @@ export const hasWaitForEdge = (
   to: AttemptName | undefined,
 ): boolean => edges.some((edge) => edge.from === from && edge.to === to)
 
-/** Returns the transactions of a shortest cycle that starts with `edge`, if there is one. */
-export function findCycleThroughEdge(
-  edges: readonly WaitForEdge[],
-  edge: WaitForEdge,
-): readonly AttemptName[] | undefined {
-  const paths = new Map([[edge.to, [edge.from]]])
-  for (const [txn, path] of paths) {
-    if (txn === edge.from) return path
-    for (const { from, to } of edges) if (from === txn && !paths.has(to)) paths.set(to, [...path, txn])
-  }
-  return undefined
-}
-
-export function findCycle(edges: readonly WaitForEdge[]): readonly AttemptName[] | undefined {
-  for (const edge of edges) {
-    const cycle = findCycleThroughEdge(edges, edge)
-    if (cycle) return cycle
-  }
-  return undefined
-}
-
 export const formatCycle = (cycle: readonly AttemptName[]): string => [...cycle, cycle[0]].join(' → ')
 export const formatWaitForEdges = (edges: readonly WaitForEdge[]): string =>
   edges.map(({ from, to }) => `${from}→${to}`).join(', ') || 'no edges'

@@ -1,11 +1,10 @@
 import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { MessageComplexity, StateTable, StateTableGraph } from '../../../core/engine/protocol/state-tables.ts'
+import type { MessageComplexity, StateTable } from '../../../core/engine/protocol/state-tables.ts'
 import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
 import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
 import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import type { State } from './deadlock-handling.ts'
-import { findCycleThroughEdge, formatWaitForEdges, getTxnNumber, getWaitForEdges } from './lock-table.ts'
-import type { LockRequest, WaitForEdge } from './lock-table.ts'
+import { formatWaitForEdges, type LockRequest } from './lock-table.ts'
 import { isUnfinished, type Transaction } from './site.ts'
 import { formatOperation, getSiteOfKey, type Config, type Message } from './spec.ts'
 
@@ -174,37 +173,6 @@ const getTransactionTable = (input: Input): StateTable => ({
   }),
 })
 
-function toGraph(
-  title: string,
-  edges: readonly (WaitForEdge & { readonly label?: string })[],
-  others: readonly string[],
-  footnote: string,
-): StateTableGraph {
-  const vertices = new Set([...others, ...edges.flatMap(({ from, to }) => [from, to])])
-  return {
-    title,
-    vertices: [...vertices].toSorted((a, b) => getTxnNumber(a) - getTxnNumber(b)),
-    edges: edges.map((edge) => ({ ...edge, isInCycle: findCycleThroughEdge(edges, edge) !== undefined })),
-    footnote,
-  }
-}
-
-function getGraphs(input: Input): readonly StateTableGraph[] {
-  const sites = getRunningSites(input)
-  const active = getShownTransactions(input).flatMap((txn) =>
-    isUnfinished(txn) || txn.status === 'planned' ? txn.name : [],
-  )
-  const edges = sites.flatMap(({ self, lockTable }) =>
-    getWaitForEdges(lockTable).map((edge) => ({ ...edge, label: self })),
-  )
-  const footnote = input.servers.length > 1 ? 'An observer’s view. Each site stores only the edges with its label.' : ''
-  const graphs = [toGraph('Global wait-for graph', edges, active, footnote)]
-  const detector = sites.find((site) => site.kind === 'detector')
-  if (!detector) return graphs
-  const reported = Object.entries(detector.reports).flatMap(([label, list]) => list.map((edge) => ({ ...edge, label })))
-  return [...graphs, toGraph(`Reports on the detector, ${detector.self}`, reported, active, '')]
-}
-
 const getLockFields = ({ txn, key, mode }: LockRequest) => ({ transaction: txn, key, mode })
 
 const messageFields = defineMessageCards<Message>({
@@ -245,7 +213,6 @@ function getMessageCost({ config }: Input): MessageComplexity {
 
 export const stateTables: StateTableDefinition = {
   tables: (input: Input) => [getLockTable(input), getTransactionTable(input)],
-  graphs: getGraphs,
   messageFields,
   messageCost: getMessageCost,
 }

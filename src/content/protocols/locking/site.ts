@@ -38,7 +38,7 @@ export interface Conflict {
 const NOT_WAITING = { waitsFor: [], forwardedProbes: [] } as const
 const ABORT_REASONS = { died: 'it died', wounded: 'it was wounded', victim: 'it is the victim of a deadlock detection' }
 
-const isAttemptInProgress = ({ status }: Transaction): boolean =>
+export const isAttemptInProgress = ({ status }: Transaction): boolean =>
   status === 'running' || status === 'requesting' || status === 'blocked'
 
 export const isUnfinished = (txn: Transaction): boolean => isAttemptInProgress(txn) || txn.status === 'restarting'

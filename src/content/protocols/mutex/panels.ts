@@ -397,14 +397,16 @@ function getWaitForGraphs({ servers }: Input): readonly StateTableGraph[] {
     group.slice(0, 1).map(({ from, to }) => ({
       from,
       to,
-      label: group.map(({ voter }) => voter).join(', '),
+      label: [group.map(({ voter }) => voter).join(', ')],
       isInCycle: group.some((wait) => cycle.includes(wait)),
     })),
   )
   return [
     {
       title: 'Wait-for graph',
-      vertices: servers.map(({ id }) => id).filter((id) => edges.some(({ from, to }) => from === id || to === id)),
+      vertices: servers.flatMap(({ id }) =>
+        edges.some(({ from, to }) => from === id || to === id) ? { id, text: id } : [],
+      ),
       edges,
       footnote: 'An arrow points to the node that holds a needed vote, and names the voter. No node knows this graph.',
     },

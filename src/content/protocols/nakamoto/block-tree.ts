@@ -57,6 +57,10 @@ export const GENESIS_BLOCK_TREE: BlockTree = {
 
 export const getChainTip = ({ chain }: Pick<BlockTree, 'chain'>): Block => chunkedListLast(chain) ?? GENESIS
 
+/** Returns the block on which a miner mines. An attacker may have a private branch. */
+export const getMiningTip = (miner: { readonly disk: BlockTree; readonly privateTip: Block | null }): Block =>
+  miner.privateTip ?? getChainTip(miner.disk)
+
 export const findBlockById = ({ blocks }: BlockTree, id: string): Block | undefined =>
   chunkedListAt(blocks, Number.parseInt(id, 10))?.find((block) => block.id === id)
 

@@ -197,6 +197,12 @@ const getOwnHashPower = ({ self, members, config }: NodeBootInfo<Config>): numbe
 export const getOwnCoinNumber = ({ self, members }: ClusterMember, index: number): number =>
   index * members.length + members.indexOf(self) + 1
 
+/** Returns the letter in the ids of a miner's blocks. */
+export function getMinerLetter({ self, members }: ClusterMember): string {
+  const index = members.indexOf(self)
+  return `${LETTERS[index % LETTERS.length]}${Math.floor(index / LETTERS.length) || ''}`
+}
+
 /** An honest miner, in the order of the steps in Nakamoto's §5. */
 class Miner extends ProtocolNode<typeof spec> {
   readonly self = this.boot.self
@@ -287,9 +293,7 @@ class Miner extends ProtocolNode<typeof spec> {
   protected createBlock(parent: Block, payments: readonly Payment[]): Block {
     const { coins, blocks, maxHeight } = this.issued
     const height = parent.height + 1
-    const index = this.members.indexOf(this.self)
-    const letter = `${LETTERS[index % LETTERS.length]}${Math.floor(index / LETTERS.length) || ''}`
-    const id = `${height}${letter}${height > maxHeight ? '' : `.${blocks + 1}`}`
+    const id = `${height}${getMinerLetter(this)}${height > maxHeight ? '' : `.${blocks + 1}`}`
     this.issued = { coins, blocks: blocks + 1, maxHeight: Math.max(maxHeight, height) }
     return { id, height, parent: parent.id, miner: this.self, payments }
   }

@@ -1,19 +1,8 @@
-import { chunkedListAt, chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { CollectionItemStatus } from '../../../core/engine/protocol/visuals.ts'
 import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
 import type { StateTable, StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
-import type { StateTableGraph, StateTableGraphVertex } from '../../../core/engine/protocol/state-tables.ts'
 import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
 import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
-import {
-  countConfirmations,
-  findBlockById,
-  formatPayments,
-  getChainTip,
-  isBlockInChain,
-  type Block,
-} from './block-tree.ts'
+import { formatPayments, getMiningTip } from './block-tree.ts'
 import type { Config, Message, On, State } from './miner.ts'
 import { formatHashPower } from './protocol.ts'
 
@@ -121,137 +110,6 @@ export const pseudocode: Pseudocode = {
   },
 }
 
-// The block tree
-
-type Miner = NodeState<State>
-
-/** Blocks further below the highest one are never drawn. */
-const SEARCHED_HEIGHTS = 48
-const MAX_COLUMNS = 7
-const MAX_TAGS = 3
-
-const getMiningTip = ({ context }: Miner): Block => context.privateTip ?? getChainTip(context.disk)
-
-/** Returns the recent blocks that any miner has, by id. */
-function collectRecentBlocks(miners: readonly Miner[]): ReadonlyMap<string, Block> {
-  const honestTop = Math.max(...miners.map(({ context }) => context.disk.blocks.length))
-  const blocks = miners.flatMap(({ up, context: { disk, withheld } }) => [
-    ...chunkedListSlice(disk.blocks, honestTop - SEARCHED_HEIGHTS).flat(),
-    // A crash loses the withheld blocks.
-    ...(up === 'down' ? [] : withheld.slice(-SEARCHED_HEIGHTS)),
-  ])
-  return new Map(blocks.map((block) => [block.id, block]))
-}
-
-/** Returns `tip` and its recent ancestors, newest first. */
-function getAncestry(blocks: ReadonlyMap<string, Block>, tip: Block): readonly Block[] {
-  const ancestry: Block[] = []
-  for (let block = blocks.get(tip.id); block; block = blocks.get(block.parent)) ancestry.push(block)
-  return ancestry
-}
-
-/** Prefers the tips, then the forks between them, then the payments after those forks, then the newest heights. */
-function chooseHeights(blocks: readonly Block[], branches: readonly (readonly Block[])[]): readonly number[] {
-  const idSets = branches.map((branch) => new Set(branch.map(({ id }) => id)))
-  const disputed = branches.map((branch) => branch.filter(({ id }) => idSets.some((ids) => !ids.has(id))))
-  const firstDisputed = disputed.flatMap((branch) => branch.at(-1)?.height ?? [])
-  const newest = blocks.map(({ height }) => height).toSorted((a, b) => b - a)
-  const preferred = [
-    ...branches.flatMap(([tip]) => tip?.height ?? []).toSorted((a, b) => b - a),
-    ...firstDisputed.flatMap((height) => [height, height - 1]),
-    ...disputed.flat().flatMap(({ height, payments }) => (payments.length > 0 ? height : [])),
-    ...newest,
-  ]
-  const columns = (newest[0] ?? 0) < 100 ? MAX_COLUMNS : MAX_COLUMNS - 1
-  const existing = [...new Set(preferred)].filter((height) => newest.includes(height))
-  return existing.slice(0, columns).toSorted((a, b) => a - b)
-}
-
-const limitTags = (tags: readonly string[], max: number): readonly string[] =>
-  tags.length > max ? [...tags.slice(0, max - 1), `+${tags.length - max + 1}`] : tags
-
-/** Draws all miners' blocks as one tree. It has room for only a few heights, so it leaves out the dull ones. */
-function buildBlockTreeGraph(miners: readonly Miner[], confirmations: number): StateTableGraph {
-  const blocks = collectRecentBlocks(miners)
-  const running = miners.filter(({ up }) => up !== 'down')
-  const shown = running.length > 0 ? running : miners
-  const honest = miners.filter(({ byzantine }) => !byzantine)
-  const tips = new Map(shown.map(getMiningTip).map((tip) => [tip.id, tip]))
-  const branches = [...tips.values()].map((tip) => getAncestry(blocks, tip))
-  const live = new Set(branches.flat().map(({ id }) => id))
-  const heights = chooseHeights(
-    [...blocks.values()],
-    branches.filter(({ length }) => length > 0),
-  )
-
-  const isByAttacker = ({ miner }: Block) => miners.some(({ id, byzantine }) => id === miner && byzantine)
-  function getStatus(block: Block): CollectionItemStatus {
-    const trees = honest.map(({ context }) => context.disk)
-    if (isByAttacker(block) && !trees.some((tree) => findBlockById(tree, block.id))) return 'open'
-    if (!live.has(block.id)) return 'out'
-    const isConfirmed = shown.some(
-      ({ context: { disk }, byzantine }) =>
-        !byzantine && isBlockInChain(disk, block) && countConfirmations(disk, block) >= confirmations,
-    )
-    return isConfirmed ? 'confirmed' : 'plain'
-  }
-  function toVertex(block: Block): StateTableGraphVertex {
-    const { id, height, miner, payments } = block
-    const minersHere = running.filter((other) => getMiningTip(other).id === id).map((other) => other.id)
-    const minerTags = minersHere.length === miners.length ? ['all'] : limitTags(minersHere, MAX_TAGS)
-    const sentences = [
-      height === 0 ? 'The genesis block.' : `Block ${id}, found by ${miner} on top of block ${block.parent}.`,
-      ...payments.map(({ coin, from, to }) => `${from} pays coin ${coin} to ${to}.`),
-      ...(minersHere.length > 0 ? [`Mining on it: ${minersHere.join(', ')}.`] : []),
-    ]
-    return {
-      id,
-      text: id,
-      column: heights.indexOf(height),
-      status: getStatus(block),
-      isFaulty: isByAttacker(block),
-      description: sentences.join(' '),
-      tags: [
-        ...limitTags(
-          payments.map(({ coin, to }) => `${coin}→${to}`),
-          2,
-        ),
-        ...minerTags.map((tag) => `▲${tag}`),
-      ],
-    }
-  }
-
-  // The first child continues its parent's row, so the chain of the first honest miner is drawn straight.
-  const mainChain = (honest.find(({ up }) => up !== 'down') ?? miners[0])?.context.disk.chain
-  function getRank({ id, height }: Block) {
-    if (mainChain && chunkedListAt(mainChain, height)?.id === id) return 0
-    return live.has(id) ? 1 : 2
-  }
-  const drawn = [...blocks.values()]
-    .filter(({ height }) => heights.includes(height))
-    .toSorted((a, b) => a.height - b.height || getRank(a) - getRank(b))
-  const example = drawn.findLast(({ height }) => height > 0)
-  return {
-    title: 'Block tree',
-    layout: 'tree',
-    vertices: drawn.map(toVertex),
-    edges: drawn.flatMap((block) => {
-      const ancestor = getAncestry(blocks, block).find(
-        ({ height }) => height < block.height && heights.includes(height),
-      )
-      return ancestor ? { from: ancestor.id, to: block.id, label: ancestor.id === block.parent ? '' : '…' } : []
-    }),
-    legend: { confirmed: `≥ ${confirmations} deep`, open: 'private', out: 'stale' },
-    footnote: [
-      example ? `${example.id} is ${example.miner}’s block at height ${example.height}.` : '0 is the genesis block.',
-      '▲ marks who mines on a block.',
-      ...drawn
-        .flatMap(({ payments }) => payments.map(({ coin, to }) => `${coin}→${to} pays coin ${coin} to ${to}.`))
-        .slice(0, 1),
-    ].join(' '),
-  }
-}
-
 // Tables
 
 type Input = StateTableInput<State, Config>
@@ -265,7 +123,7 @@ const getMinerTable = ({ servers }: Input): StateTable => ({
       label: miner.id,
       cells: [
         formatHashPower(miner.context),
-        miner.up === 'down' ? null : getMiningTip(miner).id,
+        miner.up === 'down' ? null : getMiningTip(miner.context).id,
         disk.pool.length > 1 ? `${disk.pool.length} coins` : (disk.pool.map(({ coin }) => `coin ${coin}`)[0] ?? null),
         miner.up === 'down' ? null : privateTip && `${withheld.length}`,
       ],
@@ -275,7 +133,6 @@ const getMinerTable = ({ servers }: Input): StateTable => ({
 
 export const stateTables: StateTableDefinition = {
   tables: (input: Input) => [getMinerTable(input)],
-  graphs: ({ servers, config }: Input) => [buildBlockTreeGraph(servers, config.confirmations)],
   messageFields: defineMessageCards<Message>({
     tx: ({ payment: { coin, from, to } }) => ({ coin, payer: from, payee: to }),
     block: ({ block: { id, height, parent, miner, payments } }) => ({

@@ -6,7 +6,6 @@ import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAndRestart, healAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
 import { getHashPowerPercentages, type State } from './miner.ts'
-import { stateTables } from './panels.ts'
 import { countToleratedMiners, protocol, validateHashPower } from './protocol.ts'
 import {
   createMiningScenario,
@@ -134,16 +133,4 @@ test('the miners that are not listed split the remaining hash power', () => {
   expect(['40', '60'].map((shares) => countToleratedMiners(shares, 4))).toEqual([1, 0])
   const isValid = (shares: string) => !validateHashPower({ shares }, ['n1', 'n2'])
   expect(['', '30', '30, 70', 'x', '-1', '101', '30 30', '1 1 1'].filter(isValid)).toEqual(['', '30', '30, 70'])
-})
-
-test('the block tree keeps a distant fork and its payments in view', () => {
-  const { miners } = run({}, startMinerAttackAt(0, 'double-spend'), mineBlocksInTurn(50, `BA${'C'.repeat(15)}`))
-  const graph = stateTables.graphs?.({ servers: miners, config: { confirmations: 2 } } as never)[0]
-  const { vertices = [], edges = [] } = graph ?? {}
-  expect(vertices.slice(0, 3)).toMatchObject([
-    { id: '1B', status: 'confirmed' },
-    { id: '2C', column: 1, tags: ['1→n2'] },
-    { id: '2A', column: 1, status: 'open', tags: ['1→n1', '▲n1'] },
-  ])
-  expect(edges.filter(({ label }) => label)).toEqual([{ from: '2C', to: '12C', label: '…' }])
 })

@@ -43,9 +43,9 @@ const requests: readonly SandboxRequest[] = [
 ]
 
 /** An abort releases its locks before the next step, so that a typed schedule gives the textbook's result. */
-const TEXTBOOK_TIMING = { stepMs: 160, pace: 160 }
+const TEXTBOOK_TIMING = { stepMs: 160, pace: 280 }
 /** The steps follow each other quickly, so that reports and probes can move slowly. */
-export const DETECTION_TIMING = { stepMs: 50, pace: 68 }
+export const DETECTION_TIMING = { stepMs: 50, pace: 140 }
 
 export const createLockingSandbox = (
   algorithm: string,
@@ -54,6 +54,7 @@ export const createLockingSandbox = (
   { stepMs, pace } = TEXTBOOK_TIMING,
 ): AlgorithmSandbox => ({
   source,
+  figure: { figure: 'schedule' },
   sizes: [1, 2, 3, 4, 5, 6],
   defaultSize: 3,
   setup: (size) => ({

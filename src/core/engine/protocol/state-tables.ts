@@ -1,4 +1,6 @@
 import type { Config, Micros, NodeId, NodeState } from '../protocol.ts'
+import type { Digraph } from './figures/schedule.ts'
+import type { Tree } from './figures/tree.ts'
 import type { CollectionItemStatus } from './visuals.ts'
 import type { InFlightMessage, NodeSnapshot, OperationRecord } from '../world.ts'
 
@@ -29,34 +31,11 @@ export interface MessageComplexity {
   readonly footnote?: string
 }
 
-export interface StateTableGraph {
-  readonly title: string
-  /** A `tree` grows from left to right, and its edges lead from parent to child. Default: vertices on a circle. */
-  readonly layout?: 'tree'
-  /** A string is both the id and the label of a vertex. A node's id is displayed as its name. */
-  readonly vertices: readonly (string | StateTableGraphVertex)[]
-  /** The meaning of each vertex status. Only the statuses that occur in the graph are shown. */
-  readonly legend?: StateTable['legend']
-  readonly edges: readonly {
-    readonly from: string
-    readonly to: string
-    readonly label?: string
-    /** Highlights the edge as part of a cycle. */
-    readonly isInCycle?: boolean
-  }[]
-  readonly footnote?: string
-}
-
-/** `text` and `detail` share one line in a tree, so keep them short. */
-export interface StateTableGraphVertex extends StateTableCell {
-  readonly id: string
-  /** Short labels below the vertex, such as the miners whose chains end in this block. */
-  readonly tags?: readonly string[]
-  /** The vertex's column in a tree, from 0. It must be after its parent's. Default: its depth. */
-  readonly column?: number
-  /** Marks a vertex that comes from a Byzantine server. */
-  readonly isFaulty?: boolean
-}
+/** A small figure among the tables. It is drawn like a block tree, or like the graph beside a schedule. */
+export type StateTableGraph = { readonly title: string; readonly footnote: string } & (
+  | Pick<Tree, 'vertices'>
+  | Pick<Digraph, 'vertices' | 'edges'>
+)
 
 export interface ManualDeliveryHintInput<State = unknown, C = Config> extends StateTableInput<State, C> {
   readonly inFlight: readonly InFlightMessage[]

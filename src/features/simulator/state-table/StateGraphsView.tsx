@@ -1,21 +1,17 @@
-import { useMemo } from 'react'
-import type { StateTableGraph, StateTableDefinition } from '../../../core/engine/protocol/state-tables.ts'
+import { useEffect, useMemo, useRef } from 'react'
+import type { StateTableDefinition, StateTableGraph } from '../../../core/engine/protocol/state-tables.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { getSpoilerHiddenNodes } from '../../../runtime/player/spoilers.ts'
+import { FigureLayer } from '../../../ui/stage/draw/annotations/figure-layer.ts'
+import { CachedSvgElement } from '../../../ui/stage/draw/svg/cached-element.ts'
 import { usePlayerSelector } from '../../../ui/state/usePlayer.ts'
-import {
-  buildStateGraphs,
-  layOutStateGraph,
-  TAG_HEIGHT_PX,
-  VERTEX_HEIGHT_PX,
-  type StateGraphModel,
-} from './graph-model.ts'
-import { StateTableLegend } from './StateTableView.tsx'
+import { getSeparateCanvas } from '../../../view-model/scene/figures/separate-canvas.ts'
+import { buildStateGraphs, toFigure } from './graph-model.ts'
 import './state-graph.css'
 
 /** Returns a selector for `usePlayerSelector` that builds the graphs at most once per step. */
 function createStateGraphSelector(definition: StateTableDefinition, selected: string | undefined) {
-  let last: { world: object; spoilers: object; graphs: readonly StateGraphModel[] } | undefined
+  let last: { world: object; spoilers: object; graphs: readonly StateTableGraph[] } | undefined
   return (player: Player) => {
     const world = player.world()
     const spoilers = getSpoilerHiddenNodes(player).nodes
@@ -27,7 +23,7 @@ function createStateGraphSelector(definition: StateTableDefinition, selected: st
   }
 }
 
-/** Draws the protocol's graphs, such as a wait-for graph or a block tree, at the playhead. */
+/** Draws the protocol's graphs, such as a wait-for graph, at the playhead. */
 export function StateGraphsView(props: { definition: StateTableDefinition; selected: string | undefined }) {
   const { definition, selected } = props
   const graphs = usePlayerSelector(
@@ -42,62 +38,20 @@ export function StateGraphsView(props: { definition: StateTableDefinition; selec
   )
 }
 
-const describeEdge = ({ from, to, label, isInCycle }: StateTableGraph['edges'][number]): string =>
-  `Edge from ${from} to ${to}${isInCycle ? ', in a cycle' : ''}. ${label ? `Label: ${label}.` : ''}`
-
-function StateGraphView({ graph }: { graph: StateGraphModel }) {
-  const { vertices, edges, top, width, height } = layOutStateGraph(graph)
-  const descriptions =
-    graph.layout === 'tree'
-      ? vertices.map(({ text, description }) => description || `${text}.`)
-      : edges.map(describeEdge)
+function StateGraphView({ graph }: { graph: StateTableGraph }) {
+  const svg = useRef<SVGSVGElement>(null)
+  const { figure, box } = useMemo(() => toFigure(graph), [graph])
+  useEffect(() => {
+    const root = new CachedSvgElement('g', 'graph')
+    const layer = new FigureLayer(root.add('g', 'figure-shapes'), root.add('g', 'figure-texts'))
+    layer.draw(figure, { ...getSeparateCanvas(box), at: 0 })
+    svg.current?.replaceChildren(root.node)
+  }, [figure, box])
   return (
     <div className="state-table state-graph">
-      <h2>
-        {graph.title} {edges.some(({ isInCycle }) => isInCycle) && <mark>cycle</mark>}
-      </h2>
-      <p className={vertices.length > 0 ? 'sr-only' : 'state-footnote'}>{descriptions.join(' ') || 'No edges.'}</p>
-      <svg aria-hidden className={vertices.length > 0 ? undefined : 'hidden'} viewBox={`0 ${top} ${width} ${height}`}>
-        {edges.map(({ key, label, isInCycle, path, arrow, labelAt }) => (
-          <g key={key} data-cycle={isInCycle || undefined}>
-            <path d={path} />
-            <polygon points={arrow} />
-            <text {...labelAt} className="state-graph-label">
-              {label}
-            </text>
-          </g>
-        ))}
-        {vertices.map((vertex) => (
-          <Vertex key={vertex.id} {...vertex} />
-        ))}
-      </svg>
-      <StateTableLegend legend={graph.legend} />
+      <h2>{graph.title}</h2>
+      <svg ref={svg} viewBox={`0 0 ${box.width} ${box.height}`} />
       {graph.footnote && <p className="state-footnote">{graph.footnote}</p>}
     </div>
-  )
-}
-
-function Vertex(props: ReturnType<typeof layOutStateGraph>['vertices'][number]) {
-  const { text, detail, description, status, tags = [], x, y, width, isInCycle, isFaulty } = props
-  const height = VERTEX_HEIGHT_PX
-  return (
-    <g
-      data-cycle={isInCycle || undefined}
-      data-status={status}
-      data-faulty={isFaulty || undefined}
-      transform={`translate(${x} ${y})`}
-    >
-      {description && <title>{description}</title>}
-      <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={8} />
-      <text>
-        {text}
-        {detail && <tspan className="state-graph-detail"> {detail}</tspan>}
-      </text>
-      {tags.map((tag, index) => (
-        <text key={tag} y={height / 2 + TAG_HEIGHT_PX * (index + 0.6)} className="state-graph-detail">
-          {tag}
-        </text>
-      ))}
-    </g>
   )
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { microsToMs, type Protocol } from '../../../core/engine/protocol.ts'
 import { ScenarioError } from '../../../core/engine/scenario/errors.ts'
 import { applyScenarioVariant, parseScenario } from '../../../core/engine/scenario/parser.ts'
-import { buildStateGraphs, layOutStateGraph } from './graph-model.ts'
+import { buildStateGraphs, toFigure } from './graph-model.ts'
 import { getMessageDetails } from './message-details.ts'
 import { buildStateTableModels } from './table-model.ts'
 import { omit } from '../../../lib/omit.ts'
@@ -74,7 +74,7 @@ function show(
     const shown = JSON.stringify([
       buildStateTableModels(source),
       layOutProtocolOverlay(getOverlayShapes(run, moment, at), splitStageForOverlay(BOX).overlay, layout.sizes),
-      buildStateGraphs(source).map(layOutStateGraph),
+      buildStateGraphs(source).map(toFigure),
       world.nodes.map(({ state }) => protocol.visuals?.(state)),
       world.inFlight
         .slice(0, 8)

@@ -1,20 +1,31 @@
 import { expect, test } from 'vitest'
 import type { StateTableGraph } from '../../../core/engine/protocol/state-tables.ts'
-import { groupBy } from '../../../lib/lists.ts'
 import { momentAtMs, runDefaultScenario } from '../../../view-model/narration/testing/sample-runs.ts'
-import { buildStateGraphs, layOutStateGraph, VERTEX_HEIGHT_PX } from './graph-model.ts'
+import type { Mark } from '../../../view-model/scene/figures/figure.ts'
+import { getSeparateCanvas } from '../../../view-model/scene/figures/separate-canvas.ts'
+import { groupBy } from '../../../lib/lists.ts'
+import { distance } from '../../../view-model/scene/layout/geometry.ts'
+import { buildStateGraphs, toFigure } from './graph-model.ts'
+
+const heading = { title: 'Wait-for graph', footnote: '' }
+const toVertices = (ids: readonly string[]) => ids.map((id) => ({ id, text: id }))
 
 const graph: StateTableGraph = {
-  title: 'Wait-for graph',
-  vertices: ['n1', 'n2', 'n3'],
+  ...heading,
+  vertices: toVertices(['n1', 'n2', 'n3']),
   edges: [
-    { from: 'n1', to: 'n2', isInCycle: true },
-    { from: 'n2', to: 'n1', isInCycle: true },
-    { from: 'n3', to: 'n1' },
+    { from: 'n1', to: 'n2', label: ['a'], isInCycle: true },
+    { from: 'n2', to: 'n1', label: ['b'], isInCycle: true },
+    { from: 'n3', to: 'n1', label: ['c'] },
   ],
 }
 
-const toVertices = (ids: readonly string[]) => ids.map((id) => ({ id, text: id }))
+function draw(drawn: StateTableGraph): readonly Mark[] {
+  const { figure, box } = toFigure(drawn)
+  return figure.draw({ ...getSeparateCanvas(box), at: 0, textWidth: (text, px) => 0.55 * px * text.length })
+}
+
+const drawTexts = (drawn: StateTableGraph) => draw(drawn).filter((mark) => 'text' in mark)
 
 test('a graph shows node names, and is hidden while a node is', () => {
   const run = runDefaultScenario()
@@ -26,26 +37,28 @@ test('a graph shows node names, and is hidden while a node is', () => {
   expect(build('n2')).toEqual([])
 })
 
-test('opposite edges are drawn apart, and only the vertices of the cycle are highlighted', () => {
-  const { vertices, edges } = layOutStateGraph({ ...graph, vertices: toVertices(['n1', 'n2', 'n3']) })
-  expect(vertices.map(({ isInCycle }) => isInCycle)).toEqual([true, true, false])
-  expect(edges[0]?.labelAt).not.toEqual(edges[1]?.labelAt)
+test('opposite edges are drawn apart, each with its label, and only the edges of the cycle are thick', () => {
+  expect(drawTexts(graph).map(({ text }) => text)).toEqual(['n1', 'n2', 'n3', 'a', 'b', 'c'])
+  const [a, b, c] = draw(graph).flatMap((mark) => ('path' in mark && mark.path.includes('Q') ? mark.strokePx : []))
+  expect(a).toBe(b)
+  expect(a).toBeGreaterThan(c ?? Infinity)
 })
 
 test.each([1, 2, 3, 4, 5, 7, 9, 13, 16])('%i vertices do not overlap', (count) => {
   const labels = Array.from({ length: count }, (_, i) => `S${i + 1}`)
-  const { vertices } = layOutStateGraph({ vertices: toVertices(labels), edges: [] })
-  const overlapping = vertices.filter((a) =>
-    vertices.some((b) => a !== b && Math.abs(a.x - b.x) < a.width && Math.abs(a.y - b.y) < VERTEX_HEIGHT_PX),
-  )
-  expect(overlapping).toEqual([])
+  const texts = drawTexts({ ...heading, vertices: toVertices(labels), edges: [] })
+  expect(texts.map(({ text }) => text)).toEqual(labels)
+  expect(texts.filter((a) => texts.some((b) => a !== b && distance(a, b) < 30))).toEqual([])
 })
 
 test('a tree keeps a chain on one row and gives each fork its own', () => {
-  const edges = ['ab', 'bc', 'bd', 'de', 'af'].map(([from = '', to = '']) => ({ from, to }))
-  const { vertices } = layOutStateGraph({ layout: 'tree', vertices: toVertices('a b c d e f'.split(' ')), edges })
+  const vertices = ['a', 'ab', 'abc', 'abd', 'abde', 'af'].map((id) => {
+    const place = { id, parent: id.slice(0, -1) || undefined, depth: id.length - 1 }
+    return { ...place, text: id.slice(-1), description: '' }
+  })
+  const texts = drawTexts({ ...heading, vertices })
   const group = (axis: 'x' | 'y') =>
-    [...groupBy(vertices, (vertex) => vertex[axis]).values()].map((same) => same.map(({ id }) => id).join(''))
+    [...groupBy(texts, (mark) => mark[axis]).values()].map((same) => same.map(({ text }) => text).join(''))
   expect(group('y')).toEqual(['abc', 'de', 'f'])
   expect(group('x')).toEqual(['a', 'bf', 'cd', 'e'])
 })

@@ -43,6 +43,7 @@ function toBaseScenario(steps: TxnScheduleSteps, title: string, caption: string)
     seed: 1,
     endMs: (steps.length + 4) * SCHEDULE_STEP_MS,
     pace: 120,
+    stage: { figure: 'schedule' },
     script: [],
     expect: [],
     beats: [{ atMs: 0, say: caption }],
@@ -62,7 +63,6 @@ export function toLockingScenario(operations: readonly TxnScheduleOperation[]): 
     knobs: { algorithm: 'none', schedule: steps.map(formatScheduleOperation).join(' '), stepMs: SCHEDULE_STEP_MS },
     nodes: 1,
     clients: 0,
-    stage: { table: 'open' },
   }
 }
 

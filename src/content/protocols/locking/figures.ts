@@ -1,0 +1,180 @@
+import { monotonicToTrueTime, restoreNodeClock } from '../../../core/engine/nodes/clock.ts'
+import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
+import type { Digraph, DigraphEdge, Schedule } from '../../../core/engine/protocol/figures/schedule.ts'
+import type { FigureInput } from '../../../core/engine/world.ts'
+import { getScheduleLocks, MAX_SCHEDULE_TXNS } from '../../../core/protocol-kit/schedule-steps.ts'
+import { findCycleThroughEdge } from '../../../lib/cycles.ts'
+import { groupBy } from '../../../lib/lists.ts'
+import type { State } from './deadlock-handling.ts'
+import { getHistory, getTxnName, type History, type HistoryTxn } from './history.ts'
+import { getBlockers, getTxnNumber, hasWaitForEdge, isOlder, type WaitForEdge } from './lock-table.ts'
+import { isAttemptInProgress, type Transaction } from './site.ts'
+import type { Config, Message } from './spec.ts'
+
+const LEGENDS: Readonly<Record<Config['algorithm'], readonly string[]>> = {
+  none: ['An arrow points from the transaction that waits.'],
+  timeout: ['A transaction aborts when its timeout expires.'],
+  central: ['The detector does not know dashed edges yet.'],
+  'edge-chasing': ['A probe that returns has found a cycle.'],
+  'wait-die': ['An older transaction waits for a younger one.', 'A younger one dies instead of waiting.'],
+  'wound-wait': ['A younger transaction waits for an older one.', 'An older one wounds the younger one.'],
+}
+
+const STATUS_TEXTS = { planned: 'not begun', restarting: 'aborted', aborted: 'aborted', committed: 'committed' }
+
+/** A crashed site has lost its state. */
+const getRunningSites = ({ servers }: FigureInput): readonly State[] =>
+  (servers as readonly NodeState<State>[]).flatMap(({ up, context }) => (up === 'down' ? [] : context))
+
+const findTxn = (sites: readonly State[], name: string): Transaction | undefined =>
+  sites.flatMap(({ transactions }) => transactions.find(({ number }) => number === getTxnNumber(name)) ?? [])[0]
+
+/** Returns true if the attempt has committed or aborted. Its RELEASE may still be in flight. */
+function hasAttemptEnded(sites: readonly State[], attempt: string): boolean {
+  const txn = findTxn(sites, attempt)
+  return txn !== undefined && (txn.name !== attempt || !isAttemptInProgress(txn))
+}
+
+/** Returns the edges of all sites' wait-for graphs. An attempt that has ended waits for nothing. */
+const getWaits = (sites: readonly State[]) =>
+  sites.flatMap(({ self: site, lockTable }) =>
+    lockTable
+      .filter(({ isHeld, txn }) => !isHeld && !hasAttemptEnded(sites, txn))
+      .flatMap((request) =>
+        getBlockers(lockTable, request).map((to) => ({ from: request.txn, to, key: request.key, site })),
+      ),
+  )
+
+/** Returns the true time at which a blocked transaction times out. Its home site's clock may be fast or slow. */
+function getTimeoutAt({ world }: FigureInput, sites: readonly State[], attempt: string): Micros | undefined {
+  for (const { self, deadlines } of sites) {
+    const due = deadlines.find(({ timer, txnNumber }) => timer === 'lockWait' && txnNumber === getTxnNumber(attempt))
+    const clock = due && world.nodes.find(({ state }) => state.id === self)?.clock
+    if (due && clock) return monotonicToTrueTime(restoreNodeClock(clock, world.at), due.at)
+  }
+  return undefined
+}
+
+function getProbeEdges({ world }: FigureInput): readonly DigraphEdge[] {
+  return world.inFlight.flatMap(({ message, messageId: { sentAt }, arrivesAt, heldAt }) => {
+    const probe = message as Message
+    if (probe.type !== 'probe') return []
+    const path = probe.path.map(getTxnName)
+    const probes = [{ label: `probe ${path.join(', ')}`, sentAt, arrivesAt, heldAt }]
+    return { from: path.at(-1) ?? '', to: getTxnName(probe.to), label: [], isPast: true, probes }
+  })
+}
+
+/** Returns the edges that exist, then those that only the detector still has, and then those of earlier conflicts. */
+function getEdges(input: FigureInput, sites: readonly State[], { conflicts }: History): readonly DigraphEdge[] {
+  const { algorithm } = input.world.config as Config
+  const waits = getWaits(sites)
+  const detector = sites.find((site) => site.kind === 'detector')
+  const reports = Object.values(detector?.reports ?? {}).flat()
+  // The wait for a wounded transaction is short, so it is no part of a deadlock.
+  const isWound = ({ from, to }: WaitForEdge) => algorithm === 'wound-wait' && isOlder(from, to)
+  const lasting = waits.filter((wait) => !isWound(wait))
+  const toNames = ({ from, to }: WaitForEdge) => ({ from: getTxnName(from), to: getTxnName(to) })
+  const present = waits.map((wait): DigraphEdge => {
+    const { from, to, key, site } = wait
+    const isUnreported = algorithm === 'central' && !hasWaitForEdge(reports, from, to)
+    const where = input.servers.length > 1 ? [`on ${input.nameOf(site)}`] : []
+    return {
+      ...toNames(wait),
+      label: [
+        ...(isWound(wait) ? [`wounds ${getTxnName(to)}`] : []),
+        `waits for ${key}`,
+        ...where,
+        ...(isUnreported && detector ? [`unknown to ${input.nameOf(detector.self)}`] : []),
+      ],
+      isDashed: isUnreported || isWound(wait),
+      isInCycle: !isWound(wait) && findCycleThroughEdge(lasting, wait) !== undefined,
+      timesOutAt: input.isOutcomeHidden ? undefined : getTimeoutAt(input, sites, from),
+    }
+  })
+  const edges: readonly DigraphEdge[] = [
+    ...present,
+    ...reports.map((edge) => ({ ...toNames(edge), label: ['stale report'], isPast: true })),
+    ...conflicts.map((conflict) => ({ ...conflict, isPast: true })),
+    ...getProbeEdges(input),
+  ].filter(({ from, to }) => from !== to)
+  return [...groupBy(edges, ({ from, to }) => `${from} ${to}`).values()].flatMap((same) =>
+    same.slice(0, 1).map((edge) => ({ ...edge, probes: same.flatMap(({ probes = [] }) => probes) })),
+  )
+}
+
+function describeStatus(txn: Transaction | undefined): string {
+  if (!txn) return 'crashed'
+  if (txn.status in STATUS_TEXTS) return STATUS_TEXTS[txn.status as keyof typeof STATUS_TEXTS]
+  return txn.locks.length > 0 ? `holds ${txn.locks.map(({ key }) => key).join(', ')}` : 'no locks'
+}
+
+function getVerdict(input: FigureInput, sites: readonly State[], { detection }: History, isDeadlock: boolean) {
+  const { servers, nameOf, world } = input
+  const crashed = servers.find(({ up }) => up === 'down')
+  const detector = sites.find((site) => site.kind === 'detector')
+  if (isDeadlock) {
+    const isConfirming = servers.some(({ id, leaf }) => id === detector?.self && leaf.path.endsWith('confirming'))
+    return [
+      'Deadlock',
+      ...(detector && isConfirming ? [`Detector ${nameOf(detector.self)} is confirming a cycle`] : []),
+    ]
+  }
+  if (crashed) return [`${nameOf(crashed.id)} has crashed`, 'The algorithm assumes no crashes']
+  if (!detection) return detector ? [`${nameOf(detector.self)} is the detector`] : []
+  const { site, cycle, victim } = detection
+  const finder = world.config['algorithm'] === 'central' ? `Detector ${nameOf(site)}` : 'A probe'
+  return [`${finder} found ${cycle.replaceAll(/#\d+/g, '')}`, `The victim was ${victim}`]
+}
+
+/** Prefers the transactions that wait or are waited for, and then the newest. Returns them oldest first. */
+function chooseTxns({ txns }: History, edges: readonly DigraphEdge[]): readonly HistoryTxn[] {
+  const isInvolved = ({ txn }: HistoryTxn) => edges.some(({ from, to, isPast }) => !isPast && [from, to].includes(txn))
+  return txns
+    .toSorted((a, b) => Number(isInvolved(a)) - Number(isInvolved(b)))
+    .slice(-MAX_SCHEDULE_TXNS)
+    .toSorted((a, b) => getTxnNumber(a.txn) - getTxnNumber(b.txn))
+}
+
+function schedule(input: FigureInput): Schedule {
+  const { world, selected, nameOf } = input
+  const { algorithm } = world.config as Config
+  const sites = getRunningSites(input)
+  const history = getHistory(input)
+  const allEdges = getEdges(input, sites, history)
+  const txns = chooseTxns(history, allEdges)
+  const isShown = (name: string) => txns.some(({ txn }) => txn === name)
+  const steps = history.steps.filter(({ txn }) => isShown(txn))
+  const edges = allEdges.filter(({ from, to }) => isShown(from) && isShown(to))
+  const isDeadlock = edges.some(({ isInCycle }) => isInCycle)
+  const isInLockTable = (txn: string, key: string) =>
+    sites.some(({ lockTable }) => lockTable.some((one) => one.isHeld && one.key === key && getTxnName(one.txn) === txn))
+  const graph: Digraph = {
+    title: 'Wait-for graph',
+    vertices: txns.map(({ txn, home, hasEnded }) => {
+      const detail = describeStatus(findTxn(sites, txn))
+      return { id: txn, text: txn, detail, hasEnded, node: home }
+    }),
+    edges,
+    order: algorithm === 'wait-die' || algorithm === 'wound-wait' ? ['oldest', 'youngest'] : undefined,
+    verdict: getVerdict(input, sites, history, isDeadlock),
+    // A deadlock violates liveness only if nothing is left that could end it.
+    isViolation: isDeadlock && world.idleSince !== undefined,
+    legend: LEGENDS[algorithm],
+  }
+  return {
+    title: txns.length < history.txns.length ? `Schedule of ${txns.length} transactions` : 'Schedule',
+    columns: txns.map(({ txn, home }) => ({
+      txn,
+      heading: input.servers.length > 1 ? `${txn} on ${nameOf(home)}` : txn,
+      node: home,
+      isSelected: home === selected,
+    })),
+    steps,
+    // A crash loses a site's locks.
+    locks: getScheduleLocks(steps).filter(({ txn, key, to }) => to !== undefined || isInLockTable(txn, key)),
+    graph,
+  }
+}
+
+export const figures = { schedule }

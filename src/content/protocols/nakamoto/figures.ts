@@ -1,0 +1,161 @@
+import { chunkedListAt, chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
+import type { NodeState } from '../../../core/engine/protocol.ts'
+import type { Tree, TreeVertex } from '../../../core/engine/protocol/figures/tree.ts'
+import type { FigureInput } from '../../../core/engine/world.ts'
+import { createTraceReducer } from '../../../core/protocol-kit/trace-reducer.ts'
+import { countWithNoun } from '../../../lib/format-text.ts'
+import { countConfirmations, getChainTip, getMiningTip, isBlockInChain } from './block-tree.ts'
+import type { Block, Payment } from './block-tree.ts'
+import { getMinerLetter, type Config, type State } from './miner.ts'
+
+type Miner = NodeState<State>
+type BlocksById = ReadonlyMap<string, Block>
+
+/** Blocks further below the highest one are drawn only if a miner mines on them. */
+const SEARCHED_HEIGHTS = 48
+/** A resolved fork is kept in view until it is this far below the highest block. */
+const RECENT_FORK_HEIGHTS = 10
+const MAX_REVERSALS = 16
+
+/** The latest payments that their payees had accepted when they switched to a chain without them. */
+const getReversals = createTraceReducer<readonly Pick<Payment, 'coin' | 'to'>[]>([], (reversals, event) =>
+  event.kind === 'note' && (event.note === 'paymentLost' || event.note === 'paymentUnconfirmed')
+    ? [...reversals, { coin: Number(event.values['coin']), to: event.node }].slice(-MAX_REVERSALS)
+    : reversals,
+)
+
+/** A crash loses the withheld blocks. */
+const getWithheld = ({ up, context }: Miner) => (up === 'down' ? [] : context.withheld.slice(-SEARCHED_HEIGHTS))
+
+/** Returns the recent blocks that any miner has, and the given tips. */
+function collectBlocks(miners: readonly Miner[], tips: readonly Block[]): BlocksById {
+  const top = Math.max(...miners.map(({ context }) => context.disk.blocks.length))
+  const recent = miners.flatMap((miner) => [
+    ...chunkedListSlice(miner.context.disk.blocks, top - SEARCHED_HEIGHTS).flat(),
+    ...getWithheld(miner),
+  ])
+  return new Map([...recent, ...tips].map((block) => [block.id, block]))
+}
+
+/** Returns `tip` and its recent ancestors, newest first. */
+function getAncestry(blocks: BlocksById, tip: Block): readonly Block[] {
+  const ancestry: Block[] = []
+  const first = blocks.get(tip.id)
+  for (let block = first; block && ancestry.length < blocks.size; block = blocks.get(block.parent)) ancestry.push(block)
+  return ancestry
+}
+
+const getIds = (blocks: readonly Block[]): ReadonlySet<string> => new Set(blocks.map(({ id }) => id))
+
+/** Returns the heights of the tips, of the forks between them, of the payments, and of the latest resolved fork. */
+function getKeyHeights(blocks: readonly Block[], branches: readonly (readonly Block[])[]): readonly number[] {
+  const idSets = branches.map(getIds)
+  const newestFirst = blocks.toSorted((a, b) => b.height - a.height)
+  const disputed = branches.map((branch) => branch.filter(({ id }) => idSets.some((ids) => !ids.has(id))))
+  const payments = newestFirst.filter((block) => block.payments.length > 0)
+  const stale = newestFirst.filter(
+    ({ id, height }) =>
+      height > (newestFirst[0]?.height ?? 0) - RECENT_FORK_HEIGHTS && !idSets.some((ids) => ids.has(id)),
+  )
+  return [
+    ...branches.flatMap(([tip]) => tip?.height ?? []).toSorted((a, b) => b - a),
+    ...disputed.flatMap((branch) => branch.slice(-1).flatMap(({ height }) => [height, height - 1])),
+    ...payments
+      .filter((block, i) => i === 0 || [...disputed.flat(), ...stale].includes(block))
+      .map(({ height }) => height),
+    ...stale.slice(0, 1).flatMap(({ height }) => [height, height - 1]),
+  ]
+}
+
+/** Describes a block's first payment as its payee sees it. */
+function describePayments(block: Block, input: FigureInput): NonNullable<TreeVertex['notes']> {
+  const { servers, world, nameOf } = input
+  const [payment, ...others] = block.payments
+  if (!payment) return []
+  const { coin, from, to } = payment
+  const more = others.length > 0 ? `, +${others.length}` : ''
+  const heading = { text: `${nameOf(from)} pays coin ${coin} to ${nameOf(to)}${more}` }
+  const disk = (servers as readonly Miner[]).find(({ id }) => id === to)?.context.disk
+  if (!disk || from === to) return [heading]
+  if (!isBlockInChain(disk, block)) {
+    const isReversed = getReversals(input).some((one) => one.coin === coin && one.to === to)
+    return isReversed ? [heading, { text: 'accepted, then reversed', isViolation: true }] : [heading]
+  }
+  const count = countConfirmations(disk, block)
+  const text = chunkedListAt(disk.accepted, coin)
+    ? `${countWithNoun(count, 'confirmation')}, accepted`
+    : `${count} of ${countWithNoun((world.config as Config).confirmations, 'confirmation')}`
+  return [heading, { text }]
+}
+
+function tree(input: FigureInput): Tree {
+  const { nameOf, selected } = input
+  const miners = input.servers as readonly Miner[]
+  const running = miners.filter(({ up }) => up !== 'down')
+  const tips = running.map(({ context }) => getMiningTip(context))
+  const publicTips = miners.map(({ context }) => getChainTip(context.disk))
+  const blocks = collectBlocks(miners, [...tips, ...publicTips])
+  const getBranches = (ends: readonly Block[]) =>
+    [...new Map(ends.map((tip) => [tip.id, tip])).values()].map((tip) => getAncestry(blocks, tip))
+  const maxHeight = Math.max(...publicTips.map(({ height }) => height))
+  const longest = getBranches(publicTips.filter(({ height }) => height === maxHeight))
+  const branches = [...longest, ...getBranches(tips)]
+  const [first, main, live] = [getIds(longest[0] ?? []), getIds(longest.flat()), getIds(branches.flat())]
+  const withheld = getIds(miners.flatMap(getWithheld))
+  const parents = new Set([...blocks.values()].map(({ parent }) => parent))
+
+  function getStatus({ id }: Block): TreeVertex['status'] {
+    if (withheld.has(id)) return 'tentative'
+    return main.has(id) ? 'main' : live.has(id) ? undefined : 'discarded'
+  }
+  function getBranchName(block: Block): string | undefined {
+    const status = getStatus(block)
+    if (status === 'main' && block.height === maxHeight && maxHeight > 0)
+      return longest.length > 1 ? 'tied' : withheld.size > 0 ? 'longest public chain' : 'longest chain'
+    if (parents.has(block.id) || block.height === 0) return undefined
+    return status === 'tentative' ? 'private' : status === 'discarded' ? 'abandoned' : 'shorter branch'
+  }
+  function toVertex(block: Block): TreeVertex {
+    const { id, height, parent, miner } = block
+    const [notes, branchName] = [describePayments(block, input), getBranchName(block)]
+    const minersHere = running.filter((_, i) => tips[i]?.id === id).map((one) => nameOf(one.id))
+    const phrases = [
+      height === 0 ? 'The genesis block' : `Block ${id}, found by ${nameOf(miner)} on top of block ${parent}`,
+      ...notes.map(({ text }) => text),
+      ...(branchName ? [branchName] : []),
+      ...(minersHere.length > 0 ? [`mining on it: ${minersHere.join(', ')}`] : []),
+    ]
+    const place = { id, depth: height, parent: height === 0 ? undefined : parent }
+    return {
+      ...place,
+      text: id,
+      owner: miner || undefined,
+      status: getStatus(block),
+      branchName,
+      notes,
+      description: `${phrases.join('; ')}.`,
+    }
+  }
+
+  const getRank = ({ id }: Block) => (first.has(id) ? 0 : live.has(id) ? 1 : 2)
+  const sorted = [...blocks.values()].toSorted((a, b) => getRank(a) - getRank(b) || a.height - b.height)
+  return {
+    vertices: sorted.map(toVertex),
+    keyDepths: getKeyHeights(sorted, branches),
+    owners: {
+      title: 'Hash power',
+      tipLabel: 'mining here',
+      list: miners.map(({ id, up, byzantine, context }) => ({
+        id,
+        name: nameOf(id),
+        initial: getMinerLetter(context),
+        sharePct: context.hashPowerPct,
+        detail: up === 'down' ? 'crashed' : byzantine && 'attacker',
+        tip: up === 'down' ? undefined : getMiningTip(context).id,
+        isSelected: id === selected,
+      })),
+    },
+  }
+}
+
+export const figures = { tree }

@@ -1,0 +1,169 @@
+import type { NodeState } from '../../../core/engine/protocol.ts'
+import type { Digraph, DigraphEdge, Schedule } from '../../../core/engine/protocol/figures/schedule.ts'
+import { matchesRowPredicate } from '../../../core/engine/protocol/row-predicate.ts'
+import type { FigureInput } from '../../../core/engine/world.ts'
+import { getScheduleLocks } from '../../../core/protocol-kit/schedule-steps.ts'
+import { findCycle, findCycleThroughEdge } from '../../../lib/cycles.ts'
+import { groupBy } from '../../../lib/lists.ts'
+import { getLatestCommittedVersion, usesSnapshotReads, type State } from './database.ts'
+import { abortOpenTxns, getHistory, type History, type RowValue } from './history.ts'
+import { formatRowValue, spec, type Config } from './spec.ts'
+
+/** `from` must precede `to` in any serial order (Adya 1999). */
+interface Dependency {
+  readonly from: string
+  readonly to: string
+  readonly kind: 'write–read' | 'write–write' | 'read–write'
+  readonly key: string
+  /** The index of the later of the two steps. */
+  readonly since: number
+  readonly isAttempt: boolean
+}
+
+interface Write extends RowValue {
+  readonly txn: string
+  readonly index: number
+  readonly isAttempt: boolean
+}
+
+const MAX_FOOTNOTE_ROWS = 6
+
+/** Returns the index of a transaction's commit or abort, or infinity. */
+function findEnd({ steps }: History, txn: string, kind: 'commit' | 'abort'): number {
+  const index = steps.findIndex((step) => step.txn === txn && step.kind === kind)
+  return index < 0 ? Infinity : index
+}
+
+const getWrites = ({ steps }: History): readonly Write[] =>
+  steps.flatMap(({ txn, writes = [], attemptedKey }, index) => [
+    ...writes.map((row) => ({ ...row, txn, index, isAttempt: false })),
+    ...(attemptedKey === undefined ? [] : [{ key: attemptedKey, value: '', txn, index, isAttempt: true }]),
+  ])
+
+/** Returns the write whose version the step at `index` can see, as the database chooses it. */
+function findVisibleWrite(history: History, writes: readonly Write[], index: number): Write | undefined {
+  const { txn = '', acquires = [] } = history.steps[index] ?? {}
+  const level = history.txns.find((one) => one.txn === txn)?.level ?? 'read committed'
+  const readsSnapshot = usesSnapshotReads(level) && !(level === 'repeatable read' && acquires.length > 0)
+  const seenUntil = readsSnapshot ? history.steps.findIndex((step) => step.txn === txn) : index
+  const isVisible = (write: Write) =>
+    level === 'read uncommitted' && acquires.length === 0
+      ? findEnd(history, write.txn, 'abort') > index
+      : findEnd(history, write.txn, 'commit') < seenUntil
+  const earlier = writes.filter((write) => !write.isAttempt && write.index < index)
+  return earlier.findLast((write) => write.txn === txn) ?? earlier.findLast(isVisible)
+}
+
+/** Returns the dependencies of the read at `index` on the writes to one row. A query also depends on rows that it missed. */
+function getReadDependencies(history: History, key: string, writes: readonly Write[], index: number) {
+  const { txn = '', reads = [], predicate } = history.steps[index] ?? {}
+  const read = reads.find((row) => row.key === key)
+  const seen = findVisibleWrite(history, writes, index)
+  // A crash can lose a committed version if commits are not durable.
+  if (read && seen && read.value !== seen.value) return []
+  const matches = ({ value, isAttempt }: Write) =>
+    predicate !== undefined &&
+    !isAttempt &&
+    value !== 'none' &&
+    matchesRowPredicate(predicate, Number.isNaN(Number(value)) ? value : Number(value))
+  const missed = writes.filter((write) => write.index > (seen?.index ?? -1) && (read || matches(write)))
+  const dependencies = missed.map(({ txn: to, index: since, isAttempt }): Dependency => {
+    return { from: txn, to, kind: 'read–write', key, since: Math.max(since, index), isAttempt }
+  })
+  if (!read || !seen) return dependencies
+  return [
+    { from: seen.txn, to: txn, kind: 'write–read', key, since: index, isAttempt: false } as const,
+    ...dependencies,
+  ]
+}
+
+/** Leaves out the dependencies that would start after one of their transactions has aborted. */
+function getDependencies(history: History): readonly Dependency[] {
+  const dependencies = [...groupBy(getWrites(history), ({ key }) => key)].flatMap(([key, writes]) => [
+    ...history.steps.flatMap(({ reads }, index) => (reads ? getReadDependencies(history, key, writes, index) : [])),
+    ...writes.flatMap(({ txn: to, index: since, isAttempt }) =>
+      writes
+        .filter((first) => !first.isAttempt && first.index < since)
+        .map(({ txn: from }): Dependency => ({ from, to, kind: 'write–write', key, since, isAttempt })),
+    ),
+  ])
+  return dependencies.filter(
+    ({ from, to, since }) => from !== to && [from, to].every((txn) => since <= findEnd(history, txn, 'abort')),
+  )
+}
+
+function getDependencyGraph(history: History, isOutcomeHidden: boolean): Digraph {
+  const getStatus = (name: string) => history.txns.find(({ txn }) => txn === name)?.status
+  const dependencies = getDependencies(history)
+  const edges = [...groupBy(dependencies, ({ from, to }) => `${from} ${to}`).values()].flatMap((same) =>
+    same.slice(0, 1).map(({ from, to }): DigraphEdge => ({
+      from,
+      to,
+      label: [...new Set(same.map(({ kind, key }) => `${kind} on ${key}`))].slice(0, 2),
+      isPast: getStatus(from) === 'aborted' || getStatus(to) === 'aborted',
+      isDashed: same.every(({ isAttempt }) => isAttempt),
+    })),
+  )
+  const present = edges.filter(({ isPast, isDashed }) => !isPast && !isDashed)
+  const committed = present.filter(({ from, to }) => getStatus(from) === 'committed' && getStatus(to) === 'committed')
+  const dirtyRead = dependencies.find(
+    ({ from, to, kind }) => kind === 'write–read' && getStatus(from) === 'aborted' && getStatus(to) === 'committed',
+  )
+  const victim = findCycle(edges)?.find((txn) => getStatus(txn) === 'aborted')
+  const hasCommittedCycle = findCycle(committed) !== undefined
+  function getVerdict(): readonly string[] {
+    if (hasCommittedCycle) return ['Cycle: not serializable']
+    if (dirtyRead) return [`Dirty read: ${dirtyRead.to} saw an aborted write`]
+    if (findCycle(present)) return isOutcomeHidden ? [] : ['Cycle: not serializable if all commit']
+    return victim ? [`${victim}’s abort prevents a cycle`] : []
+  }
+  const cyclic = hasCommittedCycle ? committed : present
+  return {
+    title: 'Dependency graph',
+    vertices: history.txns.map((one) => {
+      const { txn, status, client } = one
+      return { id: txn, text: txn, detail: status, hasEnded: status === 'aborted', node: client }
+    }),
+    edges: edges.map((edge) => ({ ...edge, isInCycle: cyclic.includes(edge) && !!findCycleThroughEdge(cyclic, edge) })),
+    verdict: getVerdict(),
+    isViolation: hasCommittedCycle || dirtyRead !== undefined,
+    legend: ['An arrow means “must come before”.', 'Dashed: a write that is not done. Gray: aborted.'],
+  }
+}
+
+function describeRows({ versions }: State): string {
+  const rows = Object.entries(versions).flatMap(([key, row]) => {
+    const value = getLatestCommittedVersion(row)?.value ?? null
+    return value === null ? [] : `${key} = ${formatRowValue(value)}`
+  })
+  const shown = rows.length > MAX_FOOTNOTE_ROWS ? [...rows.slice(0, MAX_FOOTNOTE_ROWS), '…'] : rows
+  return `Committed: ${shown.join(', ') || 'no rows'}`
+}
+
+function schedule(input: FigureInput): Schedule {
+  const { servers, world, selected, nameOf, isOutcomeHidden = false } = input
+  const config = world.config as Config
+  const recorded = getHistory(input)
+  const database = (servers.find(({ id }) => id === recorded.database) ?? servers[0]) as NodeState<State> | undefined
+  const history = database?.up === 'down' ? abortOpenTxns(recorded) : recorded
+  const { txns, steps } = history
+  // A transaction keeps the level at which it began, even if the setting changes.
+  const [level = config.level, ...otherLevels] = new Set(txns.map((txn) => txn.level))
+  const levelName = level === 'snapshot' ? spec.settings.level.choiceLabels.snapshot : level
+  return {
+    title: `Schedule at ${otherLevels.length > 0 ? 'mixed levels' : levelName}`,
+    columns: txns.map(({ txn, client }) => ({
+      txn,
+      heading: `${txn} (${nameOf(client)})`,
+      node: client,
+      isSelected: client === selected,
+    })),
+    steps,
+    locks: config.rules['write-locks'] ? getScheduleLocks(steps) : [],
+    footnote:
+      database && (database.up === 'down' ? `${nameOf(database.id)} has crashed` : describeRows(database.context)),
+    graph: getDependencyGraph(history, isOutcomeHidden),
+  }
+}
+
+export const figures = { schedule }

@@ -1,0 +1,23 @@
+import type { TraceEvent } from '../engine/trace.ts'
+import type { FigureInput } from '../engine/world.ts'
+
+/** A state is cached after every event whose id is a multiple of this. */
+const CACHE_INTERVAL = 32
+
+/**
+ * Returns a function that reduces the events that have happened, for a figure that shows a history. It continues from a
+ * cached state, so `reduce` must not change its arguments.
+ */
+export function createTraceReducer<State>(initial: State, reduce: (state: State, event: TraceEvent) => State) {
+  const cache = new WeakMap<TraceEvent, State>()
+  return ({ trace, eventCount }: Pick<FigureInput, 'trace' | 'eventCount'>): State => {
+    let start = eventCount
+    while (start > 0 && !cache.has(trace[start - 1] as TraceEvent)) start--
+    let state = cache.get(trace[start - 1] as TraceEvent) ?? initial
+    for (const event of trace.slice(start, eventCount)) {
+      state = reduce(state, event)
+      if (event.id % CACHE_INTERVAL === 0) cache.set(event, state)
+    }
+    return state
+  }
+}

@@ -1,0 +1,198 @@
+import { microsToMs } from '../../../../core/engine/protocol.ts'
+import type { Digraph, DigraphEdge, DigraphVertex } from '../../../../core/engine/protocol/figures/schedule.ts'
+import { clamp, distance, lerpPoint, minPairDistance, rectAround } from '../../layout/geometry.ts'
+import type { Point, Rect } from '../../layout/geometry.ts'
+import type { FigureCanvas, Mark, TextMark, Tone } from '../figure.ts'
+import { fitLine, getLinesHeight, TextBlockPlacer, stackLines, type TextLine } from '../text-blocks.ts'
+import { discPath, drawArrow } from '../marks.ts'
+
+/** A lower graph has no legend, and only the first line of its verdict. */
+const LEGEND_FROM_EM = 17
+/** A smaller vertex has no room for its detail. */
+const DETAIL_FROM_EM = 2.5
+/** The distance of a curve's control point from the straight line, relative to its length. */
+const BEND = { pair: 0.3, line: 0.42 }
+
+type Canvas = Pick<FigureCanvas, 'at' | 'textWidth'>
+
+/** A quadratic curve. `outward` is a unit vector that points from its middle to the side of its label. */
+interface Curve {
+  readonly from: Point
+  readonly via: Point
+  readonly to: Point
+  readonly outward: Point
+}
+
+export function describeDigraph({ title, vertices, edges, verdict = [] }: Digraph): string {
+  const getText = (id: string) => vertices.find((vertex) => vertex.id === id)?.text ?? id
+  const sentences = edges.map(({ from, to, label, isPast, isInCycle, probes = [] }) => {
+    const details = [...label, ...probes.map((probe) => probe.label), ...(isInCycle ? ['in a cycle'] : [])]
+    return `${isPast ? 'Earlier edge' : 'Edge'} from ${getText(from)} to ${getText(to)}: ${details.join(', ')}.`
+  })
+  return [`${title}.`, sentences.join(' ') || 'No edges.', ...verdict].join(' ')
+}
+
+/** Draws the title at the top of `area`, the verdict and the legend at its bottom, and the graph in between. */
+export function drawDigraph(graph: Digraph, area: Rect, em: number, canvas: Canvas): readonly Mark[] {
+  const { title, verdict = [], legend = [], isViolation } = graph
+  const fit = (line: TextLine) => fitLine(line, area.right - area.left, canvas.textWidth)
+  const isRoomy = area.bottom - area.top > LEGEND_FROM_EM * em
+  const tone = isViolation ? 'lost' : graph.edges.some(({ isInCycle }) => isInCycle) ? 'candidate' : 'ink'
+  const verdictLines = verdict
+    .slice(0, isRoomy ? 2 : 1)
+    .map((text, i) => fit({ text, sizePx: i === 0 && isRoomy ? 1.2 * em : em, isBold: i === 0, tone }))
+  const legendLines = (isRoomy ? legend : []).map((text) => fit({ text, sizePx: 0.9 * em, tone: 'muted' }))
+  const legendTop = area.bottom - getLinesHeight(legendLines)
+  // The verdict's room is always reserved, so that the graph does not move.
+  const verdictTop = legendTop - (isRoomy ? 3.2 : 1.3) * em
+  const x = (area.left + area.right) / 2
+  const heading = fit({ text: title, sizePx: em, isBold: true, tone: 'muted', anchor: 'start' })
+  return [
+    { ...heading, x: area.left, y: area.top + 0.7 * em },
+    ...drawVerticesAndEdges(graph, { ...area, top: area.top + 1.4 * em, bottom: verdictTop }, em, canvas),
+    ...stackLines(verdictLines, { x, y: (verdictTop + legendTop) / 2 }),
+    ...stackLines(legendLines, { x, y: (legendTop + area.bottom) / 2 }),
+  ]
+}
+
+export function drawVerticesAndEdges(graph: Digraph, area: Rect, em: number, canvas: Canvas): readonly Mark[] {
+  const { vertices, order, isViolation } = graph
+  const { points, radius } = placeVertices(graph, area, em)
+  const placer = new TextBlockPlacer(area, canvas.textWidth)
+  const getPoint = (id: string) => points[vertices.findIndex((vertex) => vertex.id === id)]
+  const edges = graph.edges.flatMap((edge) => {
+    const [from, to] = [getPoint(edge.from), getPoint(edge.to)]
+    if (!from || !to || from === to) return []
+    const hasReverse = graph.edges.some((other) => other.from === edge.to && other.to === edge.from)
+    const bend = order ? BEND.line : hasReverse || points.length === 2 ? BEND.pair : 0
+    const tone: Tone = edge.isPast ? 'muted' : edge.isInCycle && isViolation ? 'lost' : 'candidate'
+    return { edge, tone, curve: createCurve(from, to, bend, radius + 3, area) }
+  })
+
+  for (const point of points) placer.avoidArea(rectAround(point, 0.9 * radius, 0.9 * radius))
+  for (const { curve } of edges) placer.avoidLine([0, 0.25, 0.5, 0.75, 1].map((t) => getPointOnCurve(curve, t)))
+  if (order) placeEndLabels(order, points, radius, em, placer)
+  for (const { edge, tone, curve } of edges.toSorted((a, b) => Number(!!a.edge.isPast) - Number(!!b.edge.isPast)))
+    placeEdgeLabel(getLabelLines(edge, tone, em, canvas), curve, em, placer, canvas)
+
+  return [
+    ...edges.flatMap(({ edge: { isPast, isInCycle, isDashed }, tone, curve }) =>
+      drawArrow(curve, { tone, isDashed, strokePx: em * (isPast ? 0.1 : isInCycle ? 0.22 : 0.16) }),
+    ),
+    ...points.flatMap((point, i) => (vertices[i] ? drawVertex(vertices[i], point, radius, em, canvas) : [])),
+    ...edges.flatMap(({ edge, curve }) => drawProbes(edge, curve, em, canvas)),
+    ...placer.texts,
+  ]
+}
+
+/** Spreads the vertices over the area, clockwise or along its longer side. They stay in place while the edges change. */
+function placeVertices({ vertices: { length: count }, order }: Digraph, area: Rect, em: number) {
+  const [width, height] = [area.right - area.left, area.bottom - area.top]
+  const isLine = order !== undefined || count <= 2
+  const isVertical = order !== undefined && height > 0.7 * width
+  const shape = Array.from({ length: count }, (_, i): Point => {
+    if (isLine) return isVertical ? { x: 0, y: i } : { x: i, y: 0 }
+    const angle = (2 * Math.PI * (count % 2 === 0 ? i - 0.5 : i)) / count
+    return { x: Math.sin(angle), y: -Math.cos(angle) }
+  })
+  const maxRadius = clamp(Math.min(width, height) / 8.2, 1.15 * em, 3 * em)
+  const endLabel = order ? (isVertical ? 1.6 : 4.6) * em : 0
+  const spanX = width - 2 * (maxRadius + (isVertical ? 0 : endLabel)) - 0.5 * em
+  const spanY = height - 2 * (maxRadius + (isVertical ? endLabel : 0)) - 0.5 * em
+  const [xs, ys] = [
+    spread(shape, 'x', (area.left + area.right) / 2, isLine ? spanX : Math.min(spanX, 2.6 * spanY)),
+    spread(shape, 'y', (area.top + area.bottom) / 2, isLine ? spanY : Math.min(spanY, 0.95 * spanX)),
+  ]
+  const points = xs.map((x, i) => ({ x, y: ys[i] ?? 0 }))
+  return { points, radius: Math.min(maxRadius, 0.33 * minPairDistance(points)) }
+}
+
+/** Scales one coordinate of the points, so that they cover `span` around `center`. */
+function spread(points: readonly Point[], axis: 'x' | 'y', center: number, span: number): readonly number[] {
+  const values = points.map((point) => point[axis])
+  const [min, max] = [Math.min(...values), Math.max(...values)]
+  return values.map((value) => center + (max > min ? span * ((value - min) / (max - min) - 0.5) : 0))
+}
+
+const moveBy = (point: Point, direction: Point, length: number): Point => ({
+  x: point.x + length * direction.x,
+  y: point.y + length * direction.y,
+})
+
+const moveToward = (from: Point, to: Point, length: number): Point =>
+  lerpPoint(from, to, length / (distance(from, to) || 1))
+
+/** Returns a curve between the rims of two vertices. It bends to the left, so that opposite edges are apart. */
+function createCurve(from: Point, to: Point, bend: number, radius: number, area: Rect): Curve {
+  const length = distance(from, to) || 1
+  const left = { x: (to.y - from.y) / length, y: (from.x - to.x) / length }
+  const middle = lerpPoint(from, to, 0.5)
+  const center = lerpPoint({ x: area.left, y: area.top }, { x: area.right, y: area.bottom }, 0.5)
+  const depth = Math.abs(left.x) * (area.right - area.left) + Math.abs(left.y) * (area.bottom - area.top)
+  const via = moveBy(middle, left, Math.min(bend * length, 0.4 * depth))
+  const isLeftInside = bend === 0 && distance(moveBy(middle, left, 1), center) < distance(middle, center)
+  const outward = isLeftInside ? { x: -left.x, y: -left.y } : left
+  return { from: moveToward(from, via, radius), via, to: moveToward(to, via, radius), outward }
+}
+
+const getPointOnCurve = ({ from, via, to }: Curve, t: number): Point =>
+  lerpPoint(lerpPoint(from, via, t), lerpPoint(via, to, t), t)
+
+function getLabelLines(edge: DigraphEdge, tone: Tone, em: number, { at }: Canvas): readonly TextLine[] {
+  const { label, probes = [], timesOutAt, isPast } = edge
+  const remainingMs = timesOutAt === undefined ? [] : [Math.max(0, Math.ceil(microsToMs(timesOutAt - at)))]
+  return [
+    ...probes.slice(0, 2).map(({ label: text }): TextLine => ({ text, sizePx: em, tone: 'client', isBold: true })),
+    ...remainingMs.map((ms) => ({ text: `times out in ${ms} ms`, sizePx: em, isBold: true })),
+    ...label.map((text) => ({ text, sizePx: isPast ? 0.9 * em : em, tone })),
+  ]
+}
+
+/** Prefers the outer side of the curve. Leaves out the last lines if not all fit. */
+function placeEdgeLabel(all: readonly TextLine[], curve: Curve, em: number, placer: TextBlockPlacer, canvas: Canvas) {
+  const { outward } = curve
+  const candidates = all.flatMap((_, omitted) => {
+    const lines = all.slice(0, all.length - omitted)
+    const width = Math.max(...lines.map(({ text, sizePx }) => canvas.textWidth(text, sizePx)))
+    const clearance = (Math.abs(outward.x) * width + Math.abs(outward.y) * getLinesHeight(lines)) / 2 + 0.55 * em
+    return [clearance, -clearance].flatMap((offset) =>
+      [0.5, 0.3, 0.7].map((t) => stackLines(lines, moveBy(getPointOnCurve(curve, t), outward, offset))),
+    )
+  })
+  placer.place(candidates)
+}
+
+function placeEndLabels(
+  texts: readonly string[],
+  points: readonly Point[],
+  radius: number,
+  em: number,
+  placer: TextBlockPlacer,
+): void {
+  const [first, last] = [points[0], points.at(-1)]
+  if (!first || !last || first === last) return
+  const offset = -radius - (first.x === last.x ? 0.9 : 2.4) * em
+  const positions = [moveToward(first, last, offset), moveToward(last, first, offset)]
+  for (const [i, position] of positions.entries())
+    placer.place([[{ ...position, text: texts[i] ?? '', sizePx: em, isBold: true }]])
+}
+
+function drawVertex(vertex: DigraphVertex, center: Point, radius: number, em: number, canvas: Canvas): readonly Mark[] {
+  const { text, detail, hasEnded, node } = vertex
+  const tone = hasEnded ? 'muted' : 'ink'
+  const lines: readonly TextLine[] = [
+    { text, sizePx: clamp(0.5 * radius, Math.min(em, radius), 1.4 * em), tone, isBold: true },
+    ...(detail && radius >= DETAIL_FROM_EM * em ? [{ text: detail, sizePx: 0.85 * em, tone: 'muted' as const }] : []),
+  ]
+  const fitted = lines.map((line) => fitLine(line, 1.75 * radius, canvas.textWidth))
+  return [
+    { path: discPath(center, radius), fill: 'bg', tone, strokePx: hasEnded ? 1.5 : 2.5, node },
+    ...stackLines(fitted, center).map((line): TextMark => ({ ...line, node })),
+  ]
+}
+
+const drawProbes = ({ probes = [] }: DigraphEdge, curve: Curve, em: number, { at }: Canvas): readonly Mark[] =>
+  probes.map(({ sentAt, arrivesAt, heldAt = at }) => {
+    const progress = clamp((Math.min(at, heldAt) - sentAt) / (arrivesAt - sentAt || 1), 0, 1)
+    return { path: discPath(getPointOnCurve(curve, progress), 0.55 * em), fill: 'solid', tone: 'client' }
+  })

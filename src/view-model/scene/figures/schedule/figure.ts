@@ -1,0 +1,40 @@
+import type { Schedule } from '../../../../core/engine/protocol/figures/schedule.ts'
+import type { Rect } from '../../layout/geometry.ts'
+import type { Figure, FigureCanvas } from '../figure.ts'
+import { getFigureFontPx } from '../text-blocks.ts'
+import { describeDigraph, drawDigraph } from './digraph.ts'
+import { drawSteps } from './steps.ts'
+
+/** The schedule's share of the width, or of the height if the graph is below it. */
+const STEPS_SHARE = 0.56
+
+export const createFigure = (schedule: Schedule): Figure => ({
+  description: `${describeSteps(schedule)} ${describeDigraph(schedule.graph)}`,
+  isAnimated: schedule.graph.edges.some(({ timesOutAt, probes }) => timesOutAt !== undefined || probes?.length),
+  draw(canvas) {
+    const em = getFigureFontPx(canvas)
+    const [steps, graph] = splitStage(canvas, em)
+    return [...drawSteps(schedule, steps, em, canvas), ...drawDigraph(schedule.graph, graph, em, canvas)]
+  },
+})
+
+function describeSteps({ title, steps, footnote = '' }: Schedule): string {
+  const sentences = steps.map(({ txn, text, detail }) => `${txn}: ${text}${detail ? ` ${detail}` : ''}.`)
+  return `${title}. ${sentences.join(' ') || 'No steps yet.'} ${footnote}`.trim()
+}
+
+/** Puts the graph beside the schedule, or below it on a narrow stage. */
+function splitStage({ box: { width, height, coveredCorner = 0 } }: FigureCanvas, em: number): readonly [Rect, Rect] {
+  const margin = Math.min(1.4 * em, Math.min(width, height) / 40)
+  const all = { left: margin + coveredCorner, top: margin, right: width - margin, bottom: height - margin }
+  const [x, y] = [width * STEPS_SHARE, height * STEPS_SHARE]
+  return width > 1.25 * height
+    ? [
+        { ...all, right: x - margin },
+        { ...all, left: x + margin },
+      ]
+    : [
+        { ...all, bottom: y },
+        { ...all, top: y + margin / 2 },
+      ]
+}

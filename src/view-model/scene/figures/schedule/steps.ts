@@ -1,0 +1,146 @@
+import type { Schedule, ScheduleLock, ScheduleStep } from '../../../../core/engine/protocol/figures/schedule.ts'
+import { sum } from '../../../../lib/lists.ts'
+import { clamp, type Rect } from '../../layout/geometry.ts'
+import type { TextWidthMeasurer } from '../../layout/occupied-areas.ts'
+import type { FigureCanvas, Mark, ShapeMark, TextMark, Tone } from '../figure.ts'
+import { fitLine, stackLines } from '../text-blocks.ts'
+import { boxPath, linePath } from '../marks.ts'
+
+/** The height of a step with one line, in multiples of the font size. */
+const ROW_EM = { min: 1.6, max: 2.9 }
+/** The height of a step with two lines, relative to one with one line. */
+const TALL_ROW = 1.65
+/** Rows are never higher than if there were this many, so that the first steps do not resize them. */
+const MIN_ROWS = 11
+const MAX_COLUMN_EM = 17
+/** A lower schedule has no legend. */
+const LEGEND_FROM_EM = 28
+
+const STEP_STYLES: Readonly<Record<ScheduleStep['kind'], Omit<ShapeMark, 'path'> & { readonly textTone: Tone }>> = {
+  done: { tone: 'muted', strokePx: 1.5, textTone: 'ink' },
+  requested: { tone: 'muted', strokePx: 1.5, isDashed: true, textTone: 'muted' },
+  blocked: { tone: 'candidate', fill: 'soft', strokePx: 2, isDashed: true, textTone: 'candidate' },
+  wasBlocked: { tone: 'candidate', strokePx: 1.2, isDashed: true, textTone: 'muted' },
+  commit: { tone: 'committed', fill: 'soft', strokePx: 1.5, textTone: 'committed' },
+  abort: { tone: 'ink', fill: 'solid', textTone: 'bg' },
+}
+
+interface Row {
+  readonly step: ScheduleStep
+  readonly index: number
+  readonly top: number
+  readonly bottom: number
+}
+
+/** Draws one column of steps for each transaction, with its locks as bars on the left. Time runs downward. */
+export function drawSteps(schedule: Schedule, area: Rect, em: number, { textWidth }: FigureCanvas): readonly Mark[] {
+  const { title, columns, steps, locks, footnote } = schedule
+  const width = area.right - area.left
+  const height = area.bottom - area.top
+  const hasLegend = height > LEGEND_FROM_EM * em
+  const headingY = area.top + clamp(height / 8, 2.2 * em, 3 * em)
+  const top = headingY + 0.9 * em
+  const bottom = area.bottom - ((hasLegend ? 1.6 : 0) + (footnote ? 1.5 : 0)) * em
+  const rows = layOutRows(steps, top, bottom - 0.3 * em, em)
+  const firstIndex = rows[0]?.index ?? 0
+  const shownLocks = locks.filter(({ to = Infinity }) => to >= firstIndex)
+
+  const getKeys = (txn: string) => [...new Set(shownLocks.flatMap((lock) => (lock.txn === txn ? lock.key : [])))]
+  const laneCount = Math.max(2, ...columns.map(({ txn }) => getKeys(txn).length))
+  const columnWidth = Math.min(width / columns.length, MAX_COLUMN_EM * em)
+  const laneWidth = Math.min(1.4 * em, (0.23 * columnWidth) / laneCount)
+
+  const columnMarks = columns.flatMap(({ txn, heading, node, isSelected }, i): readonly Mark[] => {
+    const columnLeft = area.left + (width - columns.length * columnWidth) / 2 + i * columnWidth
+    const [left, right] = [columnLeft + laneCount * laneWidth, columnLeft + 0.94 * columnWidth]
+    const x = (left + right) / 2
+    const headingMark: TextMark = { text: heading, x, y: headingY, sizePx: 1.1 * em, isBold: true, node }
+    const ownLocks = shownLocks.filter((lock) => lock.txn === txn)
+    return [
+      { path: linePath({ x, y: top }, { x, y: bottom }), tone: isSelected ? 'leader' : 'line', strokePx: 2 },
+      fitLine({ ...headingMark, tone: isSelected ? 'leader' : 'ink' }, 0.95 * (right - left), textWidth),
+      ...ownLocks.flatMap((lock) => {
+        const laneLeft = left - (getKeys(txn).indexOf(lock.key) + 1) * laneWidth
+        return drawLock(lock, rows, laneLeft, laneWidth, em)
+      }),
+      ...rows
+        .filter(({ step }) => step.txn === txn)
+        .flatMap((row) => drawStep(row.step, { ...row, left, right }, em, textWidth))
+        .map((mark) => ({ ...mark, node })),
+    ]
+  })
+
+  const caption = (text: string, y: number, isBold = false) =>
+    fitLine<TextMark>({ text, x: area.left, y, sizePx: em, anchor: 'start', tone: 'muted', isBold }, width, textWidth)
+  return [
+    caption(firstIndex > 0 ? `${title} (last ${rows.length} steps)` : title, area.top + 0.7 * em, true),
+    ...columnMarks,
+    ...(footnote ? [{ ...caption(footnote, bottom + 0.85 * em), tone: 'ink' as const }] : []),
+    ...(hasLegend ? drawLegend(locks, area, em) : []),
+  ]
+}
+
+/** Returns the last steps that fit. They lose their second lines before any step is left out. */
+function layOutRows(steps: readonly ScheduleStep[], top: number, bottom: number, em: number): readonly Row[] {
+  const capacity = Math.max(1, (bottom - top) / (ROW_EM.min * em))
+  const getSize = ({ detail }: ScheduleStep) => (detail ? TALL_ROW : 1)
+  const shown =
+    sum(steps.map(getSize)) <= capacity
+      ? steps
+      : steps.slice(-Math.floor(capacity)).map((step) => ({ ...step, detail: undefined }))
+  const sizes = shown.map(getSize)
+  const unit = clamp((bottom - top) / Math.max(sum(sizes), MIN_ROWS), ROW_EM.min * em, ROW_EM.max * em)
+  const gap = Math.max(0.2 * em, 0.45 * (unit - ROW_EM.min * em))
+  return shown.map((step, i) => ({
+    step,
+    index: steps.length - shown.length + i,
+    top: top + unit * sum(sizes.slice(0, i)) + gap,
+    bottom: top + unit * sum(sizes.slice(0, i + 1)),
+  }))
+}
+
+function drawStep({ kind, text, detail }: ScheduleStep, rect: Rect, em: number, textWidth: TextWidthMeasurer) {
+  const { textTone: tone, ...style } = STEP_STYLES[kind]
+  const path = boxPath(rect, 0.4 * em)
+  const lines = [
+    { text, sizePx: em, tone, isBold: kind !== 'wasBlocked' },
+    ...(detail ? [{ text: detail, sizePx: 0.85 * em, tone }] : []),
+  ].map((line) => fitLine(line, rect.right - rect.left - 0.4 * em, textWidth))
+  const center = { x: (rect.left + rect.right) / 2, y: (rect.top + rect.bottom) / 2 }
+  return [{ path, fill: 'bg' }, { ...style, path }, ...stackLines(lines, center)] satisfies readonly Mark[]
+}
+
+const getLockBar = (rect: Rect, isShared: boolean): ShapeMark => ({
+  path: boxPath(rect, (rect.right - rect.left) / 3),
+  tone: 'leader',
+  fill: isShared ? 'soft' : 'solid',
+  strokePx: 1.5,
+})
+
+/** A bar reaches from the step that acquires the lock to the one that releases it, or else past the last step. */
+function drawLock(lock: ScheduleLock, rows: readonly Row[], left: number, width: number, em: number): readonly Mark[] {
+  const { key, isShared, from, to } = lock
+  const first = rows.find(({ index }) => index >= from)
+  const last = rows.find(({ index }) => index === to) ?? rows.at(-1)
+  if (!first || !last) return []
+  const bottom = last.bottom + (to === undefined ? 0.3 * em : 0)
+  const bar = getLockBar({ left, right: left + 0.8 * width, top: first.top, bottom }, isShared)
+  const sizePx = Math.min(em, width)
+  // A longer key is named by the step beside the bar's top.
+  if (key.length > 1 || sizePx < 0.7 * em) return [bar]
+  const position = { x: left + 0.4 * width, y: first.top + 0.6 * em }
+  return [bar, { ...position, text: key, sizePx, tone: isShared ? 'leader' : 'bg', isBold: true }]
+}
+
+function drawLegend(locks: readonly ScheduleLock[], area: Rect, em: number): readonly Mark[] {
+  const y = area.bottom - 0.6 * em
+  const modes = [false, true].filter((isShared) => locks.some((lock) => lock.isShared === isShared))
+  return modes.flatMap((isShared, i): readonly Mark[] => {
+    const left = area.left + 9 * em * i
+    const text = isShared ? 'shared lock' : 'exclusive lock'
+    return [
+      getLockBar({ left, right: left + 0.7 * em, top: y - 0.5 * em, bottom: y + 0.5 * em }, isShared),
+      { text, x: left + 1.1 * em, y, sizePx: 0.9 * em, anchor: 'start', tone: 'muted' },
+    ]
+  })
+}

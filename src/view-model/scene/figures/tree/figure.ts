@@ -1,0 +1,195 @@
+import type { Tree } from '../../../../core/engine/protocol/figures/tree.ts'
+import { groupBy } from '../../../../lib/lists.ts'
+import { clamp, rectAround, type Point, type Rect } from '../../layout/geometry.ts'
+import type { TextWidthMeasurer } from '../../layout/occupied-areas.ts'
+import type { Figure, Mark, ShapeMark, TextMark } from '../figure.ts'
+import { fitLine, getFigureFontPx, getLinesHeight, TextBlockPlacer, stackLines, type TextLine } from '../text-blocks.ts'
+import { boxPath, discPath, drawArrow, linePath } from '../marks.ts'
+import { placeOnGrid, type TreeCell } from './grid.ts'
+import { drawMarkers, drawShares, SHARES_HEIGHT_EM } from './owners.ts'
+
+/** The room above the first row, and between rows, for labels. In multiples of the font size. */
+const LABEL_ROOM_EM = { top: 4.2, row: 5.6 }
+/** A lower stage leaves out the owners' shares. */
+const SHARES_FROM_EM = 20
+/** The gap between columns, relative to the side of a square vertex. */
+const COLUMN_GAP = 0.42
+
+interface PlacedVertex extends TreeCell, Point {
+  readonly rect: Rect
+}
+
+export const describeTree = ({ vertices }: Tree): string => vertices.map(({ description }) => description).join(' ')
+
+export const createFigure = (tree: Tree): Figure => ({
+  description: describeTree(tree),
+  draw(canvas) {
+    const { box, textWidth } = canvas
+    const em = getFigureFontPx(canvas)
+    const margin = Math.min(1.6 * em, box.width / 40)
+    const area = { left: margin, top: margin, right: box.width - margin, bottom: box.height - margin / 2 }
+    if (!tree.owners || box.height < SHARES_FROM_EM * em) return drawTree(tree, area, em, textWidth)
+    const top = area.bottom - SHARES_HEIGHT_EM * em
+    return [
+      ...drawTree(tree, { ...area, bottom: top }, em, textWidth),
+      ...drawShares(tree.owners, { ...area, top }, em, textWidth),
+    ]
+  },
+})
+
+export function drawTree(tree: Tree, area: Rect, em: number, textWidth: TextWidthMeasurer): readonly Mark[] {
+  const { owners } = tree
+  const { vertices, fontPx, gap } = placeVertices(tree, area, em, textWidth)
+  const placer = new TextBlockPlacer(area, textWidth)
+  const links = vertices.map((vertex) => getLinkPoints(vertex, vertices, gap.x))
+  const markers = vertices.map(({ vertex, x, rect }) => {
+    const top = { x, y: rect.bottom + Math.min(0.75 * em, 0.2 * gap.y) }
+    const maxWidth = 2 * Math.min(x - area.left, area.right - x)
+    const room = { top, width: rect.right - rect.left + gap.x, maxWidth, height: 0.7 * gap.y }
+    return owners && drawMarkers(owners, vertex.id, room, em, textWidth)
+  })
+
+  for (const points of links) placer.avoidLine(points)
+  for (const [i, { rect }] of vertices.entries()) {
+    placer.avoidArea(rect)
+    if (markers[i]?.marks.length) placer.avoidArea(markers[i].area)
+  }
+  const newestFirst = [...vertices.entries()].toSorted(([, a], [, b]) => b.column - a.column)
+  for (const [i, vertex] of newestFirst) placeNotes(vertex, markers[i]?.area.bottom ?? vertex.rect.bottom, em, placer)
+  for (const [i, { x }] of newestFirst) {
+    if (!owners || !markers[i]?.marks.length) continue
+    placer.place([
+      [{ text: owners.tipLabel, x, y: markers[i].area.bottom + 0.7 * em, sizePx: 0.9 * em, tone: 'muted' }],
+    ])
+  }
+
+  return [
+    ...drawMainBands(vertices, Math.min(0.3 * gap.x, 0.55 * em)),
+    ...vertices.flatMap((vertex, i) => drawLink(vertex, links[i] ?? [], em)),
+    ...vertices.flatMap((vertex) => drawVertex(vertex, tree, fontPx, textWidth)),
+    ...markers.flatMap((one) => one?.marks ?? []),
+    ...placer.texts,
+  ]
+}
+
+/** Only a tree with owners has room for labels between its rows. Its vertices are square if their texts allow it. */
+function placeVertices(tree: Tree, area: Rect, em: number, textWidth: TextWidthMeasurer) {
+  const [width, height] = [area.right - area.left, area.bottom - area.top]
+  const side = tree.owners ? clamp(Math.min(width / 12.5, height / 6), 3 * em, 5 * em) : 1.8 * em
+  const fontPx = Math.max(em, 0.32 * side)
+  const textPx = Math.max(...tree.vertices.map(({ text }) => textWidth(text, fontPx)))
+  const vertexWidth = clamp(textPx + 0.5 * fontPx, side, width / 3)
+  const gapX = COLUMN_GAP * Math.max(side, 0.6 * vertexWidth)
+  const cells = placeOnGrid(tree, (width + 0.2 * gapX) / (vertexWidth + gapX))
+
+  // Two rows are always reserved, so that the first fork does not move the chain.
+  const rowCount = Math.max(2, ...cells.map(({ row }) => row + 1))
+  const topRoom = tree.owners ? Math.min(LABEL_ROOM_EM.top * em, 0.2 * height) : 0
+  const rowHeight = Math.min(side + (tree.owners ? LABEL_ROOM_EM.row : 0.4) * em, (height - topRoom) / rowCount)
+  const vertexHeight = Math.min(side, rowHeight * (tree.owners ? 0.5 : 0.85))
+  const top = area.top + topRoom + 0.75 * (height - topRoom - rowCount * rowHeight)
+  const vertices = cells.map((cell): PlacedVertex => {
+    const x = area.left + 0.5 * gapX + cell.column * (vertexWidth + gapX) + vertexWidth / 2
+    const y = top + cell.row * rowHeight + vertexHeight / 2
+    return { ...cell, x, y, rect: rectAround({ x, y }, vertexWidth / 2, vertexHeight / 2) }
+  })
+  return { vertices, fontPx: Math.min(fontPx, 0.7 * vertexHeight), gap: { x: gapX, y: rowHeight - vertexHeight } }
+}
+
+/** Returns the corners of the line from a vertex to its nearest ancestor, or of a stub if none is shown. */
+function getLinkPoints(child: PlacedVertex, vertices: readonly PlacedVertex[], gapX: number): readonly Point[] {
+  const start = { x: child.rect.left, y: child.y }
+  const ancestor = vertices.find(({ vertex }) => vertex === child.ancestor?.vertex)
+  if (!ancestor) return child.vertex.parent === undefined ? [] : [start, { ...start, x: start.x - 1.3 * gapX }]
+  const end = { x: ancestor.rect.right + 1, y: ancestor.y }
+  const x = end.x + 0.68 * gapX
+  return ancestor.row === child.row ? [start, end] : [start, { x, y: start.y }, { x, y: end.y }, end]
+}
+
+/** An arrow points to the parent. A dashed line without a head stands for omitted vertices. */
+function drawLink({ vertex, ancestor }: PlacedVertex, points: readonly Point[], em: number): readonly ShapeMark[] {
+  const [from, to] = points.slice(-2)
+  if (!from || !to) return []
+  const style = { tone: 'muted', strokePx: 0.11 * em } as const
+  if (ancestor?.vertex.id !== vertex.parent) return [{ ...style, path: linePath(...points), isDashed: true }]
+  return [{ ...style, path: linePath(...points.slice(0, -1)) }, ...drawArrow({ from, to }, style)]
+}
+
+function drawVertex(
+  { vertex, row, x, y, rect }: PlacedVertex,
+  tree: Tree,
+  sizePx: number,
+  textWidth: TextWidthMeasurer,
+) {
+  const { text, status, owner: node, notes = [] } = vertex
+  const ownerIndex = tree.owners?.list.findIndex(({ id }) => id === node) ?? -1
+  const tone = ownerIndex < 0 ? 'muted' : ownerIndex
+  const height = rect.bottom - rect.top
+  const path = boxPath(rect, 0.18 * height)
+  const isDiscarded = status === 'discarded'
+  const isDashed = status === 'tentative'
+  const label: TextMark = { text, x, y, sizePx, node, isBold: !isDiscarded, tone: isDiscarded ? 'muted' : 'ink' }
+  const noteDot = { x, y: row === 0 ? rect.top : rect.bottom }
+  return [
+    { path, fill: 'bg', node },
+    {
+      path,
+      tone,
+      node,
+      isDashed,
+      fill: isDiscarded || isDashed ? undefined : 'soft',
+      strokePx: isDiscarded ? 1 : 0.11 * sizePx,
+    },
+    ...(notes.length > 0 ? [{ path: discPath(noteDot, 0.09 * height), fill: 'solid' as const }] : []),
+    fitLine(label, rect.right - rect.left - 4, textWidth),
+  ] satisfies readonly Mark[]
+}
+
+function drawMainBands(vertices: readonly PlacedVertex[], padding: number): readonly ShapeMark[] {
+  const main = vertices.filter(({ vertex }) => vertex.status === 'main')
+  return [...groupBy(main, ({ row }) => row).values()].map((row) => {
+    const sides = (side: keyof Rect) => row.map(({ rect }) => rect[side])
+    const [left, top] = [Math.min(...sides('left')) - padding, Math.min(...sides('top')) - padding]
+    const [right, bottom] = [Math.max(...sides('right')) + padding, Math.max(...sides('bottom')) + padding]
+    return { path: boxPath({ left, top, right, bottom }, 2 * padding), tone: 'muted', fill: 'soft' }
+  })
+}
+
+/** The labels of the first row go above it. Those of other rows go beside or below the vertex and its markers. */
+function placeNotes(
+  { vertex, row, x, y, rect }: PlacedVertex,
+  below: number,
+  em: number,
+  placer: TextBlockPlacer,
+): void {
+  const { branchName, notes = [] } = vertex
+  const getCandidates = (lines: readonly TextLine[]) => {
+    const half = getLinesHeight(lines) / 2
+    const ys =
+      row === 0 ? [rect.top - 0.75 * em - half, rect.top - 2.1 * em - half] : [below + half, below + 1.4 * em + half]
+    return ys.flatMap((lineY) =>
+      (
+        [
+          ['middle', x],
+          ['end', rect.right],
+          ['start', rect.left],
+        ] as const
+      ).map(([anchor, lineX]) =>
+        stackLines(
+          lines.map((line) => ({ ...line, anchor })),
+          { x: lineX, y: lineY },
+        ),
+      ),
+    )
+  }
+  const lines = notes.map(({ text, isViolation }, i): TextLine => ({
+    text,
+    sizePx: em,
+    isBold: i === 0,
+    tone: isViolation ? 'lost' : 'ink',
+  }))
+  placer.place(lines.flatMap((_, omitted) => getCandidates(lines.slice(0, lines.length - omitted))))
+  if (!branchName) return
+  const name: TextLine = { text: branchName, sizePx: em, isBold: true, tone: 'muted' }
+  placer.place([[{ ...name, x: rect.right + 0.9 * em, y, anchor: 'start' }], ...getCandidates([name])])
+}
