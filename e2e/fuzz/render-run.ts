@@ -1,6 +1,6 @@
 import type { WorldSnapshot } from '../../src/core/engine/world.ts'
 import { truncateToWidth, textWidth, abbreviateToWidth } from '../../src/ui/stage/draw/svg/text-width.ts'
-import { wrapText } from '../../src/ui/stage/draw/svg/text-wrapping.ts'
+import { wrapText } from '../../src/view-model/scene/text/text-wrapping.ts'
 import { usesRingLayout } from '../../src/view-model/scene/layout/ring/threshold.ts'
 import { fitNodesToStage } from '../../src/view-model/scene/layout/nodes/scaling.ts'
 import { layOutSmallCluster, applyPartitionToLayout } from '../../src/view-model/scene/layout/stage-layout.ts'

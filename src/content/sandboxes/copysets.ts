@@ -14,6 +14,8 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Cidon et al., 2013',
+  figure: { figure: 'sets' },
+  settings: [{ knob: 'scheme', label: 'Placement' }],
   // One node stands for the whole cluster. The number of machines is a setting.
   sizes: [1],
   defaultSize: 1,

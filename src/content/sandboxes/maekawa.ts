@@ -32,6 +32,7 @@ const conflictingRequests: SandboxRequest = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Maekawa, 1985',
+  figure: { figure: 'sets', roles: { released: '' } },
   sizes: [3, 4, 7, 9, 13],
   defaultSize: 7,
   // The basic form can deadlock if requests overlap. Here each request starts after the previous one is granted.

@@ -16,12 +16,13 @@ const getMajority = (size: number) => Math.floor(size / 2) + 1
 /** Ana is close to the first majority of the replicas and Ben to the last, so that different replicas answer them first. */
 const createDistantLinks = (size: number): NetworkLinkSpec[] =>
   Array.from({ length: size - getMajority(size) }).flatMap((_, i) => [
-    { from: 'c1', to: `n${size - i}`, both: true, delayMs: [55, 65] },
-    { from: 'c2', to: `n${i + 1}`, both: true, delayMs: [55, 65] },
+    { from: 'c1', to: `n${size - i}`, both: true, delayMs: [80, 90] },
+    { from: 'c2', to: `n${i + 1}`, both: true, delayMs: [80, 90] },
   ])
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Gifford, 1979; Attiya, Bar-Noy and Dolev, 1995',
+  figure: { figure: 'sets', roles: { replica: '' } },
   sizes: [1, 2, 3, 4, 5, 7, 9],
   defaultSize: 5,
   sizeLabel: 'N',
@@ -38,10 +39,10 @@ export const sandbox: AlgorithmSandbox = {
       writeQuorum: getMajority(size),
       coordination: 'client',
       repair: 'before-answer',
-      quorumTimeoutMs: 150,
+      quorumTimeoutMs: 200,
     },
-    network: { delayMs: [11, 14], links: createDistantLinks(size) },
-    pace: 22,
+    network: { delayMs: [12, 14], links: createDistantLinks(size) },
+    pace: 20,
     workload: [
       { atMs: 0, client: 'c1', op: 'write', key: 'x', value: 'a' },
       { atMs: 57, client: 'c2', op: 'read', key: 'x' },

@@ -16,26 +16,18 @@ export const algorithm: Algorithm = {
 
 type Position = [x: number, y: number]
 
-/** The positions of each group's three servers, leader first, by the number of groups. */
+/** The positions of each group's three servers, leader first, by the number of groups. Each group forms a triangle. */
 // prettier-ignore
-const WIDE: readonly (readonly Position[])[] = [
-  [[0.55, 0.25], [0.35, 0.75], [0.75, 0.75]],
-  [[0.32, 0.45], [0.1, 0.85], [0.38, 0.85], [0.68, 0.45], [0.62, 0.85], [0.9, 0.85]],
-  [[0.5, 0.36], [0.37, 0.1], [0.63, 0.1], [0.3, 0.62], [0.07, 0.66], [0.22, 0.92], [0.7, 0.62], [0.93, 0.66], [0.78, 0.92]],
+const POSITIONS: readonly (readonly Position[])[] = [
+  [[0.5, 0.3], [0.3, 0.7], [0.7, 0.7]],
+  [[0.3, 0.42], [0.08, 0.75], [0.36, 0.75], [0.7, 0.42], [0.64, 0.75], [0.92, 0.75]],
+  [[0.5, 0.33], [0.33, 0.05], [0.67, 0.05], [0.27, 0.62], [0.05, 0.92], [0.35, 0.92], [0.73, 0.62], [0.65, 0.92], [0.95, 0.92]],
 ]
 
-/** Returns servers in one to three groups of three, and a client, positioned so that each group forms a triangle. */
-function layOutPaxosGroups(groupCount: number) {
-  const nodes = (WIDE[groupCount - 1] ?? []).map((at, i) => {
-    const [row, column] = [Math.floor(i / 3), i % 3]
-    const upright: Position = [
-      [row === 1 ? 0.6 : 0.4, 0.12, 0.88][column] ?? 0,
-      (row + (column === 0 ? 0.9 : 1.1)) / (groupCount + 0.3),
-    ]
-    return { id: `n${i + 1}`, at, upright }
-  })
-  return { nodes, clients: [{ id: 'c1', at: [0.1, 0.22] as Position, upright: [0.3, 0.05] as Position }] }
-}
+const layOutPaxosGroups = (groupCount: number) => ({
+  nodes: (POSITIONS[groupCount - 1] ?? []).map((at, i) => ({ id: `n${i + 1}`, at })),
+  clients: [{ id: 'c1', at: [0.05, 0.2] as Position }],
+})
 
 /** Returns a transfer in which the accounts take turns at paying all the others. */
 function createTransfer(count: number, { config }: WorldSnapshot, value: number) {
@@ -46,6 +38,7 @@ function createTransfer(count: number, { config }: WorldSnapshot, value: number)
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Corbett et al., 2012',
+  figure: { figure: 'sets' },
   sizes: [3, 6, 9],
   defaultSize: 9,
   setup: (size) => ({

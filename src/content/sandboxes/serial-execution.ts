@@ -24,16 +24,17 @@ const orderTwice = (key: string, count: number) => [
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Stonebraker and Weisberg, 2013',
+  figure: { figure: 'sets' },
   sizes: [1, 2, 3, 4, 5, 6],
   defaultSize: 3,
   setup: (size) => ({
     protocol: 'partitioned-store',
     nodes: size,
-    clients: 2,
+    clients: 3,
     knobs: {
       partitions: Math.max(2, size - 1),
       kSafety: Math.min(1, size - 1),
-      callMs: 30,
+      callMs: 60,
       reads: 'safe',
       stock: 500,
       heartbeatMs: 100,
@@ -46,7 +47,8 @@ export const sandbox: AlgorithmSandbox = {
     pace: 20,
     workload: [
       ...orderTwice('seat', 0).map((op) => ({ ...op, atMs: 0 })),
-      { atMs: 200, client: 'c1', op: 'order', key: 'room', value: 'c0' },
+      { atMs: 10, client: 'c3', op: 'order', key: 'seat', value: 'c0' },
+      { atMs: 125, client: 'c1', op: 'order', key: 'room', value: 'd0' },
       { atMs: 350, client: 'c2', op: 'prices' },
     ],
   }),

@@ -1,17 +1,5 @@
 import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
-/** Server positions, clockwise from the top, so that consecutive servers are drawn next to each other. */
-const positions: readonly [number, number][] = [
-  [0.5, 0.1],
-  [0.73, 0.18],
-  [0.85, 0.39],
-  [0.81, 0.62],
-  [0.62, 0.78],
-  [0.38, 0.78],
-  [0.19, 0.62],
-  [0.15, 0.39],
-  [0.27, 0.18],
-]
 const crash = (...nodes: readonly string[]): Scenario['script'] =>
   nodes.map((node) => ({ atMs: 2005, do: 'crash', node }))
 
@@ -40,9 +28,10 @@ export const scenario: Scenario = {
   },
   protocol: 'partitioned-store',
   knobs: { partitions: 9, kSafety: 2 },
-  nodes: positions.map((at, i) => ({ id: `n${i + 1}`, at })),
-  clients: [{ id: 'c1', name: 'Ana', at: [0.5, 0.45] }],
+  nodes: 9,
+  clients: [{ id: 'c1', name: 'Ana' }],
   network: { delayMs: [10, 10], clientDelayMs: [2, 2] },
+  stage: { figure: 'sets' },
   seed: 1,
   endMs: 6000,
   pace: 300,
@@ -51,7 +40,7 @@ export const scenario: Scenario = {
   stops: [
     {
       when: 1990,
-      say: 'Nine servers store nine shards in memory. Each shard is replicated on three neighboring servers, as the curves show. Three servers are about to crash at the same time.',
+      say: 'Nine servers store nine shards in memory. Each shard is replicated on three neighboring servers, as the outlines show. Three servers are about to crash at the same time.',
       ask: 'Is any data lost?',
       options: [
         { say: 'No: six of the nine servers remain' },

@@ -74,6 +74,7 @@ export const scenario: Scenario = {
     { id: 'c2', name: 'Ben', at: [0.76, 0.8], upright: [0.7, 0.88] },
   ],
   network: { links: [...clientLinks('c1', [10, 15, 25]), ...clientLinks('c2', [10, 6, 2])] },
+  stage: { figure: 'sets', roles: { replica: '' } },
   seed: 1,
   endMs: 2800,
   pace: 60,

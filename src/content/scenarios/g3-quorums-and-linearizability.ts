@@ -64,6 +64,7 @@ export const scenario: Scenario = {
   ],
   // S2's response reaches Ben first, which shows that he takes the newest value and not the first.
   network: { clientDelayMs: [10, 10], links: [{ from: 'c2', to: 'n2', both: true, delayMs: [8, 8] }] },
+  stage: { figure: 'sets', roles: { replica: '' } },
   seed: 1,
   endMs: 3000,
   pace: 60,

@@ -42,6 +42,7 @@ export const scenario: Scenario = {
     { id: 'c2', name: 'Ben', at: [0.92, 0.2] },
   ],
   network: { delayMs: [10, 10], clientDelayMs: [2, 2] },
+  stage: { figure: 'sets', roles: { replica: '' } },
   seed: 1,
   endMs: 5500,
   pace: 150,

@@ -35,6 +35,7 @@ export const scenario: Scenario = {
   ],
   clients: [{ id: 'c1', name: 'Ana', at: [0.5, 0.84] }],
   network: { delayMs: [10, 10], clientDelayMs: [2, 2] },
+  stage: { figure: 'sets' },
   seed: 1,
   endMs: 7000,
   pace: 400,

@@ -32,6 +32,7 @@ export const scenario: Scenario = {
   knobs: { algorithm: 'maekawa' },
   nodes: 7,
   clients: 0,
+  stage: { figure: 'sets', roles: { released: '' } },
   seed: 1,
   endMs: 170,
   pace: 10,

@@ -129,6 +129,8 @@ export interface FigureInput {
   /** The run's trace. The first `eventCount` events have happened. */
   readonly trace: readonly TraceEvent[]
   readonly eventCount: number
+  /** False in a guided scenario, where stating the algorithm's idea could give away the answer to a question. */
+  readonly isSandbox: boolean
   /** The node that the user has selected. */
   readonly selected: NodeId | undefined
   /** True until the user has answered the scenario's first question. The figure must not give away the answer. */

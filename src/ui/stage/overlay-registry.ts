@@ -47,6 +47,7 @@ export function buildFigureInput(run: Run, moment: RunMoment, at: Micros, select
     world,
     trace: timeline.trace,
     eventCount: timeline.traceCount(moment),
+    isSandbox: plan.scenario.sandbox !== undefined,
     selected,
     nameOf: (id) => getNodeName(plan, id),
     getReducerState: (reducer) => timeline.reducerStateAt(registered(reducer), moment),

@@ -1,5 +1,4 @@
 import type { Micros, NodeId } from '../../core/engine/protocol.ts'
-import type { NodeGroupVisual } from '../../core/engine/protocol/visuals.ts'
 import type { RunPlan } from '../../core/engine/plan.ts'
 import type { CaptionFocus } from '../../core/engine/scenario/schema.ts'
 import type { MessageId, TraceEvent } from '../../core/engine/trace.ts'
@@ -23,7 +22,6 @@ import {
   type UndeliveredMarker,
   type UndeliveredEvent,
 } from './network/undelivered-markers.ts'
-import { getCachedNodeVisuals } from './protocol-view-cache.ts'
 import {
   formatNodeClock,
   describeClockSkew,
@@ -46,7 +44,6 @@ import type { AckedWriteRiskByOp } from './nodes/stored-items.ts'
 import { buildWriteReceipts, type AtRiskWritesCard } from './clients/write-cards.ts'
 import { getLastContactedServers } from './clients/contacted-servers.ts'
 import { getNodesWithHiddenState } from './hidden-nodes.ts'
-import { buildGroupLines, type GroupLineModel } from './nodes/group-lines.ts'
 import {
   getPacketPosition,
   easePacketProgress,
@@ -81,7 +78,6 @@ export interface StageScene {
   readonly links: readonly LinkViewModel[]
   /** The bend of each link, in the order of `links`. Empty in a large cluster, whose links are straight. */
   readonly bends: readonly (Point | undefined)[]
-  readonly groups: readonly GroupLineModel[]
   readonly packets: readonly ScenePacket[]
   readonly markers: readonly UndeliveredMarker[]
   readonly receipts: readonly AtRiskWritesCard[]
@@ -154,7 +150,6 @@ export function buildStageScene(input: StageSceneInput): StageScene {
     }),
     links: stepData.links,
     bends: layout.sizes.crowded ? [] : stepData.links.map(({ a, b }) => getPath(a, b)?.bend),
-    groups: buildGroupLines(stepData.groups, positions, layout.sizes, stepData.isUp),
     receipts: stepData.receipts,
     packets: getScenePackets(stepData.packets, input, getPath),
     markers: buildUndeliveredMarkers(undelivered, at, markerLifetimeUs(plan), plan.protocol, nameOf, getPath),
@@ -207,9 +202,7 @@ const markerLifetimeUs = ({ pace }: RunPlan): Micros => MARKER_SECONDS * pace * 
 interface StepData {
   readonly nodes: readonly NodeViewModel[]
   readonly links: readonly LinkViewModel[]
-  readonly groups: readonly NodeGroupVisual[]
   readonly clients: ReadonlySet<NodeId>
-  readonly isUp: (id: NodeId) => boolean
   readonly packets: readonly PacketModel[]
   readonly undelivered: readonly UndeliveredEvent[]
   readonly receipts: readonly AtRiskWritesCard[]
@@ -236,17 +229,12 @@ function buildStepData({
   const clients = new Set(world.nodes.filter((view) => view.client).map((view) => view.state.id))
   const isVisible = ({ from, to }: Pick<MessageId, 'from' | 'to'>) => !hidden?.has(from) && !hidden?.has(to)
   const isCovered = hidden !== undefined && hidden === getNodesWithHiddenState(plan)
-  const groups = getNodeGroups(world, plan, hidden)
   const getLastContacted = (client: NodeId) => getLastContactedServers(client, trace, eventCount, plan)
-  const hasNodeGroups = groups.some(({ nodeIds }) => nodeIds.length > 1)
-  const links = buildLinkModels(world, plan, nameOf, { getLastContacted, hasNodeGroups, hidesLinks, hidden })
+  const links = buildLinkModels(world, plan, nameOf, { getLastContacted, hidesLinks, hidden })
   // Hide the markers of blocked messages once their link is healed.
   const intact = new Set(links.flatMap(({ a, b, state }) => (state === 'whole' ? [unorderedNodePairKey(a, b)] : [])))
   const isHealed = ({ why, messageId }: UndeliveredEvent) =>
     why === 'blocked' && intact.has(unorderedNodePairKey(messageId.from, messageId.to))
-  const downNodes = new Set(
-    world.nodes.flatMap(({ state }) => (state.up === 'down' && !hidden?.has(state.id) ? state.id : [])),
-  )
   return {
     nodes: buildNodeModels(world, plan.protocol, nameOf, risks, plan.scenario.stage).map((model) =>
       hidden?.has(model.id)
@@ -258,9 +246,7 @@ function buildStepData({
             : model,
     ),
     links,
-    groups,
     clients,
-    isUp: (id) => !downNodes.has(id),
     // Show messages sent to a hidden node, but do not reveal whether they will be blocked.
     packets: buildPacketModels(world, plan, nameOf).flatMap((model) => {
       if (isVisible(model.messageId)) return model
@@ -277,18 +263,3 @@ function buildStepData({
 
 const NO_STORE: NodeViewModel['store'] = []
 const withoutRows = memoizeWeak((store: NodeViewModel['store']) => store.filter(({ as }) => as !== 'row'))
-
-/** Returns the groups of nodes to join with a line, such as a shard's replicas, as running nodes report them. */
-function getNodeGroups(
-  { nodes }: WorldSnapshot,
-  { protocol }: RunPlan,
-  hidden?: ReadonlySet<NodeId>,
-): readonly NodeGroupVisual[] {
-  const groups = new Map<string, NodeGroupVisual>()
-  for (const { state } of nodes) {
-    if (state.up !== 'up' || hidden?.has(state.id)) continue
-    for (const visual of getCachedNodeVisuals(protocol, state))
-      if (visual.is === 'group' && !groups.has(visual.key)) groups.set(visual.key, visual)
-  }
-  return [...groups.values()]
-}

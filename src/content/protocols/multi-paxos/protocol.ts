@@ -35,9 +35,7 @@ function view(node: Node): NodeRoleDisplay {
   const common = { kind, label, epoch: promised, timer: 'election' } as const
   const votes = isCandidate && { badge: `${promises.length}/${majorityOf(members.length)}` }
   if (groups.length === 0) return { ...common, ...votes, detail: `ballot ${promised}`, isDetailEssential: true }
-  const holder = kind === 'leader' ? findLockingTxn(node) : undefined
-  const lock = holder !== undefined && { badge: `locked by ${holder}` }
-  return { ...common, ...lock, ...votes, group, related: members, detail: `G${group}`, isDetailEssential: true }
+  return { ...common, ...votes, group, detail: `G${group}` }
 }
 
 function visuals({ context }: Node): readonly ProtocolVisual[] {

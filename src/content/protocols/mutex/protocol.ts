@@ -39,7 +39,7 @@ function view(state: NodeState<State>): NodeRoleDisplay {
     ...shared,
     ...(phase === 'wanted' && node.kind === 'maekawa' && { badge: `${node.permissions.length}/${needed.length}` }),
     ...(node.kind === 'maekawa'
-      ? { detail: node.votedFor ? `voted ${node.votedFor.node}` : 'vote free', related: needed }
+      ? { detail: node.votedFor ? `voted ${node.votedFor.node}` : 'vote free' }
       : { detail: node.request ? formatRequest(node.request) : `clock ${node.clock}` }),
   }
 }

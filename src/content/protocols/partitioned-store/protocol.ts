@@ -80,7 +80,7 @@ const queueItem = ({ call: { id, procedure, key, value }, endsAt, isBlocked }: Q
   op: id,
 })
 
-/** Draws each partition as a group of the nodes that store it. Draws nothing if there is only one partition. */
+/** Reports each partition as a group of the nodes that store it, if there are several. */
 const partitionVisuals = ({ homes }: Catalog): readonly ProtocolVisual[] =>
   homes.length < 2
     ? []

@@ -4,7 +4,7 @@
  *
  * Which visual to use:
  * - On a node (`view.ts`): a `row` for replicated data, a `box` for local or pending data, a `queue` for waiting
- *   requests, a `countdown` for a lease or timeout, a `group` for a chain or shard.
+ *   requests, a `countdown` for a lease or timeout, a `group` for a shard.
  * - Outside the nodes (`overlay.ts`): `track`s for intervals or fractions on a shared scale, a `ring` for keys (a
  *   second, inner ring shows the previous state), a `figure` for one key number.
  * - On a message: `MessageLabel.carries` lists the `op` ids of the items that the message transports.
@@ -59,7 +59,7 @@ export interface CollectionItem {
  */
 export type CollectionItemStatus = 'plain' | 'open' | 'confirmed' | 'uncertain' | 'out' | 'empty'
 
-/** A group of nodes: an ordered chain, or the replicas of one shard. Any node that knows the group reports it. */
+/** The replicas of one shard, for the explanations of a run. Any node that knows the group reports it. */
 export interface NodeGroupVisual {
   readonly is: 'group'
   readonly key: string

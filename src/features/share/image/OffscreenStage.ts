@@ -21,7 +21,7 @@ import './offscreen-stage.css'
 import { formatTime } from '../../../view-model/scene/text/format.ts'
 import { getStageCaption } from '../../../view-model/narration/caption.ts'
 import { truncateToWidth, textWidth } from '../../../ui/stage/draw/svg/text-width.ts'
-import { wrapText } from '../../../ui/stage/draw/svg/text-wrapping.ts'
+import { wrapText } from '../../../view-model/scene/text/text-wrapping.ts'
 import { mediaExportSizes, type MediaExportOptions } from './settings.ts'
 
 /** Text is enlarged because exported images are viewed at small sizes or from a distance. */

@@ -10,7 +10,7 @@ import {
   placePacketOrderNumbers,
   placeUndeliveredMarkers,
 } from '../../../view-model/scene/network/packet-labels.ts'
-import { circularOccupiedArea, type OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
+import type { OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
 import { getRingArrowAreas } from '../../../view-model/scene/layout/annotations/node-captions.ts'
 import { getControlAreas } from '../../../view-model/scene/layout/nodes/extents.ts'
 import { getTextSlotRect } from '../../../view-model/scene/layout/nodes/reserved-space.ts'
@@ -43,7 +43,6 @@ import { RegionLabelLayer } from './annotations/region-label-layer.ts'
 import { ProtocolOverlayLayer } from './annotations/overlay-layer.ts'
 import { FigureLayer } from './annotations/figure-layer.ts'
 import { RequestCountLayer } from './network/request-count-layer.ts'
-import { NodeGroupLayer } from './annotations/node-group-layer.ts'
 import { StageTargetHighlighter } from '../input/highlighter.ts'
 
 /** An extra drawing step. Draws outside the `occupied` areas and returns the areas that it covers. */
@@ -89,7 +88,6 @@ export class StageRenderer {
   private readonly packets: PacketLayer
   private readonly undelivered: LostMessageLayer
   private readonly requestCounter: RequestCountLayer
-  private readonly nodeGroups: NodeGroupLayer
   private readonly protocolOverlay: ProtocolOverlayLayer
   private readonly figure: FigureLayer
   private readonly receipts: WriteReceiptLayer
@@ -113,7 +111,6 @@ export class StageRenderer {
     this.createAnimator = () => new Animator(isMotionReduced, clock)
     const sides = layer('sides')
     const figureShapes = layer('figure-shapes')
-    this.nodeGroups = new NodeGroupLayer(layer('node-groups'))
     this.linkLayer = layer('wires')
     const cracks = layer('cracks')
     this.links = new LinkLayer(this.linkLayer, layer('link-icons'))
@@ -270,14 +267,12 @@ export class StageRenderer {
       ...this.figure.draw(frame.figure, { box: zoomedBox, sizes, positions, at: frame.at }),
       ...layout.regionLabels.map(({ rect }) => rect),
       ...(partitionLabelSlot && partitionLabel ? [getTextSlotRect(partitionLabelSlot, sizes)] : []),
-      ...scene.groups.flatMap(({ dots }) => dots.map((dot) => circularOccupiedArea(dot, 6 * sizes.unit))),
     ]
     const arrows = getRingArrowAreas(scene.links, positions, sizes)
     const occupied = [...this.nodes.draw(scene.nodes, layout, diff, reserved, arrows)]
     occupied.push(
       ...(this.faultEffects?.draw(scene, frame, this.layoutController, diff?.isLive ?? false, occupied) ?? []),
     )
-    this.nodeGroups.draw(scene.groups, sizes.unit)
     this.regions.draw(layout, this.focus)
     this.protocolOverlay.draw(frame.overlay ?? [], this.layoutController.overlayRect, sizes, this.focus)
     occupied.push(...this.receipts.draw(scene, occupied, layout))

@@ -1,6 +1,6 @@
 import { CachedSvgElement, roundToTenth } from '../../stage/draw/svg/cached-element.ts'
 import { truncateToWidth, textWidth } from '../../stage/draw/svg/text-width.ts'
-import { wrapText } from '../../stage/draw/svg/text-wrapping.ts'
+import { wrapText } from '../../../view-model/scene/text/text-wrapping.ts'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { GanttChartSpec } from '../../../view-model/essay/figure/types.ts'
 import { joinWithCommas } from '../../../view-model/scene/text/format.ts'

@@ -49,8 +49,6 @@ const MAX_TOPOLOGY_LINKS = 512
 interface LinkOptions {
   /** Returns the servers that a client last sent to. */
   readonly getLastContacted?: (client: NodeId) => readonly NodeId[]
-  /** Dims quiet links, so that the lines of the node groups stand out. */
-  readonly hasNodeGroups?: boolean
   /** Leaves out the links that have neither a message nor a fault. */
   readonly hidesLinks?: boolean | undefined
   /** Nodes whose state must not be revealed. Their links to servers are all drawn. */
@@ -61,7 +59,7 @@ export function buildLinkModels(
   world: WorldSnapshot,
   plan: RunPlan,
   nameOf: NodeNameLookup,
-  { getLastContacted = () => [], hasNodeGroups = false, hidesLinks = false, hidden }: LinkOptions = {},
+  { getLastContacted = () => [], hidesLinks = false, hidden }: LinkOptions = {},
 ): readonly LinkViewModel[] {
   const successors = new Map<NodeId, NodeId>()
   for (const { state, client } of world.nodes) {
@@ -79,7 +77,7 @@ export function buildLinkModels(
   }
   const partition = getEffectivePartition(world, plan)
   const isDense = world.nodes.filter(({ client }) => !client).length > MAX_SERVERS_WITHOUT_FADING
-  const isMesh = hasNodeGroups || (isDense && !usesForceLayout(plan) && !plan.protocol.usesLink)
+  const isMesh = isDense && !usesForceLayout(plan) && !plan.protocol.usesLink
   const models = pairs.map(([a, b]) => {
     const severed = arePartitioned(a.state.id, b.state.id, partition)
     const built = buildLinkModel(a.state.id, b.state.id, a.client || b.client, severed, world, nameOf)

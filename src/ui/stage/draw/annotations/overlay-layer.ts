@@ -11,7 +11,7 @@ import {
 import type { CachedSvgElement } from '../svg/cached-element.ts'
 import { textWidth } from '../svg/text-width.ts'
 import { layOutCells, NodeCollectionRenderer } from '../nodes/collection-renderer.ts'
-import { wrapText } from '../svg/text-wrapping.ts'
+import { wrapText } from '../../../../view-model/scene/text/text-wrapping.ts'
 
 /** Draws the protocol state that belongs to no single node, such as a hash ring, and one headline number. */
 export class ProtocolOverlayLayer {

@@ -16,7 +16,7 @@ import { useUiStore, type PredictionResultCallout } from '../../../state/ui-stor
 import { CachedSvgElement, roundToTenth } from '../svg/cached-element.ts'
 import type { StageRenderer } from '../stage-renderer.ts'
 import { truncateToWidth, textWidth } from '../svg/text-width.ts'
-import { wrapText } from '../svg/text-wrapping.ts'
+import { wrapText } from '../../../../view-model/scene/text/text-wrapping.ts'
 
 /** Draws a bubble on the stage that shows which of the user's predictions were right. Returns a cleanup. */
 export function attachPredictionCallout(renderer: StageRenderer, player: Player): () => void {

@@ -17,7 +17,7 @@ import type { LinkRenderer } from '../network/link-layer.ts'
 import { textWidth } from '../svg/text-width.ts'
 import type { StageFrame } from '../frame-diff.ts'
 import { getConnectorPath } from './card-connector.ts'
-import { wrapText } from '../svg/text-wrapping.ts'
+import { wrapText } from '../../../../view-model/scene/text/text-wrapping.ts'
 
 /** Shows each client's last response on a card beside it, if the card fits. */
 export function addResponseCards(renderer: StageRenderer): void {

@@ -15,7 +15,7 @@ import { textWidth } from '../svg/text-width.ts'
 import { FAULT_ANIMATION_MS } from '../../../../runtime/player/slow-motion.ts'
 import { easedProgress, type Animator } from '../animations/animator.ts'
 import { getConnectorPath } from './card-connector.ts'
-import { fitInTwoLines } from '../svg/text-wrapping.ts'
+import { fitInTwoLines } from '../../../../view-model/scene/text/text-wrapping.ts'
 
 /** The zigzag along which a lost write's card rips: x positions from top to bottom, as fractions of its width. */
 const TEAR_POINTS = [0.83, 0.77, 0.84, 0.78, 0.83]

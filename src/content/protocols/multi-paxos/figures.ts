@@ -1,0 +1,76 @@
+import type { NodeState } from '../../../core/engine/protocol.ts'
+import type { MemberNote, OutlinedSet, SetLink, SetsFigureData } from '../../../core/engine/protocol/figures/sets.ts'
+import type { FigureInput } from '../../../core/engine/world.ts'
+import { formatBalances, getEntry, getGroupOfAccount, parseChanges } from './log.ts'
+import { findLockingTxn, type State } from './protocol.ts'
+import { isLeader } from './server.ts'
+
+type Server = NodeState<State>
+
+interface Group {
+  readonly number: number
+  readonly servers: readonly Server[]
+  /** The running leader with the highest ballot. */
+  readonly leader: Server | undefined
+}
+
+function listGroups(all: readonly Server[]): readonly Group[] {
+  return [...new Set(all.map(({ context }) => context.group))].map((number) => {
+    const servers = all.filter(({ context }) => context.group === number)
+    const leaders = servers.filter((server) => server.up !== 'down' && isLeader(server))
+    return { number, servers, leader: leaders.toSorted((a, b) => b.context.promised - a.context.promised)[0] }
+  })
+}
+
+/** Without a leader, the server that has executed the most knows the group's balances and locks best. */
+function outlineGroup({ number, servers, leader }: Group): OutlinedSet {
+  const source = leader ?? servers.reduce((a, b) => (b.context.firstUnchosen > a.context.firstUnchosen ? b : a))
+  const holder = findLockingTxn(source)
+  return {
+    series: number - 1,
+    name: `G${number}: ${formatBalances(source.context.shard.balances).replaceAll('=', ' = ')}`,
+    members: servers.map(({ id }) => id),
+    details: [holder === undefined ? 'not locked' : `locked by ${holder}`, ...(leader ? [] : ['no leader'])],
+  }
+}
+
+function describeLastRecord({ context: { log } }: Server): readonly MemberNote[] {
+  const entry = getEntry(log, log.length)
+  return [{ text: entry ? entry.value.kind.toUpperCase() : '', isCurrent: entry?.status !== 'accepted' }]
+}
+
+/** Returns who talks to whom: each leader with its followers, and the coordinator of the last transfer with the other leaders. */
+function listLinks(groups: readonly Group[], participants: readonly number[]): readonly SetLink[] {
+  const [coordinator, ...others] = participants.map((number) => groups.find((group) => group.number === number)?.leader)
+  const inside = groups.flatMap(({ number, servers, leader }) =>
+    servers.flatMap(({ id }) =>
+      leader && id !== leader.id ? { from: leader.id, to: id, series: number - 1, label: 'Paxos' } : [],
+    ),
+  )
+  const between = others.flatMap((leader) =>
+    coordinator && leader ? { from: coordinator.id, to: leader.id, label: '2PC' } : [],
+  )
+  return [...inside, ...between]
+}
+
+function sets({ world, servers: all }: FigureInput): SetsFigureData {
+  const servers = (all as readonly Server[]).filter(({ context }) => context.groups.length > 0)
+  const groups = listGroups(servers)
+  const transfer = world.operations.findLast(({ op }) => op.op === 'transfer')?.op
+  const changes = (transfer && parseChanges(transfer.key ?? '', transfer.value, groups.length)) ?? {}
+  const participants = [
+    ...new Set(Object.keys(changes).map((account) => getGroupOfAccount(account, groups.length))),
+  ].toSorted((a, b) => a - b)
+  return {
+    world,
+    sets: groups.map(outlineGroup),
+    summary: [
+      groups.length > 1 ? '2PC runs between the groups, and Paxos inside them.' : 'A single group needs only Paxos.',
+      'Below each server is its last log record.',
+    ],
+    notes: new Map(servers.map((server) => [server.id, describeLastRecord(server)])),
+    links: listLinks(groups, participants),
+  }
+}
+
+export const figures = { sets }

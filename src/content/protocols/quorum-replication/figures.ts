@@ -1,0 +1,116 @@
+import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
+import type { MemberNote, OutlinedSet, SetsFigureData } from '../../../core/engine/protocol/figures/sets.ts'
+import type { FigureInput, OperationRecord } from '../../../core/engine/world.ts'
+import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
+import { countWithNoun, joinWithAnd, plural } from '../../../lib/format-text.ts'
+import type { State } from './coordinator.ts'
+import { DEFAULT_KEY, type Config, type Message } from './spec.ts'
+import { findNewest, formatValue, isSameVersion, type VersionedValue } from './versioned-values.ts'
+
+type Server = NodeState<State>
+
+const SERIES = { write: 2, read: 0 }
+/** An operation of a paused client may stay open for the rest of the run. */
+const MAX_SCANNED_EVENTS = 20_000
+
+/** The replicas that answered an operation. For a read, the copy that each one sent, unless it is the coordinator. */
+type Responses = ReadonlyMap<NodeId, VersionedValue | null | undefined>
+
+/**
+ * Returns the replicas that answered an operation before its coordinator finished it: those that replied to a read, or
+ * acknowledged a write. The coordinator forgets them, so they come from the trace.
+ */
+function findResponses({ op, callId, returnId }: OperationRecord, { trace, eventCount }: FigureInput): Responses {
+  const isRead = op.op === 'read'
+  const responses = new Map<NodeId, VersionedValue | null | undefined>()
+  let server: NodeId | undefined
+  for (const event of trace.slice(callId, Math.min(returnId ?? eventCount, callId + MAX_SCANNED_EVENTS))) {
+    if (event.kind !== 'send' && event.kind !== 'deliver') continue
+    const message = event.message as Message | ClientRequestMessage
+    if (('task' in message ? message.task : message.id) !== op.id) continue
+    if (event.kind === 'deliver') {
+      if (message.type === 'request') server ??= event.node
+      if (message.type === 'got' && isRead) responses.set(event.messageId.from, message.stored)
+      if (message.type === 'kept' && !isRead) responses.set(event.messageId.from, undefined)
+      // A server counts its own copy without a message.
+      if (server && isRead) responses.set(server, undefined)
+    } else if (message.type === 'put' || message.type === 'response') {
+      // A compare-and-set that returns false stores nothing.
+      const hasStored = message.type === 'put' || (message.outcome === 'ok' && message.value !== false)
+      if (server && hasStored) responses.set(server, undefined)
+      if (isRead || message.type === 'response') break
+    }
+  }
+  return responses
+}
+
+const ENDINGS = { ok: '', open: ' so far', failed: ', failed', unknown: ', outcome unknown' }
+
+function describeReplies(responses: Responses, outcome: OperationRecord['outcome']): string {
+  const replies = countWithNoun(responses.size, 'reply', 'replies')
+  const copies = [...responses.values()].filter((copy) => copy !== undefined)
+  const newest = findNewest(copies)
+  const old = copies.filter((copy) => !isSameVersion(copy?.version, newest?.version)).length
+  const isMixed = old > 0 && copies.length === responses.size && outcome !== 'failed'
+  return isMixed ? `${replies}: ${copies.length - old} newer, ${old} older` : replies + ENDINGS[outcome]
+}
+
+function outlineOperation(record: OperationRecord, input: FigureInput): OutlinedSet {
+  const { op, client, outcome, value } = record
+  const responses = findResponses(record, input)
+  const members = [...responses.keys()]
+  const owner = `${input.nameOf(client)}’s`
+  const key = op.key ?? DEFAULT_KEY
+  if (op.op === 'read') {
+    const name = outcome === 'ok' ? `${owner} read: ${key} = ${formatValue(value)}` : `${owner} read`
+    const details = [describeReplies(responses, outcome)]
+    return { series: SERIES.read, name, members, details }
+  }
+  const name = op.op === 'write' ? `${owner} write: ${key} = ${formatValue(op.value)}` : `${owner} update of ${key}`
+  return { series: SERIES.write, name, members, details: [countWithNoun(members.length, 'ack') + ENDINGS[outcome]] }
+}
+
+function describeQuorums({ readQuorum, writeQuorum, withoutQuorum, rules }: Config, n: number): string {
+  const [w, r] = [Math.min(writeQuorum, n), Math.min(readQuorum, n)]
+  if (w + r <= n) return `${w} + ${r} ≤ ${n}, so a read can miss the last write.`
+  if (withoutQuorum === 'answer') return `${w} + ${r} > ${n}, but a request can succeed without a quorum.`
+  if (!rules['count-replicas-once']) return `${w} + ${r} > ${n}, but a replica can be counted twice.`
+  return `${w} + ${r} > ${n}, so write and read quorums overlap.`
+}
+
+function describeCopy(key: string, copy: VersionedValue | null, newest: VersionedValue | null): readonly MemberNote[] {
+  const isCurrent = copy !== null && isSameVersion(copy.version, newest?.version)
+  return [
+    { text: copy ? `${key} = ${formatValue(copy.value)}` : 'empty', isCurrent },
+    { text: isCurrent ? 'new' : newest ? 'old' : '', isCurrent },
+  ]
+}
+
+function sets(input: FigureInput): SetsFigureData {
+  const { world, nameOf } = input
+  const servers = input.servers as readonly Server[]
+  const key = world.operations.at(-1)?.op.key ?? DEFAULT_KEY
+  const findLast = (isRead: boolean) =>
+    world.operations.findLast(({ op }) => (op.key ?? DEFAULT_KEY) === key && (op.op === 'read') === isRead) ?? []
+  const outlined = [findLast(false), findLast(true)].flat().map((record) => outlineOperation(record, input))
+  const isInBoth = (id: NodeId) => outlined.length === 2 && outlined.every(({ members }) => members.includes(id))
+  const shared = servers.map(({ id }) => id).filter(isInBoth)
+  const getCopy = ({ context }: Server) => context.disk?.copies[key] ?? null
+  const newest = findNewest(servers.map(getCopy))
+  const overlap = `${joinWithAnd(shared.map(nameOf))} ${plural(shared.length, 'is', 'are')} in both sets.`
+  const hasBoth = outlined.filter(({ members }) => members.length > 0).length === 2
+  const now = shared.length > 0 ? overlap : hasBoth ? 'No replica is in both sets.' : ''
+  return {
+    world,
+    sets: outlined,
+    summary: input.isSandbox
+      ? [describeQuorums(world.config as Config, servers[0]?.context.members.length ?? 0), now]
+      : [],
+    arrangement: 'row',
+    marked: shared,
+    notes: new Map(servers.map((server) => [server.id, describeCopy(key, getCopy(server), newest)])),
+    links: [],
+  }
+}
+
+export const figures = { sets }

@@ -1,0 +1,47 @@
+import type { GridMember } from '../../../../core/engine/protocol/figures/sets.ts'
+import type { Point, Rect } from '../../layout/geometry.ts'
+import { isPhoneWidthStage, type StageViewport } from '../../layout/stage-sizes.ts'
+import type { Mark } from '../figure.ts'
+import { discPath } from '../marks.ts'
+import type { SetsMetrics } from './metrics.ts'
+
+type Grid = readonly (readonly GridMember[])[]
+
+export interface MemberPlaces {
+  readonly positions: ReadonlyMap<string, Point>
+  readonly radius: number
+}
+
+/** Returns the frame around the grid, which stands for the node that simulates its members. */
+export function getGridFrame({ width, height, scale }: StageViewport, summaryPx: number): Rect {
+  const half = Math.min(width / 2 - 6, height * 0.72)
+  return { left: width / 2 - half, right: width / 2 + half, top: 29 * scale, bottom: height - summaryPx - 2 }
+}
+
+/** Centers the grid, with room for the labels of its rows on the left and of its columns below. */
+export function placeGrid(grid: Grid, box: StageViewport, { fontPx, linePx, summaryPx }: SetsMetrics): MemberPlaces {
+  const { left, right, top, bottom } = getGridFrame(box, summaryPx)
+  const columns = Math.max(1, ...grid.map((row) => row.length))
+  const labelWidth = 5.6 * fontPx
+  const firstTop = top + (isPhoneWidthStage(box) ? 1.7 : 0.4) * linePx
+  const pitchY = (bottom - firstTop - 2.5 * linePx) / Math.max(2, grid.length)
+  const pitchX = Math.min((right - left - labelWidth) / columns, pitchY * 1.4)
+  const firstLeft = Math.max(left + labelWidth, (box.width - columns * pitchX) / 2)
+  const places = grid.flatMap((row, y) =>
+    row.map(({ id }, x) => [id, { x: firstLeft + (x + 0.5) * pitchX, y: firstTop + (y + 0.5) * pitchY }] as const),
+  )
+  return { positions: new Map(places), radius: Math.max(1, Math.min(pitchX, pitchY) * 0.33) }
+}
+
+const MIN_WORD_PX = 12
+
+export function drawGridMember({ id, isDown }: GridMember, at: Point, radius: number): readonly Mark[] {
+  const [idPx, wordPx] = [Math.max(MIN_WORD_PX, radius * 0.62), radius * 0.45]
+  const hasWord = isDown && wordPx >= MIN_WORD_PX
+  const tone = isDown ? 'bg' : 'ink'
+  return [
+    { path: discPath(at, radius), fill: isDown ? 'solid' : 'bg', strokePx: 2, tone: 'muted' },
+    { text: id, x: at.x, y: at.y - (hasWord ? idPx * 0.45 : 0), sizePx: idPx, isBold: true, tone },
+    ...(hasWord ? [{ text: 'failed', x: at.x, y: at.y + wordPx * 0.85, sizePx: wordPx, tone } as const] : []),
+  ]
+}
