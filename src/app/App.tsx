@@ -77,6 +77,7 @@ const FeaturedSettings = lazyComponent(
   () => import('../features/algorithms/sandbox/FeaturedSettings.tsx'),
   'FeaturedSettings',
 )
+const TryThis = lazyComponent(() => import('../features/algorithms/sandbox/TryThis.tsx'), 'TryThis')
 const NextRoundButton = lazyComponent(() => import('../ui/timeline/stepping/NextRoundButton.tsx'), 'NextRoundButton')
 const RunSwitcher = lazyComponent(() => import('../features/simulator/runs/compare/RunSwitcher.tsx'), 'RunSwitcher')
 const PlaybackBar = lazyComponent(() => import('../ui/timeline/transport/PlaybackBar.tsx'), 'PlaybackBar')
@@ -260,6 +261,7 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
                 <CaptionBand />
               </ErrorBoundary>
               <aside aria-label="Checks and details" className="page-side bg-panel">
+                {isSandbox && <TryThis />}
                 {hasPanel && !isOnboarding && ((isWide && !program) || isInspectorOpen) && <Inspector />}
               </aside>
             </div>

@@ -1,4 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { anyServer, atStart, click, crashDuring, crashMajority, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Ben-Or',
@@ -30,4 +31,23 @@ export const sandbox: AlgorithmSandbox = {
     pace: 13,
   }),
   requests: [{ label: 'Run again', restartsRun: 'withNewSeed', create: () => [] }],
+  tasks: [
+    {
+      text: 'Click Run again until a node flips a coin. Why does it?',
+      steps: [click('Run again'), note('flipsCoin')],
+      answer: '{node} counted no proposal with a value, so it picked its next estimate at random.',
+    },
+    {
+      text: 'Crash one node while the reports are in flight. Do the others decide?',
+      setUp: atStart,
+      steps: [crashDuring({ type: 'report' }, anyServer), note('decides'), note('decides')],
+      answer: 'They decide, because each phase waits for only n − f messages.',
+    },
+    {
+      text: 'Crash a majority of the nodes before any decides.',
+      setUp: atStart,
+      steps: (servers) => [crashDuring({ type: 'report' }, anyServer), ...crashMajority(servers).slice(1)],
+      violates: 'termination',
+    },
+  ],
 }

@@ -1,5 +1,6 @@
-import type { Algorithm } from './shared/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createClockSyncSandbox } from './shared/clock-sync.ts'
+import { anyServer, click, note, skew } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Berkeley algorithm',
@@ -17,8 +18,27 @@ export const algorithm: Algorithm = {
   },
 }
 
-export const sandbox = createClockSyncSandbox('Gusella and Zatti, 1989', 4, {
-  algorithm: 'berkeley',
-  toleranceMs: 150,
-  timeoutMs: 300,
-})
+export const sandbox: AlgorithmSandbox = {
+  ...createClockSyncSandbox('Gusella and Zatti, 1989', 4, {
+    algorithm: 'berkeley',
+    toleranceMs: 150,
+    timeoutMs: 300,
+  }),
+  tasks: [
+    {
+      text: 'Click Synchronize. Watch the clocks move to their average.',
+      steps: [click('Synchronize'), note('averages'), note('adjusts')],
+    },
+    {
+      text: 'Set S3’s clock 5 s ahead, and click Synchronize. Does S3 move the average?',
+      steps: [skew('n3', 5000), click('Synchronize'), note('discards', { outlier: 'n3' })],
+      answer: 'The coordinator leaves S3 out of the average, but still corrects its clock.',
+    },
+    {
+      text: 'Switch off the fault-tolerant average, and set a clock 5 s ahead again.',
+      rulesOff: ['discard-outliers'],
+      steps: [skew(anyServer, 5000)],
+      violates: 'average-near-majority',
+    },
+  ],
+}

@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { createBroadcastSandbox } from './shared/broadcast.ts'
+import { createBroadcastSandbox, everyoneDelivers } from './shared/broadcast.ts'
+import { anyServer, click, crash, crashWhileSending } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Best-effort broadcast',
@@ -24,4 +25,23 @@ export const sandbox: AlgorithmSandbox = {
     workload: [{ atMs: 50, node: 'n1', op: 'broadcast', value: 'a' }],
   }),
   figure: { diagram: 'causal' },
+  tasks: [
+    {
+      text: 'Click Broadcast. How many messages does it take?',
+      steps: everyoneDelivers,
+      answer: 'The sender sends one message to each other node, n − 1 in total.',
+    },
+    {
+      text: 'Crash a node, then click Broadcast. Do the others deliver?',
+      steps: (nodes) => [crash(anyServer), ...everyoneDelivers(nodes - 1)],
+      answer: 'If the sender does not crash, every correct node delivers.',
+    },
+    {
+      text: 'Crash P1 while sending, so that only P2 hears it. Do the others deliver?',
+      setUp: [click('Broadcast')],
+      steps: [crashWhileSending('n1', ['n2'])],
+      violates: 'agreement',
+      answer: 'No node relays the message, so the correct nodes disagree forever.',
+    },
+  ],
 }

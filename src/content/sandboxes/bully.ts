@@ -1,5 +1,6 @@
 import type { WorldSnapshot } from '../../core/engine/world.ts'
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { click, cutOff, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Bully algorithm',
@@ -60,5 +61,23 @@ export const sandbox: AlgorithmSandbox = {
       },
     },
     { label: 'Start election', create: (_count, world) => commandLowest('elect', world) },
+  ],
+  tasks: [
+    {
+      text: 'Click Start election. Who wins?',
+      steps: [click('Start election'), note(['isHighest', 'getsNoAnswer'])],
+      answer: '{node} wins, because no node with a higher id answers.',
+    },
+    {
+      text: 'Click Crash coordinator. Who takes over?',
+      steps: [click('Crash coordinator'), note('suspects'), note(['isHighest', 'getsNoAnswer'])],
+      answer: '{node} takes over, because no node with a higher id answers.',
+    },
+    {
+      text: 'Cut P1 and P2 off, and click Start election. How many coordinators are there?',
+      steps: [cutOff('n1', 'n2'), click('Start election')],
+      violates: 'one-coordinator',
+      answer: 'A partition looks like a crash, so each side gets its own coordinator.',
+    },
   ],
 }

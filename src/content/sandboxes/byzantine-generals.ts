@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createGeneralsSetup, generalsRequests } from './shared/generals.ts'
+import { click, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Byzantine generals',
@@ -31,4 +32,24 @@ export const sandbox: AlgorithmSandbox = {
   // Three generals run OM(1) too, which works only as long as none of them lies.
   setup: (size) => createGeneralsSetup(size, 'oral', Math.max(1, Math.floor((size - 1) / 3))),
   requests: generalsRequests,
+  tasks: [
+    {
+      text: 'Click Attack. What does each lieutenant do with the order?',
+      steps: [click('Attack'), note('followsMajority')],
+      answer: 'A lieutenant relays the order to the others and follows the majority.',
+    },
+    {
+      text: 'Click Lieutenant lies. Do the others still attack?',
+      steps: [click('Lieutenant lies'), note('byzantineLie'), note('followsMajority', { value: 'attack' })],
+      settleMs: 1,
+      answer: 'The loyal lieutenants attack, because the traitor is outvoted.',
+    },
+    {
+      text: 'Use three generals, and click Lieutenant lies. Can L1 tell who is lying?',
+      size: 3,
+      steps: [click('Lieutenant lies')],
+      violates: 'commander-obeyed',
+      answer: 'L1 cannot tell who is lying. To tolerate one traitor, you need four generals.',
+    },
+  ],
 }

@@ -1,5 +1,6 @@
-import type { Algorithm } from './shared/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createCacheSandbox } from './shared/cache.ts'
+import { click, cutOff, drop, note, succeeds, wait } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Cache invalidation',
@@ -12,4 +13,26 @@ export const algorithm: Algorithm = {
   aliases: ['callbacks', 'cache coherence', 'cache consistency', 'write-through cache', 'write-invalidate'],
 }
 
-export const sandbox = createCacheSandbox('Howard et al., 1988', { mode: 'callbacks', resendMs: 250 })
+export const sandbox: AlgorithmSandbox = {
+  ...createCacheSandbox('Howard et al., 1988', { mode: 'callbacks', resendMs: 250 }),
+  tasks: [
+    {
+      text: 'Click Read all, then click Write. Follow the invalidations.',
+      steps: [click('Read all'), wait(100), click('Write'), note('invalidated'), succeeds('write')],
+    },
+    {
+      text: 'Drop an INVALIDATE message. Does the write complete?',
+      setUp: [click('Read all'), wait(100), click('Write')],
+      steps: [drop({ type: 'invalidate' }), note('invalidatesAgain'), note('stores')],
+      answer: 'The server resends the INVALIDATE, and stores the write only after the ACK.',
+    },
+    {
+      text: 'Cut off a cache that holds a copy, then click Write. How long does it wait?',
+      setUp: [click('Read all'), wait(100)],
+      steps: [cutOff('n3', 'c2'), click('Write'), note('invalidatesAgain')],
+      settleMs: 260,
+      never: ['stores'],
+      answer: 'The write waits for as long as the cache is unreachable. Leases bound that wait.',
+    },
+  ],
+}

@@ -1,5 +1,6 @@
-import type { Algorithm } from './shared/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createCacheSandbox } from './shared/cache.ts'
+import { click, cutOff, note, succeeds, wait } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Cache leases',
@@ -13,4 +14,33 @@ export const algorithm: Algorithm = {
   aliases: ['Gray and Cheriton', 'read leases', 'cache coherence', 'cache consistency'],
 }
 
-export const sandbox = createCacheSandbox('Gray and Cheriton, 1989', { mode: 'leases', termMs: 600, marginMs: 30 })
+export const sandbox: AlgorithmSandbox = {
+  ...createCacheSandbox('Gray and Cheriton, 1989', { mode: 'leases', termMs: 600, marginMs: 30 }),
+  tasks: [
+    {
+      text: 'Click Read all, then click Write. Does the write wait for the leases to end?',
+      steps: [click('Read all'), wait(100), click('Write'), note('invalidated'), succeeds('write')],
+      never: ['leaseExpired'],
+      answer: 'The write waits only until the caches have given up their leases.',
+    },
+    {
+      text: 'Cut off a cache that holds a lease, then click Write. How long does it wait?',
+      setUp: [click('Read all'), wait(100)],
+      steps: [cutOff('n3', 'c2'), click('Write'), note('leaseExpired'), note('stores')],
+      answer: 'The write waits until the lease of the unreachable cache expires.',
+    },
+    {
+      text: 'Do it again with that cache’s clock at half speed, and read after the write.',
+      setUp: [
+        { do: 'drift', node: 'n3', driftPpm: -500_000 },
+        click('Write'),
+        succeeds('write'),
+        click('Read all'),
+        wait(100),
+      ],
+      steps: [cutOff('n3', 'c2'), click('Write'), note('stores'), wait(40)],
+      solution: [cutOff('n3', 'c2'), click('Write'), note('stores'), wait(60), click('Read all')],
+      violates: 'linearizable',
+    },
+  ],
+}

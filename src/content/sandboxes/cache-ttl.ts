@@ -1,5 +1,6 @@
-import type { Algorithm } from './shared/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createCacheSandbox } from './shared/cache.ts'
+import { click, crash, note, succeeds, wait, type TaskEvent } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Caching with a TTL',
@@ -12,4 +13,31 @@ export const algorithm: Algorithm = {
   aliases: ['time to live', 'cache expiration', 'bounded staleness'],
 }
 
-export const sandbox = createCacheSandbox('Mockapetris, 1987', { mode: 'ttl', termMs: 600 })
+/** A hit on a value that the latest write has replaced. */
+const staleHit: TaskEvent = (event, _action, trace) => {
+  if (event.kind !== 'note' || event.note !== 'hit') return false
+  const write = trace.slice(0, event.id).findLast((other) => other.kind === 'note' && other.note === 'stores')
+  return write?.kind === 'note' && write.values['value'] !== event.values['value']
+}
+
+export const sandbox: AlgorithmSandbox = {
+  ...createCacheSandbox('Mockapetris, 1987', { mode: 'ttl', termMs: 600 }),
+  tasks: [
+    {
+      text: 'Click Read all twice. Which reads reach the server?',
+      steps: [click('Read all'), succeeds('read'), wait(60), click('Read all'), note('hit')],
+      answer: 'Only a miss reaches the server. A cache serves its copy until the TTL ends.',
+    },
+    {
+      text: 'Crash the server while a copy is cached, then click Read all.',
+      setUp: [click('Read all'), wait(100)],
+      steps: [crash('n1'), click('Read all'), note('hit')],
+      answer: '{node} still serves its copy, because a hit does not need the server.',
+    },
+    {
+      text: 'Click Read all, click Write, and read again. Does every cache have the new value?',
+      steps: [click('Read all'), wait(100), click('Write'), succeeds('write'), click('Read all'), staleHit],
+      answer: '{node} still returns the old value {value}. No message tells it about the write.',
+    },
+  ],
+}

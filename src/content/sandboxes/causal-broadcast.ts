@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createBroadcastSandbox } from './shared/broadcast.ts'
+import { click, hold, note, repeat } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Causal broadcast',
@@ -33,4 +34,23 @@ export const sandbox: AlgorithmSandbox = {
     },
   }),
   figure: { diagram: 'causal' },
+  tasks: [
+    {
+      text: 'Click Ask and reply. Compare the vectors of the two messages.',
+      steps: (nodes) => [click('Ask and reply'), ...repeat(2 * nodes, note('deliversWithVector'))],
+      answer: 'The reply’s vector counts the question, so every node delivers the question first.',
+    },
+    {
+      text: 'Hold the question that is in flight to P3. What happens to the reply?',
+      setUp: [click('Ask and reply')],
+      steps: [hold({ from: 'n1', to: 'n3' }, 300), note('holdsForEarlier', { node: 'n3' })],
+      answer: 'P3 holds back “{text}” until it has delivered message {missing}.',
+    },
+    {
+      text: 'Switch off the rule that waits for what the sender had delivered. Click Ask and reply.',
+      rulesOff: ['causes-first'],
+      steps: [],
+      violates: 'causal-order',
+    },
+  ],
 }

@@ -1,5 +1,6 @@
-import type { Algorithm } from './shared/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createLockingSandbox, createDeadlockRingSchedule, DETECTION_TIMING } from './shared/locking.ts'
+import { click, drop, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Central deadlock detection',
@@ -16,10 +17,37 @@ export const algorithm: Algorithm = {
   },
 }
 
-export const sandbox = createLockingSandbox(
-  'central',
-  'Ho and Ramamoorthy, 1982',
-  // The cycle closes on another site than the detector's, so the detector learns of it late.
-  (size) => createDeadlockRingSchedule(size, { isYoungestFirst: true }),
-  { ...DETECTION_TIMING, pace: 92 },
-)
+export const sandbox: AlgorithmSandbox = {
+  ...createLockingSandbox(
+    'central',
+    'Ho and Ramamoorthy, 1982',
+    // The cycle closes on another site than the detector's, so the detector learns of it late.
+    (size) => createDeadlockRingSchedule(size, { isYoungestFirst: true }),
+    { ...DETECTION_TIMING, pace: 92 },
+  ),
+  tasks: [
+    {
+      text: 'Click Try deadlock. Watch the detector find the cycle.',
+      steps: [click('Try deadlock'), note('detects')],
+      answer: '{node} finds the cycle {cycle} and aborts {txn}.',
+    },
+    {
+      text: 'Add a delay from S2 to the detector, and click Try deadlock. Is the cycle found?',
+      setUp: [],
+      steps: [
+        { do: 'slowLink', from: 'n2', to: 'n1', delayMs: 400, oneWay: true },
+        click('Try deadlock'),
+        note('detects'),
+      ],
+      answer: 'A deadlock does not go away, so the detector finds it however late the reports are.',
+    },
+    {
+      text: 'Click Try deadlock, and drop an EDGES message to the detector.',
+      setUp: [click('Try deadlock')],
+      steps: [drop({ type: 'edges' })],
+      settleMs: 600,
+      never: ['detects'],
+      violates: 'every-transaction-ends',
+    },
+  ],
+}

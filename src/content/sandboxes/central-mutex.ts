@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { allNodesRequest, createContendedSetup, oneNodeRequest } from './shared/mutex.ts'
+import { click, crash, inState, note, restart, wait } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Central server mutual exclusion',
@@ -30,4 +31,23 @@ export const sandbox: AlgorithmSandbox = {
     nodes: Array.from({ length: size }, (_, i) => ({ id: `n${i}` })),
   }),
   requests: [oneNodeRequest, allNodesRequest],
+  tasks: [
+    {
+      text: 'Click All request. In which order do the nodes enter?',
+      steps: [click('All request'), note('grantsNext'), note('enters')],
+      answer: 'The nodes enter in the order their requests reach the coordinator.',
+    },
+    {
+      text: 'Crash and restart S0 while a node is inside. Does S0 remember the holder?',
+      setUp: [click('All request'), note('enters'), wait(2)],
+      steps: [crash('n0'), wait(12), restart('n0'), note('recovers'), note(['grantsNext', 'becomesFree'])],
+      answer: 'The coordinator reads the holder and the queue from its disk.',
+    },
+    {
+      text: 'Crash the node that is inside while others wait.',
+      setUp: [click('All request'), note('enters'), wait(8)],
+      steps: [crash(inState('held'))],
+      violates: 'every-request-granted',
+    },
+  ],
 }

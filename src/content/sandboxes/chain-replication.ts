@@ -1,5 +1,6 @@
 import type { WorldSnapshot } from '../../core/engine/world.ts'
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { click, crash, crashDuring, inState, note, succeeds } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Chain replication',
@@ -44,5 +45,26 @@ export const sandbox: AlgorithmSandbox = {
       create: (count, world) => [{ op: 'write', key: 'x', value: count, to: findChainEnd(world, 'head') }],
     },
     { label: 'Read', create: (_, world) => [{ op: 'read', key: 'x', to: findChainEnd(world, 'tail') }] },
+  ],
+  tasks: [
+    {
+      text: 'Click Write, then click Read. Which server responds?',
+      steps: [click('Write'), succeeds('write'), click('Read'), succeeds('read')],
+      answer: 'The tail responds to both. It has only writes that the whole chain has stored.',
+    },
+    {
+      text: 'Crash a middle server while an update is in flight to it. Is the write lost?',
+      setUp: [click('Write')],
+      steps: [crashDuring({ type: 'append' }, inState('middle')), note('removes'), note('sendsAgain')],
+      settleMs: 60,
+      answer: 'The master repairs the chain, and {node} resends the update to {successor}.',
+    },
+    {
+      text: 'Crash the master, then a middle server, and click Write. Does it succeed?',
+      steps: [crash('m'), crash(inState('middle')), click('Write')],
+      settleMs: 300,
+      never: ['removes'],
+      answer: 'Only the master can repair the chain, so no write gets past the crashed server.',
+    },
   ],
 }

@@ -1,5 +1,6 @@
 import type { WorldSnapshot } from '../../core/engine/world.ts'
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { click, hold, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Chandy–Lamport',
@@ -52,6 +53,25 @@ export const sandbox: AlgorithmSandbox = {
         const banks = getRunningBanks(world)
         return [{ op: 'pay', client: 'c1', value: 5, to: banks[count % banks.length] ?? 'n1' }]
       },
+    },
+  ],
+  tasks: [
+    {
+      text: 'Click Take snapshot. Does it find all the money?',
+      steps: [click('Take snapshot'), note('begins'), note('finds')],
+      answer: 'The recorded balances and channels add up to {sum}, which is all the money.',
+    },
+    {
+      text: 'Hold a payment, click Take snapshot, and release the payment. Is it counted?',
+      setUp: [click('Pay')],
+      steps: [hold({ type: 'payment' }, 500), click('Take snapshot'), note('countsArrival'), note('finds')],
+      answer: 'The payment is recorded as the state of its channel, so the total is {sum}.',
+    },
+    {
+      text: 'Switch off the recording of channels. Take a snapshot while a payment is in flight.',
+      rulesOff: ['count-what-arrives'],
+      steps: [],
+      violates: 'counts-all-money',
     },
   ],
 }

@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { pickRunningServer } from './shared/running-server.ts'
+import { anyServer, click, crash, crashDuring, follower, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Chang–Roberts',
@@ -37,6 +38,25 @@ export const sandbox: AlgorithmSandbox = {
       restartsRun: true,
       create: (_count, world) =>
         [...new Set(world.nodes.map((_, i) => pickRunningServer(world, i)))].map((node) => ({ op: 'elect', node })),
+    },
+  ],
+  tasks: [
+    {
+      text: 'Click Start all. Which id gets all the way around the ring?',
+      steps: [click('Start all'), note('winsRing')],
+      answer: '{node}’s id, {id}, returns. A node never passes on an id below its own.',
+    },
+    {
+      text: 'Turn on Skip crashed successors, crash a node, and click Start election.',
+      knobs: { skipCrashed: true },
+      steps: [crash(follower), click('Start election'), note('skips'), note('winsRing')],
+    },
+    {
+      text: 'Leave Skip crashed successors off, and crash a node during an election.',
+      knobs: { skipCrashed: false },
+      setUp: [click('Start election')],
+      steps: [crashDuring({ type: 'election' }, anyServer)],
+      violates: 'election-terminates',
     },
   ],
 }

@@ -1,6 +1,7 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createLogicalClocksSetup, createLogicalClocksRequest, CLUSTER_SIZES } from './shared/logical-clocks.ts'
 import { pickRunningServer } from './shared/running-server.ts'
+import { atTarget, click, crash, note, restart, wait } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Checkpointing',
@@ -41,6 +42,27 @@ export const sandbox: AlgorithmSandbox = {
           { do: 'restart', node },
         ]
       },
+    },
+  ],
+  tasks: [
+    {
+      text: 'Click Checkpoint. Find the new checkpoint on its lane.',
+      steps: [click('Checkpoint'), note('checkpoints', atTarget)],
+    },
+    {
+      text: 'Crash and restart P3. Does any other process roll back?',
+      setUp: [],
+      steps: [crash('n3'), wait(120), restart('n3'), note('restores'), note('hasNoOrphan')],
+      settleMs: 300,
+      never: ['rollsBack'],
+      answer: 'No other process has received a message whose send P3 has undone.',
+    },
+    {
+      text: 'Crash and restart P1. How far does the rollback spread?',
+      setUp: [],
+      steps: [crash('n1'), wait(120), restart('n1')],
+      violates: 'no-domino-effect',
+      answer: 'Each rollback undoes a send and forces another one. That is the domino effect.',
     },
   ],
 }

@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { pickRunningServer } from './shared/running-server.ts'
+import { click, crash, except, note, repeat, succeeds, wait } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Chord',
@@ -30,5 +31,25 @@ export const sandbox: AlgorithmSandbox = {
   }),
   requests: [
     { label: 'Look up', create: (count, world) => [{ op: 'find', key: `k${count}`, to: pickRunningServer(world, 0) }] },
+  ],
+  tasks: [
+    {
+      text: 'Click Look up. Count the hops.',
+      steps: [click('Look up'), note('begins'), note('has'), succeeds('find')],
+      answer: 'The lookup ends at {node}, with a hop count of {steps}.',
+    },
+    {
+      text: 'Crash a node, and click Look up until a lookup has to go around it.',
+      steps: [crash(except('n1')), click('Look up'), note('passesOver'), succeeds('find')],
+      solution: [crash('n5'), ...repeat(4, click('Look up'), wait(60))],
+      answer: '{node} gets no response from {peer}, so it tries another node.',
+    },
+    {
+      text: 'Switch off finger tables, and click Look up. How many hops does it take now?',
+      rulesOff: ['fingers'],
+      steps: [],
+      violates: 'halves-the-way',
+      answer: 'Without fingers, a lookup follows successors: O(n) hops instead of O(log n).',
+    },
   ],
 }

@@ -1,6 +1,7 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { pickRunningServer } from './shared/running-server.ts'
 import { createRegisterSetup, createWrite as write } from './shared/register.ts'
+import { atStart, click, note, skew, succeeds } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Commit wait',
@@ -39,5 +40,26 @@ export const sandbox: AlgorithmSandbox = {
       create: (count, world) => [{ op: 'write', key: 'x', value: count, to: pickRunningServer(world, count) }],
     },
     { label: 'Read', create: (count, world) => [{ op: 'read', key: 'x', to: pickRunningServer(world, count) }] },
+  ],
+  tasks: [
+    {
+      text: 'Click Write. How long does the acknowledgement wait?',
+      steps: [click('Write'), note('waitsOut'), succeeds('write')],
+      answer: '{node} waits {waitMs} ms, so that the other clocks can pass the timestamp.',
+    },
+    {
+      text: 'Set Commit wait to 0 from the start. Does Ana read her latest write?',
+      knobs: { waitOutMs: 0 },
+      steps: [],
+      violates: 'linearizable',
+      answer: 'Without the wait, a later write can get a lower timestamp and be lost.',
+    },
+    {
+      text: 'Keep the wait at 100 ms, but set S1’s clock 250 ms ahead at the start.',
+      knobs: { waitOutMs: 100 },
+      setUp: atStart,
+      steps: [skew('n1', 250)],
+      violates: 'linearizable',
+    },
   ],
 }

@@ -23,4 +23,24 @@ export const sandbox: AlgorithmSandbox = {
   setup: (size) =>
     createLogicalClocksSetup(size, { clock: 'vector' }, { cut: size === 2 ? ['c', 'e'] : ['c', 'd', 'g'] }),
   requests: logicalClocksRequests,
+  tasks: [
+    {
+      text: 'The cut has an orphan message. Drag its handles until it is consistent.',
+      steps: [],
+      selection: { is: 'consistentCut', events: ['c', 'e', 'g'] },
+      answer: 'A cut is consistent if it contains the send of every receipt in it.',
+    },
+    {
+      text: 'Find a consistent cut with a message in transit.',
+      steps: [],
+      selection: { is: 'cutWithMessageInTransit', events: ['c', 'e', 'f'] },
+      answer: 'A message is in transit if the cut contains its send but not its receipt.',
+    },
+    {
+      text: 'Find the smallest consistent cut that contains g.',
+      steps: [],
+      selection: { is: 'smallestCut', events: ['b', 'e', 'g'] },
+      answer: 'The smallest cut is the causal past of g. The vector of g counts its events.',
+    },
+  ],
 }

@@ -2,6 +2,7 @@ import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import type { WorldSnapshot } from '../../core/engine/world.ts'
 import { pickRunningServer } from './shared/running-server.ts'
 import type { ControllerState } from '../protocols/sharding/nodes.ts'
+import { click, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Consistent hashing',
@@ -75,6 +76,26 @@ export const sandbox: AlgorithmSandbox = {
     {
       label: 'Remove shard',
       create: (_count, world) => [{ op: 'leave', node: 'n1', key: getServers(world).shards[0] ?? 'n2' }],
+    },
+  ],
+  tasks: [
+    {
+      text: 'Click Add shard. Which keys move?',
+      steps: [click('Add shard'), note('joins'), note('settled')],
+      answer: 'Only the keys in the arcs of the new shard move, here {measure}% of all keys.',
+      measure: { id: 'movedShare' },
+    },
+    {
+      text: 'Click Remove shard. Who gets its keys?',
+      steps: [click('Remove shard'), note('leaves'), note('settled')],
+      answer: 'Each key of that shard moves to the next token on the ring. No other key moves.',
+    },
+    {
+      text: 'Set Sharding scheme to modulo hashing, and click Add shard. How many keys move?',
+      knobs: { placement: 'modulo' },
+      steps: [click('Add shard'), note('joins'), note('settled')],
+      measure: { id: 'movedShare', min: 50 },
+      answer: 'With modulo hashing, {measure}% of the keys move.',
     },
   ],
 }

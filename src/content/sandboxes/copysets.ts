@@ -1,4 +1,6 @@
+import type { TraceEvent } from '../../core/engine/trace.ts'
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { click, note, repeat } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Copysets',
@@ -11,6 +13,9 @@ export const algorithm: Algorithm = {
     copyset: 'a set of servers that together hold all replicas of a piece of data',
   },
 }
+
+/** Tells the user's outage from those of the opening. */
+const isImmediate = (event: TraceEvent, action?: TraceEvent) => event.at === action?.at
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Cidon et al., 2013',
@@ -31,4 +36,22 @@ export const sandbox: AlgorithmSandbox = {
     workload: [1500, 6000, 10_500].map((atMs) => ({ atMs, node: 'n1', op: 'outage' })),
   }),
   requests: [{ label: 'Cut power', create: () => [{ op: 'outage', node: 'n1' }] }],
+  tasks: [
+    {
+      text: 'Click Cut power. Do the failed machines form a copyset?',
+      steps: [click('Cut power'), note(['survives', 'loses'], isImmediate)],
+      answer: 'Data is lost only if the failed machines include a whole copyset.',
+    },
+    {
+      text: 'Click Cut power until data is lost.',
+      steps: [click('Cut power'), note('loses', isImmediate)],
+      solution: repeat(20, click('Cut power')),
+    },
+    {
+      text: 'Set Replica placement to random, and click Cut power. Does the data survive?',
+      knobs: { scheme: 'anywhere' },
+      steps: [click('Cut power'), note('loses', isImmediate)],
+      answer: 'With random placement, almost any three machines hold all replicas of some chunk.',
+    },
+  ],
 }

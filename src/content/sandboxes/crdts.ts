@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox, SandboxRequest } from './shared/definition.ts'
 import { pickRunningServer } from './shared/running-server.ts'
+import { click, cutOff, heal, note, succeeds, wait } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'CRDTs',
@@ -47,5 +48,31 @@ export const sandbox: AlgorithmSandbox = {
     createRequest('Read counter', { op: 'count', key: 'x' }),
     createRequest('Add element', { op: 'add', key: 's', value: 'a' }),
     createRequest('Remove element', { op: 'remove', key: 's', value: 'a' }),
+  ],
+  tasks: [
+    {
+      text: 'Click Increment twice. Watch the entries merge.',
+      steps: [click('Increment'), click('Increment'), succeeds('increment'), note('merged')],
+    },
+    {
+      text: 'Partition the replicas, click Increment twice, and heal. Is an increment lost?',
+      steps: [
+        cutOff('n3', 'c2'),
+        click('Increment'),
+        click('Increment'),
+        succeeds('increment'),
+        wait(100),
+        heal,
+        note('merged'),
+      ],
+      settleMs: 150,
+      answer: 'Each replica counts in its own entry, so a merge loses no increment.',
+    },
+    {
+      text: 'Switch off the rule that gives each replica its own entry. Increment at two replicas.',
+      rulesOff: ['own-entry'],
+      steps: [],
+      violates: 'nothing-is-forgotten',
+    },
   ],
 }

@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { createClockSyncSandbox } from './shared/clock-sync.ts'
+import { createClockSyncSandbox, slowResponses } from './shared/clock-sync.ts'
+import { click, note, skew } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Cristian’s algorithm',
@@ -18,4 +19,22 @@ export const algorithm: Algorithm = {
 export const sandbox: AlgorithmSandbox = {
   ...createClockSyncSandbox('Cristian, 1989', 2, { algorithm: 'cristian', minDelayMs: 10 }),
   figure: { diagram: true, spanMs: 260 },
+  tasks: [
+    {
+      text: 'Click Synchronize. How does the client allow for the delay?',
+      steps: [click('Synchronize'), note('measures')],
+      answer: '{node} adds half of the {rtt} ms round trip to the time in the response.',
+    },
+    {
+      text: 'Set S2’s clock 500 ms ahead, and wait for its next poll.',
+      steps: [skew('n2', 500), note('requests', { node: 'n2' }), note('corrects', { node: 'n2' })],
+    },
+    {
+      text: 'Add a delay of 200 ms from S1 to S2 only. How wrong is the corrected clock?',
+      setUp: [],
+      steps: [slowResponses, note('requests', { node: 'n2' }), note('corrects', { node: 'n2' })],
+      measure: { id: 'clockErrorMs', max: -70 },
+      answer: 'The error is {measure} ms, about half the difference between the two delays.',
+    },
+  ],
 }

@@ -1,5 +1,6 @@
-import type { Algorithm } from './shared/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createLockingSandbox } from './shared/locking.ts'
+import { click, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Deadlock timeouts',
@@ -11,8 +12,25 @@ export const algorithm: Algorithm = {
   scenarios: ['I9'],
 }
 
-export const sandbox = createLockingSandbox(
-  'timeout',
-  'Bernstein, Hadzilacos and Goodman, 1987',
-  () => 'r1(y) r2(y) w1(y) - w2(y)',
-)
+export const sandbox: AlgorithmSandbox = {
+  ...createLockingSandbox('timeout', 'Bernstein, Hadzilacos and Goodman, 1987', () => 'r1(y) r2(y) w1(y) - w2(y)'),
+  tasks: [
+    {
+      text: 'Click Try upgrade. Which transaction gives up?',
+      steps: [click('Try upgrade'), note('timesOut')],
+      answer: 'The timer of {txn} expires first, so it aborts.',
+    },
+    {
+      text: 'Click Try deadlock. Does a transaction commit?',
+      steps: [click('Try deadlock'), note('timesOut'), note('commits')],
+      answer: 'A timeout breaks the cycle, and {txn} commits.',
+    },
+    {
+      text: 'Set Schedule to w1(x) w2(x) - - - - - c1. Was there a deadlock?',
+      knobs: { schedule: 'w1(x) w2(x) - - - - - c1' },
+      steps: [],
+      violates: 'no-phantom-deadlocks',
+      answer: 'There was no deadlock. A timeout cannot tell a cycle from a slow transaction.',
+    },
+  ],
+}

@@ -1,5 +1,6 @@
-import type { Algorithm } from './shared/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createLockingSandbox, createDeadlockRingSchedule, DETECTION_TIMING } from './shared/locking.ts'
+import { click, hold, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Edge chasing',
@@ -16,9 +17,25 @@ export const algorithm: Algorithm = {
   },
 }
 
-export const sandbox = createLockingSandbox(
-  'edge-chasing',
-  'Chandy, Misra and Haas, 1983',
-  createDeadlockRingSchedule,
-  DETECTION_TIMING,
-)
+export const sandbox: AlgorithmSandbox = {
+  ...createLockingSandbox('edge-chasing', 'Chandy, Misra and Haas, 1983', createDeadlockRingSchedule, DETECTION_TIMING),
+  tasks: [
+    {
+      text: 'Click Try deadlock. Follow one probe around the cycle.',
+      steps: [click('Try deadlock'), note('forwardsProbe'), note('detects')],
+      answer: 'A probe returns to its initiator, which proves the cycle {cycle}.',
+    },
+    {
+      text: 'Hold a probe, then release it. Is the deadlock still found?',
+      setUp: [click('Try deadlock')],
+      steps: [hold({ type: 'probe' }, 300), note('detects'), note('aborts')],
+      answer: 'A deadlock does not go away, so a late probe still finds it.',
+    },
+    {
+      text: 'Switch off the rule of one victim per cycle, and click Try deadlock.',
+      rulesOff: ['one-victim'],
+      steps: [click('Try deadlock')],
+      violates: 'one-victim-per-cycle',
+    },
+  ],
+}

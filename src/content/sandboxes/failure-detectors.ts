@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { pickRunningServer } from './shared/running-server.ts'
+import { crash, drop, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Failure detectors',
@@ -41,6 +42,26 @@ export const sandbox: AlgorithmSandbox = {
           { op: 'ask', key: workers[(count - 1) % workers.length]?.state.id ?? 'n2', to: pickRunningServer(world, 0) },
         ]
       },
+    },
+  ],
+  tasks: [
+    {
+      text: 'Drop one heartbeat. Is the worker declared dead?',
+      steps: [drop({ type: 'beat' })],
+      settleMs: 150,
+      never: ['dropped'],
+      answer: 'The timeout is longer than two intervals, so the next heartbeat arrives in time.',
+    },
+    {
+      text: 'Crash W1. When does its task move?',
+      steps: [crash('n2'), note('dropped'), note('handsOver')],
+      answer: 'The task moves to {next} only after the timeout, and after the lease has expired.',
+    },
+    {
+      text: 'Switch off leases, and cut the link between W1 and the monitor.',
+      rulesOff: ['leases'],
+      steps: [{ do: 'cut', from: 'n2', to: 'n1' }],
+      violates: 'one-owner-per-task',
     },
   ],
 }

@@ -1,5 +1,6 @@
 import type { WorldSnapshot } from '../../core/engine/world.ts'
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { click, note, wait, type TaskStep } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Locks and fencing tokens',
@@ -20,6 +21,13 @@ function pickClient(count: number, { nodes }: WorldSnapshot): string {
   const idle = nodes.filter(({ state, client }) => client && state.up === 'up' && state.leaf.path === 'idle')
   return idle[count % idle.length]?.state.id ?? `c${1 + (count % 2)}`
 }
+
+const pauseAna: readonly TaskStep[] = [
+  { do: 'pause', node: 'c1' },
+  note(['wrote', 'wroteUnchecked']),
+  wait(60),
+  { do: 'resume', node: 'c1' },
+]
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Burrows, 2006; Kleppmann, 2016',
@@ -52,5 +60,24 @@ export const sandbox: AlgorithmSandbox = {
       create: (count, world) => [{ op: 'edit', client: pickClient(count, world), key: 'file', value: count }],
     },
     { label: 'Read', create: (count, world) => [{ op: 'read', client: pickClient(count, world), key: 'file' }] },
+  ],
+  tasks: [
+    {
+      text: 'Click Edit. Follow the token to the storage.',
+      steps: [click('Edit'), note('granted'), note('wrote')],
+    },
+    {
+      text: 'Pause Ana just before her write, and resume her after Ben’s. Is her write stored?',
+      setUp: [note('checked', { node: 'c1' }), wait(20)],
+      steps: [...pauseAna, note('refused')],
+      answer: 'The storage has seen token {seen}, so it rejects the request with token {token}.',
+    },
+    {
+      text: 'Switch off fencing, and do the same.',
+      rulesOff: ['fencing'],
+      setUp: [note('checked', { node: 'c1' }), wait(20)],
+      steps: pauseAna,
+      violates: 'no-lost-update',
+    },
   ],
 }

@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createBroadcastSandbox } from './shared/broadcast.ts'
+import { click, drop, hold, note, repeat } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'FIFO broadcast',
@@ -27,4 +28,27 @@ export const sandbox: AlgorithmSandbox = {
     },
   }),
   figure: { diagram: true },
+  tasks: [
+    {
+      text: 'Click Send two. Check the order of delivery on each lane.',
+      steps: (nodes) => [click('Send two'), ...repeat(2 * nodes, note('delivers'))],
+      answer: 'Every node delivers the messages of one sender in the order they were sent.',
+    },
+    {
+      text: 'Hold the first message to P2, so that the second overtakes it. Then release it.',
+      setUp: [click('Send two')],
+      steps: [
+        hold({ to: 'n2' }, 400),
+        note('holdsForEarlier', { node: 'n2' }),
+        ...repeat(2, note('delivers', { node: 'n2' })),
+      ],
+    },
+    {
+      text: 'Drop the first message to P2 instead. What happens to the second?',
+      setUp: [click('Send two')],
+      steps: [drop({ to: 'n2' })],
+      violates: 'queues-empty',
+      answer: 'P2 holds back the later messages forever. FIFO order needs reliable links.',
+    },
+  ],
 }

@@ -1,4 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { atStart, click, crashWhileSending, note, repeat } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'FloodSet',
@@ -30,4 +31,25 @@ export const sandbox: AlgorithmSandbox = {
     endMs: 110,
   }),
   requests: [{ label: 'Run again', restartsRun: 'withNewSeed', create: () => [] }],
+  tasks: [
+    {
+      text: 'Click Run again. Which value do the nodes decide?',
+      steps: [click('Run again'), note('decides')],
+      answer: 'After f + 1 rounds, each node decides the minimum of its set W, here {value}.',
+    },
+    {
+      text: 'Crash S1 while sending, so that only S2 hears it. Do the others still agree?',
+      setUp: atStart,
+      steps: (servers) => [crashWhileSending('n1', ['n2']), ...repeat(Math.min(3, servers - 1), note('decides'))],
+      settleMs: 1,
+      answer: 'They agree. With at most f crashes, one round has none and makes all sets equal.',
+    },
+    {
+      text: 'Set Number of rounds to 2. Pass 0 from S1 to S2 to S3, and crash each sender.',
+      knobs: { rounds: 2 },
+      setUp: atStart,
+      steps: [crashWhileSending('n1', ['n2']), note('floods', { round: 2 }), crashWhileSending('n2', ['n3'])],
+      violates: 'agreement',
+    },
+  ],
 }

@@ -1,4 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { note, repeat, wait, type MessageSelector, type TaskAction } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'FLP impossibility',
@@ -17,6 +18,25 @@ export const algorithm: Algorithm = {
   },
 }
 
+const deliver = (message: MessageSelector): TaskAction => ({ do: 'release', message })
+
+/** The message that each node receives first in each phase. This schedule turns the estimates 0, 1, 1 into 0, 1, 1. */
+const firstMessages = [
+  { type: 'report', from: 'n2', to: 'n1' },
+  { type: 'report', from: 'n1', to: 'n2' },
+  { type: 'report', from: 'n2', to: 'n3' },
+  { type: 'propose', from: 'n2', to: 'n1' },
+  { type: 'propose', from: 'n3', to: 'n2' },
+  { type: 'propose', from: 'n1', to: 'n3' },
+]
+
+/** Delivers those messages, and then the late ones, which change nothing. */
+const bivalentRound = [
+  ...firstMessages.flatMap((message) => [deliver(message), wait(12)]),
+  ...firstMessages.map(({ type, to }) => deliver({ type, to })),
+  wait(12),
+]
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Fischer, Lynch and Paterson, 1985',
   figure: { figure: 'cards' },
@@ -31,4 +51,24 @@ export const sandbox: AlgorithmSandbox = {
     pace: 15,
   }),
   requests: [],
+  tasks: [
+    {
+      text: 'You are the scheduler. Deliver messages until a node decides.',
+      steps: [deliver({}), note('decides')],
+      solution: repeat(40, deliver({}), wait(8)),
+    },
+    {
+      text: 'Keep both decisions possible for a whole round. Undo a delivery that fails.',
+      steps: [deliver({})],
+      solution: bivalentRound,
+      measure: { id: 'bivalentRounds', min: 1 },
+    },
+    {
+      text: 'Keep the run bivalent for three rounds. Could you go on forever?',
+      steps: [deliver({})],
+      solution: repeat(3, ...bivalentRound),
+      measure: { id: 'bivalentRounds', min: 3 },
+      answer: 'Some schedule delivers every message and never decides. That is the FLP result.',
+    },
+  ],
 }

@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { pickRunningServer } from './shared/running-server.ts'
+import { anyServer, click, crash, note, repeat } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Gossip',
@@ -13,6 +14,8 @@ export const algorithm: Algorithm = {
     gossip: 'a protocol in which each server periodically sends its information to a few randomly chosen servers',
   },
 }
+
+const hearsNewRumor = note('hears', ({ values }) => values['name'] !== 'r1')
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Demers et al., 1987',
@@ -34,6 +37,25 @@ export const sandbox: AlgorithmSandbox = {
     {
       label: 'New rumor',
       create: (count, world) => [{ op: 'plant', node: pickRunningServer(world, count), key: `r${count + 1}` }],
+    },
+  ],
+  tasks: [
+    {
+      text: 'Click New rumor. Watch it reach every node.',
+      steps: (nodes) => [click('New rumor'), ...repeat(nodes - 1, hearsNewRumor)],
+    },
+    {
+      text: 'Crash two nodes, then click New rumor. Do all the others hear it?',
+      steps: (nodes) => [...repeat(2, crash(anyServer)), click('New rumor'), ...repeat(nodes - 3, hearsNewRumor)],
+      answer: 'The rumor reaches all the others, because it depends on no fixed path.',
+    },
+    {
+      text: 'Set Stopping rule to counter, with k = 1, and click New rumor. Do all nodes hear it?',
+      knobs: { losesInterest: 'counter', k: 1 },
+      steps: [click('New rumor'), note('countedOut')],
+      settleMs: 200,
+      measure: { id: 'residuePct', min: 1 },
+      answer: 'A rumor can die out early. On average, {measure}% of the nodes have missed it.',
     },
   ],
 }

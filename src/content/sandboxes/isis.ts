@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createBroadcastSandbox } from './shared/broadcast.ts'
+import { anyServer, click, crashDuring, hold, note, repeat } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Total order: ISIS',
@@ -27,4 +28,23 @@ export const sandbox: AlgorithmSandbox = {
     ],
   }),
   figure: { diagram: 'causal' },
+  tasks: [
+    {
+      text: 'Click Two senders. Predict each agreed priority.',
+      steps: [click('Two senders'), note('agrees'), note('agrees')],
+      answer: 'The agreed priority is the highest proposal: {stamp} for “{text}”.',
+    },
+    {
+      text: 'Hold a DATA message to P3, then release it. Does P3 keep the order?',
+      setUp: [click('Two senders')],
+      steps: [hold({ type: 'data', to: 'n3' }, 400), ...repeat(2, note('deliversWithPriority', { node: 'n3' }))],
+      answer: 'Every node delivers by agreed priority, and that needs P3’s proposal too.',
+    },
+    {
+      text: 'Crash a receiver before it proposes a priority.',
+      setUp: [click('Broadcast')],
+      steps: [crashDuring({ type: 'data' }, anyServer)],
+      violates: 'validity',
+    },
+  ],
 }

@@ -1,5 +1,6 @@
 import type { Op } from '../../core/engine/protocol.ts'
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { click, note, succeeds } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Isolation levels',
@@ -53,5 +54,24 @@ export const sandbox: AlgorithmSandbox = {
     { label: 'Try dirty read', create: (count) => dirtyRead(10 * count) },
     { label: 'Try read skew', create: (count) => readSkew(10 * count) },
     { label: 'Try deadlock', create: (count) => deadlock(10 * count) },
+  ],
+  tasks: [
+    {
+      text: 'Click Try lost update. Which transaction aborts?',
+      steps: [click('Try lost update'), note('abortsChanged')],
+      answer: 'T{txn} aborts, because {key} changed after it took its snapshot.',
+    },
+    {
+      text: 'Set Level to read committed, and click Try lost update.',
+      knobs: { level: 'read committed' },
+      steps: [click('Try lost update'), succeeds('txn'), succeeds('txn')],
+      answer: 'Both transactions commit. Read committed does not prevent a lost update.',
+    },
+    {
+      text: 'Set Level to snapshot isolation, and click Try write skew.',
+      knobs: { level: 'snapshot' },
+      steps: [click('Try write skew'), succeeds('txn'), succeeds('txn')],
+      answer: 'Both commit, because they write different rows. Snapshots do not prevent write skew.',
+    },
   ],
 }

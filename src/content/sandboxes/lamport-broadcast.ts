@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createBroadcastSandbox } from './shared/broadcast.ts'
+import { anyServer, click, crash, hold, note, repeat } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Total order: Lamport',
@@ -23,4 +24,23 @@ export const sandbox: AlgorithmSandbox = {
     ],
   }),
   figure: { diagram: 'causal' },
+  tasks: [
+    {
+      text: 'Click Two senders. Which message goes first?',
+      steps: (nodes) => [click('Two senders'), ...repeat(2 * nodes, note('deliversWithTimestamp'))],
+      answer: 'The message with the lower timestamp goes first. The node id breaks a tie.',
+    },
+    {
+      text: 'Hold a DATA message to P3, then release it. Does P3 keep the order?',
+      setUp: [click('Two senders')],
+      steps: [hold({ type: 'data', to: 'n3' }, 400), ...repeat(2, note('deliversWithTimestamp', { node: 'n3' }))],
+      answer: 'P3 delivers a message only when no earlier one can still arrive.',
+    },
+    {
+      text: 'Crash any one node, then click Broadcast. Who delivers?',
+      steps: [crash(anyServer), click('Broadcast')],
+      violates: 'validity',
+      answer: 'A delivery needs a message from every node, so one crash blocks all of them.',
+    },
+  ],
 }

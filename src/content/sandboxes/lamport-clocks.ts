@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createLogicalClocksSetup, CLUSTER_SIZES, logicalClocksRequests } from './shared/logical-clocks.ts'
+import { atStart, atTarget, click, hold, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Lamport clocks',
@@ -22,4 +23,23 @@ export const sandbox: AlgorithmSandbox = {
   defaultSize: 3,
   setup: (size) => createLogicalClocksSetup(size, { clock: 'lamport' }),
   requests: logicalClocksRequests,
+  tasks: [
+    {
+      text: 'Click Send. Predict the receiver’s timestamp.',
+      steps: [click('Send'), note('receivesTimed')],
+      answer: 'Event {event} gets the timestamp {calculation}.',
+    },
+    {
+      text: 'Hold a message, then release it. Is its receipt still numbered after its send?',
+      setUp: atStart,
+      steps: [hold({ type: 'msg' }, 400), note('receivesTimed', atTarget)],
+      answer: 'A receipt always gets a higher timestamp than its send, however long the delay.',
+    },
+    {
+      text: 'Switch off the rule that takes the maximum. Find a receipt numbered before its send.',
+      rulesOff: ['merge-on-receive'],
+      steps: [],
+      violates: 'clock-condition',
+    },
+  ],
 }

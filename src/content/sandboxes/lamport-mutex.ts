@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { allNodesRequest, createContendedSetup, oneNodeRequest } from './shared/mutex.ts'
+import { atStart, click, hold, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Lamport’s mutual exclusion',
@@ -19,4 +20,25 @@ export const sandbox: AlgorithmSandbox = {
   defaultSize: 3,
   setup: (size) => createContendedSetup('lamport', size, [2, 1, 3, 1, 2, 3, 1, 2], 11),
   requests: [oneNodeRequest, allNodesRequest],
+  tasks: [
+    {
+      text: 'Click All request. Predict the order from the timestamps.',
+      steps: [click('All request'), note('enters'), note('enters')],
+      answer: 'The nodes enter in timestamp order. The node id breaks a tie.',
+    },
+    {
+      text: 'Hold S1’s REQUEST to S2, then release it. Can S2 enter out of turn?',
+      setUp: atStart,
+      steps: [hold({ type: 'request', from: 'n1', to: 'n2' }, 45), note('enters', { node: 'n2' })],
+      answer: 'S1’s ACK cannot overtake its REQUEST on a FIFO link, so S2 waits for its turn.',
+    },
+    {
+      text: 'Switch off FIFO links, and hold the same REQUEST.',
+      rulesOff: ['fifo-links'],
+      setUp: atStart,
+      steps: [hold({ type: 'request' }, 45)],
+      solution: [hold({ type: 'request', from: 'n1', to: 'n2' }, 45)],
+      violates: 'mutual-exclusion',
+    },
+  ],
 }

@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createRegisterSetup, createWrite as write, registerRequests } from './shared/register.ts'
+import { anyServer, click, cutOff, heal, note, skew, succeeds, wait } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Last write wins',
@@ -30,4 +31,30 @@ export const sandbox: AlgorithmSandbox = {
     ],
   }),
   requests: registerRequests,
+  tasks: [
+    {
+      text: 'Click Write concurrently. Which write is discarded?',
+      steps: [click('Write concurrently'), note('drops')],
+      answer: '{what} has a lower timestamp than {held}, so {node} discards it.',
+    },
+    {
+      text: 'Partition the servers, click Write concurrently, and heal. Do both writes survive?',
+      steps: [
+        cutOff('n3', 'c2'),
+        click('Write concurrently'),
+        succeeds('write'),
+        succeeds('write'),
+        wait(50),
+        heal,
+        note('replaces'),
+      ],
+      answer: 'Both writes were acknowledged, but {what} overwrites {held}.',
+    },
+    {
+      text: 'Set a server’s clock 5 s ahead. Click Write until a new write loses to an old one.',
+      steps: [skew(anyServer, 5000), click('Write'), note('saysOkAndDrops')],
+      solution: [skew('n2', 5000), click('Write'), wait(80), click('Write')],
+      answer: '{node} acknowledges {what} and discards it, because {held} has a higher timestamp.',
+    },
+  ],
 }

@@ -1,4 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { atStart, click, type TaskAction } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Load balancing',
@@ -18,6 +19,8 @@ const REQUESTS_PER_SECOND = 32
 /** The share of the time that a server is busy with the background traffic. */
 const UTILIZATION = 0.65
 const BURST_SIZE = 6
+
+const slowServer: TaskAction = { do: 'slow', node: 'n2', delayMs: 150 }
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Mitzenmacher, 2001; Dean and Barroso, 2013',
@@ -58,6 +61,29 @@ export const sandbox: AlgorithmSandbox = {
     {
       label: 'Send burst',
       create: () => Array.from({ length: BURST_SIZE }, () => ({ node: 'n1', op: 'job', key: 'E' })),
+    },
+  ],
+  tasks: [
+    {
+      text: 'Click Send burst. Where do the requests go?',
+      steps: [click('Send burst')],
+      settleMs: 80,
+      answer: 'Each request goes to the server with the fewest open requests.',
+    },
+    {
+      text: 'Slow down S1 by 150 ms. Does it get as many requests as before?',
+      setUp: atStart,
+      steps: [slowServer],
+      settleMs: 400,
+      answer: 'A slow server keeps its requests open for longer, so it is picked less often.',
+    },
+    {
+      text: 'Set Load balancing policy to round robin, and slow down S1 again.',
+      knobs: { balance: 'turns' },
+      setUp: atStart,
+      steps: [slowServer],
+      settleMs: 400,
+      answer: 'Round robin ignores the load, so a slow server still gets its full share.',
     },
   ],
 }

@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createCacheSandbox } from './shared/cache.ts'
+import { click, hold, note, succeeds } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Look-aside cache',
@@ -18,6 +19,9 @@ export const algorithm: Algorithm = {
   },
 }
 
+const startFill = [click('Write'), succeeds('write'), click('Read')]
+const holdFill = hold({ type: 'set' }, 200)
+
 export const sandbox: AlgorithmSandbox = {
   ...createCacheSandbox('Nishtala et al., 2013', {
     mode: 'look-aside',
@@ -26,4 +30,23 @@ export const sandbox: AlgorithmSandbox = {
     resendMs: 250,
   }),
   figure: { diagram: true, outerLanes: ['n2', 'n1'], clientLanes: false },
+  tasks: [
+    {
+      text: 'Click Write, then click Read twice. Follow the miss, the fill and the hit.',
+      steps: [click('Write'), succeeds('write'), click('Read'), note('fills'), click('Read'), note('hit')],
+    },
+    {
+      text: 'Hold a SET, click Write, and release the SET. Is the old value cached?',
+      setUp: startFill,
+      steps: [holdFill, click('Write'), note('rejectsSet')],
+      answer: 'The DELETE has invalidated the fill token, so the cache rejects the old value.',
+    },
+    {
+      text: 'Switch off fill tokens, and do the same.',
+      rulesOff: ['fill-tokens'],
+      setUp: startFill,
+      steps: [holdFill, click('Write')],
+      violates: 'no-stale-value',
+    },
+  ],
 }

@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox, SandboxRequest } from './shared/definition.ts'
 import { createMutexSetup, getReleasedMutexNodes, oneNodeRequest } from './shared/mutex.ts'
+import { anyServer, atTarget, click, crash, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Maekawa',
@@ -43,4 +44,21 @@ export const sandbox: AlgorithmSandbox = {
       [110, 2],
     ]),
   requests: [oneNodeRequest, conflictingRequests],
+  tasks: [
+    {
+      text: 'Click Request. Whose votes does the node need?',
+      steps: [click('Request'), note('asksVoters', atTarget), note('enters', atTarget)],
+      answer: '{node} needs only the votes of its voting set, which overlaps every other set.',
+    },
+    {
+      text: 'Crash a node outside a requester’s voting set, and click Request. Can it enter?',
+      steps: [crash(anyServer), click('Request'), note('enters', atTarget)],
+      answer: '{node} enters. A crash blocks only the nodes whose voting sets contain that node.',
+    },
+    {
+      text: 'Click Try deadlock. Find the cycle of votes.',
+      steps: [click('Try deadlock')],
+      violates: 'every-request-granted',
+    },
+  ],
 }

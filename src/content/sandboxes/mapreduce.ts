@@ -1,4 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { click, crash, note, repeat, type NodeSelector } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'MapReduce',
@@ -21,6 +22,9 @@ export const algorithm: Algorithm = {
   },
 }
 
+const completeMapTask = [click('Run job'), ...repeat(3, note('completes'))]
+const anyWorker: NodeSelector = (_node, role) => role.kind === 'follower'
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Dean and Ghemawat, 2004',
   figure: { figure: 'flow' },
@@ -39,4 +43,23 @@ export const sandbox: AlgorithmSandbox = {
     workload: [{ atMs: 20, op: 'run', node: 'n1' }],
   }),
   requests: [{ label: 'Run job', create: () => [{ op: 'run', node: 'n1' }] }],
+  tasks: [
+    {
+      text: 'Click Run job. Follow one word to its count.',
+      steps: [click('Run job'), note('startsJob'), note('finishes')],
+    },
+    {
+      text: 'Crash a worker after it completes a map task. Which tasks run again?',
+      setUp: completeMapTask,
+      steps: [crash(anyWorker), note('resetsCompleted'), note('finishes')],
+      answer: 'Its completed map tasks run again, because their output was on its local disk.',
+    },
+    {
+      text: 'Switch off the rerun of completed map tasks, and do the same.',
+      rulesOff: ['rerun-completed-maps'],
+      setUp: completeMapTask,
+      steps: [crash(anyWorker)],
+      violates: 'job-finishes',
+    },
+  ],
 }

@@ -1,4 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { click, crash, leader, note, succeeds } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Multi-Paxos',
@@ -47,6 +48,25 @@ export const sandbox: AlgorithmSandbox = {
         const followers = nodes.filter(({ state }) => state.up === 'up' && state.leaf.path.endsWith('follower'))
         return [{ op: 'elect', node: followers[count % followers.length]?.state.id ?? 'n1' }]
       },
+    },
+  ],
+  tasks: [
+    {
+      text: 'Click Write. Does the leader send PREPARE?',
+      steps: [click('Write'), note('chosen'), succeeds('write')],
+      never: ['prepares', 'preparesAgain'],
+      answer: 'The leader sends no PREPARE. Its phase 1 covered all future slots.',
+    },
+    {
+      text: 'Crash the leader, then click Write. Who takes over?',
+      steps: [crash(leader), note('becameLeader'), click('Write'), succeeds('write')],
+      answer: '{node} completes phase 1 with ballot {ballot}, and writes succeed again.',
+    },
+    {
+      text: 'Turn off Stable leader, and click Write. How many round trips does it take?',
+      knobs: { stableLeader: false },
+      steps: [click('Write'), note('preparesAgain'), succeeds('write')],
+      answer: 'The leader repeats phase 1, so a write takes two round trips instead of one.',
     },
   ],
 }

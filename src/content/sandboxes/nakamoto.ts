@@ -1,5 +1,6 @@
 import type { WorldSnapshot } from '../../core/engine/world.ts'
 import type { Algorithm, AlgorithmSandbox, SandboxRequest } from './shared/definition.ts'
+import { click, cutOff, heal, note, wait } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Nakamoto consensus',
@@ -79,5 +80,23 @@ export const sandbox: AlgorithmSandbox = {
     { label: 'Publish', create: (_count, world) => [{ op: 'publish', node: getAttacker(world) }] },
     startAttack('Double-spend', 'double-spend'),
     startAttack('Mine selfishly', 'selfish'),
+  ],
+  tasks: [
+    {
+      text: 'Click Pay. When does the recipient accept the payment?',
+      steps: [click('Pay'), note('findsBlockWithPayments'), note('acceptsPayment')],
+      answer: '{node} accepts a payment when its block has {confirmations}.',
+    },
+    {
+      text: 'Partition the miners until both sides have mined, then heal. Which blocks survive?',
+      steps: [cutOff('n1', 'n2'), wait(300), heal, note('reorganizes')],
+      answer: 'The longer branch wins. {node} abandons {removed}.',
+    },
+    {
+      text: 'Set Hash power to 60, and click Double-spend.',
+      knobs: { shares: '60' },
+      steps: [click('Double-spend')],
+      violates: 'accepted-payments-stay',
+    },
   ],
 }

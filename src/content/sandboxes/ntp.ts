@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { createClockSyncSandbox } from './shared/clock-sync.ts'
+import { createClockSyncSandbox, slowResponses } from './shared/clock-sync.ts'
+import { atStart, atTarget, click, hold, note, repeat } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'NTP',
@@ -25,4 +26,24 @@ export const sandbox: AlgorithmSandbox = {
     slewPpm: 100_000,
   }),
   figure: { diagram: true, spanMs: 260 },
+  tasks: [
+    {
+      text: 'Click Synchronize. Find t1 to t4.',
+      steps: [click('Synchronize'), note('measuresNtp')],
+      answer: 't1 to t4 are {t1}, {t2}, {t3} and {t4}. They give a delay of {delay} ms.',
+    },
+    {
+      text: 'Hold a response for a moment, then release it. Does the client use that sample?',
+      setUp: [click('Synchronize')],
+      steps: [hold({ type: 'time' }, 200), note('keepsSample', atTarget)],
+      answer: '{node} keeps an earlier sample, with a delay of {best} ms instead of {delay} ms.',
+    },
+    {
+      text: 'From the start, add a delay of 200 ms from S1 to S2 only. Can the filter help?',
+      setUp: atStart,
+      steps: [slowResponses, ...repeat(2, note('corrects', { node: 'n2' }))],
+      measure: { id: 'clockErrorMs', max: -70 },
+      answer: 'The clock is {measure} ms off. NTP cannot detect that the two delays differ.',
+    },
+  ],
 }

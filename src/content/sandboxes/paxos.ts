@@ -1,5 +1,6 @@
 import type { WorldSnapshot } from '../../core/engine/world.ts'
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { atStart, click, crashDuring, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Paxos',
@@ -59,6 +60,25 @@ export const sandbox: AlgorithmSandbox = {
       create: (count, world) => propose(count, world, pickServer(count, world)),
       createFaults: (count, world) =>
         (['crash', 'restart'] as const).map((fault) => ({ do: fault, node: pickServer(count, world) })),
+    },
+  ],
+  tasks: [
+    {
+      text: 'Click Restart and propose. Which value does the server propose?',
+      steps: [click('Restart and propose'), note('adopts')],
+      answer: '{node} proposes {value}, because an acceptor has already accepted that value.',
+    },
+    {
+      text: 'Crash S1 while its Accept is in flight. Does its value survive?',
+      setUp: atStart,
+      steps: [crashDuring({ type: 'accept', from: 'n1' }, 'n1'), note('adopts')],
+      answer: '{value} may have been chosen, so the next proposer, {node}, adopts it.',
+    },
+    {
+      text: 'Switch off the rule that adopts an accepted value, and get two values chosen.',
+      rulesOff: ['adopt-accepted'],
+      steps: [],
+      violates: 'one-value',
     },
   ],
 }

@@ -1,4 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { anyServer, atStart, click, follower, makeByzantine, note, succeeds } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'PBFT',
@@ -47,4 +48,25 @@ export const sandbox: AlgorithmSandbox = {
     workload: [{ atMs: 0, op: 'submit', client: 'c1', value: 'A' }],
   }),
   requests: [{ label: 'Submit', create: (count) => [createRequest(count - 1)] }],
+  tasks: [
+    {
+      text: 'Click Submit. Follow the three phases.',
+      steps: [click('Submit'), note('prepared'), note('committed'), succeeds('submit')],
+    },
+    {
+      text: 'Make a backup lie at random, and click Submit. Can it stop the request?',
+      setUp: [],
+      steps: [makeByzantine(follower, 'random'), click('Submit'), succeeds('submit')],
+      answer: 'The request succeeds, because the correct replicas alone form a quorum.',
+    },
+    {
+      text: 'Make both S1 and S2 equivocate from the start. Do S3 and S4 still agree?',
+      size: 4,
+      setUp: atStart,
+      steps: [makeByzantine(anyServer, 'equivocate'), makeByzantine(anyServer, 'equivocate')],
+      solution: [makeByzantine('n1', 'equivocate'), makeByzantine('n2', 'equivocate')],
+      violates: 'agreement',
+      answer: 'Four replicas tolerate only one traitor. Two can make the others disagree.',
+    },
+  ],
 }

@@ -1,4 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { click, crash, cutOff, heal, leader, note, succeeds, wait } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Primary-backup',
@@ -34,5 +35,23 @@ export const sandbox: AlgorithmSandbox = {
   requests: [
     { label: 'Write', create: (count) => [{ op: 'write', key: 'x', value: count }] },
     { label: 'Read', create: () => [{ op: 'read', key: 'x' }] },
+  ],
+  tasks: [
+    {
+      text: 'Click Write. When is it acknowledged?',
+      steps: [click('Write'), succeeds('write')],
+      answer: 'The primary acknowledges a write when a majority of the servers has it.',
+    },
+    {
+      text: 'Crash the primary, then click Write. Who takes over?',
+      steps: [crash(leader), note('elected'), click('Write'), succeeds('write')],
+      answer: '{node} becomes the primary of term {epoch}, and writes succeed again.',
+    },
+    {
+      text: 'Set Write acknowledgement to async. Cut off S1 and Ana, click Write, and heal later.',
+      knobs: { ack: 'async' },
+      steps: [cutOff('n1', 'c1'), click('Write'), succeeds('write'), note('elected'), wait(30), heal],
+      violates: 'acked-writes-survive',
+    },
   ],
 }

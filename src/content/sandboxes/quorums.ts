@@ -1,5 +1,6 @@
 import type { NetworkLinkSpec } from '../../core/engine/scenario/schema.ts'
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { anyServer, click, crash, cutOff, succeeds } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Quorums',
@@ -53,5 +54,24 @@ export const sandbox: AlgorithmSandbox = {
   requests: [
     { label: 'Write', create: (count) => [{ client: 'c1', op: 'write', key: 'x', value: count }] },
     { label: 'Read', create: () => [{ client: 'c2', op: 'read', key: 'x' }] },
+  ],
+  tasks: [
+    {
+      text: 'Click Write, then click Read. Find a replica that is in both quorums.',
+      steps: [click('Write'), succeeds('write'), click('Read'), succeeds('read')],
+      answer: 'R + W > N, so every read quorum overlaps every write quorum.',
+    },
+    {
+      text: 'Crash one replica. Click Write, then click Read.',
+      steps: [crash(anyServer), click('Write'), succeeds('write'), click('Read'), succeeds('read')],
+      answer: 'Both requests succeed, because the remaining replicas still form a quorum.',
+    },
+    {
+      text: 'Set R and W to 1, and cut off S1 and Ana. Click Write, then click Read.',
+      knobs: { readQuorum: 1, writeQuorum: 1 },
+      steps: [cutOff('n1', 'c1'), click('Write'), succeeds('write'), click('Read')],
+      violates: 'linearizable',
+      answer: 'The quorums no longer overlap, so a read can miss an acknowledged write.',
+    },
   ],
 }

@@ -1,4 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { anyServer, click, crash, follower, note, restart, succeeds, wait } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Raft snapshots',
@@ -48,5 +49,30 @@ export const sandbox: AlgorithmSandbox = {
     // Enough for a snapshot, so that a crashed follower needs one when it restarts.
     { label: 'Write 4', create: (count) => [1, 2, 3, 4].map((i) => writeValue(10 * count + i)) },
     { label: 'Read', create: () => [{ op: 'read', key: 'x' }] },
+  ],
+  tasks: [
+    {
+      text: 'Click Write 4. Watch a snapshot replace the entries.',
+      steps: [click('Write 4'), succeeds('write'), note('snapshotTaken')],
+    },
+    {
+      text: 'Crash a follower, click Write 4, and restart the follower. How does it catch up?',
+      steps: [
+        crash(follower),
+        click('Write 4'),
+        note('snapshotTaken'),
+        wait(50),
+        restart(anyServer),
+        note('snapshotInstalled'),
+      ],
+      answer: 'The leader has discarded the entries that {node} needs, so it sends its snapshot.',
+    },
+    {
+      text: 'Switch off the rule that discards only applied entries, and click Write 4.',
+      rulesOff: ['snapshot-only-applied'],
+      steps: [],
+      solution: [click('Write 4'), click('Write 4')],
+      violates: 'snapshot-equals-replay',
+    },
   ],
 }

@@ -1,4 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { click, crash, crashMajority, leader, note, succeeds } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Raft',
@@ -41,5 +42,24 @@ export const sandbox: AlgorithmSandbox = {
   requests: [
     { label: 'Write', create: (count) => [{ op: 'write', key: 'x', value: count + 1 }] },
     { label: 'Read', create: () => [{ op: 'read', key: 'x' }] },
+  ],
+  tasks: [
+    {
+      text: 'Click Write. When does the entry commit?',
+      steps: [click('Write'), note('appended'), note('committed'), succeeds('write')],
+      answer: 'The leader commits the entry when a majority has it, here {copies} of {size} servers.',
+    },
+    {
+      text: 'Crash the leader, then click Write. Who takes over?',
+      steps: [crash(leader), note('becameLeader'), click('Write'), succeeds('write')],
+      answer: '{node} wins the election for term {term}, and writes succeed again.',
+    },
+    {
+      text: 'Crash a majority of the servers, then click Write. Does it commit?',
+      steps: (servers) => [...crashMajority(servers), click('Write')],
+      settleMs: 200,
+      never: ['committed'],
+      answer: 'Without a majority, nothing commits. Raft gives up availability to stay safe.',
+    },
   ],
 }

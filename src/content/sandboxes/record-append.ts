@@ -1,4 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { click, drop, note, succeeds, wait } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Record append',
@@ -55,6 +56,26 @@ export const sandbox: AlgorithmSandbox = {
         const replicas = nodes.filter(({ state }) => state.role === 'server' && state.up === 'up')
         return [{ client: 'c2', op: 'read', to: replicas[count % replicas.length]?.state.id ?? 'n1' }]
       },
+    },
+  ],
+  tasks: [
+    {
+      text: 'Click Append concurrently. Who picks the offsets?',
+      steps: [click('Append concurrently'), note('places'), note('places'), succeeds('append')],
+      answer: 'The primary, {node}, picks the offset of each record for all replicas.',
+    },
+    {
+      text: 'Drop a record that is in flight to a replica. Find the gap and the duplicate.',
+      setUp: [click('Append')],
+      steps: [drop({ type: 'put' }), note('leavesGap')],
+      answer: 'The client’s retry gets a new offset, so {node} has a gap at offset {place}.',
+    },
+    {
+      text: 'Switch off the readers’ check for duplicates. Drop a record, then click Read.',
+      rulesOff: ['readers-check'],
+      setUp: [click('Append')],
+      steps: [drop({ type: 'put' }), note('done'), wait(20), click('Read')],
+      violates: 'counted-once',
     },
   ],
 }

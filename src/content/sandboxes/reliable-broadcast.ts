@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { createBroadcastSandbox } from './shared/broadcast.ts'
+import { createBroadcastSandbox, everyoneDelivers } from './shared/broadcast.ts'
+import { click, crashWhileSending, note, repeat } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Reliable broadcast',
@@ -24,4 +25,31 @@ export const sandbox: AlgorithmSandbox = {
     workload: [{ atMs: 50, node: 'n1', op: 'broadcast', value: 'a' }],
   }),
   figure: { diagram: 'causal' },
+  tasks: [
+    {
+      text: 'Click Broadcast. Find the relays.',
+      steps: everyoneDelivers,
+      answer: 'Every node relays a new message to all others, so a broadcast costs O(n²) messages.',
+    },
+    {
+      text: 'Crash P1 while sending, so that only P2 hears it. Do the others deliver?',
+      setUp: [click('Broadcast')],
+      steps: (nodes) => [
+        crashWhileSending('n1', ['n2']),
+        note('relays', { node: 'n2' }),
+        ...repeat(
+          nodes - 2,
+          note('delivers', (event) => event.node !== 'n2'),
+        ),
+      ],
+      answer: 'P2 relays the message, so every correct node delivers it.',
+    },
+    {
+      text: 'Crash P1 while sending, so that no node hears it. Who has delivered?',
+      setUp: [click('Broadcast')],
+      steps: [crashWhileSending('n1', [])],
+      violates: 'uniform-agreement',
+      answer: 'Only the crashed sender has delivered. Uniform broadcast prevents that.',
+    },
+  ],
 }

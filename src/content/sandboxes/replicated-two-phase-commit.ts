@@ -1,5 +1,6 @@
 import type { WorldSnapshot } from '../../core/engine/world.ts'
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { click, crash, crashDuring, note, succeeds } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Two-phase commit over Paxos',
@@ -63,5 +64,25 @@ export const sandbox: AlgorithmSandbox = {
     { label: 'Transfer', create: (count, world) => createTransfer(count, world, 100) },
     // The amount exceeds the total of all accounts.
     { label: 'Overdraw', create: (_count, world) => createTransfer(1, world, 9000) },
+  ],
+  tasks: [
+    {
+      text: 'Click Transfer. Watch each group replicate its vote.',
+      steps: [click('Transfer'), note('votesYes'), note('decidesCommit'), succeeds('transfer')],
+    },
+    {
+      text: 'Crash the coordinator while the votes are in flight. Are the locks released?',
+      setUp: [click('Transfer')],
+      steps: [crashDuring({ type: 'vote', to: 'n1' }, 'n1'), note('becameLeader'), note('unlocks')],
+      answer: 'The coordinator’s group elects a new leader, which ends the transaction.',
+    },
+    {
+      text: 'Crash S1 and S2 while the votes are in flight. Are the locks released now?',
+      setUp: [click('Transfer')],
+      steps: [crashDuring({ type: 'vote', to: 'n1' }, 'n1'), crash('n2'), note('inquires')],
+      settleMs: 300,
+      never: ['unlocks'],
+      answer: 'The coordinator’s group has no majority, so the other groups keep their locks.',
+    },
   ],
 }

@@ -1,4 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { atStart, click, drop, note, succeeds } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Retries and idempotency',
@@ -30,6 +31,25 @@ export const sandbox: AlgorithmSandbox = {
     {
       label: 'Send messages',
       create: (count) => ['a', 'b', 'c'].map((letter) => ({ op: 'send', value: `${count}${letter}` })),
+    },
+  ],
+  tasks: [
+    {
+      text: 'Click Pay. Check the balance.',
+      steps: [click('Pay'), note('charged', { amount: 10 }), succeeds('charge')],
+    },
+    {
+      text: 'Drop the bank’s response. Is Ana charged twice?',
+      setUp: [click('Pay')],
+      steps: [drop({ type: 'response' }), note('recognised')],
+      answer: 'The bank recognizes the idempotency key of the retry and does not charge again.',
+    },
+    {
+      text: 'Switch off idempotency keys, and drop the response again.',
+      rulesOff: ['keys'],
+      setUp: atStart,
+      steps: [drop({ type: 'response' })],
+      violates: 'no-duplicate-effects',
     },
   ],
 }

@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { allNodesRequest, createContendedSetup, oneNodeRequest } from './shared/mutex.ts'
+import { atTarget, click, crash, inState, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Ricart–Agrawala',
@@ -19,4 +20,21 @@ export const sandbox: AlgorithmSandbox = {
   defaultSize: 4,
   setup: (size) => createContendedSetup('ricart-agrawala', size, [2, 1, 3, 4], 11),
   requests: [oneNodeRequest, allNodesRequest],
+  tasks: [
+    {
+      text: 'Click Request. How many messages does one entry take?',
+      steps: [click('Request'), note('enters', atTarget)],
+      answer: 'An entry takes a REQUEST to each other node and a REPLY from it: 2(n − 1).',
+    },
+    {
+      text: 'Click All request. Who defers a reply to whom?',
+      steps: [click('All request'), note('defersWanted')],
+      answer: '{node} defers its reply to {from}, because its request {own} is ahead of {request}.',
+    },
+    {
+      text: 'Crash an idle node, then click Request.',
+      steps: [crash(inState('released')), click('Request')],
+      violates: 'every-request-granted',
+    },
+  ],
 }

@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createBroadcastSandbox } from './shared/broadcast.ts'
+import { click, crash, hold, note, repeat } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Total order: sequencer',
@@ -34,4 +35,22 @@ export const sandbox: AlgorithmSandbox = {
     ],
   }),
   figure: { diagram: 'causal' },
+  tasks: [
+    {
+      text: 'Click Two senders. Who picks the order?',
+      steps: [click('Two senders'), note('numbers'), note('numbers')],
+      answer: 'The sequencer, {node}, numbers the messages in the order they reach it.',
+    },
+    {
+      text: 'Hold a DATA message to P3, then release it. Does P3 keep the order?',
+      setUp: [click('Two senders')],
+      steps: [hold({ type: 'data', to: 'n3' }, 400), ...repeat(2, note('deliversWithNumber', { node: 'n3' }))],
+      answer: 'P3 delivers by sequence number, in whatever order the messages arrive.',
+    },
+    {
+      text: 'Crash the sequencer, P1, then click Broadcast.',
+      steps: [crash('n1'), click('Broadcast')],
+      violates: 'validity',
+    },
+  ],
 }

@@ -1,4 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { click, crash, note, succeeds } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Serial execution',
@@ -57,5 +58,24 @@ export const sandbox: AlgorithmSandbox = {
     { label: 'Read', create: () => [{ client: 'c1', op: 'read', key: 'seat' }] },
     { label: 'Read all shards', create: () => [{ client: 'c2', op: 'prices' }] },
     { label: 'Roll die', create: () => [{ client: 'c1', op: 'roll', key: 'die' }] },
+  ],
+  tasks: [
+    {
+      text: 'Click Order. Does the second call wait?',
+      steps: [click('Order'), note('waits'), succeeds('order'), succeeds('order')],
+      answer: '{node} runs one call at a time, so it needs no locks.',
+    },
+    {
+      text: 'Crash S1, then click Order. Is the database still available?',
+      steps: [crash('n1'), note('goesOn'), click('Order'), succeeds('order')],
+      answer: 'Every shard still has a replica, so the remaining servers continue.',
+    },
+    {
+      text: 'Switch off serial execution, and click Order. Who gets the row?',
+      rulesOff: ['one-at-a-time'],
+      steps: [],
+      violates: 'acked-writes-survive',
+      answer: 'Both calls find the same row free, so one order overwrites the other.',
+    },
   ],
 }

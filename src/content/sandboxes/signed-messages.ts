@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createGeneralsSetup, generalsRequests } from './shared/generals.ts'
+import { atStart, click, except, makeByzantine, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Signed messages',
@@ -23,4 +24,22 @@ export const sandbox: AlgorithmSandbox = {
   requests: generalsRequests.map((request) =>
     request.label === 'Lieutenant lies' ? { ...request, label: 'Lieutenant withholds' } : request,
   ),
+  tasks: [
+    {
+      text: 'Click Attack. Follow the signatures.',
+      steps: [click('Attack'), note('obeysSigned')],
+    },
+    {
+      text: 'Click Commander lies. How do the lieutenants find out?',
+      steps: [click('Commander lies'), note('hasTwoOrders')],
+      answer: '{node} has two different orders with the commander’s signature, and retreats.',
+    },
+    {
+      text: 'Allow forged signatures, and make a lieutenant always say retreat.',
+      rulesOff: ['unforgeable-signatures'],
+      setUp: atStart,
+      steps: [makeByzantine(except('n1'), 'retreat')],
+      violates: 'commander-obeyed',
+    },
+  ],
 }

@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { pickRunningServer } from './shared/running-server.ts'
+import { click, cutOff, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'SWIM',
@@ -33,5 +34,23 @@ export const sandbox: AlgorithmSandbox = {
   }),
   requests: [
     { label: 'Suspect', create: (count, world) => [{ op: 'suspect', node: pickRunningServer(world, count) }] },
+  ],
+  tasks: [
+    {
+      text: 'Click Suspect. Watch the member refute the suspicion.',
+      steps: [click('Suspect'), note('accuses'), note('objects')],
+    },
+    {
+      text: 'Cut the link between S1 and S2. Does one of them suspect the other?',
+      steps: [{ do: 'cut', from: 'n1', to: 'n2' }, note('asksOthers')],
+      settleMs: 100,
+      never: ['suspects'],
+      answer: '{node} reaches {peer} through other members, so it does not suspect {peer}.',
+    },
+    {
+      text: 'Partition the group. Who is declared dead?',
+      steps: [cutOff('n1', 'n2', 'n3'), note('suspects'), note('gaveUp')],
+      answer: '{node} declares {peer} dead. It cannot tell a partition from a crash.',
+    },
   ],
 }

@@ -1,5 +1,6 @@
 import type { WorldSnapshot } from '../../core/engine/world.ts'
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { click, crashDuring, crashWhileSending, cutOff, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Three-phase commit',
@@ -57,5 +58,24 @@ export const sandbox: AlgorithmSandbox = {
   requests: [
     { label: 'Transfer', create: (count, world) => [createTransfer(getBanks(world), count + 1, 50)] },
     { label: 'Overdraw', create: (count, world) => [createTransfer(getBanks(world), count + 1, EXCESSIVE_AMOUNT)] },
+  ],
+  tasks: [
+    {
+      text: 'Click Transfer. Find the phase that two-phase commit does not have.',
+      steps: [click('Transfer'), note('preCommits'), note('commitsAcked')],
+      answer: 'PRE-COMMIT tells every participant that all voted yes, before any commits.',
+    },
+    {
+      text: 'Crash the coordinator while the yes votes are in flight. Do the banks block?',
+      setUp: [click('Transfer')],
+      steps: [crashDuring({ type: 'vote' }, 'n1'), note('terminatesUncertain')],
+      answer: 'The banks do not block. {node} takes over, finds none pre-committed and aborts.',
+    },
+    {
+      text: 'Crash S1 while sending, so that only S2 gets PRE-COMMIT. Then cut S2 off.',
+      setUp: [click('Transfer'), note('preCommits')],
+      steps: [crashWhileSending('n1', ['n2']), note('entersPreDecision'), cutOff('n2')],
+      violates: 'all-or-nothing',
+    },
   ],
 }

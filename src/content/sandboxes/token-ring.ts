@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { allNodesRequest, createMutexSetup, oneNodeRequest } from './shared/mutex.ts'
+import { click, drop, hold, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Token ring',
@@ -36,4 +37,23 @@ export const sandbox: AlgorithmSandbox = {
     knobs: { algorithm: 'token-ring', criticalSectionMs: 45 },
   }),
   requests: [oneNodeRequest, allNodesRequest],
+  tasks: [
+    {
+      text: 'Click All request. In which order do the nodes enter?',
+      steps: [click('All request'), note('enters'), note('enters')],
+      answer: 'The nodes enter in the order of the ring, whenever they requested.',
+    },
+    {
+      text: 'Turn on Token regeneration, and drop the token.',
+      knobs: { regenerate: true },
+      steps: [drop({ type: 'token' }), note('regenerates')],
+    },
+    {
+      text: 'Keep regeneration on, but hold the token until a new one appears. Then release it.',
+      knobs: { regenerate: true },
+      steps: [hold({ type: 'token' }, 350)],
+      violates: 'one-token',
+      answer: 'A timeout cannot tell a lost token from a slow one, so there were two tokens.',
+    },
+  ],
 }

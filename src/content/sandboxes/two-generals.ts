@@ -1,4 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { click, drop, note, repeat } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Two Generals problem',
@@ -32,4 +33,26 @@ export const sandbox: AlgorithmSandbox = {
     pace: 15,
   }),
   requests: [{ label: 'New night', create: () => ['n1', 'n2'].map((node) => ({ op: 'nightfall', node })) }],
+  tasks: [
+    {
+      text: 'Click New night. Do both generals attack?',
+      steps: [click('New night'), note('receivesLast'), note('attacks'), note('attacks')],
+      answer: 'Both attack, because no message was lost.',
+    },
+    {
+      text: 'Drop the last message. Who attacks?',
+      setUp: [...repeat(3, note('acknowledges'))],
+      steps: [drop({}), note('staysInCamp')],
+      violates: 'same-decision',
+      answer: '{node} stays in the camp. The sender cannot know that, and attacks alone.',
+    },
+    {
+      text: 'Set Number of messages to 5, and drop the last one again. Does that help?',
+      knobs: { messages: 5 },
+      setUp: [...repeat(4, note('acknowledges'))],
+      steps: [drop({}), note('staysInCamp')],
+      violates: 'same-decision',
+      answer: 'No number of messages is enough, because the last one is never acknowledged.',
+    },
+  ],
 }

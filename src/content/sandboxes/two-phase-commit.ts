@@ -1,5 +1,6 @@
 import type { WorldSnapshot } from '../../core/engine/world.ts'
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { click, crashDuring, follower, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Two-phase commit',
@@ -55,6 +56,27 @@ export const sandbox: AlgorithmSandbox = {
         const bank = locked?.state.id ?? getBank(count, world)
         return [{ op: 'read', client: 'c2', key: bank, to: bank }]
       },
+    },
+  ],
+  tasks: [
+    {
+      text: 'Click Transfer, then click Overdraw. Compare the votes.',
+      steps: [click('Transfer'), note('commits'), note('obeysCommit'), click('Overdraw'), note('abortsRefused')],
+      answer: 'A commit needs a yes from every participant. One no aborts the transaction.',
+    },
+    {
+      text: 'Crash a participant before it votes. What does the coordinator decide?',
+      setUp: [click('Transfer')],
+      steps: [crashDuring({ type: 'prepare' }, follower), note('abortsUnanswered')],
+      answer: 'The coordinator times out and aborts. That is safe, because it has not committed.',
+    },
+    {
+      text: 'Crash the coordinator while the yes votes are in flight. How long do the banks wait?',
+      setUp: [click('Transfer')],
+      steps: [crashDuring({ type: 'vote' }, 'n1'), note('wonders')],
+      settleMs: 300,
+      never: ['obeysCommit', 'obeysAbort', 'comesBack'],
+      answer: 'A bank that voted yes is blocked, with its lock, until the coordinator returns.',
     },
   ],
 }

@@ -1,5 +1,6 @@
-import type { Algorithm } from './shared/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createLockingSandbox } from './shared/locking.ts'
+import { atTarget, click, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Two-phase locking',
@@ -16,8 +17,29 @@ export const algorithm: Algorithm = {
   },
 }
 
-export const sandbox = createLockingSandbox(
-  'none',
-  'Eswaran, Gray, Lorie and Traiger, 1976',
-  () => 'r1(y) r2(y) w3(y) w1(x) r2(x) c1 c2 c3',
-)
+export const sandbox: AlgorithmSandbox = {
+  ...createLockingSandbox(
+    'none',
+    'Eswaran, Gray, Lorie and Traiger, 1976',
+    () => 'r1(y) r2(y) w3(y) w1(x) r2(x) c1 c2 c3',
+  ),
+  tasks: [
+    {
+      text: 'Click Run transaction. When are its locks released?',
+      steps: [click('Run transaction'), note('begins', atTarget), note('commits', atTarget)],
+      answer: '{txn} keeps all its locks until it commits.',
+    },
+    {
+      text: 'Click Try deadlock. Find the cycle in the wait-for graph.',
+      steps: [click('Try deadlock')],
+      violates: 'every-transaction-ends',
+    },
+    {
+      text: 'Switch off the two phases, and set Schedule to r1(x) r2(x) w1(x) w2(x).',
+      rulesOff: ['two-phase'],
+      knobs: { schedule: 'r1(x) r2(x) w1(x) w2(x)' },
+      steps: [],
+      violates: 'conflict-serializable',
+    },
+  ],
+}

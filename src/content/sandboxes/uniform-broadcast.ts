@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createBroadcastSandbox } from './shared/broadcast.ts'
+import { atTarget, click, crashMajority, crashWhileSending, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Uniform reliable broadcast',
@@ -24,4 +25,24 @@ export const sandbox: AlgorithmSandbox = {
     workload: [{ atMs: 50, node: 'n1', op: 'broadcast', value: 'a' }],
   }),
   figure: { diagram: 'causal' },
+  tasks: [
+    {
+      text: 'Click Broadcast. When does the sender deliver?',
+      steps: [click('Broadcast'), note('holdsForMajority', atTarget), note('delivers', atTarget)],
+      answer: '{node} delivers its own message only when a majority of the nodes has it.',
+    },
+    {
+      text: 'Crash P1 while sending, so that no node hears it. Has P1 delivered?',
+      setUp: [click('Broadcast')],
+      steps: [crashWhileSending('n1', [])],
+      settleMs: 400,
+      never: ['delivers', 'relays'],
+      answer: 'No node delivers a message that only the crashed sender had, not even the sender.',
+    },
+    {
+      text: 'Crash a majority of the nodes, then click Broadcast.',
+      steps: (nodes) => [...crashMajority(nodes), click('Broadcast')],
+      violates: 'validity',
+    },
+  ],
 }

@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createLogicalClocksSetup, CLUSTER_SIZES, logicalClocksRequests } from './shared/logical-clocks.ts'
+import { drop, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Vector clocks',
@@ -22,4 +23,25 @@ export const sandbox: AlgorithmSandbox = {
   defaultSize: 3,
   setup: (size) => createLogicalClocksSetup(size, { clock: 'vector' }),
   requests: logicalClocksRequests,
+  tasks: [
+    {
+      text: 'Select two concurrent events in the diagram. Compare their vectors.',
+      steps: [],
+      selection: { is: 'concurrentEvents', events: ['c', 'e'] },
+      answer: 'Two events are concurrent if each vector is larger in some entry.',
+    },
+    {
+      text: 'Drop a message. What does its receiver learn about the sender’s events?',
+      setUp: [note('receivesTimed')],
+      steps: [drop({ type: 'msg' })],
+      settleMs: 200,
+      answer: 'Only a message that arrives carries its vector. A lost one orders no events.',
+    },
+    {
+      text: 'Switch off the rule that takes the maximum. Find ordered events that look concurrent.',
+      rulesOff: ['merge-on-receive'],
+      steps: [],
+      violates: 'strong-clock-condition',
+    },
+  ],
 }

@@ -1,5 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createRegisterSetup, createWrite as write, registerRequests } from './shared/register.ts'
+import { click, cutOff, heal, note, succeeds, wait } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Version vectors',
@@ -35,4 +36,31 @@ export const sandbox: AlgorithmSandbox = {
     ],
   }),
   requests: registerRequests,
+  tasks: [
+    {
+      text: 'Click Write concurrently. How many values does a replica keep?',
+      steps: [click('Write concurrently'), note('keepsBoth')],
+      answer: 'The versions of {what} and {held} are concurrent, so {node} keeps both.',
+    },
+    {
+      text: 'Partition the servers, click Write concurrently, and heal. Is a write lost?',
+      steps: [
+        cutOff('n3', 'c2'),
+        click('Write concurrently'),
+        succeeds('write'),
+        succeeds('write'),
+        wait(50),
+        heal,
+        note('keepsBoth'),
+      ],
+      answer: 'No write is lost. Concurrent writes become siblings, and a client merges them.',
+    },
+    {
+      text: 'Set Causal context of a write to none. Click Read, then click Write. Do siblings merge?',
+      knobs: { after: 'nothing' },
+      steps: [click('Read'), succeeds('read'), click('Write'), note('keepsBoth'), succeeds('write')],
+      never: ['supersedes'],
+      answer: 'A write without a context replaces nothing, so it becomes one more sibling.',
+    },
+  ],
 }

@@ -1,4 +1,16 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import {
+  anyServer,
+  click,
+  crash,
+  crashMajority,
+  leader,
+  note,
+  repeat,
+  restart,
+  succeeds,
+  wait,
+} from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Viewstamped Replication',
@@ -34,5 +46,26 @@ export const sandbox: AlgorithmSandbox = {
   requests: [
     { label: 'Write', create: (count) => [{ op: 'write', key: 'x', value: count + 1 }] },
     { label: 'Read', create: () => [{ op: 'read', key: 'x' }] },
+  ],
+  tasks: [
+    {
+      text: 'Click Write. Follow PREPARE and PREPARE-OK.',
+      steps: [click('Write'), note('commits'), succeeds('write')],
+    },
+    {
+      text: 'Crash the primary. Which replica starts the next view?',
+      steps: [crash(leader), note('startsView')],
+      answer: '{node} starts view {view}. The view number determines the primary, without a vote.',
+    },
+    {
+      text: 'Crash a majority of the replicas, then restart them. Can they recover?',
+      steps: (servers) => [
+        ...crashMajority(servers),
+        wait(30),
+        ...repeat(Math.floor(servers / 2) + 1, restart(anyServer)),
+      ],
+      violates: 'replicas-return-to-normal',
+      answer: 'A replica has no disk. It can recover only from a majority that kept its state.',
+    },
   ],
 }

@@ -1,5 +1,6 @@
-import type { Algorithm } from './shared/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { createLockingSandbox, createDeadlockRingSchedule } from './shared/locking.ts'
+import { click, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Wound-wait',
@@ -15,8 +16,26 @@ export const algorithm: Algorithm = {
   },
 }
 
-export const sandbox = createLockingSandbox(
-  'wound-wait',
-  'Rosenkrantz, Stearns and Lewis, 1978',
-  createDeadlockRingSchedule,
-)
+export const sandbox: AlgorithmSandbox = {
+  ...createLockingSandbox('wound-wait', 'Rosenkrantz, Stearns and Lewis, 1978', createDeadlockRingSchedule),
+  tasks: [
+    {
+      text: 'Set Schedule to w1(x) w2(x) - - c1. Does the younger transaction, T2, wait?',
+      knobs: { schedule: 'w1(x) w2(x) - - c1' },
+      steps: [note('waits'), note('commits'), note('commits')],
+      never: ['wounds'],
+      answer: 'A younger transaction may wait for an older one.',
+    },
+    {
+      text: 'Click Try deadlock. Which transaction is wounded?',
+      steps: [click('Try deadlock'), note('wounds')],
+      answer: '{txn} is wounded, because it blocks the older {older}.',
+    },
+    {
+      text: 'Set Schedule to w2(x) w1(x) - - c2. Was the abort necessary?',
+      knobs: { schedule: 'w2(x) w1(x) - - c2' },
+      steps: [note('wounds'), note('aborts')],
+      answer: 'There was no cycle. Prevention aborts some transactions that could have finished.',
+    },
+  ],
+}

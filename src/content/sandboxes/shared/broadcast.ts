@@ -1,5 +1,6 @@
 import type { AlgorithmSandbox, SandboxRequest, SandboxSetup } from './definition.ts'
 import { pickRunningServer } from './running-server.ts'
+import { click, note, repeat } from './tasks.ts'
 
 interface BroadcastSandboxOptions
   extends Pick<AlgorithmSandbox, 'source' | 'defaultSize'>, Pick<SandboxSetup, 'knobs' | 'network' | 'workload'> {
@@ -24,7 +25,7 @@ export const createBroadcastSandbox = ({
   sizes = [2, 3, 4, 5, 6],
   request = concurrentBroadcasts,
   ...setup
-}: BroadcastSandboxOptions): AlgorithmSandbox => ({
+}: BroadcastSandboxOptions): Omit<AlgorithmSandbox, 'tasks'> => ({
   source,
   sizes,
   defaultSize,
@@ -47,3 +48,6 @@ export const createBroadcastSandbox = ({
     },
   ],
 })
+
+/** The steps of a broadcast that this many nodes deliver. */
+export const everyoneDelivers = (nodes: number) => [click('Broadcast'), ...repeat(nodes, note('delivers'))]

@@ -49,7 +49,10 @@ const getClientIds = ({ nodes }: WorldSnapshot): readonly string[] =>
   nodes.flatMap(({ client, state }) => (client ? state.id : []))
 
 /** Creates a caching sandbox in which the first client writes, and the others read in turn. */
-export const createCacheSandbox = (source: string, knobs: Parameters<typeof createSetup>[1]): AlgorithmSandbox => ({
+export const createCacheSandbox = (
+  source: string,
+  knobs: Parameters<typeof createSetup>[1],
+): Omit<AlgorithmSandbox, 'tasks'> => ({
   source,
   ...(knobs['mode'] === 'look-aside'
     ? { sizes: [4, 5, 6], defaultSize: 4 }

@@ -1,5 +1,6 @@
 import type { AlgorithmSandbox, SandboxSetup } from './definition.ts'
 import { pickRunningServer } from './running-server.ts'
+import type { TaskAction } from './tasks.ts'
 
 const OFFSETS_MS = [0, 70, -55, 240, -20, 35]
 /** Far more than a quartz clock drifts, so that the drift is visible within one poll interval. */
@@ -10,7 +11,7 @@ export function createClockSyncSandbox(
   source: string,
   defaultSize: number,
   knobs: NonNullable<SandboxSetup['knobs']>,
-): AlgorithmSandbox {
+): Omit<AlgorithmSandbox, 'tasks'> {
   const isBerkeley = knobs['algorithm'] === 'berkeley'
   return {
     source,
@@ -45,3 +46,6 @@ export function createClockSyncSandbox(
     ],
   }
 }
+
+/** Makes the delays of the first client's requests and responses differ. */
+export const slowResponses: TaskAction = { do: 'slowLink', from: 'n1', to: 'n2', delayMs: 200, oneWay: true }

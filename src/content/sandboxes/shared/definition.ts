@@ -1,6 +1,7 @@
 import type { InterventionOf } from '../../../core/engine/faults/interventions.ts'
 import type { Scenario, WorkloadOpSpec } from '../../../core/engine/scenario/schema.ts'
 import type { WorldSnapshot } from '../../../core/engine/world.ts'
+import type { SandboxTask } from './tasks.ts'
 
 /** The groups of the Algorithms page, in order. */
 export const algorithmGroupTitles = [
@@ -59,6 +60,8 @@ export interface AlgorithmSandbox {
   readonly setup: (size: number) => SandboxSetup
   /** The requests that one click sends. The first gets the main button. */
   readonly requests: readonly SandboxRequest[]
+  /** The tasks of “Try this”: see the algorithm work, inject the fault that it exists for, and then break it. */
+  readonly tasks: readonly [SandboxTask, SandboxTask, SandboxTask]
 }
 
 export interface FeaturedKnob {

@@ -52,7 +52,7 @@ export const createLockingSandbox = (
   source: string,
   getSchedule: (size: number) => string,
   { stepMs, pace } = TEXTBOOK_TIMING,
-): AlgorithmSandbox => ({
+): Omit<AlgorithmSandbox, 'tasks'> => ({
   source,
   figure: { figure: 'schedule' },
   sizes: [1, 2, 3, 4, 5, 6],

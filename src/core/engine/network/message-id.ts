@@ -1,3 +1,4 @@
+import { microsToMs } from '../protocol.ts'
 import type { MessageEnvelope, SimulationState } from '../run/simulation-state.ts'
 import type { MessageId } from '../trace.ts'
 
@@ -13,3 +14,13 @@ export function createMessageId(
 ): MessageId {
   return { from: sim.nodeAt(from).planned.id, to: sim.nodeAt(to).planned.id, type, sentAt: key.sentAt, k: key.k, copy }
 }
+
+/** Returns the fields with which an intervention picks this message. */
+export const toMessageRef = ({ from, to, type, sentAt, k, copy }: MessageId) => ({
+  from,
+  to,
+  type,
+  sentAtMs: microsToMs(sentAt),
+  ...(k > 0 && { k }),
+  ...(copy > 0 && { copy }),
+})

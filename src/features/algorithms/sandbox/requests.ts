@@ -2,6 +2,7 @@ import type { SandboxRequest } from '../../../content/sandboxes/shared/definitio
 import { planWithInterventions } from '../../../core/engine/plan.ts'
 import { ignoreScenarioError } from '../../../core/engine/scenario/errors.ts'
 import type { Player } from '../../../runtime/player/player.ts'
+import { createRequestEntries, createRestartedScenario } from '../../../runtime/tasks/steps.ts'
 import { tryEdit } from '../../../ui/state/actions/interventions.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { getNodeName } from '../../../view-model/scene/text/format.ts'
@@ -13,13 +14,11 @@ const requestCounts = new WeakMap<Player, number>()
 const getNextCount = (player: Player): number =>
   (requestCounts.get(player) ?? player.run().plan.script.filter((entry) => entry.do === 'op').length) + 1
 
-function createInterventions(player: Player, request: SandboxRequest) {
-  const [count, world] = [getNextCount(player), player.world()]
-  return [
-    ...(request.createFaults?.(count, world) ?? []),
-    ...request.create(count, world).map((operation) => ({ do: 'op' as const, ...operation })),
-  ]
-}
+/** Makes the numbering continue after the requests of a run that has replaced the user's. */
+export const resetRequestCount = (player: Player): void => void requestCounts.delete(player)
+
+const createInterventions = (player: Player, request: SandboxRequest) =>
+  createRequestEntries(request, getNextCount(player), player.world())
 
 /** Returns false if the request names a node that the user's cluster does not have. */
 export function canSendSandboxRequest(player: Player, request: SandboxRequest): boolean {
@@ -46,17 +45,9 @@ async function restartWithRequest(player: Player, request: SandboxRequest): Prom
     import('./current-settings.ts'),
   ])
   const world = player.world()
-  const workload = request.create(1, world).map((operation) => Object.assign({ atMs: 2 }, operation))
   const { plan } = player.run()
   const setup = getScenarioWithCurrentSettings(plan, world)
-  const traitors = new Map(plan.script.flatMap((entry) => (entry.do === 'byzantine' ? [[entry.node, entry]] : [])))
-  const faults = request.createFaults?.(1, world) ?? [...traitors.values()]
-  changeRunSetup(player, () => ({
-    ...setup,
-    workload,
-    script: faults.map((fault) => ({ ...fault, atMs: 0 })),
-    seed: setup.seed + Number(request.restartsRun === 'withNewSeed'),
-  }))
+  changeRunSetup(player, () => createRestartedScenario(setup, request, world, plan.script))
   player.play()
 }
 

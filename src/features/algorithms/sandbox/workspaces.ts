@@ -30,7 +30,7 @@ async function openSandbox(origin: Scenario, scenario = origin): Promise<Workspa
 }
 
 /** Loads the built-in sandbox that the shown run is based on. */
-function loadBuiltInSandbox(player: Player): Promise<Scenario> {
+export function loadBuiltInSandbox(player: Player): Promise<Scenario> {
   const { id, sandbox = '' } = player.run().plan.scenario
   return loadScenario(id.startsWith(`${sandbox}-`) ? id : sandbox).catch(() => loadScenario(sandbox))
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { loadStateTables } from '../../../content/protocol-displays.ts'
 import type { TraceEventOf } from '../../../core/engine/trace.ts'
-import { toMessageRef } from '../../../ui/stage/input/interventions.ts'
+import { toMessageRef } from '../../../core/engine/network/message-id.ts'
 import {
   momentAtMs,
   runLibraryScenario,

@@ -1,4 +1,4 @@
-import { useState, type KeyboardEvent, type PointerEvent } from 'react'
+import { useEffect, type KeyboardEvent, type PointerEvent } from 'react'
 import { createPortal } from 'react-dom'
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { hasQuestionAhead } from '../../../runtime/player/spoilers.ts'
@@ -13,10 +13,10 @@ import {
   describeCutConsistency,
   findMessagesCrossingCut,
   getCutAfterEvents,
-  type SpaceTimeCut,
 } from '../../../view-model/scene/spacetime/consistent-cut.ts'
 import type { SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
 import { getNamedEvents, type NamedEvent } from '../../../view-model/scene/spacetime/named-events.ts'
+import { useDiagramSelection } from '../../state/diagram-selection.ts'
 import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
 import { getDrawnMoment } from '../furthest-moment.ts'
 import './cut.css'
@@ -38,7 +38,8 @@ export function CutOverlay({ model, coords, status }: CutOverlayProps) {
   const frontier = getDrawnMoment(usePlayer(), true)
   const [isCovered] = usePlayerSelector((player) => [hasQuestionAhead(player), player.getState().moment.step] as const)
   model.advance(frontier)
-  const [moved, setMoved] = useState<SpaceTimeCut>({})
+  const moved = useDiagramSelection((state) => state.cut)
+  useEffect(() => () => useDiagramSelection.setState({ cut: undefined }), [])
   const cut = { ...getCutAfterEvents(model, model.plan.scenario.stage?.cut ?? []), ...moved }
   const handles = coords.lanes.map((node) => {
     const events = getNamedEvents(model).byLane.get(node) ?? []
@@ -57,7 +58,7 @@ export function CutOverlay({ model, coords, status }: CutOverlayProps) {
   const crossings = isCovered ? [] : findMessagesCrossingCut(model, cut)
   const arrows = model.arrows.between(0, Infinity)
   const { verdict, details } = describeCutConsistency(crossings)
-  const move = (node: NodeId, count: number) => setMoved({ ...cut, [node]: count })
+  const move = (node: NodeId, count: number) => useDiagramSelection.setState({ cut: { ...cut, [node]: count } })
   return (
     <>
       <svg className="cut-lines" aria-hidden="true">
@@ -87,9 +88,7 @@ export function CutOverlay({ model, coords, status }: CutOverlayProps) {
                 <strong>{verdict}</strong> {details}
               </>
             )}{' '}
-            {Object.keys(moved).length === 0 && (
-              <span className="text-muted">Drag a handle, or focus it and press the arrow keys.</span>
-            )}
+            {!moved && <span className="text-muted">Drag a handle, or focus it and press the arrow keys.</span>}
           </>,
           status,
         )}

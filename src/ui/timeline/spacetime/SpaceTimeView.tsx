@@ -9,6 +9,7 @@ import {
   getNamedEvents,
 } from '../../../view-model/scene/spacetime/named-events.ts'
 import { hasQuestionAhead } from '../../../runtime/player/spoilers.ts'
+import { useDiagramSelection } from '../../state/diagram-selection.ts'
 import { useUiStore, type UiSelection } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
@@ -22,14 +23,6 @@ import type { ChartProps, DiagramView } from './DiagramLayers.tsx'
 import { FigureChart } from './FigureChart.tsx'
 import { TimeChart } from './TimeChart.tsx'
 import './spacetime.css'
-
-/** The event that the user clicked in the space-time diagram, and the message, operation or node it selected. */
-interface PickedEvent {
-  readonly id: number
-  readonly selection: UiSelection | null
-  /** The event that was selected before this one. */
-  readonly previous: number | undefined
-}
 
 export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
   const player = usePlayer()
@@ -61,14 +54,16 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
   }
 
   const selection = useUiStore((ui) => ui.selection)
-  const [picked, setPicked] = useState<PickedEvent>()
+  const picked = useDiagramSelection((state) => state.picked)
   const [hovered, setHovered] = useState<number>()
   const eventId = picked?.selection === selection ? picked?.id : findSelectedEvent(selection, model)
   const selected = eventId !== undefined && eventId < model.order.size ? eventId : undefined
   const cone = selected === undefined ? undefined : getCausalCone(model, selected)
   const onSelect = (id: number | undefined) => {
     const event = timeline.trace[findNamedEvent(model, id)?.id ?? id ?? -1]
-    setPicked(event && { id: event.id, selection: selectEvent(player, model, event), previous: selected })
+    useDiagramSelection.setState({
+      picked: event && { id: event.id, selection: selectEvent(player, model, event), previous: selected },
+    })
     if (!event) useUiStore.getState().select(null)
     // A figure ends at the playhead, so seeking would hide the event's effects.
     else if (!isFigure) player.seek(event.at)

@@ -10,13 +10,8 @@ import {
 import type { NodeId } from '../../../../core/engine/protocol.ts'
 import { getNodeName } from '../../../../view-model/scene/text/format.ts'
 import { arePartitioned, isLinkBlocked } from '../../../../view-model/scene/network/link-model.ts'
-import {
-  hasLinkFault,
-  toMessageRef,
-  buildRegionIsolationToggle,
-  findDroppableMessage,
-  isRegionIsolated,
-} from '../interventions.ts'
+import { toMessageRef } from '../../../../core/engine/network/message-id.ts'
+import { hasLinkFault, buildRegionIsolationToggle, findDroppableMessage, isRegionIsolated } from '../interventions.ts'
 import { getNodeMenuActions } from './node-actions.ts'
 import type { Player } from '../../../../runtime/player/player.ts'
 

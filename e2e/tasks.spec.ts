@@ -1,0 +1,32 @@
+import { expect, test, type Page } from '@playwright/test'
+import { laptop, openApp, waitUntilReady } from './pages/app-shell.ts'
+import { toolButton } from './pages/fault-toolbar.ts'
+
+const tasks = (page: Page) => page.getByRole('region', { name: 'Try this' })
+const task = (page: Page, number: number) =>
+  tasks(page)
+    .getByRole('listitem')
+    .nth(number - 1)
+
+test.use(laptop)
+
+test('a task that is set up and done by hand shows its answer, and stays ticked after a reload', async ({ page }) => {
+  await openApp(page, 'algorithms/two-phase-commit/')
+  await page.getByRole('button', { name: 'Choose task 2' }).click()
+  await task(page, 2).getByRole('button', { name: 'Set up' }).click()
+  await expect(toolButton(page, 'Kill')).toHaveAttribute('aria-pressed', 'true')
+  await page.keyboard.press('2')
+  await expect(task(page, 2)).toHaveText(/^Done:The coordinator times out and aborts/, { timeout: 40_000 })
+  await expect(task(page, 1)).toHaveAttribute('aria-current', 'step')
+  await page.reload()
+  await waitUntilReady(page)
+  await expect(task(page, 2)).toContainText('Done:')
+  await expect(task(page, 3)).not.toContainText('Done:')
+})
+
+test('Show me performs a task, and the list moves on to the next', async ({ page }) => {
+  await openApp(page, 'algorithms/best-effort-broadcast/')
+  await task(page, 1).getByRole('button', { name: 'Show me' }).click()
+  await expect(task(page, 1)).toContainText('Done:', { timeout: 40_000 })
+  await expect(task(page, 2)).toHaveAttribute('aria-current', 'step')
+})

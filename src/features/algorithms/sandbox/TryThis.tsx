@@ -1,0 +1,125 @@
+import { useEffect, useState, type MouseEvent } from 'react'
+import type { AlgorithmSandbox } from '../../../content/sandboxes/shared/definition.ts'
+import type { SandboxTask } from '../../../content/sandboxes/shared/tasks.ts'
+import { needsSetUp } from '../../../runtime/tasks/steps.ts'
+import { Icon } from '../../../ui/components/Icon.tsx'
+import { Prose } from '../../../ui/components/Prose.tsx'
+import { useDiagramSelection } from '../../../ui/state/diagram-selection.ts'
+import { usePlayer, usePlayerSelector, useSandboxSlug } from '../../../ui/state/usePlayer.ts'
+import { findTaskAnswer, useTaskAnswers } from './task-progress.ts'
+import { useAlgorithmSandbox } from './useAlgorithmSandbox.ts'
+import './try-this.css'
+
+/** A sandbox's three tasks. The compact form, for a phone, shows one at a time. */
+export function TryThis({ isCompact = false }: { isCompact?: boolean }) {
+  const slug = useSandboxSlug() ?? ''
+  const sandbox = useAlgorithmSandbox()
+  return sandbox && <TaskList key={slug} {...{ slug, sandbox, isCompact }} />
+}
+
+/** Ticks off the tasks that the run shows. Returns the answer of each task, or `undefined` if it is still open. */
+function useAnswers(slug: string, sandbox: AlgorithmSandbox): readonly (string | undefined)[] {
+  const stored = useTaskAnswers()
+  useDiagramSelection()
+  const keys = sandbox.tasks.map((_, index) => `${slug}/${index}`)
+  const found = usePlayerSelector((player) =>
+    sandbox.tasks.flatMap((task, index) => {
+      const key = `${slug}/${index}`
+      const answer = key in stored ? undefined : findTaskAnswer(player, sandbox, task)
+      return answer === undefined ? [] : [[key, answer] as const]
+    }),
+  )
+  useEffect(() => {
+    if (found.length > 0) useTaskAnswers.setState(Object.fromEntries(found))
+  }, [found])
+  return keys.map((key) => stored[key])
+}
+
+function TaskList({ slug, sandbox, isCompact }: { slug: string; sandbox: AlgorithmSandbox; isCompact: boolean }) {
+  const answers = useAnswers(slug, sandbox)
+  const firstOpen = answers.indexOf(undefined)
+  const [choice, setChoice] = useState({ index: Math.max(0, firstOpen), wasDone: firstOpen < 0 })
+  const choose = (index: number) => setChoice({ index, wasDone: answers[index] !== undefined })
+  // The list moves on when the chosen task is done. The compact form stays, so that the answer can be read.
+  const movesOn = !isCompact && !choice.wasDone && answers[choice.index] !== undefined
+  const current = movesOn ? firstOpen : choice.index
+  const doneCount = answers.filter((answer) => answer !== undefined).length
+  return (
+    <section aria-label="Try this" className="try-this" data-compact={isCompact || undefined}>
+      {!isCompact && <h2>Try this</h2>}
+      <ol>
+        {sandbox.tasks.map((task, index) => {
+          const [answer, isCurrent] = [answers[index], index === current]
+          if (isCompact && !isCurrent) return null
+          // A task that the user has chosen again shows what to do instead of its answer.
+          const text = answer && (isCompact || !isCurrent) ? answer : task.text
+          return (
+            <li key={task.text} tabIndex={-1} aria-current={isCurrent && 'step'} data-done={answer !== undefined}>
+              <span className="task-mark">
+                {answer === undefined ? index + 1 : <Icon name="check" size={16} />}
+                {answer !== undefined && <span className="sr-only">Done:</span>}
+              </span>
+              <p>
+                <Prose text={text} />
+              </p>
+              {isCurrent ? (
+                <TaskButtons sandbox={sandbox} task={task} />
+              ) : (
+                <button
+                  type="button"
+                  className="task-chooser"
+                  aria-label={`Choose task ${index + 1}`}
+                  onClick={(event) => {
+                    focusRow(event)
+                    choose(index)
+                  }}
+                />
+              )}
+            </li>
+          )
+        })}
+      </ol>
+      {isCompact && (
+        <button
+          type="button"
+          className="task-next"
+          aria-label="Next task"
+          onClick={() => choose((current + 1) % answers.length)}
+        >
+          <Icon name="chevron" size={18} />
+        </button>
+      )}
+      <span aria-live="polite" className="sr-only">
+        {doneCount > 0 && `${doneCount} of ${answers.length} tasks done`}
+      </span>
+    </section>
+  )
+}
+
+/** Keeps the focus in the row of a button that is about to disappear. */
+const focusRow = ({ currentTarget }: MouseEvent) => currentTarget.closest('li')?.focus()
+
+function TaskButtons({ sandbox, task }: { sandbox: AlgorithmSandbox; task: SandboxTask }) {
+  const player = usePlayer()
+  const show = async (event: MouseEvent) => {
+    focusRow(event)
+    await (await import('./task-actions.ts')).showTask(player, sandbox, task)
+  }
+  const setUp = async (event: MouseEvent) => {
+    focusRow(event)
+    const { left, bottom } = event.currentTarget.getBoundingClientRect()
+    await (await import('./task-actions.ts')).setUpTask(player, sandbox, task, { x: left, y: bottom })
+  }
+  return (
+    <div className="task-buttons">
+      {needsSetUp(task, player.run().plan) && (
+        <button type="button" title="Restart, and pause where you have to act" onClick={(event) => void setUp(event)}>
+          Set up
+        </button>
+      )}
+      <button type="button" title="Restart, and watch this task being done" onClick={(event) => void show(event)}>
+        Show me
+      </button>
+    </div>
+  )
+}

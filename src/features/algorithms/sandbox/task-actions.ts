@@ -1,0 +1,97 @@
+import type { AlgorithmSandbox } from '../../../content/sandboxes/shared/definition.ts'
+import type { SandboxTask } from '../../../content/sandboxes/shared/tasks.ts'
+import { getSandboxScenarioId } from '../../../content/sandbox-registry.ts'
+import { loadScenario } from '../../../content/scenario-registry.ts'
+import { toMessageRef } from '../../../core/engine/network/message-id.ts'
+import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { isUneditedRun } from '../../../core/engine/scenario/user-edits.ts'
+import { countWithNoun } from '../../../lib/format-text.ts'
+import { isSameJsonValue } from '../../../lib/json-equality.ts'
+import type { Player, UntimedIntervention } from '../../../runtime/player/player.ts'
+import { extendShownRun } from '../../../runtime/player/session.ts'
+import { demonstrateTask } from '../../../runtime/tasks/demonstration.ts'
+import { countServers } from '../../../runtime/tasks/steps.ts'
+import { toggleFaultTool } from '../../../ui/stage/tools/active-tool.ts'
+import type { FaultTool } from '../../../ui/state/stage-targets.ts'
+import { useUiStore, type MenuAnchor } from '../../../ui/state/ui-store.ts'
+import { resetRequestCount } from './requests.ts'
+import { selectForTask } from './task-selection.ts'
+import { loadBuiltInSandbox } from './workspaces.ts'
+
+/** A larger cluster would keep the user waiting, and its demonstration would be hard to follow. */
+const MAX_SERVERS = 16
+
+/** Demonstrates the task on the user's size of cluster if it works there, and otherwise on the default size. */
+async function prepareDemonstration(player: Player, sandbox: AlgorithmSandbox, task: SandboxTask) {
+  const { plan } = player.run()
+  const slug = plan.scenario.sandbox ?? ''
+  const fitsAnySize = task.size === undefined && !task.selection && countServers(plan) <= MAX_SERVERS
+  const clusters = await Promise.all([
+    ...(fitsAnySize ? [loadBuiltInSandbox(player)] : []),
+    loadScenario(task.size === undefined ? slug : getSandboxScenarioId(slug, task.size)),
+  ])
+  return demonstrateTask(task, sandbox.requests, player.run(), clusters)
+}
+
+/** Replaces the shown run as one undo step, and pauses at `at`. */
+function restartAt(player: Player, scenario: Scenario, at: Micros): void {
+  const before = player.run().plan
+  useUiStore.setState({ tool: null, menu: null, selection: null })
+  player.editSetup(scenario)
+  while (player.run().plan.endsAt <= at) player.setSession(extendShownRun(player.session()), false)
+  player.seek(at)
+  resetRequestCount(player)
+  const servers = countServers(player.run().plan)
+  const isResized = servers !== countServers(before)
+  if (isUneditedRun(before) && !isResized) return
+  const text = `The run restarted for this task${isResized ? `, with ${countWithNoun(servers, 'server')}` : ''}.`
+  useUiStore.getState().showToast({ text, undo: true, editCount: player.session().past.length })
+}
+
+/** Restarts the run with the task's settings and actions, and plays it from just before the first action. */
+export async function showTask(player: Player, sandbox: AlgorithmSandbox, task: SandboxTask): Promise<void> {
+  const demonstration = await prepareDemonstration(player, sandbox, task)
+  if (!demonstration) return
+  const { scenario, startsAt, doneAt } = demonstration
+  if (task.selection) {
+    restartAt(player, scenario, doneAt)
+    return selectForTask(player, task.selection)
+  }
+  restartAt(player, scenario, Math.max(0, startsAt - msToMicros(player.run().plan.pace / 2)))
+  player.setSpeed(Math.min(1, player.getState().speed))
+  player.play()
+}
+
+/** Restarts the run with the task's settings, and pauses where the user has to act. A menu opens at `anchor`. */
+export async function setUpTask(player: Player, sandbox: AlgorithmSandbox, task: SandboxTask, anchor: MenuAnchor) {
+  const handover = (await prepareDemonstration(player, sandbox, task))?.handover
+  if (!handover) return
+  restartAt(player, handover.scenario, handover.at)
+  if (handover.next) offerFault(player, handover.next, anchor)
+}
+
+const TOOLS: Partial<Record<UntimedIntervention['do'], FaultTool>> = {
+  drop: 'drop',
+  partition: 'cut',
+  cut: 'cut',
+  crash: 'kill',
+  skew: 'skew',
+}
+
+/** Selects the fault's tool, or else opens the menu or the card of its target. */
+function offerFault(player: Player, fault: UntimedIntervention, anchor: MenuAnchor): void {
+  const { openMenu, select } = useUiStore.getState()
+  const tool = TOOLS[fault.do]
+  if (fault.do === 'crash' && fault.reaching) openMenu({ kind: 'node', id: fault.node }, anchor, 'crashWhileSending')
+  else if (tool) {
+    // A tool that is selected during playback resumes it after its use.
+    player.play()
+    toggleFaultTool(player, tool)
+  } else if (fault.do === 'slowLink') openMenu({ kind: 'link', from: fault.from, to: fault.to }, anchor, 'slow')
+  else if (fault.do === 'hold') {
+    const { inFlight } = player.world()
+    const held = inFlight.find(({ messageId }) => isSameJsonValue({ ...fault, ...toMessageRef(messageId) }, fault))
+    if (held) select({ kind: 'message', messageId: held.messageId })
+  } else if ('node' in fault && fault.node) openMenu({ kind: 'node', id: fault.node }, anchor)
+}

@@ -1,0 +1,41 @@
+import type { AlgorithmSandbox } from '../../../content/sandboxes/shared/definition.ts'
+import type { SandboxTask } from '../../../content/sandboxes/shared/tasks.ts'
+import { resolveInitialConfig } from '../../../core/engine/plan.ts'
+import { isSameJsonValue } from '../../../lib/json-equality.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { findTaskCompletion } from '../../../runtime/tasks/completion.ts'
+import { countServers, withTaskSettings } from '../../../runtime/tasks/steps.ts'
+import { webStorageItem } from '../../../ui/browser/web-storage.ts'
+import { createStoredState } from '../../../ui/state/stored-state.ts'
+import { fillNoteTemplate, humanizeIdsAndTimes } from '../../../view-model/scene/text/event-sentences.ts'
+import { isTaskSelected } from './task-selection.ts'
+
+/** The answers of the tasks done during this visit, by `<slug>/<index>`. A task without an answer has an empty one. */
+export const useTaskAnswers = createStoredState<Readonly<Record<string, string>>>(
+  webStorageItem('sessionStorage', 'faultline.tasks'),
+  {},
+)
+
+/** Returns true if no setting or rule differs from what the sandbox and the task prescribe. */
+function hasPrescribedSettings(player: Player, { sizes, setup }: AlgorithmSandbox, task: SandboxTask): boolean {
+  const { plan } = player.run()
+  const size = countServers(plan)
+  if (!sizes.includes(size)) return false
+  const prescribed = resolveInitialConfig(withTaskSettings(setup(size), task), plan.protocol)
+  return isSameJsonValue(prescribed, player.world().config)
+}
+
+/** Returns the task's answer if the user has done the task by now. It is empty if it may not be true of this run. */
+export function findTaskAnswer(player: Player, sandbox: AlgorithmSandbox, task: SandboxTask): string | undefined {
+  const { answer = '', selection } = task
+  if (selection) return isTaskSelected(player, selection) ? answer : undefined
+  // The faults in a link are someone else's.
+  if (player.session().isPreparedDemo) return undefined
+  const run = player.run()
+  const completion = findTaskCompletion(task, sandbox.requests, run, player.getState().moment)
+  if (!completion) return undefined
+  if (!hasPrescribedSettings(player, sandbox, task)) return ''
+  const { lastNote, measure } = completion
+  const text = answer.replace('{measure}', String(Math.round(Math.abs(measure ?? 0))))
+  return lastNote ? humanizeIdsAndTimes(fillNoteTemplate(text, lastNote), run.plan) : text
+}

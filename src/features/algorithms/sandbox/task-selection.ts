@@ -1,0 +1,51 @@
+import type { SandboxTask } from '../../../content/sandboxes/shared/tasks.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { useDiagramSelection } from '../../../ui/state/diagram-selection.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { getFurthestPlayedMoment } from '../../../ui/timeline/furthest-moment.ts'
+import { findMessagesCrossingCut, getCutAfterEvents } from '../../../view-model/scene/spacetime/consistent-cut.ts'
+import { getSpaceTimeDiagram } from '../../../view-model/scene/spacetime/diagram-model.ts'
+import {
+  findCausalMessageChain,
+  findNamedEvent,
+  getNamedEvents,
+  type NamedEvent,
+} from '../../../view-model/scene/spacetime/named-events.ts'
+
+/** The tasks that are done in the space-time diagram, and not in the run. */
+
+type TaskSelection = NonNullable<SandboxTask['selection']>
+
+function readDiagram(player: Player, names: readonly string[]) {
+  const model = getSpaceTimeDiagram(player.run().timeline, getFurthestPlayedMoment(player))
+  const { byStep, byLane } = getNamedEvents(model)
+  return { model, byLane, named: names.map((name) => [...byStep.values()].find((event) => event.name === name)) }
+}
+
+export function isTaskSelected(player: Player, { is, events }: TaskSelection): boolean {
+  const { picked, cut } = useDiagramSelection.getState()
+  const { model, byLane, named } = readDiagram(player, events)
+  const isNotAfter = (a: NamedEvent, b: NamedEvent) => a === b || findCausalMessageChain(model, a, b) !== undefined
+  if (is === 'concurrentEvents') {
+    const [a, b] = [picked?.id, picked?.previous].map((id) => findNamedEvent(model, id))
+    const isShown = picked?.selection === useUiStore.getState().selection
+    return isShown && a !== undefined && b !== undefined && !isNotAfter(a, b) && !isNotAfter(b, a)
+  }
+  if (!cut) return false
+  const crossings = findMessagesCrossingCut(model, cut).map(({ kind }) => kind)
+  if (crossings.includes('orphan')) return false
+  if (is !== 'smallestCut') return is === 'consistentCut' || crossings.includes('inTransit')
+  const last = named.at(-1)
+  const inside = [...byLane].flatMap(([node, lane]) => lane.slice(0, cut[node] ?? 0))
+  return last !== undefined && inside.includes(last) && inside.every((event) => isNotAfter(event, last))
+}
+
+export function selectForTask(player: Player, { is, events }: TaskSelection): void {
+  const { model, named } = readDiagram(player, events)
+  if (is !== 'concurrentEvents') return useDiagramSelection.setState({ cut: getCutAfterEvents(model, events) })
+  const [previous, event] = named
+  if (!event) return
+  const selection = { kind: 'node', id: event.node } as const
+  useUiStore.getState().select(selection)
+  useDiagramSelection.setState({ picked: { id: event.id, selection, previous: previous?.id } })
+}

@@ -1,0 +1,165 @@
+import { beforeEach, describe, expect, it } from 'vitest'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
+import { getSandboxScenarioId, loadAlgorithmSandbox, sandboxSlugs } from '../../../content/sandbox-registry.ts'
+import type { AlgorithmSandbox } from '../../../content/sandboxes/shared/definition.ts'
+import type { SandboxTask } from '../../../content/sandboxes/shared/tasks.ts'
+import { loadScenario } from '../../../content/scenario-registry.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
+import { createPlayer, type Player } from '../../../runtime/player/player.ts'
+import { playForSeconds } from '../../../runtime/player/testing/test-player.ts'
+import { Run } from '../../../runtime/run.ts'
+import { needsSetUp } from '../../../runtime/tasks/steps.ts'
+import { useDiagramSelection } from '../../../ui/state/diagram-selection.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { sendSandboxRequest } from './requests.ts'
+import { setUpTask, showTask } from './task-actions.ts'
+import { findTaskAnswer } from './task-progress.ts'
+
+const ANCHOR = { x: 0, y: 0 }
+/** The most seconds of playback that a student has to watch. */
+const PATIENCE_SECONDS = 60
+
+async function openPlayer(id: string): Promise<Player> {
+  const scenario = await loadScenario(id)
+  return createPlayer({ run: Run.create(scenario, await loadProtocolFor(scenario)), at: 0 })
+}
+
+/** Plays until the task is ticked off, and returns its answer. */
+function playUntilDone(player: Player, sandbox: AlgorithmSandbox, task: SandboxTask): string | undefined {
+  player.play()
+  for (let second = 0; second < PATIENCE_SECONDS; second++) {
+    const answer = findTaskAnswer(player, sandbox, task)
+    if (answer !== undefined) return answer
+    player.tick(1000)
+  }
+  return undefined
+}
+
+const clearSelection = () => useDiagramSelection.setState({ picked: undefined, cut: undefined })
+beforeEach(clearSelection)
+
+describe.each(sandboxSlugs)('the tasks of %s', async (slug) => {
+  const sandbox = await loadAlgorithmSandbox(slug)
+  const { tasks, sizes, defaultSize, topologies, requests } = sandbox
+
+  it('are not done by the opening run', async () => {
+    const player = await openPlayer(slug)
+    for (let second = 0; second < PATIENCE_SECONDS; second += 4) {
+      player.seek(msToMicros(second * player.run().plan.pace))
+      expect(tasks.filter((task) => findTaskAnswer(player, sandbox, task) !== undefined)).toEqual([])
+    }
+  })
+
+  it('are not done by Set up alone', async () => {
+    const player = await openPlayer(slug)
+    for (const task of tasks.filter((candidate) => needsSetUp(candidate, player.run().plan))) {
+      await setUpTask(player, sandbox, task, ANCHOR)
+      expect(player.getState(), task.text).toMatchObject({ status: 'paused', canUndo: true })
+      player.seekToEnd()
+      expect(findTaskAnswer(player, sandbox, task), task.text).toBeUndefined()
+    }
+  })
+
+  it('are done by Show me, as one undo step, at the default and the smallest size', async () => {
+    for (const id of new Set(
+      [defaultSize, Math.min(...sizes)].map((size) => getSandboxScenarioId(slug, size, topologies?.[0])),
+    )) {
+      const player = await openPlayer(id)
+      for (const [index, task] of tasks.entries()) {
+        await showTask(player, sandbox, task)
+        const answer = playUntilDone(player, sandbox, task)
+        expect(answer, `${id}: ${task.text}`).toMatch(task.answer ? /^[^{]+$/ : /^$/)
+        expect(player.session().past).toHaveLength(index + 1)
+      }
+    }
+  })
+
+  it('are short, and name buttons and settings as the page does', async () => {
+    const { knobs } = (await openPlayer(slug)).run().plan.protocol
+    const settings = [...Object.values(knobs), ...(sandbox.settings ?? [])].map(({ label }) =>
+      label.replace(/ \(.*/, ''),
+    )
+    for (const { text, answer = '' } of tasks) {
+      expect(Math.max(text.length, answer.length), text).toBeLessThanOrEqual(90)
+      for (const [, rest = ''] of text.matchAll(/[Cc]lick (?=(.*))/g))
+        expect(
+          requests.filter(({ label }) => rest.startsWith(label)),
+          text,
+        ).not.toEqual([])
+      for (const [, rest = ''] of text.matchAll(/(?:Set|Turn on|Turn off) (?!S\d)(?=([A-Z].*))/g))
+        expect(
+          settings.filter((label) => rest.startsWith(label)),
+          text,
+        ).not.toEqual([])
+    }
+  })
+})
+
+describe('a task that is done by hand', async () => {
+  const sandbox = await loadAlgorithmSandbox('raft')
+  const [write, crashLeader, crashMajority] = sandbox.tasks
+  async function openWithLeader(id = 'raft') {
+    const player = await openPlayer(id)
+    player.play()
+    playForSeconds(player, 20)
+    return player
+  }
+  const click = (player: Player, label: string) =>
+    sendSandboxRequest(
+      player,
+      sandbox.requests.find((request) => request.label === label)!,
+    )
+
+  it('needs the button that it names', async () => {
+    const player = await openWithLeader()
+    click(player, 'Read')
+    expect(playUntilDone(player, sandbox, write)).toBeUndefined()
+    click(player, 'Write')
+    expect(playUntilDone(player, sandbox, write)).toContain('3 of 5 servers')
+  })
+
+  it('needs the fault that it names, and may be tried again in the same run', async () => {
+    const player = await openWithLeader()
+    player.intervene({ do: 'crash', node: '@follower1' })
+    click(player, 'Write')
+    expect(playUntilDone(player, sandbox, crashLeader)).toBeUndefined()
+    player.intervene({ do: 'crash', node: '@leader' })
+    click(player, 'Write')
+    expect(playUntilDone(player, sandbox, crashLeader)).toMatch(/^S\d wins the election/)
+  })
+
+  it('adapts to the size of the cluster, and waits before it says that nothing happens', async () => {
+    const player = await openWithLeader('raft-3')
+    player.intervene({ do: 'crash', node: 'n1' }, { do: 'crash', node: 'n3' })
+    click(player, 'Write')
+    playForSeconds(player, 2)
+    expect(findTaskAnswer(player, sandbox, crashMajority)).toBeUndefined()
+    expect(playUntilDone(player, sandbox, crashMajority)).toBe(crashMajority.answer)
+  })
+
+  it('has no answer if the user has changed a rule', async () => {
+    const player = await openWithLeader()
+    player.intervene({ do: 'set', rule: 'apply-once', on: false })
+    click(player, 'Write')
+    expect(playUntilDone(player, sandbox, write)).toBe('')
+  })
+
+  it('is not done by the faults in someone else’s link', async () => {
+    const sender = await openWithLeader()
+    click(sender, 'Write')
+    const player = createPlayer({ run: sender.run(), at: 0, isPreparedDemo: true })
+    expect(playUntilDone(player, sandbox, write)).toBeUndefined()
+  })
+})
+
+it('Set up pauses with the message in flight and the tool selected', async () => {
+  const [sandbox, player] = await Promise.all([
+    loadAlgorithmSandbox('two-phase-commit'),
+    openPlayer('two-phase-commit'),
+  ])
+  const task = sandbox.tasks[2]
+  await setUpTask(player, sandbox, task, ANCHOR)
+  expect(useUiStore.getState().tool).toBe('kill')
+  player.intervene({ do: 'crash', node: 'n1' })
+  expect(playUntilDone(player, sandbox, task)).toBe(task.answer)
+})

@@ -1,0 +1,234 @@
+import type { SandboxRequest } from '../../content/sandboxes/shared/definition.ts'
+import type { MessageSelector, SandboxTask, TaskAction, TaskStep } from '../../content/sandboxes/shared/tasks.ts'
+import { toMessageRef } from '../../core/engine/network/message-id.ts'
+import { microsToMs, msToMicros, type Micros } from '../../core/engine/protocol.ts'
+import { ignoreScenarioError } from '../../core/engine/scenario/errors.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import type { MessageId, TraceEvent } from '../../core/engine/trace.ts'
+import { omit } from '../../lib/omit.ts'
+import type { UntimedIntervention } from '../player/player.ts'
+import { simulateToTime } from '../player/session.ts'
+import type { Run } from '../run.ts'
+import { findTaskCompletion } from './completion.ts'
+import {
+  createRequestEntries,
+  createRestartedScenario,
+  getTaskSteps,
+  isTaskAction,
+  selectsMessage,
+  selectsNode,
+  withTaskSettings,
+} from './steps.ts'
+
+/** A run that completes a task. */
+export interface TaskDemonstration {
+  readonly scenario: Scenario
+  /** The time of the first action, or 0. */
+  readonly startsAt: Micros
+  readonly doneAt: Micros
+  /** The run just before the user's first step, and the intervention that the step needs. Undefined if it has none. */
+  readonly handover: TaskHandover | undefined
+}
+
+interface TaskHandover {
+  readonly scenario: Scenario
+  readonly at: Micros
+  readonly next: UntimedIntervention | undefined
+}
+
+/** A task that depends on chance is tried with this many seeds. */
+const MAX_SEEDS = 20
+// Durations in seconds of playback.
+const MAX_WAIT_SECONDS = 40
+/** The opening requests are over if nothing is explained for this long. */
+const SILENCE_SECONDS = 8
+
+/**
+ * Finds a run that completes the task. It tries each of the sandbox's `clusters`, and then other seeds of the last one.
+ * `shown` provides the protocol and the budget.
+ */
+export function demonstrateTask(
+  task: SandboxTask,
+  requests: readonly SandboxRequest[],
+  shown: Run,
+  clusters: readonly Scenario[],
+): TaskDemonstration | undefined {
+  const reseeded = clusters
+    .slice(-1)
+    .flatMap((last) => Array.from({ length: MAX_SEEDS }, (_, i) => ({ ...last, seed: last.seed + i + 1 })))
+  for (const cluster of [...clusters, ...reseeded]) {
+    const demonstration = ignoreScenarioError(() => {
+      const run = shown.derive(withTaskSettings(cluster, task), shown.plan.authored)
+      return new Demonstrator(task, requests, run).demonstrate()
+    })
+    if (demonstration) return demonstration
+  }
+  return undefined
+}
+
+/** Performs a task's steps on a run, as a user would. */
+class Demonstrator {
+  private readonly task: SandboxTask
+  private readonly requests: readonly SandboxRequest[]
+  private run: Run
+  private at: Micros = 0
+  private clicks = 0
+  private startsAt: Micros | undefined
+  private handover: TaskHandover | undefined
+  /** The event of the last action, and the id of the last event that a step has used. */
+  private action: TraceEvent | undefined
+  private lastId = -1
+
+  constructor(task: SandboxTask, requests: readonly SandboxRequest[], run: Run) {
+    this.task = task
+    this.requests = requests
+    this.run = run
+  }
+
+  demonstrate(): TaskDemonstration | undefined {
+    const { setUp = [], solution, selection } = this.task
+    const steps = solution ?? getTaskSteps(this.task, this.run.plan)
+    if (selection || isTaskAction(setUp[0] ?? steps[0])) this.skipOpening()
+    if (!setUp.every((step) => this.perform(step))) return undefined
+    this.handover = undefined
+    for (const step of steps) {
+      if (solution && this.isDone()) break
+      if (!this.perform(step)) return undefined
+    }
+    const deadline = this.at + this.seconds(MAX_WAIT_SECONDS)
+    for (; !this.isDone(); this.at += this.seconds(1)) if (this.at > deadline) return undefined
+    return { scenario: this.scenario, startsAt: this.startsAt ?? 0, doneAt: this.at, handover: this.handover }
+  }
+
+  private get scenario(): Scenario {
+    const { scenario, script } = this.run.plan
+    return { ...scenario, script }
+  }
+
+  private get moment() {
+    while (this.at >= this.run.plan.endsAt) this.run = this.run.extend()
+    return simulateToTime(this.run.timeline, this.at)
+  }
+
+  private get world() {
+    const { moment } = this
+    return this.run.timeline.worldAt(moment)
+  }
+
+  private seconds(count: number): Micros {
+    return msToMicros(count * this.run.plan.pace)
+  }
+
+  private isDone(): boolean {
+    const { moment } = this
+    return findTaskCompletion(this.task, this.requests, this.run, moment) !== undefined
+  }
+
+  private skipOpening(): void {
+    const times = (this.run.plan.scenario.workload ?? []).map(({ atMs = 0 }) => msToMicros(atMs))
+    let busyAt = Math.max(0, ...times)
+    const limit = busyAt + this.seconds(MAX_WAIT_SECONDS)
+    this.findEvent(0, limit, ({ kind, at }) => {
+      if (at > busyAt + this.seconds(SILENCE_SECONDS)) return true
+      if (kind === 'note' || kind === 'return') busyAt = Math.max(busyAt, at)
+      return false
+    })
+    this.at = busyAt + this.seconds(1)
+    const { moment } = this
+    this.lastId = this.run.timeline.traceCount(moment) - 1
+  }
+
+  /** Returns the first event from `firstId` up to the time `limit` that passes the test. Simulates as far as needed. */
+  private findEvent(firstId: number, limit: Micros, test: (event: TraceEvent) => boolean): TraceEvent | undefined {
+    const { timeline } = this.run
+    for (let id = firstId; ; id++) {
+      while (id >= timeline.trace.length && timeline.frontier.at < Math.min(limit, timeline.limitAt))
+        timeline.advanceTo(timeline.frontier.at + this.seconds(1))
+      const event = timeline.trace[id]
+      if (!event || event.at > limit) return undefined
+      if (test(event)) return event
+    }
+  }
+
+  /** Returns false if the step is not possible in this run. */
+  private perform(step: TaskStep): boolean {
+    if (isTaskAction(step)) return this.act(step)
+    if ('waitMs' in step) {
+      this.at += msToMicros(step.waitMs)
+      return true
+    }
+    const limit = this.at + this.seconds(MAX_WAIT_SECONDS)
+    const event = this.findEvent(this.lastId + 1, limit, (next) => step(next, this.action, this.run.timeline.trace))
+    if (!event) return false
+    this.lastId = event.id
+    this.at = Math.max(this.at, event.at + 1)
+    return true
+  }
+
+  /** Waits until a matching message has travelled a third of its way, and returns it. */
+  private awaitMessage(selector: MessageSelector): MessageId | undefined {
+    const { moment, world } = this
+    const current = world.inFlight.find(({ messageId }) => selectsMessage(selector, messageId))
+    const send = this.findEvent(
+      current?.sendId ?? this.run.timeline.traceCount(moment),
+      this.at + this.seconds(MAX_WAIT_SECONDS),
+      (event) => event.kind === 'send' && selectsMessage(selector, event.messageId),
+    )
+    if (send?.kind !== 'send') return undefined
+    this.at = Math.max(this.at, send.at + Math.ceil((send.arrivesAt - send.at) / 3))
+    return send.messageId
+  }
+
+  private act(action: TaskAction): boolean {
+    // A viewer needs a moment between two clicks.
+    if (action.do === 'click' && this.action) this.at = Math.max(this.at, this.action.at + this.seconds(1))
+    const message = action.message && this.awaitMessage(action.message)
+    if (action.message && !message) return false
+    const { moment, world } = this
+    const request = this.requests.find(({ label }) => action.do === 'click' && label === action.label)
+    const entries = request ? createRequestEntries(request, ++this.clicks, world) : this.createFault(action, message)
+    this.handover ??= { scenario: this.scenario, at: this.at, next: request ? undefined : entries[0] }
+    if (request?.restartsRun && this.run.plan.script.length === 0) {
+      this.run = this.run.derive(createRestartedScenario(this.scenario, request, world), this.run.plan.authored)
+      this.at = 0
+      this.lastId = -1
+      return true
+    }
+    const line = this.run.plan.script.length
+    for (const entry of entries) this.run = this.run.intervene(moment, { ...entry, atMs: microsToMs(this.at) })
+    this.startsAt ??= this.at
+    this.action = this.findEvent(0, this.at, (event) => event.kind === 'script' && event.line === line)
+    this.lastId = this.action?.id ?? -1
+    return this.action !== undefined
+  }
+
+  /** Returns the intervention for an action, or none if no node fits it. */
+  private createFault(action: TaskAction, message: MessageId | undefined): readonly UntimedIntervention[] {
+    const { nodes } = this.world
+    switch (action.do) {
+      case 'click':
+        return []
+      case 'drop':
+      case 'hold':
+      case 'release':
+        return message ? [{ ...omit(action, 'message'), ...toMessageRef(message) }] : []
+      case 'partition': {
+        const others = nodes.flatMap(({ state }) => (action.side.includes(state.id) ? [] : state.id))
+        return [{ do: 'partition', sides: [[...action.side], others] }]
+      }
+      case 'cut':
+      case 'slowLink':
+      case 'heal':
+        return [action]
+      default: {
+        const { message: _, node: selector, ...fault } = action
+        const target = nodes.findLast(
+          (node) =>
+            (node.state.up === 'down') === (action.do === 'restart') &&
+            selectsNode(selector, node, this.run.plan.protocol),
+        )
+        return target ? [{ ...fault, node: target.state.id }] : []
+      }
+    }
+  }
+}

@@ -1,0 +1,61 @@
+import type { SandboxRequest } from '../../content/sandboxes/shared/definition.ts'
+import type {
+  MessageSelector,
+  NodeSelector,
+  SandboxTask,
+  TaskAction,
+  TaskStep,
+} from '../../content/sandboxes/shared/tasks.ts'
+import { getInitialServerIds, type RunPlan } from '../../core/engine/plan.ts'
+import type { Protocol } from '../../core/engine/protocol.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import type { NodeSnapshot, WorldSnapshot } from '../../core/engine/world.ts'
+
+/** The parts that the demonstration of a task and the test of its completion have in common. */
+
+export const countServers = ({ nodes }: RunPlan): number => getInitialServerIds(nodes).length
+
+export const getTaskSteps = ({ steps }: SandboxTask, plan: RunPlan): readonly TaskStep[] =>
+  typeof steps === 'function' ? steps(countServers(plan)) : steps
+
+export const isTaskAction = (step: TaskStep | undefined): step is TaskAction => typeof step === 'object' && 'do' in step
+
+/** Returns true if the user needs the right moment or settings before their first action. */
+export const needsSetUp = (task: SandboxTask, plan: RunPlan): boolean =>
+  (task.setUp ?? task.knobs ?? task.rulesOff ?? task.size) !== undefined && isTaskAction(getTaskSteps(task, plan)[0])
+
+export const withTaskSettings = <Setup extends Pick<Scenario, 'knobs' | 'rulesOff'>>(
+  setup: Setup,
+  { knobs, rulesOff }: SandboxTask,
+): Setup => ({ ...setup, ...(knobs && { knobs: { ...setup.knobs, ...knobs } }), ...(rulesOff && { rulesOff }) })
+
+export const selectsNode = (selector: NodeSelector, { state, client }: NodeSnapshot, protocol: Protocol): boolean =>
+  typeof selector === 'string' ? selector === state.id : !client && selector(state, protocol.view(state))
+
+export const selectsMessage = (
+  selector: MessageSelector,
+  message: Readonly<Partial<Record<keyof MessageSelector, string | undefined>>>,
+): boolean => (['type', 'from', 'to'] as const).every((key) => !selector[key] || selector[key] === message[key])
+
+/** Returns the script entries of a click on a request button. */
+export const createRequestEntries = (request: SandboxRequest, count: number, world: WorldSnapshot) => [
+  ...(request.createFaults?.(count, world) ?? []),
+  ...request.create(count, world).map((operation) => ({ do: 'op' as const, ...operation })),
+]
+
+/** Returns `scenario` as a click on a request with `restartsRun` starts it. `script` is that of the run so far. */
+export function createRestartedScenario(
+  scenario: Scenario,
+  request: SandboxRequest,
+  world: WorldSnapshot,
+  script: RunPlan['script'] = [],
+): Scenario {
+  const traitors = new Map(script.flatMap((entry) => (entry.do === 'byzantine' ? [[entry.node, entry]] : [])))
+  const faults = request.createFaults?.(1, world) ?? [...traitors.values()]
+  return {
+    ...scenario,
+    workload: request.create(1, world).map((operation) => Object.assign({ atMs: 2 }, operation)),
+    script: faults.map((fault) => ({ ...fault, atMs: 0 })),
+    seed: scenario.seed + Number(request.restartsRun === 'withNewSeed'),
+  }
+}

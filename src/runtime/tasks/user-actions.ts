@@ -1,0 +1,83 @@
+import type { SandboxRequest } from '../../content/sandboxes/shared/definition.ts'
+import type { TaskAction } from '../../content/sandboxes/shared/tasks.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import type { Timeline } from '../../core/engine/timeline.ts'
+import type { TraceEvent } from '../../core/engine/trace.ts'
+import type { WorldSnapshot } from '../../core/engine/world.ts'
+import { isSameJsonValue } from '../../lib/json-equality.ts'
+import { createWeakCache, memoizeWeak } from '../../lib/memoize.ts'
+import { createRequestEntries, createRestartedScenario, selectsMessage, selectsNode } from './steps.ts'
+
+/** Recognizes the actions of a task in a run. A sandbox has no script of its own, so every entry is the user's. */
+
+/** The other gestures with which a user can get the same effect. */
+const ALTERNATIVES: Partial<Record<TaskAction['do'], Intervention['do']>> = {
+  partition: 'cut',
+  cut: 'partition',
+  hold: 'slowLink',
+}
+
+/** A request's values depend on how many were sent before. The script does not say, so this many are tried. */
+const MAX_REQUEST_COUNT = 200
+
+const getWorldBefore = memoizeWeak((event: TraceEvent, timeline: Timeline) =>
+  timeline.worldAt(timeline.momentOfStep(event.step - 1)),
+)
+
+/** Returns true if `entries` begins with entries that have all the fields of `wanted`. */
+const beginsWith = (entries: readonly object[], wanted: readonly object[]): boolean =>
+  wanted.every((fields, i) => entries[i] && isSameJsonValue({ ...entries[i], ...fields }, entries[i]))
+
+const clickCache = createWeakCache<readonly string[]>()
+
+/** Returns the labels of the requests that would add the entries from the script's `line` on. */
+function findClickedLabels(event: TraceEvent, line: number, timeline: Timeline, requests: readonly SandboxRequest[]) {
+  return clickCache(event, [requests], () => {
+    const { script } = timeline.plan
+    const entries = script.slice(line).filter(({ atMs }) => atMs === script[line]?.atMs)
+    const world = getWorldBefore(event, timeline)
+    const isClicked = (request: SandboxRequest, count: number) => {
+      const wanted = createRequestEntries(request, count, world)
+      return wanted.length > 0 && beginsWith(entries, wanted)
+    }
+    const counts = Array.from({ length: MAX_REQUEST_COUNT }, (_, i) => i + 1)
+    return requests.flatMap((request) => (counts.some((count) => isClicked(request, count)) ? request.label : []))
+  })
+}
+
+/** Returns true if the event is the user's performance of `action`. */
+export function isActionEvent(
+  action: TaskAction,
+  event: TraceEvent,
+  timeline: Timeline,
+  requests: readonly SandboxRequest[],
+): boolean {
+  if (event.kind !== 'script' || !event.applied) return false
+  if (action.do === 'click') return findClickedLabels(event, event.line, timeline, requests).includes(action.label)
+  const { script, protocol } = timeline.plan
+  const entry = script[event.line]
+  if (!entry || (entry.do !== action.do && entry.do !== ALTERNATIVES[action.do])) return false
+  if (action.do === 'byzantine' && !beginsWith([entry], [{ strategy: action.strategy }])) return false
+  if (action.do === 'crash' && action.reaching && !beginsWith([entry], [{ reaching: action.reaching }])) return false
+  // A slow link delays messages of every type.
+  if ('to' in entry) return selectsMessage(action.message ?? {}, { ...action.message, ...entry })
+  const { nodes, inFlight } = getWorldBefore(event, timeline)
+  const { message } = action
+  const target = nodes.find(({ state }) => state.id === event.nodes[0])
+  return (
+    (!message || inFlight.some(({ messageId }) => selectsMessage(message, messageId))) &&
+    (!('node' in action) || (target !== undefined && selectsNode(action.node, target, protocol)))
+  )
+}
+
+/** Returns true if the user started this run with a click on `request`. */
+export function isRestartedBy(request: SandboxRequest, { plan }: Timeline, world: WorldSnapshot): boolean {
+  const { scenario, authored, script } = plan
+  if (!request.restartsRun) return false
+  const restarted = createRestartedScenario(authored, request, world)
+  return (
+    !isSameJsonValue([scenario.seed, scenario.workload], [authored.seed, authored.workload]) &&
+    isSameJsonValue(scenario.workload, restarted.workload) &&
+    beginsWith(script, restarted.script)
+  )
+}
