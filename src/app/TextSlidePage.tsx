@@ -66,7 +66,7 @@ function PresentButton() {
   return (
     <Button
       variant="outline"
-      className="ms-2 min-w-24 text-14 max-laptop:hidden"
+      className="present-button ms-2 min-w-24 text-14 max-laptop:hidden"
       aria-pressed={isPresenting}
       onClick={({ currentTarget }) => {
         // Blur, so that Space controls playback instead of pressing this button again.

@@ -3,8 +3,7 @@ import { Button, Menu, MenuItem, MenuTrigger, Popover, type MenuItemProps } from
 import { Icon } from './Icon.tsx'
 import type { MenuProps } from './MenuButton.tsx'
 
-export const menuPopoverClassName =
-  'max-w-[calc(100vw-24px)] overflow-y-auto rounded-card border border-border bg-bg p-2'
+const menuPopoverClassName = 'max-w-[calc(100vw-24px)] overflow-y-auto rounded-card border border-border bg-bg p-2'
 
 interface DropdownMenuProps {
   readonly label: string
@@ -27,18 +26,19 @@ export const DropdownMenu = ({ label, className = 'px-3', children }: DropdownMe
   </MenuTrigger>
 )
 
+interface PopoverMenuProps extends MenuProps {
+  readonly label: string
+  readonly placement?: 'bottom start' | 'bottom end'
+  readonly children: ReactNode
+}
+
 /** The open menu of a `MenuButton`. Its children are `DropdownMenuItem`s. */
-export const PopoverMenu = ({
-  label,
-  button,
-  onClose,
-  children,
-}: MenuProps & { label: string; children: ReactNode }) => (
+export const PopoverMenu = ({ label, placement = 'bottom end', button, onClose, children }: PopoverMenuProps) => (
   <Popover
     triggerRef={button}
     isOpen
     onOpenChange={(isOpen) => !isOpen && onClose()}
-    placement="bottom end"
+    placement={placement}
     className={menuPopoverClassName}
   >
     {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- opening a menu should move the focus into it */}

@@ -5,6 +5,8 @@ import {
   getMembershipActions,
   explainBlockedMembershipChange,
 } from '../../../content/sandboxes/shared/membership.ts'
+import { getFamilyMembers } from '../../../content/algorithms.ts'
+import { getAlgorithmPath } from '../../course/catalog/site-pages.ts'
 import { scenarioCards } from '../../../content/scenario-cards.ts'
 import { getScenarioPath } from '../../../content/scenario-registry.ts'
 import { countWithNoun } from '../../../lib/format-text.ts'
@@ -26,6 +28,27 @@ import { getNodeName } from '../../../view-model/scene/text/format.ts'
 const topologyNames = { mesh: 'Full mesh', grid: 'Grid', tree: 'Tree', racks: 'Racks' }
 
 const MenuSeparator = () => <Separator className="my-1 border-t border-line" />
+
+/** Lists the algorithms that share the open sandbox's page. */
+export function FamilyMenu(props: MenuProps) {
+  const slug = useAlgorithm()?.slug ?? ''
+  const members = getFamilyMembers(slug)
+  return (
+    <PopoverMenu label="Similar algorithms" placement="bottom start" {...props}>
+      <MenuSection selectionMode="single" selectedKeys={[slug]}>
+        <Header className="px-3 py-1 text-13 font-semibold text-muted">{members[0]?.family}</Header>
+        {members.map((member) => (
+          <DropdownMenuItem
+            key={member.slug}
+            id={member.slug}
+            title={member.name}
+            onAction={() => member.slug !== slug && navigate(getAlgorithmPath(member))}
+          />
+        ))}
+      </MenuSection>
+    </PopoverMenu>
+  )
+}
 
 export function ClusterMenu(props: MenuProps) {
   const sandbox = useAlgorithmSandbox()
