@@ -27,8 +27,8 @@ export const menuHandle = (page: Page): Locator => page.locator('.stage .menu-bu
 export const menu = (page: Page): Locator => page.getByRole('menu')
 export const menuItem = (page: Page, name: string | RegExp): Locator => page.getByRole('menuitem', { name })
 
-/** An overlay drawing that belongs to no node, by accessible name. */
-export const stageOverlay = (page: Page, name: string | RegExp): Locator =>
+/** The figure that is drawn with the graph, by accessible name. */
+export const stageFigure = (page: Page, name: string | RegExp): Locator =>
   page.locator('.stage').getByRole('img', { name })
 
 export const expectDown = (within: Page | Locator | FrameLocator, name: string): Promise<void> =>

@@ -103,7 +103,7 @@ function getChapterModules(page) {
   if (protocol === undefined) throw new Error(`${page} names no protocol`)
   return [
     'src/features/course/essays/static/main.ts',
-    ...['protocol', 'figures', 'overlay'].map(
+    ...['protocol', 'figures'].map(
       (part) => `src/content/protocols/${basename(findProtocolFolder(protocol))}/${part}.ts`,
     ),
   ]

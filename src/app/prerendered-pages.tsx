@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { codingChallenges } from '../content/challenges/registry.ts'
-import { getProtocolFolder } from '../content/protocol-registry.ts'
+import { getProtocolFolder, loadProtocolFor } from '../content/protocol-registry.ts'
 import { loadScenario } from '../content/scenario-registry.ts'
 import { scenarioCards } from '../content/scenario-cards.ts'
 import { courseChapters, getSitePages, type SitePage } from '../features/course/catalog/site-pages.ts'
@@ -13,6 +13,7 @@ import {
 import { isSimulatorPath } from '../ui/browser/page-url.ts'
 import { PageHeading } from '../ui/components/PageHeading.tsx'
 import { SiteLayout, SiteRouter } from '../ui/components/SiteLayout.tsx'
+import { getFigureKind } from '../ui/stage/figure-registry.ts'
 import { algorithmsPage, getScenarioParentLink } from './header/TitleBar.tsx'
 import { SimulatorPlaceholder } from './SimulatorPlaceholder.tsx'
 import { SiteRoutes } from './SiteRoutes.tsx'
@@ -93,10 +94,11 @@ export async function getSimulatorPageSources({ kind, path, picture = '' }: Site
   // Challenges and recordings load their runs together with the app.
   if (kind !== 'algorithm' && !(kind === 'scenario' && picture)) return []
   const [, , slug = ''] = path.split('/')
-  const { protocol, stage } = await loadScenario(kind === 'scenario' ? picture : slug)
+  const scenario = await loadScenario(kind === 'scenario' ? picture : slug)
+  const figure = getFigureKind({ scenario, protocol: await loadProtocolFor(scenario) })
   return [
-    `src/content/protocols/${getProtocolFolder(protocol)}/protocol.ts`,
-    ...(stage?.figure ? [`src/view-model/scene/figures/${stage.figure}/figure.ts`] : []),
+    `src/content/protocols/${getProtocolFolder(scenario.protocol)}/protocol.ts`,
+    ...(figure ? [`src/view-model/scene/figures/${figure}/figure.ts`] : []),
     ...(kind === 'scenario'
       ? [`src/content/scenarios/${picture.toLowerCase()}-`]
       : ['src/features/algorithms/sandbox/route.ts', `src/content/sandboxes/${slug}.ts`]),

@@ -24,6 +24,7 @@ export const sandbox: AlgorithmSandbox = {
     toleranceMs: 150,
     timeoutMs: 300,
   }),
+  figure: { figure: 'scale' },
   tasks: [
     {
       text: 'Click Synchronize. Watch the clocks move to their average.',

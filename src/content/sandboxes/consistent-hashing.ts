@@ -34,12 +34,13 @@ const getLastWrittenKey = ({ operations }: WorldSnapshot): string =>
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Karger et al., 1997',
+  figure: { figure: 'ring' },
   sizes: [4, 5, 6, 7, 8, 10],
   defaultSize: 6,
   setup: (size) => ({
     protocol: 'sharding',
     nodes: Array.from({ length: size }, (_, i) => ({ id: `n${i + 1}`, name: i === 0 ? 'Controller' : `S${i}` })),
-    // Two servers start as spares. The first one joins after the opening write.
+    // Two servers start as spares. The first one joins at once.
     knobs: {
       placement: 'ring',
       tokens: 1,
@@ -55,8 +56,8 @@ export const sandbox: AlgorithmSandbox = {
     seed: 1695,
     pace: 20,
     workload: [
-      { atMs: 0, op: 'write', key: 'k1', value: 0 },
-      { atMs: 100, node: 'n1', op: 'join', key: `n${size - 1}` },
+      { atMs: 30, node: 'n1', op: 'join', key: `n${size - 1}` },
+      { atMs: 160, op: 'write', key: 'k1', value: 0 },
     ],
   }),
   requests: [

@@ -97,7 +97,7 @@ export const scenario: Scenario = {
     {
       atMs: 365000,
       say: 'Averaged over all services, the five two-week outages amount to 16.8 hours of downtime per service.',
-      eye: { marks: ['down', 'r1', 'r2', 'r3', 'r4', 'r5'] },
+      eye: { marks: ['headline', 'r1', 'r2', 'r3', 'r4', 'r5'] },
     },
   ],
   stakes: {

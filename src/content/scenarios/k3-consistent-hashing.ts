@@ -82,7 +82,7 @@ export const scenario: Scenario = {
     {
       atMs: 115.3,
       say: 'With hash mod 4, 742 keys are now on the wrong shard.',
-      eye: { marks: ['now', 'before', 'keys', 'parts'] },
+      eye: { marks: ['headline'] },
     },
     { atMs: 125.3, say: 'S4 receives 242 of those keys.' },
     { atMs: 125.3, say: 'The other 500 keys only move from one old shard to another.' },

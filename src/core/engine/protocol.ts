@@ -1,3 +1,4 @@
+import type { FigureKind } from './protocol/figures/kinds.ts'
 import type { ProgramSource } from './program/source.ts'
 import type { ClockAdjustment, NodeClock } from './nodes/clock.ts'
 import type { OptionalCheckSpec } from './protocol/optional-checks.ts'
@@ -17,33 +18,12 @@ import type { ProtocolOperationSpec } from './protocol/operations.ts'
 import type { ByzantineCapabilities } from './byzantine/types.ts'
 import type { Tape } from './tape.ts'
 import type { LaneBarSpec, LaneLabelSpec, MessageLabel, ProtocolVisual } from './protocol/visuals.ts'
-import type { Config, Message, Micros, NodeId, NodeState, SendMessageParams } from './protocol/base-types.ts'
+import type { Config, Message, Micros, NodeId, NodeState, Op, SendMessageParams, Value } from './protocol/base-types.ts'
 
-export type { Config, Message, Micros, NodeId, NodeState, SendMessageParams }
+export type { Config, Message, Micros, NodeId, NodeState, Op, SendMessageParams, Value }
 
 export const msToMicros = (ms: number): Micros => Math.round(ms * 1000)
 export const microsToMs = (us: Micros): number => us / 1000
-
-/** A client request or an operator command. `id` stays the same across retries. */
-export interface Op {
-  readonly id: string
-  readonly op: string
-  readonly key?: string
-  /** Set if the request named no key. The checksum then omits the key, as it does in older links. */
-  readonly hasDefaultKey?: true
-  readonly value?: Value
-  readonly to?: NodeId
-  readonly txn?: readonly TxnStep[]
-}
-export type Value = string | number | boolean | null | readonly Value[]
-
-interface TxnStep {
-  readonly do: 'begin' | 'read' | 'write' | 'select' | 'commit' | 'abort'
-  readonly key?: string
-  readonly value?: Value
-  readonly atMs?: number
-  readonly if?: { readonly step: number; readonly min?: number; readonly max?: number }
-}
 
 /** Fields common to all state machine events. `mono` is the monotonic clock; `wall` includes skew. */
 export interface NodeEventBase<C = Config> {
@@ -357,6 +337,8 @@ export interface Protocol {
   /** Returns false if the server never writes to its disk. Default: true if its state has a `disk` field. */
   usesDisk?(server: NodeState): boolean
   view(node: NodeState): NodeRoleDisplay
+  /** The default of `stage.figure`. It must be a figure that is drawn with the graph's nodes. */
+  readonly figure?: FigureKind
   visuals?(node: NodeState): readonly ProtocolVisual[]
   replica(node: NodeState): readonly ReplicaEntry[]
   /**

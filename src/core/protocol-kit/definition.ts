@@ -32,6 +32,7 @@ type PassThroughKey =
   | 'hasShutDown'
   | 'operations'
   | 'admitsServers'
+  | 'figure'
   | 'laneLabels'
   | 'positionFields'
   | 'optionalFields'

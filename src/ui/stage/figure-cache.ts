@@ -5,6 +5,9 @@ import { markPagePartLoading } from '../browser/page-ready-marker.ts'
 import { useUiStore } from '../state/ui-store.ts'
 import { getFigure, getFigureId, loadFigure } from './figure-registry.ts'
 
+/** How often a figure whose data changes between steps is built again during playback. */
+const REFRESH_MS = 100
+
 /** Returns a getter for the figure at the playhead, which builds it once per step. Calls `onLoad` when its code arrives. */
 export function createFigureCache(player: Player, onLoad: () => void): () => Figure | undefined {
   let requestedId: string | undefined
@@ -19,10 +22,11 @@ export function createFigureCache(player: Player, onLoad: () => void): () => Fig
     const { selection } = useUiStore.getState()
     const selected = selection?.kind === 'node' ? selection.id : undefined
     const hidden = getSpoilerHiddenNodes(player).nodes
-    const next = [run, player.world(), selected, hidden, player.session().answers]
+    const { moment, at, status } = player.getState()
+    const time = status === 'playing' ? Math.floor(performance.now() / REFRESH_MS) : at
+    const next = [run, player.world(), selected, hidden, player.session().answers, figure?.followsPlayhead && time]
     if (figure && next.every((input, i) => input === inputs[i])) return figure
     inputs = next
-    const { moment, at } = player.getState()
     return (figure = getFigure(run, moment, at, { selected, hidden, isOutcomeHidden: isOutcomeHidden(player) }))
   }
 }

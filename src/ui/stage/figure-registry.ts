@@ -1,11 +1,12 @@
 import type { Micros, NodeId } from '../../core/engine/protocol.ts'
+import type { FigureKind } from '../../core/engine/protocol/figures/kinds.ts'
 import type { RunPlan } from '../../core/engine/plan.ts'
 import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { FigureInput } from '../../core/engine/world.ts'
 import type { Run } from '../../runtime/run.ts'
 import type { Figure } from '../../view-model/scene/figures/figure.ts'
+import { buildFigureInput } from '../../view-model/scene/figures/figure-input.ts'
 import { getNodesWithHiddenState } from '../../view-model/scene/hidden-nodes.ts'
-import { buildFigureInput } from './overlay-registry.ts'
 
 /** What a protocol's `figures.ts` exports: for each kind, a function that returns the figure's data. */
 type ProtocolFigures = Readonly<Record<string, (input: FigureInput) => unknown>>
@@ -22,17 +23,24 @@ const kindFiles = import.meta.glob<(data: unknown) => Figure>('../../view-model/
 
 const loaded = new Map<string, (input: FigureInput) => Figure>()
 
-/** Names the code that a run's `stage.figure` needs, or is undefined if the run has no figure. */
-export const getFigureId = ({ protocol, scenario: { stage } }: RunPlan): string | undefined =>
-  stage?.figure && `${protocol.id} ${stage.figure}`
+type RunSetup = Pick<RunPlan, 'protocol' | 'scenario'>
+
+export const getFigureKind = ({ protocol, scenario }: RunSetup): FigureKind | undefined =>
+  scenario.stage?.figure ?? protocol.figure
+
+/** Names the code that a run's figure needs, or is undefined if the run has no figure. */
+export function getFigureId(plan: RunSetup): string | undefined {
+  const kind = getFigureKind(plan)
+  return kind && `${plan.protocol.id} ${kind}`
+}
 
 export function isFigureLoading(plan: RunPlan): boolean {
   const id = getFigureId(plan)
   return id !== undefined && !loaded.has(id)
 }
 
-export async function loadFigure(plan: RunPlan): Promise<void> {
-  const [id, kind] = [getFigureId(plan), plan.scenario.stage?.figure]
+export async function loadFigure(plan: RunSetup): Promise<void> {
+  const [id, kind] = [getFigureId(plan), getFigureKind(plan)]
   if (!id || !kind || loaded.has(id)) return
   const file = Object.keys(protocolIds).find((path) => protocolIds[path] === plan.protocol.id) ?? ''
   const [figures, createFigure] = await Promise.all([

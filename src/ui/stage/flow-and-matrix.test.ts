@@ -17,7 +17,7 @@ import { usesRingLayout } from '../../view-model/scene/layout/ring/threshold.ts'
 import { layOutSmallCluster } from '../../view-model/scene/layout/stage-layout.ts'
 import type { StageViewport } from '../../view-model/scene/layout/stage-sizes.ts'
 import { getFigure, loadFigure } from './figure-registry.ts'
-import { buildFigureInput } from './overlay-registry.ts'
+import { buildFigureInput } from '../../view-model/scene/figures/figure-input.ts'
 
 const BOXES = {
   laptop: { width: 1080, height: 620, scale: 1 },

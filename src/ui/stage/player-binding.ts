@@ -6,15 +6,12 @@ import { observeStageSize } from './draw/resize-observer.ts'
 import { StageRenderer } from './draw/stage-renderer.ts'
 import { browserFrameClock } from './draw/animations/animator.ts'
 import { buildStageFrame } from './draw/frame-diff.ts'
-import type { Protocol } from '../../core/engine/protocol.ts'
 import { usesManualDelivery } from '../../core/engine/network/scheduler-moves.ts'
-import type { ProtocolVisual } from '../../core/engine/protocol/visuals.ts'
 import { isBehindPrerenderedPage } from '../browser/early-input.ts'
 import { markPagePartLoading } from '../browser/page-ready-marker.ts'
 import { isSeparateFigure } from '../../core/engine/protocol/figures/kinds.ts'
 import { createFigureCache } from './figure-cache.ts'
 import { isFigureLoading } from './figure-registry.ts'
-import { hasProtocolOverlay, loadProtocolOverlay, getOverlayShapes } from './overlay-registry.ts'
 
 export interface StagePlayerBinding {
   readonly renderer: StageRenderer
@@ -52,7 +49,6 @@ export function bindStageToPlayer(
   }
   const renderer = new StageRenderer(svg, () => reduced.matches, clock)
   const atRisk = new AtRiskWritesCache(player)
-  const getOverlay = createOverlayCache(player, () => redraw())
   const getFigure = createFigureCache(player, () => redraw())
 
   let needsWaitingMessages = false
@@ -81,7 +77,6 @@ export function bindStageToPlayer(
       ...buildStageFrame(player.run(), moment, at),
       risks: atRisk.get(),
       hidden: getSpoilerHiddenNodes(player).nodes,
-      overlay: getOverlay(),
       figure,
       keepsGraph,
       movedNodes: player.session().movedNodes,
@@ -106,31 +101,4 @@ export function bindStageToPlayer(
   ]
   reduced.addEventListener('change', redraw)
   return { renderer, measure: size.measure, redraw, dispose: () => cleanups.forEach((cleanup) => cleanup()) }
-}
-
-/** Time between updates of a protocol's extra drawing (such as a hash ring), which can take over a frame. */
-const OVERLAY_REFRESH_MS = 100
-
-/** Returns a cached getter for the protocol's extra drawing (such as a hash ring) at the current time. */
-function createOverlayCache(player: Player, onLoad: () => void): () => readonly ProtocolVisual[] | undefined {
-  let requested: Protocol | undefined
-  let visuals: readonly ProtocolVisual[] = []
-  let refreshedAt = -Infinity
-  const load = async (protocol: Protocol): Promise<void> => {
-    requested = protocol
-    await loadProtocolOverlay(protocol)
-    refreshedAt = -Infinity
-    onLoad()
-  }
-  return () => {
-    const run = player.run()
-    if (!hasProtocolOverlay(run.plan.protocol)) return undefined
-    if (run.plan.protocol !== requested) void load(run.plan.protocol).finally(markPagePartLoading())
-    const { status, moment, at } = player.getState()
-    const now = performance.now()
-    if (status === 'playing' && now - refreshedAt < OVERLAY_REFRESH_MS) return visuals
-    refreshedAt = now
-    visuals = getOverlayShapes(run, moment, at)
-    return visuals
-  }
 }

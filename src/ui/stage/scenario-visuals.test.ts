@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { loadProtocolOverlay, getOverlayShapes } from './overlay-registry.ts'
+import { getFigure, loadFigure } from './figure-registry.ts'
+import { drawFigure } from '../../view-model/scene/testing/figure-drawing.ts'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { msToMicros } from '../../core/engine/protocol.ts'
@@ -11,7 +12,7 @@ import { runLibraryScenario } from '../../view-model/narration/testing/sample-ru
 test.each(scenarioIds)("%s: every node and visual in a cue's focus exists at that time", async (id) => {
   const authored = await loadScenario(id)
   const protocol = await loadProtocolById(authored.protocol)
-  await loadProtocolOverlay(protocol)
+  await loadFigure({ scenario: authored, protocol })
   const variants = (authored.variants ?? []).map((variant) => applyScenarioVariant(authored, variant.id))
   for (const scenario of [authored, ...variants]) {
     const cues = (scenario.beats ?? []).filter(({ eye }) => eye)
@@ -21,8 +22,9 @@ test.each(scenarioIds)("%s: every node and visual in a cue's focus exists at tha
       const at = msToMicros(atMs)
       run.timeline.advanceTo(at)
       const moment = run.timeline.momentAt(at)
-      const nodes = run.timeline.worldAt(moment).nodes.map(({ state }) => state.id)
-      const keys = getOverlayShapes(run, moment, at).map(({ key }) => key)
+      const world = run.timeline.worldAt(moment)
+      const nodes = world.nodes.map(({ state }) => state.id)
+      const keys = drawFigure(getFigure(run, moment, at), world).marks.map(({ key }) => key)
       expect(nodes, say).toEqual(expect.arrayContaining([...(eye?.nodes ?? [])]))
       expect(keys, say).toEqual(expect.arrayContaining([...(eye?.marks ?? [])]))
     }

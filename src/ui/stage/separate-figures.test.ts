@@ -23,7 +23,7 @@ import { getSeparateCanvas } from '../../view-model/scene/figures/separate-canva
 import { createFigure as createTree } from '../../view-model/scene/figures/tree/figure.ts'
 import { isRectWithin, rectsOverlap } from '../../view-model/scene/layout/geometry.ts'
 import type { StageViewport } from '../../view-model/scene/layout/stage-sizes.ts'
-import { buildFigureInput } from './overlay-registry.ts'
+import { buildFigureInput } from '../../view-model/scene/figures/figure-input.ts'
 
 const LAPTOP = { width: 1080, height: 630, scale: 1 }
 const PHONE = { width: 390, height: 450, scale: 1 }

@@ -15,7 +15,7 @@ import { isRectWithin, rectsOverlap } from '../../view-model/scene/layout/geomet
 import { fitNodesToStage } from '../../view-model/scene/layout/nodes/scaling.ts'
 import { layOutSmallCluster } from '../../view-model/scene/layout/stage-layout.ts'
 import { getFigure, loadFigure } from './figure-registry.ts'
-import { buildFigureInput } from './overlay-registry.ts'
+import { buildFigureInput } from '../../view-model/scene/figures/figure-input.ts'
 
 const SLUGS = ['quorums', 'maekawa', 'replicated-two-phase-commit', 'serial-execution', 'copysets']
 const LAPTOP = { width: 1080, height: 570, scale: 1 }

@@ -7,7 +7,6 @@ import { StageRenderer } from './draw/stage-renderer.ts'
 import { buildStageFrame } from './draw/frame-diff.ts'
 import { drawStaticViolationLine } from './draw/annotations/violation-line.ts'
 import { getFigure, loadFigure } from './figure-registry.ts'
-import { hasProtocolOverlay, loadProtocolOverlay, getOverlayShapes } from './overlay-registry.ts'
 
 /** A static rendering of the stage: the markup of `svg.stage` and the CSS variables `--u` and `--small`. */
 export interface StaticStageMarkup {
@@ -28,7 +27,7 @@ export async function renderStaticStage(
 ): Promise<StaticStageMarkup> {
   const { timeline, plan } = run
   const moment = timeline.momentAt(at)
-  await Promise.all([loadProtocolOverlay(plan.protocol), loadFigure(plan)])
+  await loadFigure(plan)
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg')
   const renderer = new StageRenderer(svg, () => true)
   renderer.resize(box)
@@ -36,7 +35,6 @@ export async function renderStaticStage(
     ...buildStageFrame(run, moment, at),
     ...spoilerGuard,
     risks: spoilerGuard ? new Map() : getLostOrAtRiskWrites(run, moment),
-    overlay: hasProtocolOverlay(plan.protocol) ? getOverlayShapes(run, moment, at) : undefined,
     figure: getFigure(run, moment, at, spoilerGuard && { ...spoilerGuard, isOutcomeHidden: true }),
     isPlaying: false,
   })

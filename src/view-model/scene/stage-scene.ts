@@ -100,6 +100,7 @@ export interface StageSceneInput {
   readonly hidesRows?: boolean
   /** Leaves out all that the nodes store, and their countdowns. */
   readonly hidesData?: boolean | undefined
+  readonly hidesClocks?: boolean | undefined
   /** Leaves out the links that have neither a message nor a fault. */
   readonly hidesLinks?: boolean | undefined
   /** The elements to highlight. All others are dimmed. */
@@ -132,6 +133,7 @@ export function buildStageScene(input: StageSceneInput): StageScene {
       paths.set(from, fromSender.set(to, getMessageFlightPath(from, to, positions, layout, radiusOf)))
     return fromSender.get(to)
   }
+  const formatClock = plan.scenario.stage?.clocks ? describeClockSkew : formatNodeClock
   const { since } = getEffectivePartition(world, plan)
   return {
     nodes: stepData.nodes.flatMap((model) => {
@@ -143,7 +145,7 @@ export function buildStageScene(input: StageSceneInput): StageScene {
         y: position.y,
         timerFractionLeft: getTimerFractionLeft(model, at, world.at),
         countdown: getCountdownAt(model, at, world.at),
-        clock: (plan.scenario.stage?.clocks ? describeClockSkew : formatNodeClock)(model, at, plan),
+        clock: input.hidesClocks && !layout.box.isSmall ? '' : formatClock(model, at, plan),
         isDimmed: isOutsideSpotlight(input.focus, model.id),
         isStoreDimmed: isOutsideSpotlight(input.focus, model.id) && !input.focus?.stores,
       }

@@ -64,6 +64,7 @@ export const protocol = defineProtocol(spec, machine, {
   }),
   invariants: [consensus.agreementInvariant, consensus.validityInvariant, consensus.terminationInvariant],
   metrics: [...consensus.firstDecisionMetrics, bivalentRoundsMetric, coinFlips],
+  figure: 'cards',
   view,
   visuals,
   replicates: false,

@@ -233,6 +233,13 @@ const corrections = counterMetric<State>({
     count + Number(Boolean(getNew('estimate', before, after) ?? getNew('result', before, after))),
 })
 
+export const averageErrorMetric = defineLatestMetric(
+  'averageErrorMs',
+  'Latest average minus real time',
+  BERKELEY,
+  (event, before, after) => getNew('result', before, after) && readCorrectedClock(event, after.id) - event.at,
+)
+
 /** The errors include unfinished slews: they describe the time that a clock is being corrected to. */
 const metrics = [
   defineLatestMetric(
@@ -247,12 +254,7 @@ const metrics = [
     WITH_TIME_SERVER,
     (_event, before, after) => getNew('estimate', before, after)?.bound,
   ),
-  defineLatestMetric(
-    'averageErrorMs',
-    'Latest average minus real time',
-    BERKELEY,
-    (event, before, after) => getNew('result', before, after) && readCorrectedClock(event, after.id) - event.at,
-  ),
+  averageErrorMetric,
   defineLatestMetric('clockSkewMs', 'Largest skew after the latest correction', BERKELEY, (event, before, after) => {
     if (!getNew('correction', before, after)) return null
     const readings = after.context.members.map((node) => readCorrectedClock(event, node))
@@ -268,13 +270,12 @@ const view = ({ context: { kind } }: Node): NodeRoleDisplay => ({
   label: kind,
 })
 
-/** Shows a node's latest correction. The description adds a client's error bound. */
+/** Shows a client's latest correction. The description adds its error bound. */
 function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
   const { correction, estimate } = context
-  if (!correction) return []
+  if (!correction || !estimate) return []
   const by = formatSignedMs(correction.byUs)
-  const bound = estimate ? ` ± ${formatMs(estimate.bound)}` : ''
-  const description = `The node’s latest correction of its clock was ${by}${bound} ms.`
+  const description = `The node’s latest correction of its clock was ${by} ± ${formatMs(estimate.bound)} ms.`
   return [createRowVisual('correction', 'Correction', [{ at: 0, text: `${by} ms`, description }])]
 }
 
@@ -336,6 +337,7 @@ export const protocol = defineProtocol(
     invariants,
     metrics,
     usesLink: (from) => view(from).kind === 'leader',
+    figure: 'scale',
     view,
     visuals,
     replicates: false,

@@ -158,7 +158,7 @@ interface Downtimes {
   readonly since: Readonly<Record<NodeId, Micros>>
 }
 
-/** The total downtime of all services. Also records each period of downtime for the overlay. */
+/** The total downtime of all services. Also records each period of downtime for the figure. */
 export const serviceDowntimeMetric: Metric<Downtimes, State> = {
   id: 'downHours',
   title: 'Total downtime of all services, hours',
@@ -293,6 +293,7 @@ export const protocol = defineProtocol(spec, rackMachine, {
   operations: [{ op: 'use', label: 'Use a service', by: 'client', takes: [] }],
   invariants: [failuresAreDetected, noIdleSpare],
   metrics,
+  figure: 'scale',
   view,
   visuals,
   // The services' data is not modeled, so there are no replicas.

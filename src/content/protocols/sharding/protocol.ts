@@ -133,6 +133,7 @@ export const protocol = defineProtocol(
     invariants,
     metrics,
     usesLink: ({ context }) => context.kind === 'controller',
+    figure: 'ring',
     view,
     visuals,
     replica,

@@ -6,6 +6,21 @@ const OFFSETS_MS = [0, 70, -55, 240, -20, 35]
 /** Far more than a quartz clock drifts, so that the drift is visible within one poll interval. */
 const DRIFTS_PPM = [0, 2000, -1500, 1000, -2000, 500]
 
+/** The places of the members around the coordinator, for a graph that is taller than wide. */
+const UPRIGHT: readonly (readonly [x: number, y: number])[] = [
+  [0.5, 0.12],
+  [0.16, 0.76],
+  [0.84, 0.76],
+  [0.14, 0.3],
+  [0.86, 0.3],
+]
+
+/** Arranges the nodes as a star. In a wide graph, the members are in a row below the coordinator. */
+function getStarPosition(index: number, size: number): Record<'at' | 'upright', [x: number, y: number]> {
+  const [x, y] = UPRIGHT[index - 1] ?? [0.5, 0.5]
+  return { at: index === 0 ? [0.5, 0.2] : [(index - 0.5) / (size - 1), 0.75], upright: [x, y] }
+}
+
 /** Returns a sandbox whose clocks start wrong and drift. Only the first node's clock is correct. */
 export function createClockSyncSandbox(
   source: string,
@@ -21,6 +36,7 @@ export function createClockSyncSandbox(
       const nodes = OFFSETS_MS.slice(0, size).map((offsetMs, i) => ({
         id: `n${i + 1}`,
         clock: { offsetMs, driftPpm: DRIFTS_PPM[i] ?? 0 },
+        ...(isBerkeley && getStarPosition(i, size)),
       }))
       const pollers = isBerkeley ? nodes.slice(0, 1) : nodes.slice(1)
       return {

@@ -5,6 +5,7 @@ import type { StatechartLeaf } from '../statechart/compiler.ts'
 /** Virtual time in whole microseconds since the start of the run. Scenarios and the UI use milliseconds. */
 export type Micros = number
 export type NodeId = string
+export type Value = string | number | boolean | null | readonly Value[]
 
 /** A message between nodes. It must be small, immutable and JSON-serializable. */
 export interface Message {
@@ -34,4 +35,24 @@ export interface NodeState<Context = unknown> {
   readonly context: Context
   /** The id of the node's strategy if it is Byzantine. It stays Byzantine for the rest of the run. */
   readonly byzantine?: string
+}
+
+/** A client request or an operator command. `id` stays the same across retries. */
+export interface Op {
+  readonly id: string
+  readonly op: string
+  readonly key?: string
+  /** Set if the request named no key. The checksum then omits the key, as it does in older links. */
+  readonly hasDefaultKey?: true
+  readonly value?: Value
+  readonly to?: NodeId
+  readonly txn?: readonly TxnStep[]
+}
+
+interface TxnStep {
+  readonly do: 'begin' | 'read' | 'write' | 'select' | 'commit' | 'abort'
+  readonly key?: string
+  readonly value?: Value
+  readonly atMs?: number
+  readonly if?: { readonly step: number; readonly min?: number; readonly max?: number }
 }

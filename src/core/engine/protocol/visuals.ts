@@ -5,13 +5,12 @@
  * Which visual to use:
  * - On a node (`view.ts`): a `row` for replicated data, a `box` for local or pending data, a `queue` for waiting
  *   requests, a `countdown` for a lease or timeout, a `group` for a shard.
- * - Outside the nodes (`overlay.ts`): `track`s for intervals or fractions on a shared scale, a `ring` for keys (a
- *   second, inner ring shows the previous state), a `figure` for one key number.
+ * - Outside the nodes (`figures.ts`): a figure, such as a ring of keys or tracks on a common scale.
  * - On a message: `MessageLabel.carries` lists the `op` ids of the items that the message transports.
  * - In a scenario: node names and positions, and a caption's focus (`eye`), which fades everything else. Use a focus
  *   sparingly, and keep it continuous between consecutive captions.
  */
-export type ProtocolVisual = CollectionVisual | NodeGroupVisual | Countdown | HeadlineNumberVisual
+export type ProtocolVisual = CollectionVisual | NodeGroupVisual | Countdown
 
 /**
  * A drawn container of items, such as a log or a queue. A node on the stage shows its first `row` and all its boxes and
@@ -21,10 +20,8 @@ export interface CollectionVisual {
   readonly is: 'collection'
   /** An identifier that is stable throughout a run. The key `log` denotes the log of client writes. */
   readonly key: string
-  readonly as: 'row' | 'box' | 'queue' | 'track' | 'ring'
+  readonly as: 'row' | 'box' | 'queue'
   readonly name: string
-  /** A label for the full length of the collection. */
-  readonly text?: string
   readonly items: readonly CollectionItem[]
 }
 
@@ -45,8 +42,6 @@ export interface CollectionItem {
   readonly shortVersion?: string
   /** The item's column in a row: an index or a name. A node id is displayed as the node's name. */
   readonly at?: number | string
-  /** The part of a track or ring that the item covers, from 0 to 1 (on a ring, clockwise from the top). */
-  readonly span?: readonly [from: number, to: number]
   readonly state?: CollectionItemStatus
   readonly description?: string
   /** The id of the client operation that wrote the item. Used to animate moves between collections. */
@@ -77,14 +72,6 @@ interface Countdown {
   readonly text: string
   /** Replaces `text` while a safety rule is off, if the timer then has another effect. */
   readonly withoutRule?: { readonly id: string; readonly text: string }
-}
-
-/** One key number that is drawn on the stage, outside any node. */
-export interface HeadlineNumberVisual {
-  readonly is: 'figure'
-  readonly key: string
-  readonly text: string
-  readonly description: string
 }
 
 /** Returns the item's text and version, for comparison with the same column on other nodes. */

@@ -15,7 +15,6 @@ import { StageRenderer } from '../../../ui/stage/draw/stage-renderer.ts'
 import type { AnimationFrameClock } from '../../../ui/stage/draw/animations/animator.ts'
 import { buildStageFrame } from '../../../ui/stage/draw/frame-diff.ts'
 import { getFigure, loadFigure } from '../../../ui/stage/figure-registry.ts'
-import { hasProtocolOverlay, loadProtocolOverlay, getOverlayShapes } from '../../../ui/stage/overlay-registry.ts'
 import { serializeSvg } from './svg-serializer.ts'
 import './offscreen-stage.css'
 import { formatTime } from '../../../view-model/scene/text/format.ts'
@@ -107,12 +106,11 @@ ${renderLegend(run, { at, step: moment.step }, { width, y, palette })}
     const { run, hidesOutcome, movedNodes } = this.subject
     const { plan } = run
     svg.toggleAttribute('data-resting', isPaused)
-    await Promise.all([loadProtocolOverlay(plan.protocol), loadFigure(plan)])
+    await loadFigure(plan)
     const hidden = hidesOutcome ? getQuestionHiddenNodes(plan, at) : undefined
     this.renderer.draw({
       ...buildStageFrame(run, moment, at),
       risks: hidesOutcome ? new Map() : getLostOrAtRiskWrites(run, moment),
-      overlay: hasProtocolOverlay(plan.protocol) ? getOverlayShapes(run, moment, at) : undefined,
       figure: getFigure(run, moment, at, { hidden }),
       hidden,
       movedNodes,

@@ -1,7 +1,6 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { StateTableDefinition } from '../../../core/engine/protocol/state-tables.ts'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
-import { hasProtocolOverlay } from '../../../ui/stage/overlay-registry.ts'
 import { useIsTableInFigure } from '../../../ui/state/selectors/layout.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
@@ -55,7 +54,7 @@ function useTables(definition: StateTableDefinition | undefined, canReplaceLogs:
   )
   const { nodes, protocol } = usePlayer().run().plan
   const isAboutTable = useIsTableInFigure()
-  const maxServers = hasProtocolOverlay(protocol) ? MAX_SERVERS_WITH_CELLS_BESIDE_DIAGRAM : MAX_SERVERS_WITH_CELLS
+  const maxServers = protocol.figure ? MAX_SERVERS_WITH_CELLS_BESIDE_DIAGRAM : MAX_SERVERS_WITH_CELLS
   const isCrowded = isSpaceTight && nodes.filter(({ client }) => !client).length > maxServers
   const [first] = tables
   const isLogInTable =

@@ -18,8 +18,8 @@ import { narrateEvent } from '../../../view-model/scene/text/event-sentences.ts'
 import { loadPseudocode, loadStateTables } from '../../../content/protocol-displays.ts'
 import { loadProtocolById, protocolIds } from '../../../content/protocol-registry.ts'
 import { sandboxSlugs } from '../../../content/sandbox-registry.ts'
-import { getOverlayShapes, loadProtocolOverlay } from '../../../ui/stage/overlay-registry.ts'
-import { layOutProtocolOverlay, splitStageForOverlay } from '../../../view-model/scene/protocol-overlay.ts'
+import { getFigure, loadFigure } from '../../../ui/stage/figure-registry.ts'
+import { drawFigure } from '../../../view-model/scene/testing/figure-drawing.ts'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 
 /**
@@ -73,7 +73,7 @@ function show(
     getPseudocodeTracker(timeline, pseudocode).findLast(moment.step, ({ step }) => step <= moment.step - 20)
     const shown = JSON.stringify([
       buildStateTableModels(source),
-      layOutProtocolOverlay(getOverlayShapes(run, moment, at), splitStageForOverlay(BOX).overlay, layout.sizes),
+      drawFigure(getFigure(run, moment, at), world, BOX).marks.filter((mark) => 'text' in mark),
       buildStateGraphs(source).map(toFigure),
       world.nodes.map(({ state }) => protocol.visuals?.(state)),
       world.inFlight
@@ -90,13 +90,13 @@ function show(
 
 test.each(protocolIds)('%s: extreme numbers and altered fields are refused, or simulated and shown', async (id) => {
   const [protocol, panels] = [await loadProtocolById(id), await loadPanels(id)]
-  await loadProtocolOverlay(protocol)
   // A signed message would be discarded before its numbers are read.
   const forgeable = protocol.rules.flatMap((rule) => (rule.id === 'unforgeable-signatures' ? rule.id : []))
   const scenarios = builtIn
     .filter((scenario) => scenario.protocol === id)
     .slice(0, IS_THOROUGH ? undefined : 4)
     .map((one) => ({ ...omit(one, 'variants'), rulesOff: [...new Set([...(one.rulesOff ?? []), ...forgeable])] }))
+  for (const scenario of scenarios) await loadFigure({ scenario, protocol })
   const problems = listExtremeCases(scenarios, protocol, IS_THOROUGH)
     .filter((_, i) => IS_THOROUGH || i % SAMPLE_EVERY === 0)
     .flatMap((one) => {

@@ -1,6 +1,5 @@
 import type { DraggedNodePosition } from '../../../core/engine/scenario/node-position.ts'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
 import type { Figure } from '../../../view-model/scene/figures/figure.ts'
@@ -12,7 +11,6 @@ import { withoutHiddenNodes } from '../../../view-model/scene/hidden-nodes.ts'
 
 export interface StageFrame extends Omit<StageSceneInput, 'focus' | 'layout' | 'positions' | 'motion'> {
   readonly crown?: LostLeaderCrown | undefined
-  readonly overlay?: readonly ProtocolVisual[] | undefined
   readonly figure?: Figure | undefined
   /** True if the graph is drawn although the run has a figure that would replace it. */
   readonly keepsGraph?: boolean

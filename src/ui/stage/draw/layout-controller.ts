@@ -7,7 +7,7 @@ import { getNodeName } from '../../../view-model/scene/text/format.ts'
 import { getEffectivePartition, usesForceLayout } from '../../../view-model/scene/network/link-model.ts'
 import { usesRingLayout } from '../../../view-model/scene/layout/ring/threshold.ts'
 import { fitNodesToStage, scaleFontForNodeCount } from '../../../view-model/scene/layout/nodes/scaling.ts'
-import { lerpPoint, type Rect } from '../../../view-model/scene/layout/geometry.ts'
+import { lerpPoint } from '../../../view-model/scene/layout/geometry.ts'
 import {
   layOutSmallCluster,
   applyPartitionToLayout,
@@ -15,7 +15,6 @@ import {
 } from '../../../view-model/scene/layout/stage-layout.ts'
 import type { NodeLayoutInput } from '../../../view-model/scene/layout/partition/columns.ts'
 import type { StageViewport } from '../../../view-model/scene/layout/stage-sizes.ts'
-import { splitStageForOverlay, type ProtocolOverlayKind } from '../../../view-model/scene/protocol-overlay.ts'
 import type { NodePositions } from '../../../view-model/scene/network/flight-path.ts'
 import { markPagePartLoading } from '../../browser/page-ready-marker.ts'
 import { nameFitsInNode } from '../../../view-model/scene/layout/nodes/text.ts'
@@ -46,13 +45,11 @@ export class NodeLayoutController {
   layout: StageLayout | undefined
   /** Current node positions, interpolated during an animation. */
   positions: NodePositions = new Map()
-  overlayRect: Rect | undefined
   stageBox: StageViewport | undefined
   /** The whole stage at the current zoom. */
   zoomedBox: StageViewport | undefined
   /** Resolves when the layout code that is loading has arrived and has been used. */
   loading: Promise<void> | undefined
-  private overlayKind: ProtocolOverlayKind | undefined
   private readonly partitionLayer: PartitionLayer
   private readonly onMove: () => void
   private readonly animator: Animator
@@ -92,13 +89,10 @@ export class NodeLayoutController {
   update(
     world: WorldSnapshot,
     plan: RunPlan,
-    overlayKind: ProtocolOverlayKind | undefined,
     placement: Figure['placement'],
     isLive: boolean,
     adjustments: Adjustments,
   ): void {
-    if (overlayKind !== this.overlayKind) this.automaticLayout = undefined
-    this.overlayKind = overlayKind
     this.layOutNodes(world, plan, placement)
     const hasMoved = this.adjust(adjustments)
     const partition = getEffectivePartition(world, plan)
@@ -122,9 +116,6 @@ export class NodeLayoutController {
         ? automaticLayout
         : this.load('adjust')?.applyUserAdjustments(automaticLayout, this.layoutNodes, movedNodes, zoom)
     if (!next) return false
-    const { left, top, right, bottom } = splitStageForOverlay(stageBox, this.overlayKind).overlay
-    const overlayRect = { left: left * zoom, top: top * zoom, right: right * zoom, bottom: bottom * zoom }
-    this.overlayRect = this.overlayKind && overlayRect
     this.zoomedBox = { ...stageBox, width: stageBox.width * zoom, height: stageBox.height * zoom }
     this.baseLayout = next
     this.adjustments = adjustments
@@ -144,7 +135,6 @@ export class NodeLayoutController {
     if (this.automaticLayout && ids === this.nodeIdsKey) return
     const layOut = this.getLayoutFunction(nodes.length, plan)
     if (!layOut) return
-    const nodeBox = this.overlayKind ? splitStageForOverlay(this.stageBox, this.overlayKind).nodes : this.stageBox
     const nameOf = (id: NodeId) => getNodeName(plan, id)
     const planned = new Map(plan.nodes.map((node) => [node.id, node]))
     const layoutNodes = nodes.map(({ state: { id }, client }) => ({ ...planned.get(id), id, client, name: nameOf(id) }))
@@ -152,7 +142,7 @@ export class NodeLayoutController {
     const layOutGraph = (placed: readonly NodeLayoutInput[], box: StageViewport) =>
       layOut(fitNodesToStage(placed, box, isExact), getAuthoredSides(plan), box)
     const next = findLegibleLayout(
-      scaleFontForNodeCount(nodeBox, nodes.length),
+      scaleFontForNodeCount(this.stageBox, nodes.length),
       (box) => placement?.layOut(layoutNodes, box, layOutGraph) ?? layOutGraph(layoutNodes, box),
       layoutNodes,
     )

@@ -1,5 +1,4 @@
 import type { DraggedNodePosition } from '../../../core/engine/scenario/node-position.ts'
-import { getProtocolOverlayKind } from '../../../view-model/scene/protocol-overlay.ts'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { MessageId } from '../../../core/engine/trace.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
@@ -40,7 +39,6 @@ import { PacketLayer } from './network/packet-layer.ts'
 import type { WaitingMessageLayer } from './network/waiting-message-layer.ts'
 import { WriteReceiptLayer } from './annotations/write-receipts.ts'
 import { RegionLabelLayer } from './annotations/region-label-layer.ts'
-import { ProtocolOverlayLayer } from './annotations/overlay-layer.ts'
 import { FigureLayer } from './annotations/figure-layer.ts'
 import { RequestCountLayer } from './network/request-count-layer.ts'
 import { StageTargetHighlighter } from '../input/highlighter.ts'
@@ -88,7 +86,6 @@ export class StageRenderer {
   private readonly packets: PacketLayer
   private readonly undelivered: LostMessageLayer
   private readonly requestCounter: RequestCountLayer
-  private readonly protocolOverlay: ProtocolOverlayLayer
   private readonly figure: FigureLayer
   private readonly receipts: WriteReceiptLayer
   private readonly regions: RegionLabelLayer
@@ -116,7 +113,6 @@ export class StageRenderer {
     this.links = new LinkLayer(this.linkLayer, layer('link-icons'))
     this.conflictLayer = layer('conflicts')
     this.regions = new RegionLabelLayer(layer('regions'))
-    this.protocolOverlay = new ProtocolOverlayLayer(layer('protocol-overlay'))
     this.figure = new FigureLayer(figureShapes, layer('figure-texts'))
     this.packetLayer = layer('packets')
     this.packets = new PacketLayer(this.packetLayer, this.createAnimator)
@@ -187,19 +183,12 @@ export class StageRenderer {
 
   private updateLayout(diff?: StageFrameDiff): void {
     if (!this.frame) return
-    const { world, plan, overlay, figure, movedNodes, keepsGraph, at } = this.frame
+    const { world, plan, figure, movedNodes, keepsGraph, at } = this.frame
     const { stageBox } = this.layoutController
     if (isSeparateFigure(plan.scenario.stage?.figure) && !keepsGraph)
       return void (stageBox && this.figure.draw(figure, { ...getSeparateCanvas(stageBox), at }))
     const adjustments = { zoom: this.layoutZoom, movedNodes: this.previewedMovedNodes ?? movedNodes }
-    this.layoutController.update(
-      world,
-      plan,
-      overlay && getProtocolOverlayKind(overlay),
-      figure?.placement,
-      diff?.isLive ?? false,
-      adjustments,
-    )
+    this.layoutController.update(world, plan, figure?.placement, diff?.isLive ?? false, adjustments)
     this.paint(diff)
   }
 
@@ -254,6 +243,7 @@ export class StageRenderer {
     const scene = buildStageScene({
       ...frame,
       hidesRows: this.hidesRows || Boolean(frame.figure?.hidesRows),
+      hidesClocks: frame.figure?.hidesClocks,
       hidesData: frame.figure?.hidesData,
       hidesLinks: frame.figure?.hidesLinks,
       focus: this.focus,
@@ -262,9 +252,10 @@ export class StageRenderer {
       motion: !this.isMotionReduced(),
     })
     const { partitionLabel, partitionLabelSlot } = scene
+    const graph = { box: layout.box, zoom: this.layoutZoom }
     const reserved = [
       ...getControlAreas(layout.box),
-      ...this.figure.draw(frame.figure, { box: zoomedBox, sizes, positions, at: frame.at }),
+      ...this.figure.draw(frame.figure, { box: zoomedBox, graph, sizes, positions, at: frame.at }, this.focus),
       ...layout.regionLabels.map(({ rect }) => rect),
       ...(partitionLabelSlot && partitionLabel ? [getTextSlotRect(partitionLabelSlot, sizes)] : []),
     ]
@@ -274,7 +265,6 @@ export class StageRenderer {
       ...(this.faultEffects?.draw(scene, frame, this.layoutController, diff?.isLive ?? false, occupied) ?? []),
     )
     this.regions.draw(layout, this.focus)
-    this.protocolOverlay.draw(frame.overlay ?? [], this.layoutController.overlayRect, sizes, this.focus)
     occupied.push(...this.receipts.draw(scene, occupied, layout))
     // Links and messages are frozen until the crack has crossed the stage.
     const isCrackDone = !this.partition.isSpreading

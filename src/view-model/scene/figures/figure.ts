@@ -18,10 +18,14 @@ export interface Figure {
   readonly hidesRows?: boolean
   /** True if the figure shows all that the nodes store, and their countdowns, so that the graph leaves them out. */
   readonly hidesData?: boolean
+  /** True if the figure shows the nodes' clocks. The graph then leaves out their readings, unless it is small. */
+  readonly hidesClocks?: boolean
   /** True if the figure draws its own connections. The graph then draws only links with a message or a fault. */
   readonly hidesLinks?: boolean
   /** True if the marks change between steps, such as a timeout that runs down. */
   readonly isAnimated?: boolean
+  /** True if the data changes between steps, such as a drifting clock. The figure is then built again periodically. */
+  readonly followsPlayhead?: boolean
   /** Returns the marks from bottom to top. Texts are always above shapes. */
   draw(canvas: FigureCanvas): readonly Mark[]
 }
@@ -33,6 +37,8 @@ export type FigureLayout = (...args: [...Parameters<NodeLayout>, layOutGraph: No
 export interface FigureCanvas {
   /** The whole area, including the user's zoom. */
   readonly box: StageViewport
+  /** The box of the layout that `placement` returned, including the user's zoom. Undefined without nodes. */
+  readonly graph?: { readonly box: StageViewport; readonly zoom: number }
   readonly sizes: StageElementSizes
   /** Where the nodes are now. The user can drag them, and `stage.without` omits some. Empty for a separate figure. */
   readonly positions: ReadonlyMap<NodeId, Point>
@@ -48,6 +54,8 @@ interface MarkBase {
   readonly tone?: Tone | undefined
   /** The node that a click on the mark selects, or applies the active fault tool to. */
   readonly node?: NodeId | undefined
+  /** A mark with a key fades while a caption highlights something, unless its `eye.marks` lists the key. */
+  readonly key?: string | undefined
 }
 
 export interface ShapeMark extends MarkBase {

@@ -1,3 +1,4 @@
+import type { CaptionFocus } from '../../../../core/engine/scenario/schema.ts'
 import type { Figure, FigureCanvas, Mark, ShapeMark, TextMark } from '../../../../view-model/scene/figures/figure.ts'
 import { getTextRect } from '../../../../view-model/scene/figures/marks.ts'
 import type { Rect } from '../../../../view-model/scene/layout/geometry.ts'
@@ -33,11 +34,14 @@ export class FigureLayer {
   }
 
   /** Returns the areas that the texts and cards cover. */
-  draw(figure: Figure | undefined, canvas: Omit<FigureCanvas, 'textWidth'>): readonly Rect[] {
-    const inputs = [figure, canvas.box, canvas.sizes, canvas.positions, figure?.isAnimated && canvas.at]
+  draw(figure: Figure | undefined, canvas: Omit<FigureCanvas, 'textWidth'>, focus?: CaptionFocus): readonly Rect[] {
+    const inputs = [figure, canvas.box, canvas.sizes, canvas.positions, focus, figure?.isAnimated && canvas.at]
     if (inputs.every((input, i) => input === this.inputs[i])) return this.textAreas
     this.inputs = inputs
-    const marks = figure?.draw({ ...canvas, textWidth }) ?? []
+    const isDimmed = ({ key }: Mark) => focus !== undefined && key !== undefined && !focus.marks?.includes(key)
+    const marks = (figure?.draw({ ...canvas, textWidth }) ?? []).map((mark) =>
+      isDimmed(mark) ? { ...mark, isDimmed: true } : mark,
+    )
     const texts = marks.filter((mark) => 'text' in mark)
     this.label.show(figure !== undefined).set('aria-label', figure?.description ?? '')
     const shapes = marks.filter((mark) => 'path' in mark)
@@ -74,6 +78,7 @@ function createJoin<M extends Mark>(
       svg.set('data-tone', typeof tone === 'number' ? `series-${(tone % SERIES_COLORS) + 1}` : tone)
       svg.set('pointer-events', node === undefined ? 'none' : 'visiblePainted')
       if (node !== undefined) setElementStageTarget(svg.node, { kind: 'node', id: node })
+      svg.set('opacity', 'isDimmed' in mark ? 0.5 : 1)
       update(svg, mark)
     })
 }

@@ -1,10 +1,10 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { ProtocolVisual, CollectionItem } from '../../../core/engine/protocol/visuals.ts'
+import type { ScaleData, ScaleTrack } from '../../../core/engine/protocol/figures/scale.ts'
 import type { FigureInput } from '../../../core/engine/world.ts'
 import { listDowntimes, serviceDowntimeMetric } from './protocol.ts'
 import { getServices, MICROS_PER_MODEL_HOUR, type State } from './rack.ts'
 
-/** The data for the availability overlay, with one bar for each period in which a rack had a service down. */
+/** The data for the availability figure, with one bar for each period in which a rack had a service down. */
 export interface AvailabilitySummary {
   readonly racks: readonly NodeId[]
   readonly services: number
@@ -54,50 +54,33 @@ export function summarizeAvailability(
   }
 }
 
-export function overlay(input: FigureInput): readonly ProtocolVisual[] {
+/** Shows each rack's outages over the run, and how much of each downtime budget they have used. */
+function scale(input: FigureInput): ScaleData {
   const summary = summarizeAvailability(input, input.getReducerState(serviceDowntimeMetric))
   const { racks, services, progress, bars, count, meanOutageHours, downHours, budgets } = summary
-  return [
-    {
-      is: 'figure',
-      key: 'down',
-      text: formatHours(downHours),
-      description: `downtime per service: ${count} ${count === 1 ? 'outage' : 'outages'} averaging ${formatHours(meanOutageHours)}, ${services} services`,
-    },
-    ...racks.map((id): ProtocolVisual => ({
-      is: 'collection',
-      key: id,
-      as: 'track',
-      name: input.nameOf(id),
-      items: [
-        { text: 'up', span: [0, progress], state: 'confirmed' },
-        ...bars
-          .filter(({ rack }) => rack === id)
-          .map(({ from, to }): CollectionItem => ({ text: 'outage', span: [from, to], state: 'out' })),
-      ],
-    })),
-    ...budgets.map(budgetVisual),
-  ]
-}
-
-function budgetVisual({ upPct, hours, used }: DowntimeBudget): ProtocolVisual {
-  const isSpent = used > 1
-  const key = `${upPct}%`
-  return {
-    is: 'collection',
-    key,
-    as: 'track',
-    name: key,
-    text: `${isSpent ? '✕' : '✓'} max ${formatHours(hours)}`,
-    items: [
-      {
-        text: isSpent ? 'exceeded' : 'used',
-        span: [0, Math.min(1, used)],
-        state: isSpent ? 'out' : 'confirmed',
-      },
+  const outages = `${count} ${count === 1 ? 'outage' : 'outages'} averaging ${formatHours(meanOutageHours)}`
+  const toRackTrack = (id: NodeId): ScaleTrack => ({
+    key: id,
+    name: input.nameOf(id),
+    bars: [
+      { from: 0, to: progress },
+      ...bars.filter(({ rack }) => rack === id).map(({ from, to }) => ({ from, to, isOutage: true })),
     ],
+  })
+  return {
+    headline: { text: formatHours(downHours), notes: ['downtime per service', `${outages}, ${services} services`] },
+    tracks: [...racks.map(toRackTrack), ...budgets.map(toBudgetTrack)],
   }
 }
+
+export const figures = { scale }
+
+const toBudgetTrack = ({ upPct, hours, used }: DowntimeBudget): ScaleTrack => ({
+  key: `${upPct}%`,
+  name: `${upPct}%`,
+  text: `${used > 1 ? '✕' : '✓'} max ${formatHours(hours)}`,
+  bars: [{ from: 0, to: Math.min(1, used), isOutage: used > 1 }],
+})
 
 /** Formats a duration with two or three significant digits: `16.8 h`, `1.5 min`, `30 s`. */
 function formatHours(hours: number): string {

@@ -7,7 +7,7 @@ import { createRandomFaultScenario } from '../testing/random-faults.ts'
 import { protocol, serviceDowntimeMetric } from './protocol.ts'
 import { frequentFailures } from './testing/scenarios.ts'
 import { isServiceUp, getServices, type State } from './rack.ts'
-import { summarizeAvailability, type AvailabilitySummary } from './overlay.ts'
+import { summarizeAvailability, type AvailabilitySummary } from './figures.ts'
 
 /** Returns the availability summary at `day` of a run, by default of scenario A6. */
 function summaryAt(day: number, input: Scenario = scenario): AvailabilitySummary {

@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest'
+import { applyScenarioVariant } from '../../../core/engine/scenario/parser.ts'
+import { Run } from '../../../runtime/run.ts'
+import { buildFigureInput } from '../../../view-model/scene/figures/figure-input.ts'
+import { scenario } from '../../scenarios/d17-berkeley-algorithm.ts'
+import { figures } from './figures.ts'
+import { protocol } from './protocol.ts'
+
+function getScale(variant: string, ms: number) {
+  const run = Run.create(applyScenarioVariant(scenario, variant), protocol)
+  run.timeline.advanceTo(ms * 1000)
+  return figures.scale(buildFigureInput(run, run.timeline.momentAt(ms * 1000), ms * 1000))
+}
+
+test('the scale does not show the average before the coordinator has computed it', () => {
+  const { reference, tracks } = getScale('fixed', 125)
+  expect([reference, ...tracks.flatMap(({ move }) => move ?? [])]).toEqual([undefined])
+})
+
+test.each([
+  ['fixed', [0, 30, -12, 600]],
+  ['faulty-coordinator', [600, 30, -12, 0]],
+])('%s: each arrow leads from the measured offset to the average', (variant, offsetsMs) => {
+  const { reference, tracks } = getScale(variant, 200)
+  expect(reference?.at).toBe(6000)
+  expect(tracks).toMatchObject(
+    offsetsMs.map((ms) => ({ point: 6000, move: { from: ms * 1000, to: 6000, isOutlier: ms === 600 } })),
+  )
+})
