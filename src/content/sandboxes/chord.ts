@@ -1,3 +1,4 @@
+import type { WorldSnapshot } from '../../core/engine/world.ts'
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { pickRunningServer } from './shared/running-server.ts'
 import { click, crash, except, note, repeat, succeeds, wait } from './shared/tasks.ts'
@@ -16,8 +17,13 @@ export const algorithm: Algorithm = {
   },
 }
 
+/** An added server is shown by its id in capitals, so `s9` follows S8. */
+const getUnusedId = ({ nodes }: WorldSnapshot): string =>
+  `s${1 + Math.max(0, ...nodes.map(({ state }) => Number(/\d+$/.exec(state.id)?.[0] ?? 0)))}`
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Stoica et al., 2001',
+  figure: { figure: 'ring' },
   sizes: [3, 4, 6, 8, 12, 16, 32, 64],
   defaultSize: 8,
   setup: (size) => ({
@@ -31,6 +37,7 @@ export const sandbox: AlgorithmSandbox = {
   }),
   requests: [
     { label: 'Look up', create: (count, world) => [{ op: 'find', key: `k${count}`, to: pickRunningServer(world, 0) }] },
+    { label: 'Join', create: () => [], createFaults: (_count, world) => [{ do: 'add', node: getUnusedId(world) }] },
   ],
   tasks: [
     {

@@ -37,9 +37,25 @@ export function validateRing({ ring }: { ring: string }, peers: readonly NodeId[
 export const clockwiseDistance = ({ size }: Ring, from: number, to: number): number => (to - from + size) % size
 
 /** Returns a peer's position on the ring. By default peers are evenly spaced; the Chord paper hashes addresses. */
-export function getPeerPoint({ size, ids }: Ring, members: readonly NodeId[], peer: NodeId): number {
+export function getPeerPoint(ring: Ring, members: readonly NodeId[], peer: NodeId): number {
   const index = indexOfMember(members, peer)
-  return ids?.[index] ?? (Math.floor((index * size) / members.length) + size) % size
+  if (index < 0) return getNewcomerPoint(ring, members, peer)
+  return ring.ids?.[index] ?? Math.floor((index * ring.size) / members.length) % ring.size
+}
+
+/** A prime near 2³² divided by the golden ratio. Its multiples are scattered, and repeat only after a full cycle. */
+const STRIDE = 2_654_435_761
+
+/**
+ * Hashes the name of a peer that joins later to a point that no initial peer has, if there is one. Names with
+ * consecutive numbers get different points while there are any left.
+ */
+function getNewcomerPoint(ring: Ring, members: readonly NodeId[], peer: NodeId): number {
+  if (ring.size <= members.length) return 0
+  const number = Number(/\d{1,5}$/.exec(peer)?.[0] ?? hashId(peer) >>> 16)
+  let point = (number * STRIDE) % (ring.size - members.length)
+  for (const member of members) if (getPeerPoint(ring, members, member) <= point) point++
+  return point
 }
 
 /** Hashes a key. On a ring with custom IDs, a key that is a number is its own ID. */

@@ -22,9 +22,18 @@ on timeout, suspect the silent peer          @ note:passesOver show:suspects
   skip it in the finger table                @ only:fingers
   use the next successor in the list         @ line:nextSuccessor rule:several-successors
 
+# Joining
+n.join(n′), repeated until it ends           @ note:joins | note:isOutside
+  predecessor := nil                         @ note:joins
+  ask n′ to find_successor(n)                @ note:joins
+  until then, reject the clients’ lookups    @ note:isOutside
+on join’s result s                           @ on:joined
+  if s has the same ID, give up              @ note:isIdTaken
+  successor := s, and stabilize at once      @ note:joined
+
 # Stabilization
-n.stabilize(), periodically                  @ on:stabiliseTimeout routine
-  notify successor, ask for its predecessor  @ send:check routine
+n.stabilize(), periodically                  @ on:stabiliseTimeout send:check routine
+  notify successor, ask for its predecessor  @ on:stabiliseTimeout send:check routine
     (in the paper, notify comes after the reply)   @ routine
   if predecessor is silent for 3 periods     @ set:predecessor show:silentPredecessor
     predecessor := nil
@@ -43,8 +52,8 @@ on the result, finger[i] := its owner        @ on:found | on:find set:fingers | 
   the entry changes                          @ line:changedFinger
 
 ## Bookkeeping
-on start, build the tables of a full ring    @ on:start routine
-  (unlike in the paper, IDs are not hashes of addresses, and there is no join)   @ routine
+an initial peer starts with full tables      @ on:start routine
+  (unlike in the paper, its ID is not a hash of its address)   @ routine
 on an ack, stop waiting for that peer        @ on:got routine
 on timeout, route any overdue lookups again  @ on:answerTimeout routine
 `
@@ -136,13 +145,18 @@ function getMessageFields(message: Message): readonly MessageCardField[] | undef
       const { point, way, asker, of } = message.search
       return [
         ['id', String(point)],
-        ['for', typeof of === 'number' ? `finger[${of + 1}] of ${asker}` : asker],
+        [
+          'for',
+          typeof of === 'number' ? `finger[${of + 1}] of ${asker}` : of === null ? `the join of ${asker}` : asker,
+        ],
         ['path', way.join(' → ')],
         ['to the owner', message.isLast ? 'yes' : 'no'],
       ]
     }
     case 'found':
       return [['i', String(message.finger + 1)]]
+    case 'joined':
+      return [['successors', message.successors.join(', ')]]
     case 'about':
       return [
         ['predecessor', message.predecessor ?? 'nil'],

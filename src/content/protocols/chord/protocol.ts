@@ -1,5 +1,6 @@
 import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
 import type {
+  EngineEffect,
   Invariant,
   Metric,
   Micros,
@@ -8,15 +9,14 @@ import type {
   NodeRoleDisplay,
   NodeState,
 } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import { labelClientMessage, type ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
 import { getClientRoleDisplay } from '../../../core/protocol-kit/default-client.ts'
-import type { DefaultClientHooks, DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
+import type { DefaultClientHooks } from '../../../core/protocol-kit/default-client.ts'
 import { defineProtocol, serverOnlyInvariant, serverOnlyMetric } from '../../../core/protocol-kit/definition.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
-import { buildFingerTable, clockwiseDistance, formatPeer, getFingerStart } from './identifier-ring.ts'
+import { buildFingerTable, formatPeer, getFingerStart } from './identifier-ring.ts'
 import { getFollowingPeers, getId, getKeyPoint, getOwnId } from './identifier-ring.ts'
 import { isInHalfOpenInterval, isInOpenInterval, parseRing, validateRing } from './identifier-ring.ts'
 
@@ -26,8 +26,8 @@ interface Lookup {
   /** The lookup path: the peers visited so far, in order. */
   readonly way: readonly NodeId[]
   readonly asker: NodeId
-  /** The lookup's purpose: a client request (its id) or a finger table entry to refresh (its index). */
-  readonly of: string | number
+  /** The lookup's purpose: a client request (its id), a finger table entry to refresh (its index) or a join (null). */
+  readonly of: string | number | null
 }
 
 /** A peer's response to a stabilization request: its predecessor and successors on the ring. */
@@ -60,6 +60,8 @@ const spec = defineSpec({
     got: message<{ nth: number }>('ack', routine('ack')),
     /** Reports that the sender belongs in entry `finger` of the receiver's finger table. */
     found: message<{ finger: number }>('lookup result', routine('found')),
+    /** Reports that the sender is the successor of the receiver, which is joining. */
+    joined: message<{ successors: readonly NodeId[] }>('join result', () => 'your successor'),
     /** Requests the receiver's predecessor and offers the sender as a new one (`stabilize` and `notify`, §5.1). */
     check: message<{ nth: number }>('stabilize', routine('stabilize')),
     about: message<Neighbors>('successors', routine('successors')),
@@ -121,6 +123,11 @@ const spec = defineSpec({
     passesOver: '{node} gets no response from {peer} within {waitedMs} ms and skips that peer.',
     isStuck: 'None of {node}’s successors responds, so the lookup for ID {point} fails.',
     turnsTo: '{node} sets its successor to {peer}.',
+    joins: '{node} wants to join with ID {point}, so it asks {peer} to look up the successor of that ID.',
+    joined: '{node} learns that its successor is {peer}, and notifies that peer.',
+    isOutside: '{node} has not joined the ring, so {client}’s lookup fails.',
+    isIdTaken: '{node} cannot join, because {peer} already has ID {point}.',
+    adoptsPredecessor: '{peer} has notified {node}, which sets its predecessor to {peer}.',
   },
 })
 
@@ -146,12 +153,16 @@ const countHops = ({ way }: Lookup): number => way.length - 1
 
 export const isForClient = (lookup: Lookup | null): boolean => typeof lookup?.of === 'string'
 
+const isShownLookup = (lookup: Lookup | null): boolean => lookup !== null && typeof lookup.of !== 'number'
+
 const getSuccessorListLength = ({ rules, successors }: Config): number => (rules['several-successors'] ? successors : 1)
 
 function getInitialPredecessor({ self, members }: NodeBootInfo<Config>): Predecessor | null {
   const id = members.at(members.indexOf(self) - 1)
   return id === undefined || id === self ? null : { id, lastContactAt: 0 }
 }
+
+const isNewcomer = ({ members }: State, peer: NodeId): boolean => !members.includes(peer)
 
 export const isUnsuspected = ({ suspected }: State, other: NodeId): boolean => !suspected.some(({ id }) => id === other)
 
@@ -173,13 +184,17 @@ class Peer extends ProtocolNode<typeof spec> {
   readonly self = this.boot.self
   readonly members = this.boot.members
   readonly ring = parseRing(this.boot.config.ring)
+  /** The initial peers know the ring when they boot. A peer that is added later has to join it. */
+  hasJoined = this.members.includes(this.self)
   /** The safety rules in force when `successors` and `fingers` were initialized. */
   rules = this.boot.config.rules
   /** The next peers clockwise on the ring, nearest first. */
-  successors: readonly NodeId[] = getFollowingPeers(this).slice(0, getSuccessorListLength(this.boot.config))
-  predecessor = getInitialPredecessor(this.boot)
+  successors: readonly NodeId[] = this.hasJoined
+    ? getFollowingPeers(this).slice(0, getSuccessorListLength(this.boot.config))
+    : []
+  predecessor = this.hasJoined ? getInitialPredecessor(this.boot) : null
   /** §4.3: the finger table. Entry i is the first peer at least 2^i points clockwise. */
-  fingers: readonly NodeId[] = this.rules.fingers ? buildFingerTable(this) : []
+  fingers: readonly NodeId[] = this.hasJoined && this.rules.fingers ? buildFingerTable(this) : []
   nextFinger = 0
   pending: readonly PendingRpc[] = []
   nextRpcId = 0
@@ -201,12 +216,12 @@ class Peer extends ProtocolNode<typeof spec> {
     this.applyRuleChanges()
     this.clearSuspicion(from)
     this.send(from, { type: 'got', nth })
-    this.findSuccessor(search, isForClient(search), isLast ? from : undefined)
+    this.findSuccessor(search, isShownLookup(search), isLast ? from : undefined)
   }
 
   /**
    * Ends a lookup here, or forwards it to the owner or to the nearest known peer before it. `finder` is a peer that has
-   * found this peer to be the owner. The pseudocode follows only one lookup of a client, for which `isShown` is true.
+   * found this peer to be the owner. The pseudocode follows only one lookup of a client or a join, for which `isShown` is true.
    */
   private findSuccessor(lookup: Lookup, isShown: boolean, finder?: NodeId) {
     const { point } = lookup
@@ -266,14 +281,53 @@ class Peer extends ProtocolNode<typeof spec> {
       this.lastLookup = lookup
       this.note('has', { point, steps: countHops(lookup) })
       this.send(asker, { type: 'response', id: of, outcome: 'ok', value: this.self, way })
-    } else if (asker === this.self) this.setFinger(of, this.self)
+    } else if (of === null) this.send(asker, { type: 'joined', successors: this.successors })
+    else if (asker === this.self) this.setFinger(of, this.self)
     else this.send(asker, { type: 'found', finger: of })
   }
 
   private failLookup({ asker, of, point, way }: Lookup) {
-    if (typeof of === 'number') return
+    if (typeof of !== 'string') return
     this.note('isStuck', { point })
     this.send(asker, { type: 'response', id: of, outcome: 'failed', way })
+  }
+
+  // Joining (§5.1)
+
+  isOutside() {
+    return !this.hasJoined
+  }
+
+  /** Asks an initial peer to look up this peer's ID. Each attempt asks the next one. */
+  join() {
+    const { self, members } = this
+    const [point, contact = self] = [getOwnId(this), members[this.nextRpcId % members.length]]
+    const search = { point, way: [self, contact], asker: self, of: null }
+    this.note('joins', { point, peer: contact })
+    this.send(contact, { type: 'find', nth: this.nextRpcId++, search, isLast: false })
+    this.startTimer('stabilise', Math.max(this.config.stabiliseMs, 2 * this.config.answerMs))
+  }
+
+  hasSameId({ from }: On<'joined'>) {
+    return getId(this, from) === getOwnId(this)
+  }
+
+  giveUp({ from }: On<'joined'>) {
+    this.stopTimer('stabilise')
+    this.note('isIdTaken', { peer: from, point: getOwnId(this) })
+  }
+
+  /** Takes over the successor's list too, so that the peer survives a crash of its successor from the start. */
+  finishJoin({ from, message: { successors } }: On<'joined'>) {
+    this.hasJoined = true
+    this.setSuccessors([from, ...successors])
+    this.note('joined', { peer: from })
+    this.startTimer('fingers', this.config.fingersMs)
+  }
+
+  rejectRequest({ from, message: { id } }: On<'request'>) {
+    this.note('isOutside', { client: from })
+    this.send(from, { type: 'response', id, outcome: 'failed', way: [this.self] })
   }
 
   // Stabilization (§5.1)
@@ -289,7 +343,8 @@ class Peer extends ProtocolNode<typeof spec> {
     this.startTimer('stabilise', stabiliseMs)
     if (this.predecessor && this.now - this.predecessor.lastContactAt > 3 * msToMicros(stabiliseMs))
       this.predecessor = null
-    const successor = getLiveSuccessor(this) ?? this.successors[0]
+    // A peer that was alone learns of the first newcomer as its predecessor.
+    const successor = getLiveSuccessor(this) ?? this.successors[0] ?? this.predecessor?.id
     if (successor === undefined) return
     this.send(successor, { type: 'check', nth: this.nextRpcId })
     this.awaitResponse(successor, null)
@@ -302,6 +357,8 @@ class Peer extends ProtocolNode<typeof spec> {
     const isCloser = old === null || isInOpenInterval(sender, old, n)
     this.check('isCloserPredecessor', isCloser, () => `n′ is ${sender}, predecessor is ${old ?? 'nil'}, n is ${n}`)
     if (isCloser || from === predecessor?.id) this.predecessor = { id: from, lastContactAt: this.now }
+    if (isCloser && (isNewcomer(this, from) || isNewcomer(this, this.self)))
+      this.note('adoptsPredecessor', { peer: from })
     this.clearSuspicion(from)
     const heardUs = this.now - (predecessor?.lastContactAt ?? 0)
     this.send(from, { type: 'about', nth, predecessor: predecessor?.id ?? null, heardUs, successors })
@@ -312,13 +369,16 @@ class Peer extends ProtocolNode<typeof spec> {
     const recovered = this.suspected.find(({ id, since }) => id === x && since < this.now - heardUs)
     if (recovered) this.clearSuspicion(recovered.id)
     this.completeRpc(from, nth)
-    const candidates = this.isCloserSuccessor(x, from) ? [x, from, ...successors] : [from, ...successors]
-    const others = [...new Set(candidates)].filter((id) => id !== this.self)
-    this.successors = others.slice(0, getSuccessorListLength(this.config))
+    this.setSuccessors(this.isCloserSuccessor(x, from) ? [x, from, ...successors] : [from, ...successors])
     const [successor = from] = this.successors
     if (successor === this.before.successors[0]) return
     if (successor === from) this.line('adoptsSender', () => formatPeer(this, from))
     this.note('turnsTo', { peer: successor })
+  }
+
+  private setSuccessors(candidates: readonly NodeId[]) {
+    const others = [...new Set(candidates)].filter((id) => id !== this.self)
+    this.successors = others.slice(0, getSuccessorListLength(this.config))
   }
 
   private isCloserSuccessor(x: NodeId | null, sender: NodeId): x is NodeId {
@@ -357,8 +417,9 @@ class Peer extends ProtocolNode<typeof spec> {
     const { rules } = this.config
     if (rules.fingers === this.rules.fingers && rules['several-successors'] === this.rules['several-successors']) return
     this.rules = rules
-    this.successors = getFollowingPeers(this).slice(0, getSuccessorListLength(this.config))
-    this.fingers = rules.fingers ? buildFingerTable(this) : []
+    const knowsRing = !isNewcomer(this, this.self)
+    this.setSuccessors(knowsRing ? getFollowingPeers(this) : this.successors)
+    this.fingers = knowsRing && rules.fingers ? buildFingerTable(this) : []
   }
 
   // Failures (§5.2)
@@ -385,7 +446,7 @@ class Peer extends ProtocolNode<typeof spec> {
     for (const { to } of expired) if (isUnsuspected(this, to)) this.suspect(to)
     const [first] = this.pending
     if (first) this.startTimerUntil('answer', first.deadline)
-    const shown = expired.find(({ lookup }) => isForClient(lookup))
+    const shown = expired.find(({ lookup }) => isShownLookup(lookup))
     for (const rpc of expired) if (rpc.lookup) this.findSuccessor(rpc.lookup, rpc === shown)
   }
 
@@ -438,11 +499,14 @@ class Peer extends ProtocolNode<typeof spec> {
   }
 }
 
+/** A peer that has restarted and not joined again stays silent, so that the others route its lookup around it. */
+const outsideRing = { request: { actions: 'rejectRequest' }, find: {}, check: {}, about: {}, found: {} } as const
+
 const machine = setup(spec, Peer).createMachine({
   id: 'chord',
   initial: 'idle',
   on: {
-    start: { actions: 'startTimers' },
+    start: [{ guard: 'isOutside', target: '.joining', actions: 'join' }, { actions: 'startTimers' }],
     request: { actions: 'startLookup' },
     find: { actions: 'onLookup' },
     got: { actions: 'onAck' },
@@ -453,7 +517,7 @@ const machine = setup(spec, Peer).createMachine({
     fingersTimeout: { actions: 'fixFingers' },
     found: { actions: 'onLookupResult' },
   },
-  // A peer handles every event in every state. The state tells which kind of response it is waiting for.
+  // A peer that has joined handles every event in every state. The state tells which response it is waiting for.
   states: {
     idle: {
       always: [
@@ -467,6 +531,17 @@ const machine = setup(spec, Peer).createMachine({
     stabilizing: { always: { guard: 'isStabilizeCallDone', target: 'idle' } },
     fixingFingers: { always: { guard: 'hasNoFingerLookup', target: 'idle' } },
     stuck: { always: { guard: 'hasLiveSuccessor', target: 'idle' } },
+    joining: {
+      on: {
+        ...outsideRing,
+        stabiliseTimeout: { actions: 'join' },
+        joined: [
+          { guard: 'hasSameId', target: 'rejected', actions: 'giveUp' },
+          { target: 'idle', actions: ['finishJoin', 'stabilize'] },
+        ],
+      },
+    },
+    rejected: { on: outsideRing },
   },
 })
 
@@ -490,18 +565,28 @@ const getFinishedLookup = (before: NodeState<State>, after: NodeState<State>): L
 const getMaxHops = ({ members, ring }: State): number =>
   ring.ids ? ring.bits + 1 : 32 - Math.clz32(members.length - 1)
 
-const logarithmicHops: Invariant<Suspects, State> = {
+interface RingChanges {
+  readonly suspects: Suspects
+  /** The peers that were added during the run. */
+  readonly newcomers: readonly NodeId[]
+}
+
+const logarithmicHops: Invariant<RingChanges, State> = {
   id: 'halves-the-way',
   title: 'Logarithmic lookups: if all N peers respond, a lookup takes O(log N) hops',
-  start: () => [],
-  step(suspects, _event, last, peer) {
-    const state = addSuspects(suspects, peer)
+  start: () => ({ suspects: [], newcomers: [] }),
+  step(changes, _event, last, peer) {
+    const suspects = addSuspects(changes.suspects, peer)
+    const isNew = isNewcomer(peer.context, peer.id) && !changes.newcomers.includes(peer.id)
+    const newcomers = isNew ? [...changes.newcomers, peer.id] : changes.newcomers
+    const state = isNew || suspects !== changes.suspects ? { suspects, newcomers } : changes
     const lookup = getFinishedLookup(last, peer)
     const { members } = peer.context
     // A restarted peer has no predecessor yet, so a lookup of its own key circles the ring and takes one extra hop.
-    const maxHops = getMaxHops(peer.context) + (lookup?.way[0] === peer.id ? 1 : 0)
-    if (state.length > 0 || !lookup || countHops(lookup) <= maxHops) return { state }
-    const why = `Finding ${peer.id} took ${countHops(lookup)} hops. With ${members.length} peers, it should take at most ${maxHops}.`
+    // A newcomer makes the gaps uneven and starts without fingers, which can each cost one hop.
+    const maxHops = getMaxHops(peer.context) + (lookup?.way[0] === peer.id ? 1 : 0) + 2 * newcomers.length
+    if (suspects.length > 0 || !lookup || countHops(lookup) <= maxHops) return { state }
+    const why = `Finding ${peer.id} took ${countHops(lookup)} hops. With ${members.length + newcomers.length} peers, it should take at most ${maxHops}.`
     return { state, violation: { why, nodes: [peer.id] } }
   },
 }
@@ -523,11 +608,11 @@ const survivesOneFailure: Invariant<Suspects, State> = {
 
 const conditionalHops = conditionalInvariant(
   logarithmicHops,
-  ([suspect]) =>
+  ({ suspects: [suspect] }) =>
     suspect === undefined
       ? 'No lookup has finished yet.'
       : `${suspect} stopped responding before any lookup had finished.`,
-  (suspects, _event, last, peer) => suspects.length === 0 && getFinishedLookup(last, peer) !== null,
+  ({ suspects }, _event, last, peer) => suspects.length === 0 && getFinishedLookup(last, peer) !== null,
 )
 
 const conditionalSurvival = conditionalInvariant(
@@ -541,14 +626,43 @@ const conditionalSurvival = conditionalInvariant(
 
 const invariants = [serverOnlyInvariant(conditionalHops), serverOnlyInvariant(conditionalSurvival)]
 
-const meanHops: Metric<{ readonly lookups: number; readonly hops: number }, State> = {
+/** How far a client's lookup has come. While it is `open`, the last peer of `way` has not handled it yet. */
+export interface LookupProgress extends Pick<Lookup, 'point' | 'way'> {
+  readonly outcome: 'open' | 'ok' | 'failed'
+}
+
+/** Returns the progress of a client's lookup that a step has forwarded or ended. */
+function getLookupProgress(effects: readonly EngineEffect[]): LookupProgress | undefined {
+  let point: number | undefined
+  for (const { type, params } of effects) {
+    if (type === 'note' && (params.note === 'has' || params.note === 'isStuck'))
+      point = Number(params.values?.['point'])
+    if (type !== 'send') continue
+    const sent = params.message as Message
+    if (sent.type === 'find' && isForClient(sent.search)) return { ...sent.search, outcome: 'open' }
+    if (sent.type === 'response' && point !== undefined)
+      return { point, way: sent.way, outcome: sent.outcome === 'ok' ? 'ok' : 'failed' }
+  }
+  return undefined
+}
+
+interface HopCount {
+  readonly lookups: number
+  readonly hops: number
+  readonly latest?: LookupProgress | undefined
+}
+
+/** Also records the latest lookup for the figure. */
+export const meanHops: Metric<HopCount, State> = {
   id: 'meanSteps',
   title: 'Mean hops per lookup',
   unit: 'hops',
   start: () => ({ lookups: 0, hops: 0 }),
-  step(state, _event, before, after) {
+  step(state, _event, before, after, _config, effects = []) {
     const lookup = getFinishedLookup(before, after)
-    return lookup ? { lookups: state.lookups + 1, hops: state.hops + countHops(lookup) } : state
+    const latest = getLookupProgress(effects) ?? state.latest
+    if (lookup) return { lookups: state.lookups + 1, hops: state.hops + countHops(lookup), latest }
+    return latest === state.latest ? state : { ...state, latest }
   },
   value: ({ lookups, hops }) => (lookups === 0 ? null : Math.round((10 * hops) / lookups) / 10),
 }
@@ -571,7 +685,12 @@ const view = (node: NodeState<State>): NodeRoleDisplay =>
     ? getClientRoleDisplay(node)
     : {
         kind: 'other',
-        label: hasLostAllSuccessors(node.context) ? 'stuck' : `ID ${getOwnId(node.context)}`,
+        label:
+          node.leaf.path === 'rejected'
+            ? 'ID taken'
+            : hasLostAllSuccessors(node.context)
+              ? 'stuck'
+              : `ID ${getOwnId(node.context)}`,
         ...getSuccessorDetail(node),
       }
 
@@ -580,25 +699,7 @@ function getSuccessorDetail({ context, up }: NodeState<State>): Pick<NodeRoleDis
   return successor === undefined || up === 'down' ? {} : { detail: `succ ${getId(context, successor)}` }
 }
 
-/** Shows a peer's successors and fingers with their ring distances, or the path of a client's last lookup. */
-function visuals(node: NodeState<State>): readonly ProtocolVisual[] {
-  if (isClient(node)) return lookupPathVisuals(node)
-  const { self, ring } = node.context
-  const items = getKnownPeers(node.context).map((id) => {
-    const distance = clockwiseDistance(ring, getOwnId(node.context), getId(node.context, id))
-    const description = `${self}’s routing table includes ${id}, at a clockwise distance of ${distance}.`
-    return { at: `+${distance}`, text: id, description }
-  })
-  return [createRowVisual('knows', 'Routing table', items)]
-}
-
 const isClient = (node: NodeState): boolean => node.role === 'client'
-
-function lookupPathVisuals({ context }: NodeState): readonly ProtocolVisual[] {
-  const nodeIds = (context as DefaultClientState).memory as readonly NodeId[]
-  if (nodeIds.length < 2) return []
-  return [{ is: 'group', key: 'way', as: 'chain', nodeIds, description: 'Lookup path' }]
-}
 
 /** A client extension that stores the path of the last lookup. */
 const lookupClient: DefaultClientHooks<readonly NodeId[], LookupResponse> = {
@@ -608,7 +709,7 @@ const lookupClient: DefaultClientHooks<readonly NodeId[], LookupResponse> = {
 
 /**
  * Stoica et al., "Chord: A Scalable Peer-to-peer Lookup Service for Internet Applications", 2001. Here lookups are
- * recursive, peers are evenly spaced by default and know the ring at boot, and stored data is not modeled.
+ * recursive, the initial peers are evenly spaced by default and know the ring at boot, and stored data is not modeled.
  */
 export const protocol = defineProtocol(spec, machine, {
   id: 'chord',
@@ -616,9 +717,10 @@ export const protocol = defineProtocol(spec, machine, {
   title: 'Chord',
   idLabels: {
     timers: { stabilise: 'stabilize', fingers: 'fix fingers', answer: 'RPC' },
-    states: { routing: 'finding successor', stuck: 'no live successor' },
+    states: { routing: 'finding successor', stuck: 'no live successor', rejected: 'ID taken' },
   },
   role: 'peer',
+  admitsServers: 'all',
   client: lookupClient,
   operations: [
     {
@@ -638,7 +740,7 @@ export const protocol = defineProtocol(spec, machine, {
   estimateStepCost: ({ context: { suspected, pending, rules, members } }: NodeState<State>) =>
     1 + (suspected.length + pending.length) / 16 + (rules.fingers ? 0 : members.length / 64),
   usesLink: () => false,
+  figure: 'ring',
   view,
-  visuals,
   replicates: false,
 })

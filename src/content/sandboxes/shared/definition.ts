@@ -97,6 +97,6 @@ export interface SandboxRequest {
 
 type SandboxFault =
   | Omit<InterventionOf<'byzantine'>, 'atMs'>
-  | { readonly do: 'crash' | 'restart'; readonly node: string }
+  | { readonly do: 'crash' | 'restart' | 'add'; readonly node: string }
 
 type SandboxOperation = Pick<WorkloadOpSpec, 'op' | 'client' | 'node' | 'to' | 'key' | 'value' | 'txn'>

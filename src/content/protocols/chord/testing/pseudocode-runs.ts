@@ -12,7 +12,15 @@ const ownerCrashes: Partial<Scenario> = {
   ],
 }
 
+const peerJoins: Partial<Scenario> = { nodes: 8, endMs: 2000, script: [{ atMs: 100, do: 'add', node: 's9' }] }
+const ringIsFull: Partial<Scenario> = {
+  ...peerJoins,
+  nodes: 4,
+  knobs: { ring: '0 1 2 3 mod 4' },
+  workload: [{ atMs: 500, op: 'find', key: '1', to: 's9' }],
+}
+
 export const pseudocodeRuns: PseudocodeTestRuns = {
   golden: { scenario: ownerCrashes, untilMs: 6000 },
-  extraRuns: [ownerCrashes],
+  extraRuns: [ownerCrashes, peerJoins, ringIsFull],
 }
