@@ -17,7 +17,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Ghemawat, Gobioff and Leung, 2003',
-  figure: { table: 'open' },
+  figure: { table: 'open', answers: { read: '{answer}' } },
   sizes: [2, 3, 4, 5, 7],
   defaultSize: 3,
   setup: (size) => ({

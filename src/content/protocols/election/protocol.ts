@@ -37,11 +37,14 @@ export const isInElection = ({ leaf }: NodeState): boolean => /^(participant|awa
 function view({ context, leaf }: Node): NodeRoleDisplay {
   const { algorithm, id, elected } = context
   const successor = algorithm === 'chang-roberts' ? findSuccessor(context) : undefined
+  const outcome = elected !== null && elected !== id ? `elected ${elected}` : undefined
+  const label = algorithm === 'bully' ? 'follower' : (outcome ?? 'non-participant')
+  const role = ROLES[leaf.path] ?? { kind: 'follower', label }
   return {
-    ...(ROLES[leaf.path] ?? { kind: 'follower', label: algorithm === 'bully' ? 'follower' : 'non-participant' }),
+    ...role,
     detail: `id ${id}`,
     isDetailEssential: algorithm === 'chang-roberts',
-    ...(elected !== null && elected !== id && { badge: `elected ${elected}` }),
+    ...(outcome !== undefined && outcome !== role.label && { badge: outcome }),
     ...(successor !== undefined && { successor }),
   }
 }

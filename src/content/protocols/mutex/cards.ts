@@ -85,8 +85,7 @@ function getLamportFigure(input: FigureInput): CardsFigure {
 
 function getRicartAgrawalaFigure(input: FigureInput): CardsFigure {
   const cards = createCards<SeekerState>(input, ({ up, context: node }) => {
-    if (up === 'down' || !node.request)
-      return { title: 'Replies received', cells: [], empty: up === 'down' ? 'crashed' : 'no request' }
+    if (up === 'down' || !node.request) return { title: '', cells: [], empty: up === 'down' ? 'crashed' : 'no request' }
     const cells = getPermissionsNeeded(node).map((id): CardCell => ({
       text: input.nameOf(id),
       style: node.permissions.includes(id) ? 'confirmed' : 'open',

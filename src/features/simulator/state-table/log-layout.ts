@@ -24,7 +24,7 @@ export interface LogColumn {
 
 /** Longer logs keep only their newest columns, and those near a mark or the end of a log. */
 const MAX_COMPLETE_COLUMNS = 20
-const NEWEST_COLUMNS = 10
+const NEWEST_COLUMNS = 6
 /** Longer texts are cut off. */
 const MAX_CHARS = 12
 const CHAR_EM = 0.63
