@@ -13,6 +13,8 @@ export const theme = Object.fromEntries(
     ([, name, color, font]) => [name, color ?? font],
   ),
 )
+for (const [, alias = '', name = ''] of readCss('ui/theme.css').matchAll(/(--[\w-]+): var\((--[\w-]+)\);/g))
+  if (theme[name]) theme[alias] ??= theme[name]
 
 const window = new Window()
 const { document } = window

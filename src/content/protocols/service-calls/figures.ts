@@ -55,7 +55,7 @@ function flow({ servers, world, at, nameOf, getReducerState }: FigureInput): Nod
     return { heading: 'Balancer', nodes: balancers, cardCount: 2 }
   })
   const meanMs = meanResponseTime.value(getReducerState(meanResponseTime), at)
-  const result = { label: 'Mean response time', value: meanMs === null ? '–' : `${Math.round(meanMs)} ms` }
+  const result = { label: 'Mean response time so far', value: meanMs === null ? '–' : `${Math.round(meanMs)} ms` }
   const loads = (columns.at(-1)?.nodes ?? []).map(({ id, queue = [] }) => `${queue.length} at ${nameOf(id)}`)
   return {
     description: `The policy is ${policy}. Requests in progress or queued: ${loads.join(', ')}. ${result.label}: ${result.value}.`,

@@ -1,6 +1,14 @@
 import type { NodeId } from '../../../../core/engine/protocol.ts'
 import type { FlowArrow, FlowNode, NodeColumn, NodeFlow } from '../../../../core/engine/protocol/figures/flow.ts'
-import { clamp, distance, isRectWithin, lerpPoint, rectsOverlap, type Point } from '../../layout/geometry.ts'
+import {
+  clamp,
+  distance,
+  isRectWithin,
+  lerpPoint,
+  rectsOverlap,
+  segmentTouchesRect,
+  type Point,
+} from '../../layout/geometry.ts'
 import { CROWN_HEIGHT, getNodeRect, getStageBounds, NODE_RIM_WIDTH } from '../../layout/nodes/extents.ts'
 import type { NodeLayoutInput } from '../../layout/partition/columns.ts'
 import { layOutAt, type StageLayout } from '../../layout/stage-layout.ts'
@@ -103,13 +111,29 @@ function draw(flow: NodeFlow, stage: FigureCanvas): readonly Mark[] {
       return { left, right, bottom, top: center.y - canvas.sizes.radius }
     }),
   ]
-  // An arrow's label is left out where it has no space.
-  for (const mark of flow.arrows.flatMap((arrow) => drawLink(flow, arrow, canvas))) {
-    const rect = 'text' in mark ? getTextRect(mark, canvas.textWidth) : undefined
-    if (rect && (taken.some((other) => rectsOverlap(rect, other)) || !isRectWithin(rect, getStageBounds(canvas.box))))
-      continue
-    if (rect) taken.push(rect)
-    marks.push(mark)
+  // An arrow's label is left out where it has no space, or could be taken for that of another arrow.
+  const fits = (label: TextMark, arrow: FlowArrow): boolean => {
+    const rect = getTextRect(label, canvas.textWidth)
+    const surroundings = { ...rect, top: rect.top - canvas.em / 2, bottom: rect.bottom + canvas.em / 2 }
+    const isNear = ({ from, to }: FlowArrow): boolean => {
+      const [a, b] = [canvas.positions.get(from), canvas.positions.get(to)]
+      return (
+        from === arrow.from &&
+        to !== arrow.to &&
+        a !== undefined &&
+        b !== undefined &&
+        segmentTouchesRect(surroundings, a, b)
+      )
+    }
+    const isFree = !taken.some((other) => rectsOverlap(rect, other)) && !flow.arrows.some(isNear)
+    return isFree && isRectWithin(rect, getStageBounds(canvas.box))
+  }
+  for (const arrow of flow.arrows) {
+    for (const mark of drawLink(flow, arrow, canvas)) {
+      if ('text' in mark && !fits(mark, arrow)) continue
+      if ('text' in mark) taken.push(getTextRect(mark, canvas.textWidth))
+      marks.push(mark)
+    }
   }
   return marks
 }
@@ -207,7 +231,7 @@ function drawLink(flow: NodeFlow, arrow: FlowArrow, canvas: FlowCanvas): readonl
   const shape = drawArrow({ from: leave(a), to: leave(b), via }, style)
   if (label === undefined) return shape
   // The gap leaves space for a message on the link.
-  const gap = (Math.abs(normal.x) * textWidth(label, em)) / 2 + em * 1.7 - lane
+  const gap = (Math.abs(normal.x) * textWidth(label, em)) / 2 + em * 1.2
   const side = lane === 0 && normal.y > 0 ? -1 : 1
   return [...shape, { text: label, ...shift(bentBy(1), side * gap), sizePx: em, tone }]
 }

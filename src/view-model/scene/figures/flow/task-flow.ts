@@ -12,7 +12,7 @@ import { drawFrame, drawHeading, STATUS_TONES, truncate, type FlowCanvas } from 
 
 const GRAPH_SHARE = 0.34
 /** The relative widths of a stage of plain data, a stage of tasks, and the gaps without and with a heading. */
-const WIDTHS = { data: 2.8, tasks: 6, gap: 0.9, step: 3.2 }
+const WIDTHS = { data: 3.1, tasks: 6, gap: 0.9, step: 3.2 }
 const HEADING_EM = 2.2
 const TAG_EM = 1.4
 const MIN_ROW_EM = 3.3
@@ -40,7 +40,7 @@ function layOutCluster(
     7,
     50 * box.scale,
   )
-  const depths = isUpright ? [0.22, 0.76] : [0.31, 0.77]
+  const depths = isUpright ? [0.3, 0.79] : [0.31, 0.77]
   const positions = new Map(
     lines.flatMap((line, row) =>
       line.map(({ id }, i): [NodeId, Point] => {
@@ -111,13 +111,15 @@ function drawInputs({ inputs }: FlowTask, sources: readonly Rect[], box: Rect, e
 function drawTask({ tags, status, words, worker: node }: FlowTask, box: Rect, { em, textWidth }: FlowCanvas): Mark[] {
   const width = box.right - box.left
   const tagPx = em * 0.9
-  const tag = truncate(tags.join(' · '), width + em, tagPx, textWidth)
+  const tag = tags
+    .map((_, i) => tags.slice(0, i + 1).join(' · '))
+    .findLast((text) => textWidth(text, tagPx) <= width + em)
   const tagX = (box.left + box.right) / 2
   const line: TextMark[] = []
   const space = em * 0.45
   let used = 0
   for (const { text: whole, group } of words) {
-    const text = truncate(whole, width - em * 0.6 - used, em, textWidth)
+    const text = truncate(whole, width - em * 0.4 - used, em, textWidth)
     const tone = group ?? (status === 'empty' ? 'muted' : 'ink')
     const y = (box.top + box.bottom) / 2
     line.push({ text, x: used, y, sizePx: em, anchor: 'start', tone, node, isBold: group !== undefined })
