@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { anyServer, atStart, click, crashDuring, crashMajority, note } from './shared/tasks.ts'
+import { anyServer, atStart, click, crashDuring, crashMajority, note, repeat } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Ben-Or',
@@ -40,7 +40,7 @@ export const sandbox: AlgorithmSandbox = {
     {
       text: 'Crash one node while the reports are in flight. Do the others decide?',
       setUp: atStart,
-      steps: [crashDuring({ type: 'report' }, anyServer), note('decides'), note('decides')],
+      steps: (servers) => [crashDuring({ type: 'report' }, anyServer), ...repeat(servers - 1, note('decides'))],
       answer: 'They decide, because each phase waits for only n − f messages.',
     },
     {

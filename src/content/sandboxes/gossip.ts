@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { pickRunningServer } from './shared/running-server.ts'
-import { anyServer, click, crash, note, repeat } from './shared/tasks.ts'
+import { anyServer, click, crash, note, repeat, type TaskEvent } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Gossip',
@@ -15,7 +15,12 @@ export const algorithm: Algorithm = {
   },
 }
 
-const hearsNewRumor = note('hears', ({ values }) => values['name'] !== 'r1')
+/** A node hears the rumor that the user has just planted. */
+const hearsNewRumor: TaskEvent = (event, action, trace) => {
+  if (event.kind !== 'note' || event.note !== 'hears') return false
+  const planted = trace.slice(action?.id, event.id).find((other) => other.kind === 'note' && other.note === 'planted')
+  return planted?.kind === 'note' && planted.values['name'] === event.values['name']
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Demers et al., 1987',

@@ -41,7 +41,7 @@ export const sandbox: AlgorithmSandbox = {
     {
       text: 'Click All request. In which order do the nodes enter?',
       steps: [click('All request'), note('enters'), note('enters')],
-      answer: 'The nodes enter in the order of the ring, whenever they requested.',
+      answer: 'The nodes enter in the order of the ring, regardless of when they requested.',
     },
     {
       text: 'Turn on Token regeneration, and drop the token.',

@@ -88,6 +88,10 @@ function findSteps(steps: readonly TaskStep[], start: TraceEvent | undefined, sh
   return { found, lastAction: action }
 }
 
+/** That nothing happens says little about a fault that the user has repaired in the meantime. */
+const isRepair = (event: TraceEvent, { plan }: Run): boolean =>
+  event.kind === 'script' && ['restart', 'heal'].includes(plan.script[event.line]?.do ?? '')
+
 function judgeAttempt(
   { settleMs = 0, never = [], violates, measure }: SandboxTask,
   steps: readonly TaskStep[],
@@ -101,8 +105,10 @@ function judgeAttempt(
   const settledAt = Math.max(setting?.at ?? 0, ...found.map(({ at }) => at)) + msToMicros(settleMs)
   if (moment.at < settledAt && run.timeline.worldAt(moment).idleSince === undefined) return undefined
   const isForbidden = (event: TraceEvent) =>
-    event.kind === 'note' && never.includes(event.note) && event.id > (lastAction?.id ?? -1) && event.at <= settledAt
-  if (events.some(isForbidden)) return undefined
+    event.kind === 'note'
+      ? never.includes(event.note) && event.id > (lastAction?.id ?? -1)
+      : isRepair(event, run) && event.id > (start?.id ?? -1) && !found.includes(event)
+  if (never.length > 0 && events.some((event) => event.at <= settledAt && isForbidden(event))) return undefined
 
   const value = measure ? metricAt(run, moment, measure.id) : null
   const { min = -Infinity, max = Infinity } = measure ?? {}

@@ -27,7 +27,7 @@ export interface SandboxTask {
   readonly solution?: readonly TaskStep[]
   /** How long the run must go on after the last step, unless nothing more can happen. */
   readonly settleMs?: number
-  /** The notes that must not occur between the last action and the end of `settleMs`. */
+  /** The notes that must not occur between the last action and the end of `settleMs`. No fault may be repaired. */
   readonly never?: readonly string[]
   /** The check that must be violated. Without it, the steps must violate no guarantee. */
   readonly violates?: string

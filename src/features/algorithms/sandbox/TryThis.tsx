@@ -21,18 +21,19 @@ export function TryThis({ isCompact = false }: { isCompact?: boolean }) {
 function useAnswers(slug: string, sandbox: AlgorithmSandbox): readonly (string | undefined)[] {
   const stored = useTaskAnswers()
   useDiagramSelection()
-  const keys = sandbox.tasks.map((_, index) => `${slug}/${index}`)
   const found = usePlayerSelector((player) =>
     sandbox.tasks.flatMap((task, index) => {
       const key = `${slug}/${index}`
-      const answer = key in stored ? undefined : findTaskAnswer(player, sandbox, task)
-      return answer === undefined ? [] : [[key, answer] as const]
+      // A task that was done with other settings can still get its answer.
+      const isFinal = task.answer ? Boolean(stored[key]) : key in stored
+      const answer = isFinal ? undefined : findTaskAnswer(player, sandbox, task)
+      return answer === undefined || answer === stored[key] ? [] : [[key, answer] as const]
     }),
   )
   useEffect(() => {
     if (found.length > 0) useTaskAnswers.setState(Object.fromEntries(found))
   }, [found])
-  return keys.map((key) => stored[key])
+  return sandbox.tasks.map((_, index) => stored[`${slug}/${index}`])
 }
 
 function TaskList({ slug, sandbox, isCompact }: { slug: string; sandbox: AlgorithmSandbox; isCompact: boolean }) {

@@ -137,6 +137,14 @@ describe('a task that is done by hand', async () => {
     expect(playUntilDone(player, sandbox, crashMajority)).toBe(crashMajority.answer)
   })
 
+  it('does not count that nothing commits if a crashed server was restarted', async () => {
+    const player = await openWithLeader('raft-3')
+    player.intervene({ do: 'crash', node: 'n1' }, { do: 'restart', node: 'n1' }, { do: 'crash', node: 'n3' })
+    player.intervene({ do: 'partition', sides: [['c1'], ['n1', 'n2', 'n3']] })
+    click(player, 'Write')
+    expect(playUntilDone(player, sandbox, crashMajority)).toBeUndefined()
+  })
+
   it('has no answer if the user has changed a rule', async () => {
     const player = await openWithLeader()
     player.intervene({ do: 'set', rule: 'apply-once', on: false })
