@@ -69,6 +69,20 @@ export async function setUpTask(player: Player, sandbox: AlgorithmSandbox, task:
   if (!handover) return
   restartAt(player, handover.scenario, handover.at)
   if (handover.next) offerFault(player, handover.next, anchor)
+  playAfterNextEdit(player)
+}
+
+/** Resumes the paused run as soon as the user has acted, so that the result follows at once. */
+function playAfterNextEdit(player: Player): void {
+  const before = player.session()
+  const unsubscribe = player.subscribe(() => {
+    const { past, future } = player.session()
+    const isPaused = player.getState().status === 'paused'
+    if (isPaused && past === before.past) return
+    unsubscribe()
+    const wasUndone = future.length > 0
+    if (isPaused && !wasUndone) player.play()
+  })
 }
 
 const TOOLS: Partial<Record<UntimedIntervention['do'], FaultTool>> = {
@@ -84,11 +98,8 @@ function offerFault(player: Player, fault: UntimedIntervention, anchor: MenuAnch
   const { openMenu, select } = useUiStore.getState()
   const tool = TOOLS[fault.do]
   if (fault.do === 'crash' && fault.reaching) openMenu({ kind: 'node', id: fault.node }, anchor, 'crashWhileSending')
-  else if (tool) {
-    // A tool that is selected during playback resumes it after its use.
-    player.play()
-    toggleFaultTool(player, tool)
-  } else if (fault.do === 'slowLink') openMenu({ kind: 'link', from: fault.from, to: fault.to }, anchor, 'slow')
+  else if (tool) toggleFaultTool(player, tool)
+  else if (fault.do === 'slowLink') openMenu({ kind: 'link', from: fault.from, to: fault.to }, anchor, 'slow')
   else if (fault.do === 'hold') {
     const { inFlight } = player.world()
     const held = inFlight.find(({ messageId }) => isSameJsonValue({ ...fault, ...toMessageRef(messageId) }, fault))

@@ -160,7 +160,7 @@ describe('a task that is done by hand', async () => {
   })
 })
 
-it('Set up pauses with the message in flight and the tool selected', async () => {
+it('Set up pauses with the message in flight and the tool selected, and plays on after the fault', async () => {
   const [sandbox, player] = await Promise.all([
     loadAlgorithmSandbox('two-phase-commit'),
     openPlayer('two-phase-commit'),
@@ -169,5 +169,6 @@ it('Set up pauses with the message in flight and the tool selected', async () =>
   await setUpTask(player, sandbox, task, ANCHOR)
   expect(useUiStore.getState().tool).toBe('kill')
   player.intervene({ do: 'crash', node: 'n1' })
+  expect(player.getState().status).toBe('playing')
   expect(playUntilDone(player, sandbox, task)).toBe(task.answer)
 })
