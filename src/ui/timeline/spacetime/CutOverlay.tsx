@@ -45,7 +45,8 @@ export function CutOverlay({ model, coords, status }: CutOverlayProps) {
     const events = getNamedEvents(model).byLane.get(node) ?? []
     const count = Math.min(events.length, cut[node] ?? 0)
     const [last = 0, next = Infinity] = [events[count - 1], events[count]].map((one) => one && one.at * coords.scale)
-    const preferred = last + Math.min(HANDLE_GAP_PX, (next - last) / 2)
+    const room = Math.min(next, Math.max(last + HANDLE_GAP_PX, coords.right)) - last
+    const preferred = last + Math.min(HANDLE_GAP_PX, room / 2)
     const covered = [...getNamedEvents(model).checkpoints.values()]
       .flatMap((checkpoint) => (checkpoint.node === node ? checkpoint.at * coords.scale : []))
       .findLast((left) => left >= last && left < next && Math.abs(left - preferred) < CHECKPOINT_GAP_PX)

@@ -1,4 +1,4 @@
-import type { MouseEvent } from 'react'
+import { useState, type MouseEvent } from 'react'
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { usesWallClock } from '../../../core/engine/protocol/clock-use.ts'
 import type { Player } from '../../../runtime/player/player.ts'
@@ -10,7 +10,8 @@ import { textWidth } from '../../stage/draw/svg/text-width.ts'
 import { applyActiveFaultTool } from '../../stage/tools/active-tool.ts'
 import { canApplyFaultTool } from '../../stage/tools/fault-tools.ts'
 import { useUiStore } from '../../state/ui-store.ts'
-import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
+import { usePlayer } from '../../state/usePlayer.ts'
+import { usePlayheadEffect } from '../usePlayheadEffect.ts'
 
 interface LaneNamesProps {
   readonly model: SpaceTimeDiagramModel
@@ -25,7 +26,12 @@ export function LaneNames(props: LaneNamesProps) {
   const { model, coords, height } = props
   const player = usePlayer()
   const { lanes, plan } = model
-  const details = usePlayerSelector(() => lanes.map((node) => describeLane(player, props, node)))
+  // Checked in every frame, so that the details do not lag behind the lanes.
+  const [details, setDetails] = useState<readonly string[]>([])
+  usePlayheadEffect(() => {
+    const current = lanes.map((node) => describeLane(player, props, node))
+    if (current.some((text, i) => text !== details[i])) setDetails(current)
+  })
   const tool = useUiStore((ui) => ui.tool)
   const selected = useUiStore(({ selection }) => selection?.kind === 'node' && selection.id)
   const onClick = (id: NodeId, { clientX: x, clientY: y }: MouseEvent) => {
@@ -64,8 +70,9 @@ function describeLane(player: Player, { model, coords, room = Infinity }: LaneNa
   const offset = model.clocks.offsetAt(node, at)
   if (offset !== 0) return formatTimeOffset(offset, protocol)
   if (!state || client || coords.laneSpacing < MIN_ROLE_SPACING_PX) return ''
-  const { label, detail = '' } = protocol.view(state)
-  const parts = [...label.split(', '), detail].filter((part) => part !== '' && textWidth(part, 0.8) <= room - 0.7)
+  const { kind, label, detail = '' } = protocol.view(state)
+  const role = kind === 'leader' ? label.toLowerCase() : label
+  const parts = [...role.split(', '), detail].filter((part) => part !== '' && textWidth(part, 0.8) <= room - 0.7)
   return parts.slice(0, 2).join('\n')
 }
 

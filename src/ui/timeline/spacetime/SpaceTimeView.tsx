@@ -78,7 +78,7 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
   const canCompare = isSelected && named && !hasQuestionAhead(player)
   const order = canCompare && other && other !== named ? describeCausalOrder(model, other, named) : undefined
   const getHint = () => {
-    if (!described && isCausal)
+    if (!described && isCausal && !plan.protocol.rounds)
       return `A column is one message delay.${model.columns.hasHidden ? ' Routine messages and repeated retries are hidden.' : ''}`
     if (!described && isFigure && !hasNamedEvents) return ''
     if (!described)

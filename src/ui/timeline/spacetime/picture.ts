@@ -33,6 +33,8 @@ interface PictureOptions {
   /** Leaves out lost writes and violations, which may answer a question. */
   readonly hidesOutcome?: boolean
   readonly isPlaying?: boolean
+  /** Scales the picture to the events so far, instead of the whole run. */
+  readonly fitsMoment?: boolean
   readonly focus?: readonly NodeId[] | undefined
 }
 
@@ -53,7 +55,7 @@ export function paintWithNames(pen: DiagramDrawingBackend, input: PaintInput, na
 /** Returns the markup of the diagram at one moment, for an SVG element of the size of `box`. */
 export function drawDiagram(run: Run, moment: RunMoment, box: StageViewport, options: PictureOptions = {}): string {
   const { timeline, plan } = run
-  const { palette = themedPalette, hidesOutcome, isPlaying, focus } = options
+  const { palette = themedPalette, hidesOutcome, isPlaying, fitsMoment, focus } = options
   const model = getSpaceTimeDiagram(timeline, moment, 'figure')
   while (!model.advance(moment));
   const view = { ...box, isCausal: plan.scenario.stage?.diagram === 'causal', hidesRoutine: false }
@@ -61,7 +63,7 @@ export function drawDiagram(run: Run, moment: RunMoment, box: StageViewport, opt
     coords: start,
     fontSize,
     namesWidth,
-  } = layOutDiagram(model, measureDiagram(getPreviewDiagram(timeline)), view)
+  } = layOutDiagram(model, measureDiagram(fitsMoment ? model : getPreviewDiagram(timeline)), view)
   const coords = scrollDiagram(start, getFollowedLeft(model, start, moment.at))
   const outcome =
     hidesOutcome || isPlaying
@@ -74,7 +76,11 @@ export function drawDiagram(run: Run, moment: RunMoment, box: StageViewport, opt
 }
 
 export function renderStaticDiagram(run: Run, at: Micros, box: StageViewport, hidesOutcome = false): StaticStageMarkup {
-  return { markup: drawDiagram(run, run.timeline.momentAt(at), box, { hidesOutcome }), unit: '1px', small: '12px' }
+  return {
+    markup: drawDiagram(run, run.timeline.momentAt(at), box, { hidesOutcome, fitsMoment: true }),
+    unit: '1px',
+    small: '12px',
+  }
 }
 
 /** Keeps the diagram of a player's run in `svg`, as a figure in an essay. */

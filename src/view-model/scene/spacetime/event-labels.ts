@@ -36,7 +36,9 @@ export function getFigureLabel(event: TraceEvent, source: TraceSource): string {
       const step = trace
         .slice(event.id + 1, event.id + 1 + MAX_EVENTS_PER_STEP)
         .filter((one) => one.step === event.step)
-      return plan.protocol.rounds || step.some((one) => getFigureLabel(one, source)) ? '' : 'timeout'
+      if (plan.protocol.rounds || step.some((one) => getFigureLabel(one, source))) return ''
+      const name = plan.protocol.idLabels?.timers?.[event.name]
+      return name ? `${name} timer` : 'timeout'
     }
     case 'script':
       return faultLabels[plan.script[event.line]?.do ?? 'heal'] ?? ''

@@ -45,7 +45,7 @@ export function paintMessageArrows(pen: DiagramDrawingBackend, input: PaintInput
   else labelArrows(input, labels, all)
 }
 
-const PREVIEW_OPACITY = 0.22
+const PREVIEW_OPACITY = 0.28
 
 /** Paints the messages that have not arrived yet faintly, so that the shape of the exchange is visible from the start. */
 export function paintPreviewArrows(pen: DiagramDrawingBackend, input: PaintInput): void {

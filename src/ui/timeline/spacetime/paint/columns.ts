@@ -146,16 +146,17 @@ function placeLaneLabels(
   // If the rows do not fit between the lanes, the last ones matter most.
   const rowHeight = fontSize * 1.45
   const firstRow = Math.max(0, row + 1 - Math.max(1, Math.floor(coords.laneSpacing / rowHeight)))
-  const laneRow = isRaised ? row + 1 : (firstRow + row) / 2
+  // Raised labels go below the lane if the headings are in their way.
+  const laneRows = isRaised ? [row + 1, firstRow - 1] : [(firstRow + row) / 2]
   for (const pill of pills.filter((one) => one.row >= firstRow)) {
-    const at = {
+    const positions = laneRows.map((laneRow) => ({
       x: left + pill.x,
       y: y + pill.size * 0.32 + (pill.row - laneRow) * rowHeight,
-    }
+    }))
     const isOutcome = getLabelKind(pill.event, model) === 'outcome'
     const [color, box] = isOutcome ? [palette.committed, palette['committed-soft']] : [palette.ink, palette.line]
     const opacity = cone?.relationOf(pill.event.id) === 'concurrent' ? DIAGRAM_FADED_OPACITY * 3 : 1
-    labels.place(pill.text, [at], { fontSize: pill.size, color, weight: isOutcome ? 700 : 600, box }, opacity)
+    labels.place(pill.text, positions, { fontSize: pill.size, color, weight: isOutcome ? 700 : 600, box }, opacity)
   }
 }
 
