@@ -182,7 +182,9 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
   const isSeparate = isSeparateFigure(workspace.origin.stage?.figure)
   const hasDiagram = (isSeparate || hasMainDiagram(workspace.origin)) && !isComparing && !showsLogs && !program
   const [graphMainIn, setGraphMainIn] = useState<Workspace>()
-  const isGraphMain = graphMainIn === workspace
+  // A figure without nodes has no links to cut and no messages to drop.
+  const needsGraph = useUiStore(({ tool }) => isSeparate && (tool === 'cut' || tool === 'drop'))
+  const isGraphMain = graphMainIn === workspace || needsGraph
   const swapLabel = isGraphMain ? 'Show diagram' : 'Show graph'
   // The title comes from the run, because the user can edit it.
   const title = useSyncExternalStore(workspace.player.subscribe, () => workspace.player.run().plan.scenario.title)

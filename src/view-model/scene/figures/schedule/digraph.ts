@@ -21,6 +21,7 @@ interface Curve {
   readonly via: Point
   readonly to: Point
   readonly outward: Point
+  readonly isStraight: boolean
 }
 
 export function describeDigraph({ title, vertices, edges, verdict = [] }: Digraph): string {
@@ -132,7 +133,7 @@ function createCurve(from: Point, to: Point, bend: number, radius: number, area:
   const via = moveBy(middle, left, Math.min(bend * length, 0.4 * depth))
   const isLeftInside = bend === 0 && distance(moveBy(middle, left, 1), center) < distance(middle, center)
   const outward = isLeftInside ? { x: -left.x, y: -left.y } : left
-  return { from: moveToward(from, via, radius), via, to: moveToward(to, via, radius), outward }
+  return { from: moveToward(from, via, radius), via, to: moveToward(to, via, radius), outward, isStraight: bend === 0 }
 }
 
 const getPointOnCurve = ({ from, via, to }: Curve, t: number): Point =>
@@ -150,16 +151,18 @@ function getLabelLines(edge: DigraphEdge, tone: Tone, em: number, { at }: Canvas
 
 /** Prefers the outer side of the curve. Leaves out the last lines if not all fit. */
 function placeEdgeLabel(all: readonly TextLine[], curve: Curve, em: number, placer: TextBlockPlacer, canvas: Canvas) {
-  const { outward } = curve
-  const candidates = all.flatMap((_, omitted) => {
-    const lines = all.slice(0, all.length - omitted)
+  const { outward, isStraight } = curve
+  function getCandidates(lines: readonly TextLine[], side: number) {
     const width = Math.max(...lines.map(({ text, sizePx }) => canvas.textWidth(text, sizePx)))
     const clearance = (Math.abs(outward.x) * width + Math.abs(outward.y) * getLinesHeight(lines)) / 2 + 0.55 * em
-    return [clearance, -clearance].flatMap((offset) =>
-      [0.5, 0.3, 0.7].map((t) => stackLines(lines, moveBy(getPointOnCurve(curve, t), outward, offset))),
-    )
-  })
-  placer.place(candidates)
+    return [0.5, 0.3, 0.7].map((t) => stackLines(lines, moveBy(getPointOnCurve(curve, t), outward, side * clearance)))
+  }
+  const versions = all.map((_, omitted) => all.slice(0, all.length - omitted))
+  // A label inside a bend could be read as that of the opposite edge, so it is the last choice.
+  const sidesInOrder = isStraight ? [[1, -1]] : [[1], [-1]]
+  placer.place(
+    sidesInOrder.flatMap((sides) => versions.flatMap((lines) => sides.flatMap((side) => getCandidates(lines, side)))),
+  )
 }
 
 function placeEndLabels(

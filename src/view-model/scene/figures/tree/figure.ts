@@ -51,11 +51,15 @@ export function drawTree(tree: Tree, area: Rect, em: number, textWidth: TextWidt
 
   for (const points of links) placer.avoidLine(points)
   for (const [i, { rect }] of vertices.entries()) {
-    placer.avoidArea(rect)
+    // A name just before a vertex would seem to belong to it.
+    placer.avoidArea({ ...rect, left: rect.left - 2.5 * em })
     if (markers[i]?.marks.length) placer.avoidArea(markers[i].area)
   }
   const newestFirst = [...vertices.entries()].toSorted(([, a], [, b]) => b.column - a.column)
-  for (const [i, vertex] of newestFirst) placeNotes(vertex, markers[i]?.area.bottom ?? vertex.rect.bottom, em, placer)
+  for (const getPlaces of [getNotePlaces, getBranchNamePlaces]) {
+    for (const [i, vertex] of newestFirst)
+      placer.place(getPlaces(vertex, markers[i]?.area.bottom ?? vertex.rect.bottom, em))
+  }
   for (const [i, { x }] of newestFirst) {
     if (!owners || !markers[i]?.marks.length) continue
     placer.place([
@@ -155,41 +159,40 @@ function drawMainBands(vertices: readonly PlacedVertex[], padding: number): read
   })
 }
 
-/** The labels of the first row go above it. Those of other rows go beside or below the vertex and its markers. */
-function placeNotes(
-  { vertex, row, x, y, rect }: PlacedVertex,
-  below: number,
-  em: number,
-  placer: TextBlockPlacer,
-): void {
-  const { branchName, notes = [] } = vertex
-  const getCandidates = (lines: readonly TextLine[]) => {
-    const half = getLinesHeight(lines) / 2
-    const ys =
-      row === 0 ? [rect.top - 0.75 * em - half, rect.top - 2.1 * em - half] : [below + half, below + 1.4 * em + half]
-    return ys.flatMap((lineY) =>
-      (
-        [
-          ['middle', x],
-          ['end', rect.right],
-          ['start', rect.left],
-        ] as const
-      ).map(([anchor, lineX]) =>
-        stackLines(
-          lines.map((line) => ({ ...line, anchor })),
-          { x: lineX, y: lineY },
-        ),
+/** Returns the places for a vertex's label, best first: above the first row, or else below the vertex and its markers. */
+function getLabelPlaces(lines: readonly TextLine[], { row, x, rect }: PlacedVertex, below: number, em: number) {
+  const half = getLinesHeight(lines) / 2
+  const sides = [
+    { anchor: 'middle', x },
+    { anchor: 'end', x: rect.right },
+    { anchor: 'start', x: rect.left },
+  ] as const
+  return [0, 1.4 * em, 2.7 * em].flatMap((offset) => {
+    const y = row === 0 ? rect.top - 0.75 * em - offset - half : below + offset + half
+    return sides.map(({ anchor, x: sideX }) =>
+      stackLines(
+        lines.map((line) => ({ ...line, anchor })),
+        { x: sideX, y },
       ),
     )
-  }
-  const lines = notes.map(({ text, isViolation }, i): TextLine => ({
+  })
+}
+
+/** Leaves out the last notes if not all fit. */
+function getNotePlaces(placed: PlacedVertex, below: number, em: number): readonly (readonly TextMark[])[] {
+  const lines = (placed.vertex.notes ?? []).map(({ text, isViolation }, i): TextLine => ({
     text,
     sizePx: em,
     isBold: i === 0,
     tone: isViolation ? 'lost' : 'ink',
   }))
-  placer.place(lines.flatMap((_, omitted) => getCandidates(lines.slice(0, lines.length - omitted))))
-  if (!branchName) return
-  const name: TextLine = { text: branchName, sizePx: em, isBold: true, tone: 'muted' }
-  placer.place([[{ ...name, x: rect.right + 0.9 * em, y, anchor: 'start' }], ...getCandidates([name])])
+  return lines.flatMap((_, omitted) => getLabelPlaces(lines.slice(0, lines.length - omitted), placed, below, em))
+}
+
+/** A branch's name prefers the place after its last vertex. */
+function getBranchNamePlaces(placed: PlacedVertex, below: number, em: number): readonly (readonly TextMark[])[] {
+  const { vertex, rect, y } = placed
+  if (!vertex.branchName) return []
+  const name: TextLine = { text: vertex.branchName, sizePx: em, isBold: true, tone: 'muted' }
+  return [[{ ...name, x: rect.right + 0.9 * em, y, anchor: 'start' }], ...getLabelPlaces([name], placed, below, em)]
 }
