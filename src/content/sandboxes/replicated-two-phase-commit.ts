@@ -39,7 +39,7 @@ function createTransfer(count: number, { config }: WorldSnapshot, value: number)
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Corbett et al., 2012',
-  figure: { figure: 'sets' },
+  figure: { figure: 'sets', roles: { follower: '' } },
   sizes: [3, 6, 9],
   defaultSize: 9,
   setup: (size) => ({

@@ -50,7 +50,7 @@ export const scenario: Scenario = {
   ],
   clients: [{ id: 'c1', name: 'Ana', at: [0.05, 0.2] }],
   network: { delayMs: [20, 20], clientDelayMs: [20, 20] },
-  stage: { figure: 'sets' },
+  stage: { figure: 'sets', roles: { follower: '' } },
   seed: 1,
   endMs: 1000,
   pace: 28,

@@ -44,7 +44,7 @@ export const getCrashCombinations = memoizeWeak(({ plan, timeline }: Run): Crash
   const shards = timeline
     .worldAt(timeline.momentAt(before))
     .nodes.flatMap(({ state }) => (state.up === 'up' ? getCachedNodeVisuals(plan.protocol, state) : []))
-    .flatMap((visual) => (visual.is === 'group' && visual.as === 'shard' ? [visual.nodeIds] : []))
+    .flatMap((visual) => (visual.is === 'group' ? [visual.nodeIds] : []))
   const choices = subsets(servers, crashes.length)
   if (shards.length === 0 || choices.length > MAX_COMBINATIONS) return undefined
   const combinations = choices.map((crashed) => ({

@@ -45,7 +45,7 @@ function visuals({ context }: Node): readonly ProtocolVisual[] {
     const accounts = Object.entries(shard.balances).map(([at, balance]) => ({ at, text: String(balance) }))
     return [
       createRowVisual('accounts', 'Accounts', accounts),
-      { is: 'group', key: `group ${group}`, as: 'shard', nodeIds: members, description },
+      { is: 'group', key: `group ${group}`, nodeIds: members, description },
     ]
   }
   const slots = listSlots(Math.max(1, log.length - MAX_SHOWN_SLOTS + 1), log.length)

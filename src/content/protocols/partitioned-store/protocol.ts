@@ -87,7 +87,6 @@ const partitionVisuals = ({ homes }: Catalog): readonly ProtocolVisual[] =>
     : homes.map((nodeIds, partition) => ({
         is: 'group',
         key: `part ${partition + 1}`,
-        as: 'shard',
         nodeIds,
         description: `Shard ${partition + 1}, stored on ${nodeIds.length} ${nodeIds.length === 1 ? 'server' : 'servers'}`,
       }))

@@ -58,7 +58,6 @@ export type CollectionItemStatus = 'plain' | 'open' | 'confirmed' | 'uncertain' 
 export interface NodeGroupVisual {
   readonly is: 'group'
   readonly key: string
-  readonly as: 'chain' | 'shard'
   readonly nodeIds: readonly string[]
   readonly description: string
 }

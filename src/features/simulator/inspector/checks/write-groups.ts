@@ -53,7 +53,7 @@ export function getWritesByReplica(player: Player): WritesByReplica | undefined 
   const logs = visible.map((node) => ({ node, byOp: getItemStates(getCachedNodeCollections(plan.protocol, node)) }))
   // Writes to different shards have no common order, so a span need not be consecutive.
   const isSharded = servers.some((node) =>
-    getCachedNodeVisuals(plan.protocol, node).some((visual) => visual.is === 'group' && visual.as === 'shard'),
+    getCachedNodeVisuals(plan.protocol, node).some((visual) => visual.is === 'group'),
   )
   const spans: MutableSpan[] = []
   for (const { op, calledAt } of player.world().operations) {
