@@ -78,6 +78,9 @@ export function getTimeRange(coords: SpaceTimeCoordinates, left: number, right: 
   return [layout.columns[indexAt(left) - 2]?.at ?? 0, layout.columns[indexAt(right) + 2]?.at ?? Infinity]
 }
 
+/** In distances between lanes. */
+const LANE_CLEARANCE = 0.1
+
 /** Returns the polyline of a message's arrow in pixels. Empty if the sender or receiver has no lane. */
 export function getMessageArrowPixels(
   arrow: MessageArrow,
@@ -98,9 +101,14 @@ export function getMessageArrowPixels(
   if (end?.outcome === 'arrived') return [start, { x: getEventX(coords, end) ?? start.x, y: to }]
   const aim = { x: getColumnX(coords, sent.column) + coords.scale, y: to }
   const progress = path.at(-1)?.progress ?? 0
-  if (!end) return [start, lerpPoint(start, aim, Math.min(progress, 0.92))]
-  // The cross lies between two lanes. On a lane, it would read as a crash of that node.
   const gaps = Math.max(1, Math.round(Math.abs(to - from) / coords.laneSpacing))
+  if (!end) {
+    // The tip waits just before a lane. On it, the message would seem to have arrived there.
+    const lane = Math.round(progress * gaps)
+    const isOnLane = lane > 0 && Math.abs(progress * gaps - lane) < LANE_CLEARANCE
+    return [start, lerpPoint(start, aim, isOnLane ? (lane - LANE_CLEARANCE) / gaps : progress)]
+  }
+  // The cross lies between two lanes. On a lane, it would read as a crash of that node.
   const crossed = end.outcome === 'refused' ? gaps - 0.25 : Math.min(gaps - 1, Math.floor(progress * gaps)) + 0.5
   return [start, lerpPoint(start, aim, crossed / gaps)]
 }
