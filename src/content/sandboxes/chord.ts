@@ -36,7 +36,10 @@ export const sandbox: AlgorithmSandbox = {
     workload: [{ atMs: 0, op: 'find', key: 'Summertime', to: 'n1' }],
   }),
   requests: [
-    { label: 'Look up', create: (count, world) => [{ op: 'find', key: `k${count}`, to: pickRunningServer(world, 0) }] },
+    {
+      label: 'Look up',
+      create: (count, world) => [{ op: 'find', key: `file${count}`, to: pickRunningServer(world, 0) }],
+    },
     { label: 'Join', create: () => [], createFaults: (_count, world) => [{ do: 'add', node: getUnusedId(world) }] },
   ],
   tasks: [
