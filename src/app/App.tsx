@@ -262,8 +262,13 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
               <ErrorBoundary view="CaptionBand" className="page-caption">
                 <CaptionBand />
               </ErrorBoundary>
+              {isSandbox && !isWide && (
+                <div className="page-task">
+                  <TryThis isCompact />
+                </div>
+              )}
               <aside aria-label="Checks and details" className="page-side bg-panel">
-                {isSandbox && <TryThis />}
+                {isSandbox && isWide && <TryThis isCompact={hasDiagram && !isTall} />}
                 {hasPanel && !isOnboarding && ((isWide && !program) || isInspectorOpen) && <Inspector />}
               </aside>
             </div>
