@@ -64,14 +64,10 @@ export const scenario: Scenario = {
     writeQuorum: 1,
     quorumTimeoutMs: 600,
   },
-  nodes: [
-    { id: 'n1', at: [0.2, 0.3], upright: [0.16, 0.44] },
-    { id: 'n2', at: [0.5, 0.16], upright: [0.5, 0.12] },
-    { id: 'n3', at: [0.8, 0.3], upright: [0.84, 0.44] },
-  ],
+  nodes: 3,
   clients: [
-    { id: 'c1', name: 'Ana', at: [0.22, 0.8], upright: [0.3, 0.88] },
-    { id: 'c2', name: 'Ben', at: [0.76, 0.8], upright: [0.7, 0.88] },
+    { id: 'c1', name: 'Ana' },
+    { id: 'c2', name: 'Ben' },
   ],
   network: { links: [...clientLinks('c1', [10, 15, 25]), ...clientLinks('c2', [10, 6, 2])] },
   stage: { figure: 'sets', roles: { replica: '' } },

@@ -52,15 +52,11 @@ export const scenario: Scenario = {
     writeQuorum: 2,
     quorumTimeoutMs: 1000,
   },
-  nodes: [
-    { id: 'n1', at: [0.18, 0.3], upright: [0.16, 0.44] },
-    { id: 'n2', at: [0.5, 0.16], upright: [0.5, 0.12] },
-    { id: 'n3', at: [0.82, 0.3], upright: [0.84, 0.44] },
-  ],
+  nodes: 3,
   clients: [
-    { id: 'c1', name: 'Ana', at: [0.5, 0.82], upright: [0.5, 0.94] },
-    { id: 'c2', name: 'Ben', at: [0.15, 0.82], upright: [0.14, 0.74] },
-    { id: 'c3', name: 'Chi', at: [0.85, 0.82], upright: [0.86, 0.74] },
+    { id: 'c1', name: 'Ana' },
+    { id: 'c2', name: 'Ben' },
+    { id: 'c3', name: 'Chi' },
   ],
   // S2's response reaches Ben first, which shows that he takes the newest value and not the first.
   network: { clientDelayMs: [10, 10], links: [{ from: 'c2', to: 'n2', both: true, delayMs: [8, 8] }] },

@@ -32,7 +32,7 @@ export const scenario: Scenario = {
   knobs: { algorithm: 'maekawa' },
   nodes: 7,
   clients: 0,
-  stage: { figure: 'sets', roles: { released: '' } },
+  stage: { figure: 'sets', roles: { released: '', wanted: '' } },
   seed: 1,
   endMs: 170,
   pace: 10,
