@@ -10,9 +10,9 @@ import { root } from '../process.mjs'
 /** Budgets are in kB of 1000 bytes, gzipped. Set each 10% above the actual size: it should catch a new library, not a new sentence. */
 const budgets = {
   firstScreen: { requests: 9, kB: 232 },
-  scenarioPage: { requests: 12, kB: 255 },
-  algorithmPage: { requests: 16, kB: 260 },
-  shareLink: { requests: 13, kB: 280 },
+  scenarioPage: { requests: 13, kB: 245 },
+  algorithmPage: { requests: 17, kB: 250 },
+  shareLink: { requests: 14, kB: 268 },
   sitePage: { requests: 14, kB: 254 },
   app: { requests: 9, kB: 290 },
   chapter: { kB: 271 },

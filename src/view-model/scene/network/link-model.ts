@@ -212,14 +212,12 @@ export const topologyHasLinks = (plan: RunPlan): boolean => plan.nodes.length > 
 const MIN_SERVERS_FOR_FORCE_LAYOUT = 6
 /** The largest fraction of all pairs of servers that a sparse topology links. */
 const MAX_SPARSE_DENSITY = 0.6
-/** In these protocols, a server's position on the ring has a meaning. */
-const RING_PROTOCOLS = new Set(['chord', 'sharding'])
 
 /** Returns true if the run has a sparse topology and no given positions, so that its links determine the layout. */
 export const usesForceLayout = memoizeWeak((plan: RunPlan): boolean => {
   const servers = plan.nodes.filter(({ client }) => !client)
   if (!getTopology(plan) || servers.length < MIN_SERVERS_FOR_FORCE_LAYOUT) return false
-  if (plan.nodes.some(({ at }) => at) || RING_PROTOCOLS.has(plan.scenario.protocol)) return false
+  if (plan.nodes.some(({ at }) => at) || plan.protocol.figure === 'ring') return false
   const pairs = servers.flatMap((a, i) => servers.slice(i + 1).map((b) => areNodesLinked(a.id, b.id, plan)))
   const links = pairs.filter(Boolean).length
   return links > 0 && links <= pairs.length * MAX_SPARSE_DENSITY

@@ -18,6 +18,7 @@ interface Ring extends RingGeometry, FigureCanvas {
 /** The widths of arcs, in multiples of the font size. */
 const ARC_EM = { plain: 0.5, changed: 1.2 }
 const MAX_LABELED_ARROWS = 24
+const MIN_RADIUS_FOR_TWO_NAMES_EM = 9
 
 export function createFigure(data: RingData): Figure {
   const { nodes, tokens = [], keys = [], arrows = [], target } = data
@@ -100,7 +101,8 @@ function labelArc({ from, to, owner, previousOwner }: RingArc, ring: Ring): read
   if (!isChanged && ring.data.nodes.length > 0) return []
   const [start, end, { small }] = [ring.spread(from), ring.spread(to), ring.sizes]
   if ((end - start) * 2 * Math.PI * ring.circle.radius < 2.5 * small) return []
-  const text = isChanged ? `${getOwner(ring, previousOwner).name} → ${name}` : name
+  const namesBoth = isChanged && ring.circle.radius > MIN_RADIUS_FOR_TWO_NAMES_EM * small
+  const text = namesBoth ? `${getOwner(ring, previousOwner).name} → ${name}` : name
   return ring.placeLabel({ text, tone, isBold: isChanged }, getLabelPoint(ring, text, (start + end) / 2, -small))
 }
 

@@ -56,7 +56,7 @@ function fitRingWithNodes(data: RingData, box: StageViewport, otherCount: number
   const nodeRadius = Math.min(
     clamp(circle.radius * 0.13, NODE_RADIUS_EM.min * em, NODE_RADIUS_EM.max * em),
     // Leave room for arcs and arrows between the nodes, unless their numbers would become illegible.
-    clamp(em, ringPitch / 3.3, ringPitch / 2.5),
+    clamp(em, ringPitch / 3.3, ringPitch / 2.3),
     pitch / (isWide ? 3.4 : 2.4),
   )
   const sideWidth = circle.x - halfSize
