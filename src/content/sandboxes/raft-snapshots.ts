@@ -41,8 +41,9 @@ export const sandbox: AlgorithmSandbox = {
     // With this seed, n2 is elected at once.
     seed: 1498,
     network: { delayMs: [10, 15], clientDelayMs: [10, 15] },
-    pace: 30,
-    workload: [1, 2].map((value) => ({ atMs: 0, ...writeValue(value) })),
+    pace: 45,
+    // The writes follow the first snapshot, so that their captions do not delay it.
+    workload: [1, 2].map((value) => ({ atMs: 160, ...writeValue(value) })),
   }),
   requests: [
     { label: 'Write', create: (count) => [writeValue(10 * count)] },
