@@ -284,7 +284,8 @@ export class StageRenderer {
     const isFalling = (key: string) => (diff?.isLive ?? false) && scene.markers.some((marker) => marker.key === key)
     const isVisible = ({ model }: ScenePacket) =>
       model.arrivesAt - model.sentAt >= MIN_MESSAGE_FLIGHT_FRAMES * this.elapsedUs
-    const movesAt = this.isMotionReduced() ? undefined : this.frame?.at
+    // Waiting messages may cover each other while they move, so a paused stage shows them in place.
+    const movesAt = this.isMotionReduced() || !this.frame?.isPlaying ? undefined : this.frame.at
     const { packets: queued = [], areas = [] } =
       this.waitingMessages?.place(scene.packets, reserved, layout, movesAt) ?? {}
     const { markers, occupied } = placeUndeliveredMarkers(scene.markers, [...reserved, ...areas], layout, textWidth)
