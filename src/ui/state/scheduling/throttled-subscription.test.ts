@@ -1,17 +1,23 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import type { Player } from '../../../runtime/player/player.ts'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
+import { loadScenario } from '../../../content/scenario-registry.ts'
+import { createPlayer } from '../../../runtime/player/player.ts'
+import { Run } from '../../../runtime/run.ts'
+import { getStageCaption } from '../../../view-model/narration/caption.ts'
 import { subscribeThrottled } from './throttled-subscription.ts'
+
+async function play(id: string) {
+  const scenario = await loadScenario(id)
+  const player = createPlayer({ run: Run.create(scenario, await loadProtocolFor(scenario)), at: 0 })
+  player.play()
+  vi.useFakeTimers()
+  return player
+}
 
 afterEach(() => vi.useRealTimers())
 
 test('during playback, runs one slow task per frame: all polls first, then the renders', async () => {
-  vi.useFakeTimers()
-  const frames: (() => void)[] = []
-  const player = {
-    getState: () => ({ status: 'playing' }),
-    subscribe: () => () => {},
-    onFrame: (frame: () => void) => frames.push(frame),
-  } as unknown as Player
+  const player = await play('E3')
   const done: string[] = []
   const slowTask = (label: string) => () => {
     done.push(label)
@@ -26,9 +32,25 @@ test('during playback, runs one slow task per frame: all polls first, then the r
   }
   const perFrame: (readonly string[])[] = []
   for (let frame = 0; frame < 5; frame++) {
-    for (const draw of frames) draw()
+    player.tick(1)
     await Promise.resolve()
     perFrame.push(done.splice(0))
   }
   expect(perFrame).toEqual([['poll a'], ['poll b'], ['render a'], ['render b'], []])
+})
+
+test('on a slow machine, a new caption is rendered in the frame that draws its event', async () => {
+  const player = await play('token-ring')
+  const getText = () => getStageCaption(player.run(), player.getState().moment, 'playing').text
+  const slowView = () => void vi.advanceTimersByTime(5)
+  for (let view = 0; view < 20; view++) subscribeThrottled(player, slowView)
+  const rendered: string[] = [getText()]
+  subscribeThrottled(player, () => () => rendered.push(getText()))
+  for (let frame = 0; frame < 100; frame++) {
+    vi.advanceTimersByTime(100)
+    player.tick(100)
+    await Promise.resolve()
+    expect(rendered.at(-1)).toBe(getText())
+  }
+  expect(new Set(rendered).size).toBeGreaterThan(4)
 })

@@ -5,7 +5,7 @@ import { isNarratedByEvents } from '../../../runtime/player/reading-time.ts'
 
 /** Interval between updates during playback. Users cannot read faster than this. */
 const POLL_INTERVAL_MS = 400
-/** The text follows the picture sooner when there is a new caption, unless the cluster is too large to afford that. */
+/** A new caption is shown in the frame of its event, at most this often, unless the cluster is too large to afford that. */
 const NEW_CAPTION = { intervalMs: 100, maxNodes: 16 }
 const FRAME_BUDGET_MS = 0.3
 
@@ -17,7 +17,7 @@ type Flush = (render: () => void) => void
 
 /**
  * Calls `poll` immediately after a pause, seek or edit, and a few times per second during playback. During playback,
- * the work is spread over several frames to avoid dropped frames. Returns an unsubscribe function.
+ * the work is spread over several frames to avoid dropped frames, except for a new caption. Returns an unsubscribe function.
  */
 export function subscribeThrottled(player: Player, poll: Poll, flush: Flush = (render) => render()): () => void {
   const polls = getPlaybackPolls(player)
@@ -32,27 +32,33 @@ export function subscribeThrottled(player: Player, poll: Poll, flush: Flush = (r
 const getPlaybackPolls = memoizeWeak((player: Player): Map<Poll, Flush> => {
   const polls = new Map<Poll, Flush>()
   let tasks: (() => void)[] = []
-  let polled = { atMs: -Infinity, eventCount: 0 }
-  const countEvents = () => player.run().timeline.traceCount(player.getState().moment)
-  const isDue = (elapsedMs: number): boolean => {
-    if (elapsedMs >= POLL_INTERVAL_MS) return true
+  let polledAtMs = -Infinity
+  let shown = { atMs: -Infinity, eventCount: 0 }
+  const hasNewCaption = (nowMs: number): boolean => {
     const { plan, timeline } = player.run()
-    if (elapsedMs < NEW_CAPTION.intervalMs || plan.nodes.length > NEW_CAPTION.maxNodes) return false
-    return isNarratedByEvents(plan) && timeline.trace.slice(polled.eventCount, countEvents()).some(isCaptionWorthy)
+    if (nowMs - shown.atMs < NEW_CAPTION.intervalMs || plan.nodes.length > NEW_CAPTION.maxNodes) return false
+    const eventCount = timeline.traceCount(player.getState().moment)
+    const isNew = isNarratedByEvents(plan) && timeline.trace.slice(shown.eventCount, eventCount).some(isCaptionWorthy)
+    shown = { atMs: isNew ? nowMs : shown.atMs, eventCount }
+    return isNew
+  }
+  const startPolls = (nowMs: number): void => {
+    polledAtMs = nowMs
+    tasks = [...polls].map(([poll, flush]) => () => {
+      const render = poll()
+      if (render) tasks.push(() => flush(render))
+    })
   }
   const onFrame = (): void => {
     const startedAt = performance.now()
+    const isPlaying = player.getState().status === 'playing'
+    const isUrgent = isPlaying && hasNewCaption(startedAt)
     // Playback stopped with a discrete change, which already ran every poll.
-    if (player.getState().status !== 'playing') tasks = []
-    else if (tasks.length === 0 && isDue(startedAt - polled.atMs)) {
-      tasks = [...polls].map(([poll, flush]) => () => {
-        const render = poll()
-        if (render) tasks.push(() => flush(render))
-      })
-      polled = { atMs: startedAt, eventCount: countEvents() }
-    }
+    if (!isPlaying) tasks = []
+    else if (isUrgent || (tasks.length === 0 && startedAt - polledAtMs >= POLL_INTERVAL_MS)) startPolls(startedAt)
+    const budgetMs = isUrgent ? Infinity : FRAME_BUDGET_MS
     do tasks.shift()?.()
-    while (tasks.length > 0 && performance.now() - startedAt < FRAME_BUDGET_MS)
+    while (tasks.length > 0 && performance.now() - startedAt < budgetMs)
   }
   // Run before paint, in the same frame as the stage; otherwise a slow machine shows two different moments at once.
   player.onFrame(() => queueMicrotask(onFrame))
