@@ -15,7 +15,7 @@ import {
   type PartitionInterval,
 } from '../scene/fault-intervals.ts'
 import { getNodeName } from '../scene/text/format.ts'
-import { getViolatedProperties } from '../narration/verdict-summary.ts'
+import { getViolatedProperties, isForComparison } from '../narration/verdict-summary.ts'
 import type { SpoilerHiddenNodes } from '../../runtime/player/spoilers.ts'
 import { getViolationMarkers, type ViolationMarker } from './violation-marks.ts'
 import { getClientCalls, type TimelineClientCall } from './client-calls.ts'
@@ -102,7 +102,13 @@ export function buildTimelineLanes(
     interventions: getInterventionMarks(timeline, count).filter(({ at, nodes }) => isVisible(at, nodes)),
     violations: isOutcomeHidden
       ? []
-      : getViolationMarkers({ violated, trace: timeline.trace, world, writeStatuses, bands }),
+      : getViolationMarkers({
+          violated: violated.filter((verdict) => !isForComparison(verdict, plan)),
+          trace: timeline.trace,
+          world,
+          writeStatuses,
+          bands,
+        }),
   }
 }
 
