@@ -241,11 +241,13 @@ function buildStepData({
     nodes: buildNodeModels(world, plan.protocol, nameOf, risks, plan.scenario.stage).map((model) =>
       hidden?.has(model.id)
         ? toHiddenStateNodeModel(model, isCovered ? 'hidden' : 'silent')
-        : hidesData
-          ? { ...model, store: NO_STORE, countdown: undefined }
-          : hidesRows || isSmall
-            ? { ...model, store: isSmall ? NO_STORE : withoutRows(model.store) }
-            : model,
+        : isSmall
+          ? toSmallNode(model)
+          : hidesData
+            ? { ...model, store: NO_STORE, countdown: undefined }
+            : hidesRows
+              ? { ...model, store: withoutRows(model.store) }
+              : model,
     ),
     links,
     clients,
@@ -264,4 +266,13 @@ function buildStepData({
 }
 
 const NO_STORE: NodeViewModel['store'] = []
+/** A small graph shows only who is there and who is running. The main figure has the rest. */
+const toSmallNode = (model: NodeViewModel): NodeViewModel => ({
+  ...model,
+  label: model.up === 'up' ? '' : model.label,
+  detail: '',
+  badge: '',
+  store: NO_STORE,
+  countdown: undefined,
+})
 const withoutRows = memoizeWeak((store: NodeViewModel['store']) => store.filter(({ as }) => as !== 'row'))

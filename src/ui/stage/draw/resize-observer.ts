@@ -14,9 +14,8 @@ function measureStage(svg: SVGSVGElement): StageViewport | undefined {
   const fontFraction = Number(style.getPropertyValue('--stage-font-fraction')) || 0
   const minScale = stageScale * rootScale
   const scale = Math.max(minScale, (innerHeight * fontFraction) / LABEL_FONT_PX)
-  const coveredCorner = Number(style.getPropertyValue('--stage-corner')) || 0
   const isSmall = style.getPropertyValue('--stage-small') !== ''
-  return { width: width - reserved * rootScale, height, scale, minScale, coveredCorner, isSmall }
+  return { width: width - reserved * rootScale, height, scale, minScale, isSmall }
 }
 
 /** Calls `onResize` immediately, on each size change, and after fonts load (which changes text widths). */

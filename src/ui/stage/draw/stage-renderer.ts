@@ -11,7 +11,6 @@ import {
 } from '../../../view-model/scene/network/packet-labels.ts'
 import type { OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
 import { getRingArrowAreas } from '../../../view-model/scene/layout/annotations/node-captions.ts'
-import { getControlAreas } from '../../../view-model/scene/layout/nodes/extents.ts'
 import { getTextSlotRect } from '../../../view-model/scene/layout/nodes/reserved-space.ts'
 import type { StageViewport, StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { isSeparateFigure } from '../../../core/engine/protocol/figures/kinds.ts'
@@ -254,7 +253,6 @@ export class StageRenderer {
     const { partitionLabel, partitionLabelSlot } = scene
     const graph = { box: layout.box, zoom: this.layoutZoom }
     const reserved = [
-      ...getControlAreas(layout.box),
       ...this.figure.draw(frame.figure, { box: zoomedBox, graph, sizes, positions, at: frame.at }, this.focus),
       ...layout.regionLabels.map(({ rect }) => rect),
       ...(partitionLabelSlot && partitionLabel ? [getTextSlotRect(partitionLabelSlot, sizes)] : []),

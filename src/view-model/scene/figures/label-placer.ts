@@ -1,4 +1,4 @@
-import { getControlAreas, getStageBounds } from '../layout/nodes/extents.ts'
+import { getStageBounds } from '../layout/nodes/extents.ts'
 import { distanceToRect, isRectWithin, rectsOverlap, segmentTouchesRect, type Point } from '../layout/geometry.ts'
 import type { FigureCanvas, TextMark } from './figure.ts'
 import { getTextRect } from './marks.ts'
@@ -14,7 +14,7 @@ export function createLabelPlacer(
   texts: readonly TextMark[],
   lines: readonly (readonly Point[])[] = [],
 ): LabelPlacer {
-  const taken = [...getControlAreas(box), ...texts.map((text) => getTextRect(text, textWidth))]
+  const taken = texts.map((text) => getTextRect(text, textWidth))
   const [bounds, nodes] = [getStageBounds(box), [...positions.values()]]
   return (label, ...candidates) => {
     for (const { x, y } of candidates) {

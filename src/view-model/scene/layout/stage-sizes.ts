@@ -7,9 +7,7 @@ export interface StageViewport {
   readonly minScale?: number
   /** The fraction of their radius to which nodes may shrink to make space for their labels. */
   readonly minRadiusFraction?: number
-  /** The side of the square in the top left corner that a button covers, in pixels. */
-  readonly coveredCorner?: number
-  /** True beside a main figure. The graph then leaves out stored items and the labels of messages. */
+  /** True beside a main figure. The graph then leaves out roles, stored items and the labels of messages. */
   readonly isSmall?: boolean
 }
 

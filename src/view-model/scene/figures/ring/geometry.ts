@@ -42,7 +42,7 @@ const getInnerArea = (circle: Circle): Rect => rectAround(circle, circle.radius 
 
 /** Fits a ring with nodes on it into the stage, and lines up `otherCount` nodes beside it. */
 function fitRingWithNodes(data: RingData, box: StageViewport, otherCount: number) {
-  const { width, height, coveredCorner = 0 } = box
+  const { width, height } = box
   const em = getFontPx(box)
   const isWide = width - 2 * COLUMN_EM * em > height - ROW_EM * em
   const top = isWide ? 0 : ROW_EM * em
@@ -51,7 +51,7 @@ function fitRingWithNodes(data: RingData, box: StageViewport, otherCount: number
   const circle = { x: width / 2, y: (top + height) / 2, radius: Math.max(halfSize - margin, em) }
   // In a row, the other nodes share the width with a headline that is not inside the ring.
   const rowWidth = data.arrows ? width * 0.45 : width
-  const pitch = ((isWide ? height : rowWidth) - coveredCorner) / Math.max(otherCount, 1)
+  const pitch = (isWide ? height : rowWidth) / Math.max(otherCount, 1)
   const ringPitch = (2 * Math.PI * circle.radius) / data.nodes.length
   const nodeRadius = Math.min(
     clamp(circle.radius * 0.13, NODE_RADIUS_EM.min * em, NODE_RADIUS_EM.max * em),
@@ -61,8 +61,8 @@ function fitRingWithNodes(data: RingData, box: StageViewport, otherCount: number
   )
   const sideWidth = circle.x - halfSize
   const getOtherPosition = (index: number): Point => {
-    if (isWide) return { x: sideWidth / 2, y: coveredCorner + pitch * (index + 0.5) }
-    return { x: coveredCorner + Math.min(pitch / 2, 3.5 * em) + pitch * index, y: em * 3.4 }
+    if (isWide) return { x: sideWidth / 2, y: pitch * (index + 0.5) }
+    return { x: Math.min(pitch / 2, 3.5 * em) + pitch * index, y: em * 3.4 }
   }
   const outerArea = isWide
     ? { left: width - sideWidth + em / 2, right: width - em / 2, top: height * 0.2, bottom: height * 0.8 }

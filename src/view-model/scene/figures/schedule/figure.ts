@@ -27,13 +27,9 @@ function describeSteps({ title, steps, footnote = '' }: Schedule): string {
 }
 
 /** Puts the graph beside the schedule, or below it on a narrow stage. */
-function splitStage(
-  { width, height, coveredCorner = 0 }: StageViewport,
-  em: number,
-  txnCount: number,
-): readonly [Rect, Rect] {
+function splitStage({ width, height }: StageViewport, em: number, txnCount: number): readonly [Rect, Rect] {
   const margin = Math.min(1.4 * em, Math.min(width, height) / 40)
-  const all = { left: margin + coveredCorner, top: margin, right: width - margin, bottom: height - margin }
+  const all = { left: margin, top: margin, right: width - margin, bottom: height - margin }
   const [x, y] = [width * STEPS_SHARE, height * (txnCount <= 2 ? STEPS_SHARE_ABOVE_PAIR : STEPS_SHARE)]
   return width > 1.25 * height
     ? [

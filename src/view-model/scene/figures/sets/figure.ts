@@ -1,6 +1,6 @@
 import type { OutlinedSet, SetLink, SetsFigureData } from '../../../../core/engine/protocol/figures/sets.ts'
 import { sum } from '../../../../lib/lists.ts'
-import { getStageBounds, getControlAreas, getClientNameRect, getNodeRect } from '../../layout/nodes/extents.ts'
+import { getStageBounds, getClientNameRect, getNodeRect } from '../../layout/nodes/extents.ts'
 import {
   distance,
   lerpPoint,
@@ -66,11 +66,7 @@ function drawSets(data: SetsFigureData, canvas: FigureCanvas): readonly Mark[] {
     ...getNodeRects(data, canvas),
     ...[...(places?.positions.values() ?? [])].map((at) => rectAround(at, radius, radius)),
   ]
-  const occupied = [
-    ...getControlAreas(canvas.box),
-    ...bodies,
-    ...[...notes.values()].flat().map((note) => getTextRect(note, textWidth)),
-  ]
+  const occupied = [...bodies, ...[...notes.values()].flat().map((note) => getTextRect(note, textWidth))]
   const links = (data.links ?? []).flatMap((link) => drawLink(link, scene, occupied))
   const bounds = { ...getStageBounds(canvas.box), bottom: canvas.box.height - metrics.summaryPx }
   const atEach = (ids: readonly string[] = []) => ids.flatMap((id) => positions.get(id) ?? [])

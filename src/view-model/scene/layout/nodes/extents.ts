@@ -10,10 +10,6 @@ export const getStageBounds = ({ width, height }: StageViewport): Rect => ({
   bottom: height - STAGE_MARGIN_PX,
 })
 
-/** Returns the areas of the stage that the page's controls cover. */
-export const getControlAreas = ({ coveredCorner }: StageViewport): readonly Rect[] =>
-  coveredCorner ? [{ left: 0, top: 0, right: coveredCorner, bottom: coveredCorner }] : []
-
 /** Space above a server's circle for the crown icon that marks a leader, in multiples of `sizes.unit`. */
 export const CROWN_HEIGHT = 37
 /** Space around a server's circle for the timer arc and the selection ring, in multiples of `sizes.unit`. */

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../../core/engine/protocol.ts'
 import { arrangeNodesInArea, type ClientPlacementEdge } from './arrangement.ts'
-import { CROWN_HEIGHT, getNodeRect, NODE_RIM_WIDTH } from './extents.ts'
+import { CROWN_HEIGHT, NODE_RIM_WIDTH } from './extents.ts'
 import { clamp, type Point, type Rect } from '../geometry.ts'
 import type { NodeLayoutInput, PartitionSideColumn } from '../partition/columns.ts'
 import { LABEL_LINE_HEIGHT_EM } from '../label-slots.ts'
@@ -86,16 +86,13 @@ function resolveOverlaps(
   box: StageViewport,
   sizes: StageElementSizes,
 ): ReadonlyMap<NodeId, Point> {
-  const { coveredCorner = 0 } = box
   const discs = nodes.map(({ id, client }) => {
     const position = positions.get(id) ?? { x: box.width / 2, y: box.height / 2 }
-    const bounds = getNodeCenterBounds(client, box, sizes)
-    const isBelowCorner = getNodeRect({ ...position, client }, sizes).left < coveredCorner
     return {
       ...position,
       // A client needs extra space for the name below it.
       radius: client ? sizes.client + getClientNameFontSize(sizes) : sizes.radius,
-      bounds: isBelowCorner ? { ...bounds, top: bounds.top + coveredCorner } : bounds,
+      bounds: getNodeCenterBounds(client, box, sizes),
     }
   })
   const settled = separateDiscs(discs, 14 * sizes.unit)
