@@ -25,6 +25,7 @@ export const sandbox: AlgorithmSandbox = {
   figure: { figure: 'flow' },
   // The master is one of the servers.
   sizes: [3, 4, 5, 6],
+  counted: { noun: 'server', others: 1 },
   defaultSize: 4,
   setup: (size) => ({
     protocol: 'chain-replication',

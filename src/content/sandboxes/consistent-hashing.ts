@@ -36,6 +36,7 @@ export const sandbox: AlgorithmSandbox = {
   source: 'Karger et al., 1997',
   figure: { figure: 'ring' },
   sizes: [4, 5, 6, 7, 8, 10],
+  counted: { noun: 'server', others: 1 },
   defaultSize: 6,
   setup: (size) => ({
     protocol: 'sharding',

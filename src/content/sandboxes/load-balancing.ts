@@ -27,6 +27,7 @@ export const sandbox: AlgorithmSandbox = {
   figure: { figure: 'flow' },
   // The first server is the load balancer.
   sizes: [3, 4, 5, 7, 9],
+  counted: { noun: 'server', others: 1 },
   defaultSize: 4,
   setup(size) {
     const pool = Array.from({ length: size - 1 }, (_, i) => `n${i + 2}`)

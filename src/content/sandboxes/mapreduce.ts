@@ -29,6 +29,7 @@ export const sandbox: AlgorithmSandbox = {
   source: 'Dean and Ghemawat, 2004',
   figure: { figure: 'flow' },
   sizes: [3, 4, 5, 6, 7],
+  counted: { noun: 'worker', others: 2 },
   defaultSize: 5,
   setup: (size) => ({
     protocol: 'mapreduce',

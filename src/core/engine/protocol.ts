@@ -257,7 +257,7 @@ export interface NodeRoleDisplay {
   readonly isBadgeError?: boolean
   /** The next node on a one-way ring. The stage draws an arrow to it. */
   readonly successor?: NodeId
-  /** The nodes to highlight while this node is selected, such as its voting set. */
+  /** The nodes to highlight while this node is selected, such as the caches that hold a copy. */
   readonly related?: readonly NodeId[]
 }
 

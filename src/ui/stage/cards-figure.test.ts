@@ -96,7 +96,7 @@ describe.each(slugs)('the cards of %s', (slug) => {
 test.each([
   ['central-mutex', 72, 'S0, Queue: S3 pending, S2 pending. Order of entry: S1 confirmed.'],
   ['token-ring', 72, 'Token: at S5 generation 1 confirmed. Waiting: S2 pending, S4 pending.'],
-  ['lamport-mutex', 40, 'S3, Queue: (1, S1), (1, S2), (6, S3) pending. needs ACK from S1, S2.'],
+  ['lamport-mutex', 40, 'S3, Queue: (1, S1), (1, S2), (6, S3) pending. must hear from S1, S2.'],
   ['ricart-agrawala', 72, 'S1 holds back REPLY for S2. S1 holds back REPLY for S3. S2 holds back REPLY for S3.'],
   ['chang-roberts', 200, '5 confirmed, 4 discarded, 2 discarded, 1 discarded. 5 went all the way round.'],
   ['flp', 0, 'Can still be decided: 0 highlighted, 1 highlighted.'],

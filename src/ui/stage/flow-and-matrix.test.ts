@@ -130,7 +130,7 @@ describe('caches', () => {
 test('the chain passes by a server that the master has removed', async () => {
   const run = await createRun('chain-replication', { script: [{ atMs: 100, do: 'crash', node: 'n2' }] })
   const { columns, arrows } = chain.flow(inputAt(run, 600))
-  expect(columns.map(({ heading }) => heading)).toEqual(['Head', 'Removed', 'Tail'])
+  expect(columns.map(({ heading }) => heading)).toEqual(['Head', 'Not in chain', 'Tail'])
   expect(arrows.filter(({ label }) => label === 'updates')).toMatchObject([{ from: 'n1', to: 'n3' }])
 })
 

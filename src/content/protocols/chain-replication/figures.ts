@@ -10,7 +10,7 @@ function flow({ servers, world, nameOf }: FigureInput): NodeFlow {
   const [head, tail] = [chain[0], chain.at(-1)]
   const isJoining = (id: NodeId) => chain.indexOf(id) >= full
   const getHeading = (id: NodeId): string => {
-    if (!chain.includes(id)) return 'Removed'
+    if (!chain.includes(id)) return 'Not in chain'
     if (isJoining(id)) return 'Joining'
     if (id === head) return id === tail ? 'Head and tail' : 'Head'
     if (id === tail) return 'Tail'

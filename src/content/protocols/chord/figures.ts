@@ -41,8 +41,8 @@ function ring({ servers, selected, nameOf, getReducerState }: FigureInput): Ring
       text,
       notes: [
         ...notes,
-        ...(lookup && owner ? [`Its successor is ${nameOf(owner.id)}.`] : []),
-        ...(wrongCount > 0 ? [`${countWithNoun(wrongCount, 'pointer is', 'pointers are')} not right yet.`] : []),
+        ...(lookup && owner ? [describeOwner(lookup, owner.id, nameOf)] : []),
+        ...(wrongCount > 0 ? [`${countWithNoun(wrongCount, 'pointer is', 'pointers are')} wrong.`] : []),
         ...(shown && unused.length > 0 ? [`Gray: ${nameOf(shown.id)}’s fingers.`] : []),
       ],
     },
@@ -60,9 +60,17 @@ export const figures = { ring }
 
 function summarizeLookup(lookup: LookupProgress | undefined, hops: readonly RingArrow[], peers: number): Headline {
   if (!lookup) return { text: countWithNoun(peers, 'peer'), notes: [] }
-  const status = { open: 'so far for', ok: 'to find', failed: 'and no route to' }[lookup.outcome]
+  const status = { open: 'so far for', ok: 'to look up', failed: 'and no route to' }[lookup.outcome]
   const count = hops.filter(({ isPending }) => !isPending).length
   return { text: countWithNoun(count, 'hop'), notes: [`${status} key ${lookup.point}.`] }
+}
+
+/** A lookup can end at the wrong peer, and the key's successor can change after it has ended. */
+function describeOwner({ way, outcome }: LookupProgress, owner: NodeId, nameOf: FigureInput['nameOf']): string {
+  const end = way.at(-1) ?? owner
+  return outcome === 'ok' && end !== owner
+    ? `The lookup ended at ${nameOf(end)}, but the successor is now ${nameOf(owner)}.`
+    : `Its successor is ${nameOf(owner)}.`
 }
 
 function listHops(known: State, { way, outcome }: LookupProgress): readonly RingArrow[] {

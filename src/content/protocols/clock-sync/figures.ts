@@ -57,6 +57,19 @@ function getRound({ servers, getReducerState }: FigureInput) {
   return { average, moves: new Map(moves) }
 }
 
+/** The clients follow the time server, so their errors are true only while its clock is right. */
+function explainErrors({ servers, world, at, nameOf }: FigureInput): readonly string[] {
+  const [id = ''] = (servers[0]?.context as State | undefined)?.members ?? []
+  const clock = world.nodes.find(({ state }) => state.id === id)?.clock
+  const serverError = clock ? readWallClock(restoreNodeClock(clock, world.at), at) - at : 0
+  return roundToTenthMs(serverError) === 0
+    ? ['largest error', 'Dot: the true error. Bar: the claimed bound.']
+    : [
+        `largest offset from ${nameOf(id)}`,
+        `${nameOf(id)} is itself off by ${formatError(serverError)}. Bar: the claimed bound.`,
+      ]
+}
+
 /** Shows each clock's true error, which no node knows, inside the interval that the algorithm claims for it. */
 function scale(input: FigureInput): ScaleData {
   const positions = getPositions(input)
@@ -75,7 +88,7 @@ function scale(input: FigureInput): ScaleData {
       text: `${formatMs(roundToTenthMs(largest))} ms`,
       notes: isBerkeley
         ? ['largest skew', 'Solid dot: the clock now. Hollow dot: as measured. Bar: the coordinator’s estimate.']
-        : ['largest error', 'Dot: the true error. Bar: the claimed bound.'],
+        : explainErrors(input),
     },
     tracks: positions.map(({ id, error, claim }) => ({
       key: id,

@@ -36,7 +36,7 @@ function getCardsFigure(input: FigureInput): CardsFigure {
     shape: 'polygon',
     servers: getServerIds(input),
     cards: createCards<State>(input, ({ context }) => getCounterCard(context, key, input)),
-    footnote: 'Blue entries changed in the replica’s last merge.',
+    footnote: 'Blue entries are the last ones that a merge changed.',
   }
 }
 

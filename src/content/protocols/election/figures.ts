@@ -1,5 +1,5 @@
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { CardCell, CardsFigure } from '../../../core/engine/protocol/figures/cards.ts'
+import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
+import type { CardCell, CardsFigure, Hop } from '../../../core/engine/protocol/figures/cards.ts'
 import type { TraceEventOf } from '../../../core/engine/trace.ts'
 import type { FigureInput } from '../../../core/engine/world.ts'
 import { getServerIds } from '../../../core/protocol-kit/cards.ts'
@@ -10,9 +10,12 @@ import type { RingMessage } from './spec.ts'
 
 type Transfer = TraceEventOf<'send' | 'deliver'> & { readonly message: RingMessage }
 
+/** Enough for the worst case on a ring of 64 nodes. */
+const MAX_EVENTS = 5000
+
 const listRingEvents = createEventIndex((event): event is Transfer | TraceEventOf<'note'> =>
   event.kind === 'note'
-    ? event.note === 'startsRing'
+    ? event.note === 'startsRing' || event.note === 'restartsRing'
     : (event.kind === 'send' || event.kind === 'deliver') &&
       (event.message.type === 'election' || event.message.type === 'elected') &&
       'id' in event.message,
@@ -20,7 +23,7 @@ const listRingEvents = createEventIndex((event): event is Transfer | TraceEventO
 
 /** Returns the sends and deliveries of ELECTION messages in the latest election. */
 function listTransfers(input: FigureInput): readonly Transfer[] {
-  const events = listRingEvents(input, 400)
+  const events = listRingEvents(input, MAX_EVENTS)
   const lastStart = events.findLastIndex(({ kind }) => kind === 'note')
   const previousEnd = events.findLastIndex(
     (event, i) => i < lastStart && event.kind !== 'note' && event.message.type === 'elected',
@@ -30,17 +33,34 @@ function listTransfers(input: FigureInput): readonly Transfer[] {
     .flatMap((event) => (event.kind !== 'note' && event.message.type === 'election' ? event : []))
 }
 
+/** Returns true if the hops lead from an owner of the id back to that owner, and pass no other one. */
+function isRoundTrip(hops: readonly Hop[], owners: readonly NodeId[]): boolean {
+  const follow = (node: NodeId, left: number): NodeId | undefined => {
+    const next = left > 0 ? hops.find(({ from }) => from === node)?.to : undefined
+    return next === undefined || owners.includes(next) ? next : follow(next, left - 1)
+  }
+  return owners.some((owner) => follow(owner, hops.length) === owner)
+}
+
 /** Shows how far each id has traveled around the ring, and which ids went no further. */
 function getCardsFigure(input: FigureInput): CardsFigure {
-  const owners = new Map((input.servers as readonly NodeState<State>[]).map(({ id, context }) => [context.id, id]))
+  const servers = input.servers as readonly NodeState<State>[]
+  const { inFlight, nodes } = input.world
+  const pending = [...inFlight.map(({ message }) => message), ...nodes.flatMap(({ inbox }) => inbox)] as RingMessage[]
   const journeys = [...groupBy(listTransfers(input), ({ message }) => message.id)]
     .toSorted(([a], [b]) => b - a)
     .map(([id, transfers]) => {
-      const hops = transfers.flatMap(({ kind, messageId: { from, to } }) => (kind === 'deliver' ? { from, to } : []))
-      const hasReturned = hops.some(({ to }) => to === owners.get(id))
-      const hasStopped = transfers.length === 2 * hops.length
+      const arrivals = transfers.flatMap(({ kind, messageId: { from, to } }) =>
+        kind === 'deliver' ? { from, to } : [],
+      )
+      const hops = [...new Map(arrivals.map((hop) => [hop.from, hop])).values()]
+      // Without unique ids, there can be two.
+      const owners = servers.flatMap((server) => (server.context.id === id ? server.id : []))
+      const hasReturned = arrivals.some(({ to }) => owners.includes(to))
+      const isPending = pending.some((message) => message.type === 'election' && message.id === id)
+      const hasStopped = transfers.at(-1)?.kind === 'deliver' && !isPending
       const style: CardCell['style'] = hasReturned ? 'confirmed' : hasStopped ? 'out' : undefined
-      return { text: String(id), style, hops: [...new Map(hops.map((hop) => [hop.from, hop])).values()] }
+      return { text: String(id), style, hops, isComplete: isRoundTrip(hops, owners) }
     })
   const winner = journeys.find(({ style }) => style === 'confirmed')
   return {
@@ -52,7 +72,7 @@ function getCardsFigure(input: FigureInput): CardsFigure {
         title: 'Ids in the election',
         cells: journeys.map(({ text, style }) => ({ text, style })),
         empty: 'none',
-        note: winner ? `${winner.text} went all the way round` : '',
+        note: winner ? `${winner.text} went ${winner.isComplete ? 'all' : 'part of'} the way round` : '',
       },
     ],
   }

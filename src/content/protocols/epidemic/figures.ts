@@ -16,13 +16,16 @@ const MAX_BARS = 16
 function countByCycle(arrivals: readonly TraceEventOf<'note'>[], { world, servers }: FigureInput): readonly CardCell[] {
   const cycleUs = msToMicros((world.config as Config).cycleMs)
   const getCycle = (at: number) => Math.floor(at / cycleUs) - Math.floor((arrivals[0]?.at ?? 0) / cycleUs)
+  const present = new Set(servers.map(({ id }) => id))
   const length = Math.max(MIN_BARS, getCycle(arrivals.at(-1)?.at ?? 0) + 1)
   const first = Math.max(0, length - MAX_BARS)
   return Array.from({ length: length - first }, (_, i) => {
     const cycle = first + i
     if (arrivals.length === 0 || cycle > getCycle(world.at)) return { text: '', detail: String(cycle) }
-    const { size } = new Set(arrivals.flatMap(({ at, node }) => (getCycle(at) <= cycle ? node : [])))
-    return { text: String(size), detail: String(cycle), fraction: Math.min(1, size / servers.length) }
+    const { size } = new Set(
+      arrivals.flatMap(({ at, node }) => (getCycle(at) <= cycle && present.has(node) ? node : [])),
+    )
+    return { text: String(size), detail: String(cycle), fraction: size / Math.max(1, servers.length) }
   })
 }
 

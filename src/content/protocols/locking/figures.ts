@@ -152,8 +152,9 @@ function schedule(input: FigureInput): Schedule {
   const graph: Digraph = {
     title: 'Wait-for graph',
     vertices: txns.map(({ txn, home, hasEnded }) => {
-      const detail = describeStatus(findTxn(sites, txn))
-      return { id: txn, text: txn, detail, hasEnded, node: home }
+      const own = findTxn(sites, txn)
+      // Captions name the attempt, such as T2#2 after a restart.
+      return { id: txn, text: own?.name ?? txn, detail: describeStatus(own), hasEnded, node: home }
     }),
     edges,
     order: algorithm === 'wait-die' || algorithm === 'wound-wait' ? ['oldest', 'youngest'] : undefined,

@@ -22,15 +22,24 @@ function listGroups(all: readonly Server[]): readonly Group[] {
   })
 }
 
-/** Without a leader, the server that has executed the most knows the group's balances and locks best. */
+/**
+ * The server that has executed the most knows the group's balances best. Only a leader that has caught up can tell that
+ * there is no lock: the others may not know yet that a PREPARE was chosen.
+ */
 function outlineGroup({ number, servers, leader }: Group): OutlinedSet {
-  const source = leader ?? servers.reduce((a, b) => (b.context.firstUnchosen > a.context.firstUnchosen ? b : a))
-  const holder = findLockingTxn(source)
+  const running = servers.filter(({ up }) => up !== 'down')
+  const [source] = [...(leader ? [leader] : []), ...running].toSorted(
+    (a, b) => b.context.firstUnchosen - a.context.firstUnchosen,
+  )
+  const holder = source && findLockingTxn(source)
+  const isFree = source === leader && leader?.leaf.path === 'leader.serving'
+  const balances = source ? `: ${formatBalances(source.context.shard.balances).replaceAll('=', ' = ')}` : ''
+  const lock = holder === undefined ? (isFree ? ['not locked'] : []) : [`locked by ${holder}`]
   return {
     series: number - 1,
-    name: `G${number}: ${formatBalances(source.context.shard.balances).replaceAll('=', ' = ')}`,
+    name: `G${number}${balances}`,
     members: servers.map(({ id }) => id),
-    details: [holder === undefined ? 'not locked' : `locked by ${holder}`, ...(leader ? [] : ['no leader'])],
+    details: [...lock, ...(leader ? [] : ['no leader'])],
   }
 }
 

@@ -1,4 +1,4 @@
-import type { NodeState } from '../../../core/engine/protocol.ts'
+import type { Message, NodeState } from '../../../core/engine/protocol.ts'
 import type { Card, CardCell, CardsFigure } from '../../../core/engine/protocol/figures/cards.ts'
 import type { FigureInput } from '../../../core/engine/world.ts'
 import { createCards, getServerIds } from '../../../core/protocol-kit/cards.ts'
@@ -44,19 +44,24 @@ function getCentralFigure(input: FigureInput): CardsFigure {
   return { shape: 'star', servers, cards, summary: [getEntryOrder(input)] }
 }
 
-/** Lists each token that a node holds or that is in flight. */
+/** Lists each token that a node holds, that is in flight, or that waits at a paused node. */
 function getTokens({ servers, world, nameOf }: FigureInput): Card {
   const held = (servers as readonly Node[]).flatMap(({ id, up, context: node }): CardCell[] =>
     node.kind === 'token-ring' && node.token !== null && up !== 'down'
       ? [{ text: `at ${nameOf(id)}`, detail: `generation ${node.token}`, style: 'confirmed' }]
       : [],
   )
-  const moving = world.inFlight.flatMap(({ messageId: { from, to }, message }): CardCell[] =>
+  const toCells = (message: Message, text: string): CardCell[] =>
     message.type === 'token' && 'generation' in message
-      ? [{ text: `${nameOf(from)} to ${nameOf(to)}`, detail: `generation ${String(message.generation)}` }]
-      : [],
+      ? [{ text, detail: `generation ${String(message.generation)}` }]
+      : []
+  const moving = world.inFlight.flatMap(({ messageId: { from, to }, message }) =>
+    toCells(message, `${nameOf(from)} to ${nameOf(to)}`),
   )
-  const cells = [...held, ...moving]
+  const unread = world.nodes.flatMap(({ state, inbox }) =>
+    inbox.flatMap((message) => toCells(message, `to ${nameOf(state.id)}`)),
+  )
+  const cells = [...held, ...moving, ...unread]
   return { title: cells.length > 1 ? 'Tokens' : 'Token', as: 'tall', cells, empty: 'none' }
 }
 
@@ -77,7 +82,8 @@ function getLamportFigure(input: FigureInput): CardsFigure {
       style: request.node === id ? ownStyle : undefined,
     }))
     const missing = getPermissionsNeeded(node).filter((other) => !node.permissions.includes(other))
-    const need = missing.length > 0 ? `needs ACK from ${missing.map(input.nameOf).join(', ')}` : 'needs no more ACKs'
+    // Any later message counts, not only an ACK.
+    const need = missing.length > 0 ? `must hear from ${missing.map(input.nameOf).join(', ')}` : 'has heard from all'
     return { title: 'Queue', cells, empty: 'empty', note: isIn(server, 'wanted') ? need : '' }
   })
   return { shape: 'polygon', servers: getServerIds(input), cards, summary: [getEntryOrder(input)] }

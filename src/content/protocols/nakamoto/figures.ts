@@ -4,7 +4,7 @@ import type { Tree, TreeVertex } from '../../../core/engine/protocol/figures/tre
 import type { FigureInput } from '../../../core/engine/world.ts'
 import { createTraceReducer } from '../../../core/protocol-kit/trace-reducer.ts'
 import { countWithNoun } from '../../../lib/format-text.ts'
-import { countConfirmations, getChainTip, getMiningTip, isBlockInChain } from './block-tree.ts'
+import { countConfirmations, findBlockById, getChainTip, getMiningTip, isBlockInChain } from './block-tree.ts'
 import type { Block, Payment } from './block-tree.ts'
 import { getMinerLetter, type Config, type State } from './miner.ts'
 
@@ -78,7 +78,9 @@ function describePayments(block: Block, input: FigureInput): NonNullable<TreeVer
   const disk = (servers as readonly Miner[]).find(({ id }) => id === to)?.context.disk
   if (!disk || from === to) return [heading]
   if (!isBlockInChain(disk, block)) {
-    const isReversed = getReversals(input).some((one) => one.coin === coin && one.to === to)
+    // A block that the payee has not received yet can contain a reversed payment again.
+    const isKnown = findBlockById(disk, block.id) !== undefined
+    const isReversed = isKnown && getReversals(input).some((one) => one.coin === coin && one.to === to)
     return isReversed ? [heading, { text: 'accepted, then reversed', isViolation: true }] : [heading]
   }
   const count = countConfirmations(disk, block)

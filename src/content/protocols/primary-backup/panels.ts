@@ -156,7 +156,6 @@ export const pseudocode: Pseudocode = {
   values,
 }
 
-/** The number of most recent log indexes that the table contains. */
 const formatEntry = ({ write }: Entry): string => (write ? `${write.key}=${String(write.value)}` : 'no-op')
 
 function getLogCell({ disk, commitIndex }: State, index: number): StateTableCell | null {

@@ -46,18 +46,23 @@ function findResponses({ op, callId, returnId }: OperationRecord, { trace, event
 
 const ENDINGS = { ok: '', open: ' so far', failed: ', failed', unknown: ', outcome unknown' }
 
-function describeReplies(responses: Responses, outcome: OperationRecord['outcome']): string {
-  const replies = countWithNoun(responses.size, 'reply', 'replies')
-  const copies = [...responses.values()].filter((copy) => copy !== undefined)
-  const newest = findNewest(copies)
-  const old = copies.filter((copy) => !isSameVersion(copy?.version, newest?.version)).length
-  const isMixed = old > 0 && copies.length === responses.size && outcome !== 'failed'
-  return isMixed ? `${replies}: ${copies.length - old} newer, ${old} older` : replies + ENDINGS[outcome]
+/** Returns the replicas that sent an older copy than another replica did. */
+function listOldRepliers(responses: Responses): readonly NodeId[] {
+  const newest = findNewest([...responses.values()].filter((copy) => copy !== undefined))
+  return [...responses].flatMap(([id, copy]) =>
+    copy === undefined || isSameVersion(copy?.version, newest?.version) ? [] : id,
+  )
 }
 
-function outlineOperation(record: OperationRecord, input: FigureInput): OutlinedSet {
+function describeReplies(responses: Responses, outcome: OperationRecord['outcome']): string {
+  const replies = countWithNoun(responses.size, 'reply', 'replies') + ENDINGS[outcome]
+  const old = listOldRepliers(responses).length
+  const isEveryCopyKnown = ![...responses.values()].includes(undefined)
+  return old > 0 && isEveryCopyKnown ? `${replies}, ${countWithNoun(old, 'was', 'were')} old` : replies
+}
+
+function outlineOperation(record: OperationRecord, responses: Responses, input: FigureInput): OutlinedSet {
   const { op, client, outcome, value } = record
-  const responses = findResponses(record, input)
   const members = [...responses.keys()]
   const owner = `${input.nameOf(client)}’s`
   const key = op.key ?? DEFAULT_KEY
@@ -78,11 +83,17 @@ function describeQuorums({ readQuorum, writeQuorum, withoutQuorum, rules }: Conf
   return `${w} + ${r} > ${n}, so write and read quorums overlap.`
 }
 
-function describeCopy(key: string, copy: VersionedValue | null, newest: VersionedValue | null): readonly MemberNote[] {
+/** `wasOld` tells that the replica sent an old copy to the read that is shown. It may have caught up since. */
+function describeCopy(
+  key: string,
+  copy: VersionedValue | null,
+  newest: VersionedValue | null,
+  wasOld: boolean,
+): readonly MemberNote[] {
   const isCurrent = copy !== null && isSameVersion(copy.version, newest?.version)
   return [
     { text: copy ? `${key} = ${formatValue(copy.value)}` : 'empty', isCurrent },
-    { text: isCurrent ? 'new' : newest ? 'old' : '', isCurrent },
+    isCurrent ? { text: wasOld ? 'was old' : 'new', isCurrent: !wasOld } : { text: newest ? 'old' : '', isCurrent },
   ]
 }
 
@@ -92,7 +103,13 @@ function sets(input: FigureInput): SetsFigureData {
   const key = world.operations.at(-1)?.op.key ?? DEFAULT_KEY
   const findLast = (isRead: boolean) =>
     world.operations.findLast(({ op }) => (op.key ?? DEFAULT_KEY) === key && (op.op === 'read') === isRead) ?? []
-  const outlined = [findLast(false), findLast(true)].flat().map((record) => outlineOperation(record, input))
+  const shown = [findLast(false), findLast(true)]
+    .flat()
+    .map((record) => [record, findResponses(record, input)] as const)
+  const outlined = shown.map(([record, responses]) => outlineOperation(record, responses, input))
+  const [writeAt = -1, readAt = -1] = shown.map(([{ callId }]) => callId)
+  // A later write makes the read's replies history.
+  const oldRepliers = readAt > writeAt ? shown.flatMap(([, responses]) => listOldRepliers(responses)) : []
   const isInBoth = (id: NodeId) => outlined.length === 2 && outlined.every(({ members }) => members.includes(id))
   const shared = servers.map(({ id }) => id).filter(isInBoth)
   const getCopy = ({ context }: Server) => context.disk?.copies[key] ?? null
@@ -108,7 +125,9 @@ function sets(input: FigureInput): SetsFigureData {
       : [],
     arrangement: 'row',
     marked: shared,
-    notes: new Map(servers.map((server) => [server.id, describeCopy(key, getCopy(server), newest)])),
+    notes: new Map(
+      servers.map((server) => [server.id, describeCopy(key, getCopy(server), newest, oldRepliers.includes(server.id))]),
+    ),
     links: [],
   }
 }

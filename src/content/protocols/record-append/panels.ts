@@ -71,7 +71,6 @@ export const pseudocode: Pseudocode = {
   values,
 }
 
-/** The number of most recent offsets that the table contains. */
 /** A duplicate is recognized if its first copy is at most this far back, which bounds the cost. */
 const MAX_DUPLICATE_DISTANCE = 100
 
@@ -96,7 +95,7 @@ function getFileTable({ servers }: StateTableInput<State>): StateTable {
       label: id,
       cells: offsets.map((offset) => getFileCell(context.disk.file, offset)),
     })),
-    legend: { plain: 'record', out: 'duplicate', empty: 'padding' },
+    legend: { plain: 'record', out: 'duplicate', empty: 'gap (padding)' },
   }
 }
 

@@ -89,7 +89,9 @@ test.each(schemeIds)('%s: every key lies on an arc of its owner, under random fa
       const { keys = [], arcs = [] } = getRing(ms)
       for (const { name, at, owner, status } of keys) {
         const arc = arcs.find(({ from, to }) => from <= at && at < to)
-        const drawn = [arc?.owner, arc && isChanged(arc)]
+        // Only the preloaded keys are sure to have existed before the change.
+        const mayBeNew = status === 'stays' && !/^k\d+$/.test(name)
+        const drawn = [arc?.owner, arc && isChanged(arc) && !mayBeNew]
         expect(drawn, `seed ${seed}, ${ms} ms, ${name}`).toEqual([owner, status !== 'stays'])
         movedKeys += Number(status !== 'stays')
       }

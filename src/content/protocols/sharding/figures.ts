@@ -2,6 +2,7 @@ import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import type { Headline } from '../../../core/engine/protocol/figures/headline.ts'
 import type { RingArc, RingData, RingKey } from '../../../core/engine/protocol/figures/ring.ts'
 import type { FigureInput } from '../../../core/engine/world.ts'
+import { createTraceReducer } from '../../../core/protocol-kit/trace-reducer.ts'
 import { countWithNoun } from '../../../lib/format-text.ts'
 import type { State } from './nodes.ts'
 import { getKeySpacePosition, getRangeOwnerChanges, getShardForKey, HASH_RING_SIZE } from './placement.ts'
@@ -47,8 +48,17 @@ function ring(input: FigureInput): RingData {
 
 export const figures = { ring }
 
+/** The keys that a shard has sent to another one. */
+const getSentKeys = createTraceReducer<ReadonlySet<string>>(new Set(), (keys, event) => {
+  const message = event.kind === 'send' ? (event.message as Message) : undefined
+  const added = message?.type === 'move' ? Object.keys(message.rows).filter((key) => !keys.has(key)) : []
+  return added.length > 0 ? new Set([...keys, ...added]) : keys
+})
+
 /** Lists the keys that are on a disk or in flight. */
-function listKeys({ servers, world }: FigureInput, map: ShardMap, previous: ShardMap): readonly Key[] {
+function listKeys(input: FigureInput, map: ShardMap, previous: ShardMap): readonly Key[] {
+  const { servers, world } = input
+  const sentKeys = getSentKeys(input)
   const disks = new Map(servers.map(({ id, context }) => [id, (context as State).disk]))
   const stored = [...disks.values()].flatMap(({ rows, outgoing }) => [rows, ...Object.values(outgoing)])
   const sent = world.inFlight.map(({ message }) => message as Message).filter((message) => message.type === 'move')
@@ -56,7 +66,10 @@ function listKeys({ servers, world }: FigureInput, map: ShardMap, previous: Shar
   return [...names].toSorted().map((name) => {
     const [owner = '', previousOwner = ''] = [getShardForKey(map, name), getShardForKey(previous, name)]
     const hasArrived = disks.get(owner)?.rows[name] !== undefined
-    return { name, owner, previousOwner, status: owner === previousOwner ? 'stays' : hasArrived ? 'moved' : 'moving' }
+    // A key that was first written after the change has never been anywhere else.
+    const isNew = hasArrived && !sentKeys.has(name) && disks.get(previousOwner)?.rows[name] === undefined
+    if (owner === previousOwner || isNew) return { name, owner, previousOwner: owner, status: 'stays' }
+    return { name, owner, previousOwner, status: hasArrived ? 'moved' : 'moving' }
   })
 }
 

@@ -117,7 +117,7 @@ function getDependencyGraph(history: History, isOutcomeHidden: boolean): Digraph
     if (findCycle(present)) return isOutcomeHidden ? [] : ['Cycle: not serializable if all commit']
     return victim ? [`${victim}’s abort prevents a cycle`] : []
   }
-  const cyclic = hasCommittedCycle ? committed : present
+  const cyclic = hasCommittedCycle || isOutcomeHidden ? committed : present
   return {
     title: 'Dependency graph',
     vertices: history.txns.map((one) => {

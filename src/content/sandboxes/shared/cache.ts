@@ -56,7 +56,7 @@ export const createCacheSandbox = (
   source,
   ...(knobs['mode'] === 'look-aside'
     ? { sizes: [4, 5, 6], defaultSize: 4 }
-    : { sizes: [3, 4, 5], defaultSize: 4, figure: { figure: 'flow' } }),
+    : { sizes: [3, 4, 5], defaultSize: 4, counted: { noun: 'cache', others: 1 }, figure: { figure: 'flow' } }),
   setup: (size) => createSetup(size, knobs),
   requests: [
     {

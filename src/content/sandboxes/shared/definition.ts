@@ -54,6 +54,8 @@ export interface AlgorithmSandbox {
   readonly settings?: readonly FeaturedKnob[]
   /** The name of the cluster size, such as `N`, if its menu goes beside those of `settings`. */
   readonly sizeLabel?: string
+  /** The nodes that the size menu counts, if it leaves out `others`, such as a controller. Default: all servers. */
+  readonly counted?: { readonly noun: string; readonly others: number }
   /** The shapes of network that the user can choose. The first is the default. If omitted, `setup` decides. */
   readonly topologies?: readonly SandboxTopology[]
   /** Returns a cluster of `size` servers and its automatic background requests. */

@@ -6,6 +6,8 @@ export interface ProtocolOperationSpec extends SettingDependent {
   readonly op: string
   readonly label: string
   readonly by: 'client' | 'operator'
+  /** The sender of a command in captions, if it stands for traffic from outside the run. Default: `An operator`. */
+  readonly requester?: string
   readonly takes: readonly ('key' | 'value')[]
   /** The arguments of a request that omits them. The engine fills them in, for the protocol and the checkers alike. */
   readonly defaults?: { readonly key?: string; readonly value?: number | null }

@@ -40,11 +40,11 @@ export function SandboxControls() {
 }
 
 function Controls({ sandbox }: { sandbox: AlgorithmSandbox }) {
-  const { serverCount, reset, restart } = useSandboxActions(sandbox)
+  const { serverCount, formatSize, reset, restart } = useSandboxActions(sandbox)
   const unjoined = usePlayerSelector((player) => countUnjoinedServers(player.run().plan, player.world()))
   const isPanelOpen = useUiStore((ui) => ui.isInspectorOpen)
   const sizeLabel =
-    unjoined > 0 ? `${serverCount - unjoined} of ${serverCount} servers joined` : countWithNoun(serverCount, 'server')
+    unjoined > 0 ? `${serverCount - unjoined} of ${serverCount} servers joined` : formatSize(serverCount)
   useStepLimitNotice(restart)
   if (!useMediaQuery(WIDE_SCREEN_QUERY))
     return (

@@ -9,7 +9,6 @@ import { getFamilyMembers } from '../../../content/algorithms.ts'
 import { getAlgorithmPath } from '../../course/catalog/site-pages.ts'
 import { scenarioCards } from '../../../content/scenario-cards.ts'
 import { getScenarioPath } from '../../../content/scenario-registry.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
 import { getQuestionTypePath, questionCatalog } from '../../../practice/questions/catalog.ts'
 import { getChapterPath } from '../../../ui/browser/page-url.ts'
 import { DropdownMenuItem, PopoverMenu } from '../../../ui/components/DropdownMenu.tsx'
@@ -61,7 +60,7 @@ export function ClusterMenu(props: MenuProps) {
 
 /** The entries that change the cluster. With `isBrief`, only the next smaller and larger sizes are offered. */
 function ClusterItems({ sandbox, isBrief = false }: { sandbox: AlgorithmSandbox; isBrief?: boolean }) {
-  const { serverCount, sizes, topology, setTopology } = useSandboxActions(sandbox)
+  const { serverCount, formatSize, sizes, topology, setTopology } = useSandboxActions(sandbox)
   const nearest = [
     sizes.findLast(({ servers }) => servers < serverCount),
     sizes.find(({ servers }) => servers > serverCount),
@@ -79,7 +78,7 @@ function ClusterItems({ sandbox, isBrief = false }: { sandbox: AlgorithmSandbox;
       {sizes
         .filter((size) => (isBrief ? nearest.includes(size) : size.servers !== serverCount))
         .map(({ servers, open }) => (
-          <DropdownMenuItem key={servers} title={`Restart with ${countWithNoun(servers, 'server')}`} onAction={open} />
+          <DropdownMenuItem key={servers} title={`Restart with ${formatSize(servers)}`} onAction={open} />
         ))}
     </>
   )

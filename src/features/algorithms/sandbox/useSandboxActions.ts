@@ -12,7 +12,7 @@ import { ScenarioError } from '../../../core/engine/scenario/errors.ts'
 import { describeSetupError } from '../../simulator/setup/setup-error.ts'
 
 /** Returns the actions that replace the shown sandbox with a new run. */
-export function useSandboxActions({ sizes, setup, topologies }: AlgorithmSandbox) {
+export function useSandboxActions({ sizes, setup, topologies, counted }: AlgorithmSandbox) {
   const workspace = useWorkspace()
   const opener = useWorkspaceOpener()
   const { player } = workspace
@@ -33,13 +33,14 @@ export function useSandboxActions({ sizes, setup, topologies }: AlgorithmSandbox
     )
   }
   const countServers = (size: number) => toNodeSpecs('n', setup(size).nodes).length
+  const formatSize = (servers: number) => countWithNoun(servers - (counted?.others ?? 0), counted?.noun ?? 'server')
   const resize = (size: number) =>
     open(async () => {
       const { getSandboxPage } = await import('../../share/link/sandbox-page.ts')
       const previous = await getSandboxPage(workspace)
       const next = await switchSandboxCluster(player, getSandboxScenarioId(slug, size, topology))
       useUiStore.getState().showToast({
-        text: `Restarted with ${countWithNoun(countServers(size), 'server')}.`,
+        text: `Restarted with ${formatSize(countServers(size))}.`,
         ...(previous && { undo: () => navigate(previous.href) }),
       })
       return next
@@ -47,6 +48,7 @@ export function useSandboxActions({ sizes, setup, topologies }: AlgorithmSandbox
   const nearest = sizes.find((size) => countServers(size) >= serverCount) ?? Math.max(...sizes)
   return {
     serverCount,
+    formatSize,
     topology,
     resize,
     sizes: sizes.map((size) => ({ servers: countServers(size), open: () => resize(size) })),

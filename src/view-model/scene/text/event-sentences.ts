@@ -7,7 +7,7 @@ import { isLifecycleIntervention } from '../../../core/engine/scenario/user-edit
 import { capitalize, plural } from '../../../lib/format-text.ts'
 import { replaceNodeIdsWithNames } from '../protocol-view-cache.ts'
 import { joinWithCommas, formatList, getNodeName, getIdLabel, formatTime } from './format.ts'
-import { formatRequest, formatOpValue } from './requests.ts'
+import { formatOpValue } from './requests.ts'
 import {
   isFaultMaskedByDowntime,
   isFaultActiveAtEvent,
@@ -149,7 +149,7 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
       return `${name(event.node)}’s ${timer} timer ${event.forced ? 'is triggered manually' : 'fires'}.`
     }
     case 'call':
-      return narrateRequest(name(event.node), formatRequest(event.op, plan), event.operator, plan)
+      return narrateRequest(name(event.node), event.op, event.operator, plan)
     case 'return':
       return narrateResponse(event, plan, trace)
     case 'note':

@@ -98,12 +98,7 @@ export function narrateIntervention(
         : `${message} ${messageFaultPredicates[intervention.do]}.`
     }
     case 'op':
-      return narrateRequest(
-        node,
-        formatRequest(withOpDefaults(intervention, plan.protocol), plan),
-        intervention.client === undefined,
-        plan,
-      )
+      return narrateRequest(node, withOpDefaults(intervention, plan.protocol), intervention.client === undefined, plan)
     case 'set': {
       const { knobs, rules } = plan.protocol
       const knob = knobs[intervention.knob ?? '']
@@ -115,9 +110,19 @@ export function narrateIntervention(
 }
 
 /** Returns a sentence for a client's request, or for an operator's command to a server. */
-export function narrateRequest(node: string, request: string, isCommand: boolean, { protocol }: RunPlan): string {
+export function narrateRequest(
+  node: string,
+  op: Parameters<typeof formatRequest>[0],
+  isCommand: boolean,
+  plan: RunPlan,
+): string {
+  const { protocol } = plan
+  const request = formatRequest(op, plan)
   if (!isCommand) return `${node} makes a request: ${request}.`
-  return hasNodeInitiatedCommands(protocol) ? `${node} wants to ${request}.` : `An operator asks ${node} to ${request}.`
+  const requester = protocol.operations.find((spec) => spec.op === op.op)?.requester ?? 'An operator'
+  return hasNodeInitiatedCommands(protocol)
+    ? `${node} wants to ${request}.`
+    : `${requester} asks ${node} to ${request}.`
 }
 
 /** Returns a sentence for an intervention that was applied to a server that is down or paused. */
