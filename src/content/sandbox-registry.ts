@@ -61,7 +61,7 @@ function createSandboxScenario(id: string, slug: string, setup: SandboxSetup): S
   const { name = slug, summary = '' } = algorithmCatalog.find((algorithm) => algorithm.slug === slug) ?? {}
   const endMs = Math.ceil(FIRST_TIMELINE_SECONDS * (setup.pace ?? TYPICAL_PACE))
   const text = { title: name, chapter: '', question: summary, sources: [] }
-  return { v: 1, id, sandbox: slug, ...text, seed: 1, endMs, ...setup, script: [], expect: [] }
+  return { v: 1, id, sandbox: slug, ...text, seed: 1, endMs, script: [], ...setup, expect: [] }
 }
 
 /** Returns a sandbox with a scenario's cluster and requests, but without its script, its text and its disabled rules. */

@@ -40,17 +40,23 @@ export const sandbox: AlgorithmSandbox = {
   source: 'Garcia-Molina, 1982',
   figure: { diagram: 'causal', colorsByType: true },
   sizes: [3, 4, 5, 6, 7, 8],
-  defaultSize: 5,
+  defaultSize: 4,
   setup: (size) => ({
     protocol: 'election',
     nodes: Array.from({ length: size }, (_, i) => ({ id: `n${i + 1}`, name: `P${i + 1}` })),
     clients: 0,
     knobs: { algorithm: 'bully', answerTimeoutMs: 25 },
     network: { delayMs: [8, 10] },
-    pace: 12,
-    workload: [{ atMs: 2, node: 'n1', op: 'elect' }],
+    pace: 15,
+    // The coordinator crashes, and takes over again when it restarts. Three running nodes take part in the election.
+    script: [
+      { atMs: 2, do: 'crash', node: `n${size}` },
+      { atMs: 2, do: 'op', op: 'detect', node: `n${Math.max(1, size - 3)}` },
+      { atMs: 60, do: 'restart', node: `n${size}` },
+    ],
   }),
   requests: [
+    { label: 'Start election', create: (_count, world) => commandLowest('elect', world) },
     {
       label: 'Crash coordinator',
       // The lowest node detects the crash, which is the worst case.
@@ -60,7 +66,6 @@ export const sandbox: AlgorithmSandbox = {
         return coordinator ? [{ do: 'crash', node: coordinator.self }] : []
       },
     },
-    { label: 'Start election', create: (_count, world) => commandLowest('elect', world) },
   ],
   tasks: [
     {

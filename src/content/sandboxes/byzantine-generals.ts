@@ -8,7 +8,7 @@ export const algorithm: Algorithm = {
   family: 'Byzantine generals',
   order: 10,
   keywords: 'oral messages, OM(m)',
-  summary: 'With unsigned messages, agreement despite f faulty nodes takes at least 3f\u00A0+\u00A01 nodes.',
+  summary: 'With unsigned messages, agreement despite m traitors takes at least 3m\u00A0+\u00A01 generals.',
   scenarios: ['F11', 'Q1', 'Q2'],
   aliases: [
     'Byzantine agreement',
@@ -26,11 +26,14 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Lamport, Shostak and Pease, 1982',
-  figure: { diagram: 'causal' },
+  figure: { diagram: 'causal', startMs: 45 },
   sizes: [3, 4, 5, 7, 10],
   defaultSize: 4,
   // Three generals run OM(1) too, which works only as long as none of them lies.
-  setup: (size) => createGeneralsSetup(size, 'oral', Math.max(1, Math.floor((size - 1) / 3))),
+  setup: (size) =>
+    size === 3
+      ? createGeneralsSetup(size, 'oral', 1)
+      : createGeneralsSetup(size, 'oral', Math.floor((size - 1) / 3), { node: `n${size}`, strategy: 'retreat' }),
   requests: generalsRequests,
   tasks: [
     {
@@ -39,10 +42,10 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'A lieutenant relays the order to the others and follows the majority.',
     },
     {
-      text: 'Click Lieutenant lies. Do the others still attack?',
-      steps: [click('Lieutenant lies'), note('byzantineLie'), note('followsMajority', { value: 'attack' })],
+      text: 'Click Commander lies. Do the lieutenants still agree?',
+      steps: [click('Commander lies'), note('byzantineLie'), note(['followsMajority', 'findsNoMajority'])],
       settleMs: 1,
-      answer: 'The loyal lieutenants attack, because the traitor is outvoted.',
+      answer: 'The loyal lieutenants agree, because they all vote on the same values.',
     },
     {
       text: 'Use three generals, and click Lieutenant lies. Can L1 tell who is lying?',

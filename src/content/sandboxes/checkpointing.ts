@@ -22,13 +22,19 @@ export const sandbox: AlgorithmSandbox = {
   source: 'Randell, 1975; Elnozahy et al., 2002',
   sizes: CLUSTER_SIZES,
   defaultSize: 3,
-  // The last checkpoints of P1 and P2 are inconsistent, so a crash of P1 rolls both back to their first ones.
-  setup: (size) =>
-    createLogicalClocksSetup(size, {
+  figure: { startMs: 440 },
+  // The crash of P1 undoes a send. P2 has received that message, so it rolls back past its latest checkpoint.
+  setup: (size) => ({
+    ...createLogicalClocksSetup(size, {
       clock: 'none',
       checkpointing: 'uncoordinated',
-      diagram: size === 2 ? 'a * b * c; * d e *; d>b c>e' : 'a * b * c; * d e *; f g *; d>b c>e d>g',
+      diagram: size === 2 ? 'a * b c; d * e *; b>e' : 'a * b c; d * e *; f g *; b>e f>d',
     }),
+    script: [
+      { atMs: 480, do: 'crash', node: 'n1' },
+      { atMs: 590, do: 'restart', node: 'n1' },
+    ],
+  }),
   requests: [
     createLogicalClocksRequest('Checkpoint', 'checkpoint'),
     createLogicalClocksRequest('Send', 'send'),
@@ -58,7 +64,9 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'No other process has received a message whose send P3 has undone.',
     },
     {
-      text: 'Crash and restart P1. How far does the rollback spread?',
+      text: 'Set up a zigzag of messages, then crash and restart P1. How far does it roll back?',
+      // No later checkpoints than the first ones of P1 and P2 are consistent.
+      knobs: { diagram: 'a * b * c; * d e *; d>b c>e' },
       setUp: [],
       steps: [crash('n1'), wait(120), restart('n1')],
       violates: 'no-domino-effect',

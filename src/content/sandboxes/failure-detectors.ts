@@ -14,9 +14,9 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Chandra and Toueg, 1996',
-  figure: { diagram: true, spanMs: 260, colorsByType: true },
+  figure: { diagram: true, spanMs: 360, colorsByType: true, outerLanes: ['n2'] },
   sizes: [3, 4, 5, 6, 7, 9],
-  defaultSize: 4,
+  defaultSize: 3,
   setup: (size) => ({
     protocol: 'heartbeat',
     nodes: Array.from({ length: size }, (_, i) => ({ id: `n${i + 1}`, name: i === 0 ? 'Monitor' : `W${i}` })),
@@ -31,7 +31,12 @@ export const sandbox: AlgorithmSandbox = {
       clientTimeoutMs: 150,
     },
     network: { delayMs: [10, 15], clientDelayMs: [10, 15] },
-    pace: 40,
+    pace: 45,
+    // W1 is back before the monitor may reassign its task.
+    script: [
+      { atMs: 75, do: 'crash', node: 'n2' },
+      { atMs: 235, do: 'restart', node: 'n2' },
+    ],
   }),
   requests: [
     {

@@ -31,7 +31,7 @@ const pauseAna: readonly TaskStep[] = [
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Burrows, 2006; Kleppmann, 2016',
-  figure: { diagram: true, outerLanes: ['n1', 'n2'] },
+  figure: { diagram: true, outerLanes: ['n1', 'n2'], startMs: 1100, spanMs: 1580 },
   // One file needs only the lock service and one storage server.
   sizes: [2],
   defaultSize: 2,
@@ -46,12 +46,18 @@ export const sandbox: AlgorithmSandbox = {
       { id: 'c2', name: 'Ben', at: [0.8, 0.48] },
     ],
     // The delay before the write is long enough to pause the client after its lease check.
-    knobs: { leaseMs: 600, workMs: 50, prepareMs: 100, askAgainMs: 700, clientTimeoutMs: 3000 },
-    network: { delayMs: [40, 50], clientDelayMs: [40, 50] },
-    pace: 90,
+    knobs: { leaseMs: 500, workMs: 20, prepareMs: 80, askAgainMs: 700, clientTimeoutMs: 3000 },
+    network: { delayMs: [58, 62], clientDelayMs: [58, 62] },
+    pace: 110,
     workload: [
       { atMs: 0, client: 'c1', op: 'edit', key: 'file', value: 'a' },
-      { atMs: 100, client: 'c2', op: 'edit', key: 'file', value: 'b' },
+      { atMs: 530, client: 'c2', op: 'edit', key: 'file', value: 'b' },
+      { atMs: 1280, client: 'c2', op: 'read', key: 'file' },
+    ],
+    // Ana is paused between her lease check and her write, until Ben has written.
+    script: [
+      { atMs: 300, do: 'pause', node: 'c1' },
+      { atMs: 1150, do: 'resume', node: 'c1' },
     ],
   }),
   requests: [

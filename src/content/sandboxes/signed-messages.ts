@@ -16,10 +16,10 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Lamport, Shostak and Pease, 1982',
-  figure: { diagram: 'causal' },
+  figure: { diagram: 'causal', startMs: 45 },
   sizes: [3, 4, 5, 7, 10],
   defaultSize: 3,
-  setup: (size) => createGeneralsSetup(size, 'signed', Math.min(3, size - 2)),
+  setup: (size) => createGeneralsSetup(size, 'signed', Math.min(3, size - 2), { node: 'n1', strategy: 'split' }),
   // A lieutenant cannot forge a false order, so it can only withhold the true one.
   requests: generalsRequests.map((request) =>
     request.label === 'Lieutenant lies' ? { ...request, label: 'Lieutenant withholds' } : request,
@@ -30,9 +30,9 @@ export const sandbox: AlgorithmSandbox = {
       steps: [click('Attack'), note('obeysSigned')],
     },
     {
-      text: 'Click Commander lies. How do the lieutenants find out?',
-      steps: [click('Commander lies'), note('hasTwoOrders')],
-      answer: '{node} has two different orders with the commander’s signature, and retreats.',
+      text: 'Click Lieutenant withholds. Does L1 still attack?',
+      steps: [click('Lieutenant withholds'), note('obeysSigned', { node: 'n2', value: 'attack' })],
+      answer: 'L1 attacks, because the traitor cannot forge the commander’s signature on “retreat”.',
     },
     {
       text: 'Allow forged signatures, and make a lieutenant always say retreat.',

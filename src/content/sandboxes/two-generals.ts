@@ -30,7 +30,9 @@ export const sandbox: AlgorithmSandbox = {
     // The night is long enough for ten messages.
     knobs: { nightMs: 100 },
     network: { delayMs: [9, 10] },
-    pace: 15,
+    pace: 25,
+    // Both generals miss a message, so neither attacks. Only the loss of the last message makes them disagree.
+    script: [{ atMs: 0, do: 'drop', from: 'n1', to: 'n2', type: 'ack', nth: 1 }],
   }),
   requests: [{ label: 'New night', create: () => ['n1', 'n2'].map((node) => ({ op: 'nightfall', node })) }],
   tasks: [

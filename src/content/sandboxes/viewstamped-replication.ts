@@ -31,7 +31,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Liskov and Cowling, 2012',
-  figure: { diagram: 'causal' },
+  figure: { diagram: 'causal', clientLanes: false, startMs: 155 },
   sizes: [3, 5, 7, 9],
   defaultSize: 3,
   setup: (size) => ({
@@ -42,6 +42,11 @@ export const sandbox: AlgorithmSandbox = {
     network: { delayMs: [10, 15], clientDelayMs: [10, 15] },
     pace: 20,
     workload: [{ atMs: 0, op: 'write', key: 'x', value: 1 }],
+    // The first primary crashes after the write, and recovers as a backup of the next view.
+    script: [
+      { atMs: 55, do: 'crash', node: 'n1' },
+      { atMs: 260, do: 'restart', node: 'n1' },
+    ],
   }),
   requests: [
     { label: 'Write', create: (count) => [{ op: 'write', key: 'x', value: count + 1 }] },

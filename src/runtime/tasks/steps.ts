@@ -43,7 +43,7 @@ export const createRequestEntries = (request: SandboxRequest, count: number, wor
   ...request.create(count, world).map((operation) => ({ do: 'op' as const, ...operation })),
 ]
 
-/** Returns `scenario` as a click on a request with `restartsRun` starts it. `script` is that of the run so far. */
+/** Returns `scenario` as a click on a request with `restartsRun` starts it. `script` has the user's entries. */
 export function createRestartedScenario(
   scenario: Scenario,
   request: SandboxRequest,

@@ -1,6 +1,8 @@
 import type { SandboxRequest } from '../../content/sandboxes/shared/definition.ts'
 import type { TaskAction } from '../../content/sandboxes/shared/tasks.ts'
 import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
+import { getAddedInterventions } from '../../core/engine/scenario/user-edits.ts'
 import type { Timeline } from '../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import type { WorldSnapshot } from '../../core/engine/world.ts'
@@ -8,7 +10,7 @@ import { isSameJsonValue } from '../../lib/json-equality.ts'
 import { createWeakCache, memoizeWeak } from '../../lib/memoize.ts'
 import { createRequestEntries, createRestartedScenario, selectsMessage, selectsNode } from './steps.ts'
 
-/** Recognizes the actions of a task in a run. A sandbox has no script of its own, so every entry is the user's. */
+/** Recognizes the actions of a task in a run. The entries of the sandbox's own script do not count. */
 
 /** The other gestures with which a user can get the same effect. */
 const ALTERNATIVES: Partial<Record<TaskAction['do'], Intervention['do']>> = {
@@ -19,6 +21,8 @@ const ALTERNATIVES: Partial<Record<TaskAction['do'], Intervention['do']>> = {
 
 /** A request's values depend on how many were sent before. The script does not say, so this many are tried. */
 const MAX_REQUEST_COUNT = 200
+
+const getUserEntries = memoizeWeak((plan: RunPlan) => new Set(getAddedInterventions(plan)))
 
 const getWorldBefore = memoizeWeak((event: TraceEvent, timeline: Timeline) =>
   timeline.worldAt(timeline.momentOfStep(event.step - 1)),
@@ -53,10 +57,11 @@ export function isActionEvent(
   requests: readonly SandboxRequest[],
 ): boolean {
   if (event.kind !== 'script' || !event.applied) return false
-  if (action.do === 'click') return findClickedLabels(event, event.line, timeline, requests).includes(action.label)
   const { script, protocol } = timeline.plan
   const entry = script[event.line]
-  if (!entry || (entry.do !== action.do && entry.do !== ALTERNATIVES[action.do])) return false
+  if (!entry || !getUserEntries(timeline.plan).has(entry)) return false
+  if (action.do === 'click') return findClickedLabels(event, event.line, timeline, requests).includes(action.label)
+  if (entry.do !== action.do && entry.do !== ALTERNATIVES[action.do]) return false
   if (action.do === 'byzantine' && !beginsWith([entry], [{ strategy: action.strategy }])) return false
   if (action.do === 'crash' && action.reaching && !beginsWith([entry], [{ reaching: action.reaching }])) return false
   // A slow link delays messages of every type.

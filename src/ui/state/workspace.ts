@@ -1,4 +1,4 @@
-import type { Micros, Protocol } from '../../core/engine/protocol.ts'
+import { msToMicros, type Micros, type Protocol } from '../../core/engine/protocol.ts'
 import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
 import type { Intervention } from '../../core/engine/faults/interventions.ts'
 import type { Scenario } from '../../core/engine/scenario/schema.ts'
@@ -87,11 +87,14 @@ export const openWelcomeWorkspace = async (): Promise<Workspace> => ({
   isWelcome: true,
 })
 
+export const getOpeningTime = ({ stage }: Scenario): Micros => msToMicros(stage?.startMs ?? 0)
+
 function createPresetWorkspace(origin: Scenario, protocol: Protocol, variant?: string): Workspace {
   const scenario = variant === undefined ? origin : applyScenarioVariant(origin, variant)
-  const player = createPlayer({ run: createTimeSlicedRun(scenario, protocol), variant, at: 0 })
+  const at = getOpeningTime(scenario)
+  const player = createPlayer({ run: createTimeSlicedRun(scenario, protocol), variant, at })
   if (origin.sandbox !== undefined) player.play()
-  return { origin, isPreset: true, protocol, player, pristine: { run: player.run(), at: 0 } }
+  return { origin, isPreset: true, protocol, player, pristine: { run: player.run(), at } }
 }
 
 /** Creates and simulates the run of a link. Throws a `ShareLinkError` if the run is invalid or over budget. */

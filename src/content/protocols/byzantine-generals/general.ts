@@ -22,8 +22,11 @@ export const formatPath = (path: Path): string => path.join('→')
 /** Returns the paper's notation for a signed order, such as `attack:n1:n3`. */
 export const formatSignedOrder = ({ value, path }: Order): string => [value, ...path].join(':')
 
+/** Returns what an oral order claims, such as `n2 said n1 said attack`. */
+const formatOralOrder = ({ value, path }: Order): string => [...path.slice(0, -1).toReversed(), value].join(' said ')
+
 function labelOrder({ value, path, isSigned }: Order & { readonly isSigned?: true }): MessageLabel {
-  const text = isSigned ? formatSignedOrder({ value, path }) : `${value} (${formatPath(path)})`
+  const text = isSigned ? `${value}, signed by ${path.join(', ')}` : formatOralOrder({ value, path })
   return { text, routine: false, bundleName: 'ORDER' }
 }
 

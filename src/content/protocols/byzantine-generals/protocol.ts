@@ -143,7 +143,7 @@ const traitors: ByzantineCapabilities<State, KnownSignatures, Config> = {
 
 // View
 
-const DECISION_LABELS = { attack: 'ATTACKS', retreat: 'RETREATS' } as const
+const DECISION_LABELS = { attack: 'attacks', retreat: 'retreats' } as const
 
 function view({ context, byzantine }: NodeState<State>): NodeRoleDisplay {
   const { self, commander, decision, hasCrashed } = context
@@ -215,10 +215,10 @@ export const protocol = defineProtocol(
       usesOnlyValue: { text: 'decide {value}', is: 'outcome' },
       followsMajority: { text: '{attack}\u00A0attack, {retreat}\u00A0retreat\ndecide {value}', is: 'outcome' },
       findsNoMajority: { text: '{attack}\u00A0attack, {retreat}\u00A0retreat\ndecide retreat', is: 'outcome' },
-      acceptsSigned: 'add {value} to V',
-      obeysSigned: { text: 'V holds only {value}\ndecide {value}', is: 'outcome' },
-      hasTwoOrders: { text: 'V holds both orders\ndecide retreat', is: 'outcome' },
-      hasNoOrder: { text: 'V is empty\ndecide retreat', is: 'outcome' },
+      acceptsSigned: 'got {value}',
+      obeysSigned: { text: 'one order\ndecide {value}', is: 'outcome' },
+      hasTwoOrders: { text: 'two orders\ndecide retreat', is: 'outcome' },
+      hasNoOrder: { text: 'no order\ndecide retreat', is: 'outcome' },
     },
     idLabels: { states: { oralLieutenant: 'lieutenant in OM(m)', signedLieutenant: 'lieutenant in SM(m)' } },
     leaderTitle: null,

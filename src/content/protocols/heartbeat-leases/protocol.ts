@@ -301,7 +301,7 @@ export const protocol = defineProtocol(
     version: 2,
     title: 'Heartbeats and leases',
     laneLabels: {
-      dropped: '{peer} dead',
+      dropped: 'no heartbeat for {silentMs} ms\ndeclare {peer} dead',
       probes: 'suspect {peer}',
       droppedAfterProbe: '{peer} dead',
       back: '{peer} alive',
@@ -312,7 +312,7 @@ export const protocol = defineProtocol(
     },
     laneBars: [
       { from: ['takesTask'], until: ['losesTask', 'leaseOver'], by: 'task', label: 'lease' },
-      { since: 'beat', label: 'silent for' },
+      { endsWith: ['dropped', 'probes'], lastedMs: 'silentMs', label: 'timeout' },
     ],
     idLabels: { timers: { beat: 'heartbeat', silence: 'failure detection' } },
     operations: [

@@ -20,7 +20,7 @@ export const spec = defineSpec({
     invite: message('new task'),
     /** The response to a worker's heartbeat: its tasks (`loans`), leased from `askedAt`. */
     grant: message<{ askedAt: Micros; loans: readonly Assignment[] }>('lease', ({ loans }) => ({
-      text: loans.length === 0 ? 'no task' : `lease ${loans.map(({ task }) => `T${task}`).join(' ')}`,
+      text: loans.length === 0 ? 'no task' : `lease on task ${loans.map(({ task }) => task).join(', ')}`,
       routine: true,
     })),
     /** Asks the receiver to ping `target` on the sender's behalf, and to reply `reached` if it responds. */

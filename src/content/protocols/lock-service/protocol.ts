@@ -223,11 +223,11 @@ export const protocol = defineProtocol(
     laneLabels: {
       granted: 'token {token} to {client}',
       ranOut: 'lease expired',
-      wrote: 'write, token {token}',
+      wrote: 'accept token {token}',
       wroteUnchecked: 'write, token {token}',
       wroteLate: 'write, token {token}',
       wroteStale: 'write, token {token}',
-      refused: 'reject {token} < {seen}',
+      refused: { text: 'reject token {token}', is: 'outcome' },
       lapsed: 'lease expired',
     },
     laneBars: [{ from: ['granted'], until: ['released', 'ranOut'], by: 'token', label: 'lease' }, { state: 'holding' }],

@@ -54,13 +54,15 @@ export const spec = defineSpec({
     free: message<Subject>('lock available', () => 'lock is free'),
     release: message<Fenced>('release', ({ token }) => ({ text: `release ${token}`, routine: true })),
     /** Reads a file. The storage checks the fencing `token` (0 without a lock) only if `shown` is true. */
-    fetch: message<Fenced & { shown: boolean }>('read', ({ token, shown }) => (shown ? `read · ${token}` : 'read')),
+    fetch: message<Fenced & { shown: boolean }>('read', ({ token, shown }) =>
+      shown ? `read, token ${token}` : 'read',
+    ),
     contents: message<Fenced & { entries: readonly FileEntry[] }>('read reply', ({ entries }) =>
-      formatContents(entries),
+      entries.length === 0 ? 'empty file' : `contents ${formatContents(entries)}`,
     ),
     /** A write that replaces the whole file. */
     store: message<Fenced & { entries: readonly FileEntry[] }>('write', ({ token, entries }) => ({
-      text: `write ${formatContents(entries)} · ${token}`,
+      text: `write, token ${token}`,
       routine: false,
       carries: entries.map(({ op }) => op),
     })),

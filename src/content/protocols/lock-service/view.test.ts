@@ -50,21 +50,21 @@ test('labels every message type', () => {
   const packetLabels = new Set(run.events('send').map(({ message }) => protocol.label(message).text))
   expect([...packetLabels].toSorted()).toEqual([
     'acquire file',
+    'contents {a, b}',
+    'contents {a}',
+    'empty file',
     'lock is free',
     'ok',
     'queued, position 1',
     'read',
-    'read · 1',
-    'read · 2',
+    'read, token 1',
+    'read, token 2',
     'release 1',
     'release 2',
     'token 1',
     'token 2',
-    'write {a, b} · 2',
-    'write {a} · 1',
-    '{a, b}',
-    '{a}',
-    '{}',
+    'write, token 1',
+    'write, token 2',
   ])
 })
 

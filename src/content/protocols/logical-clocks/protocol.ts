@@ -339,8 +339,8 @@ export const protocol = defineProtocol(spec, machine, {
   laneLabels: Object.fromEntries<string>([
     ...EVENT_NOTES.map((note) => [note, note.endsWith('Timed') ? '{event}\n{time}' : '{event}\n'] as const),
     ...CHECKPOINT_NOTES.map((note) => [note, '{checkpoint}'] as const),
-    ['restores', 'rollback'],
-    ['rollsBack', 'rollback'],
+    ['restores', 'back to {rollbackTo}'],
+    ['rollsBack', '{message} is an orphan\nback to {rollbackTo}'],
     ['discards', 'discard {message}'],
   ]),
   validateSetup: ({ diagram }, servers) => parseSpaceTimeDiagram(diagram, servers).problem,

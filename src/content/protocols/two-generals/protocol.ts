@@ -343,9 +343,12 @@ export const protocol = defineProtocol(spec, machine, {
     },
   ],
   laneLabels: {
-    attacks: { text: 'attack', is: 'outcome' },
-    attacksUnconfirmed: { text: 'attack', is: 'outcome' },
-    staysInCamp: 'no attack',
+    proposes: 'Did ATTACK arrive?',
+    acknowledges: '{knowledge}\nDid {reply} arrive?',
+    receivesLast: '{knowledge}',
+    attacks: { text: 'dawn: attack', is: 'outcome' },
+    attacksUnconfirmed: { text: 'dawn: attack', is: 'outcome' },
+    staysInCamp: { text: 'dawn: no {name}\ndo not attack', is: 'outcome' },
   },
   assumes: () => ({ tolerates: ['drop', 'lossy', 'cut', 'partition', 'slowLink', 'hold', 'duplicate'] }),
   createAssumptionMonitor() {

@@ -80,6 +80,11 @@ export type SandboxSetup = Pick<Scenario, 'protocol' | 'nodes'> &
   Partial<Pick<Scenario, 'knobs' | 'clients' | 'network' | 'seed' | 'pace' | 'workload' | 'stage' | 'checks'>> & {
     /** The length of the timeline at the start, for an algorithm that ends soon. Default: 40 s of playback. */
     readonly endMs?: number
+    /**
+     * The faults that the opening run shows. They must violate no guarantee, and leave a cluster in which the tasks work.
+     * A task's demonstration and a request that restarts the run leave them out.
+     */
+    readonly script?: Scenario['script']
   }
 
 export interface SandboxRequest {

@@ -1,7 +1,12 @@
 import type { WorldSnapshot } from '../../../core/engine/world.ts'
 import type { SandboxRequest, SandboxSetup } from './definition.ts'
 
-export const createGeneralsSetup = (size: number, algorithm: 'oral' | 'signed', m: number): SandboxSetup => ({
+export const createGeneralsSetup = (
+  size: number,
+  algorithm: 'oral' | 'signed',
+  m: number,
+  traitor?: { readonly node: string; readonly strategy: string },
+): SandboxSetup => ({
   protocol: 'generals',
   nodes: Array.from({ length: size }, (_, i) => ({ id: `n${i + 1}`, name: i === 0 ? 'C' : `L${i}` })),
   clients: 0,
@@ -10,6 +15,8 @@ export const createGeneralsSetup = (size: number, algorithm: 'oral' | 'signed', 
   pace: 70,
   endMs: 700,
   workload: [{ atMs: 2, node: 'n1', op: 'orderAttack' }],
+  // The user's traitors start at 0 ms, so none of them is mistaken for this one.
+  script: traitor ? [{ atMs: 2, do: 'byzantine', ...traitor }] : [],
 })
 
 const getGeneralIds = ({ nodes }: WorldSnapshot): readonly string[] =>

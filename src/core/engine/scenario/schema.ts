@@ -167,6 +167,8 @@ export const stageOptionsSchema = objectSchema({
   diagram: v.optional(v.union([booleanSchema, v.picklist(['causal'])])),
   /** The time that the view of a diagram in real time should fit. By default, it fits the whole run. */
   spanMs: v.optional(integerRangeSchema(10, 1_000_000)),
+  /** The time at which a sandbox opens. Its diagram already shows the lead-up to the fault. */
+  startMs: v.optional(integerRangeSchema(0, 1_000_000)),
   /** `false` leaves the clients out of the space-time diagram. */
   clientLanes: v.optional(booleanSchema),
   /** The ids of the nodes whose lanes are at the top and at the bottom of the space-time diagram. */

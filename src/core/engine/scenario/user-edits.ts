@@ -37,6 +37,10 @@ export function subtractInterventions(
   })
 }
 
+/** Returns the entries of a run's script that the user has added. */
+export const getAddedInterventions = ({ script, authored }: RunPlan): readonly Intervention[] =>
+  subtractInterventions(script, authored.script)
+
 type LinkEdit = InterventionOf<'cut' | 'heal'> & { readonly from: NodeId; readonly to: NodeId }
 
 const isLinkEdit = (intervention: Intervention): intervention is LinkEdit =>

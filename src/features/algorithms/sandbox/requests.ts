@@ -1,6 +1,7 @@
 import type { SandboxRequest } from '../../../content/sandboxes/shared/definition.ts'
 import { planWithInterventions } from '../../../core/engine/plan.ts'
 import { ignoreScenarioError } from '../../../core/engine/scenario/errors.ts'
+import { getAddedInterventions } from '../../../core/engine/scenario/user-edits.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { createRequestEntries, createRestartedScenario } from '../../../runtime/tasks/steps.ts'
 import { tryEdit } from '../../../ui/state/actions/interventions.ts'
@@ -47,13 +48,15 @@ async function restartWithRequest(player: Player, request: SandboxRequest): Prom
   const world = player.world()
   const { plan } = player.run()
   const setup = getScenarioWithCurrentSettings(plan, world)
-  changeRunSetup(player, () => createRestartedScenario(setup, request, world, plan.script))
+  changeRunSetup(player, () => createRestartedScenario(setup, request, world, getAddedInterventions(plan)))
   player.play()
 }
 
 /** Sends a request at the playhead. The graph and the caption show it, so there is a toast only if it must wait. */
 export function sendSandboxRequest(player: Player, request: SandboxRequest): void {
-  const hasFaults = player.run().plan.script.some((entry) => !['op', 'set', 'byzantine', 'send'].includes(entry.do))
+  const hasFaults = getAddedInterventions(player.run().plan).some(
+    (entry) => !['op', 'set', 'byzantine', 'send'].includes(entry.do),
+  )
   if (request.restartsRun === 'withNewSeed' || (request.restartsRun && !hasFaults))
     return void restartWithRequest(player, request)
   const count = getNextCount(player)

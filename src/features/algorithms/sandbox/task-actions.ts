@@ -31,7 +31,8 @@ async function prepareDemonstration(player: Player, sandbox: AlgorithmSandbox, t
     ...(fitsAnySize ? [loadBuiltInSandbox(player)] : []),
     loadScenario(task.size === undefined ? slug : getSandboxScenarioId(slug, task.size)),
   ])
-  return demonstrateTask(task, sandbox.requests, player.run(), clusters)
+  const withoutFaults = clusters.map((cluster) => ({ ...cluster, script: [] }))
+  return demonstrateTask(task, sandbox.requests, player.run(), withoutFaults)
 }
 
 /** Replaces the shown run as one undo step, and pauses at `at`. */

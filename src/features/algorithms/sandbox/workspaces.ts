@@ -2,11 +2,12 @@ import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { convertToSandbox } from '../../../content/sandbox-registry.ts'
 import { loadScenario } from '../../../content/scenario-registry.ts'
 import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { isSameJsonValue } from '../../../lib/json-equality.ts'
 import { createPlayer, type Player } from '../../../runtime/player/player.ts'
 import { setCollapsibleOpen } from '../../../ui/components/Collapsible.tsx'
 import { openInspector } from '../../../ui/state/actions/inspector.ts'
 import { createTimeSlicedRun } from '../../../ui/state/scheduling/time-slicing.ts'
-import type { Workspace } from '../../../ui/state/workspace.ts'
+import { getOpeningTime, type Workspace } from '../../../ui/state/workspace.ts'
 import { applySandboxSettings, getScenarioWithCurrentSettings } from './current-settings.ts'
 import { openSandboxFromUrl } from './route.ts'
 
@@ -24,7 +25,7 @@ async function openSandbox(origin: Scenario, scenario = origin): Promise<Workspa
   const slug = origin.sandbox ?? ''
   const [protocol, standard] = await Promise.all([loadProtocolFor(scenario), loadScenario(slug)])
   if (JSON.stringify(scenario) === JSON.stringify(standard)) return openSandboxFromUrl(slug)
-  const player = createPlayer({ run: createTimeSlicedRun(scenario, protocol), at: 0 })
+  const player = createPlayer({ run: createTimeSlicedRun(scenario, protocol), at: getOpeningTime(scenario) })
   player.play()
   return { origin, isPreset: true, protocol, player }
 }
@@ -41,10 +42,10 @@ export const resetSandbox = async (player: Player): Promise<Workspace> => openSa
 /** Opens the shown sandbox from the start, with its current cluster, settings and rules. */
 export async function restartSandbox(player: Player): Promise<Workspace> {
   const origin = await loadBuiltInSandbox(player)
-  return openSandbox(origin, {
-    ...getScenarioWithCurrentSettings(player.run().plan, player.world()),
-    endMs: origin.endMs,
-  })
+  const current = getScenarioWithCurrentSettings(player.run().plan, player.world())
+  // The opening's faults name the nodes of the built-in cluster.
+  const isSameCluster = isSameJsonValue([current.nodes, current.clients ?? 1], [origin.nodes, origin.clients ?? 1])
+  return openSandbox(origin, { ...current, script: isSameCluster ? origin.script : [], endMs: origin.endMs })
 }
 
 /** Opens the built-in sandbox `id` with the settings and rules that the user has changed in the shown one. */

@@ -59,11 +59,9 @@ test('a link whose disks name a deleted server opens with a notice, and can be s
 // These links were created while the generals had a mode with a single relay, which was their default.
 
 test.each([
-  ['byzantine-generals-4-rounds', '#AGj-A5GOKH4rdMPDcJhWpKpjYCoqMyb6OZ7y9opg'],
   ['lamport-clocks-3-events', '#AF8av5FUfxE8HzjFbkvdK5xyrJqdvK992_Vg'],
   ['vector-clocks-3-events', '#AFkUD5FH31OZYA7yzvdK5xyrJqdvK992_Ow'],
   ['Q1', '#ABtf6SXZAiXC2'],
-  ['signed-messages-4 with the algorithm set to oral', '#AH5F25D8SwB8nxSHHFEfIcJmF8UWGmajJ83Yi7dXpQh7_Zw'],
 ])('a link to %s replays the same run', async (_name, link) => {
   expect(await getNoticeText(link)).toMatch(/^This run matches the shared run/)
 })
@@ -72,6 +70,13 @@ test.each([
   ['F11', '#ABywEppV1aQoRag'],
   ['byzantine-generals-from-F11', '#AGlhr5GOKH4rdMPDcJhWpKpjYCivSAgMX7l7uQ-0'],
 ])('a link to %s with the single relay says that the run differs', async (_name, link) => {
+  expect(await getNoticeText(link)).toMatch(/^This run differs from the one that was shared/)
+})
+
+test.each([
+  ['byzantine-generals-4-rounds', '#AGj-A5GOKH4rdMPDcJhWpKpjYCoqMyb6OZ7y9opg'],
+  ['signed-messages-4 with the algorithm set to oral', '#AH5F25D8SwB8nxSHHFEfIcJmF8UWGmajJ83Yi7dXpQh7_Zw'],
+])('a link to %s from before its opening had a traitor says that the run differs', async (_name, link) => {
   expect(await getNoticeText(link)).toMatch(/^This run differs from the one that was shared/)
 })
 

@@ -1,6 +1,6 @@
 import type { Intervention, InterventionOf } from '../../../core/engine/faults/interventions.ts'
 import { isSchedulerMove } from '../../../core/engine/network/scheduler-moves.ts'
-import { subtractInterventions } from '../../../core/engine/scenario/user-edits.ts'
+import { getAddedInterventions } from '../../../core/engine/scenario/user-edits.ts'
 import { isByzantineTurn } from '../../../runtime/player/byzantine-turns.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { openInspector } from './inspector.ts'
@@ -28,8 +28,8 @@ export function replayWithoutComposedMessages(
   isReplaced: (entry: Intervention) => boolean = () => false,
 ): void {
   const { plan } = player.run()
-  const { script, authored } = plan
-  const removed = subtractInterventions(script, authored.script).filter(
+  const { script } = plan
+  const removed = getAddedInterventions(plan).filter(
     (entry) => entry.do === 'send' || isSchedulerMove(plan, entry) || isReplaced(entry),
   )
   player.seekToStart()

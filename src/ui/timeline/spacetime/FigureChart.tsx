@@ -12,6 +12,7 @@ import {
 import { lazyComponent } from '../../components/lazy-component.tsx'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
 import { useIsLargeTextMode } from '../../state/selectors/layout.ts'
+import { useUiStore } from '../../state/ui-store.ts'
 import { useElementSize } from '../pane/useAxisZoom.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
 import { DiagramLayers, type ChartProps } from './DiagramLayers.tsx'
@@ -50,7 +51,10 @@ export function FigureChart(props: FigureChartProps) {
   // The user may scroll back until the figure moves on.
   const [followedLeft, setFollowedLeft] = useState(0)
   const [scrollLeft, setScrollLeft] = useState(0)
-  usePlayheadEffect(() => setFollowedLeft(width > 0 ? getFollowedLeft(model, layout.coords, player.getState().at) : 0))
+  const hasTool = useUiStore(({ tool }) => tool !== null)
+  usePlayheadEffect(() =>
+    setFollowedLeft(width > 0 ? getFollowedLeft(model, layout.coords, player.getState().at, hasTool) : 0),
+  )
   useLayoutEffect(() => {
     pane.current?.scrollTo({ left: followedLeft, behavior: 'instant' })
     setScrollLeft(followedLeft)

@@ -24,7 +24,7 @@ const getTexts = (markup: string) =>
     ([, x, y, size, text = '']) => ({
       text,
       left: Number(x),
-      right: Number(x) + text.length * Number(size) * 0.55,
+      right: Number(x) + text.replaceAll(/&\w+;/g, '&').length * Number(size) * 0.55,
       top: Number(y) - Number(size) * 0.7,
       bottom: Number(y),
     }),

@@ -1,4 +1,5 @@
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
+import { isUneditedRun } from '../../../core/engine/scenario/user-edits.ts'
 import { clamp } from '../layout/geometry.ts'
 import { getMedianServerDelay } from '../network/median-delay.ts'
 import { getNodeName } from '../text/format.ts'
@@ -102,11 +103,19 @@ export function layOutDiagram(
  * Returns how far a figure scrolls to show its latest events. In real time, it rests while nothing happens, and an
  * exchange that follows a long silence starts at its left edge.
  */
-export function getFollowedLeft(model: SpaceTimeDiagramModel, coords: SpaceTimeCoordinates, now: Micros): number {
+export function getFollowedLeft(
+  model: SpaceTimeDiagramModel,
+  coords: SpaceTimeCoordinates,
+  now: Micros,
+  hasTool = false,
+): number {
   const { scale, right: width } = coords
   if (coords.columns) return Math.max(0, Math.floor(getNowX(coords, now) - width))
   // Routine messages count only where they are the subject, and have their own colors.
-  const hidesRoutine = coords.hidesRoutine || !model.plan.scenario.stage?.colorsByType
+  // Even then, the faults of an opening stay in view until the user picks a tool or changes the run.
+  const { plan } = model
+  const keepsOpening = !hasTool && plan.script.length > 0 && isUneditedRun(plan)
+  const hidesRoutine = coords.hidesRoutine || !plan.scenario.stage?.colorsByType || keepsOpening
   const isShown = (id: number) => !isHiddenAsRoutine(model.trace[id], model, { ...coords, hidesRoutine })
   const xs = model.getLastMarks(MAX_SCANNED_EVENTS).flatMap(({ event }) => (isShown(event.id) ? event.at * scale : []))
   const isInFlight = model.arrows.between(now, now).some(({ id, end }) => !end && isShown(id))

@@ -16,8 +16,6 @@ export class LaneBarIndex {
   readonly all: LaneBar[] = []
   /** The notes that would have started a bar that was already open. */
   readonly repeats = new Set<number>()
-  /** Each node's bar of the kind `since`. Only the latest is kept. */
-  readonly silences = new Map<NodeId, LaneBar>()
   private open: LaneBar[] = []
   private readonly specs: readonly LaneBarSpec[]
 
@@ -26,8 +24,8 @@ export class LaneBarIndex {
   }
 
   add(event: TraceEvent): void {
-    if (event.kind === 'deliver') return this.addArrival(event)
     if (event.kind !== 'note' && event.kind !== 'state' && event.kind !== 'start') return
+    if (event.kind === 'note') this.addFinishedBars(event)
     const { node } = event
     for (const bar of this.open) if (bar.node === node && isEnd(bar, event)) bar.end = event
     this.open = this.open.filter(({ end }) => !end)
@@ -44,10 +42,12 @@ export class LaneBarIndex {
     }
   }
 
-  private addArrival(event: TraceEventOf<'deliver'>): void {
-    const { from: node, type } = event.messageId
-    const spec = this.specs.find((one) => 'since' in one && one.since === type)
-    if (spec) this.silences.set(node, { spec, node, start: event })
+  private addFinishedBars(end: TraceEventOf<'note'>): void {
+    for (const spec of this.specs) {
+      const lengthMs = 'endsWith' in spec && spec.endsWith.includes(end.note) && end.values[spec.lastedMs]
+      if (typeof lengthMs !== 'number') continue
+      this.all.push({ spec, node: end.node, start: { ...end, id: -1, at: end.at - msToMicros(lengthMs) }, end })
+    }
   }
 }
 

@@ -87,8 +87,10 @@ function getArrowShapes(
   return arrows.flatMap((arrow): ArrowShape[] => {
     const points = getMessageArrowPixels(arrow, coords, now)
     if (points.length === 0) return []
-    const isRoutine =
-      !coords.columns && !plan.scenario.stage?.colorsByType && getMessageLabel(plan.protocol, arrow.message).routine
+    // With colors by type, heartbeats are the subject, but the responses to them are not.
+    const isResponse = model.trace[model.trace[arrow.id]?.cause ?? -1]?.kind === 'deliver'
+    const isSubject = plan.scenario.stage?.colorsByType && !isResponse
+    const isRoutine = !coords.columns && !isSubject && getMessageLabel(plan.protocol, arrow.message).routine
     return [{ arrow, points, isRoutine, color: colorOf(arrow) }]
   })
 }
@@ -188,17 +190,20 @@ function labelArrows(input: PaintInput, labels: LabelPlacer, shapes: readonly Ar
   const { model, coords, palette, cone } = input
   const { plan } = model
   const fontSize = input.fontSize - (coords.isFigure ? 2 : 0)
-  const labeled = shapes.filter(({ arrow, isRoutine }) => !isRoutine && (!cone || cone.includesArrow(arrow)))
+  const { colorsByType } = plan.scenario.stage ?? {}
+  const labeled = shapes.filter(
+    ({ arrow, isRoutine }) => (colorsByType || !isRoutine) && (!cone || cone.includesArrow(arrow)),
+  )
   if (!lanesHaveRoomForLabels(input)) return
   // The messages of one broadcast share a label.
   const broadcasts = new Set<string>()
-  for (const { arrow, points, color } of labeled) {
+  for (const { arrow, points, isRoutine, color } of labeled) {
     const [from, to] = [points[0], points[1]]
     if (!from || !to) continue
     const text = formatMessageLabel(plan.protocol, arrow.message, (id) => getNodeName(plan, id))
     const { from: sender, type } = arrow.messageId
     // Where a color tells the types apart, one label for each is enough.
-    const broadcast = plan.scenario.stage?.colorsByType ? type : `${sender} ${arrow.sentAt} ${text}`
+    const broadcast = colorsByType ? type : `${sender} ${arrow.sentAt} ${text}`
     if (broadcasts.has(broadcast)) continue
     // Try the middle of each gap between lanes that the arrow has crossed.
     const rise = Math.abs(to.y - from.y)
@@ -207,14 +212,13 @@ function labelArrows(input: PaintInput, labels: LabelPlacer, shapes: readonly Ar
         lerpPoint(from, to, ((gap + part) * coords.laneSpacing) / rise),
       ),
     )
-    const style = { fontSize, color, weight: 600, halo: palette.bg } as const
+    const style = { fontSize, color: isRoutine ? palette.muted : color, weight: 600, halo: palette.bg } as const
     const place = (label: string) => {
       const gap = LABEL_GAP_PX + (Math.abs(to.x - from.x) / rise) * fontSize * 0.6
       const offsets = [gap, -gap - textWidth(label, fontSize)]
       const positions = offsets.flatMap((dx) => crossings.map(({ x, y }) => ({ x: x + dx, y: y + fontSize * 0.3 })))
       // A label on another arrow would seem to belong to it, unless it has the color of its type.
-      const mayCover = plan.scenario.stage?.colorsByType
-      return labels.place(label, mayCover ? positions : labels.filterClear(label, positions, fontSize), style)
+      return labels.place(label, colorsByType ? positions : labels.filterClear(label, positions, fontSize), style)
     }
     if (place(text) || place(getIdLabel(plan.protocol, 'messages', type))) broadcasts.add(broadcast)
   }

@@ -8,10 +8,9 @@ import {
   getTimeX,
 } from '../../../../view-model/scene/spacetime/coordinates.ts'
 import { getLaneRoleSpans } from '../../../../view-model/scene/spacetime/role-spans.ts'
-import { formatDuration } from '../../../../view-model/scene/text/durations.ts'
 import { textWidth } from '../../../stage/draw/svg/text-width.ts'
 import { circle, lineSegment, rectToPolygon, type DiagramDrawingBackend } from './drawing-backend.ts'
-import { lanesHaveRoomForLabels, type PaintInput } from './input.ts'
+import type { PaintInput } from './input.ts'
 import type { LabelPlacer } from './label-placer.ts'
 
 const BAR_OPACITY = 0.22
@@ -49,22 +48,6 @@ export function paintBars(pen: DiagramDrawingBackend, input: PaintInput, labels:
     // The label leaves a midpoint visible.
     const baseline = midpoint === undefined ? y + style.fontSize * 0.32 : top - fontSize * 0.7
     labels.place(label, [{ x: (left + right - width) / 2, y: baseline }], style)
-  }
-}
-
-/** Paints the time since each node's last heartbeat arrived, as a growing bar above its lane. */
-export function paintSilences(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
-  const { model, coords, now, palette, fontSize } = input
-  if (!coords.isFigure || coords.columns || !lanesHaveRoomForLabels(input)) return
-  for (const { spec, node, start } of model.bars.silences.values()) {
-    const y = (getLaneY(coords, node) ?? -Infinity) - fontSize * 1.2
-    const [left, right] = [Math.max(coords.left, start.at * coords.scale), Math.min(coords.right, now * coords.scale)]
-    if (y < 0 || right < left) continue
-    pen.lines([lineSegment(left, y, right, y)], { color: palette.committed, widthPx: fontSize * 0.45 })
-    const text = `${spec.label ?? ''} ${formatDuration(Math.floor((now - start.at) / 1000) * 1000)}`
-    const style = { fontSize: fontSize - 2, color: palette.committed, weight: 700, halo: palette.bg } as const
-    const x = Math.min(left, (coords.labelRight ?? coords.right) - textWidth(text, style.fontSize) - 4)
-    labels.place(text, [{ x: Math.max(x, coords.repeatLabelX + 4), y: y - fontSize * 0.6 }], style)
   }
 }
 

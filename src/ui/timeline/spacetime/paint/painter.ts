@@ -2,7 +2,7 @@ import { formatTime } from '../../../../view-model/scene/text/format.ts'
 import { getAxisTickInterval, getAxisTicks } from '../../pane/time-axis.ts'
 import { LabelPlacer } from './label-placer.ts'
 import { getAvoidedArrows, paintMessageArrows, paintPreviewArrows } from './arrows.ts'
-import { paintBars, paintClockIntervals, paintSilences } from './bars.ts'
+import { paintBars, paintClockIntervals } from './bars.ts'
 import { paintColumns } from './columns.ts'
 import { paintCuts, paintRollbacks, paintViolation } from './cuts.ts'
 import { paintLanes } from './lanes.ts'
@@ -29,7 +29,6 @@ export function paintSpaceTimeDiagram(pen: DiagramDrawingBackend, input: PaintIn
   paintLanes(pen, input, labels)
   paintPreviewArrows(pen, input)
   paintCuts(pen, input, labels)
-  paintSilences(pen, input, labels)
   if (!input.isDense) paintMessageArrows(pen, input, labels)
   paintRollbacks(pen, input)
   paintNodeEvents(pen, input, labels)
