@@ -1,7 +1,8 @@
+import type { TraceEvent, TraceEventOf } from '../../core/engine/trace.ts'
 import type { WorldSnapshot } from '../../core/engine/world.ts'
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { pickRunningServer } from './shared/running-server.ts'
-import { click, crash, except, note, repeat, succeeds, wait } from './shared/tasks.ts'
+import { atTarget, click, note, succeeds } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Chord',
@@ -20,6 +21,9 @@ export const algorithm: Algorithm = {
 /** An added server is shown by its id in capitals, so `s9` follows S8. */
 const getUnusedId = ({ nodes }: WorldSnapshot): string =>
   `s${1 + Math.max(0, ...nodes.map(({ state }) => Number(/\d+$/.exec(state.id)?.[0] ?? 0)))}`
+
+const turnsToNewcomer = ({ values }: TraceEventOf<'note'>, join?: TraceEvent) =>
+  join?.kind === 'script' && values['peer'] === join.nodes[0]
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Stoica et al., 2001',
@@ -49,10 +53,9 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'The lookup ends at {node}, with a hop count of {steps}.',
     },
     {
-      text: 'Crash a node, and click Look up until a lookup has to go around it.',
-      steps: [crash(except('n1')), click('Look up'), note('passesOver'), succeeds('find')],
-      solution: [crash('n5'), ...repeat(4, click('Look up'), wait(60))],
-      answer: '{node} gets no response from {peer}, so it tries another node.',
+      text: 'Click Join. How does the new node’s predecessor find out about it?',
+      steps: [click('Join'), note('joined', atTarget), note('turnsTo', turnsToNewcomer)],
+      answer: '{node} stabilizes: it asks its successor for its predecessor, and learns of {peer}.',
     },
     {
       text: 'Switch off finger tables, and click Look up. How many hops does it take now?',

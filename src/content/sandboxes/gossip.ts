@@ -52,7 +52,7 @@ export const sandbox: AlgorithmSandbox = {
     {
       text: 'Crash two nodes, then click New rumor. Do all the others hear it?',
       steps: (nodes) => [...repeat(2, crash(anyServer)), click('New rumor'), ...repeat(nodes - 3, hearsNewRumor)],
-      answer: 'The rumor reaches all the others, because it depends on no fixed path.',
+      answer: 'The rumor reaches all the others, because every node that has it passes it on.',
     },
     {
       text: 'Set Stopping rule to counter, with k = 1, and click New rumor. Do all nodes hear it?',
@@ -60,7 +60,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [click('New rumor'), note('countedOut')],
       settleMs: 200,
       measure: { id: 'residuePct', min: 1 },
-      answer: 'A rumor can die out early. On average, {measure}% of the nodes have missed it.',
+      answer: 'A rumor can die out early. So far, the average rumor has missed {measure}% of nodes.',
     },
   ],
 }

@@ -22,7 +22,8 @@ export const sandbox: AlgorithmSandbox = {
   requests: [oneNodeRequest, allNodesRequest],
   tasks: [
     {
-      text: 'Click All request. Predict the order from the timestamps.',
+      text: 'When the nodes are idle, click All request. Predict the order from the timestamps.',
+      setUp: [],
       steps: [click('All request'), note('enters'), note('enters')],
       answer: 'The nodes enter in timestamp order. The node id breaks a tie.',
     },

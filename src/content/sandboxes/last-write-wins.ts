@@ -48,7 +48,7 @@ export const sandbox: AlgorithmSandbox = {
         heal,
         note('replaces'),
       ],
-      answer: 'Both writes were acknowledged, but {what} overwrites {held}.',
+      answer: 'A replica keeps only the write with the higher timestamp, even if both got an OK.',
     },
     {
       text: 'Set a server’s clock 5 s ahead. Click Write until a new write loses to an old one.',

@@ -53,7 +53,7 @@ export const sandbox: AlgorithmSandbox = {
     {
       text: 'Crash a node outside a requester’s voting set, and click Request. Can it enter?',
       steps: [crash(anyServer), click('Request'), note('enters', atTarget)],
-      answer: '{node} enters. A crash blocks only the nodes whose voting sets contain that node.',
+      answer: '{node} enters, because it needs only the votes of its own voting set.',
     },
     {
       text: 'Click Try deadlock. Find the cycle of votes.',

@@ -46,7 +46,7 @@ export const sandbox: AlgorithmSandbox = {
   requests: [{ label: 'Run job', create: () => [{ op: 'run', node: 'n1' }] }],
   tasks: [
     {
-      text: 'Click Run job. Follow one word to its count.',
+      text: 'When the job is done, click Run job. Follow one word to its count.',
       steps: [click('Run job'), note('startsJob'), note('finishes')],
     },
     {

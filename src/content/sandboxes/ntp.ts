@@ -43,7 +43,7 @@ export const sandbox: AlgorithmSandbox = {
       setUp: atStart,
       steps: [slowResponses, ...repeat(2, note('corrects', { node: 'n2' }))],
       measure: { id: 'clockErrorMs', max: -70 },
-      answer: 'The clock is {measure} ms off. NTP cannot detect that the two delays differ.',
+      answer: 'The estimate is {measure} ms off. NTP cannot detect that the two delays differ.',
     },
   ],
 }

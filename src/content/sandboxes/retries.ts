@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { atStart, click, drop, note, succeeds } from './shared/tasks.ts'
+import { click, drop, note, succeeds } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Retries and idempotency',
@@ -45,10 +45,10 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'The bank recognizes the idempotency key of the retry and does not charge again.',
     },
     {
-      text: 'Switch off idempotency keys, and drop the response again.',
+      text: 'Switch off idempotency keys. Click Pay until a response is lost. What is charged?',
       rulesOff: ['keys'],
-      setUp: atStart,
-      steps: [drop({ type: 'response' })],
+      steps: [],
+      answer: 'The bank cannot tell a retry from a new payment, so it charges Ana again.',
       violates: 'no-duplicate-effects',
     },
   ],

@@ -1,3 +1,4 @@
+import type { TraceEvent, TraceEventOf } from '../../core/engine/trace.ts'
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { pickRunningServer } from './shared/running-server.ts'
 import { click, cutOff, note } from './shared/tasks.ts'
@@ -15,6 +16,10 @@ export const algorithm: Algorithm = {
 }
 
 const PERIOD_MS = 100
+
+/** Tests that a member probes the other end of the link that the user has cut. */
+const isAcrossCut = ({ node, values }: TraceEventOf<'note'>, cut?: TraceEvent) =>
+  cut?.kind === 'script' && [node, String(values['peer'])].every((end) => cut.nodes.includes(end))
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Das, Gupta and Motivala, 2002',
@@ -42,7 +47,7 @@ export const sandbox: AlgorithmSandbox = {
     },
     {
       text: 'Cut the link between S1 and S2. Does one of them suspect the other?',
-      steps: [{ do: 'cut', from: 'n1', to: 'n2' }, note('asksOthers')],
+      steps: [{ do: 'cut', from: 'n1', to: 'n2' }, note('asksOthers', isAcrossCut)],
       settleMs: 100,
       never: ['suspects'],
       answer: '{node} reaches {peer} through other members, so it does not suspect {peer}.',

@@ -6,6 +6,7 @@ import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { TraceEvent, TraceEventOf } from '../../core/engine/trace.ts'
 import type { Run } from '../run.ts'
 import { metricAt, verdictsAt } from '../verdicts.ts'
+import { isOpeningEvent } from './opening.ts'
 import { countServers, getTaskSteps, isTaskAction } from './steps.ts'
 import { isActionEvent, isRestartedBy } from './user-actions.ts'
 
@@ -52,9 +53,13 @@ export function findTaskCompletion(
   const [first, ...rest] = steps
   if (!isTaskAction(first)) return judgeAttempt(task, steps, undefined, shown)
   const request = requests.find(({ label }) => first.do === 'click' && label === first.label)
+  // A click that came before the settings was meant for another task.
+  const earliestId = request ? (setting?.id ?? -1) : -1
   const starts = [
     ...(request && isRestartedBy(request, timeline, world) ? [undefined] : []),
-    ...events.filter((event) => isActionEvent(first, event, timeline, requests)).slice(-MAX_ATTEMPTS),
+    ...events
+      .filter((event) => event.id > earliestId && isActionEvent(first, event, timeline, requests))
+      .slice(-MAX_ATTEMPTS),
   ]
   return starts.map((start) => judgeAttempt(task, rest, start, shown)).findLast(Boolean)
 }
@@ -79,7 +84,7 @@ function findSteps(steps: readonly TaskStep[], start: TraceEvent | undefined, sh
         candidate.id > after &&
         (isTaskAction(step)
           ? isActionEvent(step, candidate, run.timeline, requests)
-          : step(candidate, action, run.timeline.trace)),
+          : step(candidate, action, run.timeline.trace) && !isOpeningEvent(candidate, action, run)),
     )
     if (!event) return undefined
     if (isTaskAction(step)) action = event

@@ -14,6 +14,7 @@ import {
   createRequestEntries,
   createRestartedScenario,
   getTaskSteps,
+  isSettingsTask,
   isTaskAction,
   selectsMessage,
   selectsNode,
@@ -61,7 +62,9 @@ export function demonstrateTask(
       const run = shown.derive(withTaskSettings(cluster, task), shown.plan.authored)
       return new Demonstrator(task, requests, run).demonstrate()
     })
-    if (demonstration) return demonstration
+    if (!demonstration) continue
+    const start = { scenario: cluster, at: 0, next: undefined }
+    return isSettingsTask(task, shown.plan) ? { ...demonstration, handover: start } : demonstration
   }
   return undefined
 }

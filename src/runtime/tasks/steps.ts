@@ -20,9 +20,15 @@ export const getTaskSteps = ({ steps }: SandboxTask, plan: RunPlan): readonly Ta
 
 export const isTaskAction = (step: TaskStep | undefined): step is TaskAction => typeof step === 'object' && 'do' in step
 
-/** Returns true if the user needs the right moment or settings before their first action. */
+export const hasSettings = ({ knobs, rulesOff }: SandboxTask): boolean => (knobs ?? rulesOff) !== undefined
+
+/** Returns true if the task's only action is to change its settings. */
+export const isSettingsTask = (task: SandboxTask, plan: RunPlan): boolean =>
+  hasSettings(task) && !isTaskAction(getTaskSteps(task, plan)[0])
+
+/** Returns true if the user needs settings, a cluster size or the right moment. */
 export const needsSetUp = (task: SandboxTask, plan: RunPlan): boolean =>
-  (task.setUp ?? task.knobs ?? task.rulesOff ?? task.size) !== undefined && isTaskAction(getTaskSteps(task, plan)[0])
+  hasSettings(task) || ((task.setUp ?? task.size) !== undefined && isTaskAction(getTaskSteps(task, plan)[0]))
 
 export const withTaskSettings = <Setup extends Pick<Scenario, 'knobs' | 'rulesOff'>>(
   setup: Setup,

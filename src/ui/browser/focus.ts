@@ -10,5 +10,18 @@ export function moveFocusTo(element: Element | null | undefined): boolean {
   return true
 }
 
+const LOAD_TIMEOUT_MS = 5000
+let pendingFrame = 0
+
+/** Focuses an element as soon as it is visible. Its code may still be loading. */
+export function focusWhenShown(find: () => Element | null | undefined): void {
+  const deadline = performance.now() + LOAD_TIMEOUT_MS
+  const tryFocus = () => {
+    if (!moveFocusTo(find()) && performance.now() < deadline) pendingFrame = requestAnimationFrame(tryFocus)
+  }
+  cancelAnimationFrame(pendingFrame)
+  tryFocus()
+}
+
 /** Moves the focus to `<main>`. A link to `#main` would resolve against `<base>` and leave the current page. */
 export const skipToContent = (): void => void moveFocusTo(document.querySelector('main'))

@@ -1,7 +1,7 @@
 import { useEffect, useState, type MouseEvent } from 'react'
 import type { AlgorithmSandbox } from '../../../content/sandboxes/shared/definition.ts'
 import type { SandboxTask } from '../../../content/sandboxes/shared/tasks.ts'
-import { needsSetUp } from '../../../runtime/tasks/steps.ts'
+import { isSettingsTask, needsSetUp } from '../../../runtime/tasks/steps.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { Prose } from '../../../ui/components/Prose.tsx'
 import { useDiagramSelection } from '../../../ui/state/diagram-selection.ts'
@@ -109,7 +109,9 @@ function TaskButtons({ sandbox, task }: { sandbox: AlgorithmSandbox; task: Sandb
   const setUp = async (event: MouseEvent) => {
     focusRow(event)
     const { left, bottom } = event.currentTarget.getBoundingClientRect()
-    await (await import('./task-actions.ts')).setUpTask(player, sandbox, task, { x: left, y: bottom })
+    const { setUpTask, revealTaskSetting } = await import('./task-actions.ts')
+    await setUpTask(player, sandbox, task, { x: left, y: bottom })
+    if (isSettingsTask(task, player.run().plan)) revealTaskSetting(task)
   }
   return (
     <div className="task-buttons">

@@ -11,8 +11,11 @@ import { isSameJsonValue } from '../../../lib/json-equality.ts'
 import type { Player, UntimedIntervention } from '../../../runtime/player/player.ts'
 import { extendShownRun } from '../../../runtime/player/session.ts'
 import { demonstrateTask } from '../../../runtime/tasks/demonstration.ts'
-import { countServers } from '../../../runtime/tasks/steps.ts'
+import { countServers, hasSettings, isSettingsTask } from '../../../runtime/tasks/steps.ts'
+import { focusWhenShown } from '../../../ui/browser/focus.ts'
+import { setCollapsibleOpen } from '../../../ui/components/Collapsible.tsx'
 import { toggleFaultTool } from '../../../ui/stage/tools/active-tool.ts'
+import { revealInspectorTab } from '../../../ui/state/actions/inspector.ts'
 import type { FaultTool } from '../../../ui/state/stage-targets.ts'
 import { useUiStore, type MenuAnchor } from '../../../ui/state/ui-store.ts'
 import { resetRequestCount } from './requests.ts'
@@ -69,8 +72,22 @@ export async function setUpTask(player: Player, sandbox: AlgorithmSandbox, task:
   const handover = (await prepareDemonstration(player, sandbox, task))?.handover
   if (!handover) return
   restartAt(player, handover.scenario, handover.at)
+  if (hasSettings(task) && !isSettingsTask(task, player.run().plan)) {
+    const text = `The run restarted with this task’s settings. They are in the Setup tab, under ${task.rulesOff ? 'Safety rules' : 'Settings'}.`
+    useUiStore.getState().showToast({ text, undo: true, editCount: player.session().past.length })
+  }
   if (handover.next) offerFault(player, handover.next, anchor)
   playAfterNextEdit(player)
+}
+
+/** Opens the Setup tab, and moves the focus to the task's first rule or setting. */
+export function revealTaskSetting({ rulesOff: [rule] = [], knobs = {} }: SandboxTask): void {
+  const [knob] = Object.keys(knobs)
+  const selector = rule ? `[data-rule="${rule}"]` : `[data-knob="${knob}"] :is(input, select, textarea)`
+  setCollapsibleOpen('settings', knob !== undefined)
+  setCollapsibleOpen('rules', rule !== undefined)
+  revealInspectorTab('script')
+  focusWhenShown(() => document.querySelector(`.page-side details ${selector}`))
 }
 
 /** Resumes the paused run as soon as the user has acted, so that the result follows at once. */

@@ -28,7 +28,10 @@ function hasPrescribedSettings(player: Player, { sizes, setup }: AlgorithmSandbo
 /** Returns the task's answer if the user has done the task by now. It is empty if it may not be true of this run. */
 export function findTaskAnswer(player: Player, sandbox: AlgorithmSandbox, task: SandboxTask): string | undefined {
   const { answer = '', selection } = task
-  if (selection) return isTaskSelected(player, selection) ? answer : undefined
+  if (selection) {
+    if (!isTaskSelected(player, selection)) return undefined
+    return hasPrescribedSettings(player, sandbox, task) ? answer : ''
+  }
   // The faults in a link are someone else's.
   if (player.session().isPreparedDemo) return undefined
   const run = player.run()

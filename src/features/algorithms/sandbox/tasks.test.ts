@@ -9,6 +9,7 @@ import { createPlayer, type Player } from '../../../runtime/player/player.ts'
 import { playForSeconds } from '../../../runtime/player/testing/test-player.ts'
 import { Run } from '../../../runtime/run.ts'
 import { needsSetUp } from '../../../runtime/tasks/steps.ts'
+import { changeProtocolSetting } from '../../../ui/state/actions/settings.ts'
 import { useDiagramSelection } from '../../../ui/state/diagram-selection.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { sendSandboxRequest } from './requests.ts'
@@ -169,6 +170,41 @@ it('Set up pauses with the message in flight and the tool selected, and plays on
   await setUpTask(player, sandbox, task, ANCHOR)
   expect(useUiStore.getState().tool).toBe('kill')
   player.intervene({ do: 'crash', node: 'n1' })
+  expect(player.getState().status).toBe('playing')
+  expect(playUntilDone(player, sandbox, task)).toBe(task.answer)
+})
+
+async function openTask(slug: string, index: number) {
+  const [sandbox, player] = await Promise.all([loadAlgorithmSandbox(slug), openPlayer(slug)])
+  const click = (label: string) =>
+    sendSandboxRequest(
+      player,
+      sandbox.requests.find((request) => request.label === label)!,
+    )
+  return { sandbox, player, click, task: sandbox.tasks[index]! }
+}
+
+it('a click during the opening is not answered by the opening’s own events', async () => {
+  const { sandbox, player, click, task } = await openTask('isis', 0)
+  player.seek(msToMicros(200))
+  click('Two senders')
+  expect(playUntilDone(player, sandbox, task)).toMatch(/for “m1[ab]”/)
+})
+
+it('a click before a task’s setting does not count', async () => {
+  const { sandbox, player, click, task } = await openTask('multi-paxos', 2)
+  player.seek(msToMicros(400))
+  click('Write')
+  player.seek(msToMicros(600))
+  changeProtocolSetting(player, { do: 'set', knob: 'stableLeader', value: false })
+  player.intervene({ do: 'op', client: 'c1', op: 'write', key: 'y', value: 7 })
+  expect(playUntilDone(player, sandbox, task)).toBeUndefined()
+})
+
+it('Set up leaves the switch to the user if that is the whole task', async () => {
+  const { sandbox, player, task } = await openTask('retries', 2)
+  await setUpTask(player, sandbox, task, ANCHOR)
+  changeProtocolSetting(player, { do: 'set', rule: 'keys', on: false })
   expect(player.getState().status).toBe('playing')
   expect(playUntilDone(player, sandbox, task)).toBe(task.answer)
 })

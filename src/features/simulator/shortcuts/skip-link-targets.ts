@@ -1,4 +1,4 @@
-import { moveFocusTo } from '../../../ui/browser/focus.ts'
+import { focusWhenShown } from '../../../ui/browser/focus.ts'
 import { setCollapsibleOpen } from '../../../ui/components/Collapsible.tsx'
 import { revealInspectorTab } from '../../../ui/state/actions/inspector.ts'
 import { useUiStore, type InspectorTab } from '../../../ui/state/ui-store.ts'
@@ -45,9 +45,6 @@ export const skipLinkTargets: readonly SkipLinkTarget[] = [
   { ...tabPanel('U', 'script', 'Setup'), needs: 'editable' },
 ]
 
-const LOAD_TIMEOUT_MS = 5000
-let pendingFrame = 0
-
 export function focusSimulatorPanel({ needs, tab, find }: SkipLinkTarget): void {
   const { theme, hasProgramEditor } = useUiStore.getState()
   if (hasProgramEditor) showPane(needs === 'program' ? 'program' : 'run')
@@ -55,10 +52,5 @@ export function focusSimulatorPanel({ needs, tab, find }: SkipLinkTarget): void 
   if (needs === 'rules') setCollapsibleOpen('rules', true)
   // Outside a presentation, an open inspector may cover the other panels.
   if (!tab && theme !== 'projector') useUiStore.setState({ isInspectorOpen: false })
-  const deadline = performance.now() + LOAD_TIMEOUT_MS
-  const tryFocus = () => {
-    if (!moveFocusTo(find()) && performance.now() < deadline) pendingFrame = requestAnimationFrame(tryFocus)
-  }
-  cancelAnimationFrame(pendingFrame)
-  tryFocus()
+  focusWhenShown(find)
 }

@@ -51,20 +51,22 @@ export function SettingsPanel({ part }: { part: 'settings' | 'rules' }) {
       <p className="mb-2 text-13 text-muted">{hasLiveSettings ? hint : emptyHint}</p>
       {part === 'settings' && <ProtocolConfigWarnings plan={plan} config={config} servers={servers} />}
       {part === 'settings'
-        ? knobs.map(([name, knob]) =>
-            knob.isFixed ? (
-              <RestartKnobRow key={name} name={name} knob={knob} />
-            ) : (
-              <KnobRow
-                key={`${name}${JSON.stringify(config[name])}`}
-                knob={knob}
-                value={config[name]}
-                onChange={(value) => changeProtocolSetting(player, { do: 'set', knob: name, value })}
-              >
-                {renderSearch(name)}
-              </KnobRow>
-            ),
-          )
+        ? knobs.map(([name, knob]) => (
+            <div key={name} data-knob={name}>
+              {knob.isFixed ? (
+                <RestartKnobRow name={name} knob={knob} />
+              ) : (
+                <KnobRow
+                  key={JSON.stringify(config[name])}
+                  knob={knob}
+                  value={config[name]}
+                  onChange={(value) => changeProtocolSetting(player, { do: 'set', knob: name, value })}
+                >
+                  {renderSearch(name)}
+                </KnobRow>
+              )}
+            </div>
+          ))
         : rules.map((rule) => (
             <SafetyRuleRow
               key={rule.id}

@@ -1,0 +1,34 @@
+import { msToMicros } from '../../core/engine/protocol.ts'
+import { getAddedInterventions, subtractInterventions } from '../../core/engine/scenario/user-edits.ts'
+import type { TraceEvent } from '../../core/engine/trace.ts'
+import { isSameJsonValue } from '../../lib/json-equality.ts'
+import { partitionPoint } from '../../lib/lists.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import { omit } from '../../lib/omit.ts'
+import type { Run } from '../run.ts'
+
+/** A sandbox's opening requests are over after this many seconds of playback. */
+const OPENING_SECONDS = 40
+
+const getOpeningTimeline = memoizeWeak((run: Run) => {
+  const { plan } = run
+  const script = subtractInterventions(plan.script, getAddedInterventions(plan))
+  return run.derive({ ...plan.scenario, script }, plan.authored).timeline
+})
+
+const withoutPosition = (event: TraceEvent) => omit(event, 'id', 'step', 'cause')
+
+/** Returns true if `action` is a request of the user, and the opening run has the event even without the user. */
+export function isOpeningEvent(event: TraceEvent, action: TraceEvent | undefined, run: Run): boolean {
+  const { script, pace } = run.plan
+  const isRequest = action?.kind === 'script' && script[action.line]?.do === 'op'
+  if (!isRequest || event.at > msToMicros(OPENING_SECONDS * pace)) return false
+  const timeline = getOpeningTimeline(run)
+  timeline.advanceTo(Math.max(event.at, timeline.frontier.at))
+  const { trace } = timeline
+  const simultaneous = trace.slice(
+    partitionPoint(trace, ({ at }) => at < event.at),
+    partitionPoint(trace, ({ at }) => at <= event.at),
+  )
+  return simultaneous.some((other) => isSameJsonValue(withoutPosition(other), withoutPosition(event)))
+}
