@@ -131,13 +131,15 @@ export class Requester extends ClockNode {
     const { min1, min2 } = getMinDelaysMs(this.config)
     const estimate = t3 + (this.rule('half-round-trip') ? divideMicros(delay + msToMicros(min2 - min1), 2) : 0)
     const offset = estimate - this.wallTime
-    this.note('measures', {
+    const values = {
+      origin,
       from,
       time: formatMs(t3),
       rtt: formatMs(delay),
       estimate: formatMs(estimate),
       offset: formatSignedMs(offset),
-    })
+    }
+    this.note('measures', values)
     return { peer: from, origin, delay, offset, offsetFromMono: estimate - this.now }
   }
 
@@ -155,7 +157,8 @@ class CristianClient extends Requester {
     const [server = ''] = this.members
     this.origin = this.now
     this.send(server, { type: 'timeRequest', origin: this.origin })
-    this.note('requests', { server, clock: formatMs(this.wallTime) })
+    const values = { server, origin: this.now, clock: formatMs(this.wallTime) }
+    this.note('requests', values)
   }
 
   isLatestResponse({ message: { origin } }: On<'time'>) {
@@ -228,15 +231,17 @@ class NtpClient extends CristianClient {
     const delay = t4 - t1 - (t3 - t2)
     const offset = divideMicros(t2 - t1 + (t3 - t4), 2)
     const { correction } = this
-    if (correction && correction.byUs !== 0 && correction.until > origin) this.note('shiftsT1')
-    this.note('measuresNtp', {
+    if (correction && correction.byUs !== 0 && correction.until > origin) this.note('shiftsT1', { t1: formatMs(t1) })
+    const values = {
+      origin,
       t1: formatMs(t1),
       t2: formatMs(t2),
       t3: formatMs(t3),
       t4: formatMs(t4),
       delay: formatMs(delay),
       offset: formatSignedMs(offset),
-    })
+    }
+    this.note('measuresNtp', values)
     return { peer: from, origin, delay, offset, offsetFromMono: t4 + offset - this.now }
   }
 

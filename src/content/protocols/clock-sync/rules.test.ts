@@ -95,7 +95,15 @@ describe('NTP', () => {
     const values = run(exchange(40, 40, { knobs }))
       .events('note')
       .map((event) => event.values)
-    expect(values).toContainEqual({ t1: '1000', t2: '1540', t3: '1550', t4: '1090', delay: '80', offset: '+500' })
+    expect(values).toContainEqual({
+      origin: 1_500_000,
+      t1: '1000',
+      t2: '1540',
+      t3: '1550',
+      t4: '1090',
+      delay: '80',
+      offset: '+500',
+    })
     expect(values.at(-1)).toMatchObject({ bound: '40' })
   })
 

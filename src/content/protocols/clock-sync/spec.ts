@@ -159,7 +159,7 @@ export const spec = defineSpec({
     responds: '{node} responds to {to} with the time on its clock, {clock}.',
     measures:
       '{node} receives the time {time} from {from} after a round trip of {rtt} ms. It estimates that {from}’s clock now reads {estimate}, an offset of {offset} ms.',
-    shiftsT1: '{node} has corrected its clock since it sent this request, so it shifts t1 by the same amount.',
+    shiftsT1: '{node} has corrected its clock since it sent this request, so it shifts t1 by the same amount, to {t1}.',
     measuresNtp:
       '{node} has the clock readings t1 = {t1}, t2 = {t2}, t3 = {t3} and t4 = {t4}. They give the delay δ = {delay} ms and the offset θ = {offset} ms.',
     keepsSample:

@@ -303,7 +303,7 @@ export const protocol = defineProtocol(
     laneLabels: {
       dropped: 'no heartbeat for {silentMs} ms\ndeclare {peer} dead',
       probes: 'suspect {peer}',
-      droppedAfterProbe: '{peer} dead',
+      droppedAfterProbe: 'declare {peer} dead',
       back: '{peer} alive',
       handsOver: 'task {task} to {next}',
       takesTask: 'task {task}',
@@ -311,7 +311,7 @@ export const protocol = defineProtocol(
       leaseOver: 'lease expired',
     },
     laneBars: [
-      { from: ['takesTask'], until: ['losesTask', 'leaseOver'], by: 'task', label: 'lease' },
+      { from: ['takesTask'], until: ['losesTask', 'leaseOver'], by: 'task', label: 'holds task' },
       { endsWith: ['dropped', 'probes'], lastedMs: 'silentMs', label: 'timeout' },
     ],
     idLabels: { timers: { beat: 'heartbeat', silence: 'failure detection' } },

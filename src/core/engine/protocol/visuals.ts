@@ -86,9 +86,10 @@ export type LaneLabelSpec = string | { readonly text: string; readonly is: 'outc
 /**
  * An interval in the space-time diagram. It lasts while a node is in a `state`, or starts with one of the notes `from`.
  * It then ends with one of the notes `until` that has the same value `by`, or after the note's value `lastsMs`. With
- * `endsWith`, it appears only with one of these notes, and reaches back by the note's value `lastedMs`.
+ * `endsWith`, it appears only with one of these notes, and reaches back by the note's value `lastedMs`. A round trip
+ * is drawn only once it is complete, with its midpoint.
  */
-export type LaneBarSpec = { readonly label?: string; readonly hasMidpoint?: true } & (
+export type LaneBarSpec = { readonly label?: string; readonly isRoundTrip?: true } & (
   | { readonly state: string }
   | { readonly from: readonly string[]; readonly until: readonly string[]; readonly by?: string }
   | { readonly from: readonly string[]; readonly lastsMs: string }

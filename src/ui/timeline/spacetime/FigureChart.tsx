@@ -1,7 +1,7 @@
 import { useLayoutEffect, useMemo, useRef, useState, type CSSProperties, type PointerEvent } from 'react'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import { findEventAtPoint, getTimeX } from '../../../view-model/scene/spacetime/coordinates.ts'
-import { getPreviewDiagram } from '../../../view-model/scene/spacetime/diagram-model.ts'
+import { getPreviewDiagram, hasPreview } from '../../../view-model/scene/spacetime/diagram-model.ts'
 import {
   DEFAULT_EXTENT,
   getFollowedLeft,
@@ -34,7 +34,7 @@ interface FigureChartProps extends ChartProps {
 export function FigureChart(props: FigureChartProps) {
   const { player, model, isCausal, hidesRoutine, cutStatus, onSelect, onHover } = props
   const { timeline, plan } = player.run()
-  const { stage, sandbox } = plan.scenario
+  const { stage } = plan.scenario
   const pane = useRef<HTMLFieldSetElement>(null)
   const { width, height } = useElementSize(pane)
   const scale = useIsLargeTextMode() ? LARGE_TEXT_SCALE : 1
@@ -45,8 +45,8 @@ export function FigureChart(props: FigureChartProps) {
     [model, model.lanes, extent, width, height, scale, isCausal, hidesRoutine],
   )
   const { fontSize, namesWidth } = layout
-  // What follows the user's own change is for the user to predict.
-  const preview = sandbox && stage?.diagram && plan.script.length === 0 ? getPreviewDiagram(timeline) : undefined
+  // A selection fades the arrows of concurrent events, which would look the same.
+  const preview = hasPreview(plan) && !props.cone ? getPreviewDiagram(timeline) : undefined
 
   // The user may scroll back until the figure moves on.
   const [followedLeft, setFollowedLeft] = useState(0)

@@ -1,6 +1,11 @@
 import { useEffect, useReducer, useRef, useState } from 'react'
 import { narrateEvent } from '../../../view-model/scene/text/event-sentences.ts'
-import { getSpaceTimeDiagram, type SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
+import {
+  getPreviewDiagram,
+  getSpaceTimeDiagram,
+  hasPreview,
+  type SpaceTimeDiagramModel,
+} from '../../../view-model/scene/spacetime/diagram-model.ts'
 import { getCausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
 import { describeConcurrentEvents } from '../../../view-model/scene/spacetime/concurrent-events.ts'
 import {
@@ -12,6 +17,7 @@ import { hasQuestionAhead } from '../../../runtime/player/spoilers.ts'
 import { useDiagramSelection } from '../../state/diagram-selection.ts'
 import { useUiStore, type UiSelection } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
+import type { Timeline } from '../../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { getEventNode } from '../../../view-model/scene/spacetime/drawn-events.ts'
@@ -23,6 +29,20 @@ import type { ChartProps, DiagramView } from './DiagramLayers.tsx'
 import { FigureChart } from './FigureChart.tsx'
 import { TimeChart } from './TimeChart.tsx'
 import './spacetime.css'
+
+function describeFigure(timeline: Timeline, model: SpaceTimeDiagramModel, isCausal: boolean): string {
+  const { plan, columns } = model
+  const hasColumnHint = isCausal && !plan.protocol.rounds
+  const countDrawn = (diagram: SpaceTimeDiagramModel) => (isCausal ? diagram.columns.messages : diagram.order).size
+  const hasFaintArrows = hasPreview(plan) && countDrawn(getPreviewDiagram(timeline)) > countDrawn(model)
+  return [
+    hasColumnHint && 'Columns show causal order, not time.',
+    hasFaintArrows && 'Faint arrows are in the future.',
+    hasColumnHint && columns.hasHidden && 'Routine messages and repeated retries are hidden.',
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
 
 export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
   const player = usePlayer()
@@ -78,9 +98,7 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
   const canCompare = isSelected && named && !hasQuestionAhead(player)
   const order = canCompare && other && other !== named ? describeCausalOrder(model, other, named) : undefined
   const getHint = () => {
-    if (!described && isCausal && !plan.protocol.rounds)
-      return `A column is one message delay.${model.columns.hasHidden ? ' Routine messages and repeated retries are hidden.' : ''}`
-    if (!described && isFigure && !hasNamedEvents) return ''
+    if (!described && isFigure && !hasNamedEvents) return describeFigure(timeline, model, isCausal)
     if (!described)
       return hasNamedEvents
         ? 'Select two events to see whether they are ordered or concurrent.'

@@ -5,6 +5,7 @@ import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts
 import { hasMainDiagram } from '../../../core/engine/scenario/main-diagram.ts'
 import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { Run } from '../../../runtime/run.ts'
+import { hasPreview } from '../../../view-model/scene/spacetime/diagram-model.ts'
 import { renderStaticDiagram } from './picture.ts'
 
 // Without a canvas, text widths are estimated.
@@ -73,4 +74,35 @@ test('a violation is marked, unless it would answer a question', async () => {
 test('no scenario selects the diagram and also hides what it would show', async () => {
   const scenarios = await Promise.all(scenarioIds.map(loadScenario))
   expect(scenarios.filter((one) => one.stage?.diagram && !hasMainDiagram(one)).map(({ id }) => id)).toEqual([])
+})
+
+test('a request that gets no response has no round trip', async () => {
+  const scenario = { ...(await loadScenario('cristian')), endMs: 700 }
+  const getLabels = async (script: Scenario['script']) =>
+    getTexts(await draw({ ...scenario, script })).map(({ text }) => text)
+  expect(await draw({ ...scenario, endMs: 200 })).toContain('>round trip<')
+  expect(await getLabels([{ atMs: 0, do: 'crash', node: 'n1' }])).not.toContain('round trip')
+})
+
+test('the cut of a snapshot does not cross the lane of a bank that has not recorded its state', async () => {
+  const workload = [{ atMs: 0, client: 'c2', op: 'count', to: 'n1' }]
+  const script = [{ atMs: 0, do: 'crash', node: 'n2' }] as const
+  const markup = await draw({ ...(await loadScenario('chandy-lamport')), workload, script })
+  const cut = /<path d="([^"]*)" fill="none" stroke="var\(--committed\)"[^>]*dasharray/.exec(markup)?.[1]
+  expect(cut?.match(/M/g)).toHaveLength(2)
+})
+
+test('the opening run is shown in advance only until the user changes a setting', async () => {
+  const scenario = await loadScenario('paxos')
+  const run = Run.create(scenario, await loadProtocolFor(scenario))
+  expect(hasPreview(run.plan)).toBe(true)
+  expect(hasPreview(run.derive({ ...scenario, rulesOff: ['adopt-accepted'] }, scenario).plan)).toBe(false)
+})
+
+test('NTP’s δ follows from the timestamps in the diagram, even while the clock slews', async () => {
+  const markup = await draw({ ...(await loadScenario('ntp')), endMs: 800 })
+  const [t1 = 0, t2 = 0, t3 = 0, t4 = 0, delay] = ['t1 shifts to', 't2 =', 't3 =', 't4 =', 'δ ='].map((label) =>
+    Number.parseFloat(markup.split(`>${label} `).at(-1) ?? ''),
+  )
+  expect(delay).toBeCloseTo(t4 - t1 - (t3 - t2), 1)
 })

@@ -2,6 +2,7 @@ import { partitionPoint, groupBy } from '../../../lib/lists.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { NodeId, Micros } from '../../../core/engine/protocol.ts'
 import type { RunPlan } from '../../../core/engine/plan.ts'
+import { isUneditedRun } from '../../../core/engine/scenario/user-edits.ts'
 import { getRoleChanges, type RoleChange } from '../../../core/engine/run/role-history.ts'
 import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
@@ -146,6 +147,10 @@ export function getSpaceTimeDiagram(
   diagram.advance(moment)
   return diagram
 }
+
+/** Only a sandbox's opening run is shown in advance. What follows the user's own change is for the user to predict. */
+export const hasPreview = (plan: RunPlan): boolean =>
+  Boolean(plan.scenario.sandbox && plan.scenario.stage?.diagram) && isUneditedRun(plan)
 
 const MAX_PREVIEW_STEPS = 1000
 

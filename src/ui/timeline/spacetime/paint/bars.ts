@@ -22,6 +22,7 @@ export function paintBars(pen: DiagramDrawingBackend, input: PaintInput, labels:
   const xOf = (event: Pick<TraceEvent, 'id' | 'at'>, node: NodeId) =>
     getEventX(coords, event) ?? getTimeX(coords, event.at, node)
   const bars = model.bars.all.flatMap(({ spec, node, start, end }) => {
+    if (spec.isRoundTrip && model.trace[end?.id ?? -1]?.kind !== 'note') return []
     const y = getLaneY(coords, node)
     const crash = spans.get(node)?.find(({ from, state }) => from >= start.at && state.up === 'down')
     const ends = [
@@ -31,7 +32,7 @@ export function paintBars(pen: DiagramDrawingBackend, input: PaintInput, labels:
     ]
     const [from, to] = [xOf(start, node), Math.min(...ends)]
     const [left, right] = [Math.max(coords.left, from), Math.min(coords.right, to)]
-    const midpoint = spec.hasMidpoint && end && !coords.columns ? (from + to) / 2 : undefined
+    const midpoint = spec.isRoundTrip && !coords.columns ? (from + to) / 2 : undefined
     if (y === undefined || right <= left) return []
     return [{ label: spec.label, midpoint, y, left, right, top: y - fontSize * 0.7, bottom: y + fontSize * 0.7 }]
   })

@@ -53,7 +53,7 @@ export function paintColumns(
     if (index === newest && !isStill && layout.columns[index]?.headings.length)
       pen.polygons([rectToPolygon({ left, right, top: 0, bottom: coords.height })], palette['leader-soft'])
     pen.lines([lineSegment(left, 0, left, coords.height)], { color: palette.line, widthPx: 1 })
-    placeHeadings(input, labels, column, { left, width: right - left, isAhead: index > newest })
+    placeHeadings(input, labels, column, layout.columns[index], { left, width: right - left })
   }
   if (input.isDense) return
   const marks = input.model.marksBetween(...getTimeRange(coords, coords.left, coords.right))
@@ -82,20 +82,22 @@ function fitText(text: string, fontSize: number, width: number): { readonly text
   return { text: wrapped, size: clamp((fontSize * width) / getLabelWidth(wrapped, fontSize), MIN_FONT_PX, fontSize) }
 }
 
+/** `shown` is the column as far as the run has come. The headings that it does not have yet are gray. */
 function placeHeadings(
   { model, palette, fontSize }: PaintInput,
   labels: LabelPlacer,
   { round, silence, headings }: Column,
-  { left, width, isAhead }: { readonly left: number; readonly width: number; readonly isAhead: boolean },
+  shown: Column | undefined,
+  { left, width }: { readonly left: number; readonly width: number },
 ): void {
   const types = headings.map(({ type, thread }, i) => ({
     text:
       i < MAX_HEADINGS - 1 || headings.length === MAX_HEADINGS
         ? getIdLabel(model.plan.protocol, 'messages', type)
         : '…',
-    color: isAhead ? palette.muted : getThreadColor(thread, palette),
+    color: shown?.headings[i] ? getThreadColor(thread, palette) : palette.muted,
   }))
-  const titles = round ? [{ text: round, color: isAhead ? palette.muted : palette.ink }] : types.slice(0, MAX_HEADINGS)
+  const titles = round ? [{ text: round, color: shown ? palette.ink : palette.muted }] : types.slice(0, MAX_HEADINGS)
   if (silence !== undefined) titles.push({ text: `+${formatDuration(silence)}`, color: palette.muted })
   let y = fontSize * 1.35
   for (const { text: title, color } of titles) {

@@ -15,14 +15,11 @@ export function paintCuts(pen: DiagramDrawingBackend, input: PaintInput, labels:
   const { model, coords } = input
   const { snapshots, checkpoints } = getNamedEvents(model)
   for (const notes of [...snapshots.values()].slice(-MAX_SNAPSHOTS)) {
-    const points = notes.map((note) => ({ x: getEventX(coords, note) ?? 0, y: getLaneY(coords, note.node) ?? 0 }))
-    paintCut(
-      pen,
-      input,
-      labels,
-      points.toSorted((a, b) => a.y - b.y),
-      'cut',
-    )
+    const points = coords.lanes.map((node) => {
+      const note = notes.find((one) => one.node === node)
+      return note && { x: getEventX(coords, note) ?? 0, y: getLaneY(coords, node) ?? 0 }
+    })
+    paintCut(pen, input, labels, points, 'cut')
   }
   // The user's own cut takes its place, and a question may ask for it.
   const { sandbox, stage } = model.plan.scenario
@@ -34,18 +31,23 @@ export function paintCuts(pen: DiagramDrawingBackend, input: PaintInput, labels:
   paintCut(pen, input, labels, points, 'recovery line')
 }
 
-/** The line crosses each lane vertically, so that it passes no event on the wrong side. */
+/** The line crosses each lane vertically, so that it passes no event on the wrong side. It skips a lane without a point. */
 function paintCut(
   pen: DiagramDrawingBackend,
   { palette, fontSize, coords }: PaintInput,
   labels: LabelPlacer,
-  points: readonly Point[],
+  points: readonly (Point | undefined)[],
   name: string,
 ): void {
   const reach = Math.min(coords.laneSpacing / 4, fontSize * 2)
-  const line = points.flatMap(({ x, y }) => [-reach, reach].map((dy) => ({ x, y: y + dy })))
-  pen.lines([line], { color: palette.committed, widthPx: fontSize / 5, dash: [fontSize / 2, fontSize / 2] })
-  const { x = 0, y = 0 } = line.at(-1) ?? {}
+  const parts: Point[][] = []
+  for (const [lane, point] of points.entries()) {
+    if (!point) continue
+    if (!points[lane - 1]) parts.push([])
+    parts.at(-1)?.push(...[-reach, reach].map((dy) => ({ x: point.x, y: point.y + dy })))
+  }
+  pen.lines(parts, { color: palette.committed, widthPx: fontSize / 5, dash: [fontSize / 2, fontSize / 2] })
+  const { x = 0, y = 0 } = parts.flat().at(-1) ?? {}
   const positions = [x - textWidth(name, fontSize) / 2, x + 4].map((start) => ({ x: start, y: y + fontSize * 1.1 }))
   labels.place(name, positions, { fontSize, color: palette.committed, weight: 700, halo: palette.bg })
 }
