@@ -131,7 +131,7 @@ test.each<[string, string, Partial<Scenario>, string]>([
       endMs: 6000,
       script: [{ atMs: 1000, do: 'cut', from: 'n1', to: 'n2' }],
     },
-    'n2’s clock drifted by -500000 ppm at 0 ms, but the bound is 111111 ppm',
+    'n2’s clock ran at 0.5× speed at 0 ms, but the bound is a drift of 11.1%',
   ],
   [
     'primary-backup',

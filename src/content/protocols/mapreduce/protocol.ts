@@ -310,8 +310,9 @@ const jobFinishes: Invariant<JobProgress, State> = {
   },
   whyVacuous(state) {
     if (state.status === 'none') return 'No job has started yet.'
-    if (state.status === 'aborted') return 'The coordinator or the store was down or Byzantine during the latest job.'
-    return hasNoWorker(state) ? 'Every worker is down or Byzantine.' : undefined
+    if (state.status === 'aborted')
+      return 'The coordinator or the store crashed or was Byzantine during the latest job.'
+    return hasNoWorker(state) ? 'Every worker has crashed or is Byzantine.' : undefined
   },
 }
 

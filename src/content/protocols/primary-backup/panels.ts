@@ -148,7 +148,7 @@ export const pseudocode: Pseudocode = {
     timing:
       failover === 'automatic'
         ? 'partially synchronous'
-        : 'asynchronous; an operator must promote a backup only if the primary is down',
+        : 'asynchronous; an operator must promote a backup only if the primary has crashed',
     links: 'may lose, duplicate and reorder messages',
     failures: `crash-recovery; ${describeFailureLimit(ack, failover)}`,
   }),

@@ -175,7 +175,7 @@ export const spec = defineSpec({
     tookOver:
       '{node} has received no heartbeat from {leader} for {silentMs} ms. No majority is required, so it promotes itself to primary for term {epoch}.',
     resumed:
-      '{node} was the primary of term {epoch} before it went down and knows of no newer primary, so it resumes that role.',
+      '{node} was the primary of term {epoch} before it crashed and knows of no newer primary, so it resumes that role.',
     steppedDown:
       '{node} has not heard from a majority for {silentMs} ms, so it steps down as the primary of term {epoch}.',
     gaveWay: '{node} sees a higher term ({epoch}) in a message from {by} and steps down as the primary of term {old}.',

@@ -1,3 +1,4 @@
+import { formatClockSpeed, isClockSpeed } from '../../../lib/clock-speed.ts'
 import { countWithNoun } from '../../../lib/format-text.ts'
 import type { Intervention } from '../../engine/faults/interventions.ts'
 import { microsToMs, type NodeId } from '../../engine/protocol.ts'
@@ -137,8 +138,10 @@ export class NodeMonitor {
     this.driftsPpm.set(node, driftPpm)
     const maxPpm = this.getClockBound(node, 'drift')
     if (Math.abs(driftPpm) <= maxPpm) return
-    const what = `${node}’s clock drifted by ${driftPpm} ppm`
-    this.report(event, 'drift', node, what, maxPpm > 0 ? `, but the bound is ${maxPpm} ppm` : '')
+    const [how, bound] = isClockSpeed(driftPpm)
+      ? [`ran at ${formatClockSpeed(driftPpm)} speed`, `a drift of ${Number((maxPpm / 10_000).toPrecision(3))}%`]
+      : [`drifted by ${driftPpm} ppm`, `${maxPpm} ppm`]
+    this.report(event, 'drift', node, `${node}’s clock ${how}`, maxPpm > 0 ? `, but the bound is ${bound}` : '')
   }
 
   private addCrash(event: Horizon, node: NodeId, verb: string): void {

@@ -112,7 +112,7 @@ function findCrashDuringRecovery({ protocol, plan, config, stateOf }: CheckerInp
   const at = stateOf(reducer).reachedAt[maxCrashes] ?? Infinity
   const time = `at once at ${formatMicrosAsMs(at)}`
   return at <= until
-    ? [`${maxCrashes + 1} nodes were down or recovering ${time}, but at most ${maxCrashes} may be`]
+    ? [`${maxCrashes + 1} nodes were crashed or recovering ${time}, but at most ${maxCrashes} may be`]
     : []
 }
 

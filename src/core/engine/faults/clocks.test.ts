@@ -95,7 +95,7 @@ describe('timeout', () => {
       'applied',
       'n1 is paused',
       'applied',
-      'n1 is down',
+      'n1 has crashed',
     ])
     expect(run.events('timer')).toEqual([])
   })

@@ -170,6 +170,9 @@ function messageHandler(sim: SimulationState, intervention: MessageIntervention,
   return 'the message is not in flight (never sent, already delivered or lost)'
 }
 
+const describeStoppedNode = ({ planned, state }: NodeRuntime): string =>
+  `${planned.id} ${state.up === 'down' ? 'has crashed' : 'is paused'}`
+
 /** Sets the flag of an on/off fault. The disk faults take effect in `dispatch.ts`. */
 const toggleHandler = nodeHandler<OnOffNodeFaultKind>((_sim, node, intervention) => {
   node[intervention.do] = intervention.on
@@ -178,7 +181,7 @@ const toggleHandler = nodeHandler<OnOffNodeFaultKind>((_sim, node, intervention)
 
 const handlers: { readonly [K in InterventionKind]: InterventionHandler<K> } = {
   crash: nodeHandler<'crash'>((sim, node, { reaching }, causeId) => {
-    if (node.state.up === 'down') return `${node.planned.id} is already down`
+    if (node.state.up === 'down') return `${node.planned.id} has already crashed`
     const reached = reaching?.map((ref) => resolveEndpoint(sim, ref))
     const missing = reached?.find((receiver) => typeof receiver === 'string')
     if (missing !== undefined) return missing
@@ -206,7 +209,8 @@ const handlers: { readonly [K in InterventionKind]: InterventionHandler<K> } = {
     return APPLIED
   }),
   pause: nodeHandler((sim, node, _intervention, causeId) => {
-    if (node.state.up !== 'up') return `${node.planned.id} is ${node.state.up === 'down' ? 'down' : 'already paused'}`
+    if (node.state.up !== 'up')
+      return `${node.planned.id} ${node.state.up === 'down' ? 'has crashed' : 'is already paused'}`
     lifecycle.pauseNode(sim, node, causeId)
     return APPLIED
   }),
@@ -229,7 +233,7 @@ const handlers: { readonly [K in InterventionKind]: InterventionHandler<K> } = {
   }),
   timeout: nodeHandler<'timeout'>((sim, node, intervention, causeId) => {
     const timer = node.timers.find((other) => other.name === intervention.timer && other.running)
-    if (node.state.up !== 'up') return `${node.planned.id} is ${node.state.up}`
+    if (node.state.up !== 'up') return describeStoppedNode(node)
     if (!timer) return `${node.planned.id}’s ${intervention.timer} timer is not running`
     stopNodeTimer(node, timer.name)
     const wasDue = sim.isManual && getTimerDeadline(node.clock, timer) <= sim.at
@@ -333,7 +337,7 @@ const handlers: { readonly [K in InterventionKind]: InterventionHandler<K> } = {
     affected.push(node.planned.id)
     const to = intervention.to === undefined ? undefined : resolveNode(sim, intervention.to)
     if (typeof to === 'string') return to
-    if (intervention.node !== undefined && node.state.up !== 'up') return `${node.planned.id} is ${node.state.up}`
+    if (intervention.node !== undefined && node.state.up !== 'up') return describeStoppedNode(node)
     const op = createOpWithUniqueId(sim, node, { ...intervention, ...(to && { to: to.planned.id }) })
     if (intervention.node === undefined) submitClientOp(sim, node, op, causeId)
     else submitOperatorCommand(sim, node, op, causeId)

@@ -211,7 +211,7 @@ describe('the `op` intervention', () => {
       { atMs: 5, do: 'slow', node: 'n3', delayMs: 30 },
       scriptedSend(10, 'n3', 'c1', 'slowly'),
     ])
-    expect(run.statuses().slice(3)).toEqual(['n1 is down', 'n2 is paused', 'applied'])
+    expect(run.statuses().slice(3)).toEqual(['n1 has crashed', 'n2 is paused', 'applied'])
     expect(run.arrivals()).toEqual(['slowly@42'])
   })
 

@@ -1,3 +1,4 @@
+import { formatClockSpeed } from '../../../lib/clock-speed.ts'
 import type { RunPlan } from '../../../core/engine/plan.ts'
 import { usesWallClock } from '../../../core/engine/protocol/clock-use.ts'
 import { readWallClock, restoreNodeClock } from '../../../core/engine/nodes/clock.ts'
@@ -18,13 +19,7 @@ import {
 import { toggleFaultLabels } from '../text/toggle-fault-labels.ts'
 import { getStableCollectionModels, getAtRiskWritesWarning, getAtRiskWriteIds } from './store-model.ts'
 import type { CollectionViewModel, AckedWriteRiskByOp } from './stored-items.ts'
-import {
-  joinWithCommas,
-  formatTime,
-  type NodeNameLookup,
-  type TimeFormatContext,
-  formatClockSpeed,
-} from '../text/format.ts'
+import { joinWithCommas, formatTime, type NodeNameLookup, type TimeFormatContext } from '../text/format.ts'
 import { formatDuration, formatTimeOffset } from '../text/durations.ts'
 
 /** View model of a node. Valid until the next simulation step. */

@@ -93,9 +93,3 @@ export function getStatechartEventLabel(protocol: ProtocolLabelSource, type: str
 
 /** Returns the name of one side of a network partition: `Side 1` for index 0. */
 export const formatPartitionSideName = (index: number): string => `Side ${index + 1}`
-
-/** Formats a clock's drift as a multiple of the correct speed: `2×`. */
-export const formatClockSpeed = (driftPpm: number): string => `${(1_000_000 + driftPpm) / 1_000_000}×`
-
-/** Returns true for a drift of 25% or more, which is easier to read as a speed than in ppm. */
-export const isClockSpeed = (driftPpm: number): boolean => Math.abs(driftPpm) >= 250_000

@@ -1,10 +1,11 @@
+import { formatClockSpeed, isClockSpeed } from '../../../lib/clock-speed.ts'
 import { withOpDefaults } from '../../../core/engine/nodes/requests.ts'
 import { getByzantineStrategies } from '../../../core/engine/byzantine/strategies.ts'
 import type { ProtocolKnob } from '../../../core/engine/protocol/settings.ts'
 import { isOnOffNodeFault, type Intervention, type InterventionOf } from '../../../core/engine/faults/interventions.ts'
 import type { RunPlan } from '../../../core/engine/plan.ts'
 import { isLifecycleIntervention } from '../../../core/engine/scenario/user-edits.ts'
-import { formatList, getNodeName, getIdLabel, formatTime, formatClockSpeed, isClockSpeed } from './format.ts'
+import { formatList, getNodeName, getIdLabel, formatTime } from './format.ts'
 import { toggleFaultLabels } from './toggle-fault-labels.ts'
 import { formatRequest } from './requests.ts'
 

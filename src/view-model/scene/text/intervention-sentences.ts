@@ -1,3 +1,4 @@
+import { formatClockSpeed, isClockSpeed } from '../../../lib/clock-speed.ts'
 import { withOpDefaults } from '../../../core/engine/nodes/requests.ts'
 import {
   isOnOffNodeFault,
@@ -6,7 +7,7 @@ import {
   type InterventionOf,
 } from '../../../core/engine/faults/interventions.ts'
 import type { RunPlan } from '../../../core/engine/plan.ts'
-import { formatClockSpeed, getIdLabel, isClockSpeed } from './format.ts'
+import { getIdLabel } from './format.ts'
 import type { DownOrPaused } from '../fault-intervals.ts'
 import { toggleFaultLabels } from './toggle-fault-labels.ts'
 import {

@@ -1,3 +1,4 @@
+import { formatClockSpeed, isClockSpeed } from '../../../../lib/clock-speed.ts'
 import type { RunPlan } from '../../../../core/engine/plan.ts'
 import type { NodeState } from '../../../../core/engine/protocol.ts'
 import type { WorldSnapshot } from '../../../../core/engine/world.ts'
@@ -46,7 +47,13 @@ export function getNodeSummary(player: Player, id: string): InspectorNodeSummary
   const clockParts = [
     formatTime(clock.wall + (at - world.at), plan),
     ...(clock.offset === 0 ? [] : [formatTimeOffset(clock.offset, plan.protocol)]),
-    ...(clock.driftPpm === 0 ? [] : [`drifts by ${clock.driftPpm} ppm`]),
+    ...(clock.driftPpm === 0
+      ? []
+      : [
+          isClockSpeed(clock.driftPpm)
+            ? `runs at ${formatClockSpeed(clock.driftPpm)} speed`
+            : `drifts by ${clock.driftPpm} ppm`,
+        ]),
   ]
   return {
     id,

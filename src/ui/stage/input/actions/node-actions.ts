@@ -1,3 +1,4 @@
+import { formatClockSpeed } from '../../../../lib/clock-speed.ts'
 import { microsToMs, type NodeId } from '../../../../core/engine/protocol.ts'
 import { getByzantineStrategies } from '../../../../core/engine/byzantine/strategies.ts'
 import { onOffNodeFaultKinds } from '../../../../core/engine/faults/interventions.ts'
@@ -6,7 +7,7 @@ import type { RunPlan } from '../../../../core/engine/plan.ts'
 import type { NodeSnapshot, WorldSnapshot } from '../../../../core/engine/world.ts'
 import { buildPartitionIntervention } from '../interventions.ts'
 import { createMenuAction, createNumberFormField, type InterventionMenuAction } from './menu-action.ts'
-import { getIdLabel, getNodeName, formatClockSpeed } from '../../../../view-model/scene/text/format.ts'
+import { getIdLabel, getNodeName } from '../../../../view-model/scene/text/format.ts'
 import { toggleFaultLabels } from '../../../../view-model/scene/text/toggle-fault-labels.ts'
 import { getClientRequestActions, getAdminActions, getServerRequestActions } from './request-actions.ts'
 

@@ -34,7 +34,7 @@ const falseClaims: { readonly [Kind in CounterfactualClaim['is']]: Extract<Count
   writeCount: { is: 'writeCount', node: 'n1', count: 3 },
   label: { is: 'label', node: 'n1', label: 'nothing' },
   copies: { is: 'copies', writes: [write], on: ['n1', 'n2'] },
-  notApplied: { is: 'notApplied', reason: 'n2 is already down' },
+  notApplied: { is: 'notApplied', reason: 'n2 has already crashed' },
   already: { is: 'already' },
   noClock: { is: 'noClock' },
   resent: { is: 'resent', from: 'n1', to: 'n2', after: 1000 },
