@@ -227,7 +227,6 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
           {hasDiagram && (isSeparate ? <SeparateFigure /> : <MainDiagram isSmall={isGraphMain} />)}
           {hasDiagram && (
             <Button
-              variant="outline"
               className="figure-swap"
               title={swapLabel}
               onClick={() => setGraphMainIn(isGraphMain ? undefined : workspace)}
