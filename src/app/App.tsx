@@ -11,7 +11,7 @@ import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { ErrorBoundary } from '../ui/components/ErrorBoundary.tsx'
 import { createWorkspaceOpener } from './workspace-opener.ts'
 import { ThirdPartyWarning } from '../features/teach/lecture/ThirdPartyWarning.tsx'
-import { ManualDeliveryControls } from '../features/simulator/manual-delivery/ManualDeliveryControls.tsx'
+import { DeliverButton, ManualDeliveryControls } from '../features/simulator/manual-delivery/ManualDeliveryControls.tsx'
 import { Stage } from '../ui/stage/Stage.tsx'
 import { Button } from '../ui/components/Button.tsx'
 import { useMediaQuery } from '../ui/hooks/useMediaQuery.ts'
@@ -253,7 +253,7 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
                   isWide ? canShowTable && <StateTableToggle isOpen={hasTable} /> : !isSandbox && <PanelButton />
                 }
               >
-                {isSandbox && <SandboxRequestButtons />}
+                {isSandbox && <SandboxRequestButtons withoutRequests={<DeliverButton />} />}
                 {hasRounds && <NextRoundButton />}
               </FaultToolbar>
             )}

@@ -1,5 +1,6 @@
 import type { NetworkSpec, Scenario } from '../core/engine/scenario/schema.ts'
 import { toNodeSpecs } from '../core/engine/scenario/node-names.ts'
+import { memoizeWeak } from '../lib/memoize.ts'
 import { omit } from '../lib/omit.ts'
 import type { AlgorithmSandbox, SandboxSetup, SandboxTopology } from './sandboxes/shared/definition.ts'
 import { algorithmCatalog } from './algorithms.ts'
@@ -18,8 +19,17 @@ export const sandboxSlugs: readonly string[] = algorithmCatalog.map(({ slug }) =
 export async function loadAlgorithmSandbox(slug: string): Promise<AlgorithmSandbox> {
   const load = files[`./sandboxes/${slug}.ts`]
   if (!load) throw createUnknownIdError('sandbox', slug, sandboxSlugs)
-  return load()
+  return withMainRequestFirst(await load())
 }
+
+/** Gives the main button to the request that the first task starts with. */
+const withMainRequestFirst = memoizeWeak((sandbox: AlgorithmSandbox): AlgorithmSandbox => {
+  const { steps } = sandbox.tasks[0]
+  const [step] = typeof steps === 'function' ? [] : steps
+  const label = typeof step === 'object' && 'label' in step ? step.label : undefined
+  const requests = sandbox.requests.toSorted((a, b) => Number(b.label === label) - Number(a.label === label))
+  return { ...sandbox, requests }
+})
 
 /** Links name these sandboxes with a suffix. The id without it named a different cluster, so it must stay unknown. */
 const ID_SUFFIXES: Readonly<Record<string, string>> = {

@@ -13,7 +13,7 @@ export const algorithm: Algorithm = {
 }
 
 export const sandbox: AlgorithmSandbox = {
-  ...createLockingSandbox('timeout', 'Bernstein, Hadzilacos and Goodman, 1987', () => 'r1(y) r2(y) w1(y) - w2(y)'),
+  ...createLockingSandbox('timeout', 'Bernstein, Hadzilacos and Goodman, 1987', () => 'w1(x) w2(y) w1(y) w2(x)'),
   tasks: [
     {
       text: 'Click Try upgrade. Which transaction gives up?',

@@ -19,7 +19,7 @@ const CLIENTS = ['c1', 'c2']
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Lamport, 2001',
-  figure: { table: 'open' },
+  figure: { figure: 'cards', table: 'open' },
   sizes: [1, 2, 3, 4, 5, 7, 9],
   defaultSize: 3,
   setup: (size) => ({

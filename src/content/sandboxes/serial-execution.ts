@@ -19,8 +19,8 @@ const getTable = (count: number) => TABLES[count % TABLES.length] ?? 'seat'
 
 /** Both clients order from the same table at once, so one call must wait for the other. */
 const orderTwice = (key: string, count: number) => [
-  { client: 'c1', op: 'order', key, value: `a${count}` },
-  { client: 'c2', op: 'order', key, value: `b${count}` },
+  { client: 'c1', op: 'order', key, value: `Ana${count}` },
+  { client: 'c2', op: 'order', key, value: `Ben${count}` },
 ]
 
 export const sandbox: AlgorithmSandbox = {
@@ -31,26 +31,30 @@ export const sandbox: AlgorithmSandbox = {
   setup: (size) => ({
     protocol: 'partitioned-store',
     nodes: size,
-    clients: 3,
+    clients: 4,
     knobs: {
       partitions: Math.max(2, size - 1),
       kSafety: Math.min(1, size - 1),
-      callMs: 60,
+      callMs: 100,
       reads: 'safe',
       stock: 500,
       heartbeatMs: 100,
       timeoutMs: 250,
-      clientTimeoutMs: 400,
+      clientTimeoutMs: 600,
       clientRetries: 2,
     },
     // A leader accepts calls only after the first heartbeats, so those must arrive before any request.
     network: { delayMs: [11, 14], clientDelayMs: [15, 18] },
     pace: 20,
     workload: [
-      ...orderTwice('seat', 0).map((op) => ({ ...op, atMs: 0 })),
-      { atMs: 10, client: 'c3', op: 'order', key: 'seat', value: 'c0' },
-      { atMs: 125, client: 'c1', op: 'order', key: 'room', value: 'd0' },
-      { atMs: 350, client: 'c2', op: 'prices' },
+      ...['Ana', 'Ben', 'Chi'].map((value, i) => ({
+        atMs: 5 * i,
+        client: `c${i + 1}`,
+        op: 'order',
+        key: 'seat',
+        value,
+      })),
+      { atMs: 20, client: 'c4', op: 'order', key: 'room', value: 'Dana' },
     ],
   }),
   requests: [

@@ -32,10 +32,12 @@ export const sandbox: AlgorithmSandbox = {
     nodes: size,
     clients: 0,
     // A refutation spreads in O(log N) periods, so the suspicion timeout grows with the group (§5 of the paper).
-    knobs: { periodMs: PERIOD_MS, ackMs: 35, suspicionMs: 2 * (32 - Math.clz32(size)) * PERIOD_MS },
+    knobs: { periodMs: PERIOD_MS, ackMs: 35, helpers: 2, suspicionMs: 2 * (32 - Math.clz32(size)) * PERIOD_MS },
     network: { delayMs: [13, 16] },
+    // With this seed and the default size, n2 pings n6 early. That ping is lost, so n2 probes indirectly.
+    seed: 43,
     pace: 25,
-    workload: [{ atMs: 30, node: 'n1', op: 'suspect' }],
+    script: size === 6 ? [{ atMs: 0, do: 'drop', from: 'n2', to: 'n6', type: 'ping', nth: 1 }] : [],
   }),
   requests: [
     { label: 'Suspect', create: (count, world) => [{ op: 'suspect', node: pickRunningServer(world, count) }] },

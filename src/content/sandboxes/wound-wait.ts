@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { createLockingSandbox, createDeadlockRingSchedule } from './shared/locking.ts'
+import { createLockingSandbox } from './shared/locking.ts'
 import { click, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -16,8 +16,11 @@ export const algorithm: Algorithm = {
   },
 }
 
+/** The younger T3 waits for T1, and the older T1 wounds T2. */
+const SCHEDULE = 'w1(x) w2(y) w3(x) w1(y) c1 c2'
+
 export const sandbox: AlgorithmSandbox = {
-  ...createLockingSandbox('wound-wait', 'Rosenkrantz, Stearns and Lewis, 1978', createDeadlockRingSchedule),
+  ...createLockingSandbox('wound-wait', 'Rosenkrantz, Stearns and Lewis, 1978', () => SCHEDULE),
   tasks: [
     {
       text: 'Set Schedule to w1(x) w2(x) - - c1. Does the younger transaction, T2, wait?',

@@ -96,14 +96,17 @@ describe.each(slugs)('the cards of %s', (slug) => {
 test.each([
   ['central-mutex', 72, 'S0, Queue: S3 pending, S2 pending. Order of entry: S1 confirmed.'],
   ['token-ring', 72, 'Token: at S5 generation 1 confirmed. Waiting: S2 pending, S4 pending.'],
-  ['lamport-mutex', 40, 'S3, Queue: (1, S1), (1, S2), (6, S3) pending. must hear from S1, S2.'],
+  ['lamport-mutex', 40, 'S3, Queue by (timestamp, node): (1, S1), (1, S2), (6, S3) pending. must hear from S1, S2.'],
   ['ricart-agrawala', 72, 'S1 holds back REPLY for S2. S1 holds back REPLY for S3. S2 holds back REPLY for S3.'],
   ['chang-roberts', 200, '5 confirmed, 4 discarded, 2 discarded, 1 discarded. 5 went all the way round.'],
   ['flp', 0, 'Can still be decided: 0 highlighted, 1 highlighted.'],
   ['gossip', 120, 'Nodes that have heard r1, of 8: 1 0, 2 1, 4 2, 5 3, 5 4,'],
   ['crdts', 150, 'S1, Counter x: 2 S1, +, 3 S2 highlighted, +, 0 S3, = 5.'],
   ['last-write-wins', 150, 'S1: x = a 15 ms discarded, x = b 22 ms'],
-  ['version-vectors', 150, 'S3, Siblings: x = a {S1:1}'],
+  ['version-vectors', 150, 'S3, Concurrent siblings: x = a {S1:1}'],
+  ['version-vectors', 150, 'neither vector is ≥ the other: S1: 1 > 0, S2: 0 < 1.'],
+  ['flp', 0, 'After the next delivery: 0 or 1'],
+  ['multi-paxos', 70, 'Phase 1 all slots ≥ 1 confirmed, Phase 2 slot 1 highlighted, Phase 2 slot 2'],
 ])('%s shows its idea at %i ms', async (slug, ms, text) => {
   expect(getFigureAt(await createRun(slug), ms).description).toContain(text)
 })

@@ -105,8 +105,8 @@ describe('caches', () => {
 
   test('with a TTL, a copy is stale from the write until it expires', async () => {
     const run = await createRun('cache-ttl')
-    expect([120, 200, 690].map((atMs) => textsAt(run, atMs, 'n3'))).toEqual([
-      ['x = 100'],
+    expect([70, 200, 690].map((atMs) => textsAt(run, atMs, 'n3'))).toEqual([
+      ['x = 100', 'for one TTL'],
       ['x = 100', 'stale'],
       ['no copy'],
     ])
@@ -114,8 +114,9 @@ describe('caches', () => {
 
   test('with callbacks, the write waits for the ACK of each holder', async () => {
     const run = await createRun('cache-invalidation')
-    expect(textsAt(run, 150, 'n1')).toEqual(['x = 100', 'x = 200 waits', 'Holders', 'C2: no ACK yet', 'C3: no ACK yet'])
+    expect(textsAt(run, 90, 'n1')).toEqual(['x = 100', 'x = 200 waits', 'Holders', 'C2: no ACK yet', 'C3: no ACK yet'])
     expect(textsAt(run, 250, 'n1')).toEqual(['x = 200', 'Holders', 'C1'])
+    expect([250, 400].map((atMs) => textsAt(run, atMs, 'n3'))).toEqual([['invalidated'], ['x = 200']])
   })
 
   test('a dial ends when the copy is discarded, also on a slow clock', async () => {
@@ -159,7 +160,7 @@ test('MapReduce shows the counts, and a lost output only once the coordinator ha
 test('SWIM shows the indirect probe, or that of the selected member, and then who believes it', async () => {
   const run = await createRun('C5')
   const { probe } = swim.matrix(inputAt(run, 1200))
-  expect(probe?.title).toBe('S3 probes S5')
+  expect(probe?.title).toBe('S3 probes S5 indirectly')
   expect(probe?.hops.filter(({ kind }) => kind === 'ping-req')).toHaveLength(3)
   expect(probe?.hops.filter(({ kind, to, hasArrived }) => kind === 'ack' && to === 'n3' && hasArrived)).toEqual([])
   expect(swim.matrix(inputAt(run, 1200, 'n1')).probe?.title).toMatch(/^S1 probes/)

@@ -130,7 +130,7 @@ test('a guided scenario does not state whether the quorums overlap, because it a
 })
 
 test('shows the voter that two requesters share', async () => {
-  expect(await describeAt('maekawa', 50)).toContain('S3’s voting set, has 2 of 3 votes. S4 is in both sets')
+  expect(await describeAt('maekawa', 50)).toContain('S3’s voting set, received 2 of 3 votes. S4 is in both sets')
 })
 
 test('shows that a group has lost its leader', async () => {

@@ -2,8 +2,16 @@ import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { Card, CardCell, CardsFigure } from '../../../core/engine/protocol/figures/cards.ts'
 import type { FigureInput } from '../../../core/engine/world.ts'
 import { getServerIds } from '../../../core/protocol-kit/cards.ts'
-import type { Config, State } from './server.ts'
-import { bivalentRoundsMetric, ROUNDS_TO_WIN, summarizeValency, type BivalentRoundCount } from './valency.ts'
+import { countWithNoun } from '../../../lib/format-text.ts'
+import { groupBy } from '../../../lib/lists.ts'
+import type { Bit, Config, State } from './server.ts'
+import {
+  bivalentRoundsMetric,
+  listNextDecisions,
+  ROUNDS_TO_WIN,
+  summarizeValency,
+  type BivalentRoundCount,
+} from './valency.ts'
 
 const REASONS = {
   crash: 'Rounds after a crash do not count.',
@@ -27,6 +35,23 @@ function getRoundsCard({ complete }: BivalentRoundCount): Card {
   }
 }
 
+/** Counts the deliveries by their outcome. It does not name them, because finding the right one is the game. */
+function getChoicesCard(outcomes: readonly (readonly Bit[])[]): Card {
+  const groups = groupBy(outcomes, (values) =>
+    values.length === 1 ? `only ${values[0]}` : values.join(' or ') || 'none',
+  )
+  return {
+    title: 'After the next delivery',
+    as: 'tall',
+    cells: [...groups.keys()].toSorted().map((text) => ({
+      text,
+      detail: countWithNoun(groups.get(text)?.length ?? 0, 'choice', 'choices'),
+      style: text.includes(' or ') ? 'changed' : undefined,
+    })),
+    empty: 'no message',
+  }
+}
+
 function getDecisionsCard(servers: readonly NodeState<State>[]): Card {
   const correct = servers.flatMap(({ context, byzantine }) => (byzantine || context.hasCrashed ? [] : context))
   const decided = correct.flatMap(({ decision }) => decision?.value ?? [])
@@ -40,7 +65,8 @@ function getDecisionsCard(servers: readonly NodeState<State>[]): Card {
 function getCardsFigure(input: FigureInput): CardsFigure {
   const [servers, config] = [input.servers as readonly NodeState<State>[], input.world.config as Config]
   const graph = { shape: 'graph', servers: getServerIds(input) } as const
-  const { decisions } = summarizeValency({ ...input.world, servers, config })
+  const cluster = { ...input.world, servers, config }
+  const { decisions } = summarizeValency(cluster)
   if (!decisions) return { ...graph, summary: [getDecisionsCard(servers)], footnote: '' }
   const count = input.getReducerState(bivalentRoundsMetric)
   const cells = ([0, 1] as const).map((value): CardCell => ({
@@ -49,7 +75,11 @@ function getCardsFigure(input: FigureInput): CardsFigure {
   }))
   return {
     ...graph,
-    summary: [{ title: 'Can still be decided', cells }, getRoundsCard(count)],
+    summary: [
+      { title: 'Can still be decided', cells },
+      ...(input.isSandbox ? [getChoicesCard(listNextDecisions(cluster))] : []),
+      getRoundsCard(count),
+    ],
     footnote: explainCount(count),
   }
 }

@@ -250,6 +250,14 @@ export function summarizeValency(input: Input): ValencySummary {
     : { decisions, name: `${value}-valent`, meaning: `Only ${value} can be decided.` }
 }
 
+/** Returns, for each message that can be delivered next, the values that can still be decided after it. */
+export function listNextDecisions(input: Input): readonly (readonly Bit[])[] {
+  const configuration = getConfiguration(input)
+  return configuration.undelivered.map((message) =>
+    findReachableDecisions(withArrival(configuration, message, input.config), input.config),
+  )
+}
+
 export function getDeliveryHint(input: Input): ManualDeliveryHint {
   const { inFlight, config } = input
   const { decisions, name, meaning } = summarizeValency(input)

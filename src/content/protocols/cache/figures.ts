@@ -1,14 +1,15 @@
 import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
 import type { FlowArrow, FlowCard, NodeFlow } from '../../../core/engine/protocol/figures/flow.ts'
 import type { FigureInput, NodeSnapshot } from '../../../core/engine/world.ts'
+import { createNoteIndex } from '../../../core/protocol-kit/event-index.ts'
 import type { State } from './protocol.ts'
 import { formatEntry, formatValue, getStoredValue, type Config, type Holder } from './spec.ts'
 
 type Role<Name extends State['role']> = Extract<State, { role: Name }>
 
-/** The heading of the server's list of holders, and the word for what each holder has. */
+/** The heading of the server's list of holders, and the label of the arrow to each holder. */
 const GRANTS: Partial<Record<Config['mode'], { readonly heading: string; readonly label: string }>> = {
-  callbacks: { heading: 'Holders', label: 'callback' },
+  callbacks: { heading: 'Holders', label: 'will notify' },
   leases: { heading: 'Leases', label: 'lease' },
 }
 
@@ -22,16 +23,25 @@ function toDial({ clock }: NodeSnapshot, endsAt: Micros | null, durationMs: numb
   return { endsAt: now + leftUs / rate, durationUs: Math.max(leftUs, msToMicros(durationMs)) / rate }
 }
 
-function getCacheCards(node: NodeSnapshot, origin: State | undefined, { world }: FigureInput): readonly FlowCard[] {
+const listCopyChanges = createNoteIndex('invalidated', 'cachesUntilInvalidated', 'cachesFor')
+
+/** Returns true if a cache has acknowledged an INVALIDATE, and has cached nothing since. */
+const isInvalidated = (cache: NodeId, input: FigureInput): boolean =>
+  listCopyChanges(input, 50).findLast(({ node }) => node === cache)?.note === 'invalidated'
+
+function getCacheCards(node: NodeSnapshot, origin: State | undefined, input: FigureInput): readonly FlowCard[] {
+  const { world } = input
   const cache = getContext(node)
   if (node.state.up === 'down' || !('copies' in cache)) return []
-  if (cache.copies.length === 0) return [{ text: 'no copy', status: 'empty' }]
-  const { termMs } = world.config as Config
+  if (cache.copies.length === 0)
+    return [{ text: isInvalidated(node.state.id, input) ? 'invalidated' : 'no copy', status: 'empty' }]
+  const { mode, termMs } = world.config as Config
   return cache.copies.flatMap((copy): readonly FlowCard[] => {
     const dial = 'expiresAt' in copy ? toDial(node, copy.expiresAt, termMs, world.at) : undefined
     const current = origin && 'disk' in origin ? getStoredValue(origin.disk, copy.key) : copy.value
     const card = { text: formatEntry(copy), dial }
-    if (formatValue(current) === formatValue(copy.value)) return [{ ...card, status: 'granted' }]
+    const explanation = mode === 'ttl' ? [{ text: 'for one TTL', isCaption: true }] : []
+    if (formatValue(current) === formatValue(copy.value)) return [{ ...card, status: 'granted' }, ...explanation]
     return [
       { ...card, status: 'waiting' },
       { text: 'stale', status: 'waiting', isCaption: true },
@@ -48,7 +58,7 @@ function getServerCards(node: NodeSnapshot, { world, nameOf }: FigureInput): rea
   if (server.role !== 'server' || node.state.up === 'down') return stored
   const { mode, termMs, marginMs } = world.config as Config
   const grant = GRANTS[mode]
-  if (!grant) return [...stored, { text: 'No list of holders', isCaption: true }]
+  if (!grant) return [...stored, { text: 'notifies no cache', isCaption: true }]
 
   const hasOneKey = new Set([...server.holders, ...server.disk.data].map(({ key }) => key)).size <= 1
   const holders = server.holders
@@ -74,10 +84,14 @@ function getServerCards(node: NodeSnapshot, { world, nameOf }: FigureInput): rea
 }
 
 /** Returns the arrow between a cache and the server. It points at the cache while the server lists it as a holder. */
-function connectCache(cache: NodeId, server: NodeSnapshot, { mode }: Config): FlowArrow {
+function connectCache(cache: NodeId, server: NodeSnapshot, input: FigureInput): FlowArrow {
+  const { mode } = input.world.config as Config
   const [origin, { id, up }] = [getContext(server), server.state]
   const held = origin.role === 'server' && up !== 'down' ? origin.holders.filter((one) => one.cache === cache) : []
-  if (origin.role !== 'server' || held.length === 0) return { from: cache, to: id, status: 'empty' }
+  if (held.length === 0)
+    return isInvalidated(cache, input)
+      ? { from: cache, to: id, label: 'sent ACK', status: 'done' }
+      : { from: cache, to: id, status: 'empty' }
   return held.some(({ invalidatedAt }) => invalidatedAt !== null)
     ? { from: id, to: cache, label: 'invalidate', status: 'waiting' }
     : { from: id, to: cache, label: GRANTS[mode]?.label ?? '', status: 'granted' }
@@ -117,7 +131,7 @@ function flow(input: FigureInput): NodeFlow {
     ],
     arrows: [
       ...clients.flatMap(({ state: { id }, disk }) => (Array.isArray(disk) ? { from: id, to: String(disk[0]) } : [])),
-      ...fronts.flatMap(({ state }) => backs.map((back) => connectCache(state.id, back, config))),
+      ...fronts.flatMap(({ state }) => backs.map((back) => connectCache(state.id, back, input))),
     ],
   }
 }

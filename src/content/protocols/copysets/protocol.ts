@@ -285,7 +285,7 @@ const lossPct: Metric<{ readonly outages: number; readonly losses: number }, Sta
 
 function view({ context }: NodeState<State>): NodeRoleDisplay {
   const outages = getLastOutage(context)?.nth ?? 0
-  const text = outages === 0 ? 'no outage' : `${context.disk?.losses} of ${outages} lost data`
+  const text = outages === 0 ? 'no outage' : `losses: ${context.disk?.losses} of ${outages}`
   return { kind: 'other', label: text }
 }
 

@@ -1,5 +1,5 @@
 import { monotonicToTrueTime, restoreNodeClock } from '../../../core/engine/nodes/clock.ts'
-import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
+import type { Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import type { Digraph, DigraphEdge, Schedule } from '../../../core/engine/protocol/figures/schedule.ts'
 import type { FigureInput } from '../../../core/engine/world.ts'
 import { getScheduleLocks, MAX_SCHEDULE_TXNS } from '../../../core/protocol-kit/schedule-steps.ts'
@@ -13,8 +13,8 @@ import type { Config, Message } from './spec.ts'
 
 const LEGENDS: Readonly<Record<Config['algorithm'], readonly string[]>> = {
   none: ['An arrow points from the transaction that waits.'],
-  timeout: ['A transaction aborts when its timeout expires.'],
-  central: ['The detector does not know dashed edges yet.'],
+  timeout: ['A timeout ends a deadlock, or any other long wait.'],
+  central: ['Each site reports its own edges to the detector.'],
   'edge-chasing': ['A probe that returns has found a cycle.'],
   'wait-die': ['An older transaction waits for a younger one.', 'A younger one dies instead of waiting.'],
   'wound-wait': ['A younger transaction waits for an older one.', 'An older one wounds the younger one.'],
@@ -75,10 +75,14 @@ function getEdges(input: FigureInput, sites: readonly State[], { conflicts }: Hi
   const isWound = ({ from, to }: WaitForEdge) => algorithm === 'wound-wait' && isOlder(from, to)
   const lasting = waits.filter((wait) => !isWound(wait))
   const toNames = ({ from, to }: WaitForEdge) => ({ from: getTxnName(from), to: getTxnName(to) })
+  const describeReport = (site: NodeId) => `reported by ${input.nameOf(site)}`
   const present = waits.map((wait): DigraphEdge => {
     const { from, to, key, site } = wait
     const isUnreported = algorithm === 'central' && !hasWaitForEdge(reports, from, to)
-    const where = input.servers.length > 1 ? [`on ${input.nameOf(site)}`] : []
+    const isReported = algorithm === 'central' && !isUnreported
+    const where = input.servers.length > 1 && !isReported ? [`on ${input.nameOf(site)}`] : []
+    const conflict = conflicts.find((one) => one.from === getTxnName(from) && one.to === getTxnName(to))
+    const probe = algorithm === 'edge-chasing' && !conflict?.isBroken ? conflict?.action : undefined
     return {
       ...toNames(wait),
       label: [
@@ -87,6 +91,7 @@ function getEdges(input: FigureInput, sites: readonly State[], { conflicts }: Hi
         ...where,
         ...(isUnreported && detector ? [`unknown to ${input.nameOf(detector.self)}`] : []),
       ],
+      action: isReported ? describeReport(site) : probe,
       isDashed: isUnreported || isWound(wait),
       isInCycle: !isWound(wait) && findCycleThroughEdge(lasting, wait) !== undefined,
       timesOutAt: input.isOutcomeHidden ? undefined : getTimeoutAt(input, sites, from),
@@ -95,7 +100,11 @@ function getEdges(input: FigureInput, sites: readonly State[], { conflicts }: Hi
   const edges: readonly DigraphEdge[] = [
     ...present,
     ...reports.map((edge) => ({ ...toNames(edge), label: ['stale report'], isPast: true })),
-    ...conflicts.map((conflict) => ({ ...conflict, isPast: true })),
+    ...conflicts.map(({ site, ...conflict }) => ({
+      ...conflict,
+      ...(site && algorithm === 'central' && { action: describeReport(site) }),
+      isPast: true,
+    })),
     ...getProbeEdges(input),
   ].filter(({ from, to }) => from !== to)
   return [...groupBy(edges, ({ from, to }) => `${from} ${to}`).values()].flatMap((same) =>
@@ -154,14 +163,21 @@ function schedule(input: FigureInput): Schedule {
     vertices: txns.map(({ txn, home, hasEnded }) => {
       const own = findTxn(sites, txn)
       // Captions name the attempt, such as T2#2 after a restart.
-      return { id: txn, text: own?.name ?? txn, detail: describeStatus(own), hasEnded, node: home }
+      const text = own?.name ?? txn
+      return {
+        id: txn,
+        text,
+        detail: describeStatus(own),
+        hasEnded: hasEnded || own?.status === 'restarting',
+        node: home,
+      }
     }),
     edges,
     order: algorithm === 'wait-die' || algorithm === 'wound-wait' ? ['oldest', 'youngest'] : undefined,
     verdict: getVerdict(input, sites, history, isDeadlock),
     // A deadlock violates liveness only if nothing is left that could end it.
     isViolation: isDeadlock && world.idleSince !== undefined,
-    legend: LEGENDS[algorithm],
+    legend: [...LEGENDS[algorithm], 'Thin edges are past. × marks an abort.'],
   }
   return {
     title: txns.length < history.txns.length ? `Schedule of ${txns.length} transactions` : 'Schedule',
@@ -172,6 +188,7 @@ function schedule(input: FigureInput): Schedule {
       isSelected: home === selected,
     })),
     steps,
+    footnote: 'w1(x): T1 writes x. r1(x): T1 reads x. A bar is a lock.',
     // A crash loses a site's locks.
     locks: getScheduleLocks(steps).filter(({ txn, key, to }) => to !== undefined || isInLockTable(txn, key)),
     graph,

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
+import { microsToMs, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
 import type { DigraphEdge } from '../../../core/engine/protocol/figures/schedule.ts'
 import type { TraceEventOf } from '../../../core/engine/trace.ts'
 import { appendStep, type LockingStep } from '../../../core/protocol-kit/schedule-steps.ts'
@@ -10,8 +10,13 @@ export interface History {
   readonly txns: readonly HistoryTxn[]
   readonly steps: readonly LockingStep[]
   /** The latest conflict between each two transactions. */
-  readonly conflicts: readonly Pick<DigraphEdge, 'from' | 'to' | 'label' | 'isDashed'>[]
+  readonly conflicts: readonly Conflict[]
   readonly detection?: { readonly site: NodeId; readonly cycle: string; readonly victim: string }
+}
+
+interface Conflict extends Pick<DigraphEdge, 'from' | 'to' | 'label' | 'action' | 'isBroken'> {
+  /** The site on which one transaction waited for the other. Undefined if one of them was to abort instead. */
+  readonly site?: NodeId
 }
 
 export interface HistoryTxn {
@@ -22,11 +27,16 @@ export interface HistoryTxn {
   readonly attempt?: AttemptName | undefined
   readonly request?: string
   readonly abortCause?: string | undefined
+  /** The blockers of the latest request, the time at which its home site learned of them, and the one that it wounded. */
+  readonly blockers?: readonly string[]
+  readonly blockedAt?: Micros | undefined
+  readonly wounded?: string | undefined
 }
 
 type Note = TraceEventOf<'note'>
 
 const EMPTY_HISTORY: History = { txns: [], steps: [], conflicts: [] }
+const NOT_BLOCKED = { blockers: [], blockedAt: undefined, wounded: undefined }
 const MAX_TXNS = 64
 const MAX_CONFLICTS = 64
 
@@ -35,6 +45,8 @@ const ABORT_TEXTS = { 'timed out': 'timeout', died: 'died', wounded: 'wounded', 
 
 /** Returns `T2` for any attempt of that transaction. */
 export const getTxnName = (attempt: AttemptName): string => `T${getTxnNumber(attempt)}`
+
+const toTxnNames = (attempts: unknown): readonly string[] => String(attempts).split(', ').map(getTxnName)
 
 const updateTxn = (history: History, txn: string, changes: Partial<HistoryTxn>): History => ({
   ...history,
@@ -47,12 +59,25 @@ const addStep = (history: History, step: LockingStep): History => ({
 })
 
 /** An earlier abort remains the label of an edge, because it says more than the wait that follows it. */
-function addConflict(history: History, conflict: History['conflicts'][number]): History {
+function addConflict(history: History, conflict: Conflict): History {
   const same = history.conflicts.find(({ from, to }) => from === conflict.from && to === conflict.to)
-  if (same?.isDashed && !conflict.isDashed) return history
+  if (same && !same.site && conflict.site) return history
   const conflicts = [...history.conflicts.filter((one) => one !== same), conflict]
   return { ...history, conflicts: conflicts.slice(-MAX_CONFLICTS) }
 }
+
+/** Changes the edges along which a transaction waits. */
+const updateWaits = (
+  history: History,
+  txn: string,
+  blockers: readonly string[],
+  changes: Partial<Conflict>,
+): History => ({
+  ...history,
+  conflicts: history.conflicts.map((one) =>
+    one.site && one.from === txn && blockers.includes(one.to) ? { ...one, ...changes } : one,
+  ),
+})
 
 function addTxns(history: History, { node: home, values }: Note): History {
   const base = history.txns.every(({ hasEnded }) => hasEnded) ? EMPTY_HISTORY : history
@@ -64,32 +89,44 @@ function addTxns(history: History, { node: home, values }: Note): History {
 }
 
 function endAttempt(history: History, step: LockingStep, hasEnded: boolean): History {
-  return updateTxn(addStep(history, step), step.txn, { hasEnded, attempt: undefined, abortCause: undefined })
+  return updateTxn(addStep(history, step), step.txn, {
+    hasEnded,
+    attempt: undefined,
+    abortCause: undefined,
+    blockers: [],
+  })
 }
 
 /** Follows the notes of a lock manager. They may be about an attempt that has already ended on its home site. */
-function applyConflict(history: History, { note, values }: Note, own: HistoryTxn): History {
-  const { txn, request = '' } = own
+function applyConflict(history: History, { note, node: site, values }: Note, own: HistoryTxn): History {
+  const { txn, request = '', wounded } = own
   const { key, blockers = '', older = '' } = values
   const isCurrent = values['txn'] === own.attempt
+  const isRequested = history.steps.some((step) => step.txn === txn && step.kind === 'requested')
   const rival = getTxnName(String(older))
   if (note === 'waits') {
-    const names = String(blockers).split(', ').map(getTxnName)
+    const names = toTxnNames(blockers)
     const label = [`waited for ${key}`]
-    const next = names.reduce((state, to) => addConflict(state, { from: txn, to, label }), history)
-    const isRequested = history.steps.some((step) => step.txn === txn && step.kind === 'requested')
+    const next = names.reduce((state, to) => addConflict(state, { from: txn, to, label, site }), history)
     if (!isCurrent || !isRequested) return next
-    return addStep(next, { txn, kind: 'blocked', text: `${request} waits`, detail: `for ${names.join(', ')}` })
+    const texts =
+      names.join() === wounded
+        ? { text: `${request} wounds`, detail: `the younger ${wounded}` }
+        : { text: `${request} waits`, detail: `for ${names.join(', ')}` }
+    return addStep(updateTxn(next, txn, { blockers: names }), { txn, kind: 'blocked', ...texts })
   }
-  const isDeath = note === 'dies'
-  const [from, to] = isDeath ? [txn, rival] : [rival, txn]
-  const next = addConflict(history, { from, to, label: [isDeath ? `${txn} died` : `wounded ${txn}`], isDashed: true })
-  const abortCause = isDeath ? `younger than ${rival}` : `by the older ${rival}`
-  return isCurrent ? updateTxn(next, txn, { abortCause }) : next
+  const noteCause = (state: History, abortCause: string) => (isCurrent ? updateTxn(state, txn, { abortCause }) : state)
+  if (note === 'wounds') {
+    const next = addConflict(history, { from: rival, to: txn, label: [], action: `wounded ${txn}` })
+    return noteCause(updateTxn(next, rival, { wounded: txn }), `by the older ${rival}`)
+  }
+  const next = addConflict(history, { from: txn, to: rival, label: [], action: `${txn} died`, isBroken: true })
+  const refused: LockingStep = { txn, kind: 'wasBlocked', text: `${request} refused` }
+  return noteCause(isCurrent && isRequested ? addStep(next, refused) : next, `younger than ${rival}`)
 }
 
 function applyNote(history: History, event: Note): History {
-  const { note, node, values } = event
+  const { note, node, values, at } = event
   if (note === 'plans') return addTxns(history, event)
   if (note === 'lostState') {
     const lost = history.txns.filter(({ home, hasEnded }) => home === node && !hasEnded)
@@ -98,17 +135,26 @@ function applyNote(history: History, event: Note): History {
   const attempt = String(values['txn'])
   const own = history.txns.find((one) => one.txn === getTxnName(attempt))
   if (!own) return history
-  const { txn } = own
+  const { txn, blockers = [] } = own
   const key = String(values['key'])
   switch (note) {
     case 'requests': {
       const request = String(values['step'])
-      return updateTxn(addStep(history, { txn, kind: 'requested', text: request }), txn, { attempt, request })
+      return updateTxn(addStep(history, { txn, kind: 'requested', text: request }), txn, {
+        attempt,
+        request,
+        ...NOT_BLOCKED,
+      })
     }
     case 'reads':
     case 'writes': {
       const text = `${note.charAt(0)}${getTxnNumber(txn)}(${key})`
-      return addStep(history, { txn, kind: 'done', text, acquires: [{ key, isShared: note === 'reads' }] })
+      return addStep(updateTxn(history, txn, NOT_BLOCKED), {
+        txn,
+        kind: 'done',
+        text,
+        acquires: [{ key, isShared: note === 'reads' }],
+      })
     }
     case 'unlocksEarly':
       return addStep(history, { txn, kind: 'done', text: `unlock ${key}`, releases: key })
@@ -116,6 +162,19 @@ function applyNote(history: History, event: Note): History {
     case 'dies':
     case 'wounds':
       return applyConflict(history, event, own)
+    case 'blocks':
+      return updateTxn(history, txn, { blockedAt: own.blockedAt ?? at })
+    case 'timesOut': {
+      const abortCause = `after ${Math.round(microsToMs(at - (own.blockedAt ?? at)))} ms`
+      return updateTxn(updateWaits(history, txn, blockers, { action: `timed out ${abortCause}` }), txn, { abortCause })
+    }
+    case 'startsProbe':
+    case 'forwardsProbe': {
+      const initiator = getTxnName(String(values['initiator'] ?? attempt))
+      return updateWaits(history, txn, toTxnNames(values['blockers']), { action: `${initiator}’s probe` })
+    }
+    case 'restarts':
+      return addStep(history, { txn, kind: 'restart', text: `restart as ${attempt}` })
     case 'detects':
       return { ...history, detection: { site: node, cycle: String(values['cycle']), victim: txn } }
     case 'commits':
@@ -125,7 +184,8 @@ function applyNote(history: History, event: Note): History {
     case 'aborts': {
       const cause = Object.entries(ABORT_TEXTS).find(([end]) => String(values['reason']).endsWith(end))?.[1]
       const text = cause ? `abort: ${cause}` : 'abort'
-      return endAttempt(history, { txn, kind: 'abort', text, detail: own.abortCause }, false)
+      const next = updateWaits(history, txn, blockers, { isBroken: true })
+      return endAttempt(next, { txn, kind: 'abort', text, detail: own.abortCause }, false)
     }
     case 'givesUp':
       return updateTxn(history, txn, { hasEnded: true })

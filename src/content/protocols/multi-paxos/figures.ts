@@ -1,6 +1,10 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
+import type { CardCell, CardsFigure } from '../../../core/engine/protocol/figures/cards.ts'
 import type { MemberNote, OutlinedSet, SetLink, SetsFigureData } from '../../../core/engine/protocol/figures/sets.ts'
+import type { TraceEventOf } from '../../../core/engine/trace.ts'
 import type { FigureInput } from '../../../core/engine/world.ts'
+import { getServerIds } from '../../../core/protocol-kit/cards.ts'
+import { createNoteIndex } from '../../../core/protocol-kit/event-index.ts'
 import { formatBalances, getEntry, getGroupOfAccount, parseChanges } from './log.ts'
 import { findLockingTxn, type State } from './protocol.ts'
 import { isLeader } from './server.ts'
@@ -82,4 +86,32 @@ function sets({ world, servers: all }: FigureInput): SetsFigureData {
   }
 }
 
-export const figures = { sets }
+const PHASE_1_NOTES = ['prepares', 'preparesAgain']
+const listPrepares = createNoteIndex(...PHASE_1_NOTES)
+const listPhases = createNoteIndex(...PHASE_1_NOTES, 'proposes', 'adopts', 'fillsGap')
+const SHOWN_PHASES = 4
+
+const toPhaseCell = ({ note, values: { slot } }: TraceEventOf<'note'>): CardCell =>
+  PHASE_1_NOTES.includes(note)
+    ? { text: 'Phase 1', detail: `all slots ≥ ${slot}`, style: 'confirmed' }
+    : { text: 'Phase 2', detail: `slot ${slot}`, style: 'changed' }
+
+/** Lists the phases that were started last. The latest phase 1 stays in the list, however long ago it was. */
+function cards(input: FigureInput): CardsFigure {
+  const recent = listPhases(input, SHOWN_PHASES)
+  const [prepare] = listPrepares(input, 1)
+  const cells: readonly CardCell[] =
+    !prepare || recent.includes(prepare)
+      ? recent.map(toPhaseCell)
+      : [toPhaseCell(prepare), { text: '…', style: 'bare' }, ...recent.slice(1).map(toPhaseCell)]
+  return {
+    shape: 'graph',
+    servers: getServerIds(input),
+    summary: [{ title: 'Phases started, in order', as: 'tall', cells, empty: 'none yet' }],
+    footnote: input.world.config['stableLeader']
+      ? 'A leader runs phase 1 once, and phase 2 for each slot.'
+      : 'Without a stable leader, phase 1 is repeated.',
+  }
+}
+
+export const figures = { cards, sets }

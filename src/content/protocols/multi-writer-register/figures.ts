@@ -1,12 +1,19 @@
 import { readWallClock, restoreNodeClock } from '../../../core/engine/nodes/clock.ts'
-import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import type { Card, CardCell, CardsFigure } from '../../../core/engine/protocol/figures/cards.ts'
 import type { FigureInput } from '../../../core/engine/world.ts'
 import { createCards, getServerIds } from '../../../core/protocol-kit/cards.ts'
 import { createNoteIndex } from '../../../core/protocol-kit/event-index.ts'
 import type { State } from './protocol.ts'
 import type { Config } from './spec.ts'
-import { formatAssignment, formatTimestamp, formatVersionClock, wallClockTimestamp } from './versions.ts'
+import {
+  formatAssignment,
+  formatTimestamp,
+  formatVersionClock,
+  getWriteCausalHistory,
+  toVersionVector,
+  wallClockTimestamp,
+} from './versions.ts'
 
 /** The notes in which an incoming write wins against the stored one, and those in which it loses. */
 const WINS = ['replaces', 'tieTakes', 'tieByValueWon', 'tieByLotWon', 'takesLast']
@@ -34,6 +41,28 @@ function getClockTitle(id: NodeId, { world }: FigureInput): Card['title'] {
   return (at) => `clock ${formatTimestamp(wallClockTimestamp(readWallClock(running, at)))}`
 }
 
+/** Compares the vectors of two siblings, entry by entry. */
+function getComparisonCard({ servers, nameOf }: FigureInput): Card {
+  const entries = (servers as readonly NodeState<State>[]).flatMap(({ context }) => Object.entries(context.disk.store))
+  const [key = '', [a, b] = []] = entries.find(([, versions]) => versions.length > 1) ?? []
+  if (!a || !b) return { title: 'Comparison of siblings', cells: [], empty: 'No replica has siblings.' }
+  const [left, right] = [a, b].map((version) => toVersionVector(getWriteCausalHistory(version)))
+  const rows = Object.keys({ ...left, ...right })
+    .toSorted()
+    .map((id) => {
+      const [m = 0, n = 0] = [left?.[id], right?.[id]]
+      return { name: nameOf(id), m, n, sign: m < n ? '<' : m > n ? '>' : '=' }
+    })
+  const pair = `${formatAssignment(key, a)} and ${formatAssignment(key, b)}`
+  // Two writes through one server can have ordered vectors. Only their dots show that they are concurrent.
+  if (!['<', '>'].every((wanted) => rows.some(({ sign }) => sign === wanted)))
+    return { title: pair, cells: [], empty: 'Neither writer had seen the other write.' }
+  return {
+    title: `${pair}: neither vector is ≥ the other`,
+    cells: rows.map(({ name, m, n, sign }) => ({ text: `${name}: ${m} ${sign} ${n}` })),
+  }
+}
+
 function getCardsFigure(input: FigureInput): CardsFigure {
   const { order } = input.world.config as Config
   const nameServers = (clock: string) => clock.replaceAll(/[\w-]+(?=:)/g, input.nameOf)
@@ -48,13 +77,14 @@ function getCardsFigure(input: FigureInput): CardsFigure {
     )
     const hasSiblings = entries.some(([, versions]) => versions.length > 1)
     return {
-      title: order === 'server clock' ? getClockTitle(id, input) : hasSiblings ? 'Siblings' : 'Stored',
+      title: order === 'server clock' ? getClockTitle(id, input) : hasSiblings ? 'Concurrent siblings' : 'Stored',
       as: 'tall',
       cells: [...findDiscarded(id, stored, input), ...stored],
       empty: 'no value',
     }
   })
-  return { shape: 'polygon', servers: getServerIds(input), cards }
+  const summary = input.isSandbox && order === 'version vector' ? [getComparisonCard(input)] : []
+  return { shape: 'polygon', servers: getServerIds(input), cards, summary }
 }
 
 export const figures = { cards: getCardsFigure }

@@ -73,9 +73,10 @@ function getRingFigure(input: FigureInput): CardsFigure {
 }
 
 function getLamportFigure(input: FigureInput): CardsFigure {
+  const title = 'Queue by (timestamp, node)'
   const cards = createCards<SeekerState>(input, (server) => {
     const { id, context: node } = server
-    if (server.up === 'down') return { title: 'Queue', cells: [], empty: 'crashed', note: '' }
+    if (server.up === 'down') return { title, cells: [], empty: 'crashed', note: '' }
     const ownStyle = isIn(server, 'held') ? 'confirmed' : 'open'
     const cells = node.queue.map((request): CardCell => ({
       text: nameRequest(request, input),
@@ -84,7 +85,7 @@ function getLamportFigure(input: FigureInput): CardsFigure {
     const missing = getPermissionsNeeded(node).filter((other) => !node.permissions.includes(other))
     // Any later message counts, not only an ACK.
     const need = missing.length > 0 ? `must hear from ${missing.map(input.nameOf).join(', ')}` : 'has heard from all'
-    return { title: 'Queue', cells, empty: 'empty', note: isIn(server, 'wanted') ? need : '' }
+    return { title, cells, empty: 'empty', note: isIn(server, 'wanted') ? need : '' }
   })
   return { shape: 'polygon', servers: getServerIds(input), cards, summary: [getEntryOrder(input)] }
 }
@@ -96,7 +97,7 @@ function getRicartAgrawalaFigure(input: FigureInput): CardsFigure {
       text: input.nameOf(id),
       style: node.permissions.includes(id) ? 'confirmed' : 'open',
     }))
-    return { title: `Replies received for ${nameRequest(node.request, input)}`, cells }
+    return { title: `Replies to ${nameRequest(node.request, input)}`, cells }
   })
   const parked = (input.servers as readonly NodeState<SeekerState>[]).flatMap(({ id, up, context: { queue } }) =>
     up === 'down'

@@ -32,7 +32,7 @@ function pickOwners(voters: readonly Voter[], { trace, eventCount, selected }: F
 
 function describeProgress(voter: Voter): string {
   const { permissions, votingSet } = voter.context
-  const votes = `has ${permissions.length} of ${votingSet.length} votes`
+  const votes = `received ${permissions.length} of ${votingSet.length} votes`
   return { held: 'has all votes', wanted: votes, released: 'not requesting' }[getPhase(voter)]
 }
 
@@ -70,7 +70,7 @@ function sets(input: FigureInput): SetsFigureData {
         : outlined.length > 1
           ? 'These voting sets have no common member.'
           : 'A node needs the votes of its whole voting set.',
-      votes.length > 0 ? 'An arrow is a vote.' : '',
+      votes.length > 0 ? 'An arrow is a vote that was sent.' : '',
     ],
     arrangement: 'circle',
     marked: shared,

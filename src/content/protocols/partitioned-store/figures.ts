@@ -75,7 +75,9 @@ function sets(input: FigureInput): SetsFigureData {
     sets: homes.flatMap((members, shard) => outlineShard(members, shard, input, hasQueues)),
     summary: input.isSandbox ? [serial] : [],
     ...(servers.length <= MAX_ROW_SERVERS ? { arrangement: 'row' } : { arrangement: 'circle', links: [] }),
-    ...(hasQueues && { notes: new Map(servers.map((server) => [server.id, describeReplicas(server, homes)])) }),
+    ...(hasQueues && {
+      notes: new Map(servers.map((server) => [server.id, input.isSandbox ? [] : describeReplicas(server, homes)])),
+    }),
   }
 }
 

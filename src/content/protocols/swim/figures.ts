@@ -6,6 +6,8 @@ import { getEntry, listChangedEntries, type Config, type Message, type State } f
 
 /** The most events in which a probe is searched, which covers two periods of 128 members. */
 const MAX_EVENTS = 4000
+/** An indirect probe stays in the figure for this many periods. */
+const SHOWN_PERIODS = 4
 const MAX_DESCRIBED = 8
 
 type Send = Extract<TraceEvent, { kind: 'send' }>
@@ -25,26 +27,36 @@ function findProbe({ trace, eventCount, world, servers, selected, nameOf }: Figu
   const periodUs = msToMicros((world.config as Config).periodMs)
   const events = trace
     .slice(Math.max(0, eventCount - MAX_EVENTS), eventCount)
-    .filter(({ at }) => at >= world.at - 2 * periodUs)
+    .filter(({ at }) => at >= world.at - SHOWN_PERIODS * periodUs)
   const sends = events.filter((event) => event.kind === 'send')
   const running = servers.flatMap(({ id, up }) => (up === 'up' ? id : []))
-  const findOwnPing = (prober: NodeId | undefined) =>
-    sends.findLast(({ node, message }) => node === prober && isOwnPing(message as Message))
-  const isCurrent = ({ id, node }: Send) => running.includes(node) && id > (findOwnPing(node)?.id ?? Infinity)
-  const indirect = sends.findLast((send) => send.message.type === 'pingReq' && isCurrent(send))
-  const first = findOwnPing(running.find((id) => id === selected) ?? indirect?.node ?? running[0])
+  const pings = sends.filter(({ node, message }) => running.includes(node) && isOwnPing(message as Message))
+  const findOwnPing = (prober: NodeId | undefined, before = Infinity) =>
+    pings.findLast(({ id, node }) => node === prober && id < before)
+  const request = sends.findLast(({ message }) => message.type === 'pingReq')
+  const first = findOwnPing(selected) ?? findOwnPing(request?.node, request?.id) ?? findOwnPing(running[0])
   if (!first) return undefined
 
   const { from: prober, to: target } = first.messageId
+  const again = pings.find(({ id, node, messageId }) => id > first.id && node === prober && messageId.to === target)
   const arrived = new Set(events.flatMap((event) => (event.kind === 'deliver' ? event.send : [])))
+  const lost = new Set(events.flatMap((event) => (event.kind === 'undelivered' ? event.send : [])))
   const hops = sends.flatMap((send): ProbeHop | [] => {
     const ends = getProbeEnds(send)
-    if (send.id < first.id || ends[0] !== prober || ends[1] !== target) return []
+    if (send.id < first.id || send.id >= (again?.id ?? Infinity) || ends[0] !== prober || ends[1] !== target) return []
     const { type } = send.message as Message
     const { from, to } = send.messageId
-    return { from, to, kind: type === 'pingReq' ? 'ping-req' : type, hasArrived: arrived.has(send.id) }
+    return {
+      from,
+      to,
+      kind: type === 'pingReq' ? 'ping-req' : type,
+      hasArrived: arrived.has(send.id),
+      isLost: lost.has(send.id),
+    }
   })
-  return { title: `${nameOf(prober)} probes ${nameOf(target)}`, hops }
+  const verb = first === findOwnPing(prober) ? 'probes' : 'probed'
+  const way = hops.some(({ kind }) => kind === 'ping-req') ? ' indirectly' : ''
+  return { title: `${nameOf(prober)} ${verb} ${nameOf(target)}${way}`, hops }
 }
 
 function matrix(input: FigureInput): MatrixData {

@@ -177,7 +177,7 @@ const metrics = [
 const view = ({ context }: NodeState<State>): NodeRoleDisplay => ({
   kind: 'other',
   label: `members: ${countLiveMembers(context)}`,
-  detail: `inc ${context.incarnation}`,
+  ...(context.incarnation > 0 && { detail: `inc ${context.incarnation}` }),
   timer: 'period',
 })
 

@@ -9,14 +9,13 @@ const OUTDATED_FILL = [
   { atMs: 58, client: 'c1', op: 'write', key: 'x', value: 100 },
 ]
 
-/** The second write finds a copy in every cache. The readers then read during the first term, and again after it. */
-const createWorkload = (readers: readonly string[]) =>
-  [
-    ...[100, 200].map((value, i) => ({ atMs: 95 * i, client: 'c1', op: 'write', key: 'x', value })),
-    ...[10, 300, 700].flatMap((atMs) =>
-      readers.map((client, i) => ({ atMs: atMs + 8 * i, client, op: 'read', key: 'x' })),
-    ),
-  ].toSorted((a, b) => a.atMs - b.atMs)
+/** The second write finds a copy in every other cache. The readers then read during the first term, and again after it. */
+const createWorkload = (readers: readonly string[]) => [
+  { atMs: 0, client: 'c2', op: 'write', key: 'x', value: 100 },
+  ...readers.slice(1).map((client) => ({ atMs: 0, client, op: 'read', key: 'x' })),
+  { atMs: 40, client: 'c1', op: 'write', key: 'x', value: 200 },
+  ...[300, 700].flatMap((atMs) => readers.map((client) => ({ atMs, client, op: 'read', key: 'x' }))),
+]
 
 function createSetup(size: number, knobs: NonNullable<SandboxSetup['knobs']>): SandboxSetup {
   const isLookAside = knobs['mode'] === 'look-aside'
@@ -39,7 +38,10 @@ function createSetup(size: number, knobs: NonNullable<SandboxSetup['knobs']>): S
     nodes: [...backEnd, ...columns.map(({ server, name, y }) => ({ id: server, name, at: [0.4, y] as const }))],
     clients: columns.map(({ server, client, y }) => ({ id: client, at: [0.04, y], disk: [server] })),
     knobs,
-    network: { delayMs: [20, 25], clientDelayMs: [13, 16] },
+    // With equal delays, the caches act at the same moments, so that fewer captions delay the second write.
+    network: isLookAside
+      ? { delayMs: [20, 25], clientDelayMs: [13, 16] }
+      : { delayMs: [20, 20], clientDelayMs: [20, 20] },
     pace: isLookAside ? 40 : 25,
     workload: isLookAside ? OUTDATED_FILL : createWorkload(columns.slice(1).map(({ client }) => client)),
   }

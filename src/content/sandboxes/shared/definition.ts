@@ -60,7 +60,7 @@ export interface AlgorithmSandbox {
   readonly topologies?: readonly SandboxTopology[]
   /** Returns a cluster of `size` servers and its automatic background requests. */
   readonly setup: (size: number) => SandboxSetup
-  /** The requests that one click sends. The first gets the main button. */
+  /** The requests that one click sends. The one that the first task starts with, or else the first, gets the main button. */
   readonly requests: readonly SandboxRequest[]
   /** The tasks of “Try this”: see the algorithm work, inject the fault that it exists for, and then break it. */
   readonly tasks: readonly [SandboxTask, SandboxTask, SandboxTask]

@@ -15,6 +15,10 @@ it.each([
   ['signed-messages', 'hasTwoOrders'],
   ['checkpointing', 'rollsBack'],
   ['failure-detectors', 'dropped'],
+  ['swim', 'asksOthers'],
+  ['cache-invalidation', 'invalidated'],
+  ['raft', 'committed'],
+  ['raft-snapshots', 'snapshotTaken'],
   ['two-generals', 'staysInCamp'],
   ['viewstamped-replication', 'entersView'],
 ])('the opening of %s reaches the note %s within six seconds, and repairs its faults', async (slug, note) => {

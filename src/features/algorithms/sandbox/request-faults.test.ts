@@ -40,7 +40,7 @@ it.each([['paxos', 3, 'Restart and propose', 'n2 wanted yellow but proposed red'
 it('restarts Chang–Roberts with only the elections of “Start all”, unless the run has a fault', async () => {
   const scenario = await loadScenario(getSandboxScenarioId('chang-roberts', 4))
   const player = createPlayer({ run: Run.create(scenario, await loadProtocolFor(scenario)), at: 0 })
-  const [startOne, startAll] = (await loadAlgorithmSandbox('chang-roberts')).requests
+  const [startAll, startOne] = (await loadAlgorithmSandbox('chang-roberts')).requests
   sendSandboxRequest(player, startOne!)
   sendSandboxRequest(player, startAll!)
   await vi.dynamicImportSettled()

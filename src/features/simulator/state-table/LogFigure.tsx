@@ -124,6 +124,7 @@ function Legend({ table: { rows, legend }, hasEpochs }: { table: StateTableModel
     rows.flatMap(({ cells }) => cells.flatMap((cell) => (cell?.epoch ? [[cell.epoch, cell.detail]] : []))),
   )
   const newestEpochs = hasEpochs ? [...epochs].toSorted(([a], [b]) => a - b).slice(-MAX_LEGEND_EPOCHS) : []
+  const swatchStyle = getEpochStyle(Math.max(0, ...epochs.keys()))
   return (
     <ul className="log-legend">
       {newestEpochs.map(([epoch, name]) => (
@@ -133,7 +134,7 @@ function Legend({ table: { rows, legend }, hasEpochs }: { table: StateTableModel
       ))}
       {legend.map(([status, meaning]) => (
         <li key={status}>
-          <span className="log-entry" data-status={status} />
+          <span className="log-entry" data-status={status} style={swatchStyle} />
           {meaning}
         </li>
       ))}

@@ -32,4 +32,5 @@ export interface ProbeHop {
   readonly to: NodeId
   readonly kind: 'ping' | 'ping-req' | 'ack'
   readonly hasArrived: boolean
+  readonly isLost: boolean
 }

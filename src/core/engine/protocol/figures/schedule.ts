@@ -20,7 +20,7 @@ export interface ScheduleColumn {
 
 export interface ScheduleStep {
   readonly txn: string
-  readonly kind: 'done' | 'requested' | 'blocked' | 'wasBlocked' | 'commit' | 'abort'
+  readonly kind: 'done' | 'requested' | 'blocked' | 'wasBlocked' | 'commit' | 'abort' | 'restart'
   readonly text: string
   /** A second line, which is left out if there is no room. */
   readonly detail?: string | undefined
@@ -64,8 +64,12 @@ export interface DigraphEdge {
   readonly to: string
   /** Short lines, the most important first. */
   readonly label: readonly string[]
+  /** An algorithm's last action on the edge, such as `reported by S1`. It is emphasized. */
+  readonly action?: string | undefined
   /** True if the edge no longer exists. */
   readonly isPast?: boolean
+  /** True if an abort has removed the edge. */
+  readonly isBroken?: boolean
   readonly isDashed?: boolean
   readonly isInCycle?: boolean
   readonly timesOutAt?: Micros | undefined

@@ -80,7 +80,9 @@ export function drawCells(all: readonly CardCell[], area: Rect, canvas: CardCanv
     left = box.right + CELL_GAP_EM * em
     const { textTone: tone, ...boxStyle } = CELL_STYLES[style ?? 'plain'] ?? {}
     const [x, y] = [(box.left + box.right) / 2, middle - (detail ? em * 0.55 : 0)]
-    const strike = linePath({ x: box.left + 3, y: box.bottom - 3 }, { x: box.right - 3, y: box.top + 3 })
+    // A slash would make a detail hard to read.
+    const rise = detail ? 0 : (box.bottom - box.top) / 2 - 3
+    const strike = linePath({ x: box.left + 3, y: y + rise }, { x: box.right - 3, y: y - rise })
     return [
       ...(style === 'bare' ? [] : [{ ...boxStyle, path: boxPath(box, em * 0.35), strokePx: 1.5, covers: box }]),
       ...(style === 'out' ? [{ path: strike, strokePx: 1.5, tone, covers: box }] : []),

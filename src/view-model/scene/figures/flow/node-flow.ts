@@ -22,7 +22,7 @@ import { CARD_EM, drawCards, drawHeading, drawQueue, STATUS_TONES, truncate, typ
 const HEADING_EM = 2.4
 /** The width from which the last column has its cards beside its nodes instead of below them. */
 const WIDE_EM = 48
-const SIDE_EM = 11
+const SIDE_EM = 9.5
 /** The vertical positions of the three rows of a flow that has nodes above its columns, as fractions of the height. */
 const TIERS = { above: 0.09, columns: 0.52, below: 0.88 }
 

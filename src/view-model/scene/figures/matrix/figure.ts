@@ -1,24 +1,27 @@
 import type { Belief, MatrixData, MatrixRow } from '../../../../core/engine/protocol/figures/matrix.ts'
 import { clamp, type Rect } from '../../layout/geometry.ts'
+import { isPortraitStage, type StageViewport } from '../../layout/stage-sizes.ts'
 import type { Figure, FigureCanvas, Mark, TextMark, Tone } from '../figure.ts'
 import { boxPath } from '../marks.ts'
 import { splitStage } from '../stage-split.ts'
 import { drawProbe } from './probe.ts'
 
-const GRAPH_SHARE = 0.54
+const GRAPH_SHARE = { beside: 0.54, above: 0.62 }
 /** The heights of the title, the column headings and the legend, and the width of the row headings. */
 const MARGINS_EM = { title: 1.9, heading: 1.5, legend: 1.7, side: 2.8 }
 const MAX_CELL_EM = { width: 5.4, height: 4.2 }
 const WORD_CELL_EM = 4.4
 const TONES = { suspect: 'candidate', dead: 'ink' } as const satisfies Partial<Record<Belief['is'], Tone>>
 
+const split = (box: StageViewport) => splitStage(box, isPortraitStage(box) ? GRAPH_SHARE.above : GRAPH_SHARE.beside)
+
 /** The graph with the path of one probe, beside a matrix of what each member believes about the others. */
 export const createFigure = (matrix: MatrixData): Figure => ({
   description: matrix.description,
-  placement: { key: '', layOut: (nodes, box, layOutGraph) => layOutGraph(nodes, splitStage(box, GRAPH_SHARE).graph) },
+  placement: { key: '', layOut: (nodes, box, layOutGraph) => layOutGraph(nodes, split(box).graph) },
   hidesData: true,
   draw(canvas) {
-    const { graph, rest } = splitStage(canvas.box, GRAPH_SHARE)
+    const { graph, rest } = split(canvas.box)
     return [...drawMatrix(matrix, rest, canvas), ...(matrix.probe ? drawProbe(matrix.probe, graph, canvas) : [])]
   },
 })
@@ -69,7 +72,7 @@ function drawMatrix(matrix: MatrixData, area: Rect, canvas: FigureCanvas): reado
   const widestName = Math.max(...members.map(({ name }) => canvas.textWidth(name, em)))
   const [columnStep, rowStep] = [Math.ceil((widestName + em * 0.4) / grid.width), Math.ceil((em * 1.25) / grid.height)]
   const heading = { sizePx: em, isBold: true }
-  const title = 'What each member (row) believes'
+  const title = 'Each row’s view of each column'
   return [
     { ...heading, text: title, x: getCenter(area).x, y: headingY - em * 1.6, tone: 'muted' },
     ...members.flatMap(({ id, name }, i) => {

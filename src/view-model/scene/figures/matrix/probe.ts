@@ -33,7 +33,7 @@ export function drawProbe({ title, hops }: Probe, graph: StageViewport, canvas: 
     marks.push(label)
   }
   addLabel({ text: title, x: em * 0.8, y: em * 1.2, sizePx: em, anchor: 'start', tone: 'muted', isBold: true })
-  for (const { from, to, kind, hasArrived } of hops) {
+  for (const { from, to, kind, hasArrived, isLost } of hops) {
     const [a, b] = [positions.get(from), positions.get(to)]
     if (!a || !b || distance(a, b) < 2 * reach + 4) continue
     // Each arrow bends to its left, so that a ping and its ack do not cover each other.
@@ -49,8 +49,9 @@ export function drawProbe({ title, hops }: Probe, graph: StageViewport, canvas: 
     marks.push(
       ...drawArrow({ from: leave(a), to: leave(b), via }, { tone, strokePx: em * 0.17, isDashed: !hasArrived }),
     )
-    const gap = (Math.abs(normal.x) * textWidth(kind, em)) / 2 + em * 1.1
-    addLabel({ text: kind, ...beside(bend + gap), sizePx: em, tone, isBold: true })
+    const text = isLost ? `${kind} lost` : kind
+    const gap = (Math.abs(normal.x) * textWidth(text, em)) / 2 + em * 1.1
+    addLabel({ text, ...beside(bend + gap), sizePx: em, tone, isBold: true })
   }
   return marks
 }

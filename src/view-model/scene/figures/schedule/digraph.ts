@@ -4,7 +4,7 @@ import { clamp, distance, lerpPoint, minPairDistance, rectAround } from '../../l
 import type { Point, Rect } from '../../layout/geometry.ts'
 import type { FigureCanvas, Mark, TextMark, Tone } from '../figure.ts'
 import { fitLine, getLinesHeight, TextBlockPlacer, stackLines, type TextLine } from '../text-blocks.ts'
-import { discPath, drawArrow } from '../marks.ts'
+import { discPath, drawArrow, linePath } from '../marks.ts'
 
 /** A lower graph has no legend, and only the first line of its verdict. */
 const LEGEND_FROM_EM = 17
@@ -26,8 +26,13 @@ interface Curve {
 
 export function describeDigraph({ title, vertices, edges, verdict = [] }: Digraph): string {
   const getText = (id: string) => vertices.find((vertex) => vertex.id === id)?.text ?? id
-  const sentences = edges.map(({ from, to, label, isPast, isInCycle, probes = [] }) => {
-    const details = [...label, ...probes.map((probe) => probe.label), ...(isInCycle ? ['in a cycle'] : [])]
+  const sentences = edges.map(({ from, to, label, action, isPast, isInCycle, probes = [] }) => {
+    const details = [
+      ...label,
+      ...(action ? [action] : []),
+      ...probes.map((probe) => probe.label),
+      ...(isInCycle ? ['in a cycle'] : []),
+    ]
     return `${isPast ? 'Earlier edge' : 'Edge'} from ${getText(from)} to ${getText(to)}: ${details.join(', ')}.`
   })
   return [`${title}.`, sentences.join(' ') || 'No edges.', ...verdict].join(' ')
@@ -77,9 +82,7 @@ export function drawVerticesAndEdges(graph: Digraph, area: Rect, em: number, can
     placeEdgeLabel(getLabelLines(edge, tone, em, canvas), curve, em, placer, canvas)
 
   return [
-    ...edges.flatMap(({ edge: { isPast, isInCycle, isDashed }, tone, curve }) =>
-      drawArrow(curve, { tone, isDashed, strokePx: em * (isPast ? 0.1 : isInCycle ? 0.22 : 0.16) }),
-    ),
+    ...edges.flatMap(({ edge, tone, curve }) => drawEdge(edge, tone, curve, em)),
     ...points.flatMap((point, i) => (vertices[i] ? drawVertex(vertices[i], point, radius, em, canvas) : [])),
     ...edges.flatMap(({ edge, curve }) => drawProbes(edge, curve, em, canvas)),
     ...placer.texts,
@@ -97,7 +100,7 @@ function placeVertices({ vertices: { length: count }, order }: Digraph, area: Re
     return { x: Math.sin(angle), y: -Math.cos(angle) }
   })
   const maxRadius = clamp(Math.min(width, height) / 8.2, 1.15 * em, 3 * em)
-  const endLabel = order ? (isVertical ? 1.6 : 4.6) * em : 0
+  const endLabel = order ? (isVertical ? 1.6 : 4.9) * em : 0
   const spanX = width - 2 * (maxRadius + (isVertical ? 0 : endLabel)) - 0.5 * em
   const spanY = height - 2 * (maxRadius + (isVertical ? endLabel : 0)) - 0.5 * em
   const [xs, ys] = [
@@ -139,11 +142,24 @@ function createCurve(from: Point, to: Point, bend: number, radius: number, area:
 const getPointOnCurve = ({ from, via, to }: Curve, t: number): Point =>
   lerpPoint(lerpPoint(from, via, t), lerpPoint(via, to, t), t)
 
+function drawEdge(edge: DigraphEdge, tone: Tone, curve: Curve, em: number): readonly Mark[] {
+  const { isPast, isBroken, isInCycle, isDashed, action } = edge
+  if (!isPast) return drawArrow(curve, { tone, isDashed, strokePx: em * (isInCycle ? 0.22 : 0.16) })
+  const { x, y } = getPointOnCurve(curve, 0.5)
+  const arm = 0.4 * em
+  const cross = [arm, -arm].map((dy) => linePath({ x: x - arm, y: y - dy }, { x: x + arm, y: y + dy })).join('')
+  return [
+    ...drawArrow(curve, { tone: action ? 'client' : tone, isDashed: true, strokePx: 0.1 * em }),
+    ...(isBroken ? [{ path: cross, strokePx: 0.2 * em }] : []),
+  ]
+}
+
 function getLabelLines(edge: DigraphEdge, tone: Tone, em: number, { at }: Canvas): readonly TextLine[] {
-  const { label, probes = [], timesOutAt, isPast } = edge
+  const { label, action, probes = [], timesOutAt, isPast } = edge
+  const actions = probes.length > 0 ? probes.slice(0, 2).map((probe) => probe.label) : action ? [action] : []
   const remainingMs = timesOutAt === undefined ? [] : [Math.max(0, Math.ceil(microsToMs(timesOutAt - at)))]
   return [
-    ...probes.slice(0, 2).map(({ label: text }): TextLine => ({ text, sizePx: em, tone: 'client', isBold: true })),
+    ...actions.map((text): TextLine => ({ text, sizePx: em, tone: 'client', isBold: true })),
     ...remainingMs.map((ms) => ({ text: `times out in ${ms} ms`, sizePx: em, isBold: true })),
     ...label.map((text) => ({ text, sizePx: isPast ? 0.9 * em : em, tone })),
   ]
@@ -174,7 +190,7 @@ function placeEndLabels(
 ): void {
   const [first, last] = [points[0], points.at(-1)]
   if (!first || !last || first === last) return
-  const offset = -radius - (first.x === last.x ? 0.9 : 2.4) * em
+  const offset = -radius - (first.x === last.x ? 0.9 : 2.7) * em
   const positions = [moveToward(first, last, offset), moveToward(last, first, offset)]
   for (const [i, position] of positions.entries())
     placer.place([[{ ...position, text: texts[i] ?? '', sizePx: em, isBold: true }]])

@@ -1,4 +1,4 @@
-import type { Schedule } from '../../../../core/engine/protocol/figures/schedule.ts'
+import type { Digraph, Schedule } from '../../../../core/engine/protocol/figures/schedule.ts'
 import type { Rect } from '../../layout/geometry.ts'
 import type { StageViewport } from '../../layout/stage-sizes.ts'
 import type { Figure } from '../figure.ts'
@@ -7,16 +7,16 @@ import { describeDigraph, drawDigraph } from './digraph.ts'
 import { drawSteps } from './steps.ts'
 
 /** The schedule's share of the width, or of the height if the graph is below it. */
-const STEPS_SHARE = 0.56
-/** Its share of the height above a graph with at most two vertices, which is flat. */
-const STEPS_SHARE_ABOVE_PAIR = 0.64
+const STEPS_SHARE = 0.58
+/** Its share of the height above a graph whose vertices are on a line. */
+const STEPS_SHARE_ABOVE_LINE = 0.66
 
 export const createFigure = (schedule: Schedule): Figure => ({
   description: `${describeSteps(schedule)} ${describeDigraph(schedule.graph)}`,
   isAnimated: schedule.graph.edges.some(({ timesOutAt, probes }) => timesOutAt !== undefined || probes?.length),
   draw(canvas) {
     const em = getFigureFontPx(canvas)
-    const [steps, graph] = splitStage(canvas.box, em, schedule.columns.length)
+    const [steps, graph] = splitStage(canvas.box, em, schedule.graph)
     return [...drawSteps(schedule, steps, em, canvas), ...drawDigraph(schedule.graph, graph, em, canvas)]
   },
 })
@@ -27,10 +27,10 @@ function describeSteps({ title, steps, footnote = '' }: Schedule): string {
 }
 
 /** Puts the graph beside the schedule, or below it on a narrow stage. */
-function splitStage({ width, height }: StageViewport, em: number, txnCount: number): readonly [Rect, Rect] {
+function splitStage({ width, height }: StageViewport, em: number, { vertices, order }: Digraph): readonly [Rect, Rect] {
   const margin = Math.min(1.4 * em, Math.min(width, height) / 40)
   const all = { left: margin, top: margin, right: width - margin, bottom: height - margin }
-  const [x, y] = [width * STEPS_SHARE, height * (txnCount <= 2 ? STEPS_SHARE_ABOVE_PAIR : STEPS_SHARE)]
+  const [x, y] = [width * STEPS_SHARE, height * (order || vertices.length <= 2 ? STEPS_SHARE_ABOVE_LINE : STEPS_SHARE)]
   return width > 1.25 * height
     ? [
         { ...all, right: x - margin },

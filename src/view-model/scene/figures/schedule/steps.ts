@@ -23,6 +23,7 @@ const STEP_STYLES: Readonly<Record<ScheduleStep['kind'], Omit<ShapeMark, 'path'>
   wasBlocked: { tone: 'candidate', strokePx: 1.2, isDashed: true, textTone: 'muted' },
   commit: { tone: 'committed', fill: 'soft', strokePx: 1.5, textTone: 'committed' },
   abort: { tone: 'ink', fill: 'solid', textTone: 'bg' },
+  restart: { tone: 'muted', fill: 'soft', textTone: 'ink' },
 }
 
 interface Row {
@@ -38,7 +39,7 @@ export function drawSteps(schedule: Schedule, area: Rect, em: number, { textWidt
   const width = area.right - area.left
   const height = area.bottom - area.top
   const hasLegend = height > LEGEND_FROM_EM * em
-  const headingY = area.top + clamp(height / 8, 2.2 * em, 3 * em)
+  const headingY = area.top + clamp(height / 6, 2.2 * em, 3 * em)
   const top = headingY + 0.9 * em
   const bottom = area.bottom - ((hasLegend ? 1.6 : 0) + (footnote ? 1.5 : 0)) * em
   const rows = layOutRows(steps, top, bottom - 0.3 * em, em)

@@ -23,7 +23,7 @@ export function placeGrid(grid: Grid, box: StageViewport, { fontPx, linePx, summ
   const { left, right, top, bottom } = getGridFrame(box, summaryPx)
   const columns = Math.max(1, ...grid.map((row) => row.length))
   const labelWidth = 5.6 * fontPx
-  const firstTop = top + (isPhoneWidthStage(box) ? 1.7 : 0.4) * linePx
+  const firstTop = top + (isPhoneWidthStage(box) ? 2.9 : 0.4) * linePx
   const pitchY = (bottom - firstTop - 2.5 * linePx) / Math.max(2, grid.length)
   const pitchX = Math.min((right - left - labelWidth) / columns, pitchY * 1.4)
   const firstLeft = Math.max(left + labelWidth, (box.width - columns * pitchX) / 2)

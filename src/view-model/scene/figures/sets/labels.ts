@@ -142,15 +142,15 @@ const fillSlots = (calls: readonly string[], count: number): readonly string[] =
 function createQueueLabel(
   { running, waiting }: SetQueue,
   tone: number,
-  { fontPx, linePx, textWidth }: LabelArea,
+  { fontPx, linePx, queuePx, textWidth }: LabelArea,
 ): Label {
   const sides = [
     { title: 'queue', texts: fillSlots(waiting, QUEUE_SLOTS).toReversed(), fill: 'soft' },
     { title: 'running', texts: fillSlots(running, clamp(running.length, 1, QUEUE_SLOTS)), fill: 'solid' },
   ] as const
   const texts = sides.flatMap((side) => side.texts)
-  const cellWidth = Math.max(3.2 * fontPx, ...texts.map((text) => textWidth(text, fontPx) + fontPx))
-  const [cellHeight, arrowWidth] = [1.5 * linePx, 1.8 * fontPx]
+  const cellWidth = Math.max(3.2 * queuePx, ...texts.map((text) => textWidth(text, queuePx) + fontPx))
+  const [cellHeight, arrowWidth] = [2 * queuePx, 1.8 * fontPx]
   const width = texts.length * cellWidth + arrowWidth
   return {
     width,
@@ -168,7 +168,7 @@ function createQueueLabel(
           const textTone = fill === 'solid' ? 'bg' : 'ink'
           return [
             { path, tone, fill, strokePx: 1.5 },
-            { ...center, text, sizePx: fontPx, isBold: true, tone: textTone },
+            { ...center, text, sizePx: queuePx, isBold: true, tone: textTone },
           ]
         })
         return [...slots, { ...titleAt, text: title, sizePx: fontPx, tone: 'muted' }]

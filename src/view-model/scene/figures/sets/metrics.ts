@@ -10,6 +10,8 @@ export interface SetsMetrics {
   readonly summaryPx: number
   /** The height to leave for the sets' labels below a row. */
   readonly labelsPx: number
+  /** The size of the calls in a queue. */
+  readonly queuePx: number
   readonly notePx: number
   /** The height of the notes below a node. */
   readonly notesPx: number
@@ -26,14 +28,16 @@ export const countNoteLines = ({ notes }: SetsFigureData): number =>
 export function getSetsMetrics(data: SetsFigureData, box: StageViewport): SetsMetrics {
   const { width, height, scale } = box
   const { small } = getStageElementSizes(0, box)
-  const fontPx = small * (width >= ROOMY.width * scale && height >= ROOMY.height * scale ? 1.25 : 1)
+  const isRoomy = width >= ROOMY.width * scale && height >= ROOMY.height * scale
+  const fontPx = small * (isRoomy ? 1.25 : 1)
+  const queuePx = fontPx * (isRoomy ? 1.6 : 1)
   const linePx = fontPx * LABEL_LINE_HEIGHT_EM
   const hasSummary = data.summary.length > 0 && height >= MIN_HEIGHT_FOR_SUMMARY * scale
   const summaryLines = hasSummary ? (isPhoneWidthStage(box) ? 3.2 : 2.8) : 0
   const notePx = data.arrangement === 'row' ? fontPx : small
   const notesPx = countNoteLines(data) * notePx * LABEL_LINE_HEIGHT_EM
-  const labelsPx = (data.sets.some(({ queue }) => queue) ? 6 : 3.6) * linePx
-  return { fontPx, linePx, summaryPx: summaryLines * linePx, labelsPx, notePx, notesPx }
+  const labelsPx = (data.sets.some(({ queue }) => queue) ? 4.5 + (1.5 * queuePx) / fontPx : 3.6) * linePx
+  return { fontPx, linePx, summaryPx: summaryLines * linePx, labelsPx, queuePx, notePx, notesPx }
 }
 
 /** Returns the gap between a member and its outline. Overlapping sets have different levels, so both edges show. */
