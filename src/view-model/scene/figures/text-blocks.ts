@@ -1,7 +1,6 @@
-import { clamp, isRectWithin, rectsOverlap, segmentTouchesRect, type Point, type Rect } from '../layout/geometry.ts'
+import { clamp, type Point } from '../layout/geometry.ts'
 import type { TextWidthMeasurer } from '../layout/occupied-areas.ts'
 import type { FigureCanvas, TextMark } from './figure.ts'
-import { getTextRect } from './marks.ts'
 
 /** The distance between lines of text, as a multiple of the font size. */
 const LINE_HEIGHT = 1.25
@@ -35,50 +34,4 @@ export function fitLine<Line extends TextLine>(line: Line, width: number, textWi
   text = text.slice(0, Math.max(0, width / 2))
   while (text !== '' && textWidth(`${text}…`, sizePx) > width) text = text.slice(0, -1)
   return { ...line, sizePx, text: text && `${text}…` }
-}
-
-/** Finds room for labels between the shapes and lines of a figure. A label that fits nowhere is left out. */
-export class TextBlockPlacer {
-  readonly texts: TextMark[] = []
-  private readonly areas: Rect[] = []
-  private readonly segments: (readonly [Point, Point])[] = []
-  private readonly bounds: Rect
-  private readonly textWidth: TextWidthMeasurer
-
-  constructor(bounds: Rect, textWidth: TextWidthMeasurer) {
-    this.bounds = bounds
-    this.textWidth = textWidth
-  }
-
-  avoidArea(area: Rect): void {
-    this.areas.push(area)
-  }
-
-  avoidLine(points: readonly Point[]): void {
-    this.segments.push(...points.slice(1).map((point, i) => [points[i] ?? point, point] as const))
-  }
-
-  /** Places the first candidate that is free after it has been moved sideways into the bounds. */
-  place(candidates: readonly (readonly TextMark[])[]): void {
-    const lines = candidates.map((one) => this.moveIntoBounds(one)).find((one) => one.every(this.isFree)) ?? []
-    this.texts.push(...lines)
-    this.areas.push(...lines.map((line) => getTextRect(line, this.textWidth)))
-  }
-
-  private moveIntoBounds(lines: readonly TextMark[]): readonly TextMark[] {
-    const rects = lines.map((line) => getTextRect(line, this.textWidth))
-    const toRight = Math.max(0, ...rects.map(({ left }) => this.bounds.left + 1 - left))
-    const toLeft = Math.max(0, ...rects.map(({ right }) => right + 1 - this.bounds.right))
-    return lines.map((line) => ({ ...line, x: line.x + toRight - toLeft }))
-  }
-
-  private readonly isFree = (line: TextMark): boolean => {
-    const rect = getTextRect(line, this.textWidth)
-    const padded = { ...rect, left: rect.left - 3, right: rect.right + 3 }
-    return (
-      isRectWithin(rect, this.bounds) &&
-      !this.areas.some((area) => rectsOverlap(area, padded)) &&
-      !this.segments.some(([from, to]) => segmentTouchesRect(rect, from, to))
-    )
-  }
 }

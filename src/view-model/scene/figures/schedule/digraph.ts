@@ -3,7 +3,8 @@ import type { Digraph, DigraphEdge, DigraphVertex } from '../../../../core/engin
 import { clamp, distance, lerpPoint, minPairDistance, rectAround } from '../../layout/geometry.ts'
 import type { Point, Rect } from '../../layout/geometry.ts'
 import type { FigureCanvas, Mark, TextMark, Tone } from '../figure.ts'
-import { fitLine, getLinesHeight, TextBlockPlacer, stackLines, type TextLine } from '../text-blocks.ts'
+import { fitLine, getLinesHeight, stackLines, type TextLine } from '../text-blocks.ts'
+import { TextBlockPlacer } from '../label-placer.ts'
 import { discPath, drawArrow, linePath } from '../marks.ts'
 
 /** A lower graph has no legend, and only the first line of its verdict. */
