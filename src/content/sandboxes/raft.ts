@@ -30,14 +30,13 @@ export const sandbox: AlgorithmSandbox = {
   setup: (size) => ({
     protocol: 'raft',
     nodes: size,
-    // The first election starts within two seconds of playback. Heartbeats are as rare as that timeout allows.
+    // The first election starts within three seconds of playback. Heartbeats are as rare as that timeout allows.
     // The client's retries outlast several elections.
     knobs: { electionTimeoutMs: [70, 210], heartbeatMs: 60, clientTimeoutMs: 100, clientRetries: 10 },
     // With this seed, n2 times out first and has no rival, and it is elected before the client's first retry reaches it.
     seed: size === 1 ? 49 : 1498,
     network: { delayMs: [10, 15], clientDelayMs: [10, 15] },
-    pace: 45,
-    endMs: 1000,
+    pace: 25,
     workload: [{ atMs: 0, op: 'write', key: 'x', value: 1 }],
   }),
   requests: [

@@ -7,8 +7,7 @@ import { loadScenario } from '../../scenario-registry.ts'
 
 /** Opens a Raft sandbox. After the first `wait`, n2 is its leader. */
 async function openRaft(id: string) {
-  // The pace decides the moments of the faults, and so the next leader.
-  const scenario = { ...(await loadScenario(id)), pace: 25 }
+  const scenario = await loadScenario(id)
   const player = createPlayer({ run: Run.create(scenario, await loadProtocolFor(scenario)), at: 0 })
   const getChanges = () => getMembershipActions(player.run().plan, player.world())
   return {
