@@ -17,7 +17,12 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Ben-Or, 1983',
-  figure: { diagram: 'causal', colorsByType: true },
+  figure: {
+    diagram: 'causal',
+    colorsByType: true,
+    legend:
+      '“Got” lists the values counted, the node’s own first. Gray arrows are not counted. “?” means no majority. After deciding, a node sends for one more round.',
+  },
   sizes: [3, 4, 5, 6, 7],
   defaultSize: 3,
   setup: (size) => ({

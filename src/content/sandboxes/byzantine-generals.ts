@@ -26,7 +26,11 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Lamport, Shostak and Pease, 1982',
-  figure: { diagram: 'causal', startMs: 45 },
+  figure: {
+    diagram: 'causal',
+    startMs: 45,
+    legend: 'C is the commander, and the others are lieutenants. A red arrow is a traitor’s message.',
+  },
   sizes: [3, 4, 5, 7, 10],
   defaultSize: 4,
   // Three generals run OM(1) too, which works only as long as none of them lies.

@@ -33,7 +33,11 @@ export const sandbox: AlgorithmSandbox = {
       ],
     },
   }),
-  figure: { diagram: 'causal' },
+  figure: {
+    diagram: 'causal',
+    legend:
+      'V, under a name, counts the messages delivered from each sender. An arrow carries W: its sender’s V, including this message.',
+  },
   tasks: [
     {
       text: 'Click Ask and reply. Compare the vectors of the two messages.',

@@ -21,7 +21,12 @@ const CLOCK_OFFSETS_MS = [45, -45, 0, 20, -20]
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Corbett et al., 2012',
-  figure: { diagram: true },
+  figure: {
+    diagram: true,
+    spanMs: 370,
+    legend:
+      'Green: the clock reading ± ε. Dotted: the true time. After a wait of 2ε, any clock within ε gives a later timestamp.',
+  },
   sizes: [2, 3, 4, 5],
   defaultSize: 2,
   setup: (size) => ({
@@ -32,7 +37,7 @@ export const sandbox: AlgorithmSandbox = {
     pace: 55,
     stage: { clocks: true },
     // The second write is sent as soon as the first is acknowledged. Without the wait, its timestamp would be lower.
-    workload: [write(0, 'c1', 'a', 'n1'), write(1, 'c1', 'b', 'n2'), { atMs: 300, op: 'read', key: 'x', to: 'n1' }],
+    workload: [write(10, 'c1', 'a', 'n1'), write(11, 'c1', 'b', 'n2'), { atMs: 290, op: 'read', key: 'x', to: 'n1' }],
   }),
   requests: [
     {

@@ -16,9 +16,17 @@ export const algorithm: Algorithm = {
   },
 }
 
+/** The first client is behind, so that the opening exchange sets no clock back. */
+const OFFSETS_MS = [0, -20, -55, 240, 70, 35]
+
 export const sandbox: AlgorithmSandbox = {
-  ...createClockSyncSandbox('Cristian, 1989', 2, { algorithm: 'cristian', minDelayMs: 10 }),
-  figure: { diagram: true, spanMs: 260 },
+  ...createClockSyncSandbox('Cristian, 1989', 2, { algorithm: 'cristian', minDelayMs: 10 }, OFFSETS_MS),
+  figure: {
+    diagram: true,
+    spanMs: 240,
+    legend:
+      'RTT is the round-trip time, in ms. The green interval is the corrected clock with its error bound, and the dotted line is the true time.',
+  },
   tasks: [
     {
       text: 'Click Synchronize. How does the client allow for the delay?',

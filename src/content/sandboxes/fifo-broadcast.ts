@@ -18,16 +18,21 @@ export const sandbox: AlgorithmSandbox = {
     source: 'Hadzilacos and Toueg, 1994',
     defaultSize: 3,
     knobs: { order: 'fifo' },
-    // The delays vary enough for a message to overtake the one before it.
+    // The delays vary enough for a message to overtake the one before it. With this seed, the third one does.
     network: { delayMs: [60, 260] },
-    workload: ['a', 'b', 'c'].map((value, i) => ({ atMs: 50 + 30 * i, node: 'n1', op: 'broadcast', value })),
+    seed: 145,
+    workload: ['#1', '#2', '#3'].map((value, i) => ({ atMs: 60 + 80 * i, node: 'n1', op: 'broadcast', value })),
     request: {
       label: 'Send two',
       create: (count, pickNode) =>
         ['a', 'b'].map((part) => ({ op: 'broadcast', node: pickNode(0), value: `m${count}${part}` })),
     },
   }),
-  figure: { diagram: true },
+  figure: {
+    diagram: true,
+    legend:
+      'A bar is a wait in the hold-back queue. The vector under a name counts the messages delivered from each sender.',
+  },
   tasks: [
     {
       text: 'Click Send two. Check the order of delivery on each lane.',

@@ -17,7 +17,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Lynch, 1996',
-  figure: { diagram: 'causal' },
+  figure: { diagram: 'causal', legend: 'W is the set of values that a node knows.' },
   sizes: [3, 4, 5, 6, 7],
   defaultSize: 4,
   setup: (size) => ({

@@ -27,7 +27,10 @@ export const sandbox: AlgorithmSandbox = {
       { atMs: 50, node: 'n2', op: 'broadcast', value: 'b' },
     ],
   }),
-  figure: { diagram: 'causal' },
+  figure: {
+    diagram: 'causal',
+    legend: '2.3 is priority 2, proposed by P3. A message gets the highest proposal. A color follows one message.',
+  },
   tasks: [
     {
       text: 'Click Two senders. Predict each agreed priority.',

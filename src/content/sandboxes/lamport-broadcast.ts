@@ -23,7 +23,11 @@ export const sandbox: AlgorithmSandbox = {
       { atMs: 50, node: 'n2', op: 'broadcast', value: 'b' },
     ],
   }),
-  figure: { diagram: 'causal' },
+  figure: {
+    diagram: 'causal',
+    legend:
+      '1.2 is time 1 at P2. “Hold for P3” waits for an equal or later timestamp from P3, in a DATA or an ACK. An ACK has its message’s color.',
+  },
   tasks: [
     {
       text: 'Click Two senders. Which message goes first?',

@@ -29,7 +29,12 @@ export const sandbox: AlgorithmSandbox = {
     waitMs: 80,
     resendMs: 250,
   }),
-  figure: { diagram: true, outerLanes: ['n2', 'n1'], clientLanes: false },
+  figure: {
+    diagram: true,
+    outerLanes: ['n2', 'n1'],
+    clientLanes: false,
+    legend: 'x starts as null. A miss issues a token, which a SET needs and a DELETE cancels.',
+  },
   tasks: [
     {
       text: 'Click Write, then click Read twice. Follow the miss, the fill and the hit.',

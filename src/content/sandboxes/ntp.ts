@@ -21,11 +21,16 @@ export const algorithm: Algorithm = {
 export const sandbox: AlgorithmSandbox = {
   ...createClockSyncSandbox('Mills and others, RFC 5905, 2010', 2, {
     algorithm: 'ntp',
-    processingMs: 10,
+    processingMs: 25,
     correction: 'slew',
     slewPpm: 100_000,
   }),
-  figure: { diagram: true, spanMs: 260 },
+  figure: {
+    diagram: true,
+    spanMs: 240,
+    legend:
+      'Each time is in ms, on its own node’s clock. δ = (t4 − t1) − (t3 − t2), and θ = ((t2 − t1) + (t3 − t4)) / 2.',
+  },
   tasks: [
     {
       text: 'Click Synchronize. Find t1 to t4.',

@@ -19,7 +19,7 @@ export const algorithm: Algorithm = {
   },
 }
 
-const VALUES = ['green', 'yellow', 'purple', 'orange', 'pink']
+const VALUES = ['Z', 'U', 'V', 'W']
 
 /** Returns the running servers in turn, or one that is in the preferred state. */
 function pickServer(count: number, { nodes }: WorldSnapshot, preferredState?: string): string {
@@ -35,7 +35,12 @@ function propose(count: number, { nodes }: WorldSnapshot, to: string) {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Lamport, 1998 and 2001',
-  figure: { diagram: 'causal', clientLanes: false },
+  figure: {
+    diagram: 'causal',
+    clientLanes: false,
+    legend:
+      'A color follows one proposer. Numbers are proposal numbers, and letters are values. A Nack is a rejection.',
+  },
   sizes: [3, 4, 5, 6, 7, 9],
   defaultSize: 3,
   setup: (size) => ({
@@ -45,10 +50,10 @@ export const sandbox: AlgorithmSandbox = {
     knobs: { retryMs: [80, 160], clientTimeoutMs: 200, clientRetries: 3 },
     network: { delayMs: [10, 12], clientDelayMs: [10, 12] },
     pace: 16,
-    // The second Prepare arrives just after the first Accept, so the second proposer has to adopt red.
+    // The second Prepare arrives just after the first Accept, so the second proposer has to adopt X.
     workload: [
-      { atMs: 0, client: 'c1', op: 'propose', value: 'red', to: 'n1' },
-      { atMs: 27, client: 'c2', op: 'propose', value: 'blue', to: `n${size}` },
+      { atMs: 0, client: 'c1', op: 'propose', value: 'X', to: 'n1' },
+      { atMs: 27, client: 'c2', op: 'propose', value: 'Y', to: `n${size}` },
     ],
   }),
   requests: [

@@ -34,7 +34,7 @@ function createRequest(index: number) {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Castro and Liskov, 1999',
-  figure: { diagram: 'causal' },
+  figure: { diagram: 'causal', legend: '“v0, #1, A” is view 0, sequence number 1 and request A.' },
   sizes: [4, 5, 7, 10, 13],
   defaultSize: 4,
   setup: (size) => ({

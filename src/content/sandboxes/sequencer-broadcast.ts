@@ -34,7 +34,10 @@ export const sandbox: AlgorithmSandbox = {
       { atMs: 50, node: 'n3', op: 'broadcast', value: 'b' },
     ],
   }),
-  figure: { diagram: 'causal' },
+  figure: {
+    diagram: 'causal',
+    legend: 'ORDER 1 gives number 1 to the message of its color. A bar is a wait in the hold-back queue.',
+  },
   tasks: [
     {
       text: 'Click Two senders. Who picks the order?',

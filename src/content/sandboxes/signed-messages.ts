@@ -16,7 +16,12 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Lamport, Shostak and Pease, 1982',
-  figure: { diagram: 'causal', startMs: 45 },
+  figure: {
+    diagram: 'causal',
+    startMs: 45,
+    legend:
+      'C is the commander. “attack:C” is an order signed by C. V is the set of orders that a lieutenant has accepted.',
+  },
   sizes: [3, 4, 5, 7, 10],
   defaultSize: 3,
   setup: (size) => createGeneralsSetup(size, 'signed', Math.min(3, size - 2), { node: 'n1', strategy: 'split' }),

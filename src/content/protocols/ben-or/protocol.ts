@@ -24,6 +24,8 @@ function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
   return [createRowVisual('counted', 'Messages counted in this phase', items)]
 }
 
+const proposalLabel = { text: 'got {values}\npropose {value}', heading: 'PROPOSE\nround {round}' }
+
 const coinFlips = counterMetric({
   id: 'coinFlips',
   title: 'Random coin flips',
@@ -44,13 +46,15 @@ export const protocol = defineProtocol(spec, machine, {
   leaderTitle: null,
   operations: [],
   laneLabels: {
-    proposesValue: 'propose {value}',
-    proposesWithoutMajority: 'propose {value}',
-    proposesNothing: 'propose ?',
-    decides: { text: 'decide {value}', is: 'outcome' },
-    adopts: 'adopt {value}',
-    takesFixedCoin: 'coin 0',
-    flipsCoin: 'coin {value}',
+    reports: { text: 'input {input}', heading: 'REPORT\nround {round}' },
+    ignoresMessage: { text: '', is: 'ignored' },
+    proposesValue: proposalLabel,
+    proposesWithoutMajority: proposalLabel,
+    proposesNothing: { ...proposalLabel, text: 'got {values}\npropose ?' },
+    decides: { text: 'got {values}\ndecide {value} (round {round})', is: 'outcome' },
+    adopts: 'got {values}\nadopt {value}',
+    takesFixedCoin: { text: 'got {values}\ncoin: 0', is: 'decisive' },
+    flipsCoin: { text: 'got {values}\ncoin: {value}', is: 'decisive' },
   },
   assumes: ({ f }) => ({ tolerates: [...DELAY_ONLY_FAULTS, 'crash', 'duplicate'], reliable: true, maxCrashes: f }),
   validateSetup: ({ f, inputs }, { length }) =>

@@ -131,7 +131,8 @@ class BenOr extends ProtocolNode<typeof spec> {
   report() {
     const report = { round: this.round + 1, value: this.estimate }
     this.recentEstimates = [...this.recentEstimates, this.estimate].slice(-RECENT_ROUNDS)
-    this.note('reports', report, this.round === 0 ? 'significant' : 'routine')
+    const values = { ...report, ...(this.round === 0 && { input: this.input }) }
+    this.note('reports', values, this.round === 0 ? 'significant' : 'routine')
     this.beginPhase({ type: 'report', ...report })
   }
 
@@ -145,13 +146,15 @@ class BenOr extends ProtocolNode<typeof spec> {
 
   proposeValue() {
     const { values, value } = this.tally()
-    if (this.hasMajority()) this.note('proposesValue', { values, value, n: this.members.length })
-    else this.note('proposesWithoutMajority', { values, value }, 'surprising')
+    const counted = { values, value, round: this.round, n: this.members.length }
+    if (this.hasMajority()) this.note('proposesValue', counted)
+    else this.note('proposesWithoutMajority', counted, 'surprising')
     this.beginPhase({ type: 'propose', round: this.round, value })
   }
 
   proposeNothing() {
-    this.note('proposesNothing', { values: this.tally().values, n: this.members.length })
+    const counted = { values: this.tally().values, round: this.round, n: this.members.length }
+    this.note('proposesNothing', counted)
     this.beginPhase({ type: 'propose', round: this.round, value: '?' })
   }
 

@@ -134,10 +134,11 @@ const findNotes = (verb: string) => Object.keys(spec.sentences).filter((name) =>
 const laneLabels: Record<string, LaneLabelSpec> = {
   ...Object.fromEntries(findNotes('holds').map((name) => [name, 'hold {text}'])),
   broadcasts: 'broadcast {text}',
-  relays: 'relay',
+  holdsForLater: 'hold {text} for {missing}',
+  relays: { text: '', heading: 'DATA, relayed' },
   countsRelay: { text: '{count} of {size} have it', is: 'state' },
   numbers: '{text} is #{number}',
-  agrees: 'agree on {stamp}',
+  agrees: '{text} gets {stamp}',
   ...Object.fromEntries(
     findNotes('delivers').map((name) => [name, { text: 'deliver {text}', is: 'outcome' } as const]),
   ),

@@ -331,8 +331,9 @@ export const protocol = defineProtocol(
       issuesToken: 'miss, token {token}',
       plainMiss: 'miss',
       fills: 'cache {value}',
-      rejectsSet: 'reject SET',
+      rejectsSet: { text: 'reject SET', is: 'decisive' },
       deletes: 'delete',
+      cancelsToken: 'cancel token {token}',
     },
     laneBars: [
       { from: ['issuesToken'], until: ['fills', 'deletes', 'issuesToken'], by: 'key', label: 'token is valid' },

@@ -462,7 +462,9 @@ const snapshotMessages = counterMetric<State>({
 const view = ({ context, leaf }: NodeState<State>): NodeRoleDisplay => ({
   kind: 'other',
   label: `balance ${context.disk.balance}`,
-  ...(leaf.path !== 'notRecorded' && { detail: leaf.path }),
+  ...(leaf.path !== 'notRecorded' && {
+    detail: leaf.path === 'recorded' ? `recorded ${context.disk.localSnapshots.at(-1)?.recordedBalance}` : leaf.path,
+  }),
 })
 
 /** Shows the bank's latest local snapshot. */

@@ -71,6 +71,7 @@ export class Responder extends ClockNode {
 
   onTimeRequest({ from, message: { origin } }: On<'timeRequest'>) {
     const request = { from, origin, receivedAt: this.now }
+    if (this.config.algorithm === 'ntp') this.note('receivesRequest', { from, t2: formatMs(this.wallTime) }, 'routine')
     if (this.config.processingMs === 0) return this.respond(request)
     if (this.pending.length === 0) this.startTimer('processing', this.config.processingMs)
     this.pending = [...this.pending, request]
@@ -88,7 +89,7 @@ export class Responder extends ClockNode {
     const t3 = this.wallTime
     const t2 = t3 - (this.now - receivedAt)
     this.send(from, { type: 'time', origin, ...(this.config.algorithm === 'ntp' && { t2 }), t3 })
-    const readings = this.config.algorithm === 'ntp' ? { t2: formatMs(t2), t3: formatMs(t3) } : { t: formatMs(t3) }
+    const readings = this.config.algorithm === 'ntp' ? { t3: formatMs(t3) } : { t: formatMs(t3) }
     this.note('responds', { to: from, clock: formatMs(t3), ...readings }, 'routine')
   }
 }
@@ -129,13 +130,15 @@ export class Requester extends ClockNode {
   protected measure({ from, message: { origin, t3 } }: On<'time'>): Sample {
     const delay = this.now - origin
     const { min1, min2 } = getMinDelaysMs(this.config)
-    const estimate = t3 + (this.rule('half-round-trip') ? divideMicros(delay + msToMicros(min2 - min1), 2) : 0)
+    const addsDelay = this.rule('half-round-trip')
+    const estimate = t3 + (addsDelay ? divideMicros(delay + msToMicros(min2 - min1), 2) : 0)
     const offset = estimate - this.wallTime
     const values = {
       origin,
       from,
       time: formatMs(t3),
       rtt: formatMs(delay),
+      formula: addsDelay && min1 === min2 ? 't + RTT/2' : 'estimate',
       estimate: formatMs(estimate),
       offset: formatSignedMs(offset),
     }

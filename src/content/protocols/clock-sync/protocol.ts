@@ -205,7 +205,8 @@ const invariants: readonly Invariant<unknown, State>[] = [
   },
   {
     ...neverBackwards,
-    whyNotGuaranteed: ({ correction }) => correction !== 'slew' && 'if clocks are stepped instead of slewed',
+    whyNotGuaranteed: ({ correction }) =>
+      correction !== 'slew' && 'if clocks are corrected at once instead of gradually',
   },
 ]
 
@@ -289,10 +290,11 @@ export const protocol = defineProtocol(
     title: 'Clock synchronization',
     laneLabels: {
       requests: 't1 = {clock}',
-      responds: 't = {t}\nt2 = {t2}\nt3 = {t3}',
-      measures: 'round trip {rtt} ms\nestimate {estimate}',
+      receivesRequest: 't2 = {t2}',
+      responds: 't = {t}\nt3 = {t3}',
+      measures: 'RTT = {rtt}\n{formula} = {estimate}',
       shiftsT1: 't1 shifts to {t1}',
-      measuresNtp: 't4 = {t4}\nδ = {delay}, θ = {offset}',
+      measuresNtp: 't4 = {t4}\ndelay δ = {delay}\noffset θ = {offset}',
       corrects: { text: 'error bound {bound} ms', is: 'outcome' },
       keepsSample: 'keep the sample with δ = {best}',
       discards: 'outlier {outlier}',
@@ -300,7 +302,7 @@ export const protocol = defineProtocol(
       adjusts: 'adjust {by} ms',
     },
     laneBars: [
-      { from: ['requests'], until: ['measures', 'measuresNtp'], by: 'origin', label: 'round trip', isRoundTrip: true },
+      { from: ['requests'], until: ['measures', 'measuresNtp'], by: 'origin', label: 'RTT/2', isRoundTrip: true },
     ],
     idLabels: { states: { cristianClient: 'Cristian client', ntpClient: 'NTP client' } },
     leaderTitle: null,

@@ -2,7 +2,9 @@ import { msToMicros, type Micros, type NodeId } from '../../../core/engine/proto
 import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
 
 /** Formats microseconds as milliseconds, with at most two decimals. */
-export const formatMs = (us: Micros): string => String(Number((us / 1000).toFixed(2))).replace('-', '−')
+/** Keeps two decimals below 10 ms, and one above. */
+export const formatMs = (us: Micros): string =>
+  String(Number((us / 1000).toFixed(Math.abs(us) < 10_000 ? 2 : 1))).replace('-', '−')
 export const formatSignedMs = (us: Micros): string => formatMs(us).replace(/^(?!−|0$)/, '+')
 
 interface Exchange {
@@ -156,6 +158,7 @@ export const spec = defineSpec({
   sentences: {
     requests: '{node} asks {server} for the time. Its own clock reads {clock}.',
     polls: '{node} starts a round and asks every other node for the time.',
+    receivesRequest: '{node} receives a request from {from} when its clock reads {t2}.',
     responds: '{node} responds to {to} with the time on its clock, {clock}.',
     measures:
       '{node} receives the time {time} from {from} after a round trip of {rtt} ms. It estimates that {from}’s clock now reads {estimate}, an offset of {offset} ms.',

@@ -3,7 +3,9 @@ import { pickRunningServer } from './running-server.ts'
 import { click, note, repeat } from './tasks.ts'
 
 interface BroadcastSandboxOptions
-  extends Pick<AlgorithmSandbox, 'source' | 'defaultSize'>, Pick<SandboxSetup, 'knobs' | 'network' | 'workload'> {
+  extends
+    Pick<AlgorithmSandbox, 'source' | 'defaultSize'>,
+    Pick<SandboxSetup, 'knobs' | 'network' | 'seed' | 'workload'> {
   readonly sizes?: readonly number[]
   /** The second button. By default, it makes two nodes broadcast at the same time. */
   readonly request?: {

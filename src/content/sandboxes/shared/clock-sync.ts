@@ -26,6 +26,7 @@ export function createClockSyncSandbox(
   source: string,
   defaultSize: number,
   knobs: NonNullable<SandboxSetup['knobs']>,
+  offsetsMs: readonly number[] = OFFSETS_MS,
 ): Omit<AlgorithmSandbox, 'tasks'> {
   const isBerkeley = knobs['algorithm'] === 'berkeley'
   return {
@@ -33,7 +34,7 @@ export function createClockSyncSandbox(
     sizes: [2, 3, 4, 5, 6],
     defaultSize,
     setup(size) {
-      const nodes = OFFSETS_MS.slice(0, size).map((offsetMs, i) => ({
+      const nodes = offsetsMs.slice(0, size).map((offsetMs, i) => ({
         id: `n${i + 1}`,
         clock: { offsetMs, driftPpm: DRIFTS_PPM[i] ?? 0 },
         ...(isBerkeley && getStarPosition(i, size)),

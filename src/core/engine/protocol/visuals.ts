@@ -78,16 +78,20 @@ export const formatVersionedItem = ({ text, version }: CollectionItem): string =
   version === undefined ? text : `${text} · ${version}`.trimStart()
 
 /**
- * A note's label in the space-time diagram. A line that names a value which the note lacks is left out. An `outcome`,
- * such as a delivery, is highlighted. A `state` replaces the same note's previous label in its column.
+ * A note's label in the space-time diagram. A line that names a value which the note lacks is left out. The last line
+ * of an `outcome`, such as a delivery, is highlighted, and that of a `decisive` step even more. A `state` replaces the
+ * same note's previous label in its column. `ignored` makes the arrow that has just arrived gray. A `heading` names the
+ * message that the node sends next, in place of its type and its label.
  */
-export type LaneLabelSpec = string | { readonly text: string; readonly is: 'outcome' | 'state' }
+export type LaneLabelSpec =
+  | string
+  | { readonly text: string; readonly is?: 'outcome' | 'decisive' | 'state' | 'ignored'; readonly heading?: string }
 
 /**
  * An interval in the space-time diagram. It lasts while a node is in a `state`, or starts with one of the notes `from`.
  * It then ends with one of the notes `until` that has the same value `by`, or after the note's value `lastsMs`. With
  * `endsWith`, it appears only with one of these notes, and reaches back by the note's value `lastedMs`. A round trip
- * is drawn only once it is complete, with its midpoint.
+ * is drawn only once it is complete, with its label on each half. A label may name values of the first note.
  */
 export type LaneBarSpec = { readonly label?: string; readonly isRoundTrip?: true } & (
   | { readonly state: string }

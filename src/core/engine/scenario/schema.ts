@@ -175,6 +175,8 @@ export const stageOptionsSchema = objectSchema({
   outerLanes: v.optional(boundedListSchema(labelSchema)),
   /** Gives each type of message its own color in the space-time diagram. By default, a color follows one request. */
   colorsByType: v.optional(booleanSchema),
+  /** A line below the space-time diagram that explains its notation. */
+  legend: v.optional(textSchema),
   /** Draws a cut in the space-time diagram, just after each of these named events. */
   cut: v.optional(boundedListSchema(labelSchema)),
 })

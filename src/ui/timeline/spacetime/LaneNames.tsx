@@ -73,8 +73,12 @@ function describeLane(player: Player, { model, coords, room = Infinity }: LaneNa
   if (!state || client || coords.laneSpacing < MIN_ROLE_SPACING_PX) return ''
   const { kind, label, detail = '' } = protocol.view(state)
   const role = kind === 'leader' ? label.toLowerCase() : label
-  const parts = [...role.split(', '), detail].filter((part) => part !== '' && textWidth(part, 0.8) <= room - 0.7)
+  const parts = [...role.split(', '), detail].filter(
+    (part) => part !== '' && textWidth(part, 0.8) <= Math.max(room - 0.7, MIN_ROLE_EM),
+  )
   return parts.slice(0, 2).join('\n')
 }
 
 const MIN_ROLE_SPACING_PX = 56
+/** Room for “coordinator”. Beside narrow names, it reaches under the start of the lane. */
+const MIN_ROLE_EM = 4.7

@@ -17,6 +17,7 @@ import { hasQuestionAhead } from '../../../runtime/player/spoilers.ts'
 import { useDiagramSelection } from '../../state/diagram-selection.ts'
 import { useUiStore, type UiSelection } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Timeline } from '../../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 import type { Player } from '../../../runtime/player/player.ts'
@@ -33,10 +34,12 @@ import './spacetime.css'
 function describeFigure(timeline: Timeline, model: SpaceTimeDiagramModel, isCausal: boolean): string {
   const { plan, columns } = model
   const hasColumnHint = isCausal && !plan.protocol.rounds
-  const countDrawn = (diagram: SpaceTimeDiagramModel) => (isCausal ? diagram.columns.messages : diagram.order).size
+  const span = msToMicros(plan.scenario.stage?.spanMs ?? Infinity)
+  const countDrawn = (diagram: SpaceTimeDiagramModel) =>
+    isCausal ? diagram.columns.messages.size : diagram.arrows.between(0, span).length
   const hasFaintArrows = hasPreview(plan) && countDrawn(getPreviewDiagram(timeline)) > countDrawn(model)
   return [
-    hasColumnHint && 'Columns show causal order, not time.',
+    plan.scenario.stage?.legend ?? (hasColumnHint && 'Columns show causal order, not time.'),
     hasFaintArrows && 'Faint arrows are in the future.',
     hasColumnHint && columns.hasHidden && 'Routine messages and repeated retries are hidden.',
   ]

@@ -55,14 +55,23 @@ describe.each(sandboxes)('the sandbox $sandbox', (sandbox) => {
 
 test.each([
   ['pbft', ['REQUEST', 'PRE-PREPARE', 'prepared A', 'execute A']],
-  ['paxos', ['adopt red', 'accept red', 'red chosen']],
+  ['paxos', ['adopt X', 'accept X', 'X chosen']],
   ['chandy-lamport', ['record 80', 'in channel: 20', 'cut', 'total 300']],
   ['look-aside-cache', ['miss, token 1', 'delete', 'reject SET']],
   ['vector-clocks', ['a', 'f', '[2,2,2]']],
+  ['ben-or', ['input 0', 'round 2', 'got ?, ?', 'coin: 1']],
+  ['fifo-broadcast', ['broadcast #3', 'hold #3']],
+  ['reliable-broadcast', ['DATA', 'DATA, relayed']],
   ['floodset', ['Round 1', 'Round 3', 'decide 0']],
 ])('the opening exchange of %s stays in view', async (slug, labels) => {
   const texts = getTexts(await draw(await loadScenario(slug))).map(({ text }) => text)
   expect(texts).toEqual(expect.arrayContaining(labels))
+})
+
+test('the formula for the estimate is shown only if the client uses it', async () => {
+  const scenario = { ...(await loadScenario('cristian')), endMs: 200 }
+  expect(await draw(scenario)).toContain('>t + RTT/2 = 140.5<')
+  expect(await draw({ ...scenario, rulesOff: ['half-round-trip'] })).toContain('>estimate = 81.7<')
 })
 
 test('a violation is marked, unless it would answer a question', async () => {
@@ -80,8 +89,8 @@ test('a request that gets no response has no round trip', async () => {
   const scenario = { ...(await loadScenario('cristian')), endMs: 700 }
   const getLabels = async (script: Scenario['script']) =>
     getTexts(await draw({ ...scenario, script })).map(({ text }) => text)
-  expect(await draw({ ...scenario, endMs: 200 })).toContain('>round trip<')
-  expect(await getLabels([{ atMs: 0, do: 'crash', node: 'n1' }])).not.toContain('round trip')
+  expect(await draw({ ...scenario, endMs: 200 })).toContain('>RTT/2<')
+  expect(await getLabels([{ atMs: 0, do: 'crash', node: 'n1' }])).not.toContain('RTT/2')
 })
 
 test('the cut of a snapshot does not cross the lane of a bank that has not recorded its state', async () => {
@@ -101,8 +110,9 @@ test('the opening run is shown in advance only until the user changes a setting'
 
 test('NTP’s δ follows from the timestamps in the diagram, even while the clock slews', async () => {
   const markup = await draw({ ...(await loadScenario('ntp')), endMs: 800 })
-  const [t1 = 0, t2 = 0, t3 = 0, t4 = 0, delay] = ['t1 shifts to', 't2 =', 't3 =', 't4 =', 'δ ='].map((label) =>
-    Number.parseFloat(markup.split(`>${label} `).at(-1) ?? ''),
+  const [t1 = 0, t2 = 0, t3 = 0, t4 = 0, delay = 0] = ['t1 shifts to', 't2 =', 't3 =', 't4 =', 'delay δ ='].map(
+    (label) => Number.parseFloat(markup.split(`>${label} `).at(-1) ?? ''),
   )
-  expect(delay).toBeCloseTo(t4 - t1 - (t3 - t2), 1)
+  // Each of the five labels is rounded to 0.1 ms.
+  expect(Math.abs(delay - (t4 - t1 - (t3 - t2)))).toBeLessThanOrEqual(0.25)
 })

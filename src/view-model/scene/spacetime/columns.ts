@@ -5,6 +5,8 @@ import { isSchedulerMove } from '../../../core/engine/network/scheduler-moves.ts
 import { isUnscriptedCrash, type TraceEvent, type TraceEventOf } from '../../../core/engine/trace.ts'
 import { getMessageLabel } from '../protocol-view-cache.ts'
 import { getSynchronousRounds } from '../synchronous-rounds.ts'
+import { getIdLabel } from '../text/format.ts'
+import { getLabelKind, getNoteHeading } from './event-labels.ts'
 import { getEventNode, isSendFromReplayFault } from './drawn-events.ts'
 
 /**
@@ -13,6 +15,13 @@ import { getEventNode, isSendFromReplayFault } from './drawn-events.ts'
  */
 export type Thread = number | 'none' | 'byzantine'
 
+interface Heading {
+  readonly type: string
+  readonly text: string
+  /** The thread of its messages, unless they belong to several. */
+  thread: Thread | undefined
+}
+
 /** One message delay of the diagram. Nodes take their steps at its left edge. Lengths are in full column widths. */
 export interface Column {
   readonly start: number
@@ -20,7 +29,7 @@ export interface Column {
   /** The time of its first step. */
   readonly at: Micros
   /** The types of the messages that are sent in it. */
-  readonly headings: { readonly type: string; readonly thread: Thread }[]
+  readonly headings: Heading[]
   round?: string | undefined
   /** The time that passes in a column without messages. */
   silence?: Micros
@@ -42,6 +51,8 @@ export interface ColumnMessage {
   readonly from: LaneStop
   readonly thread: Thread
   readonly isRoutine: boolean
+  /** The heading that a note gives it, which also replaces its label. */
+  readonly heading: string | undefined
   /** The thread that its receiver continues, which is never `byzantine`. */
   readonly chain: Thread
 }
@@ -196,16 +207,35 @@ export class ColumnLayout {
         ? this.startThread(node, first, sends.length > 0)
         : (this.clientThreads.get(node) ?? inherited)
     for (const { id } of events) this.chainsByEvent.set(id, chain)
+    const headings = this.findNoteHeadings(events)
     for (const { id, at, arrivesAt, message, messageId } of sends) {
       const isRoutine = getMessageLabel(this.plan.protocol, message).routine
       const thread = this.threadOfType(messageId.type) ?? chain
-      this.messages.set(id, { from: stop, thread: this.byzantine.has(node) ? 'byzantine' : thread, chain, isRoutine })
+      const heading = headings.get(id)
+      const shown = this.byzantine.has(node) ? 'byzantine' : thread
+      this.messages.set(id, { from: stop, thread: shown, chain, isRoutine, heading })
       this.inFlight.set(id, arrivesAt)
       this.lastDelay = arrivesAt - at
-      if (column.headings.every(({ type }) => type !== messageId.type))
-        column.headings.push({ type: messageId.type, thread })
+      const text = heading ?? getIdLabel(this.plan.protocol, 'messages', messageId.type)
+      const same = column.headings.find((other) => other.text === text)
+      if (!same) column.headings.push({ type: messageId.type, text, thread })
+      else if (same.thread !== thread) same.thread = undefined
       column.round ??= this.findRound(at)
     }
+  }
+
+  /** Returns the headings that a step's notes give to the sends of the next type of message, by their trace ids. */
+  private findNoteHeadings(events: readonly TraceEvent[]): ReadonlyMap<number, string> {
+    const headings = new Map<number, string>()
+    let next: { readonly text: string; type?: string } | undefined
+    for (const event of events) {
+      const text = getNoteHeading(event, this.plan)
+      if (text) next = { text }
+      if (!next || event.kind !== 'send') continue
+      next.type ??= event.messageId.type
+      if (next.type === event.messageId.type) headings.set(event.id, next.text)
+    }
+    return headings
   }
 
   private findRound(at: Micros): string | undefined {
@@ -215,6 +245,7 @@ export class ColumnLayout {
   private isMark(event: TraceEvent): boolean {
     if (event.kind === 'start') return event.isRestart
     if (event.kind === 'return') return event.outcome === 'unknown'
+    if (getLabelKind(event, { plan: this.plan }) === 'ignored') return false
     return event.kind === 'note' && (isUnscriptedCrash(event) || Boolean(this.plan.protocol.laneLabels?.[event.note]))
   }
 

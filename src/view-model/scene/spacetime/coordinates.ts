@@ -40,14 +40,14 @@ export function getLaneY({ lanes, laneSpacing, firstLaneY }: SpaceTimeCoordinate
 const MARGIN_PX = 10
 
 /** Returns the part of a column's width that its steps may take. */
-export const getStepsWidth = ({ scale }: SpaceTimeCoordinates): number => Math.min(scale * 0.16, 26)
+const getStepsWidth = ({ scale }: SpaceTimeCoordinates): number => Math.min(scale * 0.16, 44)
 
 export const getColumnX = ({ columns, scale }: SpaceTimeCoordinates, index: number): number =>
   MARGIN_PX + (columns?.startOf(index) ?? 0) * scale
 
 /** A node's steps in one column keep their order. Each takes less room than the one before. */
-const getStopX = (coords: SpaceTimeCoordinates, { column, slot, progress }: LaneStop): number =>
-  getColumnX(coords, column) + coords.scale * progress + getStepsWidth(coords) * (1 - 0.72 ** slot)
+export const getStopX = (coords: SpaceTimeCoordinates, { column, slot, progress }: LaneStop): number =>
+  getColumnX(coords, column) + coords.scale * progress + getStepsWidth(coords) * (1 - 0.65 ** slot)
 
 /** Returns the position of an event on its lane, or `undefined` if the columns leave it out. */
 export function getEventX(coords: SpaceTimeCoordinates, { id, at }: Pick<TraceEvent, 'id' | 'at'>): number | undefined {

@@ -1,5 +1,6 @@
 import type { RunPlan } from '../../../core/engine/plan.ts'
 import type { Intervention } from '../../../core/engine/faults/interventions.ts'
+import type { LaneLabelSpec } from '../../../core/engine/protocol/visuals.ts'
 import { isSignificantEvent, isUnscriptedCrash, type TraceEvent } from '../../../core/engine/trace.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import { fillNoteTemplate, humanizeIdsAndTimes, narrateEvent } from '../text/event-sentences.ts'
@@ -70,20 +71,30 @@ const getNoteLabel = memoizeWeak((note: TraceEvent, source: TraceSource): string
   return clause.length > MAX_NOTE_LENGTH ? '' : clause
 })
 
-/** Returns the protocol's own label for a note, from `laneLabels`. Empty for any other event. */
-export const getProtocolNoteLabel = memoizeWeak((event: TraceEvent, { plan }: TraceSource): string => {
-  if (event.kind !== 'note') return ''
-  const spec = plan.protocol.laneLabels?.[event.note] ?? ''
+function getLabelSpec(event: TraceEvent, { plan }: Pick<TraceSource, 'plan'>): Exclude<LaneLabelSpec, string> {
+  const spec = (event.kind === 'note' && plan.protocol.laneLabels?.[event.note]) || ''
+  return typeof spec === 'string' ? { text: spec } : spec
+}
+
+/** Fills a label with a note's values, and leaves out the lines for which the note has none. */
+export function fillLabel(template: string, event: TraceEvent, plan: RunPlan): string {
+  if (event.kind !== 'note') return template
   const hasValues = (line: string) =>
     [...line.matchAll(/\{(\w+)\}/g)].every(([, key = '']) => key === 'node' || key in event.values)
-  const lines = (typeof spec === 'string' ? spec : spec.text).split('\n').filter(hasValues)
-  return humanizeIdsAndTimes(fillNoteTemplate(lines.join('\n'), event), plan)
-})
+  return humanizeIdsAndTimes(fillNoteTemplate(template.split('\n').filter(hasValues).join('\n'), event), plan)
+}
 
-/** Returns whether a note's label is an outcome or a state. */
-export function getLabelKind(event: TraceEvent, { plan }: TraceSource): 'outcome' | 'state' | undefined {
-  const spec = event.kind === 'note' ? plan.protocol.laneLabels?.[event.note] : undefined
-  return typeof spec === 'object' ? spec.is : undefined
+/** Returns the protocol's own label for a note, from `laneLabels`. Empty for any other event. */
+export const getProtocolNoteLabel = memoizeWeak((event: TraceEvent, source: TraceSource): string =>
+  fillLabel(getLabelSpec(event, source).text, event, source.plan),
+)
+
+export const getLabelKind = (event: TraceEvent, source: Pick<TraceSource, 'plan'>) => getLabelSpec(event, source).is
+
+/** Returns the heading that a note gives to the next message, if any. */
+export function getNoteHeading(event: TraceEvent, plan: RunPlan): string | undefined {
+  const { heading } = getLabelSpec(event, { plan })
+  return heading && fillLabel(heading, event, plan)
 }
 
 /** Returns a few words for an event's symbol. Empty if an arrow or the lane's own label already names the event. */

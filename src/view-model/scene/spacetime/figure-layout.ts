@@ -3,7 +3,7 @@ import { isUneditedRun } from '../../../core/engine/scenario/user-edits.ts'
 import { clamp } from '../layout/geometry.ts'
 import { getMedianServerDelay } from '../network/median-delay.ts'
 import { getNodeName } from '../text/format.ts'
-import { getNowX, isHiddenAsRoutine, type SpaceTimeCoordinates } from './coordinates.ts'
+import { getMessageArrowPixels, getNowX, isHiddenAsRoutine, type SpaceTimeCoordinates } from './coordinates.ts'
 import type { SpaceTimeDiagramModel } from './diagram-model.ts'
 
 /** How much of a run a figure should fit. It is measured once, so that the figure keeps its scale as the run changes. */
@@ -48,7 +48,7 @@ export interface DiagramLayout {
 const NARROW_PX = 600
 const MIN_FONT_PX = 11
 const COLUMN_EM = { min: 4.4, max: 32, text: 6.6 }
-const LANE_SPACING_EM = { min: 1.6, max: 16 }
+const LANE_SPACING_EM = { min: 1.6, max: 18, narrowMax: 26 }
 /** A typical message in real time is at least this wide. */
 const MIN_HOP_EM = 1.05
 
@@ -78,10 +78,12 @@ export function layOutDiagram(
   // Headings or labels are above the first lane, and labels are below the last. A low view has room for few.
   const isLow = view.height < em * (lanes.length * 3.2 + 6)
   const top = fontSize * (isCausal ? extent.headingRows * 1.15 + (isLow ? 1.2 : 2.4) : isLow ? 3.2 : 5.2)
-  const bottom = fontSize * (isLow ? 1.8 : isCausal ? 3.6 : 6.4)
+  const legendRoom = isNarrow ? (plan.scenario.stage?.legend ? 2.8 : 1.4) : 0.8
+  const bottom = fontSize * (isLow ? 1.8 : legendRoom + (isCausal ? 3.6 : 6.4))
   const gaps = Math.max(1, lanes.length - 1)
   const room = view.height - top - bottom
-  const laneSpacing = Math.floor(clamp(room / gaps, LANE_SPACING_EM.min * em, LANE_SPACING_EM.max * em))
+  const maxSpacing = isNarrow ? LANE_SPACING_EM.narrowMax : LANE_SPACING_EM.max
+  const laneSpacing = Math.floor(clamp(room / gaps, LANE_SPACING_EM.min * em, maxSpacing * em))
   const spare = Math.max(0, room - laneSpacing * gaps)
   const coords = {
     ...(isCausal && { columns: model.columns }),
@@ -118,7 +120,9 @@ export function getFollowedLeft(
   const hidesRoutine = coords.hidesRoutine || !plan.scenario.stage?.colorsByType || keepsOpening
   const isShown = (id: number) => !isHiddenAsRoutine(model.trace[id], model, { ...coords, hidesRoutine })
   const xs = model.getLastMarks(MAX_SCANNED_EVENTS).flatMap(({ event }) => (isShown(event.id) ? event.at * scale : []))
-  const isInFlight = model.arrows.between(now, now).some(({ id, end }) => !end && isShown(id))
+  const isInFlight = model.arrows
+    .between(now, now)
+    .some((arrow) => !arrow.end && isShown(arrow.id) && getMessageArrowPixels(arrow, coords, now).length > 0)
   const latest = isInFlight ? now * scale : (xs.at(-1) ?? 0)
   if (latest <= width * 0.9) return 0
   const exchangeStart = xs.findLast((x, i) => x - (xs[i - 1] ?? x) > width * 0.6) ?? 0

@@ -3,6 +3,7 @@ import { getMessageLabel, formatMessageLabel } from '../../../../view-model/scen
 import { lerpPoint, rectAround, type Point } from '../../../../view-model/scene/layout/geometry.ts'
 import type { MessageArrow } from '../../../../view-model/scene/spacetime/message-arrows.ts'
 import { getMessageArrowPixels, getTimeRange } from '../../../../view-model/scene/spacetime/coordinates.ts'
+import { getLabelKind } from '../../../../view-model/scene/spacetime/event-labels.ts'
 import { getLaneRoleAt, getLaneRoleSpans } from '../../../../view-model/scene/spacetime/role-spans.ts'
 import { getNamedEvents } from '../../../../view-model/scene/spacetime/named-events.ts'
 import { undeliveredGlyphs, pauseGlyph } from '../../../stage/draw/svg/glyphs.ts'
@@ -87,10 +88,13 @@ function getArrowShapes(
   return arrows.flatMap((arrow): ArrowShape[] => {
     const points = getMessageArrowPixels(arrow, coords, now)
     if (points.length === 0) return []
+    const reaction = arrow.end?.outcome === 'arrived' ? model.trace[arrow.end.id + 1] : undefined
+    const isIgnored = reaction !== undefined && getLabelKind(reaction, model) === 'ignored'
     // With colors by type, heartbeats are the subject, but the responses to them are not.
     const isResponse = model.trace[model.trace[arrow.id]?.cause ?? -1]?.kind === 'deliver'
     const isSubject = plan.scenario.stage?.colorsByType && !isResponse
-    const isRoutine = !coords.columns && !isSubject && getMessageLabel(plan.protocol, arrow.message).routine
+    const isRoutine =
+      isIgnored || (!coords.columns && !isSubject && getMessageLabel(plan.protocol, arrow.message).routine)
     return [{ arrow, points, isRoutine, color: colorOf(arrow) }]
   })
 }

@@ -7,6 +7,7 @@ import {
   getTimeRange,
   getTimeX,
 } from '../../../../view-model/scene/spacetime/coordinates.ts'
+import { fillLabel } from '../../../../view-model/scene/spacetime/event-labels.ts'
 import { getLaneRoleSpans } from '../../../../view-model/scene/spacetime/role-spans.ts'
 import { textWidth } from '../../../stage/draw/svg/text-width.ts'
 import { circle, lineSegment, rectToPolygon, type DiagramDrawingBackend } from './drawing-backend.ts'
@@ -14,6 +15,7 @@ import type { PaintInput } from './input.ts'
 import type { LabelPlacer } from './label-placer.ts'
 
 const BAR_OPACITY = 0.22
+const THIN_BAR_OPACITY = 0.35
 
 /** Paints the intervals that the protocol declares, such as being in doubt, as bars behind their lanes. */
 export function paintBars(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
@@ -34,21 +36,38 @@ export function paintBars(pen: DiagramDrawingBackend, input: PaintInput, labels:
     const [left, right] = [Math.max(coords.left, from), Math.min(coords.right, to)]
     const midpoint = spec.isRoundTrip && !coords.columns ? (from + to) / 2 : undefined
     if (y === undefined || right <= left) return []
-    return [{ label: spec.label, midpoint, y, left, right, top: y - fontSize * 0.7, bottom: y + fontSize * 0.7 }]
+    // In columns, labels lie on the lane, so the bar is thinner than they are.
+    const reach = fontSize * (coords.columns ? 0.35 : 0.7)
+    const label = fillLabel(spec.label ?? '', start, model.plan)
+    return [{ label, midpoint, y, left, right, top: y - reach, bottom: y + reach }]
   })
-  pen.setOpacity(BAR_OPACITY)
+  pen.setOpacity(coords.columns ? THIN_BAR_OPACITY : BAR_OPACITY)
   pen.polygons(bars.map(rectToPolygon), palette.candidate)
   pen.setOpacity(1)
   if (!coords.isFigure) return
   const style = { fontSize: fontSize - 2, color: palette.candidate, weight: 700, box: palette.bg } as const
-  for (const { label = '', midpoint, y, left, right, top, bottom } of bars) {
+  for (const { label, midpoint, y, left, right, top, bottom } of bars) {
     if (midpoint !== undefined)
       pen.lines([lineSegment(midpoint, top - 6, midpoint, bottom + 6)], { color: palette.candidate, widthPx: 2.5 })
-    const width = textWidth(label, style.fontSize)
-    if (label === '' || right - left < width + fontSize * 1.5) continue
-    // The label leaves a midpoint visible.
-    const baseline = midpoint === undefined ? y + style.fontSize * 0.32 : top - fontSize * 0.7
-    labels.place(label, [{ x: (left + right - width) / 2, y: baseline }], style)
+    const parts =
+      midpoint === undefined
+        ? [{ from: left, to: right }]
+        : [
+            { from: left, to: midpoint },
+            { from: midpoint, to: right },
+          ]
+    for (const { from, to } of parts) {
+      // What follows a comma is left out if it does not fit.
+      const text = [label, label.split(', ')[0]].find(
+        (one = '') => textWidth(one, style.fontSize) < to - from - fontSize * 1.5,
+      )
+      if (text)
+        labels.place(
+          text,
+          [{ x: (from + to - textWidth(text, style.fontSize)) / 2, y: y + style.fontSize * 0.32 }],
+          style,
+        )
+    }
   }
 }
 
@@ -71,8 +90,14 @@ export function paintClockIntervals(pen: DiagramDrawingBackend, input: PaintInpu
     pen.lines([lineSegment(x, laneY, x, y + tick)], { color: palette.committed, widthPx: 1.25, dash: [2, 4] })
     pen.glyph(circle, { x: center, y }, tick * 0.8, palette.committed)
     labels.reserve({ left, right, top: y - tick, bottom: y + tick })
-    const text = `clock ± ${Math.round(errorMs)} ms`
+    labels.reserve({ left: x, right: x, top: laneY, bottom: y })
+    const text = `clock ± ${Number(errorMs.toFixed(1))} ms`
     const style = { fontSize: fontSize - 2, color: palette.committed, weight: 600, halo: palette.bg } as const
-    labels.place(text, [{ x: Math.max(4, center - textWidth(text, style.fontSize) / 2), y: y + fontSize * 1.3 }], style)
+    const starts = [Math.max(4, center - textWidth(text, style.fontSize) / 2), center]
+    labels.place(
+      text,
+      starts.map((start) => ({ x: start, y: y + fontSize * 1.3 })),
+      style,
+    )
   }
 }

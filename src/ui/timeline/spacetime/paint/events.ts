@@ -19,6 +19,7 @@ import {
 } from '../../../../view-model/scene/spacetime/event-labels.ts'
 import { findNamedEvent, getNamedEvents } from '../../../../view-model/scene/spacetime/named-events.ts'
 import { textWidth } from '../../../stage/draw/svg/text-width.ts'
+import { getPillStyle } from './columns.ts'
 import { getLabelWidth, LINE_HEIGHT, type LabelPlacer } from './label-placer.ts'
 import { circle, type DiagramDrawingBackend } from './drawing-backend.ts'
 import { DIAGRAM_FADED_OPACITY, getDiagramIconScale, lanesHaveRoomForLabels, type PaintInput } from './input.ts'
@@ -58,11 +59,18 @@ export function placeNoteLabels(input: PaintInput, labels: LabelPlacer): void {
     const [{ event, node }] = step as [SpaceTimeEventMarker]
     const name = findNamedEvent(model, event.id)?.name
     const lines = step.flatMap((mark) => getLabel(mark).split('\n')).filter((line) => line !== '' && line !== name)
-    const isOutcome = step.some((mark) => getLabelKind(mark.event, model) === 'outcome')
-    const block = { event, node, text: lines.join('\n'), isName: false, isOutcome, hasName: name !== undefined }
+    const kind = step.map((mark) => getLabelKind(mark.event, model)).findLast(Boolean)
+    const block = { event, node, text: lines.join('\n'), isName: false, kind, hasName: name !== undefined }
     return name === undefined ? [block] : [{ ...block, text: name, isName: true }, block]
   })
-  for (const block of blocks.toSorted((a, b) => +b.isName - +a.isName)) if (block.text) placeBlock(input, labels, block)
+  const labeled = blocks.filter(({ text }) => text !== '')
+  const rows = groupBy(labeled, ({ isName, node }) => `${isName} ${node}`)
+  for (const row of [...rows.values()].toSorted(([a], [b]) => Number(b?.isName) - Number(a?.isName)))
+    for (const [i, block] of row.entries()) {
+      const getBorder = (other: LabelBlock | undefined) =>
+        other && ((other.event.at + block.event.at) / 2) * coords.scale
+      placeBlock(input, labels, block, [getBorder(row[i - 1]) ?? -Infinity, getBorder(row[i + 1]) ?? Infinity])
+    }
 }
 
 interface LabelBlock extends SpaceTimeEventMarker {
@@ -70,27 +78,41 @@ interface LabelBlock extends SpaceTimeEventMarker {
   readonly isName: boolean
   /** The step has a name above the lane, so its other labels go below. */
   readonly hasName: boolean
-  readonly isOutcome: boolean
+  readonly kind: ReturnType<typeof getLabelKind>
 }
 
-function placeBlock({ coords, cone, palette, fontSize }: PaintInput, labels: LabelPlacer, block: LabelBlock): void {
-  const { event, node, text, isName, hasName, isOutcome } = block
+/** `from` and `to` are halfway to the lane's previous and next labels. */
+function placeBlock(
+  { coords, cone, palette, fontSize }: PaintInput,
+  labels: LabelPlacer,
+  block: LabelBlock,
+  [from, to]: readonly [number, number],
+): void {
+  const { event, node, text, isName, hasName, kind } = block
   const [x, y] = [event.at * coords.scale, getLaneY(coords, node) ?? -Infinity]
+  const gap = fontSize * 0.5
   const getPositions = (size: number, aligns: readonly number[], shift = 0) => {
     const width = getLabelWidth(text, size)
     const above = y - shift - fontSize * 1.05 - (text.split('\n').length - 1) * size * LINE_HEIGHT
     const below = y + shift + fontSize * 0.85 + size * 0.8
     const baselines = isName ? [above] : hasName ? [below] : [below, above]
+    // A centered label makes way for its neighbors, as long as it stays over its event.
+    const centered = clamp(Math.max(from + gap, Math.min(x - width / 2, to - gap - width)), x - width, x)
     const toStart = (align: number) =>
       x < coords.left || x > coords.right
         ? -Infinity
-        : clamp(x - width * align, coords.repeatLabelX + 4, (coords.labelRight ?? coords.right) - width - 4)
+        : clamp(
+            align === 0.5 ? centered : x + gap - (width + 2 * gap) * align,
+            coords.repeatLabelX + 4,
+            (coords.labelRight ?? coords.right) - width - 4,
+          )
     return aligns.flatMap((align) => baselines.map((baseline) => ({ x: toStart(align), y: baseline })))
   }
-  const color = isOutcome ? palette.committed : palette.ink
+  const color = kind === 'outcome' ? palette.committed : palette.ink
+  const style = kind === 'decisive' ? getPillStyle(kind, palette) : ({ color, weight: 600, halo: palette.bg } as const)
   const opacity = cone?.relationOf(event.id) === 'concurrent' ? DIAGRAM_FADED_OPACITY * 3 : 1
   const place = (size: number, positions: readonly Point[]) =>
-    labels.place(text, positions, { fontSize: size, color, weight: 600, halo: palette.bg }, opacity)
+    labels.place(text, positions, { fontSize: size, ...style }, opacity)
   const placeClear = (size: number, aligns: readonly number[]) =>
     place(size, labels.filterClear(text, getPositions(size, aligns), size))
   // A centered label is the easiest to match with its event.
@@ -140,7 +162,8 @@ function paintEvent(
   // In a figure, labels name the events, so every step is a dot.
   const isFault = event.kind === 'script' || isUnscriptedCrash(event)
   if (input.coords.isFigure && !isFault && !(event.kind === 'return' && writeRisks.has(event.op))) {
-    if (event.kind !== 'deliver' && !isRoutineTimer(event, model)) pen.glyph(circle, at, 2.8 * unit, ink)
+    const isStep = event.kind !== 'deliver' && !isRoutineTimer(event, model) && getLabelKind(event, model) !== 'ignored'
+    if (isStep) pen.glyph(circle, at, 2.8 * unit, ink)
     return
   }
   switch (event.kind) {

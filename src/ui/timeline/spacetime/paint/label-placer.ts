@@ -9,8 +9,9 @@ import { textWidth } from '../../../stage/draw/svg/text-width.ts'
 import { lineSegment, type DiagramTextStyle, type DiagramDrawingBackend } from './drawing-backend.ts'
 
 interface Label {
-  readonly text: string
+  readonly lines: readonly string[]
   readonly at: Point
+  readonly width: number
   readonly style: DiagramTextStyle
   readonly opacity: number
 }
@@ -47,10 +48,7 @@ export class LabelPlacer {
       .toSorted((a, b) => a.covered - b.covered)
     if (!best) return false
     this.taken.push(best.rect)
-    for (const [row, line] of lines.entries()) {
-      const at = { x: best.at.x + (width - textWidth(line, fontSize)) / 2, y: best.at.y + row * fontSize * LINE_HEIGHT }
-      this.labels.push({ text: line, at, style, opacity })
-    }
+    this.labels.push({ lines, at: best.at, width, style, opacity })
     return true
   }
 
@@ -67,17 +65,23 @@ export class LabelPlacer {
 
   /** Draws the labels that reach into the area being repainted, which starts at `dirtyX`. */
   draw(pen: DiagramDrawingBackend, dirtyX: number): void {
-    const shown = this.labels.filter(({ text, at, style }) => at.x + textWidth(text, style.fontSize) + 10 >= dirtyX)
-    for (const { text, at, style } of shown) {
+    const shown = this.labels.filter(({ at, width }) => at.x + width + 10 >= dirtyX)
+    for (const { lines, at, width, style } of shown) {
       const { fontSize, box } = style
-      // A thick line with round ends is a pill.
-      const [inset, y] = [fontSize * 0.28, at.y - fontSize * 0.32]
-      const middle = lineSegment(at.x + inset, y, at.x + Math.max(inset, textWidth(text, fontSize) - inset), y)
-      if (box) pen.lines([middle], { color: box, widthPx: fontSize * 1.36 })
+      // Thick lines with round ends make a pill, or together a box with round corners.
+      const inset = fontSize * 0.28
+      const middles = Array.from({ length: lines.length * 4 - 3 }, (_, quarter) => {
+        const y = at.y + fontSize * ((quarter / 4) * LINE_HEIGHT - 0.32)
+        return lineSegment(at.x + inset, y, at.x + Math.max(inset, width - inset), y)
+      })
+      if (box) pen.lines(middles, { color: box, widthPx: fontSize * 1.36 })
     }
-    for (const { text, at, style, opacity } of shown) {
+    for (const { lines, at, width, style, opacity } of shown) {
       pen.setOpacity(opacity)
-      pen.text(text, at, style)
+      for (const [row, line] of lines.entries()) {
+        const x = at.x + (width - textWidth(line, style.fontSize)) / 2
+        pen.text(line, { x, y: at.y + row * style.fontSize * LINE_HEIGHT }, style)
+      }
     }
     pen.setOpacity(1)
   }

@@ -1,3 +1,4 @@
+import { microsToMs } from '../../../../core/engine/protocol.ts'
 import { formatTime } from '../../../../view-model/scene/text/format.ts'
 import { getAxisTickInterval, getAxisTicks } from '../../pane/time-axis.ts'
 import { LabelPlacer } from './label-placer.ts'
@@ -40,11 +41,16 @@ export function paintSpaceTimeDiagram(pen: DiagramDrawingBackend, input: PaintIn
 /** Paints a figure's scale of real time along its top, and its playhead. */
 function paintTimeAxis(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
   const { model, coords, palette, fontSize, now, isStill } = input
+  const { sandbox, stage } = model.plan.scenario
   const minGapPx = fontSize * 7
   for (const at of getAxisTicks({ ...coords, origin: 0 }, minGapPx)) {
     const x = at * coords.scale
     pen.lines([lineSegment(x, 0, x, fontSize * 1.5)], { color: palette.border, widthPx: 1 })
-    const text = formatTime(at, model.plan, getAxisTickInterval(coords.scale, minGapPx))
+    // A sandbox's clocks read milliseconds, and so does the axis to which they are compared.
+    const text =
+      sandbox && stage?.clocks
+        ? `${microsToMs(at)} ms`
+        : formatTime(at, model.plan, getAxisTickInterval(coords.scale, minGapPx))
     labels.place(text, [{ x: x + 5, y: fontSize * 1.2 }], {
       fontSize: Math.max(10, fontSize - 4),
       color: palette.muted,
