@@ -20,7 +20,7 @@ export const sandbox: AlgorithmSandbox = {
     diagram: 'causal',
     startMs: 45,
     legend:
-      'C is the commander. “attack:C” is an order signed by C. V is the set of orders that a lieutenant has accepted.',
+      'C is the commander. A red arrow is a traitor’s message. “attack:C:L1” is an order signed by C, then by L1.',
   },
   sizes: [3, 4, 5, 7, 10],
   defaultSize: 3,
