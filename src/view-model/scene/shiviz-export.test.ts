@@ -30,7 +30,7 @@ test("merges the sender's vector clock as of the send when a message is delivere
 })
 
 test('logs an applied intervention on its node, and omits one that did not apply', () => {
-  const crashes = events.filter(({ event = '' }) => event.includes('crash'))
+  const crashes = events.filter(({ event = '' }) => event.includes('crash') && !event.endsWith('is lost.'))
   expect(crashes.map(({ host, event }) => [host, event])).toEqual([
     ['S3', '20 ms: S3 crashes. Only the data on its disk survives.'],
   ])

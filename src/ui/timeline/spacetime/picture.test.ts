@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest'
+import { beforeAll, describe, expect, test, vi } from 'vitest'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { sandboxSlugs } from '../../../content/sandbox-registry.ts'
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
@@ -9,7 +9,10 @@ import { hasPreview } from '../../../view-model/scene/spacetime/diagram-model.ts
 import { renderStaticDiagram } from './picture.ts'
 
 // Without a canvas, text widths are estimated.
-vi.stubGlobal('document', { createElement: () => ({ getContext: () => null }) })
+beforeAll(() => {
+  vi.stubGlobal('document', { createElement: () => ({ getContext: () => null }) })
+  return () => void vi.unstubAllGlobals()
+})
 
 const sizes = { laptop: { width: 1080, height: 640, scale: 1 }, phone: { width: 390, height: 420, scale: 1 } }
 const sandboxes = (await Promise.all(sandboxSlugs.map(loadScenario))).filter(hasMainDiagram)

@@ -7,6 +7,7 @@ import {
   placeUndeliveredMarkers,
   type LabeledPacket,
 } from './packet-labels.ts'
+import { NO_BEND } from './link-curve.ts'
 import { getRingArrowAreas, placeNodeCaption } from '../layout/annotations/node-captions.ts'
 import { getTextSlotRect } from '../layout/nodes/reserved-space.ts'
 import { rectAround } from '../layout/geometry.ts'
@@ -24,7 +25,7 @@ type StageMetrics = Parameters<typeof placePacketLabels>[2]
 const measure = (text: string, px: number) => (text.length * px) / 2
 
 const packet = (x: number, y: number, text = 'AppendEntries(x = 7), term 4', routine = false) =>
-  ({ x, y, model: { text, routine }, path: { start: { x: 50, y }, end: { x: 750, y } } }) as ScenePacket
+  ({ x, y, model: { text, routine }, path: { start: { x: 50, y }, end: { x: 750, y }, bend: NO_BEND } }) as ScenePacket
 const formOf = ({ text, labelOffset }: LabeledPacket) => (text === '' ? 'dot' : labelOffset ? 'beside' : 'pill')
 const cell = rectAround({ x: 100, y: 200 }, 30, 13)
 

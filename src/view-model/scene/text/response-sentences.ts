@@ -11,6 +11,9 @@ import {
 } from './requests.ts'
 import { replaceNodeIdsWithNames } from '../protocol-view-cache.ts'
 
+/** For an operation that has no sentence of its own, or whose sentence needs a key that the request omits. */
+const DEFAULT_RESPONSE = '{client} gets the result {result} for {request}.'
+
 /** Returns the sentence for a response. An unknown outcome must never be described as a failure. */
 export function narrateResponse(event: TraceEventOf<'return'>, plan: RunPlan, trace: readonly TraceEvent[]): string {
   const client = getNodeName(plan, event.node)
@@ -32,7 +35,8 @@ export function narrateResponse(event: TraceEventOf<'return'>, plan: RunPlan, tr
       if (isNoEffectResponse(event, semantics)) return `${client}’s request ${request} is rejected${noEffect}.`
       if (semantics !== undefined || event.value === undefined) return `${client} gets an OK for ${request}.`
       const key = call?.op.key ?? ''
-      const sentence = fillTemplate(response ?? '{client} gets the result {result} for {request}.', {
+      const template = response && (key || !response.includes('{key}')) ? response : DEFAULT_RESPONSE
+      const sentence = fillTemplate(template, {
         client,
         request,
         key,
