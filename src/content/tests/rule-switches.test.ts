@@ -37,6 +37,12 @@ const PINNED_SCRIPTS: Readonly<Record<string, Readonly<Record<string, Script>>>>
       fireTimerAt(1, 'n1', 'election'),
       { atMs: 400, do: 'op', node: 'n1', op: 'reconfigure', value: ['n1'] },
     ],
+    // n2 is the leader. n3 acknowledges entry 5 while the snapshot up to entry 4 is in flight.
+    'keep-matching-suffix': () => [
+      { atMs: 0, do: 'drop', from: 'n2', to: 'n3', type: 'appendEntries', nth: 1 },
+      { atMs: 0, do: 'hold', from: 'n2', to: 'n3', type: 'appendEntries', nth: 2, forMs: 70 },
+      { atMs: 95, do: 'op', client: 'c1', op: 'write', key: 'y', value: 1, to: 'n2' },
+    ],
   },
   'multi-paxos': {
     'fill-gaps': () => [
@@ -75,6 +81,10 @@ const PINNED_SCRIPTS: Readonly<Record<string, Readonly<Record<string, Script>>>>
   nakamoto: { 'validate-blocks': () => [makeByzantineAt(0, 'n1', 'invalid-blocks')] },
   'record-append': { 'readers-check': () => [{ atMs: 0, do: 'duplicate', from: 'c1', to: 'n1', type: 'request' }] },
   'partitioned-store': {
+    'call-time': () => [
+      { atMs: 0, do: 'skew', node: 'n2', offsetMs: 3000 },
+      { atMs: 500, do: 'op', client: 'c1', op: 'stamp', key: 'seat' },
+    ],
     'compare-writes': () => [
       { atMs: 0, do: 'tamper', from: 'n1', to: 'n2', type: 'run', patch: { call: { value: 'z' } } },
     ],
