@@ -1,5 +1,5 @@
 /** Focuses an element, even one that normally cannot take the focus. Returns false if the element is hidden. */
-export function moveFocusTo(element: Element | null | undefined): boolean {
+function moveFocusTo(element: Element | null | undefined): boolean {
   if (!(element instanceof HTMLElement || element instanceof SVGElement)) return false
   if (!element.checkVisibility({ visibilityProperty: true })) return false
   if (element.tabIndex < 0 && !element.hasAttribute('tabindex')) {

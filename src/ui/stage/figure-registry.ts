@@ -8,7 +8,7 @@ import type { Figure } from '../../view-model/scene/figures/figure.ts'
 import { buildFigureInput } from '../../view-model/scene/figures/figure-input.ts'
 import { getNodesWithHiddenState } from '../../view-model/scene/hidden-nodes.ts'
 
-/** What a protocol's `figures.ts` exports: for each kind, a function that returns the figure's data. */
+/** The export of a protocol's `figures.ts`: for each kind, a function that returns the figure's data. */
 type ProtocolFigures = Readonly<Record<string, (input: FigureInput) => unknown>>
 
 const protocolFiles = import.meta.glob<ProtocolFigures>('../../content/protocols/*/figures.ts', { import: 'figures' })

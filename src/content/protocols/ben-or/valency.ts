@@ -20,10 +20,7 @@ const MAX_NODES = 5
 const MAX_PHASES_AHEAD = 100
 
 /** Returns the end of the sentence "Valency is not computed …", or undefined if it can be computed. */
-export function explainUnknownValency(
-  servers: readonly NodeState<State>[],
-  { coin, rules }: Config,
-): string | undefined {
+function explainUnknownValency(servers: readonly NodeState<State>[], { coin, rules }: Config): string | undefined {
   if (coin !== 'fixed') return 'for random coins'
   if (servers.some(({ context }) => context.members.length > MAX_NODES)) return `for more than ${MAX_NODES} nodes`
   if (servers.some(({ byzantine }) => byzantine !== undefined)) return 'with a Byzantine node'

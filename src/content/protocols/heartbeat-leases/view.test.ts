@@ -56,5 +56,5 @@ test('labels every message type', () => {
     'response',
   ])
   const monitored = runCluster(monitorScenario, { script: [crashAt(1051, 'n2')] })
-  expect(getPacketLabels(monitored)).toEqual(['heartbeat', 'lease T1', 'lease T2', 'new task', 'no task'])
+  expect(getPacketLabels(monitored)).toEqual(['heartbeat', 'lease on task 1', 'lease on task 2', 'new task', 'no task'])
 })

@@ -28,7 +28,7 @@ export interface RowValue {
   readonly value: string
 }
 
-export interface HistoryStep extends LockingStep {
+interface HistoryStep extends LockingStep {
   readonly reads?: readonly RowValue[]
   readonly predicate?: RowPredicate | undefined
   readonly writes?: readonly RowValue[]

@@ -55,7 +55,7 @@ export interface CollectionItem {
 export type CollectionItemStatus = 'plain' | 'open' | 'confirmed' | 'uncertain' | 'out' | 'empty'
 
 /** The replicas of one shard, for the explanations of a run. Any node that knows the group reports it. */
-export interface NodeGroupVisual {
+interface NodeGroupVisual {
   readonly is: 'group'
   readonly key: string
   readonly nodeIds: readonly string[]

@@ -17,7 +17,7 @@ it.each([
   ['failure-detectors', 'dropped'],
   ['swim', 'asksOthers'],
   ['cache-invalidation', 'invalidated'],
-  ['raft', 'committed'],
+  ['raft', 'becameLeader'],
   ['raft-snapshots', 'snapshotTaken'],
   ['two-generals', 'staysInCamp'],
   ['viewstamped-replication', 'entersView'],

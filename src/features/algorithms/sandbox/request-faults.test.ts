@@ -30,7 +30,7 @@ async function getOutcome(slug: string, size: number, label: string) {
   return [tables?.[0]?.footnote, verdicts.flatMap(({ check, holds }) => (holds === false ? check : []))]
 }
 
-it.each([['paxos', 3, 'Restart and propose', 'n2 wanted yellow but proposed red', []]])(
+it.each([['paxos', 3, 'Restart and propose', 'n2 wanted U but proposed X', []]])(
   'in %s with %i servers, the table explains the effect of “%s”',
   async (slug, size, label, footnote, violated) => {
     expect(await getOutcome(slug, size, label)).toEqual([expect.stringContaining(footnote), violated])

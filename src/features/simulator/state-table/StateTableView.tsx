@@ -144,7 +144,7 @@ const CellValue = memo(function CellValue({ text, detail, status, description }:
   )
 })
 
-export const StateTableLegend = ({ legend }: Pick<StateTableModel, 'legend'>) =>
+const StateTableLegend = ({ legend }: Pick<StateTableModel, 'legend'>) =>
   legend.length > 0 && (
     <ul className="state-legend">
       {legend.map(([status, meaning]) => (

@@ -10,7 +10,7 @@ import type { StageElementSizes, StageViewport } from '../layout/stage-sizes.ts'
  * positions, and `figures/<kind>/figure.ts` turns that data into a `Figure` with `createFigure`.
  */
 export interface Figure {
-  /** What the figure shows, in sentences for screen readers. */
+  /** The figure's content, in sentences for screen readers. */
   readonly description: string
   /** Places the graph's nodes. It is called again only when `key`, the nodes or the stage's size change. */
   readonly placement?: { readonly key: string; readonly layOut: FigureLayout }

@@ -59,7 +59,7 @@ export interface TaskFlow {
   readonly stages: readonly TaskStage[]
 }
 
-export interface TaskStage {
+interface TaskStage {
   readonly heading: string
   /** The name of the step that leads to this stage, such as `Shuffle`. */
   readonly inputHeading?: string

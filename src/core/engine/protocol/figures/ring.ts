@@ -18,7 +18,7 @@ export interface RingData {
   readonly arrows?: readonly RingArrow[]
 }
 
-export interface RingToken {
+interface RingToken {
   readonly node: NodeId
   readonly at: number
 }

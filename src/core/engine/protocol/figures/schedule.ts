@@ -11,7 +11,7 @@ export interface Schedule {
   readonly graph: Digraph
 }
 
-export interface ScheduleColumn {
+interface ScheduleColumn {
   readonly txn: string
   readonly heading: string
   readonly node: NodeId
