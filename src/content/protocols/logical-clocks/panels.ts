@@ -54,7 +54,7 @@ on ROLLBACK(undone events) from j       @ on:rollback only:!checkpointing=off
     send ROLLBACK(undone events) to all others          @ note:rollsBack
   otherwise, if j has restarted, repeat any earlier ROLLBACK to j   @ !note:rollsBack send:rollback
 
-## Without checkpointing
+## Other events
 on a request for a checkpoint, ignore it   @ note:checkpointingOff only:checkpointing=off
 `
 

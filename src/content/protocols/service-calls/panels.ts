@@ -43,19 +43,15 @@ on a timeout or a rejection of a call             @ on:answerTimeout set:open | 
   if retries are left, call again                 @ note:silent | note:passedOver show:retried
   otherwise the request fails                     @ note:givenUp | note:refusedToo show:failed
 
-## Payments
+## Other cases
 to execute a payment                              @ line:payment
   pass it to the shared ledger, if any            @ set:open rule:one-ledger
   if its ID is recorded, do not charge again      @ note:paidBefore rule:know-repeats
   otherwise charge the account, record the ID     @ note:paid show:charged
   respond with the amount                         @ note:paid | note:paidBefore
-
-## Address cache
 on an address from the directory, cache it for the TTL   @ on:answer set:addresses only:ttlMs
 use a cached address without a lookup             @ line:cachedAddress only:ttlMs
 when the TTL ends, evict the address              @ do:evictAddresses
-
-## Resharding
 with too many customers, migrate half             @ note:splits show:splits
 send one customer’s data at a time                @ do:sendCustomer
 on a customer’s data, store it and ack            @ do:receiveCustomer
