@@ -13,12 +13,18 @@ const MAX_STEPS = { ended: 80, all: 200 }
 
 const isEndStep = ({ kind }: ScheduleStep): boolean => kind === 'commit' || kind === 'abort'
 
+export const endWait = <Step extends ScheduleStep>(step: Step): Step => ({
+  ...step,
+  kind: 'wasBlocked',
+  text: step.text.replace(/waits$/, 'waited'),
+})
+
 /** Adds a step. If its transaction was blocked, it no longer is. */
 export function appendStep<Step extends LockingStep>(steps: readonly Step[], step: Step): readonly Step[] {
   const earlier = steps.flatMap((one): readonly Step[] => {
     if (one.txn !== step.txn) return [one]
     if (one.kind === 'requested') return []
-    return one.kind === 'blocked' ? [{ ...one, kind: 'wasBlocked', text: one.text.replace(/waits$/, 'waited') }] : [one]
+    return [one.kind === 'blocked' ? endWait(one) : one]
   })
   const old = earlier.slice(0, -MAX_STEPS.ended)
   const forgotten = old.find(({ txn }, i) => earlier.slice(i).some((later) => later.txn === txn && isEndStep(later)))

@@ -2,7 +2,12 @@ import { monotonicToTrueTime, restoreNodeClock } from '../../../core/engine/node
 import type { Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import type { Digraph, DigraphEdge, Schedule } from '../../../core/engine/protocol/figures/schedule.ts'
 import type { FigureInput } from '../../../core/engine/world.ts'
-import { getScheduleLocks, MAX_SCHEDULE_TXNS } from '../../../core/protocol-kit/schedule-steps.ts'
+import {
+  endWait,
+  getScheduleLocks,
+  MAX_SCHEDULE_TXNS,
+  type LockingStep,
+} from '../../../core/protocol-kit/schedule-steps.ts'
 import { findCycleThroughEdge } from '../../../lib/cycles.ts'
 import { groupBy } from '../../../lib/lists.ts'
 import type { State } from './deadlock-handling.ts'
@@ -145,6 +150,13 @@ function chooseTxns({ txns }: History, edges: readonly DigraphEdge[]): readonly 
     .toSorted((a, b) => getTxnNumber(a.txn) - getTxnNumber(b.txn))
 }
 
+/** A step lists the blockers at the start of its wait. While it waits, it must name those that block it now. */
+function updateBlockers(step: LockingStep, edges: readonly DigraphEdge[]): LockingStep {
+  if (step.kind !== 'blocked' || !step.text.endsWith('waits')) return step
+  const blockers = edges.filter(({ from, isPast }) => from === step.txn && !isPast).map(({ to }) => to)
+  return blockers.length > 0 ? { ...step, detail: `for ${blockers.join(', ')}` } : endWait(step)
+}
+
 function schedule(input: FigureInput): Schedule {
   const { world, selected, nameOf } = input
   const { algorithm } = world.config as Config
@@ -153,9 +165,10 @@ function schedule(input: FigureInput): Schedule {
   const allEdges = getEdges(input, sites, history)
   const txns = chooseTxns(history, allEdges)
   const isShown = (name: string) => txns.some(({ txn }) => txn === name)
-  const steps = history.steps.filter(({ txn }) => isShown(txn))
+  const steps = history.steps.filter(({ txn }) => isShown(txn)).map((step) => updateBlockers(step, allEdges))
   const edges = allEdges.filter(({ from, to }) => isShown(from) && isShown(to))
   const isDeadlock = edges.some(({ isInCycle }) => isInCycle)
+  const hasAbort = edges.some(({ isBroken }) => isBroken)
   const isInLockTable = (txn: string, key: string) =>
     sites.some(({ lockTable }) => lockTable.some((one) => one.isHeld && one.key === key && getTxnName(one.txn) === txn))
   const graph: Digraph = {
@@ -177,7 +190,7 @@ function schedule(input: FigureInput): Schedule {
     verdict: getVerdict(input, sites, history, isDeadlock),
     // A deadlock violates liveness only if nothing is left that could end it.
     isViolation: isDeadlock && world.idleSince !== undefined,
-    legend: [...LEGENDS[algorithm], 'Thin edges are past. × marks an abort.'],
+    legend: [...LEGENDS[algorithm], `Thin edges are past.${hasAbort ? ' × marks an abort.' : ''}`],
   }
   return {
     title: txns.length < history.txns.length ? `Schedule of ${txns.length} transactions` : 'Schedule',

@@ -79,6 +79,21 @@ const updateWaits = (
   ),
 })
 
+/** An abort removes the edges along which the transaction waited, and those along which it was wounded. */
+function breakConflicts(history: History, txn: string, blockers: readonly string[]): History {
+  const conflicts = history.conflicts.map((one) => (!one.site && one.to === txn ? { ...one, isBroken: true } : one))
+  return updateWaits({ ...history, conflicts }, txn, blockers, { isBroken: true })
+}
+
+/** A vertex is named after the latest attempt, so the edges of earlier attempts must say that they are older. */
+function markRestart(history: History, txn: string): History {
+  const line = `before ${txn} restarted`
+  const conflicts = history.conflicts.map((one) =>
+    [one.from, one.to].includes(txn) && !one.label.includes(line) ? { ...one, label: [...one.label, line] } : one,
+  )
+  return { ...history, conflicts }
+}
+
 function addTxns(history: History, { node: home, values }: Note): History {
   const base = history.txns.every(({ hasEnded }) => hasEnded) ? EMPTY_HISTORY : history
   const added = String(values['txns'])
@@ -171,10 +186,10 @@ function applyNote(history: History, event: Note): History {
     case 'startsProbe':
     case 'forwardsProbe': {
       const initiator = getTxnName(String(values['initiator'] ?? attempt))
-      return updateWaits(history, txn, toTxnNames(values['blockers']), { action: `${initiator}’s probe` })
+      return updateWaits(history, txn, toTxnNames(values['blockers']), { action: `probed by ${initiator}` })
     }
     case 'restarts':
-      return addStep(history, { txn, kind: 'restart', text: `restart as ${attempt}` })
+      return addStep(markRestart(history, txn), { txn, kind: 'restart', text: `restart as ${attempt}` })
     case 'detects':
       return { ...history, detection: { site: node, cycle: String(values['cycle']), victim: txn } }
     case 'commits':
@@ -184,7 +199,7 @@ function applyNote(history: History, event: Note): History {
     case 'aborts': {
       const cause = Object.entries(ABORT_TEXTS).find(([end]) => String(values['reason']).endsWith(end))?.[1]
       const text = cause ? `abort: ${cause}` : 'abort'
-      const next = updateWaits(history, txn, blockers, { isBroken: true })
+      const next = breakConflicts(history, txn, blockers)
       return endAttempt(next, { txn, kind: 'abort', text, detail: own.abortCause }, false)
     }
     case 'givesUp':
