@@ -22,7 +22,7 @@ export const sandbox: AlgorithmSandbox = {
   source: 'Randell, 1975; Elnozahy et al., 2002',
   sizes: CLUSTER_SIZES,
   defaultSize: 3,
-  figure: { startMs: 440 },
+  figure: { startMs: 440, legend: 'A square is a checkpoint. A mark turns hollow when a rollback undoes it.' },
   // The crash of P1 undoes a send. P2 has received that message, so it rolls back past its latest checkpoint.
   setup: (size) => ({
     ...createLogicalClocksSetup(size, {

@@ -53,7 +53,7 @@ export const sandbox: AlgorithmSandbox = {
   requests: [],
   tasks: [
     {
-      text: 'You are the scheduler. Deliver messages until a node decides.',
+      text: 'Before you try the goal, deliver messages until a node decides.',
       steps: [deliver({}), note('decides')],
       solution: repeat(40, deliver({}), wait(8)),
     },

@@ -29,7 +29,7 @@ export const sandbox: AlgorithmSandbox = {
     diagram: true,
     spanMs: 240,
     legend:
-      'Each time is in ms, on its own node’s clock. δ = (t4 − t1) − (t3 − t2), and θ = ((t2 − t1) + (t3 − t4)) / 2.',
+      'Times are local, in ms. RTT = t4 − t1, δ = RTT − (t3 − t2), and θ = ((t2 − t1) + (t3 − t4)) / 2. The error bound applies once the slew ends.',
   },
   tasks: [
     {

@@ -20,7 +20,7 @@ export const sandbox: AlgorithmSandbox = {
     diagram: 'causal',
     startMs: 45,
     legend:
-      'C is the commander. A red arrow is a traitor’s message. “attack:C:L1” is an order signed by C, then by L1.',
+      'C is the commander. A red arrow is a traitor’s message. In a caption, “attack:C:L1” means “attack, signed by C, L1”.',
   },
   sizes: [3, 4, 5, 7, 10],
   defaultSize: 3,

@@ -129,7 +129,7 @@ describe('the block tree', () => {
       miningFigures.tree(getInput(run, msToMicros(atMs))).vertices.find(({ id }) => id === '1C')?.notes?.[1]
     expect([100, 180, 290].map(getNotes)).toEqual([
       undefined,
-      { text: '2 confirmations, accepted' },
+      { text: 'Ben sees 2 confirmations, accepted' },
       { text: 'accepted, then reversed', isViolation: true },
     ])
   })
@@ -168,6 +168,16 @@ describe('the schedule of locking', () => {
       { from: 'T2', to: 'T1', isDashed: true, isInCycle: false },
       { from: 'T1', to: 'T2', isPast: true, label: ['stale report'] },
     ])
+  })
+
+  test('names only the transactions that still block a waiting step', async () => {
+    const { steps } = lockingFigures.schedule(getInput(await openRun('two-phase-locking'), msToMicros(1060)))
+    expect(steps.filter(({ kind }) => kind === 'blocked')).toMatchObject([{ text: 'w3(y) waits', detail: 'for T2' }])
+  })
+
+  test('marks a wound as an abort of an earlier attempt', async () => {
+    const { edges } = await getGraph('wound-wait', 1320)
+    expect(edges.find(({ to }) => to === 'T2')).toMatchObject({ isBroken: true, label: ['before T2 restarted'] })
   })
 
   test('puts each probe on its edge', async () => {

@@ -70,6 +70,16 @@ function explainErrors({ servers, world, at, nameOf }: FigureInput): readonly st
       ]
 }
 
+/** Explains only the marks that are drawn. */
+function explainSkew(positions: readonly ClockPosition[], hasMoves: boolean): readonly string[] {
+  const legend = [
+    'Solid dot: the clock now.',
+    ...(hasMoves ? ['Hollow dot: as measured.'] : []),
+    ...(positions.some(({ claim }) => claim) ? ['Bar: the coordinator’s estimate.'] : []),
+  ]
+  return ['largest skew', legend.join(' ')]
+}
+
 /** Shows each clock's true error, which no node knows, inside the interval that the algorithm claims for it. */
 function scale(input: FigureInput): ScaleData {
   const positions = getPositions(input)
@@ -86,9 +96,7 @@ function scale(input: FigureInput): ScaleData {
   return {
     headline: {
       text: `${formatMs(roundToTenthMs(largest))} ms`,
-      notes: isBerkeley
-        ? ['largest skew', 'Solid dot: the clock now. Hollow dot: as measured. Bar: the coordinator’s estimate.']
-        : explainErrors(input),
+      notes: isBerkeley ? explainSkew(positions, round !== undefined) : explainErrors(input),
     },
     tracks: positions.map(({ id, error, claim }) => ({
       key: id,

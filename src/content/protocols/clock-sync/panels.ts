@@ -73,6 +73,10 @@ const getCorrection = ({ after }: Step) => after.correction?.byUs ?? 0
 /** Puts a negative time in parentheses, so that it can follow a minus sign. */
 const toOperand = (time: unknown) => String(time).replace(/^−.*/, '($&)')
 
+/** Decimals are rounded, so the last digit of the result may not follow from the operands. */
+const formatEquation = (formula: string, result: unknown) =>
+  `${formula} ${formula.includes('.') ? '≈' : '='} ${String(result)}`
+
 function getTimestamps(step: Step) {
   const sample = getSampleValues(step)
   return ['t1', 't2', 't3', 't4'].map((name) => toOperand(sample[name]))
@@ -93,11 +97,11 @@ const values = {
   },
   delay(step: Step) {
     const [t1, t2, t3, t4] = getTimestamps(step)
-    return `(${t4} − ${t1}) − (${t3} − ${t2}) = ${getSampleValues(step)['delay']}`
+    return formatEquation(`(${t4} − ${t1}) − (${t3} − ${t2})`, getSampleValues(step)['delay'])
   },
   offset(step: Step) {
     const [t1, t2, t3, t4] = getTimestamps(step)
-    return `((${t2} − ${t1}) + (${t3} − ${t4})) / 2 = ${getSampleValues(step)['offset']}`
+    return formatEquation(`((${t2} − ${t1}) + (${t3} − ${t4})) / 2`, getSampleValues(step)['offset'])
   },
   bestSample: ({ after: { samples = [], estimate } }: Step) =>
     `δ = ${formatMs(estimate?.sample.delay ?? 0)} is the least of ${samples.map(({ delay }) => formatMs(delay)).join(', ')}`,

@@ -34,7 +34,7 @@ export const spec = defineSpec({
     })),
     ack: message<{ id: string }>('ack', () => ({ text: 'ack', routine: true })),
     charge: message<ChargeRequest>('charge', ({ id, account, amount, key }) => ({
-      text: `${account} − ${amount}${key === undefined ? '' : ' · key'}`,
+      text: `${account} − ${amount}${key === undefined ? '' : ' with key'}`,
       routine: false,
       carries: [id],
     })),

@@ -69,7 +69,7 @@ test('a duplicate charge is shown twice', () => {
 test('labels every message type', () => {
   const run = runDeliveryScenario({ knobs: { acks: true }, workload: [...THREE_TEST_SEND_OPS, TEST_CHARGE_OP] })
   const packetLabels = new Set(run.events('send').map(({ message }) => protocol.label(message).text))
-  expect([...packetLabels].toSorted()).toEqual(['1 · m1', '2 · m2', '3 · m3', 'ack', 'ana − 100 · key', 'ok 900'])
+  expect([...packetLabels].toSorted()).toEqual(['1 · m1', '2 · m2', '3 · m3', 'ack', 'ana − 100 with key', 'ok 900'])
   const plain = runDeliveryScenario({
     rulesOff: ['numbers', 'keys'],
     workload: [{ atMs: 0, op: 'send', value: 'm1' }, TEST_CHARGE_OP],

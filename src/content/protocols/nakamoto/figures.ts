@@ -87,7 +87,7 @@ function describePayments(block: Block, input: FigureInput): NonNullable<TreeVer
   const text = chunkedListAt(disk.accepted, coin)
     ? `${countWithNoun(count, 'confirmation')}, accepted`
     : `${count} of ${countWithNoun((world.config as Config).confirmations, 'confirmation')}`
-  return [heading, { text }]
+  return [heading, { text: `${nameOf(to)} sees ${text}` }]
 }
 
 function tree(input: FigureInput): Tree {

@@ -70,10 +70,12 @@ function sets(input: FigureInput): SetsFigureData {
   const serial = config.rules['one-at-a-time']
     ? 'Each shard runs one call at a time.'
     : 'Without serial execution, a shard’s calls can overlap.'
+  const hasLateReplicas = hasQueues && homes.some(({ length }) => length > 1)
+  const idea = hasLateReplicas ? `${serial} “Running” is the leader’s call.` : serial
   return {
     world,
     sets: homes.flatMap((members, shard) => outlineShard(members, shard, input, hasQueues)),
-    summary: input.isSandbox ? [serial] : [],
+    summary: input.isSandbox ? [idea] : [],
     ...(servers.length <= MAX_ROW_SERVERS ? { arrangement: 'row' } : { arrangement: 'circle', links: [] }),
     ...(hasQueues && {
       notes: new Map(servers.map((server) => [server.id, input.isSandbox ? [] : describeReplicas(server, homes)])),

@@ -51,7 +51,7 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
   const player = usePlayer()
   const { version } = usePlayerState()
   const { timeline, plan } = player.run()
-  const { diagram, cut } = plan.scenario.stage ?? {}
+  const { diagram, cut, legend } = plan.scenario.stage ?? {}
   const [isCausal, setCausal] = useState(diagram === 'causal')
   const isFigure = isCausal || Boolean(diagram)
   const frontier = getDrawnMoment(player, isFigure)
@@ -101,7 +101,7 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
   const canCompare = isSelected && named && !hasQuestionAhead(player)
   const order = canCompare && other && other !== named ? describeCausalOrder(model, other, named) : undefined
   const getHint = () => {
-    if (!described && isFigure && !hasNamedEvents) return describeFigure(timeline, model, isCausal)
+    if (!described && isFigure && (legend || !hasNamedEvents)) return describeFigure(timeline, model, isCausal)
     if (!described)
       return hasNamedEvents
         ? 'Select two events to see whether they are ordered or concurrent.'

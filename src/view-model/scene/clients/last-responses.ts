@@ -31,9 +31,25 @@ export function getLastResponses(
   }
   return nodes.flatMap(({ state, client }) => {
     const record = client ? last.get(state.id) : undefined
-    return record ? buildLastResponse(record, trace, plan) : []
+    if (!record) return []
+    const response = buildLastResponse(record, trace, plan)
+    // A sandbox has no narration that tells an old response from a stale one.
+    const isOld =
+      plan.scenario.sandbox && response.isOk && response.isReadOnly && precedesWrite(record, operations, plan)
+    return isOld ? { ...response, detail: 'earlier read' } : response
   })
 }
+
+/** Returns true if a write of the same key has succeeded since the read returned. */
+const precedesWrite = (read: OperationRecord, operations: WorldSnapshot['operations'], plan: RunPlan): boolean =>
+  read.op.key !== undefined &&
+  operations.some(
+    ({ op, outcome, returnId = -1 }) =>
+      outcome === 'ok' &&
+      op.key === read.op.key &&
+      returnId > (read.returnId ?? -1) &&
+      !isReadOnlyOp(op, plan.protocol),
+  )
 
 function buildLastResponse(record: OperationRecord, trace: readonly TraceEvent[], plan: RunPlan): LastClientResponse {
   const { client, op, outcome } = record
