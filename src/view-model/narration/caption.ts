@@ -47,11 +47,16 @@ export function getRecentNarratedEvents(run: Run, moment: RunMoment, count: numb
 }
 
 /** Returns true if an event is so far in the past that its caption may no longer describe the picture. */
-export const isCaptionStale = ({ plan }: Run, event: TraceEvent, { at }: RunMoment): boolean =>
+const isCaptionStale = ({ plan }: Run, event: TraceEvent, { at }: RunMoment): boolean =>
   at - event.at > msToMicros(plan.pace * CURRENT_CAPTION_SECONDS)
 
-/** Returns the event that began the step at `moment`, if that step has just happened and has no caption of its own. */
-function findUncaptionedStep({ timeline }: Run, moment: RunMoment): TraceEvent | undefined {
+/** Returns the event that began the step on which a sandbox is paused, if that step has no caption of its own. */
+export function findSteppedEvent(
+  { plan, timeline }: Run,
+  moment: RunMoment,
+  status?: PlayerStatus,
+): TraceEvent | undefined {
+  if (status !== 'paused' || !isEndlessRun(plan)) return undefined
   const events: TraceEvent[] = []
   for (let id = timeline.traceCount(moment) - 1; timeline.trace[id]?.step === moment.step; id--)
     events.unshift(timeline.trace[id] as TraceEvent)
@@ -83,7 +88,7 @@ export function getStageCaption(run: Run, moment: RunMoment, status?: PlayerStat
   const isUnread = violation && status === 'playing' && moment.at - since(violation) < READING_MS * plan.pace
   if (violation && (isOver || isUnread || since(violation) >= (latestEvent?.at ?? 0)))
     return { ...describeViolation(violation, run, moment), tone: isForComparison(violation, plan) ? 'plain' : 'broken' }
-  const stepped = status === 'paused' && isEndlessRun(plan) ? findUncaptionedStep(run, moment) : undefined
+  const stepped = findSteppedEvent(run, moment, status)
   if (stepped) return plain(narrateEvent(stepped, { plan, trace: run.timeline.trace }))
   const [last] = events
   if (last) {

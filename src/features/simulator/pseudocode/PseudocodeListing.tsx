@@ -5,7 +5,7 @@ import type { Player } from '../../../runtime/player/player.ts'
 import { usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import type { PseudocodeLine } from '../../../view-model/scene/pseudocode/parser.ts'
 import type { PseudocodeHandler, OutlineSection } from '../../../view-model/scene/pseudocode/outline.ts'
-import { createHighlightSelector, type HandlerExecution } from './highlight.ts'
+import { createHighlightSelector, type HandlerExecution, type PseudocodeHighlight } from './highlight.ts'
 import { useStableScroll } from './useStableScroll.ts'
 
 interface PseudocodeListingProps {
@@ -34,14 +34,15 @@ export function PseudocodeListing(props: PseudocodeListingProps) {
     hasStarted: player.getState().at > 0,
     isStill: isUserInListing(player),
   }))
-  const [current, setCurrent] = useState(highlight.current)
-  if (!isStill && String(current) !== String(highlight.current)) setCurrent(highlight.current)
+  const [opened, setOpened] = useState(highlight)
+  if (!isStill && getKey(opened) !== getKey(highlight)) setOpened(highlight)
+  const { current, main } = opened
   const isOpen = ({ index, lines }: PseudocodeHandler) =>
     isExpanded || current.includes(index) || lines.some(isProminent) || isCovered(lines[0])
 
   const box = useRef<HTMLElement>(null)
   // At the start, the first rules matter more than the servers' start-up.
-  const currentKey = hasStarted && followsHighlight ? [isExpanded && highlight.step, ...current].join() : undefined
+  const currentKey = hasStarted && followsHighlight ? [isExpanded && highlight.step, getKey(opened)].join() : undefined
   useStableScroll(box, currentKey, isPlaying && (isExpanded || isStill))
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- handles the keys of the lines in it
@@ -75,6 +76,7 @@ export function PseudocodeListing(props: PseudocodeListingProps) {
               run={highlight.runs[handler.index]}
               isOpen={isOpen(handler)}
               isCurrent={current.includes(handler.index)}
+              isMain={handler.index === main}
               renderLine={renderLine}
             />
           ))}
@@ -84,6 +86,9 @@ export function PseudocodeListing(props: PseudocodeListingProps) {
     </section>
   )
 }
+
+/** Includes the step, because other values can change the height of the same handlers. */
+const getKey = ({ step, main, current }: PseudocodeHighlight) => [step, main, ...current].join()
 
 /** No handler opens or closes while the user may be reaching for a switch. The highlight still moves. */
 function isUserInListing(player: Player): boolean {
@@ -108,6 +113,7 @@ interface HandlerProps extends Pick<PseudocodeListingProps, 'renderLine'> {
   readonly run: HandlerExecution | undefined
   readonly isOpen: boolean
   readonly isCurrent: boolean
+  readonly isMain: boolean
 }
 
 const Handler = memo(function Handler({
@@ -115,6 +121,7 @@ const Handler = memo(function Handler({
   run,
   isOpen,
   isCurrent,
+  isMain,
   renderLine,
 }: HandlerProps) {
   return (
@@ -123,6 +130,7 @@ const Handler = memo(function Handler({
       aria-current={run ? 'step' : undefined}
       data-lit={run ? true : undefined}
       data-current={isCurrent || undefined}
+      data-main={isMain || undefined}
       data-folded={!isOpen || undefined}
     >
       <span className="pseudocode-number">{number}</span>

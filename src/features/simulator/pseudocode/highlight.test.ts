@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { loadPseudocode } from '../../../content/protocol-displays.ts'
-import { loadProtocolById } from '../../../content/protocol-registry.ts'
+import { loadProtocolById, loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { loadScenario } from '../../../content/scenario-registry.ts'
 import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { withFixedSettings } from '../../../runtime/fault-search/setting-under-test.ts'
@@ -137,21 +137,65 @@ test('the fault search gets a bounded part of a sandbox', () => {
   expect(searched.sandbox).toBeUndefined()
 })
 
-test('during playback, only the step of a recent caption is lit', () => {
-  const player = open(sandbox)
-  const select = createHighlightSelector(pseudocode, undefined)
+async function openSandbox(slug: string) {
+  const scenario = await loadScenario(slug)
+  const player = createPlayer({ run: Run.create(scenario, await loadProtocolFor(scenario)), at: 0 })
+  return { player, code: (await loadPseudocode(scenario.protocol))! }
+}
+
+test.each([
+  ['raft', 4],
+  ['swim', 1],
+  ['version-vectors', 1],
+  ['two-phase-locking', 2],
+  ['deadlock-timeouts', 2],
+  ['isis', 2],
+  ['bully', 2],
+])('while %s plays, only the step of the caption is lit, and its handlers are open', async (slug, minSteps) => {
+  // No real time passes, so the listing must not wait before it follows a caption.
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0)
+  onTestFinished(() => now.mockRestore())
+  const { player, code } = await openSandbox(slug)
+  const select = createHighlightSelector(code, undefined)
   const litSteps = new Set<number>()
   player.play()
   for (let frame = 0; frame < 300; frame++) {
     player.tick(50)
-    const [run, { moment }] = [player.run(), player.getState()]
-    const [event] = getRecentNarratedEvents(run, moment, 1)
-    const { step } = select(player)
-    if (!event || step === undefined || getStageCaption(run, moment).heading !== '') continue
+    const [event] = getRecentNarratedEvents(player.run(), player.getState().moment, 1)
+    const { step, runs, current, main } = select(player)
+    if (!event || step === undefined) continue
     expect(step).toBe(event.step)
+    expect(current.filter((index) => !(index in runs))).toEqual([])
+    expect(current).toContain(main)
     litSteps.add(step)
   }
-  expect(litSteps.size).toBeGreaterThan(3)
+  expect(litSteps.size).toBeGreaterThanOrEqual(minSteps)
+})
+
+test('nothing is lit while the caption is about a message that waits on its link', async () => {
+  const { player, code } = await openSandbox('flp')
+  const { timeline, plan } = player.run()
+  timeline.advanceTo(plan.endsAt)
+  player.seek(timeline.trace.findLast(({ kind }) => kind === 'stall')!.at)
+  expect(getStageCaption(player.run(), player.getState().moment, 'paused').text).toMatch(/waits on its link/)
+  expect(getPseudocodeHighlight(player, code).runs).toEqual({})
+})
+
+test.each([
+  ['deadlock-timeouts', /commits and releases/, 'when T commits'],
+  ['central-deadlock-detection', /commits and releases/, 'when T commits'],
+  ['isis', /delivers/, 'for a queued m'],
+])('in %s, the main handler of a step is the one that the caption describes', async (slug, caption, handler) => {
+  const { player, code } = await openSandbox(slug)
+  const handlers = new Set<string | undefined>()
+  player.play()
+  for (let frame = 0; frame < 200; frame++) {
+    player.tick(50)
+    if (!caption.test(getStageCaption(player.run(), player.getState().moment).text)) continue
+    const { main } = getPseudocodeHighlight(player, code)
+    handlers.add(getPseudocodeLines(code).find(({ index }) => index === main)?.text)
+  }
+  expect([...handlers]).toEqual([expect.stringContaining(handler)])
 })
 
 test('a node that was selected for a fault or a menu does not filter the pseudocode', () => {

@@ -2,6 +2,7 @@ import { isEndlessRun } from '../../../core/engine/run/extension.ts'
 import { msToMicros, type NodeId } from '../../../core/engine/protocol.ts'
 import type { Pseudocode } from '../../../core/engine/protocol/pseudocode.ts'
 import type { RunPlan } from '../../../core/engine/plan.ts'
+import type { TraceEvent } from '../../../core/engine/trace.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { isNarratedByEvents } from '../../../runtime/player/reading-time.ts'
@@ -9,7 +10,7 @@ import { getShownRunEntry } from '../../../runtime/player/run-list.ts'
 import { extendShownRun, seekToMoment } from '../../../runtime/player/session.ts'
 import { getSpoilerHiddenNodes, hasQuestionAhead } from '../../../runtime/player/spoilers.ts'
 import type { useUiStore } from '../../../ui/state/ui-store.ts'
-import { getRecentNarratedEvents, isCaptionStale } from '../../../view-model/narration/caption.ts'
+import { findSteppedEvent, getRecentNarratedEvents } from '../../../view-model/narration/caption.ts'
 import { formatTime, getNodeName } from '../../../view-model/scene/text/format.ts'
 import { withNodeDisplayNames } from '../../../view-model/scene/text/event-sentences.ts'
 import type { PseudocodeLineOutcome } from '../../../core/engine/protocol/pseudocode.ts'
@@ -37,6 +38,8 @@ export interface PseudocodeHighlight {
   readonly runs: Readonly<Record<number, HandlerExecution>>
   /** The handlers that the folded listing opens. They stay open, but not lit, during an event that runs no line. */
   readonly current: readonly number[]
+  /** The current handler that the caption describes. It stays in view if they do not all fit. */
+  readonly main: number | undefined
 }
 
 /** Returns the node to whose steps the pseudocode is limited. */
@@ -44,20 +47,19 @@ export const getFilterNode = (ui: ReturnType<typeof useUiStore.getState>): NodeI
   ui.selection?.kind === 'node' && !ui.isSelectionForAction ? ui.selection.id : undefined
 
 /**
- * Returns the handlers of the step that the user is paused on, or else of the caption's event. Without a recent caption,
+ * Returns the handlers of the step that the user is paused on, or else of the caption's event. Without a caption,
  * or for one `node`, returns those of the last step that was not routine.
  */
 export function getPseudocodeHighlight(player: Player, pseudocode: Pseudocode, node?: NodeId): PseudocodeHighlight {
   const run = player.run()
   const { status, at, moment } = player.getState()
-  const [caption] = node === undefined && isNarratedByEvents(run.plan) ? getRecentNarratedEvents(run, moment, 1) : []
-  const followsCaption = caption !== undefined && !isCaptionStale(run, caption, moment)
+  const caption = node === undefined ? getCaptionEvent(player) : undefined
+  const followsCaption = caption !== undefined
   const isShown = createNodeFilter(player, node)
   const isCandidate = (firing: ExecutedLines) => {
     const isPausedOn = status !== 'playing' && firing.step === moment.step && firing.at === at
     if (isPausedOn || firing.step === caption?.step) return firing.lines.size > 0
-    const isUnderCaption = caption && firing.step > caption.step && !isCaptionStale(run, caption, firing)
-    return !firing.isRoutine && !isUnderCaption
+    return !firing.isRoutine && (!caption || firing.step < caption.step)
   }
   const tracker = getPseudocodeTracker(run.timeline, pseudocode)
   const firing = tracker.findLast(moment.step, (candidate) => isCandidate(candidate) && isShown(candidate))
@@ -65,17 +67,36 @@ export function getPseudocodeHighlight(player: Player, pseudocode: Pseudocode, n
   const handlers = Object.keys(runs).map(Number)
   const significant = handlers.filter((index) => !runs[index]?.isRoutine)
   const current = significant.length > 0 ? significant : handlers
-  return firing && firing.step >= (caption?.step ?? 0)
-    ? { step: firing.step, followsCaption, runs, current }
-    : { step: undefined, followsCaption, runs: {}, current }
+  if (!firing || firing.step < (caption?.step ?? 0))
+    return { step: undefined, followsCaption, runs: {}, current, main: current.at(-1) }
+  // The caption describes the last notable event of a step, which is usually in its last handler.
+  const noting = getNotingHandlers(firing, caption)
+  const main = current.find((index) => noting.includes(index)) ?? current.at(-1)
+  return { step: firing.step, followsCaption, runs, current, main }
 }
 
-/** During playback, the listing changes at most this often, which is about the time needed to read a rule. */
+/** Returns the event that the caption describes, however long ago it happened. */
+function getCaptionEvent(player: Player): TraceEvent | undefined {
+  const run = player.run()
+  const { status, moment } = player.getState()
+  if (!isNarratedByEvents(run.plan)) return undefined
+  return findSteppedEvent(run, moment, status) ?? getRecentNarratedEvents(run, moment, 1)[0]
+}
+
+/** Returns the handlers in which a line that ran names the note of `event` among its facts. */
+function getNotingHandlers({ lines }: ExecutedLines, event: TraceEvent | undefined): readonly number[] {
+  if (event?.kind !== 'note') return []
+  return [...lines.keys()]
+    .filter(({ alternatives, holds }) => [...alternatives.flat(), holds].includes(`note:${event.note}`))
+    .map((line) => getHandlerLine(line).index)
+}
+
+/** Without a caption to follow, the listing changes at most this often, which is about the time to read a rule. */
 const MIN_SHOWN_MS = 700
 
 /**
- * Returns a selector for `getPseudocodeHighlight` that does not change too often during playback. The lit handler
- * follows the caption at once, even if it is not open yet.
+ * Returns a selector for `getPseudocodeHighlight` that does not change too often during playback. It follows a caption
+ * at once, because playback already slows down for captions.
  */
 export function createHighlightSelector(pseudocode: Pseudocode, node: NodeId | undefined) {
   let last: { highlight: PseudocodeHighlight; version: number; since: number } | undefined
@@ -84,8 +105,7 @@ export function createHighlightSelector(pseudocode: Pseudocode, node: NodeId | u
     const now = performance.now()
     const highlight = getPseudocodeHighlight(player, pseudocode, node)
     const shown = status === 'playing' && last?.version === version ? last : undefined
-    if (shown && now - shown.since < MIN_SHOWN_MS)
-      return highlight.followsCaption ? { ...highlight, current: shown.highlight.current } : shown.highlight
+    if (shown && !highlight.followsCaption && now - shown.since < MIN_SHOWN_MS) return shown.highlight
     const isSame = shown && String(shown.highlight.current) === String(highlight.current)
     last = { highlight, version, since: isSame ? shown.since : now }
     return highlight

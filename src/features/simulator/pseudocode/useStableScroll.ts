@@ -50,15 +50,16 @@ export function useStableScroll(
   }, [ref, currentKey, isSteady])
 }
 
-/** Scrolls as little as possible to show the current handlers. */
+/** Scrolls as little as possible to show the current handlers. If they do not fit, the main one starts at the top. */
 function scrollToCurrentHandlers(box: HTMLElement): void {
   const handlers = [...box.querySelectorAll<HTMLElement>('[data-current]')]
-  const [first] = handlers
-  if (!first) return
-  const start = first.offsetTop - MARGIN_PX
-  const height = box.clientHeight - (Number.parseFloat(getComputedStyle(box).scrollPaddingBottom) || MARGIN_PX)
-  const ends = handlers.map(({ offsetTop, offsetHeight }) => offsetTop + offsetHeight - height)
-  const top = Math.min(start, Math.max(box.scrollTop, ...ends.filter((end, index) => index === 0 || end <= start)))
-  if (top !== box.scrollTop)
-    box.scrollTo({ top, behavior: matchMedia('(prefers-reduced-motion)').matches ? 'auto' : 'smooth' })
+  const [first, last] = [handlers[0], handlers.at(-1)]
+  if (!first || !last) return
+  const main = box.querySelector<HTMLElement>('[data-main]') ?? first
+  const height = box.clientHeight - (Number.parseFloat(getComputedStyle(box).scrollPaddingBottom) || 0)
+  const [minTop, maxTop] = [last.offsetTop + last.offsetHeight - height, first.offsetTop]
+  const margin = Math.min(MARGIN_PX, (maxTop - minTop) / 2)
+  const top = minTop > maxTop ? main.offsetTop : Math.min(maxTop - margin, Math.max(box.scrollTop, minTop + margin))
+  // Even if the listing is there already, this stops a scroll to the previous handlers.
+  box.scrollTo({ top, behavior: matchMedia('(prefers-reduced-motion)').matches ? 'auto' : 'smooth' })
 }
