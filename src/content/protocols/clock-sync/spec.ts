@@ -171,7 +171,7 @@ export const spec = defineSpec({
       'The newest sample contradicts an earlier one, so the server’s clock has probably jumped. But the earlier sample has a lower delay ({best} ms instead of {delay} ms), so {node} keeps using it for now.',
     usesWorseSample:
       '{node} uses the newest sample, with a delay of {delay} ms, although it has one with a delay of only {best} ms.',
-    corrects: '{node} {action}. It claims an error of at most {bound} ms.',
+    corrects: '{node} {action}. It claims that its estimate is off by at most {bound} ms.',
     discards:
       '{outlier}’s clock (offset {offset} ms) is more than {tolerance} ms from a clock that {node} averages, so it is left out as an outlier.',
     timesOut: '{node} has no response from {missing}, so it continues with the other clocks.',
