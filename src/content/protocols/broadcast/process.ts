@@ -216,6 +216,7 @@ export class Process extends ProtocolNode<typeof spec> {
       this.deliver(ready)
       this.broadcastRepliesTo(ready)
       ready = this.findDeliverable()
+      this.showConditions(ready)
     }
     this.queue = this.queue.map((entry) => this.holdBack(entry))
   }
