@@ -116,6 +116,7 @@ function Entry(props: { cell: StateTableCell; meaning: string | undefined; isNar
 
 /** The most terms that the legend names, while the cells have no room to. */
 const MAX_LEGEND_EPOCHS = 3
+const NEUTRAL_STYLE = { '--tone': 'var(--muted)' } as CSSProperties
 
 function Legend({ table: { rows, legend }, hasEpochs }: { table: StateTableModel; hasEpochs: boolean }) {
   const marks = new Map(rows.flatMap((row) => row.marks ?? []).map(({ as, name }) => [as, name]))
@@ -124,7 +125,8 @@ function Legend({ table: { rows, legend }, hasEpochs }: { table: StateTableModel
     rows.flatMap(({ cells }) => cells.flatMap((cell) => (cell?.epoch ? [[cell.epoch, cell.detail]] : []))),
   )
   const newestEpochs = hasEpochs ? [...epochs].toSorted(([a], [b]) => a - b).slice(-MAX_LEGEND_EPOCHS) : []
-  const swatchStyle = getEpochStyle(Math.max(0, ...epochs.keys()))
+  // Where color stands for the term, a swatch shows only the fill.
+  const swatchStyle = epochs.size > 0 ? NEUTRAL_STYLE : undefined
   return (
     <ul className="log-legend">
       {newestEpochs.map(([epoch, name]) => (
