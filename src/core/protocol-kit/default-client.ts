@@ -70,10 +70,11 @@ export const defaultClientSpec = defineSpec({
   sentences: {
     clientGaveUp: '{node} gets no response from {server} within {waitedMs} ms, so the outcome of its {op} is unknown.',
     clientInDoubt:
-      '{server} did not execute {node}’s {op}, but an earlier attempt got no response, so the outcome is unknown.',
+      '{server} rejected {node}’s {op}, but an earlier attempt got no response, so the outcome is unknown.',
     clientAsksAgain:
       '{node} gets no response from {server} within {waitedMs} ms, so it retries the {op} on {next} with the same request ID.',
-    clientAsksAnother: '{server} did not execute {node}’s {op}, so {node} retries on {next} with the same request ID.',
+    clientAsksAnother:
+      '{server} rejected {node}’s {op} earlier, so {node} now retries on {next} with the same request ID.',
     clientTurnedAway: '{server} is not the leader, so {node}’s {op} fails and has no effect.',
     clientFollows: '{server} is not the leader, so {node} sends the request to {leader}.',
   },
