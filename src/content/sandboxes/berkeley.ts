@@ -36,7 +36,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'The coordinator leaves S3 out of the average, but still corrects its clock.',
     },
     {
-      text: 'Switch off the fault-tolerant average, and set a clock 5 s ahead again.',
+      text: 'Use Set up to switch off the fault-tolerant average. Set a clock 5 s ahead again.',
       rulesOff: ['discard-outliers'],
       steps: [skew(anyServer, 5000)],
       violates: 'average-near-majority',

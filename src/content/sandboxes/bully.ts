@@ -79,7 +79,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: '{node} takes over, because no node with a higher id answers.',
     },
     {
-      text: 'Cut P1 and P2 off, and click Start election. How many coordinators are there?',
+      text: 'Draw a Partition line to cut off P1 and P2. Click Start election. How many processes win?',
       steps: [cutOff('n1', 'n2'), click('Start election')],
       violates: 'one-coordinator',
       answer: 'A partition looks like a crash, so each side gets its own coordinator.',

@@ -27,7 +27,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'The server resends the INVALIDATE, and stores the write only after the ACK.',
     },
     {
-      text: 'Cut off a cache that holds a copy, then click Write. How long does it wait?',
+      text: 'Draw a Partition line to cut off a cache with a copy. Click Write. How long does it wait?',
       setUp: [click('Read all'), wait(100)],
       steps: [cutOff('n3', 'c2'), click('Write'), note('invalidatesAgain')],
       settleMs: 260,

@@ -24,7 +24,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'The write waits only until the caches have given up their leases.',
     },
     {
-      text: 'Cut off a cache that holds a lease, then click Write. How long does it wait?',
+      text: 'Draw a Partition line to cut off a cache with a lease. Click Write. How long does it wait?',
       setUp: [click('Read all'), wait(100)],
       steps: [cutOff('n3', 'c2'), click('Write'), note('leaseExpired'), note('stores')],
       answer: 'The write waits until the lease of the unreachable cache expires.',

@@ -51,7 +51,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'P3 holds back “{text}” until it has delivered message {missing}.',
     },
     {
-      text: 'Switch off the rule that waits for what the sender had delivered. Click Ask and reply.',
+      text: 'Use Set up to switch off the wait for a message’s causes. Click Ask and reply.',
       rulesOff: ['causes-first'],
       steps: [],
       violates: 'causal-order',

@@ -68,7 +68,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'The payment is recorded as the state of its channel, so the total is {sum}.',
     },
     {
-      text: 'Switch off the recording of channels. Take a snapshot while a payment is in flight.',
+      text: 'Use Set up to switch off channel recording. Take a snapshot with a payment in flight.',
       rulesOff: ['count-what-arrives'],
       steps: [],
       violates: 'counts-all-money',

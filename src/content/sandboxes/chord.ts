@@ -58,7 +58,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: '{node} stabilizes: it asks its successor for its predecessor, and learns of {peer}.',
     },
     {
-      text: 'Switch off finger tables, and click Look up. How many hops does it take now?',
+      text: 'Use Set up to switch off finger tables. Click Look up. How many hops does it take now?',
       rulesOff: ['fingers'],
       steps: [],
       violates: 'halves-the-way',

@@ -69,7 +69,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'Each replica counts in its own entry, so a merge loses no increment.',
     },
     {
-      text: 'Switch off the rule that gives each replica its own entry. Quickly click Increment twice.',
+      text: 'Use Set up to switch off one entry per replica. Quickly click Increment twice.',
       rulesOff: ['own-entry'],
       steps: [],
       violates: 'nothing-is-forgotten',

@@ -32,7 +32,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'A deadlock does not go away, so a late probe still finds it.',
     },
     {
-      text: 'Switch off the rule of one victim per cycle, and click Try deadlock.',
+      text: 'Use Set up to switch off the rule of one victim per cycle. Click Try deadlock.',
       rulesOff: ['one-victim'],
       steps: [click('Try deadlock')],
       violates: 'one-victim-per-cycle',

@@ -79,7 +79,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'The storage has seen token {seen}, so it rejects the request with token {token}.',
     },
     {
-      text: 'Switch off fencing, and do the same.',
+      text: 'Use Set up to switch off fencing, and do the same.',
       rulesOff: ['fencing'],
       setUp: [note('checked', { node: 'c1' }), wait(20)],
       steps: pauseAna,

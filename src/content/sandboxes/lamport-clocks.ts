@@ -36,7 +36,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'A receipt always gets a higher timestamp than its send, however long the delay.',
     },
     {
-      text: 'Switch off the rule that takes the maximum. Find a receipt numbered before its send.',
+      text: 'Use Set up to switch off taking the maximum. Find a receipt numbered before its send.',
       rulesOff: ['merge-on-receive'],
       steps: [],
       violates: 'clock-condition',

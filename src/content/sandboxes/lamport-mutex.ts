@@ -34,7 +34,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'S1’s ACK cannot overtake its REQUEST on a FIFO link, so S2 waits for its turn.',
     },
     {
-      text: 'Switch off FIFO links, and hold the same REQUEST.',
+      text: 'Use Set up to switch off FIFO links, and hold the same REQUEST.',
       rulesOff: ['fifo-links'],
       setUp: atStart,
       steps: [hold({ type: 'request' }, 45)],

@@ -80,7 +80,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: '{value} may have been chosen, so the next proposer, {node}, adopts it.',
     },
     {
-      text: 'Switch off the rule that adopts an accepted value, and get two values chosen.',
+      text: 'Use Set up to switch off adopting an accepted value. Get two values chosen.',
       rulesOff: ['adopt-accepted'],
       steps: [],
       violates: 'one-value',

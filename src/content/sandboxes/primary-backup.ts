@@ -43,12 +43,12 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'The primary acknowledges a write when a majority of the servers has it.',
     },
     {
-      text: 'Crash the primary, then click Write. Who takes over?',
+      text: 'Crash the primary, click Write, and wait until that write succeeds. Who takes over?',
       steps: [crash(leader), note('elected'), click('Write'), succeeds('write')],
       answer: '{node} becomes the primary of term {epoch}, and writes succeed again.',
     },
     {
-      text: 'Set Write acknowledgement to async. Cut off S1 and Ana, click Write, and heal later.',
+      text: 'Set up async writes. Draw a Partition line to cut off S1 and Ana. Click Write. Heal later.',
       knobs: { ack: 'async' },
       steps: [cutOff('n1', 'c1'), click('Write'), succeeds('write'), note('elected'), wait(30), heal],
       violates: 'acked-writes-survive',

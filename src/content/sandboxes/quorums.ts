@@ -1,4 +1,6 @@
 import type { NetworkLinkSpec } from '../../core/engine/scenario/schema.ts'
+import type { WorldSnapshot } from '../../core/engine/world.ts'
+import type { Config } from '../protocols/quorum-replication/spec.ts'
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { anyServer, click, crash, cutOff, succeeds } from './shared/tasks.ts'
 
@@ -20,6 +22,15 @@ const createDistantLinks = (size: number): NetworkLinkSpec[] =>
     { from: 'c1', to: `n${size - i}`, both: true, delayMs: [80, 90] },
     { from: 'c2', to: `n${i + 1}`, both: true, delayMs: [80, 90] },
   ])
+
+/** Returns true if the figure's two sets, which are of the last write and the last read, are complete and must overlap. */
+function showsOverlap({ config, nodes, operations }: WorldSnapshot): boolean {
+  const { readQuorum, writeQuorum, withoutQuorum, rules } = config as Config
+  const hasSucceeded = (name: string) => operations.findLast(({ op }) => op.op === name)?.outcome === 'ok'
+  const isStrict = withoutQuorum !== 'answer' && rules['count-replicas-once']
+  const replicas = nodes.filter(({ client }) => !client).length
+  return isStrict && readQuorum + writeQuorum > replicas && hasSucceeded('write') && hasSucceeded('read')
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Gifford, 1979; Attiya, Bar-Noy and Dolev, 1995',
@@ -59,15 +70,16 @@ export const sandbox: AlgorithmSandbox = {
     {
       text: 'Click Write, then click Read. Find a replica that is in both quorums.',
       steps: [click('Write'), succeeds('write'), click('Read'), succeeds('read')],
+      shows: showsOverlap,
       answer: 'R + W > N, so every read quorum overlaps every write quorum.',
     },
     {
-      text: 'Crash one replica. Click Write, then click Read.',
+      text: 'Crash one replica. Click Write, then click Read. Wait for both: a far replica is slow.',
       steps: [crash(anyServer), click('Write'), succeeds('write'), click('Read'), succeeds('read')],
       answer: 'Both requests succeed, because the remaining replicas still form a quorum.',
     },
     {
-      text: 'Set R and W to 1, and cut off S1 and Ana. Click Write, then click Read.',
+      text: 'Set R and W to 1. Draw a Partition line to cut off S1 and Ana. Click Write, then Read.',
       knobs: { readQuorum: 1, writeQuorum: 1 },
       steps: [cutOff('n1', 'c1'), click('Write'), succeeds('write'), click('Read')],
       violates: 'linearizable',

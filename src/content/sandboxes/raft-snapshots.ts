@@ -69,7 +69,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'The leader has discarded the entries that {node} needs, so it sends its snapshot.',
     },
     {
-      text: 'Switch off the rule that discards only applied entries, and click Write 4.',
+      text: 'Use Set up to switch off the rule that discards only applied entries. Click Write 4.',
       rulesOff: ['snapshot-only-applied'],
       steps: [],
       solution: [click('Write 4'), click('Write 4')],

@@ -50,7 +50,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'The leader commits the entry when a majority has it, here {copies} of {size} servers.',
     },
     {
-      text: 'Crash the leader, then click Write. Who takes over?',
+      text: 'Crash the leader, click Write, and wait until that write succeeds. Who takes over?',
       steps: [crash(leader), note('becameLeader'), click('Write'), succeeds('write')],
       answer: '{node} wins the election for term {term}, and writes succeed again.',
     },

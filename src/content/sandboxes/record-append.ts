@@ -71,7 +71,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'The client’s retry gets a new offset, so {node} has a gap at offset {place}.',
     },
     {
-      text: 'Switch off the readers’ check for duplicates. Drop a record, then click Read.',
+      text: 'Use Set up to switch off the check for duplicates. Drop a record, then click Read.',
       rulesOff: ['readers-check'],
       setUp: [click('Append')],
       steps: [drop({ type: 'put' }), note('done'), wait(20), click('Read')],

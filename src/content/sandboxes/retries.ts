@@ -45,7 +45,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'The bank recognizes the idempotency key of the retry and does not charge again.',
     },
     {
-      text: 'Switch off idempotency keys. Click Pay until a response is lost. What is charged?',
+      text: 'Use Set up to switch off idempotency keys. Click Pay until a response is lost.',
       rulesOff: ['keys'],
       steps: [],
       answer: 'The bank cannot tell a retry from a new payment, so it charges Ana again.',

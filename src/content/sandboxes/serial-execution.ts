@@ -70,12 +70,12 @@ export const sandbox: AlgorithmSandbox = {
       answer: '{node} runs one call at a time, so it needs no locks.',
     },
     {
-      text: 'Crash S1, then click Order. Is the database still available?',
+      text: 'Crash S1, click Order, and wait for the response. Is the database still available?',
       steps: [crash('n1'), note('goesOn'), click('Order'), succeeds('order')],
       answer: 'Every shard still has a replica, so the remaining servers continue.',
     },
     {
-      text: 'Switch off serial execution, and click Order. Who gets the row?',
+      text: 'Use Set up to switch off serial execution. Click Order. Who gets the row?',
       rulesOff: ['one-at-a-time'],
       steps: [],
       violates: 'acked-writes-survive',

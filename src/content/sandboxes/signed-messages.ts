@@ -40,7 +40,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'L1 attacks, because the traitor cannot forge the commander’s signature on “retreat”.',
     },
     {
-      text: 'Allow forged signatures, and make a lieutenant always say retreat.',
+      text: 'Use Set up to allow forged signatures. Make a lieutenant always say retreat.',
       rulesOff: ['unforgeable-signatures'],
       setUp: atStart,
       steps: [makeByzantine(except('n1'), 'retreat')],

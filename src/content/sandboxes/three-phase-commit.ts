@@ -72,7 +72,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'The banks do not block. {node} takes over, finds none pre-committed and aborts.',
     },
     {
-      text: 'Crash S1 while sending, so that only S2 gets PRE-COMMIT. Then cut S2 off.',
+      text: 'Crash S1 while sending, so only S2 gets PRE-COMMIT. Draw a Partition line to cut off S2.',
       setUp: [click('Transfer'), note('preCommits')],
       steps: [crashWhileSending('n1', ['n2']), note('entersPreDecision'), cutOff('n2')],
       violates: 'all-or-nothing',

@@ -38,7 +38,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'Only a message that arrives carries its vector. A lost one orders no events.',
     },
     {
-      text: 'Switch off the rule that takes the maximum. Find ordered events that look concurrent.',
+      text: 'Use Set up to switch off taking the maximum. Find ordered events that look concurrent.',
       rulesOff: ['merge-on-receive'],
       steps: [],
       violates: 'strong-clock-condition',

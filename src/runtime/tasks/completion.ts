@@ -97,8 +97,11 @@ function findSteps(steps: readonly TaskStep[], start: TraceEvent | undefined, sh
 const isRepair = (event: TraceEvent, { plan }: Run): boolean =>
   event.kind === 'script' && ['restart', 'heal'].includes(plan.script[event.line]?.do ?? '')
 
+const isSetting = (event: TraceEvent, { plan }: Run): boolean =>
+  event.kind === 'script' && plan.script[event.line]?.do === 'set'
+
 function judgeAttempt(
-  { settleMs = 0, never = [], violates, measure }: SandboxTask,
+  { settleMs = 0, never = [], shows, violates, measure }: SandboxTask,
   steps: readonly TaskStep[],
   start: TraceEvent | undefined,
   shown: ShownRun,
@@ -114,6 +117,9 @@ function judgeAttempt(
       ? never.includes(event.note) && event.id > (lastAction?.id ?? -1)
       : isRepair(event, run) && event.id > (start?.id ?? -1) && !found.includes(event)
   if (never.length > 0 && events.some((event) => event.at <= settledAt && isForbidden(event))) return undefined
+
+  const isLaterSetting = (event: TraceEvent) => event.id > (start?.id ?? Infinity) && isSetting(event, run)
+  if (shows && (!shows(run.timeline.worldAt(moment)) || events.some(isLaterSetting))) return undefined
 
   const value = measure ? metricAt(run, moment, measure.id) : null
   const { min = -Infinity, max = Infinity } = measure ?? {}

@@ -18,7 +18,15 @@ const getOpeningTimeline = memoizeWeak((run: Run) => {
 
 const withoutPosition = (event: TraceEvent) => omit(event, 'id', 'step', 'cause')
 
-/** Returns true if `action` is a request of the user, and the opening run has the event even without the user. */
+function findRequest(trace: readonly TraceEvent[], id: string) {
+  const call = trace.findLast((event) => event.kind === 'call' && event.op.id === id)
+  return call?.kind === 'call' ? call.op : undefined
+}
+
+/**
+ * Returns true if `action` is a request of the user, and the opening run has the event even without the user. The
+ * response to one of the opening's requests belongs to it even if the user has delayed it.
+ */
 export function isOpeningEvent(event: TraceEvent, action: TraceEvent | undefined, run: Run): boolean {
   const { script, pace } = run.plan
   const isRequest = action?.kind === 'script' && script[action.line]?.do === 'op'
@@ -26,6 +34,8 @@ export function isOpeningEvent(event: TraceEvent, action: TraceEvent | undefined
   const timeline = getOpeningTimeline(run)
   timeline.advanceTo(Math.max(event.at, timeline.frontier.at))
   const { trace } = timeline
+  if (event.kind === 'return')
+    return isSameJsonValue(findRequest(trace, event.op), findRequest(run.timeline.trace, event.op))
   const simultaneous = trace.slice(
     partitionPoint(trace, ({ at }) => at < event.at),
     partitionPoint(trace, ({ at }) => at <= event.at),

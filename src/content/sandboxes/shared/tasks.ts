@@ -1,6 +1,7 @@
 import type { InterventionKind, InterventionOf } from '../../../core/engine/faults/interventions.ts'
 import type { NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
 import type { TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
+import type { WorldSnapshot } from '../../../core/engine/world.ts'
 
 /** The tasks of “Try this”, and the steps that they are written with. */
 
@@ -29,6 +30,8 @@ export interface SandboxTask {
   readonly settleMs?: number
   /** The notes that must not occur between the last action and the end of `settleMs`. No fault may be repaired. */
   readonly never?: readonly string[]
+  /** A condition on the moment at which the task is ticked off. No setting may have changed since the first action. */
+  readonly shows?: (world: WorldSnapshot) => boolean
   /** The check that must be violated. Without it, the steps must violate no guarantee. */
   readonly violates?: string
   readonly measure?: { readonly id: string; readonly min?: number; readonly max?: number }

@@ -80,6 +80,8 @@ describe.each(sandboxSlugs)('the tasks of %s', async (slug) => {
     const settings = [...Object.values(knobs), ...(sandbox.settings ?? [])].map(({ label }) =>
       label.replace(/ \(.*/, ''),
     )
+    expect(tasks.filter(({ text, rulesOff }) => rulesOff && !text.includes('Set up'))).toEqual([])
+    expect(tasks.filter(({ text }) => /(?<!Partition line to )\bcut (\w+ )*off\b/i.test(text))).toEqual([])
     for (const { text, answer = '' } of tasks) {
       expect(Math.max(text.length, answer.length), text).toBeLessThanOrEqual(90)
       for (const [, rest = ''] of text.matchAll(/[Cc]lick (?=(.*))/g))
@@ -189,6 +191,53 @@ it('a click during the opening is not answered by the opening’s own events', a
   player.seek(msToMicros(200))
   click('Two senders')
   expect(playUntilDone(player, sandbox, task)).toMatch(/for “m1[ab]”/)
+})
+
+it('the response to an opening request does not count, even if the user has delayed it', async () => {
+  const { sandbox, player, click, task } = await openTask('quorums', 1)
+  player.seek(msToMicros(5))
+  player.intervene({ do: 'crash', node: 'n5' })
+  click('Write')
+  player.seek(msToMicros(60))
+  click('Read')
+  expect(playUntilDone(player, sandbox, task)).toBe(task.answer)
+  expect(player.world().operations.find(({ op }) => op.id === 'c2@60')?.outcome).toBe('ok')
+})
+
+describe('a replica in both quorums', () => {
+  it('is found only when the last write and the last read are complete', async () => {
+    const { sandbox, player, click, task } = await openTask('quorums', 0)
+    player.seek(msToMicros(10))
+    click('Write')
+    click('Read')
+    expect(playUntilDone(player, sandbox, task)).toBe(task.answer)
+    expect(player.world().operations.filter(({ outcome }) => outcome !== 'ok')).toEqual([])
+  })
+
+  it('is not found with quorums that need not overlap, even if they are raised afterwards', async () => {
+    const { sandbox, player, click, task } = await openTask('quorums', 0)
+    player.seek(msToMicros(500))
+    changeProtocolSetting(player, { do: 'set', knob: 'writeQuorum', value: 1 })
+    click('Write')
+    click('Read')
+    expect(playUntilDone(player, sandbox, task)).toBeUndefined()
+    changeProtocolSetting(player, { do: 'set', knob: 'writeQuorum', value: 3 })
+    expect(playUntilDone(player, sandbox, task)).toBeUndefined()
+  })
+})
+
+it.each([
+  ['quorums', 126, 'n3', ['Write', 'Read']],
+  ['quorums', 600, 'n1', ['Write', 'Read']],
+  ['raft', 200, '@leader', ['Write']],
+  ['multi-paxos', 400, '@leader', ['Write']],
+  ['primary-backup', 400, '@leader', ['Write']],
+])('clicks right after a crash are enough in %s at %i ms', async (slug, atMs, node, labels) => {
+  const { sandbox, player, click, task } = await openTask(slug, 1)
+  player.seek(msToMicros(atMs))
+  player.intervene({ do: 'crash', node })
+  for (const label of labels) click(label)
+  expect(playUntilDone(player, sandbox, task)).toBeTruthy()
 })
 
 it('a click before a task’s setting does not count', async () => {
