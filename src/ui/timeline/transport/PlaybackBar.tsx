@@ -29,7 +29,8 @@ export function PlaybackBar({ children, title }: { children?: ReactNode; title?:
   const hasTool = useUiStore((ui) => ui.tool !== null)
   // Narrow screens show every view but the lanes over the stage.
   const isInline = isWide && !isExpanded && view !== 'lanes'
-  const hasLanes = useUiStore((ui) => ui.isTimelineOpen) && !isInline && (isWide || (view === 'lanes' && !beside))
+  const isTimelineOpen = useUiStore((ui) => ui.isTimelineOpen)
+  const hasLanes = view === 'lanes' ? isTimelineOpen && (isWide || !beside) : isWide && isExpanded
   const isOpen = hasLanes || isInline
   return (
     <section aria-label="Playback controls" className="page-timeline timeline" data-open={isOpen || undefined}>
