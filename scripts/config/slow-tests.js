@@ -13,6 +13,7 @@ export const slowTests = [
   'src/practice/**/*reference.test.ts',
 
   // Sweeps over every scenario, sandbox, essay or question type
+  'src/app/compatibility/*.test.ts',
   'src/content/tests/!(golden-transcripts).test.ts',
   'src/content/sandboxes/shared/membership.test.ts',
   'src/content/scenarios/*.test.ts',

@@ -1,0 +1,96 @@
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { loadProtocolById, protocolIds } from '../../content/protocol-registry.ts'
+import { loadAlgorithmSandbox, sandboxSlugs } from '../../content/sandbox-registry.ts'
+import { getSitePages } from '../../features/course/catalog/site-pages.ts'
+import { openFileText } from '../../features/share/saved-work/deserializer.ts'
+import { readLectureFile } from '../../features/teach/lecture/lecture-file.ts'
+import { parseGradingAssignments } from '../../grading/assignment-file.ts'
+import { gradeSubmission, type GradingAssignment } from '../../grading/assignment.ts'
+import { decodePracticeLink } from '../../grading/practice/link.ts'
+import { decodeLectureLink } from '../../runtime/link/lecture-link.ts'
+import { openLinkedWorkspace } from '../../ui/state/workspace.ts'
+
+/** Opens what version 1.0 wrote. If a test fails, change the code and not the files: users have copies of them. */
+
+const read = (name: string): string => readFileSync(new URL(`1.0/${name}`, import.meta.url), 'utf8')
+const readLines = (name: string): string[] => read(name).trimEnd().split('\n')
+
+/** Reads lines of the form `description #link`. */
+const readLinks = (name: string): string[][] => readLines(name).map((line) => line.split(/ (?=#)/))
+
+const grade = (assignment: GradingAssignment, link: string) =>
+  gradeSubmission(assignment, { studentIds: ['ana@example.org'], texts: [{ name: 'Text', text: link }] }, { seed: 0 })
+
+async function listProtocolNames(id: string): Promise<string[]> {
+  const { knobs, rules, operations, invariants, metrics } = await loadProtocolById(id)
+  return [
+    // A link omits a setting that has its default.
+    ...Object.entries(knobs).map(([name, knob]) => `knob ${name} = ${JSON.stringify(knob.default)}`),
+    ...Object.entries(knobs).flatMap(([name, knob]) =>
+      knob.kind === 'choice' ? knob.choices.map((choice) => `choice ${name} ${choice}`) : [],
+    ),
+    ...rules.map((rule) => `rule ${rule.id}`),
+    ...operations.map(({ op }) => `operation ${op}`),
+    ...invariants.map((invariant) => `check ${invariant.id}`),
+    ...metrics.map((metric) => `metric ${metric.id}`),
+  ].map((name) => `${id} ${name}`)
+}
+
+async function listSandboxNames(slug: string): Promise<string[]> {
+  const { sizes, topologies = [] } = await loadAlgorithmSandbox(slug)
+  return [...sizes, ...topologies].map((option) => `sandbox ${slug} ${option}`)
+}
+
+test('every page, setting, rule and check keeps its name', async () => {
+  const lists = await Promise.all([...protocolIds.map(listProtocolNames), ...sandboxSlugs.map(listSandboxNames)])
+  const names = new Set([...getSitePages().map(({ path }) => `page ${path}`), ...lists.flat()])
+  expect(readLines('names.txt').filter((name) => !names.has(name))).toEqual([])
+})
+
+describe('a link to a run replays the same, unless its protocol has a new version', () => {
+  test.each(readLinks('runs.txt'))('%s', async (_, link) => {
+    const { player, protocol, shared } = await openLinkedWorkspace(link)
+    const hasNewVersion = protocol.version > shared!.protocolVersion
+    expect(player.run().timeline.checksum()).toEqual(hasNewVersion ? expect.any(String) : shared!.checksum)
+  })
+})
+
+describe('correct answers to a practice assignment keep their full marks', () => {
+  test.each(readLinks('answers.txt'))('%s', async (_, link) => {
+    const payload = decodePracticeLink(link)
+    if (payload.kind !== 'submission') throw new Error('The link is not a submission.')
+    expect(await grade(payload.assignment, link)).toMatchObject({ status: 'graded', score: 1 })
+  })
+})
+
+test('a lecture opens from its file and from its link', async () => {
+  const lecture = await readLectureFile(read('lecture.json'), 'lecture.json')
+  expect(lecture).toEqual(JSON.parse(read('lecture.json')))
+  expect(decodeLectureLink(read('lecture.txt'))).toEqual(lecture)
+})
+
+test.each(['lecture', 'practice'])('a submission for %s.json keeps its full marks', async (name) => {
+  const [assignment] = await parseGradingAssignments(read(`${name}.json`), name)
+  expect(await grade(assignment!, read(`${name}-submission.txt`))).toMatchObject({ status: 'graded', score: 1 })
+})
+
+test('a challenge file opens', async () => {
+  expect(await parseGradingAssignments(read('challenge.json'), 'challenge.json')).toMatchObject([
+    { kind: 'challenge', title: JSON.parse(read('challenge.json')).title },
+  ])
+})
+
+test('a scenario file opens', async () => {
+  const { player } = await openFileText(read('scenario.json'), 'scenario.json')
+  expect(player.run().plan.script.map((entry) => entry.do)).toEqual(['partition', 'heal'])
+})
+
+test('saved work opens with its runs and its moment', async () => {
+  const { player } = await openFileText(read('saved-work.json'), 'saved-work.json')
+  expect(player.getState()).toMatchObject({
+    runs: [{ name: '' }, { name: 'Without S1', forkedAt: 1_000_000 }],
+    shown: 1,
+    at: 1_500_000,
+  })
+})
