@@ -1,19 +1,23 @@
 # Pushing the tag v1.2.3 creates a release, if package.json has the version 1.2.3 and the tests pass.
+# A manual run only builds the same files, and attaches them to the run.
 name: Release
 
 on:
   push:
     tags: ['v*']
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 jobs:
   test:
+    if: github.event_name == 'push'
     uses: ./.github/workflows/ci.yml
 
   release:
     needs: test
+    if: ${{ !cancelled() && (needs.test.result == 'success' || needs.test.result == 'skipped') }}
     runs-on: ubuntu-latest
     timeout-minutes: 20
     permissions:
@@ -27,7 +31,7 @@ jobs:
       - name: Check that the tag matches package.json
         run: |
           version=$(node -p "require('./package.json').version")
-          if [ "$GITHUB_REF_NAME" != "v$version" ]; then
+          if [ "$GITHUB_EVENT_NAME" = push ] && [ "$GITHUB_REF_NAME" != "v$version" ]; then
             echo "::error::The tag is $GITHUB_REF_NAME, but package.json has the version $version."
             exit 1
           fi
@@ -39,6 +43,19 @@ jobs:
           cp dist/faultline.mjs .
           mv dist "$NAME"
           zip -qr "$NAME.zip" "$NAME" -x "$NAME/.vite/*"
-      - run: gh release create "$GITHUB_REF_NAME" "$NAME.zip" "$NAME.html" faultline.mjs --verify-tag --generate-notes
+      - if: github.event_name == 'workflow_dispatch'
+        uses: actions/upload-artifact@v4
+        with:
+          name: faultline
+          path: |
+            ${{ env.NAME }}.zip
+            ${{ env.NAME }}.html
+            faultline.mjs
+      # A tag that was made on GitHub's release page already has a release.
+      - name: Create the release, and attach the files
+        if: github.event_name == 'push'
+        run: |
+          gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes
+          gh release upload "$GITHUB_REF_NAME" "$NAME.zip" "$NAME.html" faultline.mjs --clobber
         env:
           GH_TOKEN: ${{ github.token }}
