@@ -1,6 +1,6 @@
 import type { RunPlan } from '../../core/engine/plan.ts'
 import { capitalize } from '../../lib/format-text.ts'
-import { describeIntervention, getKnobName, formatKnobValue } from '../scene/text/intervention-labels.ts'
+import { describeIntervention, getKnobName, formatKnobValue, withUnit } from '../scene/text/intervention-labels.ts'
 import type { SweepParameter } from '../../runtime/batch/sweep-parameters.ts'
 import type { SweepParameterSetting } from '../../runtime/batch/sweep-grid.ts'
 import { isCensoredNumber, censoredLowerBound, type CensoredNumber } from '../../runtime/batch/metric-sample.ts'
@@ -45,22 +45,16 @@ export function formatSweepValue({ parameter, value }: SweepParameterSetting): s
   return formatKnobValue(Array.isArray(set) && set[0] === set[1] ? set[0] : set, knob)
 }
 
-function withUnit(value: string, parameter: SweepParameter): string {
-  const unit = getUnit(parameter)
-  if (unit?.startsWith('%')) return `${value}${unit}`
-  return unit === undefined ? value : `${value} ${unit}`
-}
-
 /** Formats the value that the scenario currently gives a sweep parameter, with its unit. */
 export const formatCurrentSweepValue = (parameter: SweepParameter): string =>
   withUnit(
     isWidth(parameter) ? String(parameter.current) : formatSweepValue({ parameter, value: parameter.current }),
-    parameter,
+    getUnit(parameter),
   )
 
 /** Describes a parameter and its value, e.g. `Election timeout = 150–175 ms`. */
 export const describeSweepSetting = (setting: SweepParameterSetting, plan: RunPlan): string =>
-  `${getSettingName(setting.parameter, plan)} = ${withUnit(formatSweepValue(setting), setting.parameter)}`
+  `${getSettingName(setting.parameter, plan)} = ${withUnit(formatSweepValue(setting), getUnit(setting.parameter))}`
 
 /** Returns sentences that explain the side effects of changing a parameter. */
 export function getSweepParameterNotes(

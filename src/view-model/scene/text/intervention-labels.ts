@@ -176,10 +176,15 @@ function formatMessageTarget({ type, from, to, nth, sentAtMs }: MessageIntervent
 /** Returns a protocol setting's label without the explanation that follows a colon or parenthesis. */
 export const getKnobName = ({ label }: ProtocolKnob): string => label.split(/:| \(/, 1)[0] ?? ''
 
-export function formatKnobValueWithUnit(knob: ProtocolKnob, value: unknown): string {
-  const text = formatKnobValue(value, knob)
-  return knob.unit === undefined ? text : `${text}${knob.unit.startsWith('%') ? '' : ' '}${knob.unit}`
+/** Appends a unit, which is a symbol or a plural noun: `5%`, `1 ms`, `2 entries`, `1 entry`. */
+export function withUnit(value: string, unit: string | undefined): string {
+  if (unit === undefined) return value
+  if (unit.startsWith('%')) return `${value}${unit}`
+  return `${value} ${value === '1' ? unit.replace(/ies$/, 'y').replace(/(?<=\w{3})s$/, '') : unit}`
 }
+
+export const formatKnobValueWithUnit = (knob: ProtocolKnob, value: unknown): string =>
+  withUnit(formatKnobValue(value, knob), knob.unit)
 
 /** Formats a protocol setting's value: `150–300` for a range, `on` or `off` for a flag, or a choice's label. */
 export function formatKnobValue(value: unknown, knob?: ProtocolKnob): string {
