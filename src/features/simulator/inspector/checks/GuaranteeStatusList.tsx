@@ -22,7 +22,7 @@ import { Prose } from '../../../../ui/components/Prose.tsx'
 
 export function GuaranteeStatusList() {
   const { primary, rest, hasStarted, showsStatus, hasEnded } = usePlayerSelector(getGuaranteeGroups)
-  if (primary.length + rest.length === 0) return null
+  if (primary.length === 0 && (rest.length === 0 || !showsStatus)) return null
   return (
     <TitledSection title={showsStatus || rest.length === 0 ? 'Guarantees' : 'Main guarantees'}>
       <GuaranteeList guarantees={primary} showsStatus={showsStatus} isOver={hasEnded} />
