@@ -26,7 +26,7 @@ test.describe('when the app is updated while open', () => {
   async function waitForAutosaveChunk(page: Page): Promise<void> {
     const isLoaded = () =>
       page.evaluate(() =>
-        performance.getEntriesByType('resource').some(({ name }) => /\/serialize-[^/]+\.js$/.test(name)),
+        performance.getEntriesByType('resource').some(({ name }) => /\/serializer-[^/]+\.js$/.test(name)),
       )
     await expect.poll(isLoaded).toBe(true)
   }

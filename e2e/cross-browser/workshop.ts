@@ -6,7 +6,7 @@ import { expectChecksumMatchesCli, loadApp, waitInPage } from './smoke-test.ts'
 
 /** Checks that challenge 1 fails at first and passes after a fix is typed in. */
 export async function solveFirstChallenge(driver: BrowserDriver, url: string): Promise<void> {
-  await loadApp(driver, `${url}challenges/echo/`)
+  await loadApp(driver, `${url}?page=/challenges/echo/`)
   await waitInPage(driver, () => document.body.innerText.includes('Run the tests'))
   await driver.click('//button[.="Run the tests"]')
   await waitInPage(driver, () => document.body.innerText.includes('Shortest counterexample'))

@@ -44,7 +44,9 @@ export const checkFocusVisibility = (page: Page): Promise<string> =>
     if (!focused || focused === document.body) return 'end'
     const { top, bottom, left, right } = focused.getBoundingClientRect()
     const bar = document.querySelector('.page-timeline')
-    const maxY = bar && !bar.contains(focused) ? bar.getBoundingClientRect().top : innerHeight
+    const barBox = bar?.contains(focused) ? undefined : bar?.getBoundingClientRect()
+    // The side panel reaches down beside the timeline.
+    const maxY = barBox && left < barBox.right && right > barBox.left ? barBox.top : innerHeight
     const isOnScreen = bottom > 0 && top < maxY && right > 0 && left < innerWidth
     // The timeline slider draws its outline on the playhead.
     const ring = focused.querySelector('.lanes-playhead')

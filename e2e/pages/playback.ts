@@ -80,5 +80,10 @@ export async function setHighestSpeed(page: Page): Promise<void> {
 }
 
 /** Opens the slider into the lanes and the buttons of the other views. */
-export const openTimeline = (page: Page): Promise<void> =>
-  transport(page).getByRole('button', { name: 'Timeline', exact: true }).click()
+export async function openTimeline(page: Page): Promise<void> {
+  const isNarrow = (page.viewportSize()?.width ?? Infinity) < 1000
+  if (isNarrow) await timeButton(page).click()
+  await transport(page)
+    .getByRole('button', { name: isNarrow ? 'Roles' : 'Timeline', exact: true })
+    .click()
+}
