@@ -1,0 +1,163 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { encode } from 'modern-gif'
+import { PNG } from 'pngjs'
+import { root } from '../scripts/process.mjs'
+import { laptop, newIsolatedPage, openApp, openDrawer, phone, projector, toast } from './pages/app-shell.ts'
+import { batchPanel, startButton } from './pages/batch.ts'
+import { openRoom, roomButton, roomStatus, test } from './pages/classroom.ts'
+import { comparePane } from './pages/compare.ts'
+import { answers, narration, question, skipQuestion } from './pages/narration.ts'
+import { applyFix, nextStop, pause, seek, seekToEnd, waitForPaint } from './pages/playback.ts'
+import { openSpeaker } from './pages/presentation.ts'
+import { scanQrCode } from './pages/qr-reader.ts'
+import { killNode } from './pages/stage.ts'
+
+/** Takes the pictures of the README and of `docs`. They replace those in `docs/images` only with `UPDATE_GOLDEN=1`. */
+
+const getPath = (name: string): string =>
+  process.env['UPDATE_GOLDEN'] ? join(root, 'docs/images', name) : test.info().outputPath(name)
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).filter({ visible: true })
+
+async function save(name: string, page: Page, part: Page | Locator = page): Promise<void> {
+  await page.mouse.move(0, 0)
+  if (await toast(page).isVisible()) await toast(page).getByRole('button', { name: 'Dismiss' }).click()
+  await waitForPaint(page)
+  await part.screenshot({ path: getPath(`${name}.png`), animations: 'disabled' })
+}
+
+async function openSandbox(page: Page, slug: string, fraction: number): Promise<void> {
+  await openApp(page, `algorithms/${slug}/`)
+  await pause(page)
+  await seek(page, fraction)
+}
+
+test.describe('takes a picture of @soak', () => {
+  test.use({ viewport: { width: 1280, height: 760 } })
+
+  test('the first screen, as an animation', async ({ page }) => {
+    const [size, frameMs] = [{ width: 960, height: 640 }, 125]
+    const frames: { data: Uint8ClampedArray<ArrayBuffer>; delay: number }[] = []
+    const record = async (delay = frameMs) => {
+      await page.clock.runFor(frameMs)
+      frames.push({ data: new Uint8ClampedArray(PNG.sync.read(await page.screenshot()).data), delay })
+    }
+    const recordUntil = async (end: Locator, holdMs: number) => {
+      while (!(await end.isVisible())) await record()
+      await record(holdMs)
+    }
+    await page.setViewportSize(size)
+    await page.clock.install()
+    await openApp(page, 'index.html')
+    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 1000)
+    await record(2000)
+    const { x = 0, y = 0, width = 0, height = 0 } = (await page.locator('.stage:visible').boundingBox()) ?? {}
+    for (let step = 0; step <= 8; step++) {
+      await page.mouse.move(x + width * 0.6, y + height * (0.1 + step / 10))
+      if (step === 0) await page.mouse.down()
+      await record()
+    }
+    await page.mouse.up()
+    await recordUntil(button(page, /survives?$/), 3000)
+    await button(page, /survives?$/).click()
+    await recordUntil(page.getByRole('link', { name: 'Continue to the course' }), 6000)
+    writeFileSync(getPath('partition.gif'), Buffer.from(await encode({ ...size, frames })))
+  })
+
+  test('a sandbox', async ({ page }) => {
+    await page.setViewportSize(laptop.viewport)
+    await openSandbox(page, 'raft', 0.4)
+    await save('simulator', page)
+  })
+
+  test('a space-time diagram', async ({ page }) => {
+    await openSandbox(page, 'vector-clocks', 0.4)
+    await save('space-time', page)
+  })
+
+  test('the state graph', async ({ page }) => {
+    await openSandbox(page, 'paxos', 0.4)
+    await button(page, /^Tools$/).click()
+    await page.getByRole('menuitem', { name: 'Explore what can happen' }).click()
+    await button(page, 'Go to the point of no return').click()
+    await expect(page.getByRole('region', { name: 'State graph' })).toContainText('was the point of no return')
+    await expect(button(page, 'Cancel')).toHaveCount(0)
+    await save('state-graph', page)
+  })
+
+  test('a question and a comparison', async ({ page }) => {
+    await openApp(page)
+    await nextStop(page)
+    await expect(question(page)).toBeVisible()
+    await save('question', page)
+    await skipQuestion(page)
+    await seekToEnd(page)
+    await applyFix(page)
+    await expect(comparePane(page, 'With the fix')).toBeVisible()
+    for (let stops = 0; stops < 6; stops++) await nextStop(page)
+    await save('compare', page)
+  })
+
+  test('the effect of a fault', async ({ page }) => {
+    await openApp(page, 'scenarios/write-concern/')
+    await seek(page, 0.46)
+    await killNode(page, 'S2')
+    await seekToEnd(page)
+    await narration(page).getByRole('button', { name: 'Just show me' }).click()
+    await expect(narration(page)).toContainText('Without that')
+    await save('own-fault', page)
+  })
+
+  test('a parameter sweep', async ({ page }) => {
+    await openApp(page, 'scenarios/raft-leader-election/')
+    await openDrawer(page, 'Many runs')
+    await batchPanel(page).getByLabel('Parameter sweep').selectOption('electionTimeoutMs.width')
+    await batchPanel(page).getByLabel('range width: To').fill('100')
+    await batchPanel(page).getByLabel('range width: Steps').fill('6')
+    await batchPanel(page).getByText('50', { exact: true }).click()
+    await startButton(page).click()
+    await expect(batchPanel(page).locator('output')).toHaveText('300 runs')
+    await save('parameter-sweep', page, batchPanel(page))
+  })
+
+  test('a chapter', async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    await page.goto('course/time-and-logical-clocks/read/')
+    await expect(page.getByRole('figure').first()).toHaveAttribute('data-hydrated')
+    await save('book', page)
+  })
+
+  test('a challenge', async ({ page }) => {
+    await page.setViewportSize(laptop.viewport)
+    await openApp(page, 'challenges/echo/')
+    await button(page, 'Run the tests').click()
+    await expect(page.getByRole('region', { name: 'Result' })).toContainText(/of 20 runs passed.*counterexample/s)
+    await save('challenge', page)
+  })
+
+  test('the lecture editor', async ({ page }) => {
+    await openApp(page, 'teach/present/')
+    await button(page, 'New lecture').click()
+    await page.getByRole('textbox', { name: 'Title' }).fill('Consensus with Raft')
+    for (const title of ['Raft: leader election', 'Raft: log replication', 'Raft: commit rule'])
+      await page.getByRole('button', { name: `Add ${title}`, exact: true }).click()
+    await save('lecture-editor', page)
+  })
+
+  test('a live vote and the speaker view', async ({ page, browser, server }) => {
+    await page.setViewportSize(projector.viewport)
+    await page.goto(`${server.localUrl}scenarios/write-concern/?theme=projector`)
+    await openRoom(page)
+    const student = await newIsolatedPage(browser, phone)
+    await student.goto((await scanQrCode(page)).text)
+    await nextStop(page)
+    await expect(answers(page)).toBeVisible()
+    await roomButton(student, 'In a separate file').tap()
+    await expect(roomStatus(page)).toContainText('1 of 1 have voted')
+    await save('live-vote', page)
+    await save('speaker-window', await openSpeaker(page))
+    await student.context().close()
+  })
+})
