@@ -52,7 +52,7 @@ describe('a link to a run replays the same, unless its protocol has a new versio
   test.each(readLinks('runs.txt'))('%s', async (_, link) => {
     const { player, protocol, shared } = await openLinkedWorkspace(link)
     const hasNewVersion = protocol.version > shared!.protocolVersion
-    expect(player.run().timeline.checksum()).toEqual(hasNewVersion ? expect.any(String) : shared!.checksum)
+    expect(player.run().timeline.checksum()).toMatch(hasNewVersion ? /^.{4}$/ : shared!.checksum)
   })
 })
 
