@@ -1,4 +1,5 @@
 import { useId, type Ref } from 'react'
+import { sum } from '../../lib/lists.ts'
 
 interface TextAreaProps {
   readonly label: string
@@ -12,6 +13,15 @@ interface TextAreaProps {
 
 export const textFieldClass =
   'w-full rounded-cell border-[1.5px] border-border bg-bg px-3 text-16 text-ink aria-invalid:border-lost'
+
+/** The characters that fit in one row of the side panel. */
+const ROW_CHARS = 26
+
+/** Sizes a text area in browsers without `field-sizing`. */
+function estimateRows(text: string): number {
+  const rows = sum(text.split('\n').map((line) => Math.ceil((line.length + 1) / ROW_CHARS)))
+  return Math.min(Math.max(rows, 3), 12)
+}
 
 export function TextArea({ label, hint, error, maxLength, value, onChange, inputRef }: TextAreaProps) {
   const id = useId()
@@ -27,8 +37,7 @@ export function TextArea({ label, hint, error, maxLength, value, onChange, input
         maxLength={maxLength}
         aria-invalid={error !== undefined}
         aria-describedby={describedBy.filter(Boolean).join(' ') || undefined}
-        // Fallback for browsers without `field-sizing`.
-        rows={3}
+        rows={estimateRows(value)}
         className={`${textFieldClass} field-sizing-content min-h-11 resize-none py-2`}
         value={value}
         onChange={(event) => onChange(event.target.value)}
