@@ -1,5 +1,7 @@
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { findShareLinks } from './pasted-links.ts'
+import { wrapLinkBody } from './envelope.ts'
+import { findShareLinks, hasAlteredLink } from './pasted-links.ts'
 import corpus from './parcels.json' with { type: 'json' }
 
 const [first = '', second = ''] = corpus.runs.map(({ link }) => link)
@@ -32,6 +34,40 @@ test.each<[string, string, readonly string[]]>([
   expect(findShareLinks(text).map(({ link }) => link)).toEqual(links)
 })
 
+const anyLink = fc.uint8Array({ minLength: 20, maxLength: 300 }).map((body) => wrapLinkBody('D', body))
+
+test('repairs a link with gaps, other hyphens, an escaped # and text after its end', () => {
+  const anyGaps = fc.array(fc.tuple(fc.nat(), fc.constantFrom(' ', '\n\r\n', '\u00A0')), { maxLength: 4 })
+  const [anyMark, anyHyphen] = [fc.constantFrom('#', '&#35;'), fc.constantFrom('-', '\u2011')]
+  fc.assert(
+    fc.property(
+      anyLink,
+      anyGaps,
+      anyMark,
+      anyHyphen,
+      fc.constantFrom('', 'Thanks'),
+      (link, gaps, mark, hyphen, end) => {
+        const chars = Array.from(link.slice(1).replaceAll('-', hyphen))
+        for (const [at, gap] of gaps) chars.splice(at % chars.length, 0, gap)
+        const text = site + mark + chars.join('') + end
+        expect(findShareLinks(text)).toEqual([{ link, label: end }])
+        expect(hasAlteredLink(text)).toBe(false)
+      },
+    ),
+  )
+})
+
+test('tells a link that was changed from one that was cut off', () => {
+  const link = wrapLinkBody(
+    'D',
+    Uint8Array.from({ length: 200 }, (_, at) => at * at),
+  )
+  const [start, end] = [link.slice(0, 100), link.slice(102)]
+  for (const text of [start + end, `${start}**${end}`, `${start}AA${end}`, link.replace('#', '*')])
+    expect(hasAlteredLink(site + text), text).toBe(true)
+  for (const text of [link.slice(0, -15), `${start}\nThanks`, 'No link']) expect(hasAlteredLink(text), text).toBe(false)
+})
+
 test('returns the text next to each link as its label, even for a truncated link', () => {
   const table = `Ana Petrova;${site}${first}\nBen;"${second.slice(0, 30)}";late\n${first}`
   expect(findShareLinks(table).map(({ label }) => label)).toEqual(['Ana Petrova', 'Ben late', ''])
@@ -48,5 +84,5 @@ test('does not hang on very long and pathological texts', () => {
     `#A${'-'.repeat(2_000_000)}x`,
     `#CABC${'A'.repeat(70)}\n`.padEnd(150_000, `${'A'.repeat(70)}\n`),
   ]
-  for (const text of texts) expect(() => findShareLinks(text)).not.toThrow()
+  for (const read of [findShareLinks, hasAlteredLink]) for (const text of texts) expect(() => read(text)).not.toThrow()
 })

@@ -2,9 +2,11 @@ import { untrustedInputLimits } from '../../core/engine/scenario/input-limits.ts
 import { readLinkHeader, unwrapLinkBody } from './envelope.ts'
 import { ShareLinkError } from './error.ts'
 
-const LINK_START = /(?:#|%23)([A-Z][\w-]{8,})/g
-/** Matches a line break that a mail client inserted into a long URL, and captures the continuation. */
-const LINE_WRAP = /^=?[ \t]*\r?\n[> \t]*([\w-]+)/
+const LINK_START = /(?:#|%23|&#35;)(?=\s*[A-Z])([\w-]*)/g
+/** Matches white space or the line break of a mail, and captures the part of a link after it. */
+const LINK_PART = /(?:=(?=[ \t]*\r?\n))?[\s>\u00AD\u200B]*([\w\u2010-\u2015\u2212-]+)/y
+/** The length of `#`, the version letter and the header. */
+const MIN_LINK_CHARS = 10
 /** Matches the markup between a hyperlink's target and its identical text, in HTML, Markdown or mail. */
 const HYPERLINK_GAP = /^"?[ \t]*(?:>|\]\(|<)[^\n]*$/
 
@@ -14,17 +16,30 @@ export interface PastedShareLink {
   readonly label: string
 }
 
-/** Finds all share links in pasted text, including damaged ones. */
-export function findShareLinks(text: string): readonly PastedShareLink[] {
-  const found: { readonly link: string; readonly from: number; readonly to: number }[] = []
-  for (const match of text.matchAll(LINK_START)) {
+interface LocatedLink {
+  readonly link: string
+  readonly from: number
+  readonly to: number
+}
+
+function locateLinks(text: string): readonly LocatedLink[] {
+  const found: LocatedLink[] = []
+  for (const { 0: match, 1: fragment = '', index: from } of text.matchAll(LINK_START)) {
     const last = found.at(-1)
-    if (last && match.index < last.to) continue
-    const next = rejoinLink(match[1] ?? '', text, match.index + match[0].length)
-    const isRepeat = last?.link === next.link && HYPERLINK_GAP.test(text.slice(last.to, match.index))
+    const asWritten = { link: `#${fragment}`, to: from + match.length }
+    const isComplete = asWritten.link.length === readLength(asWritten.link)
+    const next = (isComplete ? undefined : repairLink(text, asWritten.to - fragment.length)) ?? asWritten
+    if (next.link.length < MIN_LINK_CHARS || !/^#[A-Z]/.test(next.link)) continue
+    const isRepeat = last?.link === next.link && HYPERLINK_GAP.test(text.slice(last.to, from))
     if (isRepeat) found.pop()
-    found.push({ ...next, from: match.index })
+    found.push({ ...next, from })
   }
+  return found
+}
+
+/** Finds all share links in pasted text. A damaged link is repaired if its checksum confirms the repair. */
+export function findShareLinks(text: string): readonly PastedShareLink[] {
+  const found = locateLinks(text)
   return found.map(({ link, from, to }, i) => {
     const before = text.slice(found[i - 1]?.to ?? 0, from)
     const next = found[i + 1]
@@ -46,23 +61,47 @@ const extractLabel = (before: string, after: string): string =>
     .trim()
     .slice(0, MAX_LABEL_LENGTH)
 
-/** Removes trailing `-` and `_`, with which no valid link ends. */
-const trimLinkEnd = (link: string): string => link.replace(/(?<![-_])[-_]+$/, '')
+/** Returns the length that a link states in its header, or 0 if the header is invalid. */
+function readLength(link: string): number {
+  const header = readLinkHeader(link.slice('#C'.length, MIN_LINK_CHARS))
+  return header ? header.totalChars + '#C'.length : 0
+}
 
-/** Rejoins a link that a mail client wrapped over several lines, if the result is a valid link. */
-function rejoinLink(start: string, text: string, end: number): { readonly link: string; readonly to: number } {
-  const unchanged = { link: `#${start}`, to: end }
-  const length = (readLinkHeader(start.slice(1))?.totalChars ?? Infinity) + '#C'.length
-  if (length > untrustedInputLimits.linkChars || unchanged.link.length === length) return unchanged
-  let { link, to } = unchanged
-  while (link.length < length) {
-    const [gap, more] = LINE_WRAP.exec(text.slice(to, to + 400)) ?? []
-    if (gap === undefined || more === undefined) return unchanged
-    link += more
-    to += gap.length
+/** Reads the link after the `#` that ends at `start`. Skips gaps, restores hyphens and drops any text after its end. */
+function repairLink(text: string, start: number): Omit<LocatedLink, 'from'> | undefined {
+  let link = '#'
+  LINK_PART.lastIndex = start
+  function extendTo(length: number): boolean {
+    while (link.length < length) {
+      const [, part] = LINK_PART.exec(text) ?? []
+      if (part === undefined) return false
+      link += part.replaceAll(/\W/g, '-')
+    }
+    return true
   }
-  const joined = trimLinkEnd(link)
-  return joined.length === length && isIntact(joined) ? { link: joined, to } : unchanged
+  const length = extendTo(MIN_LINK_CHARS) ? readLength(link) : 0
+  if (length < MIN_LINK_CHARS || length > untrustedInputLimits.linkChars || !extendTo(length)) return undefined
+  const repaired = link.slice(0, length)
+  return isIntact(repaired) ? { link: repaired, to: LINK_PART.lastIndex - (link.length - length) } : undefined
+}
+
+/** Matches the remains of a link that has lost its `#`. */
+const LINK_REMAINS = /(?:[a-z\d][-_]{0,2}){40}/i
+
+/**
+ * Returns true if `text` may have had a whole link before an editor or a mail client changed it beyond repair.
+ * A link does not count if it is merely cut off, so that too few characters follow its start.
+ */
+export function hasAlteredLink(text: string): boolean {
+  const found = locateLinks(text)
+  if (found.length === 0) return LINK_REMAINS.test(text)
+  return found.some(({ link, from }, i) => {
+    const length = readLength(link)
+    // Markdown removes underscores. On average, they are 1.6% of a link.
+    const removableChars = 4 + 0.03 * length
+    const presentChars = text.slice(from, found[i + 1]?.from).replaceAll(/[^\w-]/g, '').length
+    return presentChars >= length - removableChars && !isIntact(link)
+  })
 }
 
 function isIntact(link: string): boolean {
