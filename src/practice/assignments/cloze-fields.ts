@@ -48,7 +48,7 @@ function toTextField(
   widthChars: number,
   getPatterns: (values: readonly (readonly string[])[]) => TypedPatterns,
 ): ClozeField {
-  const { exact, rejected, accepted } = getPatterns(responses.filter(({ isRight }) => isRight).map((r) => r.values))
+  const { exact, steps } = getPatterns(responses.filter(({ isRight }) => isRight).map((r) => r.values))
   const list = (texts: readonly string[], percent: number, feedback?: string) =>
     texts
       .filter((text) => text.length <= widthChars || widthChars === WIDTH_CHARS.sequence)
@@ -56,7 +56,8 @@ function toTextField(
   const diagnoses = responses
     .filter(({ isRight }) => !isRight)
     .flatMap(({ values, feedback }) => list(getPatterns([values]).exact.slice(0, 2), 0, feedback))
-  const alternatives = [...list(exact, 100), ...diagnoses, ...list(rejected, 0), ...list(accepted, 100)]
+  const patterns = steps.flatMap(({ rejected, accepted }) => [...list(rejected, 0), ...list(accepted, 100)])
+  const alternatives = [...list(exact, 100), ...diagnoses, ...patterns]
   return { control: 'SHORTANSWER', alternatives: [...new Set(alternatives), ...list(['_'.repeat(widthChars)], 0)] }
 }
 

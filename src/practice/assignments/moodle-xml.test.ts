@@ -61,11 +61,17 @@ const listSpellings = (numbers: readonly number[]): string[] => [
   ...LIST_NOTATIONS.map((write) => write(numbers)),
   ...['', '.', '|'].map((separator) => numbers.join(separator)),
   numbers.map((number, at) => `P${at + 1}: ${number}`).join(', '),
-  ...['+*', '±*', '+/-*', '*.0', '*,0', '* ms', '*ms', '* messages', 'R = *'].map((frame) =>
+  numbers.map((number, at) => `P${at + 1}=${number}`).join(' '),
+  `(${numbers.map((number, at) => `p${at + 1}:${number}`).join(', ')})`,
+  ...['+*', '±*', '+/-*', '+/-* ms', '*.0', '*,0', '*.00', '*.0ms', '* ms', '*ms', '* messages', 'R = *'].map((frame) =>
     frame.replace('*', numbers.join()),
   ),
-  numbers.join().replace('-', '−'),
-  `${(numbers[0] ?? 0) / 1000} s`,
+  ...['−', '–'].map((sign) => numbers.join().replace('-', sign)),
+  ...[String((numbers[0] ?? 0) / 1000), ((numbers[0] ?? 0) / 1000).toFixed(3)].flatMap((seconds) => [
+    `${seconds} s`,
+    `${seconds}s`,
+    `${seconds.replace('.', ',')} seconds`,
+  ]),
   ['zero', 'One', 'two', 'three'][numbers[0] ?? 0] ?? '',
 ]
 
@@ -165,7 +171,8 @@ describe.each(cases)('$id, $size', async ({ id: typeId, size }) => {
   test('every right answer gets full marks in every notation', () => {
     for (const { keys, grade } of exported)
       for (const key of keys)
-        for (let style = 0; style < 40; style += keys.length) expect(grade(key, style), `notation ${style}`).toBe(1)
+        for (let style = 0; style < listSpellings([]).length; style += keys.length)
+          expect(grade(key, style), `notation ${style}`).toBe(1)
   })
 
   test('a wrong field costs marks, and a single text field or menu gives the marks of the Practice page', () => {
@@ -193,10 +200,28 @@ test('a text field gives nothing for several guesses, another sign or another un
   const loaded = await loadLatestQuestionType({ id: 'ntp-offset' })
   const type = { ...loaded.type, getKey: () => ({ delay: '58', offset: '-235', error: '29' }) }
   const address = { type: 'ntp-offset', version: 1, seed: 1 }
-  const fields = exportFields({ ...loaded, type, given: generateQuestion(type, 1), student: 0, address })
+  const question = { ...loaded, type, given: generateQuestion(type, 1), student: 0, address }
+  expect(formatMoodleQuestion(question)).toContain('Type one number, in milliseconds.')
+  const fields = exportFields(question)
   const wrong = [
-    ['58 or 59', '58 58', '-58', '58 s', '5.8', '.58', '580', '*'],
-    ['235', '±235', '+/-235', '-2350'],
+    [
+      '58 or 59',
+      '58 58',
+      '-58',
+      '58 s',
+      '5.8',
+      '.58',
+      '580',
+      '*',
+      '–58',
+      '58 µs',
+      '58 minutes',
+      '58.0 s',
+      '0.058',
+      '0.58 s',
+      '58.05',
+    ],
+    ['235', '±235', '+/-235', '-2350', '0.235 s', '-0.235 ms'],
     ['-29', '29.5'],
   ]
   for (const [at, field] of fields.entries())

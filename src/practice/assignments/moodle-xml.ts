@@ -3,6 +3,7 @@ import { groupBy } from '../../lib/lists.ts'
 import { escapeXmlText, figureToSvg } from '../figure/svg.ts'
 import { formatQuestionFragment } from '../questions/url.ts'
 import type { AnswerField, QuestionAnswer } from '../questions/question-type.ts'
+import { describeExpectedNotation } from '../questions/typed-numbers.ts'
 import { describeRightAnswer, formatQuestionAnswer, getAllCorrectAnswers, getAnswerFieldValues } from './answer-text.ts'
 import { escapeHtml, formatClozeField, type FieldResponse } from './cloze-fields.ts'
 import type { AssignedQuestion } from './question-sheets.ts'
@@ -66,10 +67,12 @@ export function formatMoodleQuestion(question: AssignedQuestion): string {
   const marks = divideMarks(fields, getAllCorrectAnswers(type, given))
   const figure = type.draw(given, {}, { layout: 'print', isChecked: false })
   const svg = figure.shapes.length > 0 ? encodeXmlAsBase64(figureToSvg(figure)) : ''
+  const notations = new Set(fields.filter((field) => !('options' in field)).map(describeExpectedNotation))
   const text = toParagraphs([
     escapeHtml(prompt.situation),
     svg && `<img src="@@PLUGINFILE@@/figure.svg" alt="${escapeHtml(entry.title)}">`,
     `<strong>${escapeHtml(prompt.question)}</strong>`,
+    escapeHtml([...notations].join(' ')),
     ...fields.map((field, at) =>
       formatClozeField(field, getFieldResponses(question, field, wrongAnswers), marks[at] ?? 0),
     ),

@@ -10,12 +10,14 @@ import { NUMBER_WORDS, readTypedNumbers } from '../questions/typed-numbers.ts'
 export interface TypedPatterns {
   /** Whole texts that are right. Moodle shows the first one as the right answer. */
   readonly exact: readonly string[]
-  readonly rejected: readonly string[]
-  readonly accepted: readonly string[]
+  /** A step sees only the texts that no earlier step has rejected or accepted. */
+  readonly steps: readonly { readonly rejected: readonly string[]; readonly accepted: readonly string[] }[]
 }
 
 const DIGITS = Array.from('0123456789')
-const MINUS_SIGNS = ['-', '−']
+const MINUS_SIGNS = ['-', '−', '–']
+/** Parts of the names of time units other than seconds and milliseconds. */
+const OTHER_UNITS = ['µ', 'μ', 'us', 'mic', 'ns', 'nano', 'min']
 
 const toPattern = (parts: readonly string[]): string => `*${parts.join('*')}*`
 
@@ -29,33 +31,47 @@ function rejectSurplus(symbols: readonly string[], items: readonly string[]): st
 const keepReadable = (field: AnswerField, numbers: readonly number[], texts: readonly string[]): string[] =>
   texts.filter((text) => readTypedNumbers(field, text)?.join() === numbers.join())
 
+const inSeconds = (numeral: string): string[] => [`${numeral} s`, `${numeral}s`]
+
 export function getNumberPatterns(field: AnswerField, number: number): TypedPatterns {
   const size = String(Math.abs(number))
-  const decimals = [`${number}`, `${number}.0`, `${number},0`, `${number}.0 ms`, `${number / 1000} s`]
-  const others = [NUMBER_WORDS[number] ?? '', 'none', `+/-${size}`, `+/- ${size}`, `+-${size}`]
+  const accept = (texts: readonly string[]) =>
+    texts
+      .flatMap((text) => [text, text.replace('.', ',')])
+      .flatMap((text) => (number < 0 ? MINUS_SIGNS.map((sign) => toPattern([sign, text])) : toPattern([text])))
+  const wrongSigns = field.isErrorBound
+    ? // A minus sign after the start can be part of "+/-".
+      MINUS_SIGNS.map((sign) => `${sign}*`)
+    : ['±', ...(number < 0 ? ['+'] : MINUS_SIGNS)].map((sign) => toPattern([sign]))
+  const seconds = [String(Math.abs(number) / 1000), (Math.abs(number) / 1000).toFixed(3)]
+  const wrongUnits = [
+    ...OTHER_UNITS.map((unit) => toPattern([size, unit])),
+    ...[size, '0'].flatMap(inSeconds).map((text) => toPattern([text])),
+  ]
+  const isTime = field.unit === 'ms'
   return {
-    exact: keepReadable(field, [number], [...decimals, ...others]),
-    rejected: [
-      ...rejectSurplus(DIGITS, [size]),
-      ...[
-        ...(number < 0 ? ['+'] : MINUS_SIGNS),
-        ...(field.isErrorBound ? [] : ['±']),
-        ...(field.unit === 'ms' ? [`${size} s`, `${size}s`, `.${size}`, `,${size}`] : []),
-      ].map((text) => toPattern([text])),
+    exact: keepReadable(field, [number], [`${number}`, NUMBER_WORDS[number] ?? '', 'none']),
+    // Decimals can add zeros, so surplus zeros are rejected last.
+    steps: [
+      {
+        rejected: [...rejectSurplus(DIGITS.slice(1), [size]), ...wrongSigns],
+        accepted: isTime ? accept(seconds.flatMap((numeral) => inSeconds(numeral.replace(/^0\./, '.')))) : [],
+      },
+      { rejected: isTime ? wrongUnits : [], accepted: accept([`${size}.0`]) },
+      {
+        rejected: [...rejectSurplus(['0'], [size]), toPattern([`.${size}`]), toPattern([`,${size}`])],
+        accepted: accept([size]),
+      },
     ],
-    accepted: [size, size.replace('.', ',')].flatMap((text) =>
-      number < 0 ? MINUS_SIGNS.map((sign) => toPattern([sign, text])) : toPattern([text]),
-    ),
   }
 }
 
 export function getVectorPatterns(field: AnswerField, vector: readonly number[]): TypedPatterns {
   const entries = vector.map(String)
-  const named = [': ', ':', '='].map((sign) => entries.map((entry, i) => `P${i + 1}${sign}${entry}`).join(', '))
+  const named = entries.flatMap((entry, i) => [`P${i + 1}`, entry])
   return {
-    exact: keepReadable(field, vector, [`(${entries.join(',')})`, entries.join(','), ...named]),
-    rejected: rejectSurplus(DIGITS, entries),
-    accepted: [toPattern(entries)],
+    exact: keepReadable(field, vector, [`(${entries.join(',')})`, entries.join(',')]),
+    steps: [named, entries].map((items) => ({ rejected: rejectSurplus(DIGITS, items), accepted: [toPattern(items)] })),
   }
 }
 
@@ -65,10 +81,7 @@ export function getOrderPatterns(names: readonly string[], orders: readonly (rea
   const join = (separators: readonly string[]) => orders.flatMap((order) => separators.map((mark) => order.join(mark)))
   // A name that is surplus in one right order can be needed in another.
   if (orders.some((order) => order.toSorted().join() !== first.toSorted().join()))
-    return { exact: join([', ', ',', ' ', '; ', ';', ' → ', '→', ' -> ', '->']), rejected: [], accepted: [] }
-  return {
-    exact: join([', ']),
-    rejected: rejectSurplus([...names, ...(names.some((name) => /^\d+$/.test(name)) ? DIGITS : [])], first),
-    accepted: first.length === 0 ? [] : orders.map(toPattern),
-  }
+    return { exact: join([', ', ',', ' ', '; ', ';', ' → ', '→', ' -> ', '->']), steps: [] }
+  const rejected = rejectSurplus([...names, ...(names.some((name) => /^\d+$/.test(name)) ? DIGITS : [])], first)
+  return { exact: join([', ']), steps: [{ rejected, accepted: first.length === 0 ? [] : orders.map(toPattern) }] }
 }
