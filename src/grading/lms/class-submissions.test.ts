@@ -78,6 +78,11 @@ describe('Moodle', () => {
     expect(marks).toEqual(['late', 'missing'])
   })
 
+  test('writes no German worksheet for an assignment that takes no grades', () => {
+    const table = german.replace('Bestwertung', 'Bewertung kann geändert werden').replaceAll('10,00', 'Ja')
+    expect(grade([file('w.csv', table)]).problem).toContain('takes no grades')
+  })
+
   test('finds the columns by their order in any language', () => {
     const table = file(
       'w.csv',
@@ -155,6 +160,17 @@ describe('Moodle', () => {
     expect(marks).toEqual(['', 'not-graded,missing', 'not-graded,missing', 'unmatched'])
   })
 
+  test('gives no grade if a name is spelled differently, or differs from another only in its order', () => {
+    const table = file('g.csv', 'First name,Last name,Email address\nAna,Lee,a@x\nWei,Li,b@x\nLi,Wei,c@x\nBo,Li,d@x')
+    const folders = ['Ana Maria Lee_1', 'Wei Li_2', 'Bo Li_3']
+    const archive = zip(Object.fromEntries(folders.map((folder) => [`${folder}_assignsubmission_file/a.js`, 'a'])))
+    expect(
+      grade([table, archive])
+        .rows.slice(0, 4)
+        .map(({ points }) => points),
+    ).toEqual([null, null, null, 75])
+  })
+
   test('writes a worksheet for an archive alone', () => {
     expect(grade([zip({ '=Ana_5_assignsubmission_file_a.js': 'a' })]).lines).toEqual([
       'Identifier,Full name,Grade,Last modified (grade),Feedback comments',
@@ -187,6 +203,15 @@ describe('Canvas', () => {
     const { lines, marks } = grade([table, archive], { gradeColumn: 'Two', overwrite: true })
     expect(lines?.slice(3)).toEqual(['"Lee, Ana",5,A,1,6', '"Li, Bo",6,A,1,EX'])
     expect(marks).toEqual(['late', 'existing-grade'])
+  })
+
+  test('gives no grade to a student without files, who may be in a group or submit later', () => {
+    const { rows } = grade([table, zip({ 'team1_5_70_a.js': 'a' })], { gradeColumn: 'New' })
+    expect(rows.map(({ points }) => points)).toEqual([75, null])
+  })
+
+  test('says how to update earlier grades', () => {
+    expect(grade([table, archive], { gradeColumn: 'One' }).notices.join()).toContain('--overwrite')
   })
 
   test('writes a gradebook for an archive alone, and no grades for a table alone', () => {

@@ -1,12 +1,12 @@
 import { plural } from '../../lib/format-text.ts'
 import { groupBy } from '../../lib/lists.ts'
 import { normalizeStudentId } from '../../lib/student-id.ts'
-import { findShareLinks } from '../../runtime/link/pasted-links.ts'
+import { findShareLinks, hasAlteredLink } from '../../runtime/link/pasted-links.ts'
 import { createUngradedResult, type StudentSubmission, type SubmissionResult } from '../submission.ts'
 import { collectFilesByStudent, type UploadedLmsFile, type CollectedStudentFiles } from './uploads.ts'
 import { DEFAULT_CSV_DIALECT, escapeCsvFormula } from './csv.ts'
 import type { LmsTable, ParsedLmsTable, LmsTableStudent } from './table.ts'
-import { normalizeStudentName } from './text.ts'
+import { normalizeGroupName, normalizeStudentName } from './text.ts'
 
 interface PossibleDamage {
   /** Tells the lecturer what to provide. */
@@ -93,27 +93,46 @@ function generateTable(
 interface Match {
   readonly students: readonly LmsTableStudent[]
   readonly by: 'id' | 'group' | 'name'
+  /** True if several students, groups or submissions have the name. */
+  readonly isAmbiguous?: boolean
 }
 
-/** Returns a function that finds the students to whom a submission may belong. */
-function createMatcher({ table, students }: ParsedLmsTable): (work: CollectedStudentFiles) => Match {
+/** Returns a function that finds the students to whom one of `works` may belong. */
+function createMatcher(
+  { table, students }: ParsedLmsTable,
+  works: readonly CollectedStudentFiles[],
+): (work: CollectedStudentFiles) => Match {
   const byFileId = groupBy(students, (student) => student.fileId)
   const byName = groupBy(students, (student) => normalizeStudentName(student.name))
-  const byGroup = groupBy(students, (student) => normalizeStudentName(student.group ?? ''))
+  const byGroup = groupBy(students, (student) => normalizeGroupName(student.group ?? ''))
   const byStudentId = new Map(
     students.flatMap((student) => student.studentIds.map((id) => [normalizeStudentId(id), student] as const)),
   )
+  const owned = works.filter((work) => work.owner)
+  const worksByName = groupBy(owned, (work) => normalizeStudentName(work.name))
+  const worksByGroup = groupBy(owned, (work) => normalizeGroupName(work.name))
+  const isSeveral = (list: readonly unknown[] = []): boolean => new Set(list).size > 1
   const tableLms = { 'moodle-worksheet': 'moodle', canvas: 'canvas', roster: undefined }[table.format]
   return ({ owner, name }) => {
     if (owner && owner.lms === tableLms) {
+      const folder = normalizeGroupName(name)
+      const members = folder === '' ? undefined : byGroup.get(folder)
+      if (members) {
+        const isAmbiguous = isSeveral(members.map(({ group }) => group)) || isSeveral(worksByGroup.get(folder))
+        return { students: members, by: 'group', isAmbiguous }
+      }
       // The number in the name of a group's folder is the group's id, which may equal a student's.
-      const members = name === '' ? undefined : byGroup.get(normalizeStudentName(name))
-      return members ? { students: members, by: 'group' } : { students: byFileId.get(owner.id) ?? [], by: 'id' }
+      const isOwner = (student: LmsTableStudent) =>
+        !student.isInGroup || folder.includes(normalizeGroupName(student.name))
+      return { students: byFileId.get(owner.id)?.filter(isOwner) ?? [], by: 'id' }
     }
     const stem = name.slice(name.lastIndexOf('/') + 1).replace(/\.(?:[cm]?js|json|txt|zip|html?)$/i, '')
     const student = [stem, ...name.split('/')].map((part) => byStudentId.get(normalizeStudentId(part))).find(Boolean)
     if (student) return { students: [student], by: 'id' }
-    return { students: (stem !== '' && byName.get(normalizeStudentName(stem))) || [], by: 'name' }
+    // "Wei Li" and "Li Wei" are ambiguous too, because an LMS may put the last name first.
+    const named = (stem !== '' && byName.get(normalizeStudentName(stem))) || []
+    const isAmbiguous = isSeveral(named) || isSeveral(worksByName.get(normalizeStudentName(name)))
+    return { students: named, by: 'name', isAmbiguous }
   }
 }
 
@@ -142,6 +161,7 @@ const REMEDIES = {
     'A table has no hyperlinks and may cut off long text, so this answer may be incomplete. Add the original as a file.',
   file: 'A file of this student is damaged. Download the submissions again, or ask the student for the file.',
   versions: 'The worksheet and the archive have different links from this student. Download both again.',
+  link: 'An editor or a mail program may have changed the link, and it cannot be repaired. Ask the student for the link in a text file.',
 }
 
 function findDamage(
@@ -150,12 +170,20 @@ function findDamage(
   isWorksheet: boolean,
 ): PossibleDamage | undefined {
   if (works.some((work) => work.hasDamagedFile)) return { remedy: REMEDIES.file, remains: 'unknown' }
-  if (cells === '' || (!isWorksheet && works.length > 0)) return undefined
+  const hasAlteredFile = works.some((work) => work.texts.some(({ text }) => hasAlteredLink(text)))
+  if (cells === '' || (!isWorksheet && works.length > 0))
+    return hasAlteredFile ? { remedy: REMEDIES.link, remains: 'links-and-text' } : undefined
   const remedy = isWorksheet ? REMEDIES.worksheet : REMEDIES.table
   // Braces belong to a program or a scenario file, which has no checksum.
   if (findShareLinks(cells).length === 0 || /[{}]/.test(cells)) return { remedy, remains: 'unknown' }
   const isOnlyLinks = cells.split(/\s+/).every((word) => findShareLinks(word).length > 0)
-  return { remedy, remains: isOnlyLinks ? 'links' : 'links-and-text' }
+  return { remedy, remains: isOnlyLinks && !hasAlteredFile && !hasAlteredLink(cells) ? 'links' : 'links-and-text' }
+}
+
+/** Returns true if `original` has every link of `copy`, either after a repair or as it is written. */
+function hasLinksOf(original: string, copy: string): boolean {
+  const known = [original.replaceAll(/\s/g, ''), ...findShareLinks(original).map(({ link }) => link)].join(' ')
+  return findShareLinks(copy).every(({ link }) => known.includes(link.slice(1)))
 }
 
 function createRow(
@@ -170,10 +198,7 @@ function createRow(
   const cells = hasOriginal ? [] : student.texts
   const all = [...cells, ...files]
   const texts = all.filter(({ text }, index) => all.findIndex((other) => other.text === text) === index)
-  const original = hasOriginal && files.length > 0 ? joinTexts(files).replaceAll(/\s/g, '') : undefined
-  const isOutdated =
-    original !== undefined &&
-    findShareLinks(joinTexts(student.texts)).some(({ link }) => !original.includes(link.slice(1)))
+  const isOutdated = hasOriginal && files.length > 0 && !hasLinksOf(joinTexts(files), joinTexts(student.texts))
   const problems = works.flatMap((work) => work.problems)
   const absence =
     problems.length > 0
@@ -239,19 +264,13 @@ export function readClassSubmissions(files: readonly UploadedLmsFile[]): ClassSu
   const preferred = tables.findLast(({ table }) => table.format !== 'roster') ?? tables.at(-1)
   if (!preferred) return listWithoutTable(works)
 
-  const match = createMatcher(preferred)
+  const match = createMatcher(preferred, works)
   const worksByStudent = new Map(preferred.students.map((student) => [student, [] as CollectedStudentFiles[]]))
   const namesakes = new Set<LmsTableStudent>()
   const inGroups = new Set(preferred.students.filter((student) => student.isInGroup))
   const unmatched: CollectedStudentFiles[] = []
-  const sameName = groupBy(
-    works.filter((work) => work.owner),
-    (work) => normalizeStudentName(work.name),
-  )
   for (const work of works) {
-    const { students, by } = match(work)
-    const isAmbiguous =
-      by === 'name' && (students.length > 1 || (sameName.get(normalizeStudentName(work.name))?.length ?? 0) > 1)
+    const { students, by, isAmbiguous } = match(work)
     if (isAmbiguous || students.length === 0) unmatched.push(work)
     const notes =
       by === 'id'
@@ -272,10 +291,12 @@ export function readClassSubmissions(files: readonly UploadedLmsFile[]): ClassSu
   const isWorksheet = preferred.table.format === 'moodle-worksheet'
   const lacksSubmissions = (isWorksheet || !preferred.hasTextColumn) && unmatched.length === works.length
   const explainAbsence = (student: LmsTableStudent): string | undefined => {
-    if (namesakes.has(student)) return 'Several students have this name, so the submission could not be matched.'
-    return (student.hasSubmitted ?? lacksSubmissions)
+    if (namesakes.has(student))
+      return 'Several students or groups have this name, so the submission could not be matched. Name each file after its student’s id, and add it.'
+    if (student.hasSubmitted === false) return undefined
+    return student.hasSubmitted || lacksSubmissions
       ? 'The student’s work is not in these files. Add the latest ZIP archive of the submissions.'
-      : undefined
+      : 'No work matches this student, and the table does not say who submitted. The work may be under another name or a group member’s. Check your LMS, and enter the grade there.'
   }
   const groups = groupBy([...inGroups], (student) => student.group)
   function createStudentRow(student: LmsTableStudent): SubmissionRow {

@@ -6,7 +6,14 @@ import { truncate } from '../../lib/truncate.ts'
 import { createUngradedResult, type SubmissionResult } from '../submission.ts'
 import { DEFAULT_CSV_DIALECT, formatCsv, escapeCsvFormula } from './csv.ts'
 import { containsFeedback, mergeFeedback, readAutomaticGrade } from './feedback-cell.ts'
-import { findSchemeProblem, formatGrade, formatPoints, isSameGrade } from './grading-scheme.ts'
+import {
+  createGradeMatcher,
+  describePassMark,
+  findSchemeProblem,
+  formatGrade,
+  formatPoints,
+  isSameGrade,
+} from './grading-scheme.ts'
 import { type GradeColumn, type LmsTable } from './table.ts'
 import type { SubmissionRow, ClassSubmissions } from './class-submissions.ts'
 import { normalizeStudentName } from './text.ts'
@@ -68,6 +75,8 @@ export interface GradebookRow extends Omit<SubmissionRow, 'result'> {
   readonly hasExistingEntry: boolean
   /** True if the table's grade and feedback for this student stay as they are. */
   readonly keepsExistingGrade: boolean
+  /** The table's grade before the LMS rounded it, if an earlier grading gave it and the LMS lets it change. */
+  readonly automaticGrade: string | undefined
 }
 
 export interface Gradebook {
@@ -122,6 +131,9 @@ function findDoubt({ damage }: SubmissionRow, result: SubmissionResult | undefin
   const isIntact = damage.remains === 'links' || (damage.remains === 'links-and-text' && result.score > 0)
   return result.status === 'graded' && isIntact ? undefined : damage.remedy
 }
+
+const mayBeOutdated = ({ result, automaticGrade }: Pick<GradebookRow, 'result' | 'automaticGrade'>): boolean =>
+  automaticGrade !== undefined && result?.score === null
 
 const isSameAuthor = (a: SubmissionRow, b: SubmissionRow): boolean =>
   a === b || (a.group !== undefined && a.group === b.group)
@@ -188,6 +200,7 @@ export function buildGradebook(
   })
   const scheme = { table, column: gradeColumn, maxPoints, passPercent: options.passPercent }
   const problem = findSchemeProblem(scheme)
+  const showsGrade = createGradeMatcher(scheme)
   const byFingerprint = groupBy(graded, ({ result }) => result?.fingerprint)
   const byTypedName = groupBy(graded, ({ result }) => normalizeStudentName(result?.typedName ?? ''))
   const byName = groupBy(graded, ({ name }) => normalizeStudentName(name))
@@ -219,14 +232,18 @@ export function buildGradebook(
     const [cell = '', comment = ''] = [gradeColumn?.index, gradeColumn?.feedbackIndex].map((index) =>
       table.records[row.record ?? -1]?.[index ?? -1]?.trim().replace(/^-$/, ''),
     )
-    const differs = result !== undefined && cell !== '' && !isSameGrade(cell, grade)
+    const earlier = readAutomaticGrade(comment)
+    const automaticGrade = !row.isLocked && earlier !== undefined && showsGrade(cell, earlier) ? earlier : undefined
+    const differs = result !== undefined && cell !== '' && !isSameGrade(automaticGrade ?? cell, grade)
     // If the work behind an earlier grade is absent now, the files are probably incomplete.
-    const isOutdated = row.submission.texts.length > 0 && isSameGrade(cell, readAutomaticGrade(comment) ?? '')
+    const isOutdated = row.submission.texts.length > 0 && automaticGrade !== undefined
     const canReplace = options.overwrite === true || isOutdated
     // In Canvas, EX excuses a student from the assignment.
     const keepsExistingGrade =
       row.isLocked === true || (differs && (!canReplace || grade === '' || cell.toUpperCase() === 'EX'))
     if (row.isLocked) mark('locked', 'Moodle does not let the worksheet change this grade.')
+    else if (mayBeOutdated({ result, automaticGrade }))
+      mark('existing-grade', `The automatic grade ${automaticGrade} from an earlier grading may be outdated.`)
     else if (differs && problem === undefined)
       mark(
         'existing-grade',
@@ -239,12 +256,13 @@ export function buildGradebook(
     const isOwnId = row.submission.studentIds.some((id) => normalizeStudentId(id) === normalizeStudentId(typedId))
     const hidden = [isOtherName ? (typedName ?? '') : '', isOwnId ? '' : typedId].filter((text) => text.length > 2)
     const feedback = result && !row.lacksWork ? formatFeedback(row, result, hidden, maxPoints, options.siteUrl) : ''
-    return { ...row, points, grade, marks, feedback, hasExistingEntry: cell + comment !== '', keepsExistingGrade }
+    const hasExistingEntry = cell + comment !== ''
+    return { ...row, points, grade, marks, feedback, hasExistingEntry, keepsExistingGrade, automaticGrade }
   })
 
-  const notices = [...(problem === undefined ? [] : [problem]), ...submissions.notices]
+  const notices = [problem, describePassMark(scheme), ...submissions.notices].filter((notice) => notice !== undefined)
   const count = (test: (row: GradebookRow) => boolean): number => rows.filter(test).length
-  const kept = count((row) => row.keepsExistingGrade && !row.isLocked)
+  const kept = count((row) => row.keepsExistingGrade && !row.isLocked && !mayBeOutdated(row))
   const locked = count((row) => row.isLocked === true)
   const replaced = count((row) => !row.keepsExistingGrade && row.marks.some(({ kind }) => kind === 'existing-grade'))
   const ungraded = count((row) => row.record !== undefined && row.result?.score === null && !row.keepsExistingGrade)
@@ -256,6 +274,11 @@ export function buildGradebook(
         `${ungraded} students are not graded, so their grades stay empty. Add any missing files, or enter the grades in your LMS.`,
       ),
     )
+  const outdated = rows.filter(mayBeOutdated)
+  if (outdated.length > 0)
+    notices.push(
+      `The earlier automatic grade may be outdated for ${listNames(outdated)}, whose work cannot be graded now. Moodle keeps that grade, even a 0, until you replace it. ${outdated[0]?.result?.summary}`,
+    )
   if (kept > 0)
     notices.push(
       plural(
@@ -263,6 +286,10 @@ export function buildGradebook(
         '1 student already has a different grade in the table. That grade is kept.',
         `${kept} students already have a different grade in the table. Those grades are kept.`,
       ),
+    )
+  if (kept > 0 && gradeColumn?.feedbackIndex === undefined && !options.overwrite)
+    notices.push(
+      'This table does not show which grades are automatic. To update them, select “Replace existing grades and feedback” or use --overwrite. That also replaces a tutor’s grades.',
     )
   if (locked > 0)
     notices.push(
@@ -322,7 +349,12 @@ export function formatLmsTable({
     write(table.pointsRecord, index, formatPoints(maxPoints, table))
   }
   const isHtml = table.format === 'moodle-worksheet' || table.fileName !== undefined
-  for (const { record, grade, feedback, keepsExistingGrade } of rows) {
+  for (const row of rows) {
+    const { record, grade, feedback, keepsExistingGrade, automaticGrade } = row
+    // Moodle would import the rounded grade.
+    if (automaticGrade !== undefined && !isSameGrade(records[record ?? -1]?.[index] ?? '', automaticGrade))
+      write(record, index, automaticGrade)
+    if (mayBeOutdated(row) && automaticGrade === '0') write(record, index, '')
     if (feedback === '') continue
     const cell = records[record ?? -1]?.[feedbackIndex ?? -1] ?? ''
     // Moodle imports every feedback cell, so feedback that stays must get its line breaks and links back.

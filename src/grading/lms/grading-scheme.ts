@@ -26,6 +26,13 @@ export function findSchemeProblem({ table, column, maxPoints, passPercent }: Gra
     : undefined
 }
 
+/** Says which item of a pass/fail scale passes. Moodle does not check that a scale starts with its lowest item. */
+export function describePassMark({ column, passPercent }: GradingScheme): string | undefined {
+  if (column?.scale?.length !== 2 || passPercent === undefined) return undefined
+  const [failing, passing] = column.scale
+  return `“${passing}” counts as passing: students with at least ${passPercent}% get it, and the others get “${failing}”. If that is the wrong way round, choose a scale in Moodle that lists the failing item first.`
+}
+
 /** Writes a number with the table's decimal separator. */
 export const formatPoints = (points: number, { hasDecimalComma }: LmsTable): string =>
   hasDecimalComma ? String(points).replace('.', ',') : String(points)
@@ -38,3 +45,13 @@ export function formatGrade(points: number, { table, column, maxPoints, passPerc
 }
 
 export const isSameGrade = (a: string, b: string): boolean => (parseDecimal(a) ?? a) === (parseDecimal(b) ?? b)
+
+/** Returns a test of whether a cell shows a grade. Moodle rounds the grades and the maximum to the same decimals. */
+export function createGradeMatcher({ table, column }: GradingScheme): (cell: string, grade: string) => boolean {
+  const index = column?.index ?? 0
+  const decimals = table.records
+    .flatMap((cells) => cells.slice(index, index + (table.format === 'moodle-worksheet' ? 2 : 1)))
+    .reduce((most, cell) => Math.max(most, /^\d+[.,](\d{1,5})$/.exec(cell)?.[1]?.length ?? 0), 0)
+  const round = (text: string): number => Math.round((parseDecimal(text) ?? Number.NaN) * 10 ** decimals + 1e-6)
+  return (cell, grade) => isSameGrade(cell, grade) || round(cell) === round(grade)
+}

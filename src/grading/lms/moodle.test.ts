@@ -1,6 +1,7 @@
 import * as fc from 'fast-check'
 import { strFromU8, strToU8 } from 'fflate'
 import { describe, expect, test } from 'vitest'
+import { wrapLinkBody } from '../../runtime/link/envelope.ts'
 import { createUngradedResult, type SubmissionResult } from '../submission.ts'
 import { readClassSubmissions } from './class-submissions.ts'
 import { buildGradebook, formatLmsTable, type GradebookOptions } from './gradebook.ts'
@@ -9,7 +10,7 @@ import { createZip } from './testing/sample-class.ts'
 import type { UploadedLmsFile } from './uploads.ts'
 
 const SITE = 'https://example.org/'
-const LINK = `${SITE}#CNrcBGPs02DXndeZ_IY21lpmeYxwq2lw`
+const LINK = SITE + wrapLinkBody('C', strToU8('The answer of a student'))
 
 const createStudent = (number: number, rest: Partial<MoodleStudent> = {}): MoodleStudent => ({
   number,
@@ -87,6 +88,15 @@ describe('work that may have been damaged on the way', () => {
     expect(row?.submission.texts.map(({ name }) => name)).toEqual(['onlinetext.html'])
   })
 
+  test.each([
+    ['that has lost two characters', `<p>${LINK.slice(0, -9)}<em>${LINK.slice(-7)}</em></p>`, unreadable, null],
+    ['that is cut off', `<p>${LINK.slice(0, -15)}</p>`, unreadable, 0],
+    ['that is repaired', `<p>${LINK.slice(0, -9)}</p>\r\n<p>${LINK.slice(-9)}Thanks</p>`, createResult(0), 0],
+  ])('a link in the archive %s', (_, onlineText, result, points) => {
+    const students = [createStudent(1, { onlineText })]
+    expect(grade([exportWorksheet(students, 20), exportArchive(students)], [result]).rows).toMatchObject([{ points }])
+  })
+
   test('an archive that is older than the worksheet gives no grade', () => {
     const [before, after] = [createStudent(1), createStudent(1, { onlineText: `<p>${SITE}#Canother-link</p>` })]
     const { rows } = grade([exportWorksheet([after], 20), exportArchive([before])], [createResult(0)])
@@ -150,6 +160,27 @@ describe('grading again', () => {
     })
   })
 
+  test('reports an automatic 0 as outdated if the late work cannot be graded, and replaces it later', () => {
+    const missing = gradeInMoodle(createStudent(1, { status: 'missing', onlineText: '' }), createResult(1))
+    const late: MoodleStudent = { ...missing, status: 'late', onlineText: `<p><a href="${LINK}">my answers</a></p>` }
+    const { csv = '', notices } = grade([exportWorksheet([late], 20)], [createUngradedResult('missing', 'No link.')])
+    expect(csv).toContain('Graded,,20.00')
+    expect(notices.join('\n')).toMatch(/outdated for Student 1.*Add the ZIP/)
+    expect(gradeInMoodle(importWorksheet([late], 20, csv)[0] as MoodleStudent, createResult(1)).grade).toBe('20')
+  })
+
+  test('recognizes its own grade after Moodle has rounded it', () => {
+    const graded = gradeInMoodle(createStudent(1), createResult(0.375))
+    const regrade = (shown: string, result: SubmissionResult) => {
+      const csv = strFromU8(exportWorksheet([graded], 20).bytes).replace('7.50,20.00', shown)
+      return importWorksheet([graded], 20, grade([{ name: 'w.csv', bytes: strToU8(csv) }], [result]).csv ?? '')[0]
+        ?.grade
+    }
+    expect(['8,20', '7,20', '8,20.00'].map((shown) => regrade(shown, createResult(0.375)))).toEqual(['7.5', '7', '8'])
+    expect(regrade('8,20', createResult(1))).toBe('20')
+    expect(regrade('8,20', createUngradedResult('not-graded', 'Too slow.'))).toBe('7.5')
+  })
+
   test('does not replace an earlier grade because the work is absent', () => {
     const graded = gradeInMoodle(createStudent(1), createResult(0.5))
     expect(gradeInMoodle({ ...graded, status: 'missing', onlineText: '' }, createResult(0)).grade).toBe('10.00')
@@ -178,6 +209,7 @@ describe('grading schemes', () => {
     const gradebook = grade(files, results, { passPercent: 57 })
     expect(gradebook.rows.map((row) => row.grade)).toEqual([scale[0], scale[1], scale[1]])
     expect(gradebook.csv).toContain(',Competent,')
+    expect(gradebook.notices[0]).toContain('“Competent” counts as passing')
   })
 
   test.each([
@@ -204,4 +236,30 @@ test('the members of a group are not flagged for each other’s answer, name or 
     expect(rows[1]?.submission.studentIds).toEqual(['s2@example.org', 's1@example.org'])
     expect(grade(files, [a]).flags).toEqual(['identical', 'identical', 'identical,other-name', 'identical,other-name'])
   }
+})
+
+test.each([
+  [
+    ['Lab 1 Team 2', 'Lab 2 Team 1'],
+    ['Lab 1 Team 2', 'Lab 2 Team 1'],
+    ['0', '1'],
+  ],
+  [['Group 1.11', 'Group 11.1'], ['Group 11.1'], [undefined, '0']],
+  [
+    ['Group 1.11', 'R&D: a_b'],
+    ['Group 11.1', 'RD a b'],
+    [undefined, '1'],
+  ],
+  [['A/B', 'AB'], ['AB'], [undefined, undefined]],
+  [
+    ['A', 'A'],
+    ['A', 'A'],
+    [undefined, undefined],
+  ],
+])('the groups %j get only their own work from the folders %j', (groups, folders, texts) => {
+  const students = groups.map((group, at) => createStudent(at + 1, { group, onlineText: '' }))
+  const archive = exportArchive(folders.map((name, at) => createStudent(at + 1, { name, onlineText: `${at}` })))
+  const rows = grade([exportWorksheet(students, 20), archive], [createResult(1)]).rows.slice(0, 2)
+  expect(rows.map(({ submission }) => submission.texts[0]?.text)).toEqual(texts)
+  expect(rows.map(({ points }) => points)).toEqual(texts.map((text) => (text ? 20 : null)))
 })

@@ -44,7 +44,7 @@ test.each(['moodle', 'moodle-flat', 'canvas'] as const)(
       expect(kinds.includes('missing') || kinds.includes('unreadable')).toBe(
         kind === 'missing' || (kind === 'hostile' && !isDamaged),
       )
-      expect(points === null).toBe(isDamaged)
+      expect(points === null).toBe(isDamaged || (lms === 'canvas' && kind === 'missing'))
       expect(feedback).not.toContain(students.at(index - 1)?.name)
     }
 

@@ -162,18 +162,19 @@ function recognizeWorksheet({ header, rows, where, titled, emails, readTexts }: 
   // The grade is followed by the maximum or the scale, unless the assignment's grade type is "None".
   const [schemeTitle = '', scheme] = [header[gradeIndex + 1], rows[0]?.at(gradeIndex + 1)]
   const hasScale = scales.includes(gradeIndex + 1) || HEADERS.scale.test(schemeTitle)
-  const takesNoGrade = HEADERS.canChange.test(schemeTitle) || parseDecimal(scheme) === 0
+  const [canChangeIndex = (times[0] ?? 0) - 1] = titled(HEADERS.canChange)
+  const isYesOrNo = canChangeIndex === gradeIndex + 1 && /^\p{L}\D*$/u.test(scheme ?? '')
+  const takesNoGrade = isYesOrNo || parseDecimal(scheme) === 0
   const scale = hasScale ? parseScale(scheme) : takesNoGrade ? [] : undefined
   const maxPoints = !scale && constants.includes(gradeIndex + 1) ? parseDecimal(scheme) : undefined
-  const [canChangeIndex = (times[0] ?? 0) - 1] = titled(HEADERS.canChange)
   return {
     format: 'moodle-worksheet',
     gradeColumns: [{ index: gradeIndex, title: header[gradeIndex] ?? '', maxPoints, scale, feedbackIndex }],
     hasTextColumn: textIndexes.length > 0,
     students: rows.map((row) => {
       const status = row.at(statusIndex)
-      const hasSubmitted =
-        submittedIndex === undefined ? undefined : /\d/.test(row.at(submittedIndex)) && !/^no submission/i.test(status)
+      const hasTime = submittedIndex === undefined ? undefined : /\d/.test(row.at(submittedIndex))
+      const hasSubmitted = /^no submission/i.test(status) ? false : hasTime
       return {
         record: row.record,
         id: row.at(idIndex),

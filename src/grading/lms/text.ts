@@ -66,6 +66,14 @@ export function htmlToText(html: string): string {
   return [visible, ...hidden].join('\n').trim()
 }
 
+/** Returns a key that is equal for a group's name and its folder, from which Moodle removes some characters. */
+export const normalizeGroupName = (name: string): string =>
+  name
+    .normalize('NFC')
+    .replaceAll(/[&<>"`|':\\/]/g, '')
+    .replaceAll(/[\s_*?]+/g, ' ')
+    .trim()
+
 /** Returns a key that is equal for "Lee, Ana" and "ana lee". An LMS removes punctuation from file names. */
 export const normalizeStudentName = (name: string): string =>
   name
