@@ -30,6 +30,8 @@ export interface Workspace {
   /** Whether the link comes from the user's own browser history. */
   readonly isRevisited?: boolean
   readonly isWelcome?: boolean
+  /** Whether this is the previous workspace's run, simulated again with an edited program. */
+  readonly isRerun?: boolean
   readonly notice?: PageNotice
   /** The page that generated this run: a counterexample's sandbox, a practice question or the worksheet. */
   readonly parentPage?: { readonly href: string; readonly title: string }

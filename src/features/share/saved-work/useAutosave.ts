@@ -30,20 +30,24 @@ export function useAutosave(): void {
     offered.current = { text, actions: [{ label, onClick: () => void open() }] }
     queueNotice(offered.current)
   })
-  // Dismiss the offer once the user plays, seeks or intervenes.
+  // Dismiss the offer once the user plays, seeks, intervenes or edits the program.
   useEffect(() => {
-    const { player } = workspace
+    const { player, isRerun } = workspace
     const [run, { at }] = [player.run(), player.getState()]
-    return player.subscribe(() => {
+    const dismiss = () => {
       const { notice, setNotice } = useUiStore.getState()
-      const hasMovedOn = player.getState().at !== at || player.run() !== run
-      if (notice && notice === offered.current && hasMovedOn) setNotice(null)
+      if (notice && notice === offered.current) setNotice(null)
+    }
+    if (isRerun) dismiss()
+    return player.subscribe(() => {
+      if (player.getState().at !== at || player.run() !== run) dismiss()
     })
   }, [workspace])
   const offerReplaced = useStableCallback((slot: AutosaveRecord) => {
     // Going on to another page is silent, because Back returns to the run. A link or a file replaces it unasked.
     const isPlainPage = workspace.pristine !== undefined && workspace.sharedScript === undefined
-    if (!isPresenting() && !isPlainPage) offer(`Your work on “${slot.title}” was replaced.`, 'Reopen', slot)
+    if (!isPresenting() && !isPlainPage && !workspace.isRerun)
+      offer(`Your work on “${slot.title}” was replaced.`, 'Reopen', slot)
   })
   useEffect(
     // The faults of the introduction are not the user's work.

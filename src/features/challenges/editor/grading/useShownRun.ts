@@ -105,7 +105,7 @@ export function useShownRun(
     /** Displays `next`, which is the current scenario rerun with a newer version of the program. */
     replay: (next: Workspace) => {
       if (isUserEdited(workspace)) userEdited.add(next.player)
-      stage(next)
+      stage({ ...next, isRerun: true })
     },
     show: (scenario: Scenario, at?: Micros) => {
       showPane('run')
