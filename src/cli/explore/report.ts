@@ -6,6 +6,7 @@ import type { Counterexample, GuaranteeReport } from '../../runtime/explore/guar
 import type { OutcomeReport } from '../../runtime/explore/outcomes.ts'
 import { createOpening, describeRequest, getRequester, type Problem } from '../../runtime/explore/problem.ts'
 import type { WitnessStep } from '../../runtime/explore/witness.ts'
+import { getHeadline } from '../../view-model/explore/answer.ts'
 import { withNodeDisplayNames } from '../../view-model/scene/text/event-sentences.ts'
 import { formatKnobValueWithUnit, getKnobName } from '../../view-model/scene/text/intervention-labels.ts'
 import { formatCountWithNoun, formatTableSection } from '../shared/output.ts'
@@ -111,10 +112,12 @@ export function formatReport(problem: Problem, report: GuaranteeReport, outcomes
   return lines.map((line) => withNodeDisplayNames(line, plan))
 }
 
-function formatHeadline({ outcome, states, counterexample, whyIncomplete }: GuaranteeReport): string {
+function formatHeadline(report: GuaranteeReport): string {
+  const { outcome, states, counterexample, whyIncomplete, unchecked } = report
   const count = formatCountWithNoun(states, 'state')
+  const lead = unchecked.length > 0 ? `${getHeadline(report)}.` : '✓'
   if (outcome === 'holds')
-    return `✓ The checked guarantees hold in every execution within the bounds (${count}). Larger cases were not checked.`
+    return `${lead} The checked guarantees hold in every execution within the bounds (${count}). Larger cases were not checked.`
   if (counterexample) return `✗ Violated: ${counterexample.verdict.title} (found among ${count})`
   return `? Incomplete after ${count}, which proves nothing. ${whyIncomplete}`
 }

@@ -33,6 +33,9 @@ const HISTORY_CHECKS = new Set([
   'writes-follow-reads',
 ])
 
+/** The checkers that read only the values in the requests and responses. */
+export const RESPONSE_CHECKS: ReadonlySet<string> = new Set(['answers-say-what-was-asked', 'answers-differ'])
+
 /**
  * Returns the properties that apply to the executions, each as an invariant if that is possible. With `wanted`, returns
  * only those, and counts them as guaranteed.
@@ -59,6 +62,7 @@ export function listChecks({ plan, at, requests }: Opening, wanted?: readonly st
   const findViolated = createHistoryChecker(suite, opening, isWanted)
   const toInvariant = (checker: Checker) => {
     if (HISTORY_CHECKS.has(checker.id)) return createHistoryInvariant(checker, findViolated)
+    if (RESPONSE_CHECKS.has(checker.id)) return createResponseInvariant(checker, opening)
     if (checker.id === 'no-duplicate-effects') return createDuplicatesInvariant(checker, suite)
     if (checker.id === 'sure-entries-agree') return createCommitsInvariant(checker, plan.protocol)
     return plan.protocol.invariants.find(({ id }) => id === checker.id)
@@ -116,6 +120,14 @@ const createHistoryInvariant = (
     return responses.length > 0 && findViolated(state).includes(id) ? { state, violation } : { state }
   },
 })
+
+/** Throws if the checker cannot decide, so that the search lists the guarantee as not checked. */
+const createResponseInvariant = (checker: Checker, opening: CheckerInput): Invariant<History> =>
+  createHistoryInvariant(checker, (history) => {
+    const { holds, why } = checker.check({ ...opening, operations: toOperations(history) })
+    if (holds === null) throw new Error(why)
+    return holds ? [] : [checker.id]
+  })
 
 /** Returns a function that lists the checks that a history violates. Many executions have the same history. */
 function createHistoryChecker(

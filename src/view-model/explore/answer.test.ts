@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { GuaranteeReport } from '../../runtime/explore/guarantees.ts'
-import { getHeadline, getPointOfNoReturn, getRunPosition } from './answer.ts'
+import { describeUnchecked, getHeadline, getPointOfNoReturn, getRunPosition } from './answer.ts'
 
 const check = { id: 'agreement', title: 'Agreement' }
 const report = {
@@ -15,10 +15,16 @@ const report = {
 
 test.each<[Partial<GuaranteeReport>, string]>([
   [{}, 'No execution violates a guarantee'],
-  [{ unchecked: [check] }, 'No execution violates the checked guarantee'],
+  [{ unchecked: [check] }, 'Partial answer: 1 of 2 guarantees checked'],
   [{ outcome: 'incomplete' }, 'No answer: the search is incomplete'],
 ])('the headline claims no more than the search has shown: %j', (changes, headline) => {
   expect(getHeadline({ ...report, outcome: 'holds', ...changes })).toBe(headline)
+})
+
+test('the unchecked guarantees are named, and a challenge points to its tests', () => {
+  const partial = { ...report, outcome: 'holds', unchecked: [check] } as const
+  expect(describeUnchecked(partial, false)).toBe('Not checked: “Agreement”.')
+  expect(describeUnchecked(partial, true)).toBe('Not checked: “Agreement”. The challenge’s tests check it.')
 })
 
 const names = ['A wins', 'B wins', 'C wins']

@@ -61,7 +61,7 @@ export function describeRequests(requests: readonly Request[], plan: RunPlan): s
   return lists.length === 0 ? '' : `Requests: ${lists.join('; ')}.`
 }
 
-/** Only a finished search says that something holds, and only of what it has checked. */
+/** Only a finished search that has checked every guarantee says that none is violated. */
 export function getHeadline({ outcome, counterexample, checked, unchecked }: GuaranteeReport): string {
   if (counterexample)
     return counterexample.verdict.isOutsideModel
@@ -69,11 +69,14 @@ export function getHeadline({ outcome, counterexample, checked, unchecked }: Gua
       : 'An execution violates a guarantee'
   if (outcome === 'incomplete') return 'No answer: the search is incomplete'
   if (unchecked.length === 0) return 'No execution violates a guarantee'
-  return `No execution violates the ${plural(checked.length, 'checked guarantee', `${checked.length} checked guarantees`)}`
+  return `Partial answer: ${checked.length} of ${checked.length + unchecked.length} guarantees checked`
 }
 
-export const describeUnchecked = ({ unchecked: { length } }: GuaranteeReport): string | false =>
-  length > 0 && `${countWithNoun(length, 'guarantee')} could not be checked.`
+/** Names the guarantees that the search cannot check. `hasTests` is true in a challenge. */
+export function describeUnchecked({ unchecked }: GuaranteeReport, hasTests: boolean): string {
+  const names = joinWithAnd(unchecked.map(({ title }) => `“${title}”`))
+  return `Not checked: ${names}.${hasTests ? ` The challenge’s tests check ${plural(unchecked.length, 'it', 'them')}.` : ''}`
+}
 
 export const describeLength = ({ steps, isShortest }: Counterexample): string =>
   `${isShortest ? 'The shortest counterexample has' : 'This counterexample has'} ${countWithNoun(steps.length, 'step')}${isShortest ? '.' : '. A shorter one may exist.'}`

@@ -32,6 +32,8 @@ import { getWitnessOrigin } from './witness-runs.ts'
 const MAX_NAMED_GUARANTEES = 4
 const FAULT_KINDS: readonly string[] = ['crash', 'partition', 'cut', 'drop']
 
+const isPartial = ({ outcome, unchecked }: GuaranteeReport): boolean => outcome === 'holds' && unchecked.length > 0
+
 /** Says whether the guarantees hold in every execution, and within which bounds. */
 export function Answer() {
   const { question, case: explored, guarantees, status } = useExploration()
@@ -40,13 +42,12 @@ export function Answer() {
   const pending = isSearching ? 'Trying every execution…' : 'No answer: the search was cancelled'
   const lead =
     report?.outcome === 'holds' ? 'tried every order of' : isSearching ? 'is trying every order of' : 'tried orders of'
+  const outcome = report && isPartial(report) ? 'incomplete' : report?.outcome
   return (
     <>
       <div aria-live="polite">
-        <h3 className="explore-headline" data-outcome={report?.outcome}>
-          {report && report.outcome !== 'incomplete' && (
-            <Icon name={report.outcome === 'holds' ? 'check' : 'octagon'} size={20} />
-          )}
+        <h3 className="explore-headline" data-outcome={outcome}>
+          {outcome && outcome !== 'incomplete' && <Icon name={outcome === 'holds' ? 'check' : 'octagon'} size={20} />}
           {report ? getHeadline(report) : error ? 'No answer: the search could not run' : pending}
         </h3>
         {(error ?? report?.whyIncomplete) && <p>{error ?? report?.whyIncomplete}</p>}
@@ -104,6 +105,11 @@ function Properties({ explored, report }: { explored: Case; report: GuaranteeRep
           </span>
         </li>
       ))}
+      {isPartial(report) && (
+        <li className="py-1">
+          <Prose text={describeUnchecked(report, explored.problem.guaranteeIds !== undefined)} />
+        </li>
+      )}
     </ul>
   )
 }
@@ -186,7 +192,6 @@ function Conditions({ explored, report }: { explored: Case; report: GuaranteeRep
     cluster,
     ...knobs,
     ...assumptions.filter(isFixedReading),
-    report && describeUnchecked(report),
     ...(report?.warnings ?? []).map((text) => withNodeDisplayNames(text, plan)),
   ]
   return (

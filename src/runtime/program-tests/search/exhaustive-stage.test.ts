@@ -34,6 +34,10 @@ describe('exploring a program', () => {
   const declarations = "state = { role: 'follower', term: 1, ticks: 0 }\n"
 
   test.each([
+    ['a correct echo', 1, readSolution('01-echo'), undefined],
+    ['a wrong echo', 1, getChallenge(1).starter, 'answers-say-what-was-asked'],
+    ['unique ids', 3, readSolution('03-unique-ids'), undefined],
+    ['repeated ids', 3, getChallenge(3).starter, 'answers-differ'],
     ['a correct store', 2, readSolution('02-durable-store'), undefined],
     ['a store without a disk', 2, getChallenge(2).starter, 'linearizable'],
     ['a correct election', 8, election, undefined],
@@ -49,6 +53,13 @@ describe('exploring a program', () => {
   ])('decides %s', async (_, challenge, text, check) => {
     const { outcome, counterexample } = await explore(challenge, text)
     expect([outcome, counterexample?.verdict.check]).toEqual([check ? 'violated' : 'holds', check])
+  })
+
+  test.each([
+    ['every response has an id', readSolution('03-unique-ids'), ['enough-answered']],
+    ['no response has an id', "serve('generate', (request) => reply(request))", ['answers-differ', 'enough-answered']],
+  ])('lists what it cannot decide if %s', async (_, text, ids) => {
+    expect((await explore(3, text)).unchecked.map(({ id }) => id)).toEqual(ids)
   })
 
   test('reports no violation that needs equal random numbers', async () => {
