@@ -59,6 +59,9 @@ export interface ChallengeWeights {
 
 export const DEFAULT_WEIGHTS: ChallengeWeights = { testCases: 70, combined: 10, search: 15, unsafeMaxPct: 50 }
 
+/** The fraction of the points for the tests that the starter already passes. */
+export const STARTER_WEIGHT = 0.1
+
 export interface CodingChallenge extends ChallengeDefinition {
   /** True if the challenge comes from a file or a link, so that its text is untrusted. */
   readonly isCustom?: boolean

@@ -1,4 +1,9 @@
-import { DEFAULT_WEIGHTS, type FaultPatternId, type CodingChallenge } from '../../content/challenges/challenge.ts'
+import {
+  DEFAULT_WEIGHTS,
+  STARTER_WEIGHT,
+  type FaultPatternId,
+  type CodingChallenge,
+} from '../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { ProgramLoadError, toProgramFields } from '../../core/engine/program/user-program.ts'
 import { findFailureOfTestCase, getTestCasesInGroup, runWithoutFaults, testCaseGroups } from './test-case-groups.ts'
@@ -7,8 +12,6 @@ import { ProgramWorkMeter } from './work-meter.ts'
 /** The parts of a challenge that earn points: the run without faults, each test case, all of them, and the search. */
 export type ScoredTest = 'no-faults' | FaultPatternId | 'combined' | 'search'
 
-/** The total weight of the tests that the starter already passes. */
-const STARTER_WEIGHT = 0.1
 const STARTER_WORK_LIMIT = 5e9
 
 /** The tests that the starter of the most recently used challenge passes. */

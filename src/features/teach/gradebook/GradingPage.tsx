@@ -1,5 +1,10 @@
-import { useDeferredValue, useMemo, useState } from 'react'
-import { DEFAULT_WEIGHTS, type ChallengeWeights, type CodingChallenge } from '../../../content/challenges/challenge.ts'
+import { useDeferredValue, useId, useMemo, useState } from 'react'
+import {
+  DEFAULT_WEIGHTS,
+  STARTER_WEIGHT,
+  type ChallengeWeights,
+  type CodingChallenge,
+} from '../../../content/challenges/challenge.ts'
 import type { GradingAssignment } from '../../../grading/assignment.ts'
 import { buildGradebook, formatLmsTable, type Gradebook } from '../../../grading/lms/gradebook.ts'
 import type { ClassSubmissions } from '../../../grading/lms/class-submissions.ts'
@@ -110,7 +115,9 @@ function OtherSessions() {
             >
               {session.assignment ? formatAssignmentLabel(session.assignment) : 'Files without an assignment'}
             </button>
-            <span className="text-14 text-muted">{new Date(session.savedAt).toLocaleDateString()}</span>
+            <span className="text-14 text-muted">
+              {new Date(session.savedAt).toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' })}
+            </span>
           </li>
         ))}
       </ul>
@@ -153,6 +160,12 @@ function Results({ assignment, submissions }: { assignment: GradingAssignment; s
           </li>
         ))}
       </ul>
+      {siteUrl === undefined && (
+        <p className="pt-2 text-14">
+          The feedback has no links, because this copy of Faultline has no public address: to include them, grade on a
+          site that students can open.
+        </p>
+      )}
       <GradebookTable gradebook={gradebook}>
         {hasLmsTable && (
           <Button
@@ -240,15 +253,16 @@ const weightLabels: readonly (readonly [keyof ChallengeWeights, string])[] = [
 function Weights({ challenge }: { challenge: CodingChallenge }) {
   const changed = useGradebook(({ session }) => session.weights)
   const defaults = { ...DEFAULT_WEIGHTS, ...challenge.weights }
+  const weights = { ...defaults, ...changed }
   return (
     <details className="text-14">
       <summary className="w-fit cursor-pointer py-3">Weights</summary>
-      <div className="flex flex-wrap gap-x-8 gap-y-2">
+      <div className="flex flex-wrap items-start gap-x-8 gap-y-2">
         {weightLabels.map(([name, label]) => (
           <NumberField
             key={name}
             label={label}
-            value={changed?.[name] ?? defaults[name]}
+            value={weights[name]}
             min={0}
             max={100}
             step="1"
@@ -256,8 +270,12 @@ function Weights({ challenge }: { challenge: CodingChallenge }) {
           />
         ))}
       </div>
-      <p className="py-2 text-muted">
-        The first three are the proportions in which the tests share the points. A change grades all programs again.
+      <output className="block pt-2 font-semibold">
+        {weights.testCases + weights.combined + weights.search === 0 &&
+          'The first three weights are all 0, so each test that the starter fails gets an equal share.'}
+      </output>
+      <p className="max-w-prose pb-2 text-muted">
+        {`If the starter already passes some tests, these share ${100 * STARTER_WEIGHT}% of the points. The first three weights are the ratio in which the other tests share the rest, so they need not add up to 100. A change grades all programs again.`}
       </p>
     </details>
   )
@@ -273,28 +291,39 @@ interface NumberFieldProps {
   readonly onChange: (value: number | undefined) => void
 }
 
-function NumberField({ label, value, onChange, ...limits }: NumberFieldProps) {
+/** An invalid entry stays in the field, with an error, and changes nothing. */
+function NumberField({ label, value, min, max = 1_000_000, step, onChange }: NumberFieldProps) {
   const [draft, setDraft] = useState<string>()
-  const commit = (input: HTMLInputElement) => {
+  const [isInvalid, setInvalid] = useState(false)
+  const errorId = useId()
+  const commit = ({ validity }: HTMLInputElement) => {
     if (draft === undefined) return
+    setInvalid(!validity.valid)
+    if (!validity.valid) return
     setDraft(undefined)
-    if (input.checkValidity()) onChange(draft === '' ? undefined : Number(draft))
+    onChange(draft === '' ? undefined : Number(draft))
   }
   return (
-    <label className="flex items-center gap-2 text-14">
-      {label}
-      <input
-        type="number"
-        max={1_000_000}
-        {...limits}
-        className={`${textFieldClass} h-11 w-28!`}
-        value={draft ?? value ?? ''}
-        onChange={({ target }) => setDraft(target.value)}
-        onBlur={({ target }) => commit(target)}
-        onKeyDown={({ key, currentTarget }) =>
-          key === 'Enter' && currentTarget.reportValidity() && commit(currentTarget)
-        }
-      />
-    </label>
+    <div className="text-14">
+      <label className="flex items-center gap-2">
+        {label}
+        <input
+          type="number"
+          {...{ min, max, step }}
+          aria-invalid={isInvalid}
+          aria-describedby={isInvalid ? errorId : undefined}
+          className={`${textFieldClass} h-11 w-28!`}
+          value={draft ?? value ?? ''}
+          onChange={({ target }) => setDraft(target.value)}
+          onBlur={({ target }) => commit(target)}
+          onKeyDown={({ key, currentTarget }) => key === 'Enter' && commit(currentTarget)}
+        />
+      </label>
+      {isInvalid && (
+        <p id={errorId} role="alert" className="max-w-60 font-semibold text-lost">
+          {`Enter a ${step === '1' ? 'whole number' : 'number'} from ${min} to ${max}. The grades have not changed.`}
+        </p>
+      )}
+    </div>
   )
 }
