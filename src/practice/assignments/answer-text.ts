@@ -9,6 +9,10 @@ export function getAnswerFieldValues(field: AnswerField, answer: QuestionAnswer)
   return [getSingleValueAnswer(answer, field.id)].filter((text) => text !== '')
 }
 
+/** Returns the text that goes before a field's value. A question gets no colon. */
+export const formatFieldLabel = (label: string, hint?: string): string =>
+  `${label}${hint ? ` (${hint})` : ''}${label.endsWith('?') ? '' : ':'}`
+
 /** Writes an answer in words, such as "Action: Abort; Participants: A, C". */
 export const formatQuestionAnswer = (fields: readonly AnswerField[], answer: QuestionAnswer): string =>
   fields
@@ -17,7 +21,7 @@ export const formatQuestionAnswer = (fields: readonly AnswerField[], answer: Que
         (value) => ('options' in field && field.options.find((option) => option.value === value)?.label) || value,
       )
       const text = labels.join(field.type === 'sequence' ? ' → ' : ', ') || 'none'
-      return field.hasSentences ? text : `${field.label}: ${text}`
+      return field.hasSentences ? text : `${formatFieldLabel(field.label)} ${text}`
     })
     .join('; ')
 

@@ -2,6 +2,7 @@
  * Writes answer fields in Moodle's Cloze syntax (see its `question/type/multianswer`). What a student sees of a field
  * depends only on the `AnswerField`, and never on which responses are right.
  */
+import { formatFieldLabel } from './answer-text.ts'
 import { escapeXmlText } from '../figure/svg.ts'
 import type { AnswerField } from '../questions/question-type.ts'
 import { readTypedNumbers } from '../questions/typed-numbers.ts'
@@ -131,5 +132,5 @@ function toClozeField(field: AnswerField, responses: readonly FieldResponse[]): 
 /** Returns the HTML of a field with its label. `responses` has the right ones first, and `marks` is an integer. */
 export function formatClozeField(field: AnswerField, responses: readonly FieldResponse[], marks: number): string {
   const { hint, control, alternatives } = toClozeField(field, responses)
-  return `${escapeHtml(hint ? `${field.label} (${hint})` : field.label)}: {${marks}:${control}:${alternatives.join('~')}}`
+  return `${escapeHtml(formatFieldLabel(field.label, hint))} {${marks}:${control}:${alternatives.join('~')}}`
 }

@@ -4,7 +4,9 @@ import { sum } from '../../lib/lists.ts'
 import { questionCatalog } from '../questions/catalog.ts'
 import { loadLatestQuestionType } from '../questions/question-registry.ts'
 import { generateQuestion } from '../questions/question-type.ts'
-import { drawSolvedFigure, packPages } from './sheet-layout.ts'
+import { questionType as quorum } from '../questions/replication/quorum.v1.ts'
+import { formatQuestionAnswer } from './answer-text.ts'
+import { drawSolvedFigure, listFieldsOutsideFigure, packPages } from './sheet-layout.ts'
 
 test('pages keep the order of the blocks, and only a single block can be too high', () => {
   fc.assert(
@@ -23,4 +25,14 @@ test.each(questionCatalog)('the solved figure of $id has no empty box', async (e
   expect(written).toEqual(
     expect.arrayContaining(shapes.flatMap((shape) => (shape.type === 'input' ? [shape.center] : []))),
   )
+})
+
+test('the printed quorum answers are in the order of the questions, and a question gets no colon', () => {
+  const given = { n: 5, r: 2, w: 3, state: 'complete', asksForCrashes: true } as const
+  expect(formatQuestionAnswer(listFieldsOutsideFigure(quorum, given), quorum.getKey(given)).split('; ')).toEqual([
+    'Fewest replicas with the new value: 3',
+    'Can the next read return the old value? Yes',
+    'Smallest R that rules out the old value: 3',
+    'Crashes tolerated: 2',
+  ])
 })

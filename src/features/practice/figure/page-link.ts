@@ -1,6 +1,7 @@
 import { copyToClipboard } from '../../../ui/browser/clipboard.ts'
 import { isSingleFileBuild } from '../../../ui/browser/page-url.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { reachabilityWarning } from '../../share/link/link-warnings.ts'
 import { shareLinkDeployment } from '../../share/link/share-url.ts'
 
 /** Returns the full URL for sharing a page, such as `/practice/lamport/#v1/42`. */
@@ -11,7 +12,8 @@ export function toSharedPageUrl(page: string): string {
 
 export async function copyPageLink(page: string): Promise<void> {
   const isCopied = await copyToClipboard(toSharedPageUrl(page))
+  const copied = `Link copied. ${reachabilityWarning}`.trim()
   useUiStore
     .getState()
-    .showToast({ text: isCopied ? 'Link copied.' : 'The link could not be copied. Copy it from the address bar.' })
+    .showToast({ text: isCopied ? copied : 'The link could not be copied. Copy it from the address bar.' })
 }

@@ -1,5 +1,4 @@
 import { useEffect, useState, type ComponentProps } from 'react'
-import { create } from 'zustand'
 import type { Topic } from '../../../content/course/definition.ts'
 import { chapters, topics } from '../../../content/course/course.ts'
 import { practiceLimits } from '../../../grading/practice/assignment.ts'
@@ -17,7 +16,10 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { PageHeading } from '../../../ui/components/PageHeading.tsx'
 import { Checkbox, RadioGroup } from '../../../ui/components/Select.tsx'
 import { TextArea, textFieldClass } from '../../../ui/components/TextArea.tsx'
+import { SaveWarning } from '../../../ui/notifications/SaveStatus.tsx'
 import { isAbortError, runLongTask } from '../../../ui/state/scheduling/long-task.ts'
+import { createStoredState } from '../../../ui/state/stored-state.ts'
+import { workStorageItem } from '../../../ui/state/work-storage.ts'
 import { OnlineAssignmentSection } from './assignment/OnlineAssignmentSection.tsx'
 import { Printout, removePrintout, type PrintoutSpec } from './printout.ts'
 import { useRecallTypes } from './useQuestionTypes.ts'
@@ -42,8 +44,7 @@ const MAX_QUESTIONS = 4000
 /** The instructions must fit on the first page. */
 const INSTRUCTION_LIMITS = { chars: 1000, lines: 25 }
 
-/** The entries outlive the page, so that the lecturer can try a question and come back. Names are never stored. */
-const useSheetsForm = create(() => ({
+const initialForm = {
   typeIds: [] as readonly string[],
   /** The topics whose recall questions are selected. */
   topicIds: [] as readonly string[],
@@ -57,7 +58,10 @@ const useSheetsForm = create(() => ({
   onlineCount: '1',
   sheetCount: '1',
   bankCount: '20',
-}))
+}
+
+/** The entries include the secret and the students' names, so they are stored only for this tab. */
+const useSheetsForm = createStoredState(workStorageItem('sessionStorage', 'faultline.sheets', 'text'), initialForm)
 
 type TextKey = 'name' | 'secret' | 'studentIdLabel' | 'onlineCount' | 'sheetCount' | 'bankCount'
 
@@ -266,6 +270,11 @@ export function QuestionSheetsPage({ title, description }: { title: string; desc
               </Button>
             </p>
             {renderError(false)}
+            <p className="text-13 text-muted">
+              The key needs exactly the same entries as the sheets. Print it before you close this tab, which clears
+              them.
+            </p>
+            <SaveWarning kind="text" />
           </section>
           <section>
             <h2 className="text-20 font-bold">Moodle</h2>

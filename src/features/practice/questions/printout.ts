@@ -1,7 +1,11 @@
 /** Builds the printed sheets and keys without React, so that a large class takes many short steps. */
 import { countWithNoun } from '../../../lib/format-text.ts'
 import { sum } from '../../../lib/lists.ts'
-import { formatQuestionAnswer, getAllCorrectAnswers } from '../../../practice/assignments/answer-text.ts'
+import {
+  formatFieldLabel,
+  formatQuestionAnswer,
+  getAllCorrectAnswers,
+} from '../../../practice/assignments/answer-text.ts'
 import type { AssignedQuestion } from '../../../practice/assignments/question-sheets.ts'
 import { drawSolvedFigure, listFieldsOutsideFigure, packPages } from '../../../practice/assignments/sheet-layout.ts'
 import type { Figure } from '../../../practice/figure/figure.ts'
@@ -23,15 +27,15 @@ function createElement<Tag extends keyof HTMLElementTagNameMap>(
 function createAnswerSpace(field: AnswerField): HTMLElement {
   const label = field.label
   const blank = createElement('span', 'printout-blank')
-  if (!('options' in field)) return createElement('p', '', `${label}:`, blank)
+  if (!('options' in field)) return createElement('p', '', formatFieldLabel(label), blank)
   const options = field.options.map((option) => option.label)
   if (field.type === 'sequence')
     return createElement(
       'p',
       'printout-line',
-      `${label} (in order):`,
+      formatFieldLabel(label),
       blank,
-      createElement('small', '', `Choose from: ${options.join('; ')}`),
+      createElement('small', '', `List in order. Choose from: ${options.join('; ')}`),
     )
   // Without this box, an empty set would look like a skipped question.
   if (field.type === 'set') options.push('None')
@@ -39,7 +43,7 @@ function createAnswerSpace(field: AnswerField): HTMLElement {
   return createElement(
     'p',
     'printout-line',
-    `${label} (${field.type === 'set' ? 'mark all that apply' : 'mark one'}):`,
+    formatFieldLabel(label, field.type === 'set' ? 'mark all that apply' : 'mark one'),
     createElement('span', field.hasSentences ? 'printout-sentences' : 'printout-options', ...boxes),
   )
 }

@@ -2,16 +2,9 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { downloadStandalonePage, singleFileBuildUrl } from '../saved-work/offline/standalone-page.ts'
+import { OMITTED_IMAGES_NOTE, reachabilityWarning } from './link-warnings.ts'
 import { shareLinkDeployment } from './share-url.ts'
-import { OMITTED_IMAGES_NOTE, type LectureLinkResult } from './useShareLink.ts'
-
-const warnings = {
-  machine: 'Links from this page only work on this computer.',
-  network: 'Links from this page only work on your local network.',
-  frame: 'This page is embedded in another page. Before you send a link, check that it opens in a new tab.',
-  nowhere:
-    'This page was opened from a local file, so the links it creates are not web addresses. To open one, paste it into Faultline.',
-}
+import type { LectureLinkResult } from './useShareLink.ts'
 
 interface LinkReachabilityProps {
   /** The base name of the downloaded file. */
@@ -22,8 +15,7 @@ interface LinkReachabilityProps {
 
 /** Warns if links from this page are not public, and offers a standalone HTML file instead. */
 export function ReachabilityWarning({ title, getLink }: LinkReachabilityProps) {
-  const { reach } = shareLinkDeployment
-  if (reach === 'everyone') return null
+  if (!reachabilityWarning) return null
   const save = async () => {
     const { showToast } = useUiStore.getState()
     const result = getLink()
@@ -34,7 +26,7 @@ export function ReachabilityWarning({ title, getLink }: LinkReachabilityProps) {
   }
   return (
     <div className="my-2 rounded-cell border-s-4 border-ink bg-panel px-3 py-2 text-14">
-      <p className="font-semibold">{warnings[reach]}</p>
+      <p className="font-semibold">{reachabilityWarning}</p>
       {singleFileBuildUrl !== undefined && (
         <>
           <p className="mt-1">
@@ -46,7 +38,7 @@ export function ReachabilityWarning({ title, getLink }: LinkReachabilityProps) {
           </Button>
         </>
       )}
-      {reach === 'machine' && (
+      {shareLinkDeployment.reach === 'machine' && (
         <p className="text-muted">
           To make links point to a hosted copy of Faultline, start this copy with that address: FAULTLINE_URL=https://…
           npm start

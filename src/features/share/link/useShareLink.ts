@@ -56,9 +56,6 @@ export function useFullAppLink() {
   } as const
 }
 
-export const OMITTED_IMAGES_NOTE =
-  'The images are too large for a link, and are left out. To share them, choose “Save as file” in the lecture editor.'
-
 export type LectureLinkResult = ShareLinkResult & { readonly lacksImages?: boolean }
 
 export function tryCreateAudienceLink(lecture: Lecture): LectureLinkResult {

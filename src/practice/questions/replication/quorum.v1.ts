@@ -109,7 +109,6 @@ export const questionType: QuestionType<QuorumRead> = {
       isInFigure: true,
       options: Array.from({ length: given.n }, (_, i) => ({ value: String(i + 1), label: String(i + 1) })),
     },
-    ...getNumberFields(given),
     {
       id: 'stale',
       label: 'Can the next read return the old value?',
@@ -119,6 +118,7 @@ export const questionType: QuestionType<QuorumRead> = {
         { value: 'no', label: 'No' },
       ],
     },
+    ...getNumberFields(given),
   ],
   getKey: (given) => toAnswer(given, countHolders(given)),
   grade(given, answer) {
@@ -170,8 +170,11 @@ export const questionType: QuestionType<QuorumRead> = {
       chosen > 0 && chosen !== holders
         ? [drawFigureLabel([figure.width / 2, VERDICT_HEIGHT_PT / 2], verdict, { tone: 'wrong', isBold: true })]
         : []
+    const marked = { ...figure, shapes: [...figure.shapes, ...marks] }
+    // On paper, all fields follow the figure, in the order of the questions.
+    if (layout === 'print') return marked
     return addNumberInputs(
-      { ...figure, shapes: [...figure.shapes, ...marks] },
+      marked,
       getNumberFields(given),
       layout,
       answer,

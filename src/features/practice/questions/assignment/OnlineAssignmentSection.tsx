@@ -9,6 +9,7 @@ import {
 import { encodePracticeLink } from '../../../../grading/practice/link.ts'
 import { downloadText, toSafeFileName } from '../../../../ui/browser/download.ts'
 import { Button } from '../../../../ui/components/Button.tsx'
+import { ReachabilityWarning } from '../../../share/link/ReachabilityWarning.tsx'
 import { openGradebook } from '../../../teach/gradebook/entry-points.ts'
 import { getAssignmentUrlPath, CopyableLinkField } from './CopyableLinkField.tsx'
 
@@ -41,6 +42,7 @@ export function OnlineAssignmentSection({ assignment }: { readonly assignment: P
           Preview as a student
         </Link>
       </CopyableLinkField>
+      <ReachabilityWarning title={title} getLink={() => ({ link })} />
       <p className="text-13 text-muted">
         Keep the file or the link: you need it to grade later. Another name, other types, another size or another number
         of questions make a different assignment.

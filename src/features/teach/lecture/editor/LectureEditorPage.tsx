@@ -21,7 +21,8 @@ import { toShareUrl } from '../../../share/link/share-url.ts'
 import { downloadText, toSafeFileName } from '../../../../ui/browser/download.ts'
 import { copyToClipboard } from '../../../../ui/browser/clipboard.ts'
 import { withPartNumber } from '../lecture-url.ts'
-import { OMITTED_IMAGES_NOTE, tryCreateAudienceLink } from '../../../share/link/useShareLink.ts'
+import { OMITTED_IMAGES_NOTE } from '../../../share/link/link-warnings.ts'
+import { tryCreateAudienceLink } from '../../../share/link/useShareLink.ts'
 import { startLecture } from '../lecture-start.ts'
 import { useSaveWarning } from '../../../../ui/state/work-storage.ts'
 import { SaveWarning } from '../../../../ui/notifications/SaveStatus.tsx'
@@ -158,7 +159,7 @@ function ShareOptions() {
     },
     {
       title: 'For a colleague',
-      hint: 'Includes everything, even your notes and the correct answers.',
+      hint: 'Includes your notes and the correct answers. Omits the images if they do not fit in a link.',
       label: 'Copy full link',
       onClick: () => copyLink('colleague'),
     },

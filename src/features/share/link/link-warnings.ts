@@ -1,0 +1,16 @@
+import { shareLinkDeployment } from './share-url.ts'
+
+const warnings = {
+  everyone: '',
+  machine: 'Links from this page only work on this computer.',
+  network: 'Links from this page only work on your local network.',
+  frame: 'This page is embedded in another page. Before you send a link, check that it opens in a new tab.',
+  nowhere:
+    'This page was opened from a local file, so the links it creates are not web addresses. To open one, paste it into Faultline.',
+}
+
+/** Says why others may not be able to open the links from this page. Empty if the links are public. */
+export const reachabilityWarning = warnings[shareLinkDeployment.reach]
+
+export const OMITTED_IMAGES_NOTE =
+  'The images are too large for a link, and are left out. To share them, choose “Save as file” in the lecture editor.'
