@@ -36,12 +36,12 @@ export function EditorToolbar({ context }: Pick<EditingProps, 'context'>) {
     </Button>
   )
   return (
-    <div className="flex shrink-0 flex-wrap items-center border-t border-line px-1 text-14">
+    <div className="flex shrink-0 flex-wrap items-center border-t border-line px-1 text-14 max-tablet:justify-around max-tablet:[&>button]:px-1">
       <SaveWarning kind="programs" className="mt-1" />
       {panelButton('reference', 'API reference')}
       {panelButton('programs', 'Programs and files')}
       {context.challenge && !hasHandInButton && panelButton('submit', 'Hand in')}
-      <Button className="ms-auto" onClick={explore}>
+      <Button className="tablet:ms-auto" onClick={explore}>
         Explore
       </Button>
     </div>

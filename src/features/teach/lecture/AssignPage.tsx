@@ -16,7 +16,7 @@ export const AssignPage = () => (
     </Option>
     <Option
       title="An exercise or a challenge"
-      hint="Students reach a goal in a scenario, or write a program. Add either to a lecture, and share its link."
+      hint="Students reach a goal in a scenario, or write a program. Add either to a lecture, set a scenario’s goal under “Edit details”, and share the link."
     >
       <button type="button" className="site-chip" onClick={createLecture}>
         Choose a scenario or challenge

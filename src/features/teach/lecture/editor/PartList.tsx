@@ -63,6 +63,10 @@ export function PartList() {
               Click + next to a scenario, or drag the scenario here. Scenarios are listed in the order you will present
               them.
             </p>
+            <p className="mt-3 max-w-80 text-15 text-balance text-muted">
+              To set an exercise, add a scenario and choose a goal under “Edit details”. The programming challenges are
+              below the scenarios.
+            </p>
           </div>
         )}
       >

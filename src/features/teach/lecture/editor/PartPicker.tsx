@@ -41,7 +41,8 @@ export function PartPicker({ field }: { field: RefObject<HTMLInputElement | null
       ]
     : scenarioGroups.map(({ chapter, items }) => ({ title: chapter.title, cards: items }))
   const showSandboxes = () => {
-    setQuery('sandbox')
+    // The space lets the user type an algorithm's name next.
+    setQuery('sandbox ')
     field.current?.focus()
   }
   return (
