@@ -78,7 +78,6 @@ test.describe('the single-file build', () => {
     const problems = await openFromDisk(page, path)
     await expect(heading(page)).toContainText(/log replication/i)
     const open = (target: string) => page.locator(`#root a[href="?page=${target}"]:visible`).first().click()
-    await open('/course/')
     await open('/course/consensus/')
     await open(`/${raftElection}`)
     await expect(heading(page)).toContainText(/leader election/i)

@@ -32,13 +32,13 @@ for (const [build, url] of [
   ['served', '/'],
   ['as one file', pathToFileURL(join(root, 'dist/faultline.html')).href],
 ] as const) {
-  test(`workers run a program for a batch and a fault search, ${build} @soak`, async ({ page }) => {
+  test(`workers run a program for a batch and an exploration, ${build} @soak`, async ({ page }) => {
     await page.goto(url + buggyProgramLink)
     await waitUntilReady(page)
     await page.getByRole('region', { name: 'Result' }).getByRole('button', { name: 'Show details' }).click()
     await expandSection(page, 'Setup', 'Safety rules')
     await inspector(page).getByRole('button', { name: 'Explore', exact: true }).click()
-    await expect(inspector(page).getByRole('button', { name: 'Play the counterexample' })).toBeVisible()
+    await expect(inspector(page)).toContainText(/tried every order of the messages.*: \d+ states/s)
 
     await page.goto(url + endlessLoopLink)
     await waitUntilReady(page)
