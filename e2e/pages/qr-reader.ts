@@ -12,7 +12,8 @@ export async function serveAtPublicOrigin(page: Page): Promise<void> {
     const { pathname } = new URL(route.request().url())
     const url = `http://127.0.0.1:${process.env['E2E_PORT']}${pathname}`
     try {
-      await route.fulfill({ response: await route.fetch({ url }) })
+      // The server may close an idle connection just as it is reused.
+      await route.fulfill({ response: await route.fetch({ url, maxRetries: 3 }) })
     } catch {
       // The page navigated away before the response arrived.
     }
