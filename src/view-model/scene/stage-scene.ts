@@ -7,7 +7,7 @@ import { createWeakCache, memoizeWeak } from '../../lib/memoize.ts'
 import { getNodeName, formatTime, type NodeNameLookup } from './text/format.ts'
 import type { Point } from './layout/geometry.ts'
 import type { StageLayout } from './layout/stage-layout.ts'
-import { findPartitionLabelSlot } from './layout/partition/label.ts'
+import { listPartitionLabelSlots } from './layout/partition/label.ts'
 import { estimatePacketHalfSize } from './layout/stage-sizes.ts'
 import type { TextLabelSlot } from './layout/label-slots.ts'
 import {
@@ -83,7 +83,8 @@ export interface StageScene {
   readonly receipts: readonly AtRiskWritesCard[]
   /** `cut at 2.00 s`, or an empty string if there is no partition. */
   readonly partitionLabel: string
-  readonly partitionLabelSlot: TextLabelSlot | undefined
+  /** The places for that label, best first. */
+  readonly partitionLabelSlots: readonly TextLabelSlot[]
 }
 
 export interface StageSceneInput {
@@ -156,7 +157,7 @@ export function buildStageScene(input: StageSceneInput): StageScene {
     packets: getScenePackets(stepData.packets, input, getPath),
     markers: buildUndeliveredMarkers(undelivered, at, markerLifetimeUs(plan), plan.protocol, nameOf, getPath),
     partitionLabel: since === undefined ? '' : `cut at ${formatTime(since, plan)}`,
-    partitionLabelSlot: findPartitionLabelSlot(layout, clients),
+    partitionLabelSlots: listPartitionLabelSlots(layout, clients),
   }
 }
 

@@ -9,7 +9,7 @@ import {
   placePacketOrderNumbers,
   placeUndeliveredMarkers,
 } from '../../../view-model/scene/network/packet-labels.ts'
-import type { OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
+import { isStageRectUnoccupied, type OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
 import { getTextSlotRect } from '../../../view-model/scene/layout/nodes/reserved-space.ts'
 import type { StageViewport, StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { isSeparateFigure } from '../../../core/engine/protocol/figures/kinds.ts'
@@ -249,14 +249,20 @@ export class StageRenderer {
       positions,
       motion: !this.isMotionReduced(),
     })
-    const { partitionLabel, partitionLabelSlot } = scene
+    const nodeAreas = this.nodes.draw(scene.nodes, layout, diff)
     const graph = { box: layout.box, zoom: this.layoutZoom }
-    const reserved = [
-      ...this.figure.draw(frame.figure, { box: zoomedBox, graph, sizes, positions, at: frame.at }, this.focus),
+    const canvas = { box: zoomedBox, graph, sizes, positions, nodeAreas, at: frame.at }
+    const occupied: OccupiedStageArea[] = [
+      ...this.figure.draw(frame.figure, canvas, this.focus),
       ...layout.regionLabels.map(({ rect }) => rect),
-      ...(partitionLabelSlot && partitionLabel ? [getTextSlotRect(partitionLabelSlot, sizes)] : []),
+      ...nodeAreas,
     ]
-    const occupied = [...this.nodes.draw(scene.nodes, layout, diff, reserved, scene.links)]
+    const { partitionLabel, partitionLabelSlots } = scene
+    const partitionLabelSlot = partitionLabelSlots.find((slot) =>
+      isStageRectUnoccupied(getTextSlotRect(slot, sizes), occupied, layout.box),
+    )
+    if (partitionLabelSlot && partitionLabel) occupied.push(getTextSlotRect(partitionLabelSlot, sizes))
+    occupied.push(...this.nodes.drawLabels(layout, occupied, scene.links))
     occupied.push(
       ...(this.faultEffects?.draw(scene, frame, this.layoutController, diff?.isLive ?? false, occupied) ?? []),
     )
@@ -267,6 +273,7 @@ export class StageRenderer {
     if (isCrackDone) occupied.push(...this.links.draw(scene, positions, layout, this.focus, occupied))
     for (const draw of this.drawHooks) occupied.push(...draw(scene.nodes, layout, occupied, frame))
     if (isCrackDone) this.drawTraffic(scene, layout, occupied, diff)
+    if (isCrackDone) this.partition.drawLabel(partitionLabel, partitionLabelSlot)
     this.highlighter.updateMenuButton()
   }
 
@@ -296,7 +303,6 @@ export class StageRenderer {
     const { positions } = this.layoutController
     if (diff) this.requestCounter.draw(diff.isTooFast ? diff.callers : undefined, scene.links, positions, sizes)
     this.undelivered.draw(markers, sizes)
-    this.partition.drawLabel(scene.partitionLabel, scene.partitionLabelSlot)
   }
 
   /** Passes the sizes to CSS, so that stroke widths scale with the discs. */

@@ -31,7 +31,7 @@ export function NextRoundButton() {
         onClick={() => goToNextRound(player, schedule)}
       >
         <Icon name="steps" size={22} />
-        Next round
+        <span className="leading-none">Next round</span>
       </button>
     )
   )

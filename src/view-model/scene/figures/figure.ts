@@ -42,6 +42,8 @@ export interface FigureCanvas {
   readonly sizes: StageElementSizes
   /** Where the nodes are now. The user can drag them, and `stage.without` omits some. Empty for a separate figure. */
   readonly positions: ReadonlyMap<NodeId, Point>
+  /** The areas of the nodes, their stored data and their badges. The labels of sets and flows keep clear of them. */
+  readonly nodeAreas?: readonly Rect[]
   readonly at: Micros
   readonly textWidth: TextWidthMeasurer
 }

@@ -5,8 +5,8 @@ import type { StageViewport } from './stage-sizes.ts'
 
 /**
  * An area of the drawing that is already taken. Elements are placed in this order, and each avoids the earlier ones:
- * nodes and their data, node labels, clients' write cards, link labels, the violation icon, a callout, icons of
- * undelivered messages, messages.
+ * nodes and their data, clients' badges, a figure's labels, a partition's label, node labels, clients' write cards,
+ * link labels, the violation icon, a callout, icons of undelivered messages, messages.
  */
 export interface OccupiedStageArea extends Rect {
   /** The content of this area. `disc`: a server, which fills only the inscribed circle. `lost`: a lost write. */

@@ -35,7 +35,8 @@ export class FigureLayer {
 
   /** Returns the areas that the texts and cards cover. */
   draw(figure: Figure | undefined, canvas: Omit<FigureCanvas, 'textWidth'>, focus?: CaptionFocus): readonly Rect[] {
-    const inputs = [figure, canvas.box, canvas.sizes, canvas.positions, focus, figure?.isAnimated && canvas.at]
+    const { box, sizes, positions, nodeAreas, at } = canvas
+    const inputs = [figure, box, sizes, positions, figure && JSON.stringify(nodeAreas), focus, figure?.isAnimated && at]
     if (inputs.every((input, i) => input === this.inputs[i])) return this.textAreas
     this.inputs = inputs
     const isDimmed = ({ key }: Mark) => focus !== undefined && key !== undefined && !focus.marks?.includes(key)

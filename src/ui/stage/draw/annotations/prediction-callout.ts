@@ -46,7 +46,7 @@ const MIN_HEIGHT_PX = 120
 const LINE_SPACING = 1.32
 const MAX_LINES = 3
 /** Text widths to try: the preferred one first, then alternatives for tight spaces. */
-const WIDTHS_EM = [17, 25, 12, 40]
+const WIDTHS_EM = [17, 25, 12, 40, 8]
 const TICK = 'M-4.5,0.3 L-1.3,3.5 L4.8,-3.3'
 const CROSS = 'M-4,-4 L4,4 M-4,4 L4,-4'
 
@@ -156,10 +156,11 @@ function getCalloutTarget(
   return other && { ...lerpPoint(position, other, 0.5), radius: 4 * unit }
 }
 
+/** Returns the shapes that hold the whole text, or else only the widest. */
 function getBubbleShapes({ lines }: PredictionResultCallout, px: number, stageWidth: number): readonly BubbleShape[] {
   const maxWidth = stageWidth - inset(px) - 2 * px
   const widths = new Set(WIDTHS_EM.map((width) => Math.min(width * px, maxWidth)))
-  return [...widths].map((width) => {
+  const getShape = (width: number): BubbleShape => {
     const wrapped = lines.flatMap(({ text, isCorrect }) =>
       wrapText(text, (line) => textWidth(line, px) <= width, MAX_LINES).map((line, i) => ({
         text: truncateToWidth(line, px, width),
@@ -172,10 +173,12 @@ function getBubbleShapes({ lines }: PredictionResultCallout, px: number, stageWi
       width: Math.ceil(inset(px) + widest + px * 0.8),
       height: Math.ceil(wrapped.length * px * LINE_SPACING + 2 * padding(px)),
     }
-  })
+  }
+  const whole = [...widths].map(getShape).filter((shape) => shape.lines.every(({ text }) => !text.endsWith('…')))
+  return whole.length > 0 ? whole : [getShape(Math.max(...widths))]
 }
 
-const OCCUPIED_WEIGHT = 40
+const OCCUPIED_WEIGHT = 200
 const RESERVED_WEIGHT = 4
 
 /** Returns the areas that the bubble should not cover. Drawn elements weigh more than space kept for labels. */

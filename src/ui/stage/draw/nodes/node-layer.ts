@@ -1,28 +1,25 @@
 import type { NodeId } from '../../../../core/engine/protocol.ts'
-import { joinWithCommas } from '../../../../view-model/scene/text/format.ts'
-import {
-  getLinkAreas,
-  placeNodeCaption,
-  type NodeCaption,
-  type NodeCaptionLine,
-} from '../../../../view-model/scene/layout/annotations/node-captions.ts'
+import { getLinkAreas, placeNodeCaption } from '../../../../view-model/scene/layout/annotations/node-captions.ts'
 import { getStageBounds, NODE_RIM_WIDTH } from '../../../../view-model/scene/layout/nodes/extents.ts'
-import { translateOccupiedArea, type OccupiedStageArea } from '../../../../view-model/scene/layout/occupied-areas.ts'
+import {
+  isStageRectUnoccupied,
+  translateOccupiedArea,
+  type OccupiedStageArea,
+} from '../../../../view-model/scene/layout/occupied-areas.ts'
 import type { StageLayout } from '../../../../view-model/scene/layout/stage-layout.ts'
 import type { RingLayoutNodeSlot } from '../../../../view-model/scene/layout/ring/placement.ts'
 import { getTextSlotRect, type ReservedSpace } from '../../../../view-model/scene/layout/nodes/reserved-space.ts'
 import type { StageElementSizes } from '../../../../view-model/scene/layout/stage-sizes.ts'
-import { LABEL_LINE_HEIGHT_EM } from '../../../../view-model/scene/layout/label-slots.ts'
 import { isSameNodeIgnoringTime, type NodeViewModel } from '../../../../view-model/scene/nodes/node-model.ts'
 import type { LinkViewModel } from '../../../../view-model/scene/network/link-model.ts'
-import type { Point } from '../../../../view-model/scene/layout/geometry.ts'
+import type { Point, Rect } from '../../../../view-model/scene/layout/geometry.ts'
 import type { SceneNode } from '../../../../view-model/scene/stage-scene.ts'
 import { setElementStageTarget } from '../../input/element-targets.ts'
-import type { NodeTextLayout } from '../../../../view-model/scene/layout/nodes/text.ts'
 import { ClientSvgShape, ServerSvgShape, type NodeSvgShape } from './shapes.ts'
-import { formatSvgPoint, roundToTenth, CachedSvgElement } from '../svg/cached-element.ts'
+import { formatSvgPoint, CachedSvgElement } from '../svg/cached-element.ts'
 import { ClockSkewDial } from './clock-dial.ts'
-import { allocateRingLabelSpace, getNodeOverflowLabel } from './ring-labels.ts'
+import { getLabelLines, NodeLabels } from './node-labels.ts'
+import { allocateRingLabelSpace } from './ring-labels.ts'
 import { CountdownRenderer } from './countdown.ts'
 import { truncateToWidth, textWidth } from '../svg/text-width.ts'
 import type { Animator } from '../animations/animator.ts'
@@ -62,14 +59,8 @@ export class NodeLayer {
     })
   }
 
-  /** Draws the nodes, with labels that avoid `reserved`, each other and, if possible, `links`. Returns all occupied areas. */
-  draw(
-    nodes: readonly SceneNode[],
-    layout: StageLayout,
-    diff?: StageFrameDiff,
-    reserved: readonly OccupiedStageArea[] = [],
-    links: readonly LinkViewModel[] = [],
-  ): readonly OccupiedStageArea[] {
+  /** Draws the nodes with their stored data and badges. Returns the areas that they cover. */
+  draw(nodes: readonly SceneNode[], layout: StageLayout, diff?: StageFrameDiff): readonly OccupiedStageArea[] {
     const isSame =
       layout === this.layout &&
       nodes.length === this.sceneNodes.length &&
@@ -79,11 +70,23 @@ export class NodeLayer {
     if (!isSame) this.updateDetails()
     const countdownNodes = nodes.filter(({ countdown }) => countdown).map(({ model }) => model.id)
     if (countdownNodes.join() !== this.countdownNodes.join()) this.countdownNodes = countdownNodes
-    const occupied = [...reserved]
+    const occupied: OccupiedStageArea[] = []
     this.renderers.join(nodes, (renderer, node) =>
       occupied.push(...renderer.draw(node, layout, this.details.get(node.model.id), diff)),
     )
+    for (const renderer of this.renderers.views.values()) occupied.push(...renderer.drawClientBadge(occupied))
     this.markRelated()
+    return occupied
+  }
+
+  /** Draws countdowns and labels that avoid `reserved`, each other and, if possible, `links`. Returns their areas. */
+  drawLabels(
+    layout: StageLayout,
+    reserved: readonly OccupiedStageArea[] = [],
+    links: readonly LinkViewModel[] = [],
+  ): readonly OccupiedStageArea[] {
+    const nodes = this.sceneNodes
+    const occupied = [...reserved]
     for (const node of nodes) {
       const renderer = this.renderers.views.get(node.model.id)
       if (renderer) occupied.push(...renderer.countdown.draw(node, layout, this.countdownNodes, occupied))
@@ -96,7 +99,7 @@ export class NodeLayer {
         ?.drawLabels(node, layout, occupied, this.details.has(id), getNeighbors)
       if (labelRect) occupied.push(labelRect)
     }
-    return occupied
+    return occupied.slice(reserved.length)
   }
 
   /** Sets the hovered nodes, highest priority first. In a large cluster, they get their full labels and data. */
@@ -105,7 +108,7 @@ export class NodeLayer {
     this.hovered = ids
     if (!this.layout?.ringSlots) return
     this.updateDetails()
-    this.draw(this.sceneNodes, this.layout)
+    this.drawLabels(this.layout, this.draw(this.sceneNodes, this.layout))
   }
 
   private updateDetails(): void {
@@ -171,6 +174,7 @@ class NodeRenderer {
   private collectionLayouts: readonly CellsLayout[] = []
   /** The areas covered by the node and its collections, relative to its centre. */
   private occupancy: readonly OccupiedStageArea[] = []
+  private clientBadge: readonly Rect[] = []
 
   constructor(labelLayer: CachedSvgElement, model: NodeViewModel, createAnimator: () => Animator) {
     this.group = new CachedSvgElement('g', 'target node').setAll({ role: 'button', tabindex: -1 })
@@ -262,10 +266,8 @@ class NodeRenderer {
       const ringSlot = layout.ringSlots?.get(model.id)
       this.hit.show(ringSlot !== undefined)
       if (ringSlot) this.hit.set('d', getRingHitPath(ringSlot, sizes))
-      const { left, right, top } = getStageBounds(layout.box)
-      const bounds = { left: left - position.x, right: right - position.x, top: top - position.y }
       this.occupancy = [
-        ...this.shape.draw(model, sizes, isLive, bounds),
+        ...this.shape.draw(model, sizes, isLive, getBoundsAround(position, layout)),
         ...collectionLayouts
           .flatMap((collection) => getOccupiedAreas(collection, sizes))
           .map((area) => ({ ...area, nodeId: model.id })),
@@ -275,6 +277,16 @@ class NodeRenderer {
     }
     // Ring layouts place labels in fixed slots, so they do not need the covered areas.
     return sizes.crowded ? [] : this.occupancy.map((area) => translateOccupiedArea(area, { x, y }))
+  }
+
+  /** Draws a client's badge clear of the `occupied` areas, if possible, and returns its area. */
+  drawClientBadge(occupied: readonly OccupiedStageArea[]): readonly OccupiedStageArea[] {
+    const { shape, last: node, layout } = this
+    if (!(shape instanceof ClientSvgShape) || !node || !layout) return []
+    const isFree = (rect: Rect) => isStageRectUnoccupied(translateOccupiedArea(rect, node), occupied, layout.box)
+    const bounds = getBoundsAround(layout.positions.get(node.model.id) ?? node, layout)
+    this.clientBadge = shape.drawBadge(node.model.badge, layout.sizes, bounds, isFree)
+    return layout.sizes.crowded ? [] : this.clientBadge.map((area) => translateOccupiedArea(area, node))
   }
 
   /**
@@ -304,7 +316,7 @@ class NodeRenderer {
       return undefined
     }
     const rim = (model.client ? sizes.client : sizes.radius) + NODE_RIM_WIDTH * sizes.unit
-    const above = Math.max(rim, ...this.occupancy.map(({ top }) => -top))
+    const above = Math.max(rim, ...[...this.occupancy, ...this.clientBadge].map(({ top }) => -top))
     const below = Math.max(rim, ...this.occupancy.map(({ bottom }) => bottom)) + 1
     const links = lines.length > 0 ? getLinkAreas({ x, y }, getNeighbors(), sizes) : []
     const placed = placeNodeCaption(lines, { x, y, beside: rim, above, below }, occupied, layout, textWidth, links)
@@ -312,6 +324,10 @@ class NodeRenderer {
     return placed && getTextSlotRect(placed.slot, sizes)
   }
 }
+
+/** Returns the stage's edges relative to a node. */
+const getBoundsAround = ({ x, y }: Point, { box }: StageLayout): Rect =>
+  translateOccupiedArea(getStageBounds(box), { x: -x, y: -y })
 
 /** Idle links between servers count too, so that a caption does not move with every message. */
 function findNeighbors(id: NodeId, nodes: readonly SceneNode[], links: readonly LinkViewModel[]): readonly Point[] {
@@ -328,56 +344,4 @@ function getRingHitPath({ inward, arcLength }: RingLayoutNodeSlot, { radius }: S
   const corner = (along: number, across: number) =>
     formatSvgPoint({ x: (inward.x * across - inward.y * along) / 2, y: (inward.y * across + inward.x * along) / 2 })
   return `M${corner(width, height)} ${corner(-width, height)} ${corner(-width, -height)} ${corner(width, -height)}Z`
-}
-
-/** Text lines beside a node: labels that do not fit on its disc, its fault or storage warning, and its clock. */
-class NodeLabels {
-  readonly group: CachedSvgElement<'g'>
-  private readonly lines: CachedSvgElement<'text'>[] = []
-
-  constructor(layer: CachedSvgElement) {
-    this.group = layer.add('g', 'node-labels')
-  }
-
-  draw(model: NodeViewModel, placed: NodeCaption | undefined, { small }: StageElementSizes, isDetailed: boolean): void {
-    const lines = placed?.lines ?? []
-    this.group.show(lines.length > 0)
-    if (placed) this.group.moveTo(placed.slot.x, placed.slot.y).set('text-anchor', placed.slot.anchor)
-    this.group.set('data-kind', model.kind).set('data-detailed', String(isDetailed))
-    this.group.set('data-risk', String(model.faultLabel === '' && model.storageWarning !== ''))
-    while (this.lines.length < lines.length) this.lines.push(this.group.add('text', ''))
-    for (const [i, text] of this.lines.entries()) {
-      const line = lines[i]
-      text.show(line !== undefined)
-      if (line)
-        text.setAll({ class: line.kind, y: roundToTenth(small * (0.35 + LABEL_LINE_HEIGHT_EM * i)) }).setText(line.text)
-    }
-  }
-}
-
-const MAX_LINE_WIDTH_EM = 30
-
-function getLabelLines(
-  model: NodeViewModel,
-  inside: NodeTextLayout,
-  clock: string,
-  sizes: StageElementSizes,
-  isTiny: boolean,
-): readonly NodeCaptionLine[] {
-  const { small } = sizes
-  const texts = isTiny
-    ? { info: inside.name ? '' : model.name }
-    : { info: getSideLabel(model, inside, sizes), warning: model.faultLabel || model.storageWarning, clock }
-  return Object.entries(texts).flatMap(([kind, text]) =>
-    text === '' ? [] : { kind, text: truncateToWidth(text, small, MAX_LINE_WIDTH_EM * small) },
-  )
-}
-
-function getSideLabel(model: NodeViewModel, inside: NodeTextLayout, sizes: StageElementSizes): string {
-  if (sizes.crowded) return getNodeOverflowLabel(model, inside)
-  // A down or paused status is as important as the name.
-  if (!model.client && !inside.name)
-    return inside.label || model.up === 'up' ? model.name : joinWithCommas([model.name, model.label])
-  const detail = model.isDetailEssential && !inside.detail ? model.detail : ''
-  return joinWithCommas([inside.label ? '' : model.label, detail].filter((word) => word !== ''))
 }

@@ -49,7 +49,7 @@ export class ClientSvgShape implements NodeSvgShape {
   }
 
   draw(model: NodeViewModel, sizes: StageElementSizes, _isLive: boolean, bounds: Span): readonly OccupiedStageArea[] {
-    const { id, name, badge, up } = model
+    const { id, name, up } = model
     const { client, unit } = sizes
     const square = (half: number) => ({ x: -half, y: -half, width: half * 2, height: half * 2, rx: 10 * unit })
     this.outer.setAll(square(client))
@@ -65,17 +65,29 @@ export class ClientSvgShape implements NodeSvgShape {
     this.cross.show(up === 'down').set('d', crossPath(client * 0.72))
     this.pauseIcon.show(up === 'paused')
     this.pauseIcon.set('transform', `translate(${-client},${-client}) scale(${unit * 1.3})`)
-    // A long badge above the corner would overlap another client's name, so it goes beside the square.
-    const half = badgeWidth(badge, sizes) / 2
-    const isShort = half <= client * 0.7
-    const edge = client + BADGE_GAP
-    const direction = edge + 2 * half < bounds.right ? 1 : -1
-    const [x, y] = isShort ? [client, -client] : [direction * (edge + half), -client * 0.6]
     return [
       { ...rectAround(ORIGIN, client + 1, client + 1), kind: 'client', nodeId: id },
       rectAround({ x: nameX, y: client + 7 * unit + px * 0.65 }, nameHalf, px * 0.6),
-      ...this.badge.draw(badge, x, y, sizes, bounds),
     ]
+  }
+
+  /** Draws the badge and returns its area. This is a step of its own, because it must avoid other nodes' data. */
+  drawBadge(text: string, sizes: StageElementSizes, bounds: Span, isFree: (rect: Rect) => boolean): readonly Rect[] {
+    const { client } = sizes
+    const half = badgeWidth(text, sizes) / 2
+    if (text === '' || half <= client * 0.7) return this.badge.draw(text, client, -client, sizes, bounds)
+    // A long badge goes beside the square. If that space is taken, it goes above the square, or lower beside it.
+    const offset = client + BADGE_GAP + half
+    const halfHeight = badgeHeight(sizes) / 2
+    const preferred = { x: offset + half < bounds.right ? offset : -offset, y: -client * 0.6 }
+    const places = [
+      preferred,
+      { ...preferred, x: -preferred.x },
+      ...[0, -client, client].map((x) => ({ x, y: -client - BADGE_GAP - halfHeight })),
+      { ...preferred, y: -preferred.y },
+    ]
+    const { x, y } = places.find((place) => isFree(rectAround(place, half, halfHeight))) ?? preferred
+    return this.badge.draw(text, x, y, sizes, bounds)
   }
 }
 

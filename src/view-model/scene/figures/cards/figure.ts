@@ -4,7 +4,7 @@ import { getStageBounds } from '../../layout/nodes/extents.ts'
 import type { Figure, FigureCanvas, Mark } from '../figure.ts'
 import { boxPath } from '../marks.ts'
 import { drawCard, drawSmallText, getCardFontPx, getCardHeight } from './card.ts'
-import { createNodeLayout, placeCards, placeSummary } from './placement.ts'
+import { createNodeLayout, fitToStage, placeCards, placeSummary } from './placement.ts'
 import { drawArrows, drawParked, drawTrips } from './traffic.ts'
 
 /** More servers than this keep the graph's own layout and rows of cells. */
@@ -28,10 +28,11 @@ export function createFigure(full: CardsFigure): Figure {
   }
 }
 
-function draw(data: CardsFigure, figureCanvas: FigureCanvas): readonly Mark[] {
+function draw(full: CardsFigure, figureCanvas: FigureCanvas): readonly Mark[] {
   const { box, sizes, positions } = figureCanvas
   const em = getCardFontPx(box, sizes.small)
   const canvas = { ...figureCanvas, em }
+  const data = fitToStage(full, box, em)
   const { cards, summary = [], footnote } = data
   const servers = data.servers.flatMap((id) => positions.get(id) ?? [])
   const summaryAreas = placeSummary(data, servers, canvas)

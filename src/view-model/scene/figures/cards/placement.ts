@@ -1,6 +1,7 @@
 import type { NodeId } from '../../../../core/engine/protocol.ts'
 import type { CardsFigure } from '../../../../core/engine/protocol/figures/cards.ts'
 import { sum } from '../../../../lib/lists.ts'
+import { omit } from '../../../../lib/omit.ts'
 import {
   clamp,
   minPairDistance,
@@ -18,6 +19,8 @@ import { getCardFontPx, getCardHeight, isWide, type CardCanvas } from './card.ts
 
 const MARGIN_PX = 6
 const FOOTNOTE_EM = 1.6
+/** The height that a row of nodes needs with their cells and names. */
+const MIN_GRAPH_EM = 6
 /** The distance from a server to its card, which leaves room for its timer. */
 const CARD_GAP_EM = 0.9
 /** The room around a ring for the arcs of its trips. */
@@ -49,11 +52,16 @@ function splitStage(data: CardsFigure, box: StageViewport, em: number): { graph:
   return { graph: { ...box, height: top }, summary: { left: width / 2 - half, right: width / 2 + half, top, bottom } }
 }
 
+/** Leaves out the summary and the footnote on a stage that is too low for them and the nodes. */
+export const fitToStage = (data: CardsFigure, box: StageViewport, em: number): CardsFigure =>
+  splitStage(data, box, em).graph.height < MIN_GRAPH_EM * em ? omit({ ...data, summary: [] }, 'footnote') : data
+
 export const createNodeLayout =
-  (data: CardsFigure): FigureLayout =>
+  (full: CardsFigure): FigureLayout =>
   (nodes, box, layOutGraph) => {
     if (box.isSmall) return layOutGraph(nodes, box)
     const em = getCardFontPx(box, getStageElementSizes(0, box).small)
+    const data = fitToStage(full, box, em)
     const { graph } = splitStage(data, box, em)
     if (data.shape === 'graph') return layOutGraph(nodes, graph)
     const [servers, clients] = [nodes.filter(({ client }) => !client), nodes.filter(({ client }) => client)]

@@ -49,6 +49,10 @@ export function drawFrame(covers: Rect, status: FlowStatus, em: number, node?: s
 
 const getHeight = ({ isCaption }: FlowCard, em: number): number => em * (isCaption ? CAPTION_EM : CARD_EM)
 
+/** Returns the width that a node's cards need for their whole texts, without dials. */
+export const getCardsWidth = ({ cards = [] }: FlowNode, { em, textWidth }: FlowCanvas): number =>
+  Math.max(0, ...cards.map(({ text }) => textWidth(text, em))) + 2 * PADDING_EM * em + 1
+
 /** Stacks a node's cards from the top of `area`. If they do not all fit, the last line says how many are left out. */
 export function drawCards({ id, cards = [] }: FlowNode, area: Rect, canvas: FlowCanvas): readonly Mark[] {
   const { em } = canvas

@@ -16,10 +16,21 @@ import { getMaxNodeRadius, getStageElementSizes, type StageViewport } from '../.
 import { findLinkBend } from '../../network/link-curve.ts'
 import type { Figure, FigureCanvas, Mark, TextMark } from '../figure.ts'
 import { drawArrow, getTextRect } from '../marks.ts'
-import { CARD_EM, drawCards, drawHeading, drawQueue, STATUS_TONES, truncate, type FlowCanvas } from './cards.ts'
+import {
+  CARD_EM,
+  drawCards,
+  drawHeading,
+  drawQueue,
+  getCardsWidth,
+  STATUS_TONES,
+  truncate,
+  type FlowCanvas,
+} from './cards.ts'
 
 /** The space above the columns for their headings. */
 const HEADING_EM = 2.4
+/** The space below the first column for the flow's result. */
+const RESULT_EM = 4.4
 /** The width from which the last column has its cards beside its nodes instead of below them. */
 const WIDE_EM = 48
 const SIDE_EM = 9.5
@@ -64,9 +75,11 @@ function layOut(flow: NodeFlow, nodes: readonly NodeLayoutInput[], box: StageVie
   const inColumns = new Set(flow.columns.flatMap((column) => column.nodes.map(({ id }) => id)))
   const below = ids.filter((id) => !inColumns.has(id) && !above.includes(id))
   const [top, bottom] = [HEADING_EM * em, height * (below.length > 0 ? 0.8 : 1) - 4]
-  const columns = flow.columns.map((column) => {
+  const columns = flow.columns.map((column, index) => {
     const placed = column.nodes.filter(({ id }) => ids.includes(id))
-    const slot = (bottom - top) / Math.max(1, placed.length)
+    // A single node is in the middle, well above the result.
+    const end = flow.result && index === 0 && placed.length > 1 ? Math.min(bottom, height - RESULT_EM * em) : bottom
+    const slot = (end - top) / Math.max(1, placed.length)
     const cards = hasCardsBeside(column) ? 0 : Math.min((column.cardCount ?? 0) * CARD_EM * em, slot * 0.6)
     return { placed, slot, cards }
   })
@@ -105,6 +118,7 @@ function draw(flow: NodeFlow, stage: FigureCanvas): readonly Mark[] {
     ...drawResult(flow, canvas),
   ]
   const taken = [
+    ...(canvas.nodeAreas ?? []),
     ...marks.flatMap((mark) => ('text' in mark ? getTextRect(mark, canvas.textWidth) : (mark.covers ?? []))),
     ...[...canvas.positions.values()].map((center) => {
       const { left, right, bottom } = getNodeRect({ ...center, client: false }, canvas.sizes)
@@ -190,11 +204,14 @@ function drawContents(flow: NodeFlow, column: NodeColumn, node: FlowNode, canvas
   const bottom = Math.min(stage.bottom, ...lower.map((other) => other.y - sizes.radius))
   const under = { left: x - half, right: x + half, top: y + reach, bottom }
   const cell = Math.min(em * (box.width > WIDE_EM * em ? 2.6 : 1.8), 2 * reach)
-  if (column.queueHeading)
+  if (column.queueHeading) {
+    // A wide card extends below the queue.
+    const right = clamp(under.left + getCardsWidth(node, canvas), under.right, stage.right)
     return [
       ...drawQueue(node, { ...beside, top: y - cell / 2, bottom: y + cell / 2 }, true, canvas),
-      ...drawCards(node, under, canvas),
+      ...drawCards(node, { ...under, right }, canvas),
     ]
+  }
   const top = under.top + (node.queue?.length ? cell : 0)
   return [...drawQueue(node, { ...under, bottom: top }, false, canvas), ...drawCards(node, { ...under, top }, canvas)]
 }

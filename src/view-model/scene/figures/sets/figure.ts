@@ -64,6 +64,7 @@ function drawSets(data: SetsFigureData, canvas: FigureCanvas): readonly Mark[] {
   const sets = outlineSets(data, notes, scene)
   const bodies = [
     ...getNodeRects(data, canvas),
+    ...(canvas.nodeAreas ?? []),
     ...[...(places?.positions.values() ?? [])].map((at) => rectAround(at, radius, radius)),
   ]
   const occupied = [...bodies, ...[...notes.values()].flat().map((note) => getTextRect(note, textWidth))]

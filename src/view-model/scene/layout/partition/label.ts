@@ -1,20 +1,22 @@
 import { memoizeWeak } from '../../../../lib/memoize.ts'
 import type { PartitionZigzagLine } from './zigzag.ts'
-import { getNodeRect, getStageBounds } from '../nodes/extents.ts'
-import { isRectWithin, intersectSegments, rectsOverlap } from '../geometry.ts'
+import { getNodeRect } from '../nodes/extents.ts'
+import { intersectSegments } from '../geometry.ts'
+import { isStageRectUnoccupied } from '../occupied-areas.ts'
 import type { StageLayout } from '../stage-layout.ts'
 import { getTextSlotRect, getNodeSlotRects } from '../nodes/reserved-space.ts'
 import { singleLineLabelSlot, type TextLabelSlot } from '../label-slots.ts'
 
 /** Width of a label such as `cut at 5.05 s`, in multiples of the font size. */
 const LABEL_WIDTH_EM = 7.4
+const HEIGHT_FRACTIONS = [1, 0.75, 0.5, 0.25, 0, 0.875, 0.625, 0.375, 0.125]
 
-/** Finds free space for the label `cut at 5.05 s` beside a partition's zigzag line, preferably low and left. */
-export const findPartitionLabelSlot = memoizeWeak(
-  (layout: StageLayout, clients: ReadonlySet<string>): TextLabelSlot | undefined => {
+/** Lists the free places for the label `cut at 5.05 s` beside a partition's zigzag line, low and left ones first. */
+export const listPartitionLabelSlots = memoizeWeak(
+  (layout: StageLayout, clients: ReadonlySet<string>): readonly TextLabelSlot[] => {
     const { box, sizes, positions, slots, regionLabels } = layout
     const [crack] = layout.cracks
-    if (!crack) return undefined
+    if (!crack) return []
     const taken = [
       ...regionLabels.map(({ rect }) => rect),
       ...[...positions].flatMap(([id, position]) => [
@@ -24,18 +26,17 @@ export const findPartitionLabelSlot = memoizeWeak(
     ]
     const gap = 14 * Math.max(sizes.unit, 0.6)
     const half = sizes.small * 0.7
-    for (const fraction of [1, 0.75, 0.5, 0.25, 0, 0.875, 0.625, 0.375, 0.125]) {
+    const isFree = (slot: TextLabelSlot) => isStageRectUnoccupied(getTextSlotRect(slot, sizes), taken, box)
+    return HEIGHT_FRACTIONS.flatMap((fraction) => {
       const y = Math.min(Math.max(fraction * box.height, sizes.small), box.height - sizes.small * 1.4)
       const xs = getCrackXs(crack, y - half, y + half, box.width)
-      if (xs.length === 0) continue
-      for (const anchor of ['end', 'start'] as const) {
-        const x = anchor === 'end' ? Math.min(...xs) - gap : Math.max(...xs) + gap
-        const slot = singleLineLabelSlot(x, y, anchor, sizes.small * LABEL_WIDTH_EM)
-        const rect = getTextSlotRect(slot, sizes)
-        if (isRectWithin(rect, getStageBounds(box)) && !taken.some((other) => rectsOverlap(rect, other))) return slot
-      }
-    }
-    return undefined
+      if (xs.length === 0) return []
+      const width = sizes.small * LABEL_WIDTH_EM
+      return [
+        singleLineLabelSlot(Math.min(...xs) - gap, y, 'end', width),
+        singleLineLabelSlot(Math.max(...xs) + gap, y, 'start', width),
+      ].filter(isFree)
+    })
   },
 )
 
