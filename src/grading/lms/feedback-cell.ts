@@ -21,6 +21,9 @@ const hash = (squeezed: string): string => bytesToHex(sha256(utf8ToBytes(squeeze
 const escapeHtml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;')
 
+const toHtmlLines = (text: string): string[] =>
+  text.split(PARAGRAPH_END).flatMap((paragraph) => escapeHtml(paragraph.trim()) || [])
+
 /** Reads a cell that Moodle or Faultline wrote. Both put an apostrophe before a spreadsheet formula. */
 const toPlainText = (cell: string): string =>
   decodeEntities(
@@ -77,9 +80,11 @@ export function mergeFeedback(cell: string, feedback: string, grade: string, sit
   /** Copies a tutor's text. Next to the feedback, it may have the remains of a link. */
   function copyComment(end: number): void {
     const text = slice(position, end)
-    const comment = position === 0 ? text : text.replaceAll(new RegExp(`^${LINK_TEXT}|${LINK_TEXT}$`, 'g'), '')
-    const paragraphs = comment.split(PARAGRAPH_END).map((paragraph) => paragraph.trim())
-    html.push(...paragraphs.filter(Boolean).map(escapeHtml))
+    const trimmed = position === 0 ? text : text.replaceAll(new RegExp(`^${LINK_TEXT}|${LINK_TEXT}$`, 'g'), '')
+    // A tutor may have written on both sides of the link that was added last.
+    const linkAt = trimmed === text && html.at(-1)?.startsWith('<a ') ? text.indexOf(LINK_TEXT) : -1
+    if (linkAt >= 0) html.splice(-1, 0, ...toHtmlLines(text.slice(0, linkAt)))
+    html.push(...toHtmlLines(linkAt >= 0 ? text.slice(linkAt + LINK_TEXT.length) : trimmed))
     position = end
   }
 

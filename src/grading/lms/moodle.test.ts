@@ -139,6 +139,8 @@ describe('grading again', () => {
         expect(after.filter((line) => !isComment(line)).join('<br>')).toBe(graded.feedback)
         expect(gradeInMoodle(again, result).feedback).toBe(again.feedback)
       }),
+      // This seed puts comments on both sides of a link.
+      process.env['PROPERTY_SEED'] ? {} : { seed: 1_798_600_726 },
     )
   })
 

@@ -112,6 +112,8 @@ describe('JSON export round-trips', () => {
           ])
         },
       ),
+      // This seed has a generate whose result is null.
+      process.env['PROPERTY_SEED'] ? {} : { seed: 1_798_600_726 },
     )
   })
 })

@@ -31,7 +31,8 @@ function serializeCall({ id, process, kind, key, input, output, outcome, start, 
     ret: omitInfinity(end),
     status: statuses[outcome],
     v: input ?? undefined,
-    out: output ?? undefined,
+    // The reader rejects a generate that has a value and no `out`.
+    out: kind === 'generate' && outcome === 'ok' ? output : (output ?? undefined),
     ...(when.unit === 'us' && { callMs: microsToMs(when.start), retMs: toOptionalMs(when.end) }),
     ...(when.unit === 'line' && { callLine: when.start, retLine: when.end }),
   }
