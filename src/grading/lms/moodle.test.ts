@@ -129,6 +129,8 @@ describe('grading again', () => {
       fc.property(anyResult, fc.array(fc.nat(), { maxLength: 3 }), fc.boolean(), (result, places, isChanged) => {
         const graded = gradeInMoodle(createStudent(1), result)
         const lines = graded.feedback?.split('<br>') ?? []
+        // Moodle exports no line breaks, so a line such as "<" could not be told from a part of the comment.
+        fc.pre(lines.every((line) => line.trim() === '' || !/^[Tutor\d:ab\s]*(?:&lt;)?[b\s]*$/.test(line)))
         for (const [at, place] of places.entries()) lines.splice(place % (lines.length + 1), 0, `Tutor ${at}: a &lt; b`)
         const edited = { ...graded, ...(isChanged && { grade: '19.00' }), feedback: lines.join('<br>') }
         const again = gradeInMoodle(edited, result)
