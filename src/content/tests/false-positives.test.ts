@@ -24,6 +24,7 @@ const regressionSeeds: Readonly<Record<string, Readonly<Record<number, string>>>
   quorum: {
     1797811420: 'a replica that received a merged list stored it in a different order than the replicas that merged it',
     1797811425: 'the same merge order bug, with five servers',
+    1798601418: 'a list overwrote a concurrent plain value, although durability was listed as guaranteed',
   },
 }
 

@@ -57,10 +57,15 @@ defineFaultToleranceTests('the invariants hold under all tolerated faults', { pr
 defineFaultToleranceTests('servers converge after the faults, with every ordering method', {
   protocol,
   overrides: (rng) => withQuietEnd({ ties: rng.pick('tie', ['value', 'lot']) })(rng),
-  regressionSeeds: { 520083: 'a client was still writing when the servers were compared' },
+  regressionSeeds: {
+    520083: 'a client was still writing when the servers were compared',
+    1798601731: 'skewed clocks made the servers reject every write',
+  },
+  minAverages: { 'values stored': [0.9, (run) => storesOf(run)[0]?.length ?? 0] },
   assertRun(run) {
     const [first = [], ...others] = storesOf(run).map((store) => store.map(({ op }) => op))
-    expect(first).not.toEqual([])
+    const hasAcknowledgedWrite = run.world.operations.some(({ op, outcome }) => op.op === 'write' && outcome === 'ok')
+    expect(first.length).toBeGreaterThanOrEqual(hasAcknowledgedWrite ? 1 : 0)
     for (const other of others) expect(other).toEqual(first)
   },
 })

@@ -307,14 +307,17 @@ export const protocol = defineProtocol(spec, machine, {
       config.versionsFrom === 'own-count'
         ? !hasOneWriter && 'if several writers take versions from their local counters'
         : missesWrites
+    const hasLists = getRequesters('add').length > 0
+    const hasRivalValues = getRequesters('write', 'cas').length > 0 && getRequesters('write', 'add', 'cas').length > 1
     const overwrites =
-      config.lists === 'replace' && getRequesters('add').length > 0 && 'if a newer list overwrites a concurrent one'
+      (hasLists && config.lists === 'replace' && 'if a newer list overwrites a concurrent one') ||
+      (hasLists && hasRivalValues && 'if a newer list overwrites a concurrent value that is not a list')
     const regular = missesWrites || misordersWrites || overwrites
     const atomic =
       (getRequesters('cas').length > 0 && 'for compare-and-set, which needs consensus') ||
       regular ||
       (config.repair !== 'before-answer' && 'unless a read writes back its value before it responds') ||
-      (getRequesters('add').length > 0 && 'for lists that are merged')
+      (hasLists && 'for lists that are merged')
     return {
       'acked-writes-survive': misordersWrites || overwrites,
       'read-your-writes': regular,
