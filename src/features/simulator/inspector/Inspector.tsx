@@ -76,7 +76,7 @@ export function Inspector() {
             <Tab
               key={id}
               id={id}
-              className="group/tab flex min-h-10 flex-auto cursor-pointer items-center justify-center px-1 text-14 font-semibold whitespace-nowrap text-muted -outline-offset-3 aria-selected:bg-ink aria-selected:text-bg"
+              className="group/tab flex min-h-10 flex-auto cursor-pointer items-center justify-center px-0.5 text-14 font-semibold whitespace-nowrap text-muted -outline-offset-3 aria-selected:bg-ink aria-selected:text-bg"
             >
               {title}
               {id === 'evidence' && <ChecksMark />}
