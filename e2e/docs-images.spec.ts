@@ -4,8 +4,8 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import { encode } from 'modern-gif'
 import { PNG } from 'pngjs'
 import { root } from '../scripts/process.mjs'
-import { laptop, newIsolatedPage, openApp, openDrawer, phone, projector, toast } from './pages/app-shell.ts'
-import { batchPanel, startButton } from './pages/batch.ts'
+import { laptop, newIsolatedPage, openApp, phone, projector, toast } from './pages/app-shell.ts'
+import { batchPanel, sweepTimeoutWidth } from './pages/batch.ts'
 import { openRoom, roomButton, roomStatus, test } from './pages/classroom.ts'
 import { comparePane } from './pages/compare.ts'
 import { answers, narration, question, skipQuestion } from './pages/narration.ts'
@@ -112,13 +112,7 @@ test.describe('takes a picture of @soak', () => {
 
   test('a parameter sweep', async ({ page }) => {
     await openApp(page, 'scenarios/raft-leader-election/')
-    await openDrawer(page, 'Many runs')
-    await batchPanel(page).getByLabel('Parameter sweep').selectOption('electionTimeoutMs.width')
-    await batchPanel(page).getByLabel('range width: To').fill('100')
-    await batchPanel(page).getByLabel('range width: Steps').fill('6')
-    await batchPanel(page).getByText('50', { exact: true }).click()
-    await startButton(page).click()
-    await expect(batchPanel(page).locator('output')).toHaveText('300 runs')
+    await sweepTimeoutWidth(page, 6)
     await save('parameter-sweep', page, batchPanel(page))
   })
 

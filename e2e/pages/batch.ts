@@ -19,3 +19,14 @@ export async function runBatch(page: Page, count: '100' | '1,000', { isVaried = 
   await startButton(page).click()
   await expect(batchPanel(page).locator('output')).toHaveText(`${count} runs`)
 }
+
+/** Sweeps the width of Raft's election timeout range from 0 to 100 ms, with 50 runs for each step. */
+export async function sweepTimeoutWidth(page: Page, steps: number): Promise<void> {
+  await openDrawer(page, 'Many runs')
+  await batchPanel(page).getByLabel('Parameter sweep').selectOption('electionTimeoutMs.width')
+  await batchPanel(page).getByLabel('range width: To').fill('100')
+  await batchPanel(page).getByLabel('range width: Steps').fill(String(steps))
+  await batchPanel(page).getByText('50', { exact: true }).click()
+  await startButton(page).click()
+  await expect(batchPanel(page).locator('output')).toHaveText(`${50 * steps} runs`)
+}
