@@ -140,6 +140,10 @@ const isSameAuthor = (a: SubmissionRow, b: SubmissionRow): boolean =>
 
 export const fractionToPoints = (share: number, maxPoints: number): number => Math.round(share * maxPoints * 100) / 100
 
+/** Returns whether the table shows an earlier automatic grade with fewer decimals than it has. */
+const isRounded = ({ record, automaticGrade }: GradebookRow, table: LmsTable, column?: GradeColumn): boolean =>
+  automaticGrade !== undefined && !isSameGrade(table.records[record ?? -1]?.[column?.index ?? -1] ?? '', automaticGrade)
+
 const formatLabel = ({ name, id }: SubmissionRow): string => name || id
 function listNames(rows: readonly SubmissionRow[]): string {
   const listed = rows.slice(0, 5)
@@ -279,6 +283,11 @@ export function buildGradebook(
     notices.push(
       `The earlier automatic grade may be outdated for ${listNames(outdated)}, whose work cannot be graded now. Moodle keeps that grade, even a 0, until you replace it. ${outdated[0]?.result?.summary}`,
     )
+  const rounded = options.overwrite ? [] : rows.filter((row) => isRounded(row, table, gradeColumn))
+  if (rounded.length > 0)
+    notices.push(
+      `Moodle rounded the grade of ${listNames(rounded)}, so a tutor’s change to the rounded number would be overwritten. If a tutor changed grades, let Moodle show two decimals and download the worksheet again.`,
+    )
   if (kept > 0)
     notices.push(
       plural(
@@ -352,8 +361,7 @@ export function formatLmsTable({
   for (const row of rows) {
     const { record, grade, feedback, keepsExistingGrade, automaticGrade } = row
     // Moodle would import the rounded grade.
-    if (automaticGrade !== undefined && !isSameGrade(records[record ?? -1]?.[index] ?? '', automaticGrade))
-      write(record, index, automaticGrade)
+    if (isRounded(row, table, gradeColumn)) write(record, index, automaticGrade ?? '')
     if (mayBeOutdated(row) && automaticGrade === '0') write(record, index, '')
     if (feedback === '') continue
     const cell = records[record ?? -1]?.[feedbackIndex ?? -1] ?? ''

@@ -185,6 +185,15 @@ describe('grading again', () => {
     expect(regrade('8,20', createUngradedResult('not-graded', 'Too slow.'))).toBe('7.5')
   })
 
+  test('warns if a rounded grade may hide a tutor’s change', () => {
+    const csv = strFromU8(exportWorksheet([gradeInMoodle(createStudent(1), createResult(0.375))], 20).bytes)
+    const warns = (shown: string) =>
+      grade([{ name: 'w.csv', bytes: strToU8(csv.replace('7.50,20.00', shown)) }], [createResult(0.375)]).notices.some(
+        (notice) => notice.startsWith('Moodle rounded the grade of Student 1'),
+      )
+    expect(['8,20', '7,20', '7.5,20.0', '7.50,20.00'].map(warns)).toEqual([true, false, false, false])
+  })
+
   test('does not replace an earlier grade because the work is absent', () => {
     const graded = gradeInMoodle(createStudent(1), createResult(0.5))
     expect(gradeInMoodle({ ...graded, status: 'missing', onlineText: '' }, createResult(0)).grade).toBe('10.00')
