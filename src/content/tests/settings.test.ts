@@ -88,6 +88,16 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
     },
   )
 
+  it('a run ends if a duration is set to 0 halfway', () => {
+    for (const [name, knob] of Object.entries(protocol.knobs)) {
+      if (knob.kind !== 'number' || knob.min > 0 || knob.isFixed || !name.endsWith('Ms')) continue
+      for (const scenario of authored.filter(({ knobs }) => (knobs?.[name] ?? knob.default) !== 0).slice(0, 3)) {
+        const set: Intervention = { atMs: Math.round(scenario.endMs / 2), do: 'set', knob: name, value: 0 }
+        expect(() => runScenario({ ...scenario, script: [...scenario.script, set] }, protocol), name).not.toThrow()
+      }
+    }
+  })
+
   it.each(protocol.rules.map((rule) => rule.id))('safety rule %s changes at least one run', (rule) => {
     const hasEffect = [...getCandidates(({ rulesOff }) => rulesOff?.includes(rule) ?? false)].some((scenario) => {
       const { rulesOff = [] } = scenario

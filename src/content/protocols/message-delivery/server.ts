@@ -268,6 +268,7 @@ class Server extends ProtocolNode<typeof spec> {
   }
 
   recount() {
+    if (!this.isCountingOn()) return
     const charges = chunkedListSlice(this.disk.effects).filter(({ kind }) => kind === 'charge').length
     if (this.liveCount !== charges) this.note('recounted', { charges, live: this.liveCount ?? 0 })
     this.liveCount = charges

@@ -115,7 +115,7 @@ export const spec = defineSpec({
       min: 0,
       default: 0,
       label: 'Snapshot interval (0 = no snapshots)',
-      help: 'With a longer interval, the latest snapshot is missing more writes. A shorter interval increases disk load.',
+      help: 'With a longer interval, the latest snapshot is missing more writes. A shorter interval increases disk load. If you turn this on during a run, it takes effect when a server restarts.',
     },
     unpackMs: {
       ...duration,

@@ -120,7 +120,7 @@ export const spec = defineSpec({
       min: 0,
       default: 0,
       label: 'Anti-entropy interval',
-      help: 'How often a server sends all its data to the other replicas (0 disables this). A shorter interval costs more messages, even when nothing changes.',
+      help: 'How often a server sends all its data to the other replicas (0 disables this). A shorter interval costs more messages, even when nothing changes. If you turn this on during a run, it takes effect when a server restarts.',
     },
     clientTimeoutMs: defaultClientSpec.settings.clientTimeoutMs,
   },
