@@ -64,6 +64,7 @@ const pinned: Readonly<Record<string, string>> = {
   '#AHKvJMhQZw-QVYinMvvhWZ4VJEW--BTnRZU4wqvtwpw': 'a read that had found nothing “answered null”',
   '#ADqT-pxmffvuSRcfRZWP79Zw': 'a wiped database had “x = null”',
   '#AGY57Neh1dnn57R1epPNVujVzJRtmSinGU8WtxQ': 'a sentence began with a lowercase key',
+  '#AEqJCN_fYntQLYdDo28Yv70NjJiXd': 'the oracle counted a list item as lost after a write had replaced the list',
 }
 
 defineMultiSeedTest('captions and verdicts agree with the oracle under random edits', 15, checkSeed)

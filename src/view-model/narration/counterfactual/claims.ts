@@ -24,8 +24,12 @@ export type CounterfactualClaim =
       readonly holds: boolean | null
       readonly isNotGuaranteed?: true
     }
-  /** These nodes are leaders now, or were leaders in the interval `during`. */
-  | { readonly is: 'leaders'; readonly nodes: readonly NodeId[]; readonly during?: readonly [from: Micros, to: Micros] }
+  /** These nodes are leaders now, or were leaders in the interval `during`, or at its start if it has no end. */
+  | {
+      readonly is: 'leaders'
+      readonly nodes: readonly NodeId[]
+      readonly during?: readonly [from: Micros, to?: Micros]
+    }
   /** There is no leader because these candidates compete with each other. */
   | { readonly is: 'competingCandidates'; readonly nodes: readonly NodeId[] }
   /** The node became leader in this run but not the other. `hasRival`: another node was leader as well. */

@@ -50,7 +50,7 @@ export const findExtraConcurrentLeaders = createRunComparator(
     if (peak && countRivalLeaders(peak) > 1) return toLeaderClaim(peak)
     if (to === Infinity) return getCurrentLeadersClaim(state)
     const leaders = state.leaderships.findLast((period) => period.from <= from)?.leaders ?? []
-    return toLeaderClaim({ leaders, from, to })
+    return { is: 'leaders', nodes: leaders, during: [from] }
   },
 )
 

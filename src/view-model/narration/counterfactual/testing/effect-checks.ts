@@ -120,7 +120,7 @@ function verifyClaim(claim: CounterfactualClaim, context: ClaimContext): unknown
       if (from === undefined)
         return hasSameJsonText(run.effectiveLeadersAt(at), claim.nodes) || run.effectiveLeadersAt(at)
       const after = run.leaderChanges.find((change) => change.at > from && change.at <= at)?.at
-      const isWhole = claim.nodes.length < 2 || after === to
+      const isWhole = to === undefined || after === to
       return (hasSameJsonText(run.leadersAt(from), claim.nodes) && isWhole) || { led: run.leadersAt(from), after }
     }
     case 'competingCandidates':

@@ -246,7 +246,7 @@ export class RunOracle {
       if (!isWrite || call.outcome !== 'ok' || (semantics === 'cas' && call.value === false)) continue
       const own = byOp.get(call.op.id) ?? []
       const isOnDisk = own.some(({ state }) => state !== 'undone')
-      const isReplaced = this.isRegisterWrite(call) && this.isReplaced(call, at)
+      const isReplaced = this.isReplaced(call, at)
       if (own.some(({ isLive }) => isLive)) found.set(call.op.id, 'kept')
       else found.set(call.op.id, isReplaced ? 'replaced' : isOnDisk ? 'onDeadDisk' : 'gone')
     }
@@ -313,7 +313,7 @@ export class RunOracle {
     return this.callsAt(at).flatMap((call) => {
       const { op } = call
       // Once one server has overwritten the write, the remaining copies will be overwritten too.
-      const isReplaced = this.isRegisterWrite(call) && this.isReplaced(call, at)
+      const isReplaced = this.isReplaced(call, at)
       const isHeld = statuses.has(op.id) && !isReplaced && !lost.includes(op.id)
       const copies = this.holdersOf(op.id, at).length
       const isSafe = copies > 1 || (copies === 1 && replicaCount(op) === 1)

@@ -194,13 +194,12 @@ function describeLeaders({ nodes, during }: ClaimOf<'leaders'>, { plan, others =
   const [count, names] = [nodes.length || 1, nodes.length === 0 ? 'no node' : formatNodeNames(nodes, plan)]
   const verb = during ? plural(count, 'was', 'were') : plural(count, 'is', 'are')
   const text = `${names} ${verb} ${plan.protocol.leaderTitle || plural(count, 'the leader', 'leaders')}`
-  if (nodes.length > 1) {
-    const concurrent = `${text} at the same time`
-    return during ? `${concurrent} for ${formatDuration(during[1] - during[0], plan.protocol)}` : concurrent
-  }
-  // If the other run has additional leaders, the difference is that this node is the only one.
+  if (nodes.length > 1 && !during) return `${text} at the same time`
+  if (nodes.length > 1 && during?.[1] !== undefined)
+    return `${text} at the same time for ${formatDuration(during[1] - during[0], plan.protocol)}`
+  // If the other run has additional leaders, the difference is that these nodes are the only ones.
   const isAlone = others.some(
-    (other) => other.is === 'leaders' && other.nodes.length > 1 && nodes.some((id) => other.nodes.includes(id)),
+    (other) => other.is === 'leaders' && other.nodes.length > count && nodes.some((id) => other.nodes.includes(id)),
   )
   const alone = isAlone ? `only ${text}` : text
   return during ? `${alone} at that time` : alone
