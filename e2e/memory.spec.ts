@@ -1,7 +1,7 @@
 import { expect, test, type Page } from '@playwright/test'
 import { laptop, openApp } from './pages/app-shell.ts'
 import { diagram } from './pages/inspector.ts'
-import { pauseButton, playToEnd, seekToEnd, seekToStart, timeButton } from './pages/playback.ts'
+import { pause, playToEnd, seekToEnd, seekToStart, timeButton } from './pages/playback.ts'
 
 /** The playback duration. Set `PLAY_MINUTES=60` to play for an hour. */
 const MINUTES = Number(process.env['PLAY_MINUTES'] ?? 1)
@@ -12,8 +12,13 @@ interface MemoryUsage {
   readonly listeners: number
 }
 
-/** Returns the memory usage after a forced garbage collection. */
-async function measureMemory(page: Page): Promise<MemoryUsage> {
+/** Plays, and then returns the memory usage at the end of the run, because other moments have other nodes. */
+async function playAndMeasure(page: Page, durationMs: number): Promise<MemoryUsage> {
+  await seekToStart(page)
+  await page.keyboard.press('Space')
+  await page.waitForTimeout(durationMs)
+  await pause(page)
+  await seekToEnd(page)
   const cdp = await page.context().newCDPSession(page)
   await cdp.send('Performance.enable')
   await cdp.send('HeapProfiler.collectGarbage')
@@ -43,18 +48,13 @@ test('memory does not grow during long looped playback @soak', async ({ page }) 
   await timeButton(page).click()
   await page.getByRole('button', { name: '10×', exact: true }).click()
   await timeButton(page).click()
-  await seekToStart(page)
-  await page.keyboard.press('Space')
   // Warm up before taking the baseline. One loop of the 12 s run takes 1.2 s at this speed.
-  await page.waitForTimeout(MINUTES * 10_000)
-  const before = await measureMemory(page)
-  await page.waitForTimeout(MINUTES * 50_000)
-  const after = await measureMemory(page)
+  const before = await playAndMeasure(page, MINUTES * 10_000)
+  const after = await playAndMeasure(page, MINUTES * 50_000)
   const growthMb = after.megabytes - before.megabytes
   console.log(
     `  held after ${MINUTES} min at ten times the speed: ${after.megabytes.toFixed(1)} MB, ${growthMb.toFixed(2)} more than after the first sixth; ${after.nodes - before.nodes} nodes, ${after.listeners - before.listeners} listeners more`,
   )
-  await expect(pauseButton(page)).toBeVisible()
   expect(growthMb).toBeLessThan(2)
   expect(after.nodes - before.nodes).toBeLessThan(200)
   expect(after.listeners - before.listeners).toBeLessThan(20)

@@ -56,3 +56,20 @@ test.each([
     }),
   )
 })
+
+test.each([
+  ['textContent', (element: Element, text: string) => void (element.textContent = text)],
+  ['innerHTML', (element: Element, text: string) => void (element.innerHTML = text)],
+  ['replaceChildren', (element: Element, text: string) => element.replaceChildren(text)],
+])('forgets text that the page has overwritten with %s', async (_, write) => {
+  const paragraph = document.createElement('p')
+  paragraph.append('a')
+  const original = paragraph.firstChild as Text
+  supportTranslation(paragraph)
+  for (const text of ['b', 'c']) {
+    write(paragraph, text)
+    await Promise.resolve()
+  }
+  original.nodeValue = 'd'
+  expect(paragraph.textContent).toBe('c')
+})

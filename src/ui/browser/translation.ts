@@ -43,6 +43,7 @@ function rememberReplacement(parent: Element, records: readonly MutationRecord[]
   const edits = records.filter(({ type, target }) => type === 'characterData' && before.includes(target))
   replacements.set(parent, [...(replacements.get(parent) ?? []), { before, inserted, edits }])
   Object.assign(parent, restoringMethods)
+  for (const name of ['textContent', 'innerHTML']) Object.defineProperty(parent, name, createForgettingProperty(name))
   for (const node of replaced.filter((one) => one instanceof Text))
     Object.defineProperty(node, 'nodeValue', {
       configurable: true,
@@ -82,7 +83,23 @@ const restoringMethods = {
   appendChild(this: Node, child: Node) {
     return this.insertBefore(child, null)
   },
+  replaceChildren(this: Element, ...children: (Node | string)[]) {
+    replacements.delete(this)
+    Element.prototype.replaceChildren.apply(this, children)
+  },
 }
+
+/** Overwrites all children and forgets their replacements, which would otherwise pile up in a live region. */
+const createForgettingProperty = (name: string): PropertyDescriptor & ThisType<Element> => ({
+  configurable: true,
+  get() {
+    return Reflect.get(Element.prototype, name, this)
+  },
+  set(value: string) {
+    replacements.delete(this)
+    Reflect.set(Element.prototype, name, value, this)
+  },
+})
 
 /** Puts `child` before `next` in the remembered lists, or leaves it out. `undo` puts unlisted children last. */
 function trackMove(parent: Node, child: Node, next: Node | null): void {
