@@ -72,7 +72,8 @@ const listSpellings = (numbers: readonly number[]): string[] => [
     `${seconds}s`,
     `${seconds.replace('.', ',')} seconds`,
   ]),
-  ['zero', 'One', 'two', 'three'][numbers[0] ?? 0] ?? '',
+  ...[' µs', 'μs', ' us', ' microseconds'].map((unit) => `${Math.round((numbers[0] ?? 0) * 1000)}${unit}`),
+  ...['', ' messages', ' replicas', ' ms'].map((unit) => `${['zero', 'One', 'two', 'three'][numbers[0] ?? 0]}${unit}`),
 ]
 
 /** Enters an answer into Moodle's fields. `style` selects a notation, and whether an empty list is left blank. */
@@ -215,6 +216,8 @@ test('a text field gives nothing for several guesses, another sign or another un
       '*',
       '–58',
       '58 µs',
+      '580000 µs',
+      '158000 µs',
       '58 minutes',
       '58.0 s',
       '0.058',

@@ -16,8 +16,10 @@ export interface TypedPatterns {
 
 const DIGITS = Array.from('0123456789')
 const MINUS_SIGNS = ['-', '−', '–']
+/** The micro sign and the Greek letter look the same, but Moodle tells them apart. */
+const MICROSECONDS = ['µ', 'μ', 'us', 'mic']
 /** Parts of the names of time units other than seconds and milliseconds. */
-const OTHER_UNITS = ['µ', 'μ', 'us', 'mic', 'ns', 'nano', 'min']
+const OTHER_UNITS = [...MICROSECONDS, 'ns', 'nano', 'min']
 
 const toPattern = (parts: readonly string[]): string => `*${parts.join('*')}*`
 
@@ -39,6 +41,8 @@ export function getNumberPatterns(field: AnswerField, number: number): TypedPatt
     texts
       .flatMap((text) => [text, text.replace('.', ',')])
       .flatMap((text) => (number < 0 ? MINUS_SIGNS.map((sign) => toPattern([sign, text])) : toPattern([text])))
+  const micros = String(Math.round(Math.abs(number) * 1000))
+  const inMicros = MICROSECONDS.flatMap((unit) => [`${micros} ${unit}`, `${micros}${unit}`])
   const wrongSigns = field.isErrorBound
     ? // A minus sign after the start can be part of "+/-".
       MINUS_SIGNS.map((sign) => `${sign}*`)
@@ -49,18 +53,20 @@ export function getNumberPatterns(field: AnswerField, number: number): TypedPatt
     ...[size, '0'].flatMap(inSeconds).map((text) => toPattern([text])),
   ]
   const isTime = field.unit === 'ms'
+  const word = NUMBER_WORDS[number] ?? ''
   return {
-    exact: keepReadable(field, [number], [`${number}`, NUMBER_WORDS[number] ?? '', 'none']),
+    exact: keepReadable(field, [number], [`${number}`, word, 'none']),
     // Decimals can add zeros, so surplus zeros are rejected last.
     steps: [
       {
         rejected: [...rejectSurplus(DIGITS.slice(1), [size]), ...wrongSigns],
         accepted: isTime ? accept(seconds.flatMap((numeral) => inSeconds(numeral.replace(/^0\./, '.')))) : [],
       },
+      { rejected: [], accepted: isTime ? accept(inMicros) : [] },
       { rejected: isTime ? wrongUnits : [], accepted: accept([`${size}.0`]) },
       {
         rejected: [...rejectSurplus(['0'], [size]), toPattern([`.${size}`]), toPattern([`,${size}`])],
-        accepted: accept([size]),
+        accepted: [...accept([size]), ...(word && field.unit ? [`${word} ${field.unit}*`] : [])],
       },
     ],
   }
