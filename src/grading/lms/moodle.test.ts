@@ -130,8 +130,11 @@ describe('grading again', () => {
         const graded = gradeInMoodle(createStudent(1), result)
         const lines = graded.feedback?.split('<br>') ?? []
         // Moodle exports no line breaks, so a line such as "<" could not be told from a part of the comment.
-        fc.pre(lines.every((line) => line.trim() === '' || !/^[Tutor\d:ab\s]*(?:&lt;)?[b\s]*$/.test(line)))
-        for (const [at, place] of places.entries()) lines.splice(place % (lines.length + 1), 0, `Tutor ${at}: a &lt; b`)
+        const comments = places.map((_, at) => `Tutor ${at}: a &lt; b`)
+        const removeSpaces = (line: string) => line.replaceAll(/\s/g, '')
+        const commentText = removeSpaces(comments.join(''))
+        fc.pre(lines.map(removeSpaces).every((line) => line === '' || !commentText.includes(line)))
+        for (const [at, place] of places.entries()) lines.splice(place % (lines.length + 1), 0, comments[at]!)
         const edited = { ...graded, ...(isChanged && { grade: '19.00' }), feedback: lines.join('<br>') }
         const again = gradeInMoodle(edited, result)
         const isComment = (line: string) => line.startsWith('Tutor')
