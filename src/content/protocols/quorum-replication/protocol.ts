@@ -23,15 +23,16 @@ const STORE_NOTES = { write: 'keeps', repair: 'isRepaired', handoff: 'catchesUp'
 /** A server is a replica, and the coordinator of the requests that clients send to it. */
 class Server extends Coordinator {
   disk = (this.boot.disk as Disk | undefined) ?? NEW_DISK
+  /** Whether the handoff timer runs. It stops if hinted handoff is turned off, although the hints stay. */
+  isHandingOff = false
 
   protected override durableState() {
     return this.rule('stored-before-ack') ? this.disk : undefined
   }
 
   startRepairTimers() {
-    const { handoffEveryMs, scrubEveryMs } = this.config
-    if (this.hasHints() && handoffEveryMs > 0) this.startTimer('handoff', handoffEveryMs)
-    if (scrubEveryMs > 0) this.startTimer('scrub', scrubEveryMs)
+    this.scheduleHandoff()
+    if (this.config.scrubEveryMs > 0) this.startTimer('scrub', this.config.scrubEveryMs)
   }
 
   // Replica
@@ -134,8 +135,9 @@ class Server extends Coordinator {
     super.stopAwaitingAcks(task)
     const missing = this.members.filter((id) => !task.acks.includes(id))
     if (!this.keepsHints || missing.length === 0) return
-    if (!this.hasHints()) this.startTimer('handoff', this.config.handoffEveryMs)
+    const isScheduled = this.isHandingOff && this.hasHints()
     for (const replica of missing) this.addHint(replica, task.key)
+    if (!isScheduled) this.scheduleHandoff()
     this.line('hints', () => Object.keys(this.disk.hints).join(', '))
   }
 
@@ -144,15 +146,19 @@ class Server extends Coordinator {
     if (!keys.includes(key)) this.disk = { ...this.disk, hints: { ...this.disk.hints, [replica]: [...keys, key] } }
   }
 
+  private scheduleHandoff() {
+    this.isHandingOff = this.keepsHints && this.hasHints()
+    if (this.isHandingOff) this.startTimer('handoff', this.config.handoffEveryMs)
+  }
+
   handOff() {
-    if (!this.keepsHints || !this.hasHints()) return
-    for (const [to, keys] of Object.entries(this.disk.hints)) {
+    for (const [to, keys] of Object.entries(this.keepsHints ? this.disk.hints : {})) {
       for (const key of keys) {
         const stored = this.getOwnCopy(key)
         if (stored) this.send(to, { type: 'put', task: stored.op, key, stored, why: 'handoff' })
       }
     }
-    this.startTimer('handoff', this.config.handoffEveryMs)
+    this.scheduleHandoff()
   }
 
   isHandoffAck({ message: { why } }: On<'kept'>) {

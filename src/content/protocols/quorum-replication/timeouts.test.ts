@@ -144,6 +144,17 @@ describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
     expect(runQuorumScenario(conflicting).copies()).toEqual(['3 · v2', '3 · v2', '3 · v2'])
   })
 
+  test('resumes with the next missed write after it was off', () => {
+    const setInterval = (atMs: number, value: number) => ({ atMs, do: 'set', knob: 'handoffEveryMs', value }) as const
+    const run = runQuorumScenario({
+      ...base,
+      workload: [...workload, workloadWriteOp(1700, 3)],
+      script: [partition, setInterval(1300, 0), setInterval(1600, 100), { ...heal, atMs: 2500 }],
+      endMs: 4000,
+    })
+    expect(run.copies()).toEqual(['3 · v3', '3 · v3', '3 · v3'])
+  })
+
   test('replicas stay divergent if handoff is off', () => {
     const run = runQuorumScenario({ ...base, knobs: { ...knobs, handoffEveryMs: 0 } })
     expect(run.copies()).toEqual(['2 · v2', '2 · v2', '1 · v1'])
