@@ -43,6 +43,7 @@ const spec = defineSpec({
       max: 1_000_000,
       step: 1,
       unit: 'euros',
+      isReadAtStart: true,
       label: 'Initial balance per bank',
     },
   },

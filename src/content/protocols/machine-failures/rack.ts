@@ -14,6 +14,7 @@ export const spec = defineSpec({
       min: 1,
       max: 200,
       step: 1,
+      isReadAtStart: true,
       label: 'Services per rack',
     },
     machines: {
@@ -22,6 +23,7 @@ export const spec = defineSpec({
       min: 1,
       max: 3,
       step: 1,
+      isReadAtStart: true,
       label: 'Machines per service',
       help: 'One machine is active and the others are spares. Each spare must be bought, powered and cooled, although it is idle until a failover.',
     },

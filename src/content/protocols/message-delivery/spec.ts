@@ -100,8 +100,9 @@ export const spec = defineSpec({
       min: 0,
       max: DAY_MS,
       unit: 'ms',
+      isReadAtStart: true,
       label: 'Recount interval',
-      help: 'The server counts charges in memory and recomputes the count from disk at this interval. With a longer interval, the count stays wrong for longer after a crash. A shorter interval adds overhead. Set this to 0 to disable counting. If you turn this on during a run, recounts start when the server restarts.',
+      help: 'The server counts charges in memory and recomputes the count from disk at this interval. With a longer interval, the count stays wrong for longer after a crash. A shorter interval adds overhead. Set this to 0 to disable counting.',
     },
     signed: {
       kind: 'flag',

@@ -114,8 +114,9 @@ export const spec = defineSpec({
       ...duration,
       min: 0,
       default: 0,
+      isReadAtStart: true,
       label: 'Snapshot interval (0 = no snapshots)',
-      help: 'With a longer interval, the latest snapshot is missing more writes. A shorter interval increases disk load. If you turn this on during a run, it takes effect when a server restarts.',
+      help: 'With a longer interval, the latest snapshot is missing more writes. A shorter interval increases disk load.',
     },
     unpackMs: {
       ...duration,

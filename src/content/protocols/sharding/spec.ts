@@ -55,6 +55,7 @@ export const spec = defineSpec({
     drawsTokens: {
       kind: 'flag',
       default: false,
+      isReadAtStart: true,
       label: 'Random token positions',
       help: 'If this is on, each random seed gives a different ring. If it is off, the tokens are derived from the shard names.',
     },
@@ -64,6 +65,7 @@ export const spec = defineSpec({
       min: 1,
       max: untrustedInputLimits.headlessNodes - 1,
       step: 1,
+      isReadAtStart: true,
       label: 'Initial number of shards',
       help: 'The remaining servers store no keys until they join.',
     },
@@ -73,6 +75,7 @@ export const spec = defineSpec({
       min: 0,
       max: 2000,
       step: 1,
+      isReadAtStart: true,
       label: 'Initial number of keys (k1, k2, …, all empty)',
     },
     resendMs: {

@@ -90,6 +90,7 @@ export const spec = defineSpec({
     inStep: {
       kind: 'flag',
       default: false,
+      isReadAtStart: true,
       label: 'Synchronized protocol periods',
       help: 'If on, members that start together send their pings at the same time, as the paper’s analysis assumes.',
     },

@@ -33,6 +33,8 @@ type KnobSpec<Kind, V, Extra> = Extra &
     readonly help?: string
     /** The value cannot change during a run, as with the choice of an algorithm. Changing it starts a new run. */
     readonly isFixed?: true
+    /** A running node may never see a new value, so the app applies a change from the start of the run. */
+    readonly isReadAtStart?: true
   }
 
 export interface SafetyRule extends SettingDependent {

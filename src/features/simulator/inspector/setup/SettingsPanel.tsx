@@ -46,6 +46,9 @@ export function SettingsPanel({ part }: { part: 'settings' | 'rules' }) {
                   value={config[name]}
                   onChange={(value) => changeProtocolSetting(player, { do: 'set', knob: name, value })}
                 >
+                  {knob.isReadAtStart && at > 0 && (
+                    <p className="text-13 text-muted">A change of this setting applies from the start of the run.</p>
+                  )}
                   {renderExplore(name, getKnobName(knob))}
                 </KnobRow>
               )}
