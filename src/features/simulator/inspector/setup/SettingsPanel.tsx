@@ -25,7 +25,7 @@ export function SettingsPanel({ part }: { part: 'settings' | 'rules' }) {
   const hint =
     at === 0
       ? 'Changes made at the start of the run become part of the scenario.'
-      : 'A change made now is recorded as an action at the current time. To change the scenario itself, go back to the start.'
+      : 'A change made now is recorded as an action at the current time, unless the setting says otherwise. To change the scenario itself, go back to the start.'
   const emptyHint =
     part === 'rules'
       ? 'This algorithm has no safety rules that can be switched off.'
@@ -47,7 +47,7 @@ export function SettingsPanel({ part }: { part: 'settings' | 'rules' }) {
                   onChange={(value) => changeProtocolSetting(player, { do: 'set', knob: name, value })}
                 >
                   {knob.isReadAtStart && at > 0 && (
-                    <p className="text-13 text-muted">A change of this setting applies from the start of the run.</p>
+                    <p className="text-13 text-muted">A change applies from the start of the run.</p>
                   )}
                   {renderExplore(name, getKnobName(knob))}
                 </KnobRow>
