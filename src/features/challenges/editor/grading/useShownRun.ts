@@ -9,6 +9,7 @@ import { useWorkspace } from '../../../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../../../ui/state/workspace.ts'
 import { isLectureWorkspace, getLecturePosition, setLecturePosition } from '../../../../ui/state/lecture-position.ts'
 import { showOpenError } from '../../../share/link/link-checks.ts'
+import { hasUserChanges } from '../../../share/saved-work/unsaved-changes.ts'
 import {
   hasNoWorkloadOrScript,
   isOwnChallengeAttempt,
@@ -27,7 +28,7 @@ const userEdited = new WeakSet<Player>()
 /** The players whose run the user has selected, or whose playhead the user has moved. */
 const inspected = new WeakSet<Player>()
 
-const isUserEdited = ({ player }: Workspace): boolean => userEdited.has(player) || player.getState().canUndo
+const isUserEdited = (workspace: Workspace): boolean => userEdited.has(workspace.player) || hasUserChanges(workspace)
 
 /** Returns true unless the displayed run is playing, came from a share link, or was explored or edited by the user. */
 function canAutoReplace(workspace: Workspace): boolean {
