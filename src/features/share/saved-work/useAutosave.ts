@@ -43,15 +43,17 @@ export function useAutosave(): void {
       if (player.getState().at !== at || player.run() !== run) dismiss()
     })
   }, [workspace])
-  const offerReplaced = useStableCallback((slot: AutosaveRecord) => {
+  const offerReplaced = useStableCallback((slot: AutosaveRecord, replaced: Workspace) => {
     // Going on to another page is silent, because Back returns to the run. A link or a file replaces it unasked.
     const isPlainPage = workspace.pristine !== undefined && workspace.sharedScript === undefined
-    if (!isPresenting() && !isPlainPage && !workspace.isRerun)
-      offer(`Your work on “${slot.title}” was replaced.`, 'Reopen', slot)
+    if (isPresenting() || isPlainPage) return
+    if (!workspace.isRerun) offer(`Your work on “${slot.title}” was replaced.`, 'Reopen', slot)
+    else if (countUserRuns(replaced) > 1)
+      offer('Only the shown run was repeated with your new program.', 'Reopen the earlier runs', slot)
   })
   useEffect(
     // The faults of the introduction are not the user's work.
-    () => startAutosave(workspace, (slot) => void (workspace.isWelcome || offerReplaced(slot))),
+    () => startAutosave(workspace, (slot) => void (workspace.isWelcome || offerReplaced(slot, workspace))),
     [workspace, offerReplaced],
   )
   const isFresh = useRef(workspace.autosaveId === undefined)
@@ -72,6 +74,9 @@ export function useAutosave(): void {
 
 /** Returns true in projector mode, where no offer to restore an autosave is shown. */
 const isPresenting = () => useUiStore.getState().theme === 'projector'
+
+/** A run that the app added, such as one from Explore, has a title. */
+const countUserRuns = ({ player }: Workspace) => player.getState().runs.filter(({ title }) => !title).length
 
 type Notice = NonNullable<ReturnType<typeof useUiStore.getState>['notice']>
 
