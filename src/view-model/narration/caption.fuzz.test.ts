@@ -65,6 +65,7 @@ const pinned: Readonly<Record<string, string>> = {
   '#ADqT-pxmffvuSRcfRZWP79Zw': 'a wiped database had “x = null”',
   '#AGY57Neh1dnn57R1epPNVujVzJRtmSinGU8WtxQ': 'a sentence began with a lowercase key',
   '#AEqJCN_fYntQLYdDo28Yv70NjJiXd': 'the oracle counted a list item as lost after a write had replaced the list',
+  '#AHkAupxmYhMXMuJSUSIBL1qlOqkaxCVgGSC6bE_CWkmJI': 'a cache called “null”, because the directory had no address',
 }
 
 defineMultiSeedTest('captions and verdicts agree with the oracle under random edits', 15, checkSeed)

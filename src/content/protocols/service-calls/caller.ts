@@ -46,6 +46,9 @@ export interface Result {
 /** The value that a service returns when a client reads a key that has none. */
 export const NOT_FOUND = 'empty'
 
+/** Returns false if a directory has no address for the key. There is then no server to call. */
+const isAddress = (response: Value): response is NodeId => typeof response === 'string' && response !== NOT_FOUND
+
 interface CachedResponse {
   readonly value: Value
   readonly at: Micros
@@ -308,7 +311,8 @@ export class Caller extends ProtocolNode<typeof spec> {
     const { asks, rounds, directory } = this.disk.spec
     const round = entry.round + 1
     this.close(entry)
-    if (round < rounds) return this.callServices(entry.request, directory === null ? asks : [[String(response)]], round)
+    const next = directory === null ? asks : isAddress(response) && [[response]]
+    if (round < rounds && next) return this.callServices(entry.request, next, round)
     this.sendCalls()
     this.respond(entry.request, response)
     this.resetCallTimer()
@@ -394,7 +398,7 @@ export class Caller extends ProtocolNode<typeof spec> {
   /** Caches the server address that a directory lookup returned, for `ttlMs`. */
   private cacheAddress(key: string, node: Value) {
     const { ttlMs } = this.config
-    if (ttlMs === 0 || typeof node !== 'string') return
+    if (ttlMs === 0 || !isAddress(node)) return
     const others = this.addresses.filter((address) => address.key !== key)
     this.addresses = [...others, { key, node, expiresAt: this.now + msToMicros(ttlMs) }]
     this.startTimerUntil('forget', this.earliestExpiry)
