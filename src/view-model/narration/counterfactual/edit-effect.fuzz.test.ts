@@ -51,6 +51,7 @@ const pinned: Readonly<Record<string, string>> = {
   'M7 1798520755': 'the oracle knew no liveness guarantees',
   'C1/patient 1798520935': 'the oracle read a lease’s tasks from a renamed field',
   'I15/decision-survives 1798613964': 'the leaders of the other run got the duration of this run’s split brain',
+  'Q6 1798629136': 'the oracle could not replay a run whose partition names a server that was never added',
 }
 
 defineMultiSeedTest('counterfactual narration agrees with the oracle under random edits', 5, checkSeed)

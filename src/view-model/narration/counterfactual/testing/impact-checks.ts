@@ -246,7 +246,9 @@ const replays = new WeakMap<RunOracle, Run>()
 /** Reads a metric from the protocol itself in a fresh run. Used if the tests have no second implementation. */
 function readProtocolMetric(oracle: RunOracle, at: Micros, metric: string): number | null {
   const { plan } = oracle
-  const run = replays.get(oracle) ?? Run.create(plan.scenario, plan.protocol)
+  const run =
+    replays.get(oracle) ??
+    Run.create({ ...plan.scenario, script: oracle.originalScript }, plan.protocol).edit(plan.script)
   replays.set(oracle, run)
   run.timeline.advanceTo(at)
   const value = metricAt(run, run.timeline.momentAt(at), metric)

@@ -54,6 +54,7 @@ function memoize<K, T>(find: (key: K) => T): (key: K) => T {
 /** A test oracle that replays a run and derives facts from only its trace and node states. */
 export class RunOracle {
   readonly plan: RunPlan
+  readonly originalScript: Scenario['script']
   readonly trace: readonly TraceEvent[]
   readonly states: readonly StateRecord[]
   private readonly invariants: ReadonlyMap<string, InvariantReducerState>
@@ -61,6 +62,7 @@ export class RunOracle {
   /** `script` replaces the scenario's script. It may refer to nodes that only the original script adds. */
   constructor(scenario: Scenario, protocol: Protocol, script?: readonly Intervention[], endsAt?: Micros) {
     const plan = createRunPlan(scenario, protocol)
+    this.originalScript = scenario.script
     this.plan = script ? planWithInterventions(plan, script, endsAt) : plan
     const trace: TraceEvent[] = []
     const reducers = createInvariantReducers(protocol)
