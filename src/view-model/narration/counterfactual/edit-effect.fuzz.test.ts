@@ -52,6 +52,7 @@ const pinned: Readonly<Record<string, string>> = {
   'C1/patient 1798520935': 'the oracle read a lease’s tasks from a renamed field',
   'I15/decision-survives 1798613964': 'the leaders of the other run got the duration of this run’s split brain',
   'Q6 1798629136': 'the oracle could not replay a run whose partition names a server that was never added',
+  'A6/unwatched 1798628024': 'the oracle could not count the services of an added server',
 }
 
 defineMultiSeedTest('counterfactual narration agrees with the oracle under random edits', 5, checkSeed)

@@ -148,7 +148,8 @@ const counters: Readonly<Record<string, Counter>> = {
   servicesDown: (run, at) =>
     sumOf(
       run.serversAt(at).map((node) => {
-        const [up = 0, all = 0] = run.plan.protocol.view(node).label.split(' of ').map(Number.parseFloat)
+        // An added server has no services, and no numbers in its label.
+        const [up = 0, all = 0] = (run.plan.protocol.view(node).label.match(/\d+/g) ?? []).map(Number)
         return node.up === 'up' ? all - up : all
       }),
     ),
