@@ -21,6 +21,8 @@ test('an exam fits its time, repeats no question, and asks only about the chosen
       expect(minutes).toBe(Math.ceil(1.5 * sum(questions.map(({ type }) => getMarks(type)))))
       const keys = questions.map((address) => (isRecallType(address.type) ? address.type : getQuestionUrlPath(address)))
       expect(new Set(keys).size).toBe(questions.length)
+      // A short exam has every question that its chapters offer.
+      if (minutes < wantedMinutes) expect((await planMockExam(chosen, 2 * wantedMinutes, seed)).minutes).toBe(minutes)
       for (const { type, size } of questions) {
         expect(chosen.flatMap((chapter) => chapter.topics)).toContain(findQuestionTopic(type))
         expect(size).toBe(isRecallType(type) ? undefined : 'exam')
@@ -39,6 +41,15 @@ test('an exam uses its whole time, mixes both sorts of question, and covers ever
 
 test('an exam is shorter if its chapters have too few questions', async () => {
   expect((await planMockExam(chapters.slice(0, 1), 120, 1)).minutes).toBeLessThan(120)
+})
+
+test.each([
+  ['time-and-logical-clocks', 120, 2],
+  ['leaderless-replication', 45, 7],
+  ['consensus', 120, 0],
+])('an exam on %s uses its %i minutes although the recall questions run out', async (id, minutes, seed) => {
+  const chosen = chapters.filter((chapter) => chapter.id === id)
+  expect((await planMockExam(chosen, minutes, seed)).minutes).toBe(minutes)
 })
 
 test('a topic’s set has each recall question once and each generated type at both sizes, and links restore them', async () => {

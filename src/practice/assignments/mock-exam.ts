@@ -20,13 +20,21 @@ interface Candidate {
 
 const countMarks = (questions: readonly Candidate[]): number => sum(questions.map(({ loaded }) => loaded.entry.marks))
 
-/** Adds the candidates that fit into the marks. The least covered topic goes first, and then the least covered chapter. */
-function fillExam(start: readonly Candidate[], candidates: readonly Candidate[], marks: number): Candidate[] {
+/**
+ * Adds candidates that fit into `marks`, until the exam has `enoughMarks`. The least covered topic goes first, and then
+ * the least covered chapter.
+ */
+function fillExam(
+  start: readonly Candidate[],
+  candidates: readonly Candidate[],
+  marks: number,
+  enoughMarks = marks,
+): Candidate[] {
   const chosen = [...start]
   const countShared = (key: keyof Candidate, candidate: Candidate) =>
     chosen.filter((other) => other[key] === candidate[key]).length
   const compareBy = (key: keyof Candidate, a: Candidate, b: Candidate) => countShared(key, a) - countShared(key, b)
-  for (;;) {
+  while (countMarks(chosen) < enoughMarks) {
     const marksLeft = marks - countMarks(chosen)
     const [next] = candidates
       .filter((candidate) => {
@@ -35,9 +43,10 @@ function fillExam(start: readonly Candidate[], candidates: readonly Candidate[],
         return entry.marks <= marksLeft && countShared('loaded', candidate) < limit
       })
       .toSorted((a, b) => compareBy('topic', a, b) || compareBy('loaded', a, b) || compareBy('chapter', a, b))
-    if (!next) return chosen
+    if (!next) break
     chosen.push(next)
   }
+  return chosen
 }
 
 async function loadCandidates(chapters: readonly Chapter[]): Promise<Candidate[]> {
@@ -64,7 +73,8 @@ export async function planMockExam(
   const generated = shuffled.filter((candidate) => !recall.includes(candidate))
   const marks = Math.floor(minutes / MINUTES_PER_MARK)
   const start = fillExam([], generated, marks * GENERATED_SHARE)
-  const chosen = fillExam(fillExam(start, recall, marks), generated, marks)
+  // Recall questions go last, because their single marks fill any gap.
+  const chosen = fillExam(fillExam(start, generated, marks, marks - countMarks(recall)), recall, marks)
   const questions = candidates.flatMap((candidate) => {
     const questionsPerType = chosen.filter((other) => other === candidate).length
     const sheet = { name: String(seed), secret: '', types: [candidate.loaded], questionsPerType, students: [''] }
