@@ -35,6 +35,14 @@ export async function holdDeadlines(page: Page): Promise<void> {
   })
 }
 
+/** Seeds `Math.random` from the next page load on, so that Practice asks the same questions in every run. */
+export async function seedRandom(page: Page): Promise<void> {
+  await page.addInitScript(() => {
+    let state = 1
+    Math.random = () => (state = (state * 48_271) % 0x7f_ff_ff_ff) / 0x7f_ff_ff_ff
+  })
+}
+
 /** Opens a page. A bare query or fragment opens the simulator. */
 export async function openApp(page: Page, path = ''): Promise<void> {
   await holdDeadlines(page)
