@@ -74,17 +74,40 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
   const isUsed = (name: string) => hasClientOps || !(name in defaultClientSpec.settings)
 
   // Whether a text is valid depends on the cluster, so each protocol tests its own text knobs.
-  it.each(Object.entries(protocol.knobs).filter(([name, { kind }]) => kind !== 'text' && isUsed(name)))(
-    'knob %s changes at least one run',
+  const knobEntries = Object.entries(protocol.knobs).filter(([name, { kind }]) => kind !== 'text' && isUsed(name))
+
+  it.each(knobEntries)('knob %s changes at least one run', (name, knob) => {
+    const hasEffect = [...getCandidates(({ knobs }) => name in (knobs ?? {}))].some((scenario) =>
+      getTestValues(knob).some((value) => isChangedBy(scenario, { knobs: { ...scenario.knobs, [name]: value } })),
+    )
+    const file =
+      name in defaultClientSpec.settings
+        ? 'src/core/protocol-kit/default-client.ts'
+        : `src/content/protocols/${getProtocolFolder(id)}`
+    expect(hasEffect, formatNoEffect(`The knob ${name}`, file, 'or ')).toBe(true)
+  })
+
+  it.each(knobEntries.filter(([, knob]) => !knob.isFixed && !knob.isReadAtStart))(
+    'running nodes notice a change of knob %s',
     (name, knob) => {
-      const hasEffect = [...getCandidates(({ knobs }) => name in (knobs ?? {}))].some((scenario) =>
-        getTestValues(knob).some((value) => isChangedBy(scenario, { knobs: { ...scenario.knobs, [name]: value } })),
-      )
-      const file =
-        name in defaultClientSpec.settings
-          ? 'src/core/protocol-kit/default-client.ts'
-          : `src/content/protocols/${getProtocolFolder(id)}`
-      expect(hasEffect, formatNoEffect(`The knob ${name}`, file, 'or ')).toBe(true)
+      const candidates = [...getCandidates(({ knobs }) => name in (knobs ?? {}))]
+      const values = getTestValues(knob)
+      const getTrace = (scenario: Scenario, initial: unknown, value: unknown) => {
+        // A node that starts later would see the new value anyway.
+        const others = scenario.script.filter((entry) => entry.do !== 'restart' && entry.do !== 'add')
+        const script = [...others, { atMs: 1, do: 'set', knob: name, value } as Intervention]
+        const knobs = { ...scenario.knobs, [name]: initial }
+        return JSON.stringify(runScenario({ ...scenario, knobs, script }, protocol).trace)
+      }
+      const hasEffect = (initial: unknown, when: 'at the start' | 'later') =>
+        candidates.some((scenario) => {
+          const unchanged = getTrace(scenario, initial, initial)
+          return values.some(
+            (value) => value !== initial && getTrace(scenario, when === 'later' ? initial : value, value) !== unchanged,
+          )
+        })
+      const stuckValues = values.filter((value) => !hasEffect(value, 'later') && hasEffect(value, 'at the start'))
+      expect(stuckValues, 'read the knob whenever it is used, or give it `isReadAtStart`').toEqual([])
     },
   )
 
@@ -148,6 +171,7 @@ const getAdditions = ({ admitsServers }: Protocol): readonly Intervention[] =>
 
 interface RunSummary {
   readonly checksum: string
+  readonly trace: readonly TraceEvent[]
   /** Serializes the trace and the final state, without the configuration. */
   readonly snapshot: () => string
 }
@@ -169,7 +193,7 @@ function runScenario(scenario: Scenario, protocol: Protocol): RunSummary {
   simulation.runTo(plan.endsAt)
   const { config: _, ...world } = simulation.world()
   let snapshot: string | undefined
-  return { checksum: simulation.checksum(), snapshot: () => (snapshot ??= JSON.stringify([world, trace])) }
+  return { checksum: simulation.checksum(), trace, snapshot: () => (snapshot ??= JSON.stringify([world, trace])) }
 }
 
 /** Returns the values to try for a knob: all choices, or the default and some extremes. */
