@@ -22,7 +22,8 @@ test('an exam fits its time, repeats no question, and asks only about the chosen
       const keys = questions.map((address) => (isRecallType(address.type) ? address.type : getQuestionUrlPath(address)))
       expect(new Set(keys).size).toBe(questions.length)
       // A short exam has every question that its chapters offer.
-      if (minutes < wantedMinutes) expect((await planMockExam(chosen, 2 * wantedMinutes, seed)).minutes).toBe(minutes)
+      const longest = minutes < wantedMinutes ? (await planMockExam(chosen, 2 * wantedMinutes, seed)).minutes : minutes
+      expect(minutes).toBe(longest)
       for (const { type, size } of questions) {
         expect(chosen.flatMap((chapter) => chapter.topics)).toContain(findQuestionTopic(type))
         expect(size).toBe(isRecallType(type) ? undefined : 'exam')
