@@ -84,6 +84,7 @@ export const protocol = defineProtocol(
     id: 'locking',
     version: 1,
     title: 'Two-phase locking and distributed deadlock',
+    leaderTitle: null,
     idLabels: {
       timers: { step: 'next step' },
       states: { waitDie: 'wait-die', woundWait: 'wound-wait' },

@@ -39,6 +39,12 @@ test('stage, lanes, diagram and narration agree on the leaders under random faul
         expect(narrated).toEqual(leaders)
       }
     }),
-    { numRuns: 20, examples: [['pbft', 955_214]] },
+    {
+      numRuns: 20,
+      examples: [
+        ['pbft', 955_214],
+        ['locking', 55_831],
+      ],
+    },
   )
 })
