@@ -66,6 +66,7 @@ const pinned: Readonly<Record<string, string>> = {
   '#AGY57Neh1dnn57R1epPNVujVzJRtmSinGU8WtxQ': 'a sentence began with a lowercase key',
   '#AEqJCN_fYntQLYdDo28Yv70NjJiXd': 'the oracle counted a list item as lost after a write had replaced the list',
   '#AHkAupxmYhMXMuJSUSIBL1qlOqkaxCVgGSC6bE_CWkmJI': 'a cache called “null”, because the directory had no address',
+  '#AF9CeOczF8e6PcwKmHg4TqToax-EUhBSrwu0': 'a transaction “read null” from a wiped database',
 }
 
 defineMultiSeedTest('captions and verdicts agree with the oracle under random edits', 15, checkSeed)

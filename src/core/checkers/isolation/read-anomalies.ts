@@ -90,7 +90,10 @@ function findGarbageReads({ isListAppend, observed, writes, initial }: TxnHistor
       called: 'garbage read',
       transactions: [read.txn.id],
       key,
-      why: `${read.txn.id} read ${formatTxnValue(value)} from ${key}, but no transaction wrote that value.`,
+      why:
+        value === null && !isListAppend
+          ? `${read.txn.id} found no value for ${key}, but no transaction deleted it.`
+          : `${read.txn.id} read ${formatTxnValue(value)} from ${key}, but no transaction wrote that value.`,
       ...optionalAnomalyTime(read.txn.end),
     }
   })
