@@ -56,7 +56,9 @@ export function verifyWording(
   const unexplained = (bare.match(/\d+(\.\d+)?/g) ?? []).filter(
     (number) => !numbers.some((known) => known.includes(number)),
   )
+  // A contrast of two counts of writes leaves out where they are stored.
   const unnamed = finding.now
+    .filter((claim) => claim.is !== 'writes' || !now.includes(' instead of '))
     .flatMap(getClaimNodes)
     .filter((id) => !fullText.toLowerCase().includes(getNodeName(plan, id).toLowerCase()))
   // With several claims, one may have been dropped to fit the word limit.
