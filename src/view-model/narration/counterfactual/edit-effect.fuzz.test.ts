@@ -53,6 +53,8 @@ const pinned: Readonly<Record<string, string>> = {
   'I15/decision-survives 1798613964': 'the leaders of the other run got the duration of this run’s split brain',
   'Q6 1798629136': 'the oracle could not replay a run whose partition names a server that was never added',
   'A6/unwatched 1798628024': 'the oracle could not count the services of an added server',
+  'I12/fixed 1798636501': 'a drifting clock made a redundant heal look like a change',
+  'E5/fixed 1798636741': 'the oracle expected server names in a contrast of two counts',
 }
 
 defineMultiSeedTest('counterfactual narration agrees with the oracle under random edits', 5, checkSeed)

@@ -4,7 +4,7 @@ import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import { Run } from '../../../runtime/run.ts'
 import { simulateTestRunToEnd } from '../../../runtime/testing/finished-run.ts'
 import { getVisibleState, type VisibleState } from './visible-state.ts'
-import { describeLastEditEffect } from './edit-effect.ts'
+import { describeLastEditEffect, findLastEditEffect } from './edit-effect.ts'
 import { getCurrentLeadersClaim, findLeaderDiff } from './comparators/leadership.ts'
 import { stripSpoilers } from './text/finding.ts'
 import { findImpactMetricChange } from './comparators/comparator.ts'
@@ -41,6 +41,17 @@ test('compares an edited partition with the one that it replaced', async () => {
     now: 'So Ana’s write is not acknowledged in time.',
     without: 'With the original version of that action: it is acknowledged, but it is lost.',
   })
+})
+
+test('clock drift since the last event does not decide whether an edit was already in effect', async () => {
+  const authored = await loadLibraryRunForTest('I12')
+  const isAlreadyInEffect = (edit: Intervention) => {
+    const run = runWithInterventions(authored, { atMs: 1250, do: 'drift', node: 'n1', driftPpm: 100_000 }, edit)
+    run.timeline.advanceTo(1_253_000)
+    return findLastEditEffect(run, run.timeline.momentAt(1_253_000))?.now[0]?.is === 'already'
+  }
+  expect(isAlreadyInEffect({ atMs: 1253, do: 'heal' })).toBe(true)
+  expect(isAlreadyInEffect({ atMs: 1253, do: 'skew', node: 'n1', offsetMs: 0 })).toBe(false)
 })
 
 test('stripSpoilers does not attribute claims that hold in both runs to the edit', () => {

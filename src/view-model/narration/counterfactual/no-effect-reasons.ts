@@ -28,8 +28,9 @@ export function getNoOpEditClaim({ world, run }: VisibleState, edit: UserScriptE
 function wasAlreadyInEffect({ timeline, plan }: Run, intervention: Intervention): boolean {
   const applied = timeline.trace.find((event) => event.kind === 'script' && plan.script[event.line] === intervention)
   if (!applied) return false
+  // Both are read at the same time, because the offset of a drifting clock changes between events.
   const [before, after] = [applied.step - 1, applied.step].map((step) =>
-    serializeSettings(timeline.worldAt(timeline.momentOfStep(step))),
+    serializeSettings(timeline.worldAt({ at: applied.at, step })),
   )
   return before === after
 }
