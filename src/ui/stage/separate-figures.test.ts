@@ -202,6 +202,14 @@ describe('the schedule of locking', () => {
 describe('the dependency graph of isolation levels', () => {
   const LEVELS = ['read uncommitted', 'read committed', 'repeatable read', 'snapshot', 'serializable']
 
+  test('does not mix up two transactions that have the same number because of a wiped disk', async () => {
+    const scenario = await loadScenario('I1')
+    const run = await openRun({ ...scenario, script: [...scenario.script, { atMs: 1380, do: 'wipe', node: 'n1' }] })
+    const schedules = sampleInputs(run, 20).map((input) => isolationFigures.schedule(input))
+    for (const { columns } of schedules) expect(new Set(columns.map(({ txn }) => txn)).size).toBe(columns.length)
+    expect(schedules.at(-1)?.columns.map(({ heading }) => heading)).toEqual(['T1 (Shop)'])
+  })
+
   test.each(['I1', 'I2', 'I3', 'I4', 'I5'])(
     'agrees with the serializability checker on %s at every level',
     async (id) => {

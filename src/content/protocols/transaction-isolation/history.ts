@@ -6,7 +6,10 @@ import { createTraceReducer } from '../../../core/protocol-kit/trace-reducer.ts'
 import { countWithNoun } from '../../../lib/format-text.ts'
 import type { IsolationLevel, Message, Statement } from './spec.ts'
 
-/** The recent transactions of one database, for the figure. It is reset when a client returns to an idle database. */
+/**
+ * The recent transactions of one database, for the figure. It is reset when a client returns to an idle database, and
+ * when a wiped database numbers its transactions from 1 again.
+ */
 export interface History {
   readonly database: NodeId | undefined
   readonly txns: readonly HistoryTxn[]
@@ -73,7 +76,9 @@ export const abortOpenTxns = (history: History): History =>
 function beginTxn(history: History, { node, values }: Note): History {
   const [txn, client, level] = [`T${values['txn']}`, String(values['client']), values['level'] as IsolationLevel]
   const previous = history.txns.findLast((one) => one.client === client)
-  const isReset = previous !== undefined && !previous.isRetried && !history.txns.some(isOpen)
+  const isWiped =
+    node === history.database && history.txns.some((one) => Number(one.txn.slice(1)) >= Number(values['txn']))
+  const isReset = isWiped || (previous !== undefined && !previous.isRetried && !history.txns.some(isOpen))
   const { txns: earlier, steps, database = node } = isReset ? EMPTY_HISTORY : history
   if (database !== node) return history
   const dropped = earlier.length < MAX_SCHEDULE_TXNS ? undefined : (earlier.find((one) => !isOpen(one)) ?? earlier[0])
