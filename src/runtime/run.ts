@@ -106,6 +106,11 @@ export class Run {
     return this.extended
   }
 
+  /** Returns this run, extended as often as needed to end after `at`. */
+  extendPast(at: Micros): Run {
+    return this.plan.endsAt > at ? this : this.extend().extendPast(at)
+  }
+
   /** Returns this run with a new title or lesson stops, and the same events. Throws `ScenarioError`. */
   annotate(annotations: RunAnnotations): Run {
     const isDifferentRun = !isUneditedRun(this.plan)

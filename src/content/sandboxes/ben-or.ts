@@ -34,6 +34,7 @@ export const sandbox: AlgorithmSandbox = {
     pace: 13,
   }),
   requests: [{ label: 'Run again', restartsRun: 'withNewSeed', create: () => [] }],
+  traffic: 'rerun',
   tasks: [
     {
       text: 'Click Run again until a node flips a coin. Why does it?',

@@ -37,6 +37,7 @@ export const sandbox: AlgorithmSandbox = {
       ? createGeneralsSetup(size, 'oral', 1)
       : createGeneralsSetup(size, 'oral', Math.floor((size - 1) / 3), { node: `n${size}`, strategy: 'retreat' }),
   requests: generalsRequests,
+  traffic: 'rerun',
   tasks: [
     {
       text: 'Click Attack. What does each lieutenant do with the order?',

@@ -48,6 +48,7 @@ export const sandbox: AlgorithmSandbox = {
       },
     },
   ],
+  traffic: ['Send'],
   tasks: [
     {
       text: 'Click Checkpoint. Find the new checkpoint in the diagram.',

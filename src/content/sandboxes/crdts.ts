@@ -19,7 +19,10 @@ const createRequest = (
   operation: { op: string; key: string; value?: number | string },
 ): SandboxRequest => ({
   label,
-  create: (count, world) => [{ ...operation, client: `c${2 - (count % 2)}`, to: pickRunningServer(world, count) }],
+  create(count, world) {
+    const client = `c${2 - (count % 2)}`
+    return [{ ...operation, client, to: pickRunningServer(world, count, client) }]
+  },
 })
 
 export const sandbox: AlgorithmSandbox = {

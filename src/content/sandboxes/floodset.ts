@@ -29,6 +29,7 @@ export const sandbox: AlgorithmSandbox = {
     endMs: 110,
   }),
   requests: [{ label: 'Run again', restartsRun: 'withNewSeed', create: () => [] }],
+  traffic: 'rerun',
   tasks: [
     {
       text: 'Click Run again. Which value do the nodes decide?',

@@ -65,6 +65,7 @@ export const sandbox: AlgorithmSandbox = {
         (['crash', 'restart'] as const).map((fault) => ({ do: fault, node: pickServer(count, world) })),
     },
   ],
+  traffic: 'rerun',
   tasks: [
     {
       text: 'When all servers know the value, click Restart and propose. Which value is proposed?',

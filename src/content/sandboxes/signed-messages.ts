@@ -27,6 +27,7 @@ export const sandbox: AlgorithmSandbox = {
   requests: generalsRequests.map((request) =>
     request.label === 'Lieutenant lies' ? { ...request, label: 'Lieutenant withholds' } : request,
   ),
+  traffic: 'rerun',
   tasks: [
     {
       text: 'Click Attack. Follow the signatures.',

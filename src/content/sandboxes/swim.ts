@@ -40,6 +40,8 @@ export const sandbox: AlgorithmSandbox = {
   requests: [
     { label: 'Suspect', create: (count, world) => [{ op: 'suspect', node: pickRunningServer(world, count) }] },
   ],
+  // The members probe each other by themselves.
+  traffic: [],
   tasks: [
     {
       text: 'Click Suspect. Watch the member refute the suspicion.',

@@ -156,7 +156,7 @@ function describeLostWrites(run: Run, moment: RunMoment): string | undefined {
 }
 
 /** Describes the event that caused the first lost write. Uses the protocol's note about that event, if there is one. */
-function describeLossCause(run: Run, moment: RunMoment): string {
+export function describeLossCause(run: Run, moment: RunMoment): string {
   const { timeline, plan } = run
   const { trace } = timeline
   const statuses = run.writeStatusesAt(moment)

@@ -1,4 +1,4 @@
-import type { InterventionOf } from '../../../core/engine/faults/interventions.ts'
+import type { Intervention, InterventionOf } from '../../../core/engine/faults/interventions.ts'
 import type { Bounds } from '../../../core/engine/protocol/exploration.ts'
 import type { Scenario, WorkloadOpSpec } from '../../../core/engine/scenario/schema.ts'
 import type { WorldSnapshot } from '../../../core/engine/world.ts'
@@ -45,6 +45,11 @@ export interface AlgorithmSandbox {
   readonly setup: (size: number) => SandboxSetup
   /** The requests that one click sends. The one that the first task starts with, or else the first, gets the main button. */
   readonly requests: readonly SandboxRequest[]
+  /**
+   * The requests that follow a fault or a repair, in rounds. Each round waits for the responses to the previous one.
+   * `rerun` is for an algorithm that runs only once: it runs again with the fault. Default: the main button.
+   */
+  readonly traffic?: readonly TrafficRound[] | 'rerun'
   /** The tasks of “Try this”: see the algorithm work, inject the fault that it exists for, and then break it. */
   readonly tasks: readonly [SandboxTask, SandboxTask, SandboxTask]
   /** The case for the exhaustive search. If omitted, Explore tries random runs. */
@@ -103,8 +108,16 @@ export interface SandboxRequest {
   createFaults?(count: number, world: WorldSnapshot): readonly SandboxFault[]
 }
 
+/**
+ * The label of a request, or a function like its `create`. It is used once for each side of a partition, with a `world` in
+ * which the other sides are down. `action` is the fault or repair. It is undefined if Drop needs a message.
+ */
+export type TrafficRound =
+  | string
+  | ((count: number, world: WorldSnapshot, action: Intervention | undefined) => readonly SandboxOperation[])
+
 type SandboxFault =
   | Omit<InterventionOf<'byzantine'>, 'atMs'>
   | { readonly do: 'crash' | 'restart' | 'add'; readonly node: string }
 
-type SandboxOperation = Pick<WorkloadOpSpec, 'op' | 'client' | 'node' | 'to' | 'key' | 'value' | 'txn'>
+export type SandboxOperation = Pick<WorkloadOpSpec, 'op' | 'client' | 'node' | 'to' | 'key' | 'value' | 'txn'>

@@ -112,7 +112,7 @@ interface Replica {
   readonly copies: readonly ReplicaEntry[]
 }
 
-function runningReplicas({ nodes, protocol }: CheckerInput): readonly Replica[] {
+function runningReplicas({ nodes, protocol }: Pick<CheckerInput, 'nodes' | 'protocol'>): readonly Replica[] {
   const running = nodes.filter(isRunningCorrectly)
   const serving = running.filter((node) => !protocol.hasShutDown?.(node))
   // If all have shut down, they must still agree on what they did until then.
@@ -123,10 +123,15 @@ function runningReplicas({ nodes, protocol }: CheckerInput): readonly Replica[] 
 }
 
 /** A write that some running servers lack, or store fewer times than others. */
-interface Gap {
+export interface Gap {
   readonly copy: ReplicaEntry
   readonly holders: readonly NodeId[]
   readonly lacking: readonly NodeId[]
+}
+
+/** Returns the writes that some running servers store, and that others lack although they should store them. */
+export function findReplicaGaps(nodes: readonly NodeState[], protocol: Protocol): readonly Gap[] {
+  return protocol.replicates === false ? [] : findGaps(runningReplicas({ nodes, protocol }), protocol)
 }
 
 function allSame([first, ...others]: readonly Replica[]): boolean {

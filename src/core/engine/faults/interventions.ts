@@ -235,3 +235,18 @@ export const isOnOffNodeFault = (intervention: Intervention): intervention is On
 
 export const isFaultKind = (kind: string): kind is FaultKind =>
   Object.hasOwn(traitsByKind, kind) && getInterventionTraits(kind as InterventionKind).isFault
+
+/** Returns true if the intervention injects a fault, and does not end one. */
+export function isFault(intervention: Intervention): boolean {
+  const traits = getInterventionTraits(intervention.do)
+  return traits.isFault && (traits.lasting?.isActive(intervention) ?? true)
+}
+
+const REPAIR_KINDS: readonly InterventionKind[] = ['heal', 'restart', 'resume', 'release']
+
+/** Returns true if the intervention ends a fault. */
+export const isRepair = (intervention: Intervention): boolean =>
+  REPAIR_KINDS.includes(intervention.do) ||
+  getInterventionTraits(intervention.do).lasting?.isActive(intervention) === false
+
+export const isFaultOrRepair = (intervention: Intervention): boolean => isFault(intervention) || isRepair(intervention)

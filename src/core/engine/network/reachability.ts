@@ -1,0 +1,20 @@
+import type { NodeId } from '../protocol.ts'
+import type { WorldSnapshot } from '../world.ts'
+
+type Network = Pick<WorldSnapshot, 'sides' | 'links'>
+
+/** Returns true if no partition or cut separates two nodes, in either direction. A node on no side reaches every side. */
+export function areConnected({ sides, links }: Network, a: NodeId, b: NodeId): boolean {
+  const sideOfA = sides.find((side) => side.includes(a))
+  const sideOfB = sides.find((side) => side.includes(b))
+  if (sideOfA && sideOfB && sideOfA !== sideOfB) return false
+
+  const isBetween = (from: NodeId, to: NodeId) => (from === a && to === b) || (from === b && to === a)
+  return !links.some(({ from, to, cut, isPartialCut }) => cut && !isPartialCut && isBetween(from, to))
+}
+
+/** Returns those of `ids` that are running and connected to `from`. That includes `from` itself, if it is among them. */
+export const getReachableNodes = (world: WorldSnapshot, from: NodeId, ids: readonly NodeId[]): readonly NodeId[] =>
+  ids.filter(
+    (id) => world.nodes.some(({ state }) => state.id === id && state.up === 'up') && areConnected(world, from, id),
+  )

@@ -1,0 +1,129 @@
+import type { AlgorithmSandbox, SandboxOperation, TrafficRound } from '../../content/sandboxes/shared/definition.ts'
+import { isRepair, type Intervention } from '../../core/engine/faults/interventions.ts'
+import { microsToMs, msToMicros, type Micros, type NodeId } from '../../core/engine/protocol.ts'
+import { ignoreScenarioError } from '../../core/engine/scenario/errors.ts'
+import type { WorldSnapshot } from '../../core/engine/world.ts'
+import type { Run } from '../run.ts'
+
+/** Adds the requests that reveal what a fault or a repair has done. */
+
+export type TrafficSource = Pick<AlgorithmSandbox, 'requests' | 'traffic'>
+
+export interface TrafficOptions {
+  /** The fault or repair. Undefined if the requests are only meant to put a message in flight. */
+  readonly action?: Intervention
+  /** No request is sent before this time. */
+  readonly from: Micros
+  /** The number of requests so far, from which the values of the new ones follow. */
+  readonly count: number
+}
+
+// Durations in seconds of playback.
+/** The user sees the fault before the first request. */
+const FIRST_ROUND_SECONDS = 0.5
+/** Updates spread after a repair and after each round, so that the next request does not race with them. */
+const SETTLE_SECONDS = 3
+/** A round waits this long for a client that has a request open. */
+const MAX_WAIT_SECONDS = 60
+
+export function getTrafficRounds({ requests, traffic }: TrafficSource): readonly TrafficRound[] {
+  if (traffic === 'rerun') return []
+  const main = requests.find((request) => !request.createFaults && request.restartsRun !== 'withNewSeed')
+  return traffic ?? (main ? [main.label] : [])
+}
+
+/** Returns the run with the requests of `rounds`, and the new number of requests. */
+export function addTraffic(
+  start: Run,
+  sandbox: TrafficSource,
+  rounds: readonly TrafficRound[],
+  options: TrafficOptions,
+): { readonly run: Run; readonly count: number } {
+  let run = start
+  let { count } = options
+  let at =
+    options.from + toMicros(run, options.action && isRepair(options.action) ? SETTLE_SECONDS : FIRST_ROUND_SECONDS)
+
+  for (const round of rounds) {
+    const create = typeof round === 'string' ? sandbox.requests.find(({ label }) => label === round)?.create : round
+    const before = run
+    for (const side of getSides(simulateTo(run, at))) {
+      const sendAt = findIdleTime(run, at, side)
+      if (sendAt === undefined) continue
+
+      const world = simulateTo(run, sendAt)
+      const created = create?.(count + 1, showOnly(side, world), options.action) ?? []
+      const next = withRequests(run, sendAt, assignToSide(created, side, world))
+      count += Number(next !== run)
+      run = next
+    }
+    if (run !== before) at = findEndOfRound(run, at)
+  }
+  return { run, count }
+}
+
+const toMicros = ({ plan }: Run, seconds: number): Micros => msToMicros(plan.pace * seconds)
+
+function simulateTo({ timeline }: Run, at: Micros): WorldSnapshot {
+  timeline.advanceTo(at)
+  return timeline.worldAt(timeline.momentAt(at))
+}
+
+const getSides = ({ sides, nodes }: WorldSnapshot): readonly (readonly NodeId[])[] =>
+  sides.length > 1 ? sides : [nodes.map(({ state }) => state.id)]
+
+const showOnly = (side: readonly NodeId[], world: WorldSnapshot): WorldSnapshot => ({
+  ...world,
+  nodes: world.nodes.map((node) =>
+    side.includes(node.state.id) ? node : { ...node, state: { ...node.state, up: 'down' } },
+  ),
+})
+
+const getRunningClients = (side: readonly NodeId[], { nodes }: WorldSnapshot): readonly NodeId[] =>
+  nodes.flatMap(({ client, state }) => (client && state.up === 'up' && side.includes(state.id) ? state.id : []))
+
+/** Returns the first time from `from` on at which no client of the side waits for a response, if there is one. */
+function findIdleTime(run: Run, from: Micros, side: readonly NodeId[]): Micros | undefined {
+  for (let waited = 0; waited <= MAX_WAIT_SECONDS; waited++) {
+    const at = from + toMicros(run, waited)
+    const world = simulateTo(run, at)
+    const clients = getRunningClients(side, world)
+    if (!world.operations.some(({ client, outcome }) => outcome === 'open' && clients.includes(client))) return at
+  }
+  return undefined
+}
+
+/** Returns when the requests that were sent at `from` have had their responses, on the side that is fastest. */
+function findEndOfRound(run: Run, from: Micros): Micros {
+  const idleTimes = getSides(simulateTo(run, from))
+    .filter((side) => getRunningClients(side, simulateTo(run, from)).length > 0)
+    .flatMap((side) => findIdleTime(run, from, side) ?? [])
+  return (idleTimes.length > 0 ? Math.min(...idleTimes) : from) + toMicros(run, SETTLE_SECONDS)
+}
+
+/** Keeps the operations that start on this side. If their client is elsewhere, a client of this side sends the first. */
+function assignToSide(
+  operations: readonly SandboxOperation[],
+  side: readonly NodeId[],
+  world: WorldSnapshot,
+): readonly SandboxOperation[] {
+  const clients = getRunningClients(side, world)
+  const defaultClient = world.nodes.find(({ client }) => client)?.state.id ?? ''
+  const isRunningHere = (id: NodeId) =>
+    side.includes(id) && world.nodes.some(({ state }) => state.id === id && state.up !== 'down')
+  const own = operations.filter(({ node, client = defaultClient }) =>
+    node === undefined ? clients.includes(client) : isRunningHere(node),
+  )
+
+  const [first] = operations
+  const [client] = clients
+  return own.length === 0 && first && first.node === undefined && client ? [{ ...first, client }] : own
+}
+
+/** Adds the operations at `at`. Returns the same run if there are none, or if they name a node that it does not have. */
+function withRequests(run: Run, at: Micros, operations: readonly SandboxOperation[]): Run {
+  if (operations.length === 0) return run
+  const extended = run.extendPast(at)
+  const entries = operations.map((operation) => ({ do: 'op' as const, atMs: microsToMs(at), ...operation }))
+  return ignoreScenarioError(() => extended.edit([...extended.plan.script, ...entries])) ?? run
+}

@@ -1,0 +1,177 @@
+import { isFault, type Intervention } from '../../../../core/engine/faults/interventions.ts'
+import type { Micros } from '../../../../core/engine/protocol.ts'
+import {
+  resultLabels,
+  type ComparedResult,
+  type Result,
+  type ResultKind,
+  type ResultRules,
+} from '../../../../core/engine/protocol/results.ts'
+import { ignoreScenarioError } from '../../../../core/engine/scenario/errors.ts'
+import { getEditInterventions, type UserScriptEdit } from '../../../../core/engine/scenario/user-edits.ts'
+import { findSmallestSubset } from '../../../../lib/smallest-subset.ts'
+import type { Run } from '../../../../runtime/run.ts'
+import { humanizeIdsAndTimes, toSentence } from '../../../scene/text/event-sentences.ts'
+import { formatList, formatTime } from '../../../scene/text/format.ts'
+import { describeIntervention } from '../../../scene/text/intervention-labels.ts'
+import { createComparison, getUserActions, stopAfter, withoutEntries, type Comparison } from './comparison.ts'
+import { findHarmlessResult } from './harmless.ts'
+import { findMilestoneResults } from './milestones.ts'
+import { findRequestResults } from './requests.ts'
+import { findDivergence, findFailover, findLostWrites, findViolations, getVerdict } from './safety.ts'
+import { describeWaiting, findNoOp } from './waiting.ts'
+
+/** A result as the page shows it. `text` is a whole sentence that begins with the result's name. */
+export type ShownResult = Required<Result>
+
+export interface FaultAnswer {
+  /** The results in the order in which they show. Each replaces the previous one, and the first is at the fault. */
+  readonly results: readonly ShownResult[]
+  /** A smallest set of the user's faults that gives the last result. Empty if there is only one fault, or no harm. */
+  readonly blamed: readonly Intervention[]
+  /** The end of the observed time. After it, the last result may no longer describe the run. */
+  readonly until: Micros
+}
+
+/** A result of the comparison has the fields of `ComparedResult`. One that a protocol finds does not. */
+export type FoundResult = Result & Partial<ComparedResult>
+
+/**
+ * Returns what a fault or a repair of the user causes, by comparing the run with the same run without the user's faults.
+ * Returns `undefined` if there is no such run. Simulates up to two minutes of playback beyond the last request.
+ */
+export function findFaultAnswer(
+  run: Run,
+  edit: UserScriptEdit,
+  rules: ResultRules | undefined,
+): FaultAnswer | undefined {
+  return ignoreScenarioError(() => {
+    const action = getEditInterventions(edit).at(-1) ?? edit.intervention
+    const comparison = createComparison(stopAfter(run, action), action, rules)
+    const until = comparison.run.to
+    const noOp = findNoOp(edit, comparison)
+    if (noOp) return { results: [toShownResult(noOp, comparison)], blamed: [], until }
+
+    const found = selectResults(findResults(comparison), comparison)
+    const waiting = describeWaiting(found[0], comparison).filter(({ at }) => at < (found[0]?.at ?? Infinity))
+    const last = found.at(-1)
+    const blamed = last ? blame(last, comparison) : []
+    const results = [...waiting, ...found].map((result) =>
+      toShownResult(result === last ? withBlame(result, blamed, comparison) : result, comparison),
+    )
+    return { results, blamed, until }
+  })
+}
+
+export const getResultAt = ({ results }: FaultAnswer, at: Micros): ShownResult | undefined =>
+  results.findLast((result) => result.at <= at)
+
+const finders = [
+  findLostWrites,
+  findViolations,
+  findFailover,
+  findRequestResults,
+  findMilestoneResults,
+  findDivergence,
+  findHarmlessResult,
+]
+
+/** Returns everything that the comparison and the protocol find, in the protocol's words. */
+export function findResults(comparison: Comparison): readonly FoundResult[] {
+  const { rules } = comparison
+  const compared = finders.flatMap((find) => find(comparison))
+  const explained = compared.flatMap((result) => {
+    const change = rules?.explain?.(result, comparison)
+    if (change === null) return []
+    return { ...result, ...(typeof change === 'string' ? { text: change } : change) }
+  })
+  return [...(rules?.find?.(comparison) ?? []), ...explained]
+}
+
+const KINDS = Object.keys(resultLabels) as readonly ResultKind[]
+
+/** These say that nothing worse happens, so they are never shown before another result. */
+const MILD_KINDS: ReadonlySet<ResultKind> = new Set(['delayed', 'recovered', 'tolerated', 'no-effect-yet'])
+/** These are worth a second sentence beside a result that is not about clients. */
+const CLIENT_KINDS: ReadonlySet<ResultKind> = new Set(['blocked', 'rejected', 'outcome-unknown'])
+
+/** Returns a number that is lower for a more severe result. */
+function getRank({ kind, check, at, request, undelivered = [] }: FoundResult, { run }: Comparison): number {
+  // That a client reaches no server says least about the algorithm.
+  const isCutOff =
+    kind === 'blocked' &&
+    undelivered.length > 0 &&
+    undelivered.every(({ from, message }) => from === request?.client && message.type === 'request')
+  if (isCutOff) return KINDS.indexOf('diverged') + 0.25
+
+  // That the replicas diverge says more than that they lack a consistency which they never promised.
+  const isExpected = kind === 'violation' && check !== undefined && getVerdict(run, check, at)?.isNotGuaranteed
+  return isExpected ? KINDS.indexOf('diverged') + 0.5 : KINDS.indexOf(kind)
+}
+
+/** Returns the results that the page shows in turn: each is more severe than the one before, or updates it. */
+export function selectResults(found: readonly FoundResult[], comparison: Comparison): readonly FoundResult[] {
+  const ranked = found.map((result) => ({ result, rank: getRank(result, comparison) }))
+  const worst = Math.min(...ranked.map(({ rank }) => rank))
+  const candidates = ranked
+    .filter(({ result, rank }) => rank === worst || !MILD_KINDS.has(result.kind))
+    .toSorted((a, b) => a.result.at - b.result.at || a.rank - b.rank)
+
+  const shown: FoundResult[] = []
+  let main: (typeof ranked)[number] | undefined
+  let client: FoundResult | undefined
+  for (const candidate of candidates) {
+    const { result, rank } = candidate
+    const isUpdate = rank === main?.rank && (result.kind === 'split-brain' || result.kind === 'lost-write')
+    const isMain = !main || rank < main.rank || isUpdate
+    const isFirstForClient = !client && CLIENT_KINDS.has(result.kind)
+    if (isMain) main = candidate
+    if (isFirstForClient) client = result
+    if (!main || !(isMain || (isFirstForClient && main.result.kind === 'failover'))) continue
+
+    const detail = main.result.kind === 'failover' && client ? formatResult(client) : main.result.detail
+    if (shown.at(-1)?.at === result.at) shown.pop()
+    shown.push({ ...main.result, at: result.at, ...(detail !== undefined && { detail }) })
+  }
+  return shown
+}
+
+const formatResult = ({ kind, text }: Result): string => toSentence(`${resultLabels[kind]}: ${text}`)
+
+function toShownResult(result: Result, { plan }: Comparison): ShownResult {
+  const { kind, at, detail = '' } = result
+  const text = humanizeIdsAndTimes(formatResult(result), plan)
+  return { kind, at, text, detail: detail === '' ? '' : toSentence(humanizeIdsAndTimes(detail, plan)) }
+}
+
+/** Each further fault doubles the number of runs to try. */
+const MAX_BLAMED_FAULTS = 12
+
+/** Returns a smallest set of the user's faults with which the run still has `result`. Repairs stay in every run. */
+function blame(result: FoundResult, { run: { run }, action, rules }: Comparison): readonly Intervention[] {
+  const faults = getUserActions(run.plan).filter(isFault)
+  if (MILD_KINDS.has(result.kind) || faults.length < 2 || faults.length > MAX_BLAMED_FAULTS) return []
+
+  const isEnough = (kept: readonly Intervention[]) => {
+    const others = faults.filter((fault) => !kept.includes(fault))
+    const found = ignoreScenarioError(() => findResults(createComparison(withoutEntries(run, others), action, rules)))
+    return found?.some((other) => isSameResult(other, result)) ?? false
+  }
+  return findSmallestSubset(faults, isEnough)
+}
+
+const isSameResult = (a: FoundResult, b: FoundResult): boolean =>
+  a.kind === b.kind && a.check === b.check && a.request?.op.id === b.request?.op.id
+
+function withBlame(result: Result, blamed: readonly Intervention[], { plan }: Comparison): Result {
+  if (blamed.length === 0) return result
+  const labels = blamed.map((fault) => {
+    const label = `“${describeIntervention(fault, plan)}”`
+    return 'sentAtMs' in fault ? label : `${label} at ${formatTime(fault.atMs * 1000, plan)}`
+  })
+  const cause =
+    blamed.length === 1
+      ? `One of your faults is enough for this: ${labels[0]}.`
+      : `This takes ${formatList(labels)} together.`
+  return { ...result, detail: `${cause} ${result.detail ? toSentence(result.detail) : ''}`.trim() }
+}

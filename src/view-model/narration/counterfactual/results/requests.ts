@@ -1,0 +1,90 @@
+import type { ComparedResult } from '../../../../core/engine/protocol/results.ts'
+import { hasSameJsonText } from '../../../../core/engine/scenario/user-edits.ts'
+import { wasResponseAwaited, type OperationRecord } from '../../../../core/engine/world.ts'
+import { formatResponseValue } from '../../../scene/text/requests.ts'
+import { describeClientRequest } from '../text/phrases.ts'
+import { createResult, getEvidenceTime, type Comparison, type ResultFinder } from './comparison.ts'
+import { getUndeliveredAfter, type Observation } from './observed-run.ts'
+
+/** The results that clients see. Requests are paired by their ids. */
+
+/** Returns the requests that are open at the fault or follow it, as they are at the end. */
+export const getRequests = ({ run, from, dueAt }: Comparison): readonly OperationRecord[] =>
+  run
+    .worldAt(run.to)
+    .operations.filter(
+      (request) => wasResponseAwaited(request) && (request.returnedAt ?? run.to) >= from && request.calledAt <= dueAt,
+    )
+
+const findCounterpart = ({ op }: OperationRecord, { worldAt, to }: Observation) =>
+  worldAt(to).operations.find((other) => other.op.id === op.id)
+
+export const hasResponse = ({ outcome }: OperationRecord): boolean => outcome === 'ok' || outcome === 'failed'
+
+export const describeRequest = ({ client, op }: OperationRecord, { plan }: Comparison): string =>
+  describeClientRequest(client, op, plan)
+
+/** Returns the undelivered messages of a request. Those of servers come first, because they say more. */
+export function getUndeliveredOfRequest(
+  { callId, client, returnedAt = Infinity }: OperationRecord,
+  { run }: Comparison,
+) {
+  const messages = getUndeliveredAfter(run, callId).filter(({ at }) => at <= returnedAt)
+  return messages.toSorted((a, b) => Number(a.from === client) - Number(b.from === client))
+}
+
+export const findRequestResults: ResultFinder = (comparison) => {
+  const requests = getRequests(comparison)
+  // After a repair, a request that was lost earlier does not show that the system is still blocked.
+  const isOutdated = ({ calledAt, client }: OperationRecord) =>
+    comparison.isRepair &&
+    calledAt < comparison.from &&
+    requests.some((later) => later.client === client && later.calledAt > calledAt)
+  return requests.flatMap((request) => (isOutdated(request) ? [] : (compareRequest(request, comparison) ?? [])))
+}
+
+function compareRequest(request: OperationRecord, comparison: Comparison): ComparedResult | undefined {
+  const { healthy, previous, isRepair, second, formatDuration } = comparison
+  const expected = findCounterpart(request, healthy)
+  if (!expected || !hasResponse(expected)) return undefined
+
+  const subject = describeRequest(request, comparison)
+  const undelivered = getUndeliveredOfRequest(request, comparison)
+  const about = { request, nodes: [request.client], undelivered }
+  const { returnedAt = Infinity } = request
+  if (!hasResponse(request)) return describeMissingResponse(about, expected, comparison)
+  if (request.outcome === 'failed' && expected.outcome === 'ok')
+    return createResult({ ...about, kind: 'rejected', at: returnedAt, fact: `${subject} fails` }, comparison)
+
+  // Small differences are compared with the run that has the earlier faults, so that those are not blamed again.
+  const other = findCounterpart(request, previous)
+  if (isRepair || request.outcome !== 'ok' || other?.outcome !== 'ok') return undefined
+  if (!request.op.txn && !hasSameJsonText(request.value, other.value)) {
+    const fact = `${subject} returns ${formatResponseValue(request.value)} instead of ${formatResponseValue(other.value)}`
+    return createResult({ ...about, kind: 'different-result', at: returnedAt, fact }, comparison)
+  }
+  const delay = returnedAt - (other.returnedAt ?? returnedAt)
+  const fact = `${subject} succeeds ${formatDuration(delay)} later than without this fault`
+  return delay < second ? undefined : createResult({ ...about, kind: 'delayed', at: returnedAt, fact }, comparison)
+}
+
+function describeMissingResponse(
+  about: Pick<ComparedResult, 'nodes' | 'undelivered'> & { readonly request: OperationRecord },
+  expected: OperationRecord,
+  comparison: Comparison,
+): ComparedResult {
+  const { request, undelivered } = about
+  const { client, returnedAt, late } = request
+  const subject = describeRequest(request, comparison)
+  const lostResponses = undelivered.filter(({ to, message }) => to === client && message.type === 'response')
+  if (returnedAt !== undefined && (late || lostResponses.length > 0)) {
+    const fact = `${subject} times out, and ${comparison.names(client)} cannot tell whether it took effect`
+    const reasons = lostResponses.length > 0 ? lostResponses : undelivered
+    return createResult({ ...about, undelivered: reasons, kind: 'outcome-unknown', at: returnedAt, fact }, comparison)
+  }
+
+  // The request is blocked once its response is overdue, and the run has shown why.
+  const overdueAt = request.calledAt + (expected.returnedAt ?? 0) - expected.calledAt
+  const at = Math.max(Math.min(overdueAt, returnedAt ?? Infinity), getEvidenceTime(undelivered, comparison))
+  return createResult({ ...about, kind: 'blocked', at, fact: `${subject} gets no response` }, comparison)
+}

@@ -1,0 +1,171 @@
+import { findReplicaGaps, type Gap } from '../../../../core/checkers/guarantees/convergence.ts'
+import type { Verdict } from '../../../../core/checkers/verdict.ts'
+import type { Micros, NodeId } from '../../../../core/engine/protocol.ts'
+import type { ComparedResult } from '../../../../core/engine/protocol/results.ts'
+import { plural } from '../../../../lib/format-text.ts'
+import { verdictsAt } from '../../../../runtime/verdicts.ts'
+import { describeLossCause } from '../../caption.ts'
+import { describeClientWrite, spellOutSmallCount } from '../text/phrases.ts'
+import { getLeadershipIntervalsUpTo, getWritesWithDurability } from '../visible-state.ts'
+import { createResult, getEvidenceTime, type Comparison, type ResultFinder } from './comparison.ts'
+import { findFirstTime, type Observation } from './observed-run.ts'
+
+/** The results that only a checker may report, and those about leaders and replicas. */
+
+const DURABILITY_CHECK = 'acked-writes-survive'
+export const SPLIT_BRAIN_CHECKS: readonly string[] = ['one-writer-at-once', 'one-coordinator']
+
+export const getVerdict = ({ run, momentAt }: Observation, check: string, at: Micros): Verdict | undefined =>
+  verdictsAt(run, momentAt(at)).find((verdict) => verdict.check === check)
+
+export const getLostWrites = ({ run, momentAt }: Observation, at: Micros) =>
+  getWritesWithDurability('lost', run, momentAt(at))
+
+/** The sentences of a verdict that say what the algorithm does not guarantee, or which of its assumptions failed. */
+const CAVEAT = /(?:The algorithm does not guarantee |This run is outside )[^]*/
+
+const getCaveat = (verdict: Verdict | undefined) => {
+  const [detail] = CAVEAT.exec(verdict?.why ?? '') ?? []
+  return detail === undefined ? {} : { detail }
+}
+
+export const findLostWrites: ResultFinder = (comparison) => {
+  const { run, healthy, since, plan } = comparison
+  const known = [...getLostWrites(run, since - 1), ...getLostWrites(healthy, healthy.to)].map(({ op }) => op.id)
+  const getNew = (at: Micros) => getLostWrites(run, at).filter(({ op }) => !known.includes(op.id))
+  const total = getNew(run.to).length
+  if (total === 0) return []
+
+  // The first loss shows at once, and the sentence is updated when the last one does.
+  return [...new Set([1, total])].flatMap((count) => {
+    const at = findFirstTime(run, (time) => getNew(time).length >= count)
+    const [request, ...others] = getNew(at)
+    if (!request) return []
+    const subject =
+      others.length === 0
+        ? describeClientWrite(request, plan)
+        : `${spellOutSmallCount(others.length + 1)} writes by ${comparison.names(...getNew(at).map(({ client }) => client))}`
+    const fact = `${subject} got an OK, but ${plural(others.length + 1, 'is', 'are')} lost`
+    const result = createResult({ kind: 'lost-write', at, fact, nodes: [request.client], request }, comparison)
+    const cause = known.length === 0 ? describeLossCause(run.run, run.momentAt(at)).replace(/\.$/, '') : ''
+    const text = cause === '' ? fact : `${fact}. ${cause}`
+    return { ...result, text, check: DURABILITY_CHECK, ...getCaveat(getVerdict(run, DURABILITY_CHECK, at)) }
+  })
+}
+
+export const findViolations: ResultFinder = (comparison) => {
+  const { run, healthy, from } = comparison
+  const isCurrent = (verdict: Verdict | undefined): boolean => {
+    if (verdict?.holds !== false) return false
+    const { check, again, at = from, until } = verdict
+    const isOngoing = SPLIT_BRAIN_CHECKS.includes(check) && until === undefined
+    return (again?.at ?? at) >= from || isOngoing || (!comparison.isRepair && (until ?? 0) > from)
+  }
+
+  return verdictsAt(run.run, run.momentAt(run.to)).flatMap((last) => {
+    const { check, until } = last
+    if (check === DURABILITY_CHECK || !isCurrent(last) || isCurrent(getVerdict(healthy, check, healthy.to))) return []
+    const at = findFirstTime(run, (time) => isCurrent(getVerdict(run, check, time)))
+    const verdict = getVerdict(run, check, at) ?? last
+    if (!SPLIT_BRAIN_CHECKS.includes(check)) return describeViolation(verdict, at, comparison)
+    return describeSplitBrain(verdict, at, until, comparison)
+  })
+}
+
+function describeViolation(verdict: Verdict, at: Micros, comparison: Comparison): ComparedResult {
+  const { check, title, why, evidence, isOverdue } = verdict
+  const isLiveness =
+    isOverdue || comparison.plan.protocol.invariants.some(({ id, findWaiting }) => id === check && findWaiting)
+  const [sentence = ''] = why
+    .replace(CAVEAT, '')
+    .trim()
+    .split(/(?<=\.) (?=[A-Z]|[nc]\d)/)
+  const [name] = title.split(':')
+  const fact = sentence.replace(/\.$/, '')
+  const result = createResult(
+    { kind: isLiveness ? 'blocked' : 'violation', at, fact, nodes: evidence.nodes ?? [] },
+    comparison,
+  )
+  const { detail = '' } = getCaveat(verdict)
+  return { ...result, check, detail: `This violates “${name}”. ${detail}`.trim() }
+}
+
+function describeSplitBrain(verdict: Verdict, at: Micros, until: Micros | undefined, comparison: Comparison) {
+  const { names, plan, run, formatDuration } = comparison
+  const nodes = verdict.again?.nodes ?? verdict.evidence.nodes ?? []
+  const rivals = (verb: string) => `${names(...nodes)} ${verb} ${nodes.length > 2 ? 'all' : 'both'}`
+  const role = plan.protocol.leaderTitle ?? 'able to accept writes'
+  const undelivered = run.undelivered.filter(({ from }) => nodes.includes(from))
+  const create = (time: Micros, fact: string): ComparedResult => ({
+    ...createResult({ kind: 'split-brain', at: time, fact, nodes, undelivered }, comparison),
+    check: verdict.check,
+    ...getCaveat(verdict),
+  })
+
+  const start = create(at, `${rivals('are')} ${role}`)
+  if (until === undefined) return [start]
+  const end = findFirstTime(run, (time) => time > at && (getVerdict(run, verdict.check, time)?.until ?? 0) > at)
+  const beganAt = verdict.again?.at ?? verdict.at ?? at
+  return [start, create(end, `${rivals('were')} ${role} for ${formatDuration(end - beganAt)}`)]
+}
+
+export const findFailover: ResultFinder = (comparison) => {
+  const { run, healthy, from, plan, names, formatDuration } = comparison
+  const getIntervals = (side: Observation) => getLeadershipIntervalsUpTo(side.run, side.momentAt(side.to))
+  const intervals = getIntervals(run)
+  const formerLeaders = intervals.findLast((interval) => interval.from < from && interval.leaders.length > 0)?.leaders
+  if (!formerLeaders) return []
+
+  const expected = getIntervals(healthy).flatMap((interval) => (interval.from >= from ? interval.leaders : []))
+  const isNew = (id: string) => !formerLeaders.includes(id) && !expected.includes(id)
+  const interval = intervals.find(({ from: start, leaders }) => start >= from && leaders.some(isNew))
+  if (!interval) return []
+
+  const nodes = interval.leaders.filter(isNew).slice(0, 1)
+  const title = plan.protocol.leaderTitle ?? 'leader'
+  const fact = `${names(...nodes)} took over as ${title} after ${formatDuration(interval.from - from)}`
+  const undelivered = run.undelivered.filter((message) => formerLeaders.includes(message.from))
+  return [createResult({ kind: 'failover', at: interval.from, fact, nodes, undelivered }, comparison)]
+}
+
+export const getGaps = ({ run, serversAt }: Observation, at: Micros): readonly Gap[] =>
+  findReplicaGaps(serversAt(at), run.plan.protocol)
+
+export const storesWrite = ({ run, serversAt }: Observation, id: NodeId, op: string | undefined, at: Micros): boolean =>
+  serversAt(at).some((state) => state.id === id && run.plan.protocol.replica(state).some((entry) => entry.op === op))
+
+export const isSameGap = (a: Gap, b: Gap): boolean =>
+  JSON.stringify(a.copy.op ?? a.copy) === JSON.stringify(b.copy.op ?? b.copy)
+
+/** Returns two gaps of which each is stored by a server that lacks the other, so that neither server is just behind. */
+export function findMutualGaps(gaps: readonly Gap[]): readonly [Gap, Gap] | undefined {
+  const opposes = (a: Gap, b: Gap) => a.holders.some((id) => b.lacking.includes(id))
+  for (const gap of gaps) {
+    const other = gaps.find((candidate) => opposes(gap, candidate) && opposes(candidate, gap))
+    if (other) return [gap, other]
+  }
+  return undefined
+}
+
+export const findDivergence: ResultFinder = (comparison) => {
+  const { run, healthy, from, names } = comparison
+  // A replica that still has a value which the others have overwritten is only behind.
+  const isOverwritten = ({ copy, lacking }: Gap) => lacking.some((id) => storesWrite(run, id, copy.op, from - 1))
+  const pair = findMutualGaps(getGaps(run, run.to).filter((gap) => !isOverwritten(gap)))
+  if (!pair || findMutualGaps(getGaps(healthy, healthy.to))) return []
+
+  const [first, second] = pair
+  const evidenceAt = getEvidenceTime(run.undelivered, comparison)
+  const isShown = (time: Micros) => {
+    const gaps = getGaps(run, time)
+    return pair.every((gap) =>
+      gaps.some((other) => isSameGap(gap, other) && other.holders.join() === gap.holders.join()),
+    )
+  }
+  const at = findFirstTime(run, (time) => time >= evidenceAt && isShown(time))
+  const left = first.holders.filter((id) => second.lacking.includes(id))
+  const right = second.holders.filter((id) => first.lacking.includes(id))
+  const fact = `${names(...left)} ${plural(left.length, 'stores', 'store')} other data than ${names(...right)}`
+  const undelivered = run.undelivered.filter((message) => left.includes(message.from) && right.includes(message.to))
+  return [createResult({ kind: 'diverged', at, fact, nodes: [...left, ...right], undelivered }, comparison)]
+}

@@ -1,0 +1,67 @@
+import { loadAlgorithmSandbox, getSandboxScenarioId } from '../../../../../content/sandbox-registry.ts'
+import { createKeyedRng, type KeyedRng } from '../../../../../core/engine/primitives/keyed-rng.ts'
+import { usesWallClock } from '../../../../../core/engine/protocol/clock-use.ts'
+import { getOfferedFaultTools, type FaultTool } from '../../../../scene/offered-tools.ts'
+import { SandboxUser } from './sandbox-faults.ts'
+
+/** A larger cluster takes long to simulate. */
+const MAX_SIZE = 9
+
+/**
+ * Opens a sandbox of a random size, and injects faults with random targets at random times. It may repair one. Yields
+ * the user after each action.
+ */
+export async function* injectRandomFaults(slug: string, seed: number): AsyncGenerator<SandboxUser> {
+  const rng = createKeyedRng(seed)
+  const { sizes, defaultSize, topologies } = await loadAlgorithmSandbox(slug)
+  const size = rng.pick('size', [defaultSize, ...sizes.filter((other) => other <= MAX_SIZE)])
+  const user = await SandboxUser.open(getSandboxScenarioId(slug, size, topologies?.[0]))
+  user.wait(rng.integer('start', 10, 400) / 10)
+
+  const count = rng.pick('count', [1, 1, 2, 3])
+  for (let i = 0; i < count && user.servers.length > 0 && !user.player.world().isManual; i++) {
+    act(user, rng.scope(i))
+    yield user
+    user.wait(rng.integer(`pause/${i}`, 10, 300) / 10)
+  }
+}
+
+function act(user: SandboxUser, rng: KeyedRng): SandboxUser {
+  const { player, servers, clients } = user
+  const world = player.world()
+  const crashed = world.nodes.find(({ state }) => state.up === 'down')?.state.id
+  if (crashed && rng.chance('restart', 0.4)) return user.act({ do: 'restart', node: crashed })
+  if (world.sides.length > 0 && rng.chance('heal', 0.7)) return user.act({ do: 'heal' })
+
+  const { plan } = player.run()
+  const node = rng.pick('node', servers)
+  const others = [...servers, ...clients].filter((id) => id !== node)
+  const tools = getOfferedFaultTools(plan, world)
+  const tool: FaultTool = others.length === 0 ? 'kill' : rng.pick('tool', tools)
+  if (others.length > 0 && tools.includes('cut') && rng.chance('other', 0.2)) {
+    const to = rng.pick('to', others)
+    return user.act(
+      rng.pick('fault', [
+        { do: 'pause', node },
+        { do: 'wipe', node },
+        { do: 'slowLink', from: node, to, delayMs: Math.round(plan.pace * 5) },
+        { do: 'cut', from: node, to, oneWay: true },
+        { do: 'cut', from: node, to },
+        { do: 'duplicate', from: node, to, nth: 1 },
+      ] as const),
+    )
+  }
+
+  switch (tool) {
+    case 'drop':
+      return user.canDrop() ? user.drop(rng.integer('skipped', 0, 8)) : user.act({ do: 'crash', node })
+    case 'cut':
+      return user.cutOff([node, ...others.slice(1).filter((id) => rng.chance(`side/${id}`, 0.35))])
+    case 'kill':
+      return user.act({ do: 'crash', node })
+    case 'skew':
+      return usesWallClock(plan)
+        ? user.act({ do: 'skew', node, offsetMs: rng.pick('offset', [-5000, -200, 50, 500, 5000]) })
+        : user.act({ do: 'drift', node, driftPpm: rng.pick('drift', [-500_000, 1_000_000]) })
+  }
+}

@@ -1,0 +1,145 @@
+import { loadResultRules } from '../../../../../content/protocol-displays.ts'
+import { loadProtocolFor } from '../../../../../content/protocol-registry.ts'
+import { loadAlgorithmSandbox } from '../../../../../content/sandbox-registry.ts'
+import { loadScenario } from '../../../../../content/scenario-registry.ts'
+import { toMessageRef } from '../../../../../core/engine/network/message-id.ts'
+import { msToMicros, type Micros, type NodeId } from '../../../../../core/engine/protocol.ts'
+import { usesWallClock } from '../../../../../core/engine/protocol/clock-use.ts'
+import type { ResultRules } from '../../../../../core/engine/protocol/results.ts'
+import { getUserScriptEdits } from '../../../../../core/engine/scenario/user-edits.ts'
+import { isFaultOrRepair } from '../../../../../core/engine/faults/interventions.ts'
+import { createPlayer, type Player, type UntimedIntervention } from '../../../../../runtime/player/player.ts'
+import { extendShownRun } from '../../../../../runtime/player/session.ts'
+import { Run } from '../../../../../runtime/run.ts'
+import { followAction, prepareDrop } from '../../../../../runtime/traffic/follow.ts'
+import type { TrafficSource } from '../../../../../runtime/traffic/requests.ts'
+import { describeIntervention } from '../../../../scene/text/intervention-labels.ts'
+import { findFaultAnswer, type FaultAnswer } from '../answer.ts'
+
+/** A user of a sandbox, who acts through the functions that the page calls. */
+export class SandboxUser {
+  readonly player: Player
+  readonly sandbox: TrafficSource
+  readonly rules: ResultRules | undefined
+
+  private constructor(player: Player, sandbox: TrafficSource, rules: ResultRules | undefined) {
+    this.player = player
+    this.sandbox = sandbox
+    this.rules = rules
+  }
+
+  /** `id` is a slug, or a sandbox's scenario id. */
+  static async open(id: string, knobs: Readonly<Record<string, unknown>> = {}, rulesOff: string[] = []) {
+    const opening = await loadScenario(id)
+    const scenario = { ...opening, knobs: { ...opening.knobs, ...knobs }, rulesOff }
+    const run = Run.create(scenario, await loadProtocolFor(scenario))
+    const sandbox = await loadAlgorithmSandbox(scenario.sandbox ?? '')
+    return new SandboxUser(createPlayer({ run, at: 0 }), sandbox, await loadResultRules(scenario.protocol))
+  }
+
+  /** The running servers, with the leader first. */
+  get servers(): readonly NodeId[] {
+    const { protocol } = this.player.run().plan
+    const running = this.player
+      .world()
+      .nodes.flatMap(({ client, state }) => (!client && state.up === 'up' && state.role !== 'newcomer' ? state : []))
+    const isLeader = (index: number) => running[index] && protocol.view(running[index]).kind === 'leader'
+    const leader = running.find((_, index) => isLeader(index))
+    return [...new Set([...(leader ? [leader] : []), ...running])].map(({ id }) => id)
+  }
+
+  get clients(): readonly NodeId[] {
+    return this.player.world().nodes.flatMap(({ client, state }) => (client ? state.id : []))
+  }
+
+  toMicros(seconds: number): Micros {
+    return msToMicros(this.player.run().plan.pace * seconds)
+  }
+
+  /** Waits for some seconds of playback. */
+  wait(seconds: number): this {
+    const { player } = this
+    const at = player.getState().at + this.toMicros(seconds)
+    while (player.run().plan.endsAt <= at) player.setSession(extendShownRun(player.session()), false)
+    player.seek(at)
+    return this
+  }
+
+  /** Injects a fault or a repair while the run plays. */
+  act(intervention: UntimedIntervention): this {
+    this.player.intervene(intervention)
+    followAction(this.player, this.sandbox)
+    this.player.pause()
+    return this
+  }
+
+  cutOff(side: readonly NodeId[]): this {
+    const others = this.player.world().nodes.flatMap(({ state }) => (side.includes(state.id) ? [] : state.id))
+    return this.act({ do: 'partition', sides: [[...side], others] })
+  }
+
+  skew(node: NodeId): this {
+    const isJump = usesWallClock(this.player.run().plan)
+    return this.act(isJump ? { do: 'skew', node, offsetMs: 5000 } : { do: 'drift', node, driftPpm: 1_000_000 })
+  }
+
+  /** Picks Drop, and returns the messages that are in flight in the next ten seconds. */
+  private pickDrop() {
+    const { player } = this
+    prepareDrop(player, this.sandbox)
+    const { timeline } = player.run()
+    const { at } = player.getState()
+    const until = at + this.toMicros(10)
+    timeline.advanceTo(until)
+    const sends = timeline.trace.filter((event) => event.kind === 'send')
+    return sends.filter((send) => send.arrivesAt > at && send.at <= until && send.node !== send.messageId.to)
+  }
+
+  canDrop(): boolean {
+    return this.pickDrop().length > 0
+  }
+
+  /** Picks Drop, lets `skipped` messages of servers pass if there are that many, and drops the next one. */
+  drop(skipped = 0): this {
+    const sends = this.pickDrop()
+    const { at } = this.player.getState()
+    const ofServers = sends.filter(({ node }) => !this.clients.includes(node))
+    const send = ofServers[Math.min(skipped, ofServers.length - 1)] ?? sends[0]
+    if (!send) throw new Error('Drop has nothing to drop.')
+
+    const midpoint = Math.floor((send.at + send.arrivesAt) / 2)
+    this.wait(Math.max(0, midpoint - at) / this.toMicros(1))
+    return this.act({ do: 'drop', ...toMessageRef(send.messageId) })
+  }
+
+  /** The user's last fault or repair. */
+  get edit() {
+    const edits = getUserScriptEdits(this.player.run().plan)
+    const edit = edits.findLast(({ intervention, isRemoved }) => !isRemoved && isFaultOrRepair(intervention))
+    if (!edit) throw new Error('The user has injected no fault.')
+    return edit
+  }
+
+  get answer(): FaultAnswer {
+    const answer = findFaultAnswer(this.player.run(), this.edit, this.rules)
+    if (!answer) throw new Error('The run has no comparison.')
+    return answer
+  }
+
+  /** Returns the last action, the requests after it, and each sentence with its time in seconds of playback. */
+  describe(): readonly string[] {
+    const { plan } = this.player.run()
+    const { intervention } = this.edit
+    const toSeconds = (at: Micros) =>
+      `${((at - msToMicros(intervention.atMs)) / this.toMicros(1)).toFixed(1)} s`.padStart(8)
+    const requests = plan.script.filter((entry) => entry.do === 'op' && entry.atMs >= intervention.atMs)
+    const lines = [
+      ...requests.map((entry) => ({ at: msToMicros(entry.atMs), text: `> ${describeIntervention(entry, plan)}` })),
+      ...this.answer.results.map(({ at, text, detail }) => ({ at, text: detail ? `${text} (${detail})` : text })),
+    ]
+    return [
+      describeIntervention(intervention, plan),
+      ...lines.toSorted((a, b) => a.at - b.at).map(({ at, text }) => `${toSeconds(at)}  ${text}`),
+    ]
+  }
+}

@@ -1,0 +1,62 @@
+import { msToMicros } from '../../../../core/engine/protocol.ts'
+import { getIdLabel } from '../../../../core/engine/protocol/labels.ts'
+import type { Result } from '../../../../core/engine/protocol/results.ts'
+import type { UserScriptEdit } from '../../../../core/engine/scenario/user-edits.ts'
+import type { TraceEvent, TraceEventOf } from '../../../../core/engine/trace.ts'
+import { formatQuotedRequest } from '../../../scene/text/requests.ts'
+import { getNoOpEditClaim } from '../no-effect-reasons.ts'
+import { describeClaim } from '../text/claim.ts'
+import { getVisibleState } from '../visible-state.ts'
+import type { Comparison } from './comparison.ts'
+import { describeRequest, getRequests } from './requests.ts'
+
+/** What the page says until the run shows a result. */
+
+const noEffectYet = (at: number, text: string): Result => ({ kind: 'no-effect-yet', at, text })
+
+/** Returns why the action changed nothing, if it was not applied or was already in effect. */
+export function findNoOp(edit: UserScriptEdit, { run, from, plan }: Comparison): Result | undefined {
+  const claim = getNoOpEditClaim(getVisibleState(run.run, run.momentAt(run.to), from), edit)
+  if (claim?.is !== 'notApplied' && claim?.is !== 'already') return undefined
+  return noEffectYet(from, describeClaim(claim, { plan, isOver: false }))
+}
+
+/** Returns what the run waits for, from the action until its `first` result. */
+export function describeWaiting(first: Result | undefined, comparison: Comparison): readonly Result[] {
+  const { from, plan, names } = comparison
+  if (!first) return [noEffectYet(from, describeIdleRun(comparison))]
+
+  const work = `waiting for ${describePendingWork(first, comparison)}`
+  const timer = findDecisiveTimer(first, comparison)
+  if (!timer) return [noEffectYet(from, work)]
+  const timeout = `waiting for ${names(timer.node)}’s ${getIdLabel(plan.protocol, 'timers', timer.name)} timer`
+  return [noEffectYet(from, timeout), noEffectYet(timer.at, work)]
+}
+
+function describePendingWork({ at }: Result, comparison: Comparison): string {
+  const { from, plan, names } = comparison
+  const request = getRequests(comparison).find(
+    ({ calledAt, returnedAt = Infinity }) => calledAt <= at && returnedAt >= at,
+  )
+  if (request) return `the outcome of ${describeRequest(request, comparison)}`
+
+  const command = plan.script.findLast(({ do: kind, atMs }) => kind === 'op' && msToMicros(atMs) <= at)
+  if (command?.do !== 'op' || command.node === undefined || msToMicros(command.atMs) < from) return 'the next messages'
+  return `the outcome of ${formatQuotedRequest(command, plan)} at ${names(command.node)}`
+}
+
+function describeIdleRun({ run, from, isRepair }: Comparison): string {
+  const hasMessages = run.events.some(({ kind, at }) => kind === 'send' && at > from)
+  if (hasMessages) return `no request has depended on this ${isRepair ? 'repair' : 'fault'} so far`
+  return 'the nodes are idle, and wait for a request'
+}
+
+/** Returns the timeout from which a takeover or a declaration of death follows. */
+function findDecisiveTimer({ kind, at }: Result, { run, from }: Comparison): TraceEventOf<'timer'> | undefined {
+  if (kind !== 'failover' && kind !== 'declared-dead' && kind !== 'split-brain') return undefined
+  const { trace } = run.run.timeline
+  let event: TraceEvent | undefined = run.events.findLast((candidate) => candidate.at === at)
+  while (event && event.at > from && event.kind !== 'timer')
+    event = trace[event.kind === 'deliver' ? event.send : event.cause]
+  return event?.kind === 'timer' && event.at > from ? event : undefined
+}

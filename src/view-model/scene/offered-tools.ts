@@ -1,0 +1,23 @@
+import type { RunPlan } from '../../core/engine/plan.ts'
+import type { NodeMachine } from '../../core/engine/protocol.ts'
+import { usesWallClock } from '../../core/engine/protocol/clock-use.ts'
+import type { WorldSnapshot } from '../../core/engine/world.ts'
+import { topologyHasLinks } from './network/link-model.ts'
+
+export const faultTools = ['drop', 'cut', 'kill', 'skew'] as const
+export type FaultTool = (typeof faultTools)[number]
+
+/** Returns the tools that can have an effect: Drop and Partition need links, and Skew clock needs a clock or a timer. */
+export function getOfferedFaultTools(plan: RunPlan, world: WorldSnapshot): readonly FaultTool[] {
+  const hasLinks = topologyHasLinks(plan)
+  const hasTimers = world.nodes.some(({ state, client }) => !client && handlesTimeouts(state.leaf.machine))
+  const hasClock = hasTimers || usesWallClock(plan) || getClientClockFaults(world, plan).length > 0
+  const isOffered = { drop: hasLinks, cut: hasLinks, kill: true, skew: hasClock }
+  return faultTools.filter((tool) => isOffered[tool])
+}
+
+const handlesTimeouts = ({ events }: NodeMachine): boolean =>
+  (events as string[]).some((type) => type === '*' || type.endsWith('Timeout'))
+
+export const getClientClockFaults = ({ config }: WorldSnapshot, { protocol }: RunPlan): readonly string[] =>
+  protocol.clientClockFaults?.(config) ?? []
