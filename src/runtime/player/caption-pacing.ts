@@ -3,6 +3,7 @@ import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import type { RunPlan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { CaptionFocus } from '../../core/engine/scenario/schema.ts'
+import type { FastForwardInterval } from './fast-forward.ts'
 import { getEventSlowMotion, type SlowMotionInterval } from './slow-motion.ts'
 
 interface Cue {
@@ -83,38 +84,31 @@ const getSegments = memoizeWeak((plan: RunPlan): readonly Segment[] => {
   })
 })
 
-/** The maximum real time spent on the idle remainder of a run without captions. */
-const IDLE_TAIL_MS = 1500
-
 /** Returns the playback speed in simulated µs per real ms, and the simulated time until which it applies. */
-function paceAt(plan: RunPlan, at: number, idleFrom: Micros): { readonly usPerMs: number; readonly until: number } {
-  if (getCaptionCues(plan).length === 0) {
-    if (at < idleFrom) return { usPerMs: plan.pace, until: idleFrom }
-    return { usPerMs: Math.max(plan.pace, (plan.endsAt - idleFrom) / IDLE_TAIL_MS), until: Infinity }
-  }
+function paceAt(plan: RunPlan, at: number): { readonly usPerMs: number; readonly until: number } {
+  if (getCaptionCues(plan).length === 0) return { usPerMs: plan.pace, until: Infinity }
   const segment = getSegments(plan).find(({ to }) => to > at)
   return segment ? { usPerMs: segment.usPerMs, until: segment.to } : { usPerMs: plan.pace, until: Infinity }
 }
 
-/**
- * Returns how many simulated µs playback advances from `at` during `elapsedMs` of real time.
- *
- * A `speed` above 1 shortens the `slowIntervals`, but a speed below 1 does not lengthen them. `idleFrom` is the time
- * after which nothing of interest happens, so playback may speed up.
- */
+interface PlaybackPacing {
+  readonly speed?: number
+  /** A `speed` above 1 shortens these intervals, but a speed below 1 does not lengthen them. */
+  readonly slowIntervals?: readonly SlowMotionInterval[]
+  /** Where these intervals overlap, the first one applies. */
+  readonly fastIntervals?: readonly FastForwardInterval[]
+}
+
+/** Returns how many simulated µs playback advances from `at` during `elapsedMs` of real time. */
 export function getPlayheadAdvanceUs(
   plan: RunPlan,
   at: number,
   elapsedMs: number,
-  {
-    speed = 1,
-    slowIntervals = getEventSlowMotion(plan),
-    idleFrom = Infinity,
-  }: { speed?: number; slowIntervals?: readonly SlowMotionInterval[]; idleFrom?: Micros } = {},
+  { speed = 1, slowIntervals = getEventSlowMotion(plan), fastIntervals = [] }: PlaybackPacing = {},
 ): number {
   let now = at
   for (let remainingMs = elapsedMs; remainingMs > 0;) {
-    const pace = paceAt(plan, now, idleFrom)
+    const pace = paceAt(plan, now)
     let { until } = pace
     let usPerMs = pace.usPerMs * speed
     for (const { from, to, minDurationMs } of slowIntervals) {
@@ -124,6 +118,11 @@ export function getPlayheadAdvanceUs(
         usPerMs = Math.min(usPerMs, ((to - from) / minDurationMs) * Math.max(speed, 1))
       }
     }
+
+    const fast = fastIntervals.find(({ from, to }) => from <= now && now < to)
+    if (fast) usPerMs = Math.max(usPerMs, plan.pace * fast.factor * speed)
+    for (const { from, to } of fastIntervals) if (to > now) until = Math.min(until, from > now ? from : to)
+
     const target = Math.min(until, now + remainingMs * usPerMs)
     remainingMs -= (target - now) / usPerMs
     if (target === now) break

@@ -4,7 +4,7 @@ import { getLeadershipIntervals, getRoleChanges } from '../../core/engine/run/ro
 import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import type { Run } from '../run.ts'
-import { getReachedPausePoints, getApplicablePausePoints } from './pause-points.ts'
+import { getReachedPausePoints } from './pause-points.ts'
 
 /** Events closer together than this, in seconds of playback, share one automatic pause. */
 const MERGE_SECONDS = 0.5
@@ -22,38 +22,10 @@ export function findNotableMoments(run: Run): readonly RunMoment[] {
   return times.filter(isLast).map((at) => timeline.momentAt(at))
 }
 
-/** The number of steps simulated per call, small enough not to block a frame. */
-const STEPS_PER_BATCH = 256
-
-/** Simulates one batch of steps. Returns true if the run has reached its end. */
-function simulateBatch({ timeline, plan }: Run): boolean {
-  for (let step = 0; step < STEPS_PER_BATCH && timeline.frontier.at < plan.endsAt; step++) {
-    if (!timeline.advanceStep()) timeline.advanceTo(plan.endsAt)
-  }
-  return timeline.frontier.at >= plan.endsAt
-}
-
-/** How many seconds of playback after the last notable event the rest of a run counts as idle. */
-const AFTERMATH_SECONDS = 2
-
-/**
- * Returns the time after which a run has no more interventions, stops or notable events.
- *
- * Each call simulates a little further and returns `Infinity` until the end is reached, so call it repeatedly. Always
- * returns `Infinity` for a run that was extended or has no stops.
- */
-export function findUneventfulTailStart(run: Run): Micros {
-  const { plan } = run
-  const isExtended = plan.endsAt !== msToMicros(plan.authored.endMs)
-  return isExtended || getApplicablePausePoints(plan).length === 0 || !simulateBatch(run) ? Infinity : getIdleStart(run)
-}
-
-const getIdleStart = memoizeWeak((run: Run): Micros => {
-  const { timeline, plan } = run
-  const last = Math.max(
-    ...[...findNotableMoments(run), ...getReachedPausePoints(timeline).map(({ moment }) => moment)].map(({ at }) => at),
-  )
-  return last + msToMicros(plan.pace * AFTERMATH_SECONDS)
+/** Simulates a run to its end and returns the time of its last intervention, stop or notable event, or 0. */
+export const findLastNotableTime = memoizeWeak((run: Run): Micros => {
+  const moments = [...findNotableMoments(run), ...getReachedPausePoints(run.timeline).map(({ moment }) => moment)]
+  return Math.max(0, ...moments.map(({ at }) => at))
 })
 
 const isNotable = (event: TraceEvent): boolean =>

@@ -210,8 +210,7 @@ describe('stops and questions', () => {
     player.continueFromStop()
     playTestPlayerFor(player, 0.1)
     expect(player.getState().status).toBe('playing')
-    // A caption slows playback here.
-    expect(getTestPlayheadMs(player)).toBe(332.583)
+    expect(getTestPlayheadMs(player)).toBe(400)
   })
 
   test.each([

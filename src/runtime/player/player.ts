@@ -35,8 +35,7 @@ import { findNextByzantineTurn, findSyncSandboxEndTime } from './byzantine-turns
 import { PlayerCommandQueue } from './command-queue.ts'
 import { playerMachine, type PlayerMachineEvent } from './machine.ts'
 import type { SteppingEventFilter } from './stepping.ts'
-import { getPlayheadAdvanceUs } from './caption-pacing.ts'
-import { getReadingSlowMotion } from './reading-time.ts'
+import { Pacer, type FrameAdvance, type Playback } from './pacer.ts'
 import {
   createPlayerSession,
   continueAfterRunEnd,
@@ -53,8 +52,6 @@ import {
 } from './session.ts'
 import { getPausePointAnswerKey, type PausingMode } from './pause-points.ts'
 import { findManualDeliveryPause, withoutStaleDeliveries, extendRunForManualDelivery } from './manual-delivery.ts'
-import { findUneventfulTailStart } from './notable-moments.ts'
-import { getMessageSlowMotion, getEventSlowMotion, SPEED_DURING_ANIMATION } from './slow-motion.ts'
 
 export type UntimedIntervention = {
   [K in InterventionKind]: Omit<InterventionOf<K>, 'atMs'>
@@ -97,6 +94,12 @@ export interface Player {
   tick(elapsedMs: number): void
   /** Almost pauses playback for `durationMs` of real time, so that an unexpected event can be animated. */
   holdPlayback(durationMs: number): void
+  /**
+   * Says that a consequence of the user's last action becomes visible at time `at`. Playback then fast-forwards as
+   * needed to get there in about 7 s at normal speed. An edit or a rewind cancels this, and so does `undefined`.
+   */
+  expect(at: Micros | undefined): void
+  playback(): Playback
   play(): void
   pause(): void
   toggle(): void
@@ -157,7 +160,7 @@ export function createPlayer(options: PlayerOptions): Player {
   const getStatus = () => actor.getSnapshot().value as PlayerStatus
   const shownRun = () => getShownRunEntry(actor.getSnapshot().context).run
   let state = toPlayerState(actor.getSnapshot().context, getStatus(), 0)
-  let holdMs = 0
+  const pacer = new Pacer(actor.getSnapshot().context)
   /** The time at which playback pauses for the user's next move, under manual delivery. */
   let pauseAt: Micros | undefined
   let worldCache: { readonly timeline: Timeline; readonly world: WorldSnapshot } | undefined
@@ -177,6 +180,7 @@ export function createPlayer(options: PlayerOptions): Player {
     const session = actor.getSnapshot().context
     const status = getStatus()
     if (session === previous && status === before.status) return
+    pacer.follow(previous, session, status === 'playing' && before.status === 'playing')
     const isSameRun = getShownRunEntry(session).run === getShownRunEntry(previous).run
     const isMotion = event.type === 'tick' && status === before.status && session.stop === previous.stop && isSameRun
     scheduler.withoutYielding(
@@ -194,7 +198,7 @@ export function createPlayer(options: PlayerOptions): Player {
       frameListeners.forEach(notify)
     }
     if (!isMotion) {
-      holdMs = 0
+      pacer.hold(0)
       pauseAt = undefined
       listeners.forEach(notify)
     }
@@ -211,26 +215,6 @@ export function createPlayer(options: PlayerOptions): Player {
     if (worldCache?.timeline !== timeline || worldCache.world.step !== state.moment.step)
       worldCache = { timeline, world: timeline.worldAt(state.moment) }
     return worldCache.world
-  }
-
-  /** Returns how many simulated µs the playhead advances in `elapsedMs` of real time. */
-  function getAdvanceUs(elapsedMs: number): number {
-    if (holdMs > 0) {
-      holdMs -= elapsedMs
-      return elapsedMs * SPEED_DURING_ANIMATION
-    }
-    const { exactAt, isPreparedDemo } = actor.getSnapshot().context
-    const run = shownRun()
-    const { timeline } = run
-    const { plan } = timeline
-    const { speed } = state
-    // Simulate ahead first: a message sent during this frame may add a slow interval and shorten the advance.
-    const idleFrom = isPreparedDemo ? findUneventfulTailStart(run) : Infinity
-    const us = getPlayheadAdvanceUs(plan, exactAt, elapsedMs, { speed, idleFrom })
-    timeline.advanceTo(Math.min(Math.floor(exactAt + us), plan.endsAt))
-    const reading = getReadingSlowMotion(timeline, exactAt, exactAt + us, speed)
-    const slowIntervals = [...getEventSlowMotion(plan), ...getMessageSlowMotion(timeline), ...reading]
-    return getPlayheadAdvanceUs(plan, exactAt, elapsedMs, { speed, slowIntervals, idleFrom })
   }
 
   /** Returns the shown run and drops pending commands, so that an edit applies to the visible playhead. */
@@ -254,10 +238,12 @@ export function createPlayer(options: PlayerOptions): Player {
     tick: (elapsedMs) => {
       if (state.status !== 'playing' || events.hasPending) return
       const tick = { type: 'tick' as const, us: 0 }
+      let frame: FrameAdvance | undefined
       /** The time within this frame at which playback stops for the user's next move. */
       let turnAt: Micros | undefined
       const playAhead = () => {
-        tick.us = getAdvanceUs(elapsedMs)
+        frame = pacer.planFrame(actor.getSnapshot().context, elapsedMs)
+        tick.us = frame.us
         const { plan, timeline } = shownRun()
         // A lesson plays through, and the user's own run waits for each move of a traitor.
         const waitsForTraitor = isEndlessRun(plan) || !isUneditedRun(plan)
@@ -270,13 +256,14 @@ export function createPlayer(options: PlayerOptions): Player {
         if (turnAt === undefined) prepare(tick)
       }
       // If the simulation is interrupted, the playhead waits and the next frame continues it.
-      if (!scheduler.attempt(playAhead)) return
+      if (!scheduler.attempt(playAhead) || !frame) return
+      pacer.countFrame(frame, state.speed)
       if (turnAt === undefined) deliver(tick)
       else move((session) => seekToTime(session, turnAt ?? 0))
     },
-    holdPlayback: (durationMs) => {
-      holdMs = durationMs
-    },
+    holdPlayback: (durationMs) => pacer.hold(durationMs),
+    expect: (at) => pacer.expect(at),
+    playback: () => pacer.playback,
     play: () => send({ type: 'play' }),
     pause: () => send({ type: 'pause' }),
     toggle: () => send({ type: state.status === 'playing' ? 'pause' : 'play' }),

@@ -1,0 +1,77 @@
+import { describe, expect, test } from 'vitest'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
+import { loadScenario } from '../../content/scenario-registry.ts'
+import { Run } from '../run.ts'
+import { createPlayer, type Player } from './player.ts'
+
+const FRAME_MS = 20
+
+async function play(id: string, seconds = 0): Promise<Player> {
+  const scenario = await loadScenario(id)
+  const player = createPlayer({ run: Run.create(scenario, await loadProtocolFor(scenario)), at: 0 })
+  player.play()
+  playFor(player, seconds)
+  return player
+}
+
+/** Plays until `isDone`, and returns the speed in each frame, relative to the normal pace. */
+function playUntil(player: Player, isDone: (frames: number) => boolean): readonly number[] {
+  const speeds: number[] = []
+  while (player.getState().status === 'playing' && !isDone(speeds.length)) {
+    const before = player.session().exactAt
+    player.tick(FRAME_MS)
+    speeds.push((player.session().exactAt - before) / player.run().plan.pace / FRAME_MS)
+  }
+  return speeds
+}
+
+const playFor = (player: Player, seconds: number) => playUntil(player, (frames) => frames * FRAME_MS >= seconds * 1000)
+const playTo = (player: Player, at: number) => playUntil(player, () => player.getState().at >= at)
+const toSeconds = (speeds: readonly number[]) => (speeds.length * FRAME_MS) / 1000
+const inSeconds = (player: Player, seconds: number) => player.getState().at + seconds * 1000 * player.run().plan.pace
+
+describe('an expected consequence', () => {
+  async function crashAndExpect(seconds: number) {
+    const player = await play('raft-5', 20)
+    player.intervene({ do: 'crash', node: 'n1' })
+    const at = inSeconds(player, seconds)
+    player.expect(at)
+    return { player, at }
+  }
+
+  test.each([6.5, 12, 35, 200])(
+    'is reached in 7 s instead of %d s, and both ends play at normal pace',
+    async (wait) => {
+      const { player, at } = await crashAndExpect(wait)
+      const speeds = playTo(player, at)
+      expect(toSeconds(speeds)).toBeCloseTo(7.2, 0)
+      expect(Math.max(...speeds.slice(0, 95), ...speeds.slice(-45))).toBeCloseTo(1)
+      expect(Math.max(...speeds)).toBeLessThan(wait)
+      expect(Math.max(...playFor(player, 2))).toBeCloseTo(1)
+    },
+  )
+
+  test('does not slow playback if it is near', async () => {
+    const { player, at } = await crashAndExpect(2)
+    expect(toSeconds(playTo(player, at))).toBeLessThan(3.5)
+  })
+
+  test('takes twice as long at half speed', async () => {
+    const { player, at } = await crashAndExpect(35)
+    player.setSpeed(0.5)
+    expect(toSeconds(playTo(player, at)) / 2).toBeCloseTo(7.2, 0)
+  })
+
+  test.each<[string, (player: Player) => void]>([
+    ['an edit', (player) => player.intervene({ do: 'restart', node: 'n1' })],
+    ['a rewind', (player) => player.seek(player.getState().at - 1)],
+    ['undefined', (player) => player.expect(undefined)],
+  ])('is canceled by %s', async (_, cancel) => {
+    const { player } = await crashAndExpect(200)
+    playFor(player, 3)
+    expect(player.playback().fastForward).toBeGreaterThan(2)
+    cancel(player)
+    player.play()
+    expect(Math.max(...playFor(player, 2))).toBeCloseTo(1)
+  })
+})

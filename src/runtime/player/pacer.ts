@@ -1,0 +1,103 @@
+import type { RunPlan } from '../../core/engine/plan.ts'
+import type { Micros } from '../../core/engine/protocol.ts'
+import type { RunMoment } from '../../core/engine/timeline.ts'
+import type { Run } from '../run.ts'
+import { getPlayheadAdvanceUs } from './caption-pacing.ts'
+import { fitIntervals, LEAD_IN_MS, type FastForwardInterval } from './fast-forward.ts'
+import { findWaits } from './waits.ts'
+import { getShownRunEntry } from './run-list.ts'
+import type { PlayerSession } from './session.ts'
+import { getEventSlowMotion, getMessageSlowMotion, SPEED_DURING_ANIMATION } from './slow-motion.ts'
+
+/** Playback since it last started or jumped, or since the run was last edited. */
+export interface Playback {
+  /** The moment at which it began. Each playback has its own object. */
+  readonly start: RunMoment
+  /** The real time that it has taken. */
+  readonly elapsedMs: number
+  /** How many times as fast as the chosen speed it runs. It is 1 unless the player fast-forwards. */
+  readonly fastForward: number
+}
+
+/** The playhead's motion in one frame. */
+export interface FrameAdvance extends Pick<Playback, 'elapsedMs' | 'fastForward'> {
+  readonly us: number
+}
+
+/** An expected consequence is reached within `totalMs` at normal speed. The first `unhurriedMs` play as usual. */
+const EXPECTATION = { totalMs: 7000, unhurriedMs: 2000 }
+/** Playback that is behind its schedule catches up in about this time, so that it does not jump. */
+const CATCH_UP_MS = 50
+
+/** Decides how fast the playhead moves: it applies the slow motion, and fast-forwards through waiting. */
+export class Pacer {
+  playback: Playback
+  private holdMs = 0
+  private expected: { readonly at: Micros; playedMs: number } | undefined
+
+  constructor(session: PlayerSession) {
+    this.playback = startPlayback(session)
+  }
+
+  hold(durationMs: number): void {
+    this.holdMs = durationMs
+  }
+
+  expect(at: Micros | undefined): void {
+    if (at !== this.expected?.at) this.expected = at === undefined ? undefined : { at, playedMs: 0 }
+  }
+
+  /** Returns the motion in the next `elapsedMs` of real time. It changes nothing, because it may be interrupted. */
+  planFrame(session: PlayerSession, elapsedMs: number): FrameAdvance {
+    if (this.holdMs > 0) return { us: elapsedMs * SPEED_DURING_ANIMATION, elapsedMs, fastForward: 1 }
+
+    const { exactAt, speed } = session
+    const { run } = getShownRunEntry(session)
+    const { plan, timeline } = run
+    const fastIntervals = this.expected ? this.planExpected(run, exactAt) : findWaits(session, this.playback.start.at)
+
+    // Simulate ahead first: a message sent during this frame may add a slow interval and shorten the advance.
+    const maxUs = getPlayheadAdvanceUs(plan, exactAt, elapsedMs, { speed, fastIntervals })
+    timeline.advanceTo(Math.min(Math.floor(exactAt + maxUs), plan.endsAt))
+
+    const slowIntervals = [...getEventSlowMotion(plan), ...getMessageSlowMotion(timeline)]
+    const us = getPlayheadAdvanceUs(plan, exactAt, elapsedMs, { speed, slowIntervals, fastIntervals })
+    const current = fastIntervals.find(({ from, to }) => from <= exactAt + us && exactAt + us < to)
+    return { us, elapsedMs, fastForward: current?.factor ?? 1 }
+  }
+
+  /** Records that a frame is played. */
+  countFrame({ elapsedMs, fastForward }: FrameAdvance, speed: number): void {
+    this.holdMs -= elapsedMs
+    if (this.expected) this.expected.playedMs += elapsedMs * speed
+    this.playback = { ...this.playback, elapsedMs: this.playback.elapsedMs + elapsedMs, fastForward }
+  }
+
+  /** Follows a change of the session. `isContinuous`: the player was playing before the change, and still is. */
+  follow(previous: PlayerSession, session: PlayerSession, isContinuous: boolean): void {
+    const isSameRun = hasSameEvents(getShownRunEntry(previous).run.plan, getShownRunEntry(session).run.plan)
+    const isOnCourse = isSameRun && session.exactAt >= previous.exactAt
+    if (!isOnCourse || session.exactAt >= (this.expected?.at ?? 0)) this.expected = undefined
+    if (!isOnCourse || !isContinuous) this.playback = startPlayback(session)
+  }
+
+  /** Plans anew in each frame, because slow motion and animations use up some of the time. */
+  private planExpected({ plan, timeline }: Run, now: number): readonly FastForwardInterval[] {
+    const { at = 0, playedMs = 0 } = this.expected ?? {}
+    const remainingMs = EXPECTATION.totalMs - playedMs
+    if (now + getPlayheadAdvanceUs(plan, now, remainingMs) >= at) return []
+
+    const unhurriedMs = Math.max(EXPECTATION.unhurriedMs - playedMs, 0)
+    const from = now + getPlayheadAdvanceUs(plan, now, unhurriedMs)
+    const to = Math.max(from, at - LEAD_IN_MS * plan.pace)
+    const durationMs = Math.max(remainingMs - unhurriedMs - LEAD_IN_MS, CATCH_UP_MS)
+    return [...fitIntervals(timeline, from, to, durationMs), { from: to, to: at, factor: 1 }]
+  }
+}
+
+const startPlayback = ({ moment }: PlayerSession): Playback => ({ start: { ...moment }, elapsedMs: 0, fastForward: 1 })
+
+/** Returns true if two plans differ at most in their end or their annotations. */
+const hasSameEvents = (a: RunPlan, b: RunPlan): boolean =>
+  a === b ||
+  (a.config === b.config && a.script.length === b.script.length && a.script.every((entry, i) => entry === b.script[i]))

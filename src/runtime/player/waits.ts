@@ -1,0 +1,95 @@
+import { usesManualDelivery } from '../../core/engine/network/scheduler-moves.ts'
+import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
+import { isEndlessRun } from '../../core/engine/run/extension.ts'
+import { getFirstEditTime } from '../../core/engine/scenario/user-edits.ts'
+import type { Run } from '../run.ts'
+import { getCaptionCues } from './caption-pacing.ts'
+import { findActivitiesAround, fitInterval, LEAD_IN_MS, type FastForwardInterval } from './fast-forward.ts'
+import { findLastNotableTime } from './notable-moments.ts'
+import { getApplicablePausePoints } from './pause-points.ts'
+import { getShownRunEntry } from './run-list.ts'
+import type { PlayerSession } from './session.ts'
+
+// All durations in ms are real time at normal speed.
+
+/** The normal pace lasts this long after an activity and after the user presses Play, so that the user can act. */
+const TIME_TO_ACT_MS = 2500
+/** The time in which a wait between two activities is played. */
+const WAIT_MS = 1500
+/** A run in which nothing happens for this long is quiet, and is not waiting for anything. */
+const MAX_WAIT_MS = 90_000
+/** The uneventful rest of a run begins `afterMs` after its last notable event, and is played in `durationMs`. */
+const DEMO_TAIL = { afterMs: 2000, durationMs: 1500 }
+const EDITED_TAIL = { afterMs: 4000, durationMs: 5000 }
+/** A smaller speedup is not worth the change of pace. */
+const MIN_FACTOR = 2
+
+/**
+ * Returns the intervals near the playhead in which the user would only wait, for playback that began at `startedAt`.
+ * Each call simulates a little further, so call it in every frame.
+ */
+export function findWaits(session: PlayerSession, startedAt: Micros): readonly FastForwardInterval[] {
+  const { run } = getShownRunEntry(session)
+  const { plan } = run
+  // A user who has slowed playback, loops it or delivers the messages wants to see every moment.
+  const isWatchingClosely = session.speed < 1 || session.loop !== null || usesManualDelivery(plan.scenario)
+  if (isWatchingClosely || getCaptionCues(plan).length > 0) return []
+
+  const waits = findWaitsInRun(run, session, startedAt + TIME_TO_ACT_MS * plan.pace)
+  return waits.flatMap((wait) => (wait && wait.factor >= MIN_FACTOR ? wait : []))
+}
+
+function findWaitsInRun(run: Run, { exactAt, isPreparedDemo }: PlayerSession, earliest: Micros) {
+  const { plan } = run
+  if (isEndlessRun(plan)) return [findWaitForTimeout(run, exactAt, earliest)]
+
+  // A user who plays past the end wants to see what follows.
+  if (plan.endsAt !== msToMicros(plan.authored.endMs)) return []
+  if (isPreparedDemo && getApplicablePausePoints(plan).length > 0) return [findUneventfulTail(run, 0, DEMO_TAIL)]
+  if (exactAt < getFirstEditTime(plan)) return []
+
+  const waits = [findUneventfulTail(run, earliest, EDITED_TAIL), findQuietStretch(run, exactAt, earliest)]
+  return waits.toSorted((a, b) => (b?.factor ?? 0) - (a?.factor ?? 0))
+}
+
+/** Returns the wait for a sandbox's next activity, if a timer causes it. Looks beyond the end of the timeline. */
+function findWaitForTimeout(run: Run, at: Micros, earliest: Micros): FastForwardInterval | undefined {
+  const { plan, timeline } = run
+  const { last, next } = findActivitiesAround(timeline, at)
+  if (next) return next.followsTimer ? findQuietStretch(run, at, earliest) : undefined
+
+  const horizon = (last?.to ?? 0) + MAX_WAIT_MS * plan.pace
+  const mayBeWaiting = timeline.frontier.at < horizon && at >= (last?.to ?? 0)
+  if (!mayBeWaiting || !simulateBatch(run) || plan.endsAt >= horizon) return undefined
+  return findWaitForTimeout(run.extend(), at, earliest)
+}
+
+/** Returns the stretch from the activity before `at` to the next one, or to the end of the run. */
+function findQuietStretch({ plan, timeline }: Run, at: Micros, earliest: Micros): FastForwardInterval | undefined {
+  const { last, next } = findActivitiesAround(timeline, at)
+  const from = Math.max((last?.to ?? 0) + TIME_TO_ACT_MS * plan.pace, earliest)
+  const until = next?.from ?? (timeline.frontier.at >= plan.endsAt ? plan.endsAt : from)
+  return fitInterval(plan, from, until - LEAD_IN_MS * plan.pace, WAIT_MS)
+}
+
+/** Returns the rest of a run after its last intervention, stop or notable event. */
+function findUneventfulTail(run: Run, earliest: Micros, tail: typeof DEMO_TAIL): FastForwardInterval | undefined {
+  if (!simulateBatch(run)) return undefined
+
+  const { plan } = run
+  const from = Math.max(findLastNotableTime(run) + tail.afterMs * plan.pace, earliest)
+  return fitInterval(plan, from, plan.endsAt, tail.durationMs)
+}
+
+/** The simulation ahead in one call, small enough not to block a frame. */
+const BATCH = { steps: 256, sliceMs: 4 }
+
+/** Simulates one batch of steps. Returns true if the run has reached the end of its timeline. */
+function simulateBatch({ timeline, plan }: Run): boolean {
+  plan.budget.scheduler.attempt(() => {
+    for (let step = 0; step < BATCH.steps && timeline.frontier.at < plan.endsAt; step++) {
+      if (!timeline.advanceStep()) timeline.advanceTo(plan.endsAt)
+    }
+  }, BATCH.sliceMs)
+  return timeline.frontier.at >= plan.endsAt
+}
