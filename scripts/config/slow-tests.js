@@ -26,7 +26,7 @@ export const slowTests = [
   'src/ui/stage/**/{lesson-goals,target-actions,scenario-visuals}.test.ts',
   'src/view-model/notes/declarations.test.ts',
   'src/view-model/essay/book.{figures,numbers}*.test.ts',
-  'src/view-model/narration/**/{golden,welcome-tour,operation-rows,crash-combinations}.test.ts',
+  'src/view-model/narration/**/{golden,playback-caption,welcome-tour,operation-rows,crash-combinations}.test.ts',
   'src/view-model/scene/**/{reserved-space,columns,handled-events,layout}.test.ts',
 
   // Searches, and the grading of whole programs and classes

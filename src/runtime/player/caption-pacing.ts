@@ -1,6 +1,7 @@
 import { isUneditedRun } from '../../core/engine/scenario/user-edits.ts'
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import type { RunPlan } from '../../core/engine/plan.ts'
+import { isEndlessRun } from '../../core/engine/run/extension.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { CaptionFocus } from '../../core/engine/scenario/schema.ts'
 import type { FastForwardInterval } from './fast-forward.ts'
@@ -23,6 +24,10 @@ export const getCaptionCues = memoizeWeak((plan: RunPlan): readonly Cue[] => {
   return cues
 })
 
+/** Returns true if the captions describe the run's events, and not the author's story or the effect of an edit. */
+export const isNarratedByEvents = (plan: RunPlan): boolean =>
+  getCaptionCues(plan).length === 0 && (isEndlessRun(plan) || isUneditedRun(plan))
+
 /** Returns the caption shown at time `at`, or `undefined` before the first one. */
 export const captionCueAt = (plan: RunPlan, at: Micros): Cue | undefined =>
   getCaptionCues(plan).findLast((cue) => cue.at <= at)
@@ -34,6 +39,10 @@ export const getPreviousCaptionTime = (plan: RunPlan, { at }: Cue): Micros =>
 /** The assumed reading speed for captions on a projector. */
 const CHARS_PER_SECOND = 17
 const MIN_CAPTION_MS = 1500
+
+/** Returns the real time that it takes to read a caption. */
+export const getReadingMs = (text: string): number => Math.max(MIN_CAPTION_MS, (text.length / CHARS_PER_SECOND) * 1000)
+
 /** Extra reading time for a caption that announces a violated guarantee. */
 const VIOLATION_EXTRA_MS = 1000
 /** The real time allowed before the first caption, after a question, and after the last caption. */
@@ -61,8 +70,7 @@ const getSegments = memoizeWeak((plan: RunPlan): readonly Segment[] => {
     ...questionTimes.map((at) => ({ at, durationMs: BRIEF_MS })),
     ...cues.map(({ at, text, isBroken }) => ({
       at,
-      durationMs:
-        Math.max(MIN_CAPTION_MS, (text.length / CHARS_PER_SECOND) * 1000) + (isBroken ? VIOLATION_EXTRA_MS : 0),
+      durationMs: getReadingMs(text) + (isBroken ? VIOLATION_EXTRA_MS : 0),
     })),
   ].toSorted((a, b) => a.at - b.at)
   return marks.flatMap(({ at, durationMs }, i): readonly Segment[] => {

@@ -30,6 +30,49 @@ const playTo = (player: Player, at: number) => playUntil(player, () => player.ge
 const toSeconds = (speeds: readonly number[]) => (speeds.length * FRAME_MS) / 1000
 const inSeconds = (player: Player, seconds: number) => player.getState().at + seconds * 1000 * player.run().plan.pace
 
+describe('a wait', () => {
+  test('for a timeout after a fault is shortened, but leaves time to act', async () => {
+    const player = await play('cache-leases', 40)
+    player.intervene({ do: 'crash', node: 'n1' })
+    const speeds = playFor(player, 15)
+    expect(Math.max(...speeds.slice(0, 150))).toBeCloseTo(1)
+    expect(Math.max(...speeds)).toBeGreaterThan(3)
+  })
+
+  test('is not shortened for a user who has slowed playback', async () => {
+    const player = await play('cache-leases', 40)
+    player.intervene({ do: 'crash', node: 'n1' })
+    player.setSpeed(0.5)
+    expect(Math.max(...playFor(player, 30))).toBeCloseTo(0.5)
+  })
+
+  test.each([
+    ['heartbeats', 'raft-5'],
+    ['periodic rounds', 'cristian'],
+    ['a lease in which the user may want to write', 'cache-leases'],
+  ])('does not include %s', async (_, id) => {
+    expect(Math.max(...playFor(await play(id), 60))).toBeCloseTo(1)
+  })
+
+  test('does not include a message in flight', async () => {
+    const player = await play('two-phase-commit')
+    player.intervene({ do: 'slowLink', from: 'n1', to: 'n2', delayMs: 12 * player.run().plan.pace })
+    expect(Math.max(...playFor(player, 12))).toBeCloseTo(1)
+  })
+
+  test('for the end of an edited scenario takes seconds', async () => {
+    const player = await play('A9')
+    player.intervene({ do: 'crash', node: 'n2' })
+    expect(toSeconds(playFor(player, 80))).toBeLessThan(12)
+    expect(player.getState().status).toBe('ended')
+  })
+})
+
+test('looking ahead for a timeout does not change the checksum of a sandbox', async () => {
+  const [played, fresh] = [await play('raft-5', 20), await play('raft-5')]
+  expect(played.run().timeline.checksum()).toBe(fresh.run().timeline.checksum())
+})
+
 describe('an expected consequence', () => {
   async function crashAndExpect(seconds: number) {
     const player = await play('raft-5', 20)

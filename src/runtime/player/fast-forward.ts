@@ -1,7 +1,7 @@
 import type { Micros } from '../../core/engine/protocol.ts'
 import type { RunPlan } from '../../core/engine/plan.ts'
 import type { Timeline } from '../../core/engine/timeline.ts'
-import { isCaptionWorthy } from '../../core/engine/trace.ts'
+import { isCaptionWorthy, type TraceEvent } from '../../core/engine/trace.ts'
 import { partitionPoint } from '../../lib/lists.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 
@@ -18,8 +18,9 @@ export interface FastForwardInterval {
 interface Activity {
   readonly from: Micros
   to: Micros
-  /** True if it begins with the consequence of a timer, and not with a request or an intervention. */
-  readonly followsTimer: boolean
+  readonly first: TraceEvent
+  /** True if it begins with the consequence of a timer, after a fault or while a client waits for a response. */
+  readonly isAwaitedTimeout: boolean
 }
 
 /** Playback is back at its normal pace this long before the event that it has fast-forwarded to. */
@@ -27,39 +28,69 @@ export const LEAD_IN_MS = 1000
 /** An event is worth watching for this long. */
 const EVENT_MS = 500
 
-const getActivityCache = memoizeWeak((_timeline: Timeline) => ({
-  activities: [] as Activity[],
-  /** For each event scanned so far, whether a timer is among its causes. */
-  followsTimer: [] as boolean[],
-}))
-
 /**
- * Returns the activities simulated so far, in time order: the captioned events, the requests, and the flights of the
- * messages that no timer has caused. Heartbeats and retries are thus no activity.
+ * Collects a run's activities: the captioned events, the requests, and the flights of the messages that no timer has
+ * caused. Heartbeats and retries are thus no activity.
  */
-function getActivities(timeline: Timeline): readonly Activity[] {
-  const { trace, plan } = timeline
-  const { activities, followsTimer } = getActivityCache(timeline)
-  for (let event = trace[followsTimer.length]; event; event = trace[event.id + 1]) {
-    const isAfterTimer = event.kind === 'timer' || (event.kind !== 'call' && followsTimer[event.cause] === true)
-    followsTimer.push(isAfterTimer)
+class ActivityScanner {
+  readonly activities: Activity[] = []
+  /** For each event scanned so far, whether a timer is among its causes. */
+  private readonly followsTimer: boolean[] = []
+  private readonly pendingOps = new Set<string>()
+  private isAfterFault = false
 
-    const isFlight = event.kind === 'send' && !isAfterTimer
-    if (!isFlight && event.kind !== 'call' && !isCaptionWorthy(event)) continue
+  scan({ trace, plan }: Timeline): void {
+    for (let event = trace[this.followsTimer.length]; event; event = trace[event.id + 1]) this.add(event, plan)
+  }
+
+  private add(event: TraceEvent, plan: RunPlan): void {
+    const followsTimer = event.kind === 'timer' || (event.kind !== 'call' && this.followsTimer[event.cause] === true)
+    const isAwaitedTimeout = followsTimer && (this.isAfterFault || this.pendingOps.size > 0)
+    this.followsTimer.push(followsTimer)
+    if (event.kind === 'script') this.isAfterFault = plan.script[event.line]?.do !== 'op'
+    if (event.kind === 'call' && !event.operator) this.pendingOps.add(event.op.id)
+    if (event.kind === 'return') this.pendingOps.delete(event.op)
+
+    const isFlight = event.kind === 'send' && !followsTimer
+    if (!isFlight && event.kind !== 'call' && !isCaptionWorthy(event)) return
 
     const to = event.kind === 'send' ? event.arrivesAt : event.at + EVENT_MS * plan.pace
-    const last = activities.at(-1)
+    const last = this.activities.at(-1)
     if (last && last.to >= event.at) last.to = Math.max(last.to, to)
-    else activities.push({ from: event.at, to, followsTimer: isAfterTimer })
+    else this.activities.push({ from: event.at, to, first: event, isAwaitedTimeout })
   }
-  return activities
 }
 
-/** Returns the last activity that has begun at time `at`, and the one after it, if it has been simulated. */
+const getScanner = memoizeWeak((_timeline: Timeline) => new ActivityScanner())
+
+/** Returns the activities simulated so far, in time order. */
+function getActivities(timeline: Timeline): readonly Activity[] {
+  const scanner = getScanner(timeline)
+  scanner.scan(timeline)
+  return scanner.activities
+}
+
+/** Returns true if a note begins the activity, and the same note has begun one of the activities just before it. */
+function isRepetition({ first }: Activity, before: readonly Activity[]): boolean {
+  return first.kind === 'note' && before.some((other) => other.first.kind === 'note' && other.first.note === first.note)
+}
+
+/** A periodic round, such as a clock synchronization, has at most this many activities. */
+const MAX_ROUND_ACTIVITIES = 4
+
+/**
+ * Returns the last activity that has begun at time `at`, and the one after it, if it has been simulated. `isWaiting` is
+ * true if that is a timeout which the user waits for, and not just the next round of a periodic task.
+ */
 export function findActivitiesAround(timeline: Timeline, at: Micros) {
   const activities = getActivities(timeline)
   const index = partitionPoint(activities, ({ from }) => from <= at)
-  return { last: activities[index - 1], next: activities[index] }
+  const before = activities.slice(Math.max(index - MAX_ROUND_ACTIVITIES, 0), index)
+  const next = activities[index]
+
+  const sinceScript = before.slice(before.findLastIndex(({ first }) => first.kind === 'script') + 1)
+  const isWaiting = next !== undefined && next.isAwaitedTimeout && !isRepetition(next, sinceScript)
+  return { last: before.at(-1), next, isWaiting }
 }
 
 /** Returns the interval that plays from `from` to `to` in `durationMs`, or at the normal pace if that is faster. */

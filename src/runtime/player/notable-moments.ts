@@ -22,10 +22,22 @@ export function findNotableMoments(run: Run): readonly RunMoment[] {
   return times.filter(isLast).map((at) => timeline.momentAt(at))
 }
 
-/** Simulates a run to its end and returns the time of its last intervention, stop or notable event, or 0. */
+/**
+ * Returns the time of the last stop, intervention, leader change or surprising note in a run that has been simulated to
+ * its end, or 0. A note that repeats itself counts once after each intervention.
+ */
 export const findLastNotableTime = memoizeWeak((run: Run): Micros => {
-  const moments = [...findNotableMoments(run), ...getReachedPausePoints(run.timeline).map(({ moment }) => moment)]
-  return Math.max(0, ...moments.map(({ at }) => at))
+  const { timeline } = run
+  const seenNotes = new Set<string>()
+  let lastEventAt = 0
+  for (const event of timeline.trace.filter(isNotable)) {
+    if (event.kind !== 'note' || !seenNotes.has(event.note)) lastEventAt = event.at
+    if (event.kind === 'note') seenNotes.add(event.note)
+    else seenNotes.clear()
+  }
+
+  const stopTimes = getReachedPausePoints(timeline).map(({ moment }) => moment.at)
+  return Math.max(lastEventAt, ...stopTimes, ...getLeaderChanges(run))
 })
 
 const isNotable = (event: TraceEvent): boolean =>

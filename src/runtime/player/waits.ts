@@ -15,7 +15,7 @@ import type { PlayerSession } from './session.ts'
 /** The normal pace lasts this long after an activity and after the user presses Play, so that the user can act. */
 const TIME_TO_ACT_MS = 2500
 /** The time in which a wait between two activities is played. */
-const WAIT_MS = 1500
+const WAIT_MS = 1000
 /** A run in which nothing happens for this long is quiet, and is not waiting for anything. */
 const MAX_WAIT_MS = 90_000
 /** The uneventful rest of a run begins `afterMs` after its last notable event, and is played in `durationMs`. */
@@ -52,11 +52,11 @@ function findWaitsInRun(run: Run, { exactAt, isPreparedDemo }: PlayerSession, ea
   return waits.toSorted((a, b) => (b?.factor ?? 0) - (a?.factor ?? 0))
 }
 
-/** Returns the wait for a sandbox's next activity, if a timer causes it. Looks beyond the end of the timeline. */
+/** Returns the wait for a sandbox's next activity, if that is a timeout. Looks beyond the end of the timeline. */
 function findWaitForTimeout(run: Run, at: Micros, earliest: Micros): FastForwardInterval | undefined {
   const { plan, timeline } = run
-  const { last, next } = findActivitiesAround(timeline, at)
-  if (next) return next.followsTimer ? findQuietStretch(run, at, earliest) : undefined
+  const { last, next, isWaiting } = findActivitiesAround(timeline, at)
+  if (next) return isWaiting ? findQuietStretch(run, at, earliest) : undefined
 
   const horizon = (last?.to ?? 0) + MAX_WAIT_MS * plan.pace
   const mayBeWaiting = timeline.frontier.at < horizon && at >= (last?.to ?? 0)
@@ -72,7 +72,7 @@ function findQuietStretch({ plan, timeline }: Run, at: Micros, earliest: Micros)
   return fitInterval(plan, from, until - LEAD_IN_MS * plan.pace, WAIT_MS)
 }
 
-/** Returns the rest of a run after its last intervention, stop or notable event. */
+/** Returns the rest of a run after its last intervention, stop or new kind of notable event. */
 function findUneventfulTail(run: Run, earliest: Micros, tail: typeof DEMO_TAIL): FastForwardInterval | undefined {
   if (!simulateBatch(run)) return undefined
 

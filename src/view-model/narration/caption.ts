@@ -5,7 +5,6 @@ import type { RunMoment } from '../../core/engine/timeline.ts'
 import { isCaptionWorthy, type TraceEvent } from '../../core/engine/trace.ts'
 import { captionCueAt, getCaptionCues, getPreviousCaptionTime } from '../../runtime/player/caption-pacing.ts'
 import type { PlayerStatus } from '../../runtime/player/player.ts'
-import { READING_MS } from '../../runtime/player/reading-time.ts'
 import type { Run } from '../../runtime/run.ts'
 import { formatList, formatTime, getNodeName, formatViolationTime } from '../scene/text/format.ts'
 import { formatQuotedRequest } from '../scene/text/requests.ts'
@@ -30,6 +29,8 @@ export interface StageCaption {
   readonly text: string
   /** Secondary text that explains the cause. */
   readonly detail: string
+  /** The trace id of the captioned event that the text describes, if any. */
+  readonly eventId?: number
 }
 
 /** In a sandbox, a caption gets its time after this many seconds of playback, because it may no longer be true. */
@@ -47,7 +48,7 @@ export function getRecentNarratedEvents(run: Run, moment: RunMoment, count: numb
 }
 
 /** Returns true if an event is so far in the past that its caption may no longer describe the picture. */
-const isCaptionStale = ({ plan }: Run, event: TraceEvent, { at }: RunMoment): boolean =>
+export const isCaptionStale = ({ plan }: Run, event: TraceEvent, { at }: RunMoment): boolean =>
   at - event.at > msToMicros(plan.pace * CURRENT_CAPTION_SECONDS)
 
 /** Returns the event that began the step on which a sandbox is paused, if that step has no caption of its own. */
@@ -67,6 +68,7 @@ export function findSteppedEvent(
  * Returns the sentence to show under the simulation at `moment`. The scenario's own captions take priority. Otherwise
  * it describes the latest event or violated guarantee, and at the end of the run the most severe violation.
  * A sandbox that is paused on a routine event, because the user has stepped to it, describes that event.
+ * A view that follows playback uses `getPlayerCaption`, which leaves time to read.
  */
 export function getStageCaption(run: Run, moment: RunMoment, status?: PlayerStatus): StageCaption {
   const { plan } = run
@@ -84,17 +86,14 @@ export function getStageCaption(run: Run, moment: RunMoment, status?: PlayerStat
   const latestEvent = events.find(({ kind }) => kind !== 'return')
   const isOver = moment.at >= plan.endsAt
   const violation = isOver ? getWorstViolation(run, moment) : getViolations(run, moment)[0]
-  // Playback does not wait for a violation to be read, so the next events must not replace it at once.
-  const isUnread = violation && status === 'playing' && moment.at - since(violation) < READING_MS * plan.pace
-  if (violation && (isOver || isUnread || since(violation) >= (latestEvent?.at ?? 0)))
-    return { ...describeViolation(violation, run, moment), tone: isForComparison(violation, plan) ? 'plain' : 'broken' }
+  if (violation && (isOver || since(violation) >= (latestEvent?.at ?? 0)))
+    return getViolationCaption(violation, run, moment)
   const stepped = findSteppedEvent(run, moment, status)
   if (stepped) return plain(narrateEvent(stepped, { plan, trace: run.timeline.trace }))
   const [last] = events
   if (last) {
     const isOld = isEndlessRun(plan) && isCaptionStale(run, last, moment)
-    const heading = isOld ? `Earlier, at ${formatTime(last.at, plan)}` : ''
-    return { ...plain(narrateSimultaneousEvents(last, { plan, trace: run.timeline.trace })), heading }
+    return { ...getEventCaption(last, run), heading: isOld ? formatEarlierHeading(last, run) : '' }
   }
   if (isRunUneditedUpTo(plan, moment.at)) return plain(plan.authored.question)
   // If the user renamed the run, show its title.
@@ -103,6 +102,18 @@ export function getStageCaption(run: Run, moment: RunMoment, status?: PlayerStat
 }
 
 const plain = (text: string): StageCaption => ({ tone: 'plain', heading: '', text, detail: '' })
+
+export const getEventCaption = (event: TraceEvent, { plan, timeline }: Run): StageCaption => ({
+  ...plain(narrateSimultaneousEvents(event, { plan, trace: timeline.trace })),
+  eventId: event.id,
+})
+
+export const formatEarlierHeading = ({ at }: TraceEvent, { plan }: Run): string => `Earlier, at ${formatTime(at, plan)}`
+
+export const getViolationCaption = (violation: ReadableVerdict, run: Run, moment: RunMoment): StageCaption => ({
+  ...describeViolation(violation, run, moment),
+  tone: isForComparison(violation, run.plan) ? 'plain' : 'broken',
+})
 
 const since = ({ since: at = 0 }: ReadableVerdict) => at
 

@@ -5,12 +5,13 @@ import type { RunPlan } from '../../../core/engine/plan.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { isNarratedByEvents } from '../../../runtime/player/reading-time.ts'
+import { isNarratedByEvents } from '../../../runtime/player/caption-pacing.ts'
 import { getShownRunEntry } from '../../../runtime/player/run-list.ts'
 import { extendShownRun, seekToMoment } from '../../../runtime/player/session.ts'
 import { getSpoilerHiddenNodes, hasQuestionAhead } from '../../../runtime/player/spoilers.ts'
 import type { useUiStore } from '../../../ui/state/ui-store.ts'
 import { findSteppedEvent, getRecentNarratedEvents } from '../../../view-model/narration/caption.ts'
+import { getPlayerCaption } from '../../../view-model/narration/playback-caption.ts'
 import { formatTime, getNodeName } from '../../../view-model/scene/text/format.ts'
 import { withNodeDisplayNames } from '../../../view-model/scene/text/event-sentences.ts'
 import type { PseudocodeLineOutcome } from '../../../core/engine/protocol/pseudocode.ts'
@@ -80,7 +81,9 @@ function getCaptionEvent(player: Player): TraceEvent | undefined {
   const run = player.run()
   const { status, moment } = player.getState()
   if (!isNarratedByEvents(run.plan)) return undefined
-  return findSteppedEvent(run, moment, status) ?? getRecentNarratedEvents(run, moment, 1)[0]
+
+  const selected = status === 'playing' ? run.timeline.trace[getPlayerCaption(player).eventId ?? -1] : undefined
+  return selected ?? findSteppedEvent(run, moment, status) ?? getRecentNarratedEvents(run, moment, 1)[0]
 }
 
 /** Returns the handlers in which a line that ran names the note of `event` among its facts. */
@@ -96,7 +99,7 @@ const MIN_SHOWN_MS = 700
 
 /**
  * Returns a selector for `getPseudocodeHighlight` that does not change too often during playback. It follows a caption
- * at once, because playback already slows down for captions.
+ * at once, because a caption stays long enough to be read.
  */
 export function createHighlightSelector(pseudocode: Pseudocode, node: NodeId | undefined) {
   let last: { highlight: PseudocodeHighlight; version: number; since: number } | undefined

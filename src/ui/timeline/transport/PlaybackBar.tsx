@@ -6,7 +6,7 @@ import { lazyComponent } from '../../components/lazy-component.tsx'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
 import { useUiStore } from '../../state/ui-store.ts'
 import { WIDE_SCREEN_QUERY } from '../../state/actions/inspector.ts'
-import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
+import { usePlayer, usePlayerSelector, usePlayerState } from '../../state/usePlayer.ts'
 import { stepToSignificantEvent } from '../stepping/next-violation.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
 import { TimelineViewSwitch } from '../views/TimelineViewSwitch.tsx'
@@ -51,6 +51,7 @@ export function PlaybackBar({ children, title }: { children?: ReactNode; title?:
           {children}
         </PlaybackOptions>
         <CurrentTime />
+        <FastForwardBadge />
         {isOpen && isWide && <TimelineViewSwitch />}
         {isOpen && title}
       </div>
@@ -79,6 +80,12 @@ function StepButton({ direction }: { direction: 1 | -1 }) {
       <Icon name={direction === 1 ? 'forward' : 'back'} size={22} />
     </Button>
   )
+}
+
+/** Says that playback runs faster than the chosen speed. A speedup that rounds to ×1 is too small to notice. */
+function FastForwardBadge() {
+  const factor = usePlayerSelector((player) => Math.round(player.playback().fastForward))
+  return factor > 1 && <span className="timeline-fast-forward">{`Fast-forward ×${factor}`}</span>
 }
 
 /** Shows the playhead's time. Updates the DOM directly, because the time changes on every frame. */

@@ -9,7 +9,7 @@ import { getCurrentGoal } from '../goal/current-goal.ts'
 import { useIsGoalHintOpen } from '../store.ts'
 import { useUiStore } from '../../../../ui/state/ui-store.ts'
 import { usePlayerState, usePlayerSelector, useSandboxSlug, useWorkspace } from '../../../../ui/state/usePlayer.ts'
-import { getStageCaption } from '../../../../view-model/narration/caption.ts'
+import { getPlayerCaption } from '../../../../view-model/narration/playback-caption.ts'
 import { CaptionBox, useScrollToCaption } from './CaptionBox.tsx'
 import { ShowFixButton } from '../ShowFixButton.tsx'
 
@@ -38,9 +38,7 @@ export function Caption() {
 
 function NarrationCaption() {
   const { status, at } = usePlayerState()
-  const { tone, heading, text, detail } = usePlayerSelector((player) =>
-    getStageCaption(player.run(), player.getState().moment, status),
-  )
+  const { tone, heading, text, detail } = usePlayerSelector(getPlayerCaption)
   // Only a caption that appears during playback is animated.
   const [pausedText, setPausedText] = useState(text)
   if (status !== 'playing' && text !== pausedText) setPausedText(text)

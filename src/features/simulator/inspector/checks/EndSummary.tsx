@@ -8,8 +8,13 @@ import { SeekableEventList } from './SeekableEventList.tsx'
 import { msToMicros, type Micros } from '../../../../core/engine/protocol.ts'
 import type { RunPlan } from '../../../../core/engine/plan.ts'
 import { getCaptionCues } from '../../../../runtime/player/caption-pacing.ts'
+import { isEndlessRun } from '../../../../core/engine/run/extension.ts'
+import { selectKeyEvents } from './key-events.ts'
 
-/** Summarizes an unedited run once it has ended, and shows whether the learner's prediction was right. */
+/**
+ * Summarizes an unedited run once it has ended, and shows whether the learner's prediction was right. A sandbox has no
+ * end, so its summary follows the playhead.
+ */
 export function EndSummary() {
   const { moments, guess } = usePlayerSelector(getRecap)
   if (moments.length === 0) return null
@@ -34,6 +39,8 @@ export function EndSummary() {
 
 function getRecap(player: Player) {
   const { plan } = player.run()
+  if (isEndlessRun(plan))
+    return { moments: selectKeyEvents(player.run(), player.getState().moment, MAX_CUES), guess: undefined }
   if (player.getState().at < plan.endsAt) return { moments: [], guess: undefined }
   return {
     moments: selectKeyCues(plan).map(({ at, text, isBroken: isViolation }) => ({
