@@ -62,7 +62,7 @@ describe('a wait', () => {
 
   test('for the end of an edited scenario takes seconds', async () => {
     const player = await play('A9')
-    player.intervene({ do: 'crash', node: 'n2' })
+    player.intervene({ do: 'crash', node: 'w1' })
     expect(toSeconds(playFor(player, 80))).toBeLessThan(12)
     expect(player.getState().status).toBe('ended')
   })

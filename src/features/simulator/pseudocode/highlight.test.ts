@@ -11,6 +11,7 @@ import { getOverallGuaranteeStatus } from '../../../ui/state/selectors/guarantee
 import { applyUserInterventions } from '../../../ui/state/actions/interventions.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { getRecentNarratedEvents, getStageCaption } from '../../../view-model/narration/caption.ts'
+import { getPlayerCaption } from '../../../view-model/narration/playback-caption.ts'
 import { formatTime, getNodeName } from '../../../view-model/scene/text/format.ts'
 import { getPseudocodeLines } from '../../../view-model/scene/pseudocode/parser.ts'
 import {
@@ -144,7 +145,7 @@ async function openSandbox(slug: string) {
 }
 
 test.each([
-  ['raft', 4],
+  ['raft', 2],
   ['swim', 1],
   ['version-vectors', 1],
   ['two-phase-locking', 2],
@@ -161,7 +162,7 @@ test.each([
   player.play()
   for (let frame = 0; frame < 300; frame++) {
     player.tick(50)
-    const [event] = getRecentNarratedEvents(player.run(), player.getState().moment, 1)
+    const event = player.run().timeline.trace[getPlayerCaption(player).eventId ?? -1]
     const { step, runs, current, main } = select(player)
     if (!event || step === undefined) continue
     expect(step).toBe(event.step)

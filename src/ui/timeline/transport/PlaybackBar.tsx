@@ -51,12 +51,12 @@ export function PlaybackBar({ children, title }: { children?: ReactNode; title?:
           {children}
         </PlaybackOptions>
         <CurrentTime />
-        <FastForwardBadge />
         {isOpen && isWide && <TimelineViewSwitch />}
         {isOpen && title}
       </div>
       {isInline && <InlineTimelineView view={view} />}
       <Scrubber isCompact={!hasLanes} />
+      <FastForwardBadge />
       {(isWide || isOpen) && (
         <Button
           className="timeline-opener gap-1 text-14"

@@ -2,6 +2,7 @@ import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
 import { GoalInspectorSection } from '../../../course/lesson/goal/GoalStatusBar.tsx'
 import { Collapsible } from '../../../../ui/components/Collapsible.tsx'
 import { TitledSection } from '../../../../ui/components/TitledSection.tsx'
+import { useSandboxSlug } from '../../../../ui/state/usePlayer.ts'
 import { CrashCombinationsView } from './CrashCombinationsView.tsx'
 import { CounterfactualTable } from './CounterfactualTable.tsx'
 import { EditEffects } from './EditEffects.tsx'
@@ -16,16 +17,19 @@ const InFlightMessages = lazyComponent(() => import('./InFlightMessages.tsx'), '
 const MetricsTable = lazyComponent(() => import('./MetricsTable.tsx'), 'MetricsTable')
 
 export function ChecksTab() {
+  // The summary of a sandbox keeps changing, so it must not push the guarantees around.
+  const isSandbox = useSandboxSlug() !== undefined
   return (
     <>
       <GoalInspectorSection />
       <CrashCombinationsView />
       <CounterfactualTable />
       <EditEffects />
-      <EndSummary />
+      {!isSandbox && <EndSummary />}
       <ClientResponseList />
       <ReplicaWrites />
       <GuaranteeStatusList />
+      {isSandbox && <EndSummary />}
       <RelatedRecordings />
       <Collapsible id="runDetails" title="Metrics, events and messages">
         <TitledSection title="Metrics so far">
