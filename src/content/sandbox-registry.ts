@@ -31,15 +31,25 @@ const withMainRequestFirst = memoizeWeak((sandbox: AlgorithmSandbox): AlgorithmS
   return { ...sandbox, requests }
 })
 
-/** Links name these sandboxes with a suffix. The id without it named a different cluster, so it must stay unknown. */
+/**
+ * Links name these sandboxes with a suffix, because the id without it named a different cluster. That id opens the
+ * sandbox's `formerSetup`, or else is unknown.
+ */
 const ID_SUFFIXES: Readonly<Record<string, string>> = {
   'lamport-clocks': 'events',
   'vector-clocks': 'events',
   'byzantine-generals': 'rounds',
+  'primary-backup': 'async',
 }
 
 export const getSandboxScenarioId = (slug: string, size: number, topology?: SandboxTopology): string =>
   [slug, size, ID_SUFFIXES[slug] ?? topology].filter((part) => part !== undefined).join('-')
+
+/** Returns the id of the cluster that has replaced a `formerSetup`. Returns any other id unchanged. */
+export function getCurrentSandboxId(id: string): string {
+  const [, slug = '', size] = /^([a-z-]+)-(\d+)$/.exec(id) ?? []
+  return slug in ID_SUFFIXES ? getSandboxScenarioId(slug, Number(size)) : id
+}
 
 /** Loads the sandbox that `id` names, or returns `undefined`. A slug alone names the default cluster. */
 export async function loadSandboxScenario(
@@ -49,17 +59,21 @@ export async function loadSandboxScenario(
   const [, slug = '', sizeText, suffix, from] = /^([a-z-]+?)(?:-(\d+)(?:-([a-z]+))?|-from-(\w\d+))?$/.exec(id) ?? []
   if (!sandboxSlugs.includes(slug)) return undefined
   if (from !== undefined) return convertToSandbox(await loadScenario(from), slug)
-  if (sizeText !== undefined && slug in ID_SUFFIXES && suffix !== ID_SUFFIXES[slug]) return undefined
-  const shape = slug in ID_SUFFIXES ? undefined : suffix
+
+  const shape = suffix === ID_SUFFIXES[slug] ? undefined : suffix
   const sandbox = await loadAlgorithmSandbox(slug)
   const size = sizeText === undefined ? sandbox.defaultSize : Number(sizeText)
   const topology = sandbox.topologies?.find((candidate) => shape === undefined || candidate === shape)
   if (!sandbox.sizes.includes(size) || (shape !== undefined && !topology)) return undefined
-  const base = sandbox.setup(size)
+
+  const isFormer = getCurrentSandboxId(id) !== id
+  const base = isFormer ? sandbox.formerSetup?.(size) : sandbox.setup(size)
+  if (!base) return undefined
+
   const setup = sandbox.figure ? { ...base, stage: { ...base.stage, ...sandbox.figure } } : base
   const links = topology && createTopologyLinks(topology, setup)
   const cluster = links ? { ...setup, network: { ...setup.network, topology: links } } : setup
-  return createSandboxScenario(getSandboxScenarioId(slug, size, topology), slug, cluster)
+  return createSandboxScenario(isFormer ? id : getSandboxScenarioId(slug, size, topology), slug, cluster)
 }
 
 /** The seconds of playback that the timeline of a new sandbox shows. */

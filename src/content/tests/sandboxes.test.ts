@@ -35,6 +35,22 @@ it('every sandbox plays as it did when its links were created', async () => {
   await expect(lines.join('')).toMatchFileSnapshot('../sandboxes/golden/checksums.txt')
 })
 
+it('every former opening plays as it did in version 1.0, at every size', async () => {
+  const sandboxes = await Promise.all(
+    sandboxSlugs.map(async (slug) => ({ slug, ...(await loadAlgorithmSandbox(slug)) })),
+  )
+  const ids = sandboxes.flatMap(({ slug, sizes, formerSetup }) =>
+    formerSetup ? sizes.map((size) => `${slug}-${size}`) : [],
+  )
+  const lines = await Promise.all(
+    ids.map(async (id) => {
+      const { plan, timeline } = (await openPlayer(id)).run()
+      return `${plan.scenario.id} ${timeline.checksum()}\n`
+    }),
+  )
+  await expect(lines.join('')).toMatchFileSnapshot('../sandboxes/golden/former-checksums.txt')
+})
+
 describe.each(sandboxSlugs)('the sandbox %s', (slug) => {
   it('runs without a violation at every size and topology', async () => {
     const { sizes, defaultSize, topologies = [undefined] } = await loadAlgorithmSandbox(slug)
@@ -115,6 +131,9 @@ it.each(['grid', 'tree', 'racks'] as const)('the topology %s connects all nodes,
   }
 })
 
-it.each(['raft-8000', 'raft-5-grid', 'zab-4', 'raft-from-Z9'])('rejects the sandbox id %s', async (id) => {
-  await expect(loadScenario(id)).rejects.toThrow(/scenario/)
-})
+it.each(['raft-8000', 'raft-5-grid', 'zab-4', 'lamport-clocks-3', 'primary-backup-3-grid', 'raft-from-Z9'])(
+  'rejects the sandbox id %s',
+  async (id) => {
+    await expect(loadScenario(id)).rejects.toThrow(/scenario/)
+  },
+)

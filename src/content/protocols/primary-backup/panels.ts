@@ -12,7 +12,7 @@ import type { StateTableDefinition, StateTableInput } from '../../../core/engine
 import type { OperationRecord } from '../../../core/engine/world.ts'
 import { defineMessageCards, listLogIndexes } from '../../../core/protocol-kit/panels.ts'
 import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
-import { getEpochAt, type Entry } from './replicated-log.ts'
+import { getEpochAt, type Entry, type Log } from './replicated-log.ts'
 import { DEFAULT_KEY, type State } from './server.ts'
 import type { Config, Message, On } from './spec.ts'
 
@@ -178,16 +178,31 @@ function getLogCell({ disk, commitIndex }: State, index: number): StateTableCell
 /** The operations that are searched for the writes in the table. */
 const RECENT_OPERATIONS = 500
 
-/** Returns a row that says which of the writes in `log` their clients got an OK for. */
+/** Says which of the entries at one log index their clients got an OK for. The entries differ if the logs have diverged. */
+function describeOutcomes(
+  entries: readonly Entry[],
+  outcomes: ReadonlyMap<string, OperationRecord['outcome']>,
+): string | null {
+  const byWrite = new Map(entries.map((entry) => [entry.write?.id ?? '', entry]))
+  const writes = [...byWrite].filter(([id]) => outcomes.has(id))
+  const acked = writes.flatMap(([id, entry]) => (outcomes.get(id) === 'ok' ? formatEntry(entry) : []))
+
+  if (writes.length === 0) return null
+  if (acked.length === 0) return 'no OK'
+  if (acked.length < writes.length) return `${acked.join(', ')} OK`
+  if (writes.length === 1) return 'got OK'
+  return writes.length === 2 ? 'both OK' : 'all OK'
+}
+
 function getAcknowledgedRow(
-  { log }: State['disk'],
+  logs: readonly Log[],
   indexes: readonly number[],
   operations: readonly OperationRecord[],
 ): StateTableRow {
   const outcomes = new Map(operations.slice(-RECENT_OPERATIONS).map(({ op, outcome }) => [op.id, outcome]))
   const cells = indexes.map((index) => {
-    const outcome = outcomes.get(chunkedListAt(log, index - 1)?.write?.id ?? '')
-    return outcome === undefined ? null : outcome === 'ok' ? 'got OK' : 'no OK'
+    const entries = logs.flatMap((log) => chunkedListAt(log, index - 1) ?? [])
+    return describeOutcomes(entries, outcomes)
   })
   return { label: 'Client', cells: [...cells, null, null, null] }
 }
@@ -197,6 +212,7 @@ function getLogTable({ servers, selected, operations }: StateTableInput<State>):
     .filter(({ leaf, up }) => leaf.path === 'primary' && up !== 'down')
     .toSorted((a, b) => b.context.disk.epoch - a.context.disk.epoch)
   const primary = primaries.find(({ id }) => id === selected) ?? primaries[0]
+  const logs = servers.map(({ context }) => context.disk.log)
   const indexes = listLogIndexes(servers.flatMap(({ context }) => [context.disk.log.length, context.commitIndex]))
   return {
     title: 'Logs',
@@ -218,7 +234,7 @@ function getLogTable({ servers, selected, operations }: StateTableInput<State>):
           String(primary?.context.backups[id]?.ackedLength ?? '–'),
         ],
       })),
-      ...(primary && operations ? [getAcknowledgedRow(primary.context.disk, indexes, operations)] : []),
+      ...(operations ? [getAcknowledgedRow(logs, indexes, operations)] : []),
     ],
     legend: { confirmed: 'committed', open: 'not known to be committed' },
     footnote: primary

@@ -43,6 +43,11 @@ export interface AlgorithmSandbox {
   readonly topologies?: readonly SandboxTopology[]
   /** Returns a cluster of `size` servers and its automatic background requests. */
   readonly setup: (size: number) => SandboxSetup
+  /**
+   * The `setup` of version 1.0, if it has been replaced. Links and saved work name it by the id without a suffix, so it
+   * must never change. The sandbox needs an entry in `ID_SUFFIXES`.
+   */
+  readonly formerSetup?: (size: number) => SandboxSetup
   /** The requests that one click sends. The one that the first task starts with, or else the first, gets the main button. */
   readonly requests: readonly SandboxRequest[]
   /** The tasks of “Try this”: see the algorithm work, inject the fault that it exists for, and then break it. */

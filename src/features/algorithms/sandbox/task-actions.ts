@@ -20,7 +20,7 @@ import type { FaultTool } from '../../../ui/state/stage-targets.ts'
 import { useUiStore, type MenuAnchor } from '../../../ui/state/ui-store.ts'
 import { resetRequestCount } from './requests.ts'
 import { selectForTask } from './task-selection.ts'
-import { loadBuiltInSandbox } from './workspaces.ts'
+import { loadCurrentSandbox } from './workspaces.ts'
 
 /** A larger cluster would keep the user waiting, and its demonstration would be hard to follow. */
 const MAX_SERVERS = 16
@@ -31,7 +31,7 @@ async function prepareDemonstration(player: Player, sandbox: AlgorithmSandbox, t
   const slug = plan.scenario.sandbox ?? ''
   const fitsAnySize = task.size === undefined && !task.selection && countServers(plan) <= MAX_SERVERS
   const clusters = await Promise.all([
-    ...(fitsAnySize ? [loadBuiltInSandbox(player)] : []),
+    ...(fitsAnySize ? [loadCurrentSandbox(player)] : []),
     loadScenario(task.size === undefined ? slug : getSandboxScenarioId(slug, task.size)),
   ])
   const withoutFaults = clusters.map((cluster) => ({ ...cluster, script: [] }))

@@ -1,5 +1,5 @@
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { convertToSandbox } from '../../../content/sandbox-registry.ts'
+import { convertToSandbox, getCurrentSandboxId } from '../../../content/sandbox-registry.ts'
 import { loadScenario } from '../../../content/scenario-registry.ts'
 import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { isSameJsonValue } from '../../../lib/json-equality.ts'
@@ -31,13 +31,19 @@ async function openSandbox(origin: Scenario, scenario = origin): Promise<Workspa
 }
 
 /** Loads the built-in sandbox that the shown run is based on. */
-export function loadBuiltInSandbox(player: Player): Promise<Scenario> {
+function loadBuiltInSandbox(player: Player): Promise<Scenario> {
   const { id, sandbox = '' } = player.run().plan.scenario
   return loadScenario(id.startsWith(`${sandbox}-`) ? id : sandbox).catch(() => loadScenario(sandbox))
 }
 
+/** Loads the same sandbox, but with today's opening if the shown run has a former one. */
+export async function loadCurrentSandbox(player: Player): Promise<Scenario> {
+  const { id } = await loadBuiltInSandbox(player)
+  return loadScenario(getCurrentSandboxId(id))
+}
+
 /** Opens the shown sandbox without the user's changes. It keeps its size and topology. */
-export const resetSandbox = async (player: Player): Promise<Workspace> => openSandbox(await loadBuiltInSandbox(player))
+export const resetSandbox = async (player: Player): Promise<Workspace> => openSandbox(await loadCurrentSandbox(player))
 
 /** Opens the shown sandbox from the start, with its current cluster, settings and rules. */
 export async function restartSandbox(player: Player): Promise<Workspace> {
