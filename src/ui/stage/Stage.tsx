@@ -52,9 +52,7 @@ function mountStage(
   const binding = bindStageToPlayer(svg, player, onError, { keepsGraph: isGraph })
   const { renderer } = binding
   const select = (): void => renderer.highlighter.select(useUiStore.getState().selection)
-  const markDiffering = (): void => renderer.highlighter.setDiffering(useUiStore.getState().differingNodes)
   select()
-  markDiffering()
   renderer.hideRows(useUiStore.getState().isLogInTable)
   renderer.highlighter.setTabStop(undefined)
 
@@ -64,7 +62,6 @@ function mountStage(
         select()
         binding.redraw()
       }
-      if (ui.differingNodes !== before.differingNodes) markDiffering()
       if (ui.isLogInTable !== before.isLogInTable) renderer.hideRows(ui.isLogInTable)
       if (ui.theme !== before.theme) requestAnimationFrame(binding.measure)
     }),

@@ -70,7 +70,6 @@ interface UiState {
   readonly selection: UiSelection | null
   /** True if the selection was made to open a menu or to inject a fault. It then does not filter the pseudocode. */
   readonly isSelectionForAction: boolean
-  readonly differingNodes: ReadonlySet<string>
   readonly callout: PredictionResultCallout | null
   readonly menu: StageMenuState | null
   readonly tool: FaultTool | null
@@ -125,7 +124,6 @@ interface UiState {
 export const useUiStore = create<UiState>()((set) => ({
   selection: null,
   isSelectionForAction: false,
-  differingNodes: new Set(),
   callout: null,
   menu: null,
   tool: null,

@@ -56,10 +56,6 @@ export class StageTargetHighlighter {
     this.update()
   }
 
-  setDiffering(nodes: ReadonlySet<string>): void {
-    this.layers.nodes.setDiffering(nodes)
-  }
-
   isOnMenuButton(target: EventTarget | null): boolean {
     return this.menuButton.contains(target)
   }

@@ -2,14 +2,12 @@ import { useMediaQuery } from '../../../../ui/hooks/useMediaQuery.ts'
 import { usePlayerState, usePlayerSelector, useWorkspace, usePlayer } from '../../../../ui/state/usePlayer.ts'
 import './compare.css'
 import { useComparedRuns, stopComparing, getRunLabel, getComparedRunMoments } from './compared-runs.ts'
-import { diffComparedNodes, ComparedRunPane } from './ComparedRunPane.tsx'
+import { ComparedRunPane } from './ComparedRunPane.tsx'
 import { ViolationIcon, Icon } from '../../../../ui/components/Icon.tsx'
 import { formatList } from '../../../../view-model/scene/text/format.ts'
 import { type RunOutcomeSummary, summarizeComparedRuns } from '../../../../view-model/narration/compare/outcomes.ts'
 import { isUneditedRun } from '../../../../core/engine/scenario/user-edits.ts'
 import { areBrokenAndFixedRuns } from '../../../../ui/state/actions/fixed-runs.ts'
-import { useEffect } from 'react'
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
 import type { RunListEntry } from '../../../../runtime/player/run-list.ts'
 import { Button } from '../../../../ui/components/Button.tsx'
 
@@ -22,7 +20,6 @@ export function RunPanes() {
   const sides = isPhone ? pair.filter((entry) => entry === runs[shown]) : pair
   return (
     <>
-      <HighlightDifferingNodes />
       {isPhone && <SideSwitch pair={pair} />}
       <div className="compare-sides">
         {sides.map((entry, index) => (
@@ -90,16 +87,6 @@ function useOutcomeSummaries(): readonly [RunOutcomeSummary, RunOutcomeSummary] 
     const isBetter = isFix && summaries[1].tone === 'plain' && !summaries[1].isNeutral
     return isBetter ? [summaries[0], { ...summaries[1], tone: 'kept' }] : summaries
   })
-}
-
-function HighlightDifferingNodes() {
-  const ids = usePlayerSelector((player) => diffComparedNodes(player).map(({ node }) => node))
-  const key = ids.join()
-  useEffect(() => {
-    useUiStore.setState({ differingNodes: new Set(key === '' ? [] : key.split(',')) })
-  }, [key])
-  useEffect(() => () => useUiStore.setState({ differingNodes: new Set() }), [])
-  return null
 }
 
 function SideSwitch({ pair }: { pair: readonly [RunListEntry, RunListEntry] }) {

@@ -1,25 +1,5 @@
-import type { StageElementSizes } from '../../../../view-model/scene/layout/stage-sizes.ts'
 import type { NodeViewModel } from '../../../../view-model/scene/nodes/node-model.ts'
 import type { CachedSvgElement } from '../svg/cached-element.ts'
-
-const DIFF_BADGE_RADIUS = 10
-
-/** A ≠ badge at the upper left of a node whose state differs in the compared run. */
-export class NodeDiffersBadge {
-  private readonly group: CachedSvgElement<'g'>
-
-  constructor(node: CachedSvgElement<'g'>) {
-    this.group = node.addLazy('g', 'diff-badge')
-    this.group.add('circle', 'diff-disc').set('r', DIFF_BADGE_RADIUS)
-    const sign = this.group.add('text', 'unequal').setText('≠')
-    sign.set('y', DIFF_BADGE_RADIUS / 2)
-  }
-
-  draw(differs: boolean, client: boolean, { client: half, radius }: StageElementSizes): void {
-    const offset = client ? half : radius * 0.78
-    this.group.moveTo(-offset, -offset).show(differs)
-  }
-}
 
 /** A timer other than the node's main timer is shown only when at most this fraction of it is left. */
 const TIMER_VISIBLE_FRACTION = 1 / 3

@@ -26,7 +26,7 @@ import type { Animator } from '../animations/animator.ts'
 import type { StageFrameDiff } from '../frame-diff.ts'
 import { getOccupiedAreas, type CellsLayout } from './collection-renderer.ts'
 import { layOutWrappedCollections, layOutNodeCollections, NodeCollectionsRenderer } from './collections.ts'
-import { NodeDiffersBadge, NodeTimerArc } from './indicators.ts'
+import { NodeTimerArc } from './indicators.ts'
 import { ArrivalPulse } from '../animations/arrival-pulse.ts'
 import { getAriaLabel } from '../aria-labels.ts'
 import { KeyedJoin } from '../svg/keyed-join.ts'
@@ -37,7 +37,6 @@ export class NodeLayer {
   private readonly renderers: KeyedJoin<SceneNode, NodeRenderer>
   private selected: NodeId | undefined
   private selectedOp: string | undefined
-  private differing: ReadonlySet<NodeId> = new Set()
   private sceneNodes: readonly SceneNode[] = []
   private layout: StageLayout | undefined
   private hovered: readonly NodeId[] = []
@@ -52,7 +51,6 @@ export class NodeLayer {
       enter: ({ model }) => {
         const renderer = new NodeRenderer(labelLayer, model, createAnimator)
         renderer.collections.highlightOp(this.selectedOp)
-        renderer.setDiffering(this.differing.has(model.id))
         return renderer
       },
       exit: (renderer) => renderer.remove(),
@@ -133,11 +131,6 @@ export class NodeLayer {
     for (const { collections } of this.renderers.views.values()) collections.highlightOp(op)
   }
 
-  setDiffering(ids: ReadonlySet<NodeId>): void {
-    this.differing = ids
-    for (const [id, renderer] of this.renderers.views) renderer.setDiffering(ids.has(id))
-  }
-
   elements(): readonly SVGElement[] {
     return [...this.renderers.views.values()].map((renderer) => renderer.element)
   }
@@ -163,8 +156,6 @@ class NodeRenderer {
   readonly countdown: CountdownRenderer
   private readonly pulse: ArrivalPulse
   private readonly clockFace: ClockSkewDial
-  private readonly diffBadge: NodeDiffersBadge
-  private differs = false
   private isRelated: boolean | undefined
   readonly collections: NodeCollectionsRenderer
   private last: SceneNode | undefined
@@ -183,7 +174,6 @@ class NodeRenderer {
     this.pulse = new ArrivalPulse(this.group, createAnimator())
     this.shape = model.client ? new ClientSvgShape(this.group) : new ServerSvgShape(this.group, createAnimator)
     this.clockFace = new ClockSkewDial(this.group, createAnimator())
-    this.diffBadge = new NodeDiffersBadge(this.group)
     this.store = labelLayer.add('g', 'store')
     this.collections = new NodeCollectionsRenderer(this.store, createAnimator())
     this.labels = new NodeLabels(labelLayer)
@@ -206,13 +196,6 @@ class NodeRenderer {
   setRelated(isRelated: boolean): void {
     if (isRelated !== this.isRelated) this.group.set('data-related', String(isRelated))
     this.isRelated = isRelated
-  }
-
-  setDiffering(differs: boolean): void {
-    this.differs = differs
-    const { last, layout } = this
-    if (last && layout) this.diffBadge.draw(differs, last.model.client, layout.sizes)
-    this.group.set('aria-description', differs ? 'has a different state in the other run' : '')
   }
 
   /** Draws the node and returns the areas that it covers. `detail` overrides where its labels and data go. */
@@ -272,7 +255,6 @@ class NodeRenderer {
           .flatMap((collection) => getOccupiedAreas(collection, sizes))
           .map((area) => ({ ...area, nodeId: model.id })),
       ]
-      this.diffBadge.draw(this.differs, model.client, sizes)
       this.pulse.runAfter(() => this.collections.draw(collectionLayouts, sizes, isLive && (deliveredOps ?? [])), isLive)
     }
     // Ring layouts place labels in fixed slots, so they do not need the covered areas.
