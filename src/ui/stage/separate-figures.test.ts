@@ -154,6 +154,7 @@ describe('the schedule of locking', () => {
   test('shows a deadlock as a violation only if nothing can end it', async () => {
     expect(await getGraph('I8', 950)).toMatchObject({ verdict: ['Deadlock'], isViolation: true })
     expect(await getGraph('I11', 300)).toMatchObject({ verdict: ['Deadlock'], isViolation: false })
+    expect((await getGraph('I11', 700)).verdict).toContain('The victims were T1, T2 and T3')
   })
 
   test('shows when each wait times out, unless that answers an open question', async () => {

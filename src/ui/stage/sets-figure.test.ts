@@ -125,6 +125,20 @@ test.each([
   expect(await describeAt('quorums', 200, patch)).toContain(sentence)
 })
 
+test('says that no replica is in both sets only of two complete quorums', async () => {
+  const { workload = [] } = await loadScenario('quorums')
+  const patch = {
+    script: [crashAt(400, 'n3')],
+    workload: [...workload, { atMs: 500, op: 'write', key: 'x', value: 1 }],
+  }
+  for (let atMs = 500; atMs < 900; atMs += 10)
+    expect(await describeAt('quorums', atMs, patch)).not.toContain('No replica is in both sets')
+
+  const knobs = { readQuorum: 2, writeQuorum: 2, repair: 'none' }
+  const script = [partitionNetworkAt(0, 'n1 n2 n3 c1', 'n4 n5 c2')]
+  expect(await describeAt('quorums', 200, { knobs, script })).toContain('No replica is in both sets')
+})
+
 test('a guided scenario does not state whether the quorums overlap, because it asks that', async () => {
   expect(await describeAt('G2', 1025)).toBe('Ana’s write: x = 2, 1 ack.')
 })

@@ -9,6 +9,7 @@ import {
   type LockingStep,
 } from '../../../core/protocol-kit/schedule-steps.ts'
 import { findCycleThroughEdge } from '../../../lib/cycles.ts'
+import { joinWithAnd, plural } from '../../../lib/format-text.ts'
 import { groupBy } from '../../../lib/lists.ts'
 import type { State } from './deadlock-handling.ts'
 import { formatProbe, getHistory, getTxnName, type History, type HistoryTxn } from './history.ts'
@@ -136,9 +137,12 @@ function getVerdict(input: FigureInput, sites: readonly State[], { detection }: 
   }
   if (crashed) return [`${nameOf(crashed.id)} has crashed`, 'The algorithm assumes no crashes']
   if (!detection) return detector ? [`${nameOf(detector.self)} is the detector`] : []
-  const { site, cycle, victim } = detection
+  const { site, cycle, victims } = detection
   const finder = world.config['algorithm'] === 'central' ? `Detector ${nameOf(site)}` : 'A probe'
-  return [`${finder} found ${cycle.replaceAll(/#\d+/g, '')}`, `The victim was ${victim}`]
+  return [
+    `${finder} found ${cycle.replaceAll(/#\d+/g, '')}`,
+    `The ${plural(victims.length, 'victim was', 'victims were')} ${joinWithAnd(victims)}`,
+  ]
 }
 
 /** Prefers the transactions that wait or are waited for, and then the newest. Returns them oldest first. */

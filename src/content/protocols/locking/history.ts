@@ -11,7 +11,22 @@ export interface History {
   readonly steps: readonly LockingStep[]
   /** The latest conflict between each two transactions. */
   readonly conflicts: readonly Conflict[]
-  readonly detection?: { readonly site: NodeId; readonly cycle: string; readonly victim: string }
+  readonly detection?: Detection
+}
+
+/** The latest deadlock that was declared. Several sites can declare the same one, and choose different victims. */
+interface Detection {
+  readonly site: NodeId
+  readonly cycle: string
+  readonly victims: readonly string[]
+}
+
+function addDetection(last: Detection | undefined, site: NodeId, cycle: string, victim: string): Detection {
+  const attempts = new Set(cycle.split(' → '))
+  const lastAttempts = new Set(last?.cycle.split(' → '))
+  const isSameCycle = attempts.size === lastAttempts.size && [...attempts].every((name) => lastAttempts.has(name))
+  const earlier = last && isSameCycle ? last.victims : []
+  return { site, cycle, victims: [...new Set([...earlier, victim])] }
 }
 
 interface Conflict extends Pick<DigraphEdge, 'from' | 'to' | 'label' | 'action' | 'isBroken'> {
@@ -193,7 +208,7 @@ function applyNote(history: History, event: Note): History {
     case 'restarts':
       return addStep(markRestart(history, txn), { txn, kind: 'restart', text: `restart as ${attempt}` })
     case 'detects':
-      return { ...history, detection: { site: node, cycle: String(values['cycle']), victim: txn } }
+      return { ...history, detection: addDetection(history.detection, node, String(values['cycle']), txn) }
     case 'commits':
       return endAttempt(history, { txn, kind: 'commit', text: 'commit' }, true)
     case 'clientAborts':

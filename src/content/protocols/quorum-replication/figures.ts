@@ -119,8 +119,9 @@ function sets(input: FigureInput): SetsFigureData {
   const getCopy = ({ context }: Server) => context.disk?.copies[key] ?? null
   const newest = findNewest(servers.map(getCopy))
   const overlap = `${joinWithAnd(shared.map(nameOf))} ${plural(shared.length, 'is', 'are')} in both sets.`
-  const hasBoth = outlined.filter(({ members }) => members.length > 0).length === 2
-  const now = shared.length > 0 ? overlap : hasBoth ? 'No replica is in both sets.' : ''
+  // The set of a request that is still open or has failed is not a quorum.
+  const areComplete = shown.filter(([{ outcome }, { size }]) => outcome === 'ok' && size > 0).length === 2
+  const now = shared.length > 0 ? overlap : areComplete ? 'No replica is in both sets.' : ''
   return {
     world,
     sets: outlined,
