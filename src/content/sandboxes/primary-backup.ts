@@ -94,7 +94,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: '{node} becomes the primary of term {epoch}, and writes succeed again.',
     },
     {
-      text: 'In async mode, draw a Partition line to cut off S1 and Ana. Heal after her next write.',
+      text: 'Use async. Draw a Partition line to cut off S1 and Ana. Write. Heal after the election.',
       knobs: { ack: 'async' },
       steps: [cutOff('n1', 'c1'), note('elected'), heal],
       solution: [

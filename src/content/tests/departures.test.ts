@@ -13,6 +13,34 @@ test.each<[string, string, Partial<Scenario>, string]>([
     'n3 suspected n4 at 10 ms, although n4 was running',
   ],
   [
+    'election',
+    'a partition',
+    {
+      knobs: { algorithm: 'bully', answerTimeoutMs: 25 },
+      nodes: 2,
+      workload: [
+        { atMs: 10, node: 'n1', op: 'elect' },
+        { atMs: 10, node: 'n2', op: 'elect' },
+      ],
+      script: [{ atMs: 5, do: 'partition', sides: [['n1'], ['n2']] }],
+    },
+    'a partition separated n1 from n2, although every message must arrive within 12.5 ms',
+  ],
+  [
+    'election',
+    'a cut link',
+    {
+      knobs: { algorithm: 'bully', answerTimeoutMs: 25 },
+      nodes: 2,
+      workload: [
+        { atMs: 10, node: 'n1', op: 'elect' },
+        { atMs: 10, node: 'n2', op: 'elect' },
+      ],
+      script: [{ atMs: 11, do: 'cut', from: 'n2', to: 'n1' }],
+    },
+    'the link from n1 to n2 was cut, although every message must arrive within 12.5 ms',
+  ],
+  [
     'floodset',
     'an initial clock offset',
     { knobs: { f: 1 }, nodes: [{ id: 'n1', clock: { offsetMs: -30 } }, { id: 'n2' }, { id: 'n3' }] },

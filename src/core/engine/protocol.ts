@@ -348,6 +348,8 @@ export interface Protocol {
    * spares the checkers from reading a long log after every change. See `createLogReplicaAccessors`.
    */
   replicaChange?(before: NodeState, after: NodeState): ReplicaChange | undefined
+  /** True if `replica` is a log. A later write then replaces no entry, so an acknowledged entry that is erased is lost. */
+  readonly keepsLog?: boolean
   readonly optionalChecks?: readonly OptionalCheckSpec[]
   /** False if servers do not replicate each other's data, so they are not expected to converge. Default: true. */
   readonly replicates?: boolean

@@ -50,6 +50,7 @@ type NodeQueryKey =
   | 'acceptsWrites'
   | 'clusterOf'
   | 'replicates'
+  | 'keepsLog'
 
 interface ProtocolDefinition<S extends Spec, State> extends Pick<Protocol, PassThroughKey | NodeQueryKey>, DiskOptions {
   /** The role id that scenarios use for non-client nodes. Defaults to `server`. */

@@ -9,7 +9,7 @@ interface LogReplicaOptions<State, Item> {
   toEntry(this: void, item: Item, state: 'committed' | 'stored', index: number): ReplicaEntry | undefined
 }
 
-/** Returns `replica` and `replicaChange` for a protocol whose servers store their writes in one log. */
+/** Returns `keepsLog`, `replica` and `replicaChange` for a protocol whose servers store their writes in one log. */
 export function createLogReplicaAccessors<State, Item>({
   getLog,
   countCommitted = () => Infinity,
@@ -25,6 +25,7 @@ export function createLogReplicaAccessors<State, Item>({
     return entries
   }
   return {
+    keepsLog: true,
     replica: ({ context }: NodeState<State>) => getEntriesFrom(context, 0),
     replicaChange(
       { context: before }: NodeState<State>,

@@ -195,6 +195,7 @@ export const protocol = defineProtocol(
     },
     view,
     visuals,
+    keepsLog: true,
     replica: ({ context: { disk } }: NodeState<State>) =>
       disk.hist.map(({ index, id, key, value }) => ({
         key,

@@ -1,5 +1,6 @@
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Micros, NodeId, NodeRoleDisplay, NodeState, ReplicaEntry } from '../../../core/engine/protocol.ts'
+import { UNKNOWN_REASON, type ViolatingRequest } from '../../../core/engine/protocol/settings.ts'
 import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
 import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import { sampleUniform } from '../../../core/engine/primitives/random.ts'
@@ -8,6 +9,7 @@ import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { defineWriteAndRead } from '../../../core/protocol-kit/operations.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
+import { isSameJsonValue } from '../../../lib/json-equality.ts'
 import { isSameList } from '../../../lib/lists.ts'
 import { invariants, metrics } from './invariants.ts'
 import {
@@ -558,6 +560,21 @@ const getReplicaEntries = (server: NodeState<State>): readonly ReplicaEntry[] =>
   )
 
 /**
+ * Compares a read's result with the highest timestamp on any replica. If the read returned that version, then reading
+ * more replicas would not have helped.
+ */
+function classifyRead({ op, key = DEFAULT_KEY, result, getContextsAtCall }: ViolatingRequest) {
+  const versions = (getContextsAtCall() as readonly State[]).flatMap(({ disk }) => disk.store[key] ?? [])
+  const highest = getHighestTimestamp(versions)
+  if (op !== 'read' || !highest) return 'unknown'
+
+  const newest = versions.filter(({ stamp }) => compareTimestamps(stamp, highest) === 0)
+  const returned = newest.filter(({ value }) => isSameJsonValue(value, result))
+  if (returned.length === 0) return 'stale'
+  return returned.length === newest.length ? 'newest' : 'unknown'
+}
+
+/**
  * Multi-writer registers: every server accepts writes and replicates them asynchronously. Conflicts are resolved by
  * timestamps (Cassandra, DFS Replication), or kept as siblings using version vectors (Dynamo, Riak).
  */
@@ -581,7 +598,7 @@ export const protocol = defineProtocol(spec, machine, {
   clientView: getClientRoleDisplay,
   operations: defineWriteAndRead(DEFAULT_KEY),
   assumes: (config) => (usesCommitWait(config) ? { maxSkewMs: config.waitOutMs / 2, maxDriftPpm: 0 } : undefined),
-  disclaimers(config, { servers }) {
+  disclaimers(config, { servers, violatingRequest }) {
     const { order, after, ties } = config
     const keepsLaterWrite =
       order === 'sequencer' ||
@@ -589,8 +606,14 @@ export const protocol = defineProtocol(spec, machine, {
       (after === 'servers' && order !== 'client counter') ||
       usesCommitWait(config)
     const misorders = !keepsLaterWrite && `with the ordering “${order}”, where a later write can get a lower timestamp`
+    const reasons = {
+      stale: 'because a read uses only one replica, which may be stale',
+      newest: misorders || (usesCommitWait(config) ? 'if a later write gets a lower timestamp' : UNKNOWN_REASON),
+      unknown: UNKNOWN_REASON,
+    }
+    const read = violatingRequest && order !== 'version vector' ? classifyRead(violatingRequest) : 'stale'
     return {
-      consistency: servers.length > 1 ? 'because a read uses only one replica, which may be stale' : misorders,
+      consistency: servers.length > 1 ? reasons[read] : misorders,
       'acked-writes-survive': misorders,
       'replicas-converge': (ties === 'keep' || ties === 'take') && 'if the order of arrival breaks ties',
     }

@@ -194,10 +194,7 @@ function logItem({ epoch, write }: Entry, at: number, state: CollectionItemStatu
   }
 }
 
-/**
- * Returns every write in the log or the rollback file. Log entries are keyed by position (`x[3]` is the third entry, a
- * write to x), so that a write that is in no log counts as lost rather than overwritten.
- */
+/** Log entries are keyed by position: `x[3]` is the third entry, a write to x. */
 const logReplica = createLogReplicaAccessors({
   getLog: ({ disk }: State) => disk.log,
   countCommitted: ({ commitIndex }) => commitIndex,
@@ -212,6 +209,7 @@ const getRolledBackEntries = ({ context }: NodeState<State>): readonly ReplicaEn
 
 /** The writes in the log, followed by those that were rolled back. */
 const replicaAccessors = {
+  ...logReplica,
   replica: (node: NodeState<State>) => logReplica.replica(node).concat(getRolledBackEntries(node)),
   replicaChange(before: NodeState<State>, after: NodeState<State>): ReplicaChange | undefined {
     const change = logReplica.replicaChange(before, after)
@@ -278,20 +276,21 @@ export const protocol = defineProtocol(spec, machine, {
       return old !== undefined && `an operator promoted ${event.node} at ${time}, while the primary ${old} was running`
     }
   },
-  disclaimers({ ack, failover, detectMs, stepDownMs }, { servers, getRequesters }) {
+  disclaimers({ ack, failover, detectMs, stepDownMs, rules }, { servers, getRequesters }) {
     const isAutomatic = failover === 'automatic' && servers.length > 1
     const mayFailOver = isAutomatic || getRequesters('promote').length > 0
     const mode = ack === 'async' ? 'asynchronous' : ack === 'semi-sync' && 'semi-synchronous'
     const loss = mayFailOver && mode && `across a failover with ${mode} replication`
+    const overlap = rules['majority-to-promote']
+      ? `if a primary can be replaced after ${detectMs} ms but steps down only after ${stepDownMs} ms`
+      : 'if a backup can become primary without a majority'
     return {
       'acked-writes-survive': loss,
       'seen-writes-survive': loss,
       'ids-name-one-row': loss,
-      consistency: loss,
-      'one-writer-at-once':
-        isAutomatic &&
-        stepDownMs >= detectMs &&
-        `if a primary can be replaced after ${detectMs} ms but steps down only after ${stepDownMs} ms`,
+      // In every mode, a primary that has been replaced still serves reads.
+      consistency: mayFailOver && 'across a failover, because the primary can respond without contacting a backup',
+      'one-writer-at-once': isAutomatic && stepDownMs >= detectMs && overlap,
     }
   },
   invariants: [onePrimaryPerEpoch],

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { getCollectionVisuals } from '../../../core/engine/testing/collection-items.ts'
 import { workloadWriteOp, workloadReadOp } from '../testing/scenario-builders.ts'
 import { partitionNetworkAt, healAt, isolateOneOfThreeAt } from '../testing/intervention-builders.ts'
+import { stateTables } from './panels.ts'
 import { protocol } from './protocol.ts'
 import { runPrimaryBackupTest, promoteToPrimaryAt } from './testing/harness.ts'
 
@@ -105,4 +106,20 @@ test('labels each message type', () => {
     'write x = 1',
     'write x = 2',
   ])
+})
+
+test('shows the OKs of both sides of a split brain in the log table', () => {
+  const run = runPrimaryBackupTest({
+    clients: 2,
+    script: [partitionNetworkAt(50, 'n1 c1', 'n2 n3 c2'), promoteToPrimaryAt(100, 'n2')],
+    workload: [
+      workloadWriteOp(200, 1),
+      workloadWriteOp(300, 2),
+      { atMs: 400, client: 'c2', op: 'write', key: 'x', value: 3, to: 'n2' },
+    ],
+  })
+  const { nodes, config, at, operations } = run.timeline.worldAt(run.timeline.frontier)
+  const servers = nodes.flatMap(({ state, client }) => (client ? [] : state))
+  const [table] = stateTables.tables({ servers, nodes, config, at, operations, selected: undefined } as never)
+  expect(table?.rows.at(-1)?.cells.slice(0, 3)).toEqual(['got OK', 'both OK', null])
 })

@@ -302,7 +302,7 @@ export const protocol = defineProtocol(spec, machine, {
     },
   ],
   clientsPickServer: ({ coordination }) => coordination === 'client',
-  disclaimers(config, { servers: { length: n }, getRequesters }) {
+  disclaimers(config, { servers: { length: n }, getRequesters, violatingRequest }) {
     const { readQuorum: r, writeQuorum: w } = config
     const hasOneWriter = config.coordination === 'client' && getRequesters('write', 'add', 'cas').length <= 1
     const missesWrites =
@@ -319,8 +319,11 @@ export const protocol = defineProtocol(spec, machine, {
       (hasLists && config.lists === 'replace' && 'if a newer list overwrites a concurrent one') ||
       (hasLists && hasRivalValues && 'if a newer list overwrites a concurrent value that is not a list')
     const regular = missesWrites || misordersWrites || overwrites
+    const needsConsensus = getRequesters('cas').length > 0 && 'for compare-and-set, which needs consensus'
+    // A stale read has its own reason, also in a run with compare-and-set.
     const atomic =
-      (getRequesters('cas').length > 0 && 'for compare-and-set, which needs consensus') ||
+      (violatingRequest?.op === 'read' && missesWrites) ||
+      needsConsensus ||
       regular ||
       (config.repair !== 'before-answer' && 'unless a read writes back its value before it responds') ||
       (hasLists && 'for lists that are merged')

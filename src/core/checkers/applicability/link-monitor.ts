@@ -1,8 +1,10 @@
 import { isSameJsonValue } from '../../../lib/json-equality.ts'
-import { msToMicros, type Message, type Micros } from '../../engine/protocol.ts'
+import type { Intervention } from '../../engine/faults/interventions.ts'
+import { msToMicros, type Message, type Micros, type NodeId } from '../../engine/protocol.ts'
 import { getRoundAt } from '../../engine/protocol/round-schedule.ts'
-import type { TraceEvent, TraceEventOf } from '../../engine/trace.ts'
+import type { MessageId, TraceEvent, TraceEventOf } from '../../engine/trace.ts'
 import { formatMicrosAsMs } from '../verdict-text.ts'
+import { getActiveFaultsAfter, NO_FAULTS } from './active-faults.ts'
 import { isTraitor, tolerates, type Departure, type Horizon, type RunFacts } from './departures.ts'
 
 type Send = TraceEventOf<'send'>
@@ -11,6 +13,8 @@ type Send = TraceEventOf<'send'>
 interface Flight {
   readonly send: Send
   readonly maxDelayMs: number
+  /** A clause on the partition or cut link that stopped the message on its reliable link before its deadline. */
+  obstacle?: string | undefined
 }
 
 const getDeadline = ({ send, maxDelayMs }: Flight): Micros => send.at + msToMicros(maxDelayMs)
@@ -27,6 +31,8 @@ export class LinkMonitor {
   /** The trace id of the latest `crash`, which loses the messages in flight to the nodes that it does not reach. */
   private crashId: number | undefined
   private usedMissingLink = false
+  /** Only the partition and the cut links are tracked. */
+  private faults = NO_FAULTS
 
   constructor(facts: RunFacts, hasLink: LinkMonitor['hasLink']) {
     this.facts = facts
@@ -35,7 +41,10 @@ export class LinkMonitor {
 
   add(event: TraceEvent): void {
     const { model, plan } = this.facts
-    if (event.kind === 'script' && plan.script[event.line]?.do === 'crash') this.crashId = event.id
+    const entry = event.kind === 'script' ? plan.script[event.line] : undefined
+    if (entry?.do === 'crash') this.crashId = event.id
+    if (event.kind === 'script' && event.applied && entry) this.addIntervention(entry, event.nodes)
+    if (event.kind === 'stall') this.addStall(event)
     if (event.kind === 'send') {
       if (event.messageId.copy === 0) {
         this.originals.add(event.message)
@@ -59,6 +68,33 @@ export class LinkMonitor {
     return [...this.flights.values()].flatMap((flight) =>
       getDeadline(flight) <= until ? this.toLateMessage(flight) : [],
     )
+  }
+
+  /** `nodes` are the nodes that the entry names, in order. The entry itself may name roles, such as `@leader`. */
+  private addIntervention(entry: Intervention, nodes: readonly NodeId[]): void {
+    if (entry.do === 'heal' || entry.do === 'cut') this.faults = getActiveFaultsAfter(entry, this.faults)
+    if (entry.do !== 'partition') return
+
+    const unassigned = [...nodes]
+    const sides = entry.sides.map((side) => unassigned.splice(0, side.length))
+    this.faults = getActiveFaultsAfter({ ...entry, sides }, this.faults)
+  }
+
+  private addStall({ at, send, messageId }: TraceEventOf<'stall'>): void {
+    const flight = this.flights.get(send)
+    if (flight && at <= getDeadline(flight)) flight.obstacle ??= this.describeObstacle(messageId)
+  }
+
+  private describeObstacle({ from, to, type }: MessageId): string | undefined {
+    const { sides, lasting } = this.faults
+    const ownSides = sides.filter((side) => side.includes(from) || side.includes(to))
+    if (ownSides.length === 2) return `a partition separated ${from} from ${to}`
+
+    const isCut = lasting.some((fault) => {
+      if (fault.do !== 'cut' || (fault.type ?? type) !== type) return false
+      return (fault.from === from && fault.to === to) || (!fault.oneWay && fault.from === to && fault.to === from)
+    })
+    return isCut ? `the link from ${from} to ${to} was cut` : undefined
   }
 
   private getQueue({ messageId: { from, to } }: Send): Set<Send> {
@@ -87,11 +123,14 @@ export class LinkMonitor {
     const { send, maxDelayMs } = flight
     const { from, to } = send.messageId
     const at = getDeadline(flight)
+    const text = flight.obstacle
+      ? `${flight.obstacle}, although every message must arrive within ${maxDelayMs} ms`
+      : `${this.describe(send)} took longer than ${maxDelayMs} ms`
     return {
       kind: 'late',
       at,
       step: 0,
-      text: `${this.describe(send)} took longer than ${maxDelayMs} ms`,
+      text,
       isExcused: (until) =>
         [from, to].some((node) => isTraitor(this.facts, node, until)) ||
         (this.facts.outages.get(to) ?? []).some((outage) => outage.at <= at && outage.endsAt > until),

@@ -185,6 +185,8 @@ function findReplacedWrites(
   holders: ReadonlyMap<string, CopyHolders>,
   discardCauses: ReturnType<typeof getWriteDiscardCauses>,
 ): ReadonlySet<string> {
+  if (input.protocol.keepsLog) return new Set()
+
   const kindOf = createOpKindLookup(input.protocol)
   const registers = new Map<string, OperationRecord>()
   const written: DiscardedWrite[] = []
@@ -311,7 +313,7 @@ function findSupersededDiscardedWrites(
     // A value on disk still supersedes older values while its server is down.
     if (event.type === 'wipe' || event.type === 'restart') ops.clear()
     else if (event.type !== 'crash') for (const op of removed) ops.delete(op)
-    // Ignore log entries: each has its own key and overwrites nothing.
+    // A copy that is stored under another key overwrites nothing.
     for (const { op, key } of added) if (registers.get(op)?.op.key === key) ops.add(op)
   }
   checkUntil(Infinity)

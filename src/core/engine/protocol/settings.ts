@@ -58,9 +58,23 @@ export interface InvalidKnobReason {
 /** Completes “The algorithm does not guarantee this property …”, as in `without deadlock handling`. False if it does. */
 export type Disclaimer = string | false
 
+/** The disclaimer for a violation whose reason is not known. */
+export const UNKNOWN_REASON = 'with these settings'
+
+/** The request whose response violated a property. */
+export interface ViolatingRequest {
+  readonly op: string
+  readonly key: string | undefined
+  readonly result: unknown
+  /** Returns the servers' `context` at the time of the call. */
+  getContextsAtCall(this: void): readonly unknown[]
+}
+
 /** The facts besides the knobs that a guarantee can depend on. */
 export interface RunSetup {
   readonly servers: readonly string[]
   /** Returns the nodes that have requested one of these operations, or will do so according to the script. */
   getRequesters(this: void, ...ops: readonly string[]): readonly string[]
+  /** If a property can fail for several reasons, this tells which one to give. */
+  readonly violatingRequest?: ViolatingRequest | undefined
 }

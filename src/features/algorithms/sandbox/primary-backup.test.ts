@@ -71,7 +71,10 @@ describe.each(cases)('the primary-backup sandbox with %i servers, at %i ms', (si
     advance(player, 1000)
     expect([getLastOutcome(player, 'c1'), getLastOutcome(player, 'c2')]).toEqual(['unknown', 'ok'])
 
-    player.intervene({ do: 'op', client: 'c1', op: 'read', key: 'x', to: 'n1' })
+    player.intervene(
+      { do: 'op', client: 'c1', op: 'read', key: 'x', to: 'n1' },
+      { do: 'op', client: 'c2', op: 'read', key: 'x' },
+    )
     advance(player, 100)
     player.intervene({ do: 'heal' })
     advance(player, 1000)

@@ -130,6 +130,17 @@ export const formatMessageText = (message: Message, plan: RunPlan): string =>
 const formatStateName = (path: string, { protocol }: RunPlan): string =>
   getIdLabel(protocol, 'states', path.slice(path.lastIndexOf('.') + 1))
 
+/** Returns true if the node's disk was wiped since its previous start. */
+function isAfterWipe({ id, node }: TraceEventOf<'start'>, { plan, trace }: NarrationContext): boolean {
+  if (!plan.script.some((entry) => entry.do === 'wipe')) return false
+
+  const previous = trace.slice(0, id).findLast((event) => {
+    if (event.kind === 'start') return event.node === node
+    return event.kind === 'script' && event.applied && plan.script[event.line]?.do === 'wipe' && event.nodes[0] === node
+  })
+  return previous?.kind === 'script'
+}
+
 /** Returns a sentence that describes a trace event, with display names instead of ids. */
 export function narrateEvent(event: TraceEvent, context: NarrationContext): string {
   const { plan, trace } = context
@@ -138,7 +149,8 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
     case 'start':
       if (!event.isRestart) return `${name(event.node)} starts.`
       // A recording shows only what a process wrote, so its sentences claim nothing about the process's state.
-      return `${name(event.node)} restarts ${plan.protocol.tape ? 'as a new process' : 'from the state on its disk'}.`
+      if (plan.protocol.tape) return `${name(event.node)} restarts as a new process.`
+      return `${name(event.node)} restarts ${isAfterWipe(event, context) ? 'with an empty disk' : 'from the state on its disk'}.`
     case 'send':
     case 'deliver':
     case 'undelivered':
