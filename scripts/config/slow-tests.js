@@ -18,7 +18,7 @@ export const slowTests = [
   'src/content/sandboxes/shared/membership.test.ts',
   'src/content/scenarios/*.test.ts',
   'src/features/**/{guarantee-lists,lab-link,fix-summary,textbook-names,scenario-captions}.test.ts',
-  'src/features/algorithms/sandbox/tasks.test.ts',
+  'src/features/algorithms/sandbox/{tasks,traffic}.test.ts',
   'src/features/course/notes/notes.test.ts',
   'src/features/share/qr/encoder.test.ts',
   'src/practice/*/{kinds,question-types,wrong-rules,figure-limit}.test.ts',

@@ -197,6 +197,14 @@ const soakSuites = [
       ),
   },
   {
+    name: 'results of random faults in every sandbox',
+    start: (firstSeed) =>
+      runUnitTests(['src/view-model/narration/counterfactual/results/answer.fuzz.test.ts'], {
+        SEEDS: '30',
+        FIRST_SEED: `${firstSeed}`,
+      }),
+  },
+  {
     name: 'bug search on the benchmark of correct and wrong programs',
     start: (firstSeed) =>
       runUnitTests(['src/runtime/program-tests/search'], { BUG_SEARCH: 'all', FIRST_SEED: `${firstSeed}` }),

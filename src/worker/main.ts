@@ -11,6 +11,7 @@ const services = {
   gif: () => import('./gif.ts'),
   gradebook: () => import('./gradebook.ts'),
   history: () => import('./history.ts'),
+  result: () => import('./result.ts'),
   worksheet: () => import('./worksheet.ts'),
 }
 

@@ -4,6 +4,7 @@ import type { OperationRecord, WorldSnapshot } from '../../core/engine/world.ts'
 import { getListedVerdicts, type HeadlessRunResult, type CostOfFix } from '../../runtime/verdicts.ts'
 import { humanizeIdsAndTimes } from '../../view-model/scene/text/event-sentences.ts'
 import { describeIntervention } from '../../view-model/scene/text/intervention-labels.ts'
+import { findBlamedFaults } from './blame.ts'
 
 /** Builds the `sim --json` output for one run. Other programs read it, so its keys must not change. */
 export function buildSimJsonReport(run: HeadlessRunResult, variant: string | undefined, price: CostOfFix | undefined) {
@@ -23,6 +24,7 @@ export function buildSimJsonReport(run: HeadlessRunResult, variant: string | und
       reason: humanizeIdsAndTimes(status.reason, plan),
     }
   })
+  const blamed = findBlamedFaults(run)
   return {
     scenario: plan.scenario.id,
     protocol: plan.protocol.id,
@@ -33,7 +35,12 @@ export function buildSimJsonReport(run: HeadlessRunResult, variant: string | und
     checksum: run.checksum,
     nodes: summarizeNodes(world, plan.protocol),
     operations: countOutcomes(world.operations),
-    verdicts: getListedVerdicts(run).map(toVerdictJson),
+    verdicts: getListedVerdicts(run).map((verdict) => {
+      const faults = blamed
+        .get(verdict.check)
+        ?.map((fault) => ({ atMs: fault.atMs, intervention: describeIntervention(fault, plan) }))
+      return { ...toVerdictJson(verdict), ...(faults && { faults }) }
+    }),
     ...(goals.length > 0 && { goals }),
     ...(skipped.length > 0 && { skipped }),
     measures: run.measures,

@@ -47,6 +47,15 @@ export function formatSimTextReport(run: HeadlessRunResult, report: SimJsonRepor
       ]),
     ),
     ...formatTableSection(
+      'Smallest set of faults for each violation',
+      report.verdicts.flatMap(({ check, faults }) => {
+        const labels = faults?.map(
+          ({ atMs, intervention }) => `${intervention} (${formatExactTime(msToMicros(atMs), run.plan)})`,
+        )
+        return labels ? [[check, labels.join('; ') || 'None: it is also violated without the script’s faults.']] : []
+      }),
+    ),
+    ...formatTableSection(
       'Goals',
       (report.goals ?? []).map(({ title, goal, value, isReached }) => [
         isReached ? 'reached' : 'not reached',

@@ -1,6 +1,7 @@
 import type { SandboxRequest } from '../../content/sandboxes/shared/definition.ts'
 import type { SandboxTask, TaskStep } from '../../content/sandboxes/shared/tasks.ts'
 import type { Verdict } from '../../core/checkers/verdict.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
 import { msToMicros, type Config } from '../../core/engine/protocol.ts'
 import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { TraceEvent, TraceEventOf } from '../../core/engine/trace.ts'
@@ -30,18 +31,25 @@ interface ShownRun {
   readonly setting: TraceEvent | undefined
 }
 
-/** Returns what the run shows up to `moment`, if it completes the task. The caller tests a task's `selection`. */
+/**
+ * Returns what the run shows up to `moment`, if it completes the task. The caller tests a task's `selection`. A request
+ * counts as the user's action only if `isClicked` accepts it.
+ */
 export function findTaskCompletion(
   task: SandboxTask,
   requests: readonly SandboxRequest[],
   run: Run,
   moment: RunMoment,
+  isClicked: (request: Intervention) => boolean = () => true,
 ): TaskCompletion | undefined {
   const { timeline, plan } = run
   const world = timeline.worldAt(moment)
   if (!hasTaskSettings(task, world.config) || (task.size ?? countServers(plan)) !== countServers(plan)) return undefined
   const count = timeline.traceCount(moment)
-  const events = timeline.trace.slice(Math.max(0, count - MAX_EVENTS), count)
+  const events = timeline.trace.slice(Math.max(0, count - MAX_EVENTS), count).filter((event) => {
+    const entry = event.kind === 'script' ? plan.script[event.line] : undefined
+    return entry?.do !== 'op' || isClicked(entry)
+  })
   const setting = events.findLast((event) => {
     const entry = event.kind === 'script' ? plan.script[event.line] : undefined
     return (

@@ -1,70 +1,85 @@
 import { isFault, isFaultOrRepair, type Intervention } from '../../core/engine/faults/interventions.ts'
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import { getAddedInterventions, subtractInterventions } from '../../core/engine/scenario/user-edits.ts'
-import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Player } from '../player/player.ts'
-import { getShownRunEntry, replaceRunListEntry } from '../player/run-list.ts'
-import { simulateToTime } from '../player/session.ts'
+import { getShownRunEntry, replaceRunListEntry, type RunListEntry } from '../player/run-list.ts'
+import { simulateToTime, type PlayerSession } from '../player/session.ts'
 import type { Run } from '../run.ts'
-import { getRequestLog } from './request-log.ts'
+import { getTrafficLog } from './log.ts'
 import { addTraffic, getTrafficRounds, type TrafficSource } from './requests.ts'
-import { getStartTime, hasFinished, moveFaultsToStart } from './rerun.ts'
+import { getStartTime, hasFinished, hasMessageWithin, moveFaultsToStart } from './rerun.ts'
 
 /** Makes the user's faults in a sandbox meet traffic. */
 
-/** The request that `prepareDrop` has added: the length of the undo history after it, and the script that has it. */
-const getDropRequest = memoizeWeak((_player: Player): { editCount?: number; script?: readonly Intervention[] } => ({}))
+/** Drop waits this many seconds of playback for a message before it sends a request. */
+const DROP_WAIT_SECONDS = 3
 
-/**
- * Follows the user's latest fault or repair with the sandbox's requests, as part of the same undo step. If the algorithm
- * runs only once and has finished, plays it again with the fault instead, and returns true.
- */
-export function followAction(player: Player, sandbox: TrafficSource): boolean {
-  const run = player.run()
-  const action = getAddedInterventions(run.plan).findLast(
+/** The undo history just after `prepareDrop` has added a request. */
+const historyAfterDropRequest = new WeakMap<Player, PlayerSession['past']>()
+
+/** Returns the user's latest fault or repair up to the playhead. */
+export const findLatestAction = (player: Player): Intervention | undefined =>
+  getAddedInterventions(player.run().plan).findLast(
     (entry) => isFaultOrRepair(entry) && msToMicros(entry.atMs) <= player.getState().at,
   )
-  if (!action || player.world().isManual) return false
+
+/**
+ * Follows the user's latest fault or repair with the sandbox's requests, as part of the same undo step. They replace
+ * those of an earlier fault that are not due yet. If the algorithm runs only once and has finished, plays it again with
+ * the fault instead.
+ */
+export function followAction(player: Player, sandbox: TrafficSource): void {
+  const action = findLatestAction(player)
+  if (!action || player.world().isManual) return
   if (sandbox.traffic === 'rerun') return rerunWith(action, player)
 
-  const log = getRequestLog(player)
-  const { frontier } = getShownRunEntry(player.session())
-  const isUpcoming = (entry: Intervention) => msToMicros(entry.atMs) > frontier.at && log.isAdded(entry)
+  const session = player.session()
+  const { run, frontier } = getShownRunEntry(session)
+  const log = getTrafficLog(player)
+  const isUpcoming = (entry: Intervention) => msToMicros(entry.atMs) > frontier.at && log.getOrigin(entry) === 'added'
   const remaining = run.edit(run.plan.script.filter((entry) => !isUpcoming(entry)))
 
-  const dropRequest = getDropRequest(player)
-  const followsRequest =
-    action.do === 'drop' &&
-    dropRequest.editCount === player.session().past.length - 1 &&
-    subtractInterventions(run.plan.script, dropRequest.script ?? []).length === 1
-  const rounds = getTrafficRounds(sandbox).slice(followsRequest ? 1 : 0)
-  const added = addTraffic(remaining, sandbox, rounds, { action, from: frontier.at, count: log.count })
-  log.recordAdded(subtractInterventions(added.run.plan.script, remaining.plan.script), added.count)
-
-  const session = player.session()
+  // The request whose message was dropped is the first round, and Undo removes it with the drop.
+  const hasDropRequest = action.do === 'drop' && historyAfterDropRequest.get(player)?.at(-1) === session.past.at(-2)
+  const followsRequest = hasDropRequest && session.past.length > 1
+  const rounds = getTrafficRounds(sandbox).slice(followsRequest || interruptsWork(action, remaining) ? 1 : 0)
   const past = followsRequest ? session.past.slice(0, -1) : session.past
-  const amended = replaceRunListEntry({ ...session, past }, { ...getShownRunEntry(session), run: added.run })
+
+  const added = addTraffic(remaining, sandbox, rounds, { action, from: frontier.at, count: log.count })
+  recordTraffic(player, remaining, added)
   added.run.timeline.advanceTo(frontier.at)
-  player.setSession(amended, player.getState().status === 'playing')
-  return false
+  player.setSession(withShownRun({ ...session, past }, { run: added.run }), player.getState().status === 'playing')
 }
 
-function rerunWith(action: Intervention, player: Player): boolean {
+/** A type of message that is still sent in this interval after a fault is periodic. In seconds of playback. */
+const LATER = { from: 20, to: 40 }
+
+/** Returns true if the fault hits a message that is not periodic, so that it has met its traffic already. */
+function interruptsWork(action: Intervention, { timeline, plan }: Run): boolean {
+  if (action.do === 'crash') return action.reaching !== undefined
+  if (!('sentAtMs' in action)) return false
+
+  const [from = 0, to = 0] = [LATER.from, LATER.to].map((seconds) => msToMicros(action.atMs + plan.pace * seconds))
+  timeline.advanceTo(to)
+  const later = timeline.trace.slice(
+    timeline.traceCount(timeline.momentAt(from)),
+    timeline.traceCount(timeline.momentAt(to)),
+  )
+  return later.every((event) => event.kind !== 'send' || event.message.type !== action.type)
+}
+
+function rerunWith(action: Intervention, player: Player): void {
   const run = player.run()
   const at = msToMicros(action.atMs)
   const others = run.plan.script.filter((entry) => !isFault(entry) || entry.atMs !== action.atMs)
-  if (!isFault(action) || 'sentAtMs' in action || !hasFinished(run.edit(others), at)) return false
+  if (!isFault(action) || 'sentAtMs' in action || !hasFinished(run.edit(others), at)) return
 
   const rerun = run.edit(moveFaultsToStart(run, at))
+  getTrafficLog(player).record(subtractInterventions(rerun.plan.script, run.plan.script), 'moved')
   const start = simulateToTime(rerun.timeline, getStartTime(run))
-  const session = player.session()
-  const moved = { ...session, exactAt: start.at, moment: start }
-  player.setSession(replaceRunListEntry(moved, { ...getShownRunEntry(session), run: rerun, frontier: start }), true)
-  return true
+  const rewound = { ...player.session(), exactAt: start.at, moment: start }
+  player.setSession(withShownRun(rewound, { run: rerun, frontier: start }), true)
 }
-
-/** Drop waits this many seconds of playback for a message before it sends a request. */
-const DROP_WAIT_SECONDS = 3
 
 /**
  * Makes sure that a message follows the playhead: sends a request, or rewinds an algorithm that runs only once. Returns
@@ -79,29 +94,29 @@ export function prepareDrop(player: Player, sandbox: TrafficSource): boolean {
     if (rewinds) player.seek(getStartTime(run))
     return rewinds
   }
-  if (hasMessageSoon(run, at)) return false
+  // The message must be on the timeline, so that the playhead can go there.
+  const extendTo = (end: Micros) =>
+    player.setSession(withShownRun(player.session(), { run: run.extendPast(end) }), false)
+  extendTo(at + msToMicros(run.plan.pace * DROP_WAIT_SECONDS))
+  if (hasMessageWithin(run, at, DROP_WAIT_SECONDS)) return false
 
-  const log = getRequestLog(player)
-  const added = addTraffic(run, sandbox, getTrafficRounds(sandbox).slice(0, 1), { from: at, count: log.count })
+  const { count } = getTrafficLog(player)
+  const added = addTraffic(run, sandbox, getTrafficRounds(sandbox).slice(0, 1), { from: at, count })
   if (added.run === run) return false
 
-  log.recordAdded(subtractInterventions(added.run.plan.script, run.plan.script), added.count)
-  const session = player.session()
-  player.setSession(
-    replaceRunListEntry(session, { ...getShownRunEntry(session), run: run.extendPast(added.run.plan.endsAt - 1) }),
-    false,
-  )
+  recordTraffic(player, run, added)
+  extendTo(added.run.plan.endsAt)
   player.editScript(added.run.plan.script)
-  Object.assign(getDropRequest(player), { editCount: player.session().past.length, script: player.run().plan.script })
+  historyAfterDropRequest.set(player, player.session().past)
   return false
 }
 
-function hasMessageSoon({ timeline, plan }: Run, at: Micros): boolean {
-  const until = at + msToMicros(plan.pace * DROP_WAIT_SECONDS)
-  timeline.advanceTo(until)
-  const later = timeline.trace.slice(
-    timeline.traceCount(timeline.momentAt(at)),
-    timeline.traceCount(timeline.momentAt(until)),
-  )
-  return later.some(({ kind }) => kind === 'deliver')
+function recordTraffic(player: Player, before: Run, { run, count }: ReturnType<typeof addTraffic>): void {
+  const log = getTrafficLog(player)
+  log.record(subtractInterventions(run.plan.script, before.plan.script), 'added')
+  log.count = count
 }
+
+/** Changes the shown run without a new undo step. */
+const withShownRun = (session: PlayerSession, change: Partial<RunListEntry>): PlayerSession =>
+  replaceRunListEntry(session, { ...getShownRunEntry(session), ...change })

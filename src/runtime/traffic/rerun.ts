@@ -7,17 +7,20 @@ import type { Run } from '../run.ts'
 
 /** Moves a fault into the only execution of an algorithm that runs once. The seed stays the same. */
 
-/** An algorithm that sends nothing for this many seconds of playback has finished. */
+/** An algorithm in which no message arrives for this many seconds of playback has finished. */
 const SILENCE_SECONDS = 20
 
-/** Returns true if no message is in flight at `at`, and none follows. */
-export function hasFinished({ timeline, plan }: Run, at: Micros): boolean {
-  const until = at + msToMicros(plan.pace * SILENCE_SECONDS)
+/** Returns true if a message arrives within some `seconds` of playback after `at`. */
+export function hasMessageWithin({ timeline, plan }: Run, at: Micros, seconds: number): boolean {
+  const until = at + msToMicros(plan.pace * seconds)
   timeline.advanceTo(until)
-  const moment = timeline.momentAt(at)
-  const later = timeline.trace.slice(timeline.traceCount(moment), timeline.traceCount(timeline.momentAt(until)))
-  return later.every(({ kind }) => kind !== 'send' && kind !== 'deliver')
+  const first = timeline.traceCount(timeline.momentAt(at))
+  return timeline.trace
+    .slice(first, timeline.traceCount(timeline.momentAt(until)))
+    .some(({ kind }) => kind === 'deliver')
 }
+
+export const hasFinished = (run: Run, at: Micros): boolean => !hasMessageWithin(run, at, SILENCE_SECONDS)
 
 /** Returns the time just before the run's first message. */
 export const getStartTime = ({ timeline }: Run): Micros =>

@@ -5,7 +5,7 @@ import type { WorldSnapshot } from '../../core/engine/world.ts'
 import { topologyHasLinks } from './network/link-model.ts'
 
 export const faultTools = ['drop', 'cut', 'kill', 'skew'] as const
-export type FaultTool = (typeof faultTools)[number]
+type FaultTool = (typeof faultTools)[number]
 
 /** Returns the tools that can have an effect: Drop and Partition need links, and Skew clock needs a clock or a timer. */
 export function getOfferedFaultTools(plan: RunPlan, world: WorldSnapshot): readonly FaultTool[] {

@@ -4,19 +4,13 @@ import { ignoreScenarioError } from '../../../core/engine/scenario/errors.ts'
 import { getAddedInterventions } from '../../../core/engine/scenario/user-edits.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { createRequestEntries, createRestartedScenario } from '../../../runtime/tasks/steps.ts'
+import { getTrafficLog } from '../../../runtime/traffic/log.ts'
 import { tryEdit } from '../../../ui/state/actions/interventions.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { getNodeName } from '../../../view-model/scene/text/format.ts'
-import { loadSandboxRequests } from './request-loader.ts'
+import { loadSandboxRequests } from '../../../ui/state/sandbox-loader.ts'
 
-const requestCounts = new WeakMap<Player, number>()
-
-/** Returns the number of the next request. A run from a link continues after the requests that it already has. */
-const getNextCount = (player: Player): number =>
-  (requestCounts.get(player) ?? player.run().plan.script.filter((entry) => entry.do === 'op').length) + 1
-
-/** Makes the numbering continue after the requests of a run that has replaced the user's. */
-export const resetRequestCount = (player: Player): void => void requestCounts.delete(player)
+const getNextCount = (player: Player): number => getTrafficLog(player).count + 1
 
 const createInterventions = (player: Player, request: SandboxRequest) =>
   createRequestEntries(request, getNextCount(player), player.world())
@@ -67,7 +61,7 @@ export function sendSandboxRequest(player: Player, request: SandboxRequest): voi
     return useUiStore.getState().showToast({ text: `${request.label} is not possible at this moment.` })
   const queued = describeQueueing(player, request)
   if (!tryEdit(() => player.intervene(...interventions))) return
-  requestCounts.set(player, count)
+  getTrafficLog(player).count = count
   if (queued) useUiStore.getState().showToast({ text: queued })
 }
 

@@ -18,7 +18,7 @@ import { toggleFaultTool } from '../../../ui/stage/tools/active-tool.ts'
 import { revealInspectorTab } from '../../../ui/state/actions/inspector.ts'
 import type { FaultTool } from '../../../ui/state/stage-targets.ts'
 import { useUiStore, type MenuAnchor } from '../../../ui/state/ui-store.ts'
-import { resetRequestCount } from './requests.ts'
+import { getTrafficLog } from '../../../runtime/traffic/log.ts'
 import { selectForTask } from './task-selection.ts'
 import { loadCurrentSandbox } from './workspaces.ts'
 
@@ -45,7 +45,7 @@ function restartAt(player: Player, scenario: Scenario, at: Micros): void {
   player.editSetup(scenario)
   while (player.run().plan.endsAt <= at) player.setSession(extendShownRun(player.session()), false)
   player.seek(at)
-  resetRequestCount(player)
+  getTrafficLog(player).adoptShownRun()
   const servers = countServers(player.run().plan)
   const isResized = servers !== countServers(before)
   if (isUneditedRun(before) && !isResized) return

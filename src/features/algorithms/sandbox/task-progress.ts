@@ -1,10 +1,12 @@
 import type { AlgorithmSandbox } from '../../../content/sandboxes/shared/definition.ts'
 import type { SandboxTask } from '../../../content/sandboxes/shared/tasks.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import { resolveInitialConfig } from '../../../core/engine/plan.ts'
 import { isSameJsonValue } from '../../../lib/json-equality.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { findTaskCompletion } from '../../../runtime/tasks/completion.ts'
 import { countServers, withTaskSettings } from '../../../runtime/tasks/steps.ts'
+import { getTrafficLog } from '../../../runtime/traffic/log.ts'
 import { webStorageItem } from '../../../ui/browser/web-storage.ts'
 import { createStoredState } from '../../../ui/state/stored-state.ts'
 import { fillNoteTemplate, humanizeIdsAndTimes } from '../../../view-model/scene/text/event-sentences.ts'
@@ -43,7 +45,9 @@ export function findTaskAnswer(
   // The faults in a link are someone else's.
   if (player.session().isPreparedDemo) return undefined
   const run = player.run()
-  const completion = findTaskCompletion(task, sandbox.requests, run, player.getState().moment)
+  const log = getTrafficLog(player)
+  const isClicked = (request: Intervention) => log.getOrigin(request) === undefined
+  const completion = findTaskCompletion(task, sandbox.requests, run, player.getState().moment, isClicked)
   if (!completion) return undefined
   if (!hasPrescribedSettings(player, sandbox, task)) return ''
   const { lastNote, measure } = completion

@@ -3,7 +3,7 @@ import { findAlgorithm } from '../../../content/algorithms.ts'
 import type { AlgorithmSandbox, SandboxRequest } from '../../../content/sandboxes/shared/definition.ts'
 import { sandboxSlugs } from '../../../content/sandbox-registry.ts'
 import { usePlayer, useSandboxSlug } from '../../../ui/state/usePlayer.ts'
-import { loadSandboxRequests } from './request-loader.ts'
+import { loadSandboxRequests } from '../../../ui/state/sandbox-loader.ts'
 import { getPreloadedSandbox, preloadAlgorithmSandbox } from './route.ts'
 import { canSendSandboxRequest } from './requests.ts'
 

@@ -1,4 +1,7 @@
+import { isEndlessRun } from '../../../core/engine/run/extension.ts'
 import { Button } from '../../../ui/components/Button.tsx'
+import { Checkbox } from '../../../ui/components/Select.tsx'
+import { useTrafficSetting } from '../../../ui/state/traffic-setting.ts'
 import { addWorkloadOp, getAddableOpTypes } from './edits/workload.ts'
 import { useRunSetup } from './useRunSetup.ts'
 import { RequestEditor } from './RequestEditor.tsx'
@@ -7,8 +10,14 @@ import { RequestEditor } from './RequestEditor.tsx'
 export function WorkloadSection() {
   const { plan, change } = useRunSetup()
   const { workload, scenario, protocol } = plan
+  const hasTraffic = useTrafficSetting(({ isOn }) => isOn)
   return (
     <>
+      {isEndlessRun(plan) && (
+        <Checkbox checked={hasTraffic} onChange={(isOn) => useTrafficSetting.setState({ isOn })}>
+          Follow each fault with requests, or run the algorithm again
+        </Checkbox>
+      )}
       {workload.length === 0 && <p className="text-14 text-muted">No automatic requests.</p>}
       <ul>
         {workload.map((spec, index) => (

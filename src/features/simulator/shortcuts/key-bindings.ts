@@ -12,7 +12,8 @@ import { listenForShortcuts, focusedControlHandlesKey, isTextField } from '../..
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { deactivateFaultTool, toggleFaultTool, applyActiveFaultTool } from '../../../ui/stage/tools/active-tool.ts'
 import { toggleManualDelivery } from '../../../ui/stage/tools/ManualDeliverySwitch.tsx'
-import { faultToolShortcuts, faultTools } from '../../../ui/stage/tools/fault-tools.ts'
+import { faultToolShortcuts } from '../../../ui/stage/tools/fault-tools.ts'
+import { faultTools } from '../../../view-model/scene/offered-tools.ts'
 import {
   setLoopBoundAtPlayhead,
   formatPlaybackLoop,

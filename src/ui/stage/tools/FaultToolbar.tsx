@@ -8,7 +8,8 @@ import { useUiStore } from '../../state/ui-store.ts'
 import { applyUserInterventions } from '../../state/actions/interventions.ts'
 import { usePlayer, usePlayerSelector, useSandboxSlug } from '../../state/usePlayer.ts'
 import { deactivateFaultTool, toggleFaultTool } from './active-tool.ts'
-import { faultToolShortcuts, getOfferedFaultTools } from './fault-tools.ts'
+import { getOfferedFaultTools } from '../../../view-model/scene/offered-tools.ts'
+import { faultToolShortcuts } from './fault-tools.ts'
 import './tools.css'
 
 const toolNames = { drop: 'Drop', cut: 'Partition', kill: 'Kill', skew: 'Skew clock' }

@@ -3,10 +3,10 @@ import { applyUserInterventions } from '../../state/actions/interventions.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { StageClickTarget, FaultTool } from '../../state/stage-targets.ts'
 import { useUiStore } from '../../state/ui-store.ts'
+import { getOfferedFaultTools } from '../../../view-model/scene/offered-tools.ts'
 import {
   interventionForTool,
   canApplyFaultTool,
-  getOfferedFaultTools,
   resolveFaultToolTarget,
   pauseWithMessageInFlight,
 } from './fault-tools.ts'

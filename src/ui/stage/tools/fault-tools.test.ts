@@ -4,10 +4,10 @@ import type { InFlightMessage } from '../../../core/engine/world.ts'
 import { buildDropIntervention } from '../input/interventions.ts'
 import { buildInterventionFromForm } from '../input/actions/menu-action.ts'
 import { getMenuActions } from '../input/actions/target-actions.ts'
+import { getOfferedFaultTools } from '../../../view-model/scene/offered-tools.ts'
 import {
   interventionForTool,
   canApplyFaultTool,
-  getOfferedFaultTools,
   resolveFaultToolTarget,
   pauseWithMessageInFlight,
 } from './fault-tools.ts'

@@ -1,11 +1,10 @@
-import type { AnyStateMachine } from 'xstate'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { RunPlan } from '../../../core/engine/plan.ts'
-import { usesWallClock } from '../../../core/engine/protocol/clock-use.ts'
+import { isEndlessRun } from '../../../core/engine/run/extension.ts'
 import type { Timeline } from '../../../core/engine/timeline.ts'
 import type { WorldSnapshot } from '../../../core/engine/world.ts'
 import type { UntimedIntervention, Player } from '../../../runtime/player/player.ts'
-import { topologyHasLinks } from '../../../view-model/scene/network/link-model.ts'
+import { getClientClockFaults } from '../../../view-model/scene/offered-tools.ts'
 import type { StageClickTarget, FaultTool } from '../../state/stage-targets.ts'
 import {
   getDroppableMessages,
@@ -16,21 +15,7 @@ import {
 } from '../input/interventions.ts'
 import { runOrRetryAsLongTask } from '../../state/scheduling/time-slicing.ts'
 
-export const faultTools: readonly FaultTool[] = ['drop', 'cut', 'kill', 'skew']
-
 export const faultToolShortcuts: Readonly<Record<FaultTool, string>> = { drop: 'd', cut: 'p', kill: 'k', skew: 's' }
-
-/** Returns the tools that can have an effect: Drop and Partition need links, and Skew clock needs a clock or a timer. */
-export function getOfferedFaultTools(plan: RunPlan, world: WorldSnapshot): readonly FaultTool[] {
-  const hasLinks = topologyHasLinks(plan)
-  const hasTimers = world.nodes.some(({ state, client }) => !client && handlesTimeouts(state.leaf.machine))
-  const hasClock = hasTimers || usesWallClock(plan) || getClientClockFaults(world, plan).length > 0
-  const isOffered = { drop: hasLinks, cut: hasLinks, kill: true, skew: hasClock }
-  return faultTools.filter((tool) => isOffered[tool])
-}
-
-const handlesTimeouts = ({ events }: AnyStateMachine): boolean =>
-  (events as string[]).some((type) => type === '*' || type.endsWith('Timeout'))
 
 export function canApplyFaultTool(
   tool: FaultTool,
@@ -59,9 +44,6 @@ export const resolveFaultToolTarget = (tool: FaultTool, target: StageClickTarget
 const isClient = (node: NodeId, { nodes }: WorldSnapshot): boolean =>
   nodes.some(({ state, client }) => state.id === node && client)
 
-const getClientClockFaults = ({ config }: WorldSnapshot, { protocol }: RunPlan): readonly string[] =>
-  protocol.clientClockFaults?.(config) ?? []
-
 /** Returns the intervention for applying the tool, or `undefined` if the user must fill in a form first. */
 export function interventionForTool(
   tool: FaultTool,
@@ -77,10 +59,24 @@ export function interventionForTool(
   return isDown ? { do: 'restart', node } : { do: 'crash', node }
 }
 
-/** Pauses the player. If no message is in flight, seeks to where the next message is halfway to its receiver. */
+/**
+ * Pauses the player. If no message is in flight, seeks to where the next message is halfway to its receiver. A sandbox
+ * that has gone quiet first gets a message.
+ */
 export function pauseWithMessageInFlight(player: Player): void {
   player.pause()
   if (getDroppableMessages(player.world()).length > 0) return
+  if (!isEndlessRun(player.run().plan)) return seekToNextMessage(player)
+  void seekToMessageInSandbox(player)
+}
+
+async function seekToMessageInSandbox(player: Player): Promise<void> {
+  const { sendMessageForDrop } = await import('../../state/actions/traffic.ts')
+  await sendMessageForDrop(player)
+  if (player.getState().status === 'paused') seekToNextMessage(player)
+}
+
+function seekToNextMessage(player: Player): void {
   runOrRetryAsLongTask(() => {
     const midpoint = findNextMidFlightTime(player.run().timeline, player.getState().at)
     if (midpoint !== undefined) player.seek(midpoint)

@@ -1,3 +1,5 @@
+import { isFaultOrRepair } from '../../../core/engine/faults/interventions.ts'
+import { isEndlessRun } from '../../../core/engine/run/extension.ts'
 import { ScenarioError } from '../../../core/engine/scenario/errors.ts'
 import { isReleaseOrTimeout } from '../../../core/engine/network/scheduler-moves.ts'
 import { describeIntervention } from '../../../view-model/scene/text/intervention-labels.ts'
@@ -33,6 +35,8 @@ export function applyUserInterventions(player: Player, ...interventions: readonl
   const replays = traitor && previousRun.plan.protocol.rounds?.(previousRun.plan.config)
   if (!tryEdit(() => (replays ? replayWithTraitor(player, traitor) : player.intervene(...interventions)))) return
   if (traitor?.strategy === 'manual') openTraitorTab()
+  else if (isEndlessRun(previousRun.plan) && !replays && isRevealedByTraffic(interventions))
+    void import('./traffic.ts').then(({ followWithTraffic }) => followWithTraffic(player))
   const { selection, tab } = useUiStore.getState()
   const id = selection?.kind === 'node' && selection.id
   // A click on a node opens the Node tab, whose buttons also inject faults that do not name the node.
@@ -49,6 +53,9 @@ export function applyUserInterventions(player: Player, ...interventions: readonl
     useUiStore.getState().showToast({ text: message, undo: true, editCount: player.session().past.length })
   }
 }
+
+const isRevealedByTraffic = (interventions: readonly UntimedIntervention[]): boolean =>
+  interventions.some((entry) => isFaultOrRepair({ ...entry, atMs: 0 }))
 
 /** Warns in a toast if the last edit may have made a lesson's explanations untrue. Returns whether it warned. */
 export function warnIfEditInvalidatesLesson(player: Player, previousRun: Run, message = ''): boolean {

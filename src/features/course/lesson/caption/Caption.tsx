@@ -1,4 +1,6 @@
 import { useEffect, useState } from 'react'
+import { isFaultOrRepair } from '../../../../core/engine/faults/interventions.ts'
+import type { Player } from '../../../../runtime/player/player.ts'
 import { isEndlessRun } from '../../../../core/engine/run/extension.ts'
 import { usesManualDelivery } from '../../../../core/engine/network/scheduler-moves.ts'
 import { getUserEditsUpTo } from '../../../../core/engine/scenario/user-edits.ts'
@@ -14,26 +16,36 @@ import { CaptionBox, useScrollToCaption } from './CaptionBox.tsx'
 import { ShowFixButton } from '../ShowFixButton.tsx'
 
 const EditEffectCaption = lazyComponent(() => import('../counterfactual/EditEffectCaption.tsx'), 'EditEffectCaption')
+const ResultCaption = lazyComponent(() => import('../counterfactual/ResultCaption.tsx'), 'ResultCaption')
 
 /** The caption at the playhead: the narration or, after a user edit, the effect of that edit. */
 export function Caption() {
-  const editKey = usePlayerSelector((player) => {
-    // A sandbox has no original run to compare with, and a manual schedule no longer fits if one move is left out.
-    if (isEndlessRun(player.run().plan) || usesManualDelivery(player.run().plan.scenario)) return undefined
-    const at = player.getState().at
-    const last = getUserEditsUpTo(player.run().plan, at).at(-1)
-    return last && JSON.stringify(last)
-  })
+  const edit = usePlayerSelector(findExplainedEdit)
   const isSandbox = useSandboxSlug() !== undefined
   useEffect(() => (isSandbox ? undefined : EditEffectCaption.load()), [isSandbox])
   const isHintOpen = useIsGoalHintOpen()
   if (isHintOpen) return <GoalHint />
+  if (!edit) return <NarrationCaption />
   // The key remounts on each edit, so that the previous edit's caption is replaced immediately.
-  return editKey === undefined ? (
-    <NarrationCaption />
+  return isSandbox ? (
+    <ResultCaption key={edit.key} editIndex={edit.index} fallback={<NarrationCaption />} />
   ) : (
-    <EditEffectCaption key={editKey} fallback={<NarrationCaption />} />
+    <EditEffectCaption key={edit.key} fallback={<NarrationCaption />} />
   )
+}
+
+/** Returns the user's last edit up to the playhead. In a sandbox, requests follow a fault, so it is the last fault or repair. */
+function findExplainedEdit(player: Player) {
+  const { plan } = player.run()
+  const isSandbox = isEndlessRun(plan)
+  // A manual schedule no longer fits if one move is left out.
+  if (!isSandbox && usesManualDelivery(plan.scenario)) return undefined
+
+  const edits = getUserEditsUpTo(plan, player.getState().at)
+  const index = edits.findLastIndex(
+    ({ intervention, isRemoved }) => !isSandbox || (!isRemoved && isFaultOrRepair(intervention)),
+  )
+  return index < 0 ? undefined : { index, key: JSON.stringify(edits[index]) }
 }
 
 function NarrationCaption() {

@@ -1,4 +1,5 @@
 import { useRef, type ReactNode, useLayoutEffect, type RefObject, useEffect } from 'react'
+import type { ResultKind } from '../../../../core/engine/protocol/results.ts'
 import { Icon, ViolationIcon, type IconName } from '../../../../ui/components/Icon.tsx'
 import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
 import { withNbspAroundOperators } from '../../../../ui/browser/non-breaking-spaces.ts'
@@ -16,6 +17,8 @@ interface CaptionBoxProps {
   /** Small text above the sentence. */
   readonly heading?: ReactNode
   readonly text: string
+  /** Set if the sentence is the result of the user's fault. Screen readers announce it. */
+  readonly result?: ResultKind | undefined
   readonly children?: ReactNode
   readonly action?: ReactNode
 }
@@ -28,6 +31,7 @@ export function CaptionBox({
   editIcon,
   heading,
   text,
+  result,
   children,
   action,
 }: CaptionBoxProps) {
@@ -52,7 +56,7 @@ export function CaptionBox({
       )}
       <div className="caption-body">
         {heading && <p className="caption-heading">{heading}</p>}
-        <p className="caption-text">
+        <p className="caption-text" data-result={result} aria-live={result && 'polite'} aria-atomic={result && true}>
           <GlossaryText text={text} fallback={withNbspAroundOperators(text)} />
         </p>
         {children}

@@ -1,5 +1,7 @@
 import { useState } from 'react'
 import { getUserEditsUpTo, hasExactlyOneEdit } from '../../../../core/engine/scenario/user-edits.ts'
+import { isFault } from '../../../../core/engine/faults/interventions.ts'
+import { resultLabels } from '../../../../core/engine/protocol/results.ts'
 import { msToMicros } from '../../../../core/engine/protocol.ts'
 import type { PausePoint } from '../../../../core/engine/scenario/schema.ts'
 import type { RunMoment } from '../../../../core/engine/timeline.ts'
@@ -21,7 +23,8 @@ import { getGoalAttemptStatus } from '../goal/attempt.ts'
 import { GoalStatusBar, useLearnerGoalText } from '../goal/GoalStatusBar.tsx'
 import { askAdHocQuestion, useAdHocFeedback } from '../ad-hoc-question.ts'
 import { Button } from '../../../../ui/components/Button.tsx'
-import { getRunVerdictSummary } from '../../../../view-model/narration/verdict-summary.ts'
+import { getResultKind } from '../../../../view-model/narration/counterfactual/results/classification.ts'
+import { getRunVerdictSummary, getViolatedProperties } from '../../../../view-model/narration/verdict-summary.ts'
 import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '../../../../ui/state/usePlayer.ts'
 import { buildEffectCaption, editHasEffect } from './effect-caption.ts'
 import { describeEditWithDuration } from '../../../../view-model/narration/counterfactual/text/user-edit.ts'
@@ -82,8 +85,13 @@ export function EditEffectCaption() {
     isGoalReached,
     outcomes: [predictionText, answerText],
   })
+  const result = usePlayerSelector(() => {
+    if (!shown || !lastEdit || lastEdit.isRemoved || !isFault(lastEdit.intervention)) return undefined
+    const violated = getViolatedProperties(run, player.getState().moment).map(({ check }) => check)
+    return getResultKind(shown, violated, state.at >= plan.endsAt)
+  })
   const model = useHeldEffect(
-    { ...latest, finding },
+    { ...latest, finding, result },
     (previous) => {
       const { moment } = player.getState()
       const isStillTrue = !previous.finding || isEditEffectStillTrue(previous.finding, run, moment)
@@ -103,7 +111,8 @@ export function EditEffectCaption() {
       editIcon={
         isBroken || !lastEdit ? undefined : lastEdit.isRemoved ? 'undo' : interventionIcons[lastEdit.intervention.do]
       }
-      heading={model.heading}
+      heading={model.heading || (model.result && resultLabels[model.result])}
+      result={model.result}
       text={model.text}
       action={<UndoButtons />}
     >

@@ -1,5 +1,6 @@
 import type { NodeId, Value } from '../../../../core/engine/protocol.ts'
 import type { ServerIdArgumentSpec, ProtocolOperationSpec } from '../../../../core/engine/protocol/operations.ts'
+import { areConnected, getReachableNodes } from '../../../../core/engine/network/reachability.ts'
 import type { RunPlan } from '../../../../core/engine/plan.ts'
 import type { NodeSnapshot, WorldSnapshot } from '../../../../core/engine/world.ts'
 import type { UntimedIntervention } from '../../../../runtime/player/player.ts'
@@ -19,7 +20,9 @@ export function getServerRequestActions(
   world: WorldSnapshot,
   plan: RunPlan,
 ): readonly InterventionMenuAction[] {
-  const clients = getNodeIds(world, 'client').filter((id) => canClientTargetServer(id, server, plan, world.config))
+  const clients = getNodeIds(world, 'client')
+    .filter((id) => canClientTargetServer(id, server, plan, world.config))
+    .toSorted((a, b) => Number(areConnected(world, b, server)) - Number(areConnected(world, a, server)))
   const [first] = clients
   if (first === undefined) return []
   const clientField = clients.length > 1 ? [buildNodeField('client', 'Client', clients, plan)] : []
@@ -44,8 +47,19 @@ export function getClientRequestActions(
     // If the argument must be a server other than the receiver, the receiver must be chosen explicitly.
     const defaultLabel = operation.serverArgument?.except === 'asked' ? undefined : 'default server'
     const receiverField = buildNodeField('to', 'Send to', servers, plan, defaultLabel)
-    return buildAction(operation, intervention, [...fields, receiverField])
+    const reachable = findReachableReplica(client, servers, world, plan)
+    return buildAction(operation, intervention, [
+      ...fields,
+      { ...receiverField, ...(reachable && { value: reachable }) },
+    ])
   })
+}
+
+/** Returns a server that the client can reach, if it cannot reach all and may use any, because there is no leader. */
+function findReachableReplica(client: NodeId, servers: readonly NodeId[], world: WorldSnapshot, { protocol }: RunPlan) {
+  const reachable = getReachableNodes(world, client, servers)
+  const hasRoles = world.nodes.some(({ state }) => servers.includes(state.id) && protocol.view(state).kind !== 'other')
+  return hasRoles || reachable.length === servers.length ? undefined : reachable[0]
 }
 
 /** Returns menu entries for a server's admin commands, such as failover. Omits those with no valid argument. */
@@ -93,7 +107,7 @@ function buildNodeField(
   ids: readonly NodeId[],
   plan: RunPlan,
   emptyLabel?: string,
-): FormFieldSpec {
+): Extract<FormFieldSpec, { kind: 'choice' }> {
   const choices = ids.map((id) => ({ value: id, label: getNodeName(plan, id) }))
   if (emptyLabel !== undefined) choices.unshift({ value: '', label: emptyLabel })
   return { name, label, kind: 'choice', value: choices[0]?.value ?? '', choices }

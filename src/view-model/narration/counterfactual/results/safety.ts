@@ -7,13 +7,13 @@ import { verdictsAt } from '../../../../runtime/verdicts.ts'
 import { describeLossCause } from '../../caption.ts'
 import { describeClientWrite, spellOutSmallCount } from '../text/phrases.ts'
 import { getLeadershipIntervalsUpTo, getWritesWithDurability } from '../visible-state.ts'
+import { SPLIT_BRAIN_CHECKS } from './classification.ts'
 import { createResult, getEvidenceTime, type Comparison, type ResultFinder } from './comparison.ts'
 import { findFirstTime, type Observation } from './observed-run.ts'
 
 /** The results that only a checker may report, and those about leaders and replicas. */
 
 const DURABILITY_CHECK = 'acked-writes-survive'
-export const SPLIT_BRAIN_CHECKS: readonly string[] = ['one-writer-at-once', 'one-coordinator']
 
 export const getVerdict = ({ run, momentAt }: Observation, check: string, at: Micros): Verdict | undefined =>
   verdictsAt(run, momentAt(at)).find((verdict) => verdict.check === check)

@@ -1,7 +1,7 @@
 import { loadAlgorithmSandbox, getSandboxScenarioId } from '../../../../../content/sandbox-registry.ts'
 import { createKeyedRng, type KeyedRng } from '../../../../../core/engine/primitives/keyed-rng.ts'
 import { usesWallClock } from '../../../../../core/engine/protocol/clock-use.ts'
-import { getOfferedFaultTools, type FaultTool } from '../../../../scene/offered-tools.ts'
+import { getOfferedFaultTools } from '../../../../scene/offered-tools.ts'
 import { SandboxUser } from './sandbox-faults.ts'
 
 /** A larger cluster takes long to simulate. */
@@ -37,7 +37,7 @@ function act(user: SandboxUser, rng: KeyedRng): SandboxUser {
   const node = rng.pick('node', servers)
   const others = [...servers, ...clients].filter((id) => id !== node)
   const tools = getOfferedFaultTools(plan, world)
-  const tool: FaultTool = others.length === 0 ? 'kill' : rng.pick('tool', tools)
+  const tool = others.length === 0 ? 'kill' : rng.pick('tool', tools)
   if (others.length > 0 && tools.includes('cut') && rng.chance('other', 0.2)) {
     const to = rng.pick('to', others)
     return user.act(

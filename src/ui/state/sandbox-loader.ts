@@ -1,13 +1,14 @@
-import type { SandboxRequest } from '../../../content/sandboxes/shared/definition.ts'
-import { algorithmGroups } from '../../../content/algorithm-groups.ts'
-import { loadAlgorithmSandbox, sandboxSlugs } from '../../../content/sandbox-registry.ts'
-import { getAlgorithmKnobNames } from '../../../core/engine/protocol/applicable-settings.ts'
-import { resolveInitialConfig, type RunPlan } from '../../../core/engine/plan.ts'
+import type { SandboxRequest } from '../../content/sandboxes/shared/definition.ts'
+import type { TrafficSource } from '../../runtime/traffic/requests.ts'
+import { algorithmGroups } from '../../content/algorithm-groups.ts'
+import { loadAlgorithmSandbox, sandboxSlugs } from '../../content/sandbox-registry.ts'
+import { getAlgorithmKnobNames } from '../../core/engine/protocol/applicable-settings.ts'
+import { resolveInitialConfig, type RunPlan } from '../../core/engine/plan.ts'
 
 /** Loads the sandboxes that run a protocol, each with the settings of its default cluster. */
 export async function loadSandboxesOfProtocol(protocol: RunPlan['protocol']) {
   if (protocol.source) return []
-  const { scenarioCards } = await import('../../../content/scenario-cards.ts')
+  const { scenarioCards } = await import('../../content/scenario-cards.ts')
   // Most chapters need not be loaded, because a protocol usually has a scenario in its own chapter.
   const hasProtocol = (id: string) => scenarioCards.get(id)?.protocol === protocol.id
   const likely = algorithmGroups.filter(({ items }) => items.some(({ scenarios }) => scenarios.some(hasProtocol)))
@@ -15,21 +16,24 @@ export async function loadSandboxesOfProtocol(protocol: RunPlan['protocol']) {
     (likely.length > 0 ? likely : algorithmGroups)
       .flatMap(({ items }) => items)
       .map(async ({ slug }) => {
-        const { setup, defaultSize, requests } = await loadAlgorithmSandbox(slug)
-        const cluster = setup(defaultSize)
+        const sandbox = await loadAlgorithmSandbox(slug)
+        const cluster = sandbox.setup(sandbox.defaultSize)
         return cluster.protocol === protocol.id
-          ? [{ slug, requests, config: resolveInitialConfig(cluster, protocol) }]
+          ? [{ slug, sandbox, config: resolveInitialConfig(cluster, protocol) }]
           : []
       }),
   )
   return loaded.flat()
 }
 
-/** Loads the one-click requests of an endless run. A custom sandbox gets those of the most similar built-in one. */
-export async function loadSandboxRequests(plan: RunPlan): Promise<readonly SandboxRequest[]> {
+export const loadSandboxRequests = async (plan: RunPlan): Promise<readonly SandboxRequest[]> =>
+  (await loadSandboxTraffic(plan)).requests
+
+/** Loads the requests of an endless run. A custom sandbox gets those of the most similar built-in one. */
+export async function loadSandboxTraffic(plan: RunPlan): Promise<TrafficSource> {
   const { protocol, scenario } = plan
   const slug = scenario.sandbox ?? ''
-  if (sandboxSlugs.includes(slug)) return (await loadAlgorithmSandbox(slug)).requests
+  if (sandboxSlugs.includes(slug)) return loadAlgorithmSandbox(slug)
   const countEqual = (names: readonly string[], config: RunPlan['config']) =>
     names.filter((name) => config[name] === plan.config[name]).length
   const compareBy = (names: readonly string[], a: RunPlan['config'], b: RunPlan['config']) =>
@@ -38,5 +42,5 @@ export async function loadSandboxRequests(plan: RunPlan): Promise<readonly Sandb
     ({ config: a }, { config: b }) =>
       compareBy(getAlgorithmKnobNames(protocol), a, b) || compareBy(Object.keys(protocol.knobs), a, b),
   )
-  return closest?.requests ?? []
+  return closest?.sandbox ?? { requests: [] }
 }

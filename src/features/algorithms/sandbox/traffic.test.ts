@@ -1,0 +1,154 @@
+import { afterEach, describe, expect, it } from 'vitest'
+import { loadAlgorithmSandbox, sandboxSlugs } from '../../../content/sandbox-registry.ts'
+import type { AlgorithmSandbox, SandboxRequest } from '../../../content/sandboxes/shared/definition.ts'
+import type { SandboxTask } from '../../../content/sandboxes/shared/tasks.ts'
+import { isFaultOrRepair, type Intervention } from '../../../core/engine/faults/interventions.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
+import { getAddedInterventions } from '../../../core/engine/scenario/user-edits.ts'
+import { groupBy } from '../../../lib/lists.ts'
+import { createPlayer, type Player, type UntimedIntervention } from '../../../runtime/player/player.ts'
+import { demonstrateTask } from '../../../runtime/tasks/demonstration.ts'
+import { createRequestEntries, getTaskSteps, isTaskAction } from '../../../runtime/tasks/steps.ts'
+import { followAction } from '../../../runtime/traffic/follow.ts'
+import { getTrafficLog } from '../../../runtime/traffic/log.ts'
+import { followWithTraffic } from '../../../ui/state/actions/traffic.ts'
+import { useTrafficSetting } from '../../../ui/state/traffic-setting.ts'
+import { SandboxUser } from '../../../view-model/narration/counterfactual/results/testing/sandbox-faults.ts'
+import { sendSandboxRequest } from './requests.ts'
+import { findTaskAnswer } from './task-progress.ts'
+
+const getAdded = (player: Player) => getAddedInterventions(player.run().plan)
+const getRequests = (player: Player) => getAdded(player).filter((entry) => entry.do === 'op')
+const openAfterOpening = async (slug: string) => (await SandboxUser.open(slug)).wait(25)
+
+afterEach(() => useTrafficSetting.setState({ isOn: true }))
+
+describe('the requests that follow a fault', () => {
+  it('come from each side of a partition, and go to a replica on that side', async () => {
+    const { player } = (await openAfterOpening('crdts')).cutOff(['c1', 'n1', 'n3'])
+    const [ana, ben] = getRequests(player)
+    expect(ana).toMatchObject({ client: 'c1', to: expect.stringMatching(/n[13]/) })
+    expect(ben).toMatchObject({ client: 'c2', to: 'n2' })
+  })
+
+  it('are removed with the fault by one Undo', async () => {
+    const { player } = (await openAfterOpening('raft')).act({ do: 'crash', node: 'n2' })
+    expect(getRequests(player)).not.toEqual([])
+    player.undo()
+    expect(getAdded(player)).toEqual([])
+  })
+
+  it('give Drop a message in a quiet run, and are removed with the drop by one Undo', async () => {
+    const { player } = (await openAfterOpening('two-phase-commit')).drop()
+    expect(getAdded(player).map((entry) => entry.do)).toEqual(expect.arrayContaining(['op', 'drop']))
+    player.undo()
+    expect(getAdded(player)).toEqual([])
+  })
+
+  it('wait until the user has placed all faults and plays the run', async () => {
+    const { player } = await openAfterOpening('raft')
+    for (const node of ['n1', 'n2']) {
+      player.intervene({ do: 'crash', node })
+      await followWithTraffic(player)
+    }
+    expect(getRequests(player)).toEqual([])
+
+    player.play()
+    await expect.poll(() => getRequests(player).filter(({ op }) => op === 'write')).toHaveLength(1)
+    expect(player.session().past).toHaveLength(2)
+  })
+
+  it('are not added under manual delivery, or if the user has turned them off', async () => {
+    const manual = (await openAfterOpening('raft')).act({ do: 'manual', on: true }).act({ do: 'crash', node: 'n1' })
+    expect(getRequests(manual.player)).toEqual([])
+
+    const { player } = await openAfterOpening('raft')
+    useTrafficSetting.setState({ isOn: false })
+    player.play()
+    player.intervene({ do: 'crash', node: 'n1' })
+    await followWithTraffic(player)
+    expect(getRequests(player)).toEqual([])
+  })
+
+  it('tick no task that asks for a request, also when the run is opened again', async () => {
+    const sandbox = await loadAlgorithmSandbox('raft')
+    const user = (await openAfterOpening('raft')).act({ do: 'crash', node: 'n2' }).wait(30)
+    const reopened = createPlayer({ run: user.player.run(), at: user.player.getState().at })
+    expect(user.player.world().operations.at(-1)).toMatchObject({ outcome: 'ok' })
+    for (const player of [user.player, reopened])
+      expect(sandbox.tasks.map((task) => findTaskAnswer(player, sandbox, task))).toEqual([
+        undefined,
+        undefined,
+        undefined,
+      ])
+  })
+})
+
+describe('an algorithm that runs only once', () => {
+  it('runs again with the fault, from the start and with the same seed, until Undo', async () => {
+    const user = await openAfterOpening('floodset')
+    const { player } = user
+    const { seed } = player.run().plan
+    user.act({ do: 'crash', node: 'n1' })
+    const firstMessage = player.run().timeline.trace.find(({ kind }) => kind === 'send')
+    expect(player.getState().at).toBeLessThanOrEqual(firstMessage?.at ?? Infinity)
+    expect(player.run().plan.seed).toBe(seed)
+    expect(getAdded(player)).toMatchObject([{ do: 'crash', atMs: player.getState().at / 1000 }])
+
+    player.undo()
+    expect(getAdded(player)).toEqual([])
+  })
+
+  it('runs again without a fault that the user has repaired', async () => {
+    const user = (await openAfterOpening('paxos')).cutOff(['n1']).wait(20).act({ do: 'heal' }).wait(100)
+    expect(getAdded(user.act({ do: 'crash', node: 'n2' }).player)).toMatchObject([{ do: 'crash' }])
+  })
+})
+
+/** Returns the button of the task that adds entries of these kinds. Their targets and values depend on the run. */
+function findButton(
+  entries: readonly Intervention[],
+  { requests }: AlgorithmSandbox,
+  task: SandboxTask,
+  player: Player,
+) {
+  const steps = [...(task.setUp ?? []), ...(task.solution ?? getTaskSteps(task, player.run().plan))]
+  const labels = steps.flatMap((step) => (isTaskAction(step) && step.do === 'click' ? step.label : []))
+  const toKinds = (list: readonly UntimedIntervention[]) =>
+    list.map((entry) => (entry.do === 'op' ? `${entry.op} ${entry.client === 'c2'}` : entry.do)).join()
+  const buttons = requests.filter(({ label, restartsRun }) => labels.includes(label) && !restartsRun)
+  const matches = (button: SandboxRequest, count: number) =>
+    toKinds(createRequestEntries(button, count, player.world())) === toKinds(entries)
+  return buttons.find((button) => matches(button, 1) || matches(button, 2))
+}
+
+it.for(sandboxSlugs)('the tasks of %s can be done by hand although requests follow each fault', async (slug) => {
+  const sandbox = await loadAlgorithmSandbox(slug)
+  for (const task of sandbox.tasks.filter(({ selection, size }) => !selection && size === undefined)) {
+    const opening = (await SandboxUser.open(slug)).player.run()
+    const demonstration = demonstrateTask(task, sandbox.requests, opening, [{ ...opening.plan.scenario, script: [] }])
+    const actions = demonstration?.scenario.script.filter(({ atMs }) => atMs > 0) ?? []
+    if (!demonstration || !actions.some(isFaultOrRepair)) continue
+
+    const script = demonstration.scenario.script.filter((entry) => !actions.includes(entry))
+    const run = opening.derive({ ...demonstration.scenario, script }, opening.plan.authored)
+    const player = createPlayer({
+      run: run.extendPast(3 * demonstration.doneAt + msToMicros(60 * run.plan.pace)),
+      at: 0,
+    })
+    getTrafficLog(player)
+    for (const [atMs, entries] of groupBy<number, Intervention>(actions, (entry) => entry.atMs)) {
+      player.seek(msToMicros(atMs))
+      const button = findButton(entries, sandbox, task, player)
+      if (button) sendSandboxRequest(player, button)
+      else player.intervene(...entries)
+      if (!button && entries.some(isFaultOrRepair)) followAction(player, sandbox)
+    }
+
+    const isDone = Array.from({ length: 60 }).some(() => {
+      player.seek(player.getState().at + msToMicros(run.plan.pace))
+      return findTaskAnswer(player, sandbox, task) !== undefined
+    })
+    expect.soft(isDone, task.text).toBe(true)
+  }
+})

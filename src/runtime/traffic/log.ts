@@ -1,0 +1,51 @@
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import type { Player } from '../player/player.ts'
+
+/** Where a script entry of a sandbox comes from, if the user did not put it there during this visit. */
+type Origin =
+  /** It came with the run, for example in a link. */
+  | 'opened'
+  /** It is a request that follows a fault. */
+  | 'added'
+  /** It is a fault that was moved to the start of an algorithm that runs only once. */
+  | 'moved'
+
+/** Numbers the requests of a sandbox, and remembers the origins of its entries. A script and a link have neither. */
+class TrafficLog {
+  private readonly player: Player
+  private readonly origins = new Map<string, Origin>()
+  private lastCount: number | undefined
+
+  constructor(player: Player) {
+    this.player = player
+    const requests = player.getState().runs.flatMap(({ run }) => run.plan.script.filter((entry) => entry.do === 'op'))
+    this.record(requests, 'opened')
+  }
+
+  /** The number of requests so far. A run from a link continues after the requests that it already has. */
+  get count(): number {
+    return this.lastCount ?? this.player.run().plan.script.filter((entry) => entry.do === 'op').length
+  }
+
+  set count(count: number) {
+    this.lastCount = count
+  }
+
+  record(entries: readonly Intervention[], origin: Origin): void {
+    for (const entry of entries) this.origins.set(JSON.stringify(entry), origin)
+  }
+
+  getOrigin(entry: Intervention): Origin | undefined {
+    return this.origins.get(JSON.stringify(entry))
+  }
+
+  /** Treats the shown run, which has replaced the user's, as the user's own. */
+  adoptShownRun(): void {
+    for (const entry of this.player.run().plan.script) this.origins.delete(JSON.stringify(entry))
+    this.lastCount = undefined
+  }
+}
+
+/** Call this before the user's first request, which would otherwise count as part of the opened run. */
+export const getTrafficLog = memoizeWeak((player: Player) => new TrafficLog(player))
