@@ -81,7 +81,7 @@ export class Pacer {
     if (!isOnCourse || !isContinuous) this.playback = startPlayback(session)
   }
 
-  /** Plans anew in each frame, because slow motion and animations use up some of the time. */
+  /** Plans again in each frame, because slow motion and animations use up some of the time. */
   private planExpected({ plan, timeline }: Run, now: number): readonly FastForwardInterval[] {
     const { at = 0, playedMs = 0 } = this.expected ?? {}
     const remainingMs = EXPECTATION.totalMs - playedMs

@@ -82,7 +82,7 @@ function StepButton({ direction }: { direction: 1 | -1 }) {
   )
 }
 
-/** Says that playback runs faster than the chosen speed. A speedup that rounds to ×1 is too small to notice. */
+/** Shows that playback runs faster than the chosen speed. A speedup that rounds to ×1 is too small to notice. */
 function FastForwardBadge() {
   const factor = usePlayerSelector((player) => Math.round(player.playback().fastForward))
   return factor > 1 && <span className="timeline-fast-forward">{`Fast-forward ×${factor}`}</span>
