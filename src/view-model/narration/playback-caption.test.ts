@@ -30,8 +30,9 @@ function watch(player: Player, seconds: number): readonly TimedCaption[] {
 
     const event = player.run().timeline.trace[caption.eventId ?? -1]
     const [latest] = getRecentNarratedEvents(player.run(), player.getState().moment, 1)
-    if (event) expect(event.id).toBeLessThanOrEqual(latest?.id ?? -1)
-    if (event && event.at !== latest?.at) expect(caption.heading).toMatch(/^Earlier, at /)
+    const isOutlived = event !== undefined && event.at !== latest?.at
+    expect(event?.id ?? -1).toBeLessThanOrEqual(latest?.id ?? -1)
+    expect(caption.heading).toMatch(isOutlived ? /^Earlier, at / : /^/)
     player.tick(FRAME_MS)
   }
   return captions
