@@ -6,11 +6,19 @@ import { getUserScriptEdits } from '../core/engine/scenario/user-edits.ts'
 import { Run } from '../runtime/run.ts'
 import { findFaultAnswer, type FaultAnswer } from '../view-model/narration/counterfactual/results/answer.ts'
 
+const loadProtocolAndRules = (scenario: Scenario) =>
+  Promise.all([loadProtocolFor(scenario), loadResultRules(scenario.protocol)])
+
 /** Worker API that finds the result of a fault, which takes several runs. */
 export const api = {
+  /** Loads the code that the scenario's answers need. */
+  async load(scenario: Scenario): Promise<void> {
+    await loadProtocolAndRules(scenario)
+  },
+
   /** `editIndex` is the fault's index among the user's edits. */
   async findAnswer(scenario: Scenario, authored: Scenario, editIndex: number): Promise<FaultAnswer | undefined> {
-    const [protocol, rules] = await Promise.all([loadProtocolFor(scenario), loadResultRules(scenario.protocol)])
+    const [protocol, rules] = await loadProtocolAndRules(scenario)
     const run = Run.create(scenario, protocol, authored, extendedRunBudget)
     const edit = getUserScriptEdits(run.plan)[editIndex]
     return edit && findFaultAnswer(run, edit, rules)

@@ -17,6 +17,9 @@ const DROP_WAIT_SECONDS = 3
 /** The undo history just after `prepareDrop` has added a request. */
 const historyAfterDropRequest = new WeakMap<Player, PlayerSession['past']>()
 
+/** The players that `prepareDrop` has rewound. A synchronous run has paused by itself at its end, so it must be resumed. */
+const rewoundForDrop = new WeakSet<Player>()
+
 /** Returns the user's latest fault or repair up to the playhead. */
 export const findLatestAction = (player: Player): Intervention | undefined =>
   getAddedInterventions(player.run().plan).findLast(
@@ -69,6 +72,8 @@ function interruptsWork(action: Intervention, { timeline, plan }: Run): boolean 
 }
 
 function rerunWith(action: Intervention, player: Player): void {
+  if (rewoundForDrop.delete(player) && action.do === 'drop') return player.play()
+
   const run = player.run()
   const at = msToMicros(action.atMs)
   const others = run.plan.script.filter((entry) => !isFault(entry) || entry.atMs !== action.atMs)
@@ -90,9 +95,11 @@ export function prepareDrop(player: Player, sandbox: TrafficSource): boolean {
   const { at } = player.getState()
   if (player.world().isManual) return false
   if (sandbox.traffic === 'rerun') {
-    const rewinds = hasFinished(run, at)
-    if (rewinds) player.seek(getStartTime(run))
-    return rewinds
+    if (!hasFinished(run, at)) return false
+
+    player.seek(getStartTime(run))
+    rewoundForDrop.add(player)
+    return true
   }
   // The message must be on the timeline, so that the playhead can go there.
   const extendTo = (end: Micros) =>

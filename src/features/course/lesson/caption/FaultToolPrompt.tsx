@@ -1,5 +1,6 @@
 import { useEffect } from 'react'
 import { CaptionBox } from './CaptionBox.tsx'
+import { isEndlessRun } from '../../../../core/engine/run/extension.ts'
 import { Button } from '../../../../ui/components/Button.tsx'
 import { useMediaQuery } from '../../../../ui/hooks/useMediaQuery.ts'
 import { useUiStore } from '../../../../ui/state/ui-store.ts'
@@ -41,6 +42,11 @@ export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
   useEffect(() => {
     document.querySelector('.page-stage')?.scrollIntoView({ block: 'nearest' })
   }, [])
+  useEffect(() => {
+    const { plan } = player.run()
+    if (isEndlessRun(plan))
+      void import('../counterfactual/useFaultAnswer.ts').then(({ prepareAnswers }) => prepareAnswers(plan))
+  }, [player])
   const isOnDiagram = tool === 'cut' && Boolean(player.run().plan.scenario.stage?.diagram)
   function getDetail(): string {
     if (isOnDiagram) return 'Select a line between two nodes of the diagram, or draw a line on the graph.'

@@ -19,7 +19,7 @@ const RED_KINDS: ReadonlySet<ResultKind> = new Set(['lost-write', 'split-brain',
 export function buildResultCaption(
   player: Player,
   edit: UserScriptEdit,
-  answer: FaultAnswer | null | undefined,
+  answer: FaultAnswer | undefined,
   isFromLink: boolean,
 ): ResultCaptionModel {
   const run = player.run()
@@ -63,7 +63,7 @@ export function buildResultCaption(
 function findShownResult(
   player: Player,
   { intervention }: UserScriptEdit,
-  answer: FaultAnswer | null | undefined,
+  answer: FaultAnswer | undefined,
 ): ShownResult | undefined {
   const { at, status } = player.getState()
   const from = msToMicros(intervention.atMs)

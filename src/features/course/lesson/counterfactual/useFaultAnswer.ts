@@ -1,3 +1,4 @@
+import pLimit from 'p-limit'
 import { useEffect, useState } from 'react'
 import type { RunPlan } from '../../../../core/engine/plan.ts'
 import { usesManualDelivery } from '../../../../core/engine/network/scheduler-moves.ts'
@@ -10,11 +11,20 @@ import type { FaultAnswer } from '../../../../view-model/narration/counterfactua
 /** The timeline of a sandbox grows during playback, which changes no result. */
 const getRunKey = memoizeWeak(({ scenario }: RunPlan) => JSON.stringify(omit(scenario, 'endMs')))
 
-async function findAnswer({ scenario, authored }: RunPlan, editIndex: number, signal: AbortSignal) {
+/** All jobs use one worker in turn, because a second one takes longer to start than a job does. */
+const enqueue = pLimit(1)
+
+/** Starts the worker while the user aims a fault tool. If that fails, the first answer tries again. */
+export function prepareAnswers({ scenario }: RunPlan): void {
+  enqueue(() => runInWorker('result', (api) => api.load(scenario))).catch(() => undefined)
+}
+
+async function findAnswer({ scenario, authored }: RunPlan, editIndex: number): Promise<FaultAnswer | undefined> {
+  // Without the fault, the later moves of a manual schedule would name messages that were never sent.
+  if (usesManualDelivery(scenario)) return undefined
   try {
-    return await runInWorker('result', (api) => api.findAnswer(scenario, authored, editIndex), signal)
+    return await runInWorker('result', (api) => api.findAnswer(scenario, authored, editIndex))
   } catch {
-    signal.throwIfAborted()
     // The single HTML file may have no workers.
     const { api } = await import('../../../../worker/result.ts')
     return api.findAnswer(scenario, authored, editIndex)
@@ -22,33 +32,31 @@ async function findAnswer({ scenario, authored }: RunPlan, editIndex: number, si
 }
 
 /**
- * Returns the answer to the user's edit at `editIndex`: `undefined` until it is known, and `null` if there is none. Makes
- * playback reach its last result soon. While a later request is being taken into account, it returns the previous answer.
+ * Returns the answer to the user's edit at `editIndex`, once it is known and if there is one. Makes playback reach its
+ * last result soon.
  */
-export function useFaultAnswer(editIndex: number): FaultAnswer | null | undefined {
+export function useFaultAnswer(editIndex: number): FaultAnswer | undefined {
   const player = usePlayer()
   usePlayerState()
   const runKey = getRunKey(player.run().plan)
-  const [answer, setAnswer] = useState<FaultAnswer | null>()
+  const [found, setFound] = useState<{ readonly runKey: string; readonly answer: FaultAnswer | undefined }>()
 
   useEffect(() => {
-    const { plan } = player.run()
-    // The run has changed again, and the next render asks about that one.
-    if (getRunKey(plan) !== runKey) return undefined
-
-    const controller = new AbortController()
-    const show = (found: FaultAnswer | undefined) => {
-      if (controller.signal.aborted) return
-      setAnswer(found ?? null)
-      player.expect(found?.results.at(-1)?.at)
-    }
-    // Without the fault, the later moves of a manual schedule would name messages that were never sent.
-    const pending = usesManualDelivery(plan.scenario)
-      ? Promise.resolve(undefined)
-      : findAnswer(plan, editIndex, controller.signal)
-    void pending.then(show, () => show(undefined))
-    return () => controller.abort()
+    let isMounted = true
+    const isCurrent = () => isMounted && getRunKey(player.run().plan) === runKey
+    void enqueue(async () => {
+      if (!isCurrent()) return
+      // A run that is too large to compare keeps its narration.
+      const answer = await findAnswer(player.run().plan, editIndex).catch(() => undefined)
+      if (!isCurrent()) return
+      setFound({ runKey, answer })
+      player.expect(answer?.results.at(-1)?.at)
+    })
+    return () => void (isMounted = false)
   }, [player, runKey, editIndex])
 
-  return answer
+  if (!found?.answer || found.runKey === runKey) return found?.answer
+  // While a new request is being taken into account, what has been shown stays. What the run waits for may have changed.
+  const results = found.answer.results.filter(({ kind, at }) => kind !== 'no-effect-yet' && at <= player.getState().at)
+  return { ...found.answer, results }
 }

@@ -7,7 +7,7 @@ import { msToMicros, type Micros, type NodeId } from '../../../../../core/engine
 import { usesWallClock } from '../../../../../core/engine/protocol/clock-use.ts'
 import type { ResultRules } from '../../../../../core/engine/protocol/results.ts'
 import { getUserScriptEdits } from '../../../../../core/engine/scenario/user-edits.ts'
-import { isFaultOrRepair } from '../../../../../core/engine/faults/interventions.ts'
+import { isFaultOrRepair, type Intervention } from '../../../../../core/engine/faults/interventions.ts'
 import { createPlayer, type Player, type UntimedIntervention } from '../../../../../runtime/player/player.ts'
 import { extendShownRun } from '../../../../../runtime/player/session.ts'
 import { Run } from '../../../../../runtime/run.ts'
@@ -121,7 +121,13 @@ export class SandboxUser {
   }
 
   get answer(): FaultAnswer {
-    const answer = findFaultAnswer(this.player.run(), this.edit, this.rules)
+    return this.findAnswer(this.edit.intervention)
+  }
+
+  findAnswer(action: Intervention): FaultAnswer {
+    const run = this.player.run()
+    const edit = getUserScriptEdits(run.plan).find(({ intervention }) => intervention === action)
+    const answer = edit && findFaultAnswer(run, edit, this.rules)
     if (!answer) throw new Error('The run has no comparison.')
     return answer
   }

@@ -1,0 +1,31 @@
+import { expect, test, type Page } from '@playwright/test'
+import { laptop, openApp } from './pages/app-shell.ts'
+import { toolButton } from './pages/fault-toolbar.ts'
+import { drag, getCenter, killByKey, node } from './pages/stage.ts'
+
+const result = (page: Page, kind: string) => page.locator(`[data-result="${kind}"]`)
+
+test.use(laptop)
+
+test('in primary-backup, one stroke gives a split brain, and Heal loses a write', async ({ page }) => {
+  await openApp(page, 'algorithms/primary-backup/')
+  await toolButton(page, 'Partition').click()
+  const [left, right] = await Promise.all([getCenter(node(page, 'S1')), getCenter(node(page, 'S2'))])
+  const bottom = await getCenter(node(page, 'S3'))
+  const x = (left.x + right.x) / 2
+  await drag(page, { x, y: right.y - 60 }, { x, y: bottom.y + 60 })
+  await expect(result(page, 'split-brain')).toContainText('S1 and S')
+  await expect(result(page, 'split-brain')).toHaveAttribute('aria-live', 'polite')
+
+  await page.getByRole('button', { name: 'Heal', exact: true }).click()
+  await expect(result(page, 'lost-write')).toContainText('Ana’s')
+  await expect(page.getByRole('region', { name: 'Try this' }).getByRole('listitem').first()).not.toContainText('Done:')
+})
+
+test('an algorithm that has finished runs again with the fault, and says so', async ({ page }) => {
+  await openApp(page, 'algorithms/floodset/')
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+  await killByKey(page, 'S2')
+  await expect(page.getByRole('region', { name: 'Caption' })).toContainText('runs again with this fault')
+  await expect(result(page, 'tolerated')).toBeVisible()
+})
