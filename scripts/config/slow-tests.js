@@ -18,7 +18,7 @@ export const slowTests = [
   'src/content/sandboxes/shared/membership.test.ts',
   'src/content/scenarios/*.test.ts',
   'src/features/**/{guarantee-lists,lab-link,fix-summary,textbook-names,scenario-captions}.test.ts',
-  'src/features/algorithms/sandbox/tasks.test.ts',
+  'src/features/algorithms/sandbox/{tasks,traffic}.test.ts',
   'src/features/course/notes/notes.test.ts',
   'src/features/share/qr/encoder.test.ts',
   'src/practice/*/{kinds,question-types,wrong-rules,figure-limit}.test.ts',
@@ -26,7 +26,7 @@ export const slowTests = [
   'src/ui/stage/**/{lesson-goals,target-actions,scenario-visuals}.test.ts',
   'src/view-model/notes/declarations.test.ts',
   'src/view-model/essay/book.{figures,numbers}*.test.ts',
-  'src/view-model/narration/**/{golden,welcome-tour,operation-rows,crash-combinations}.test.ts',
+  'src/view-model/narration/**/{golden,playback-caption,welcome-tour,operation-rows,crash-combinations}.test.ts',
   'src/view-model/scene/**/{reserved-space,columns,handled-events,layout}.test.ts',
 
   // Searches, and the grading of whole programs and classes

@@ -1,8 +1,10 @@
 import { isUneditedRun } from '../../core/engine/scenario/user-edits.ts'
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import type { RunPlan } from '../../core/engine/plan.ts'
+import { isEndlessRun } from '../../core/engine/run/extension.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { CaptionFocus } from '../../core/engine/scenario/schema.ts'
+import type { FastForwardInterval } from './fast-forward.ts'
 import { getEventSlowMotion, type SlowMotionInterval } from './slow-motion.ts'
 
 interface Cue {
@@ -22,6 +24,10 @@ export const getCaptionCues = memoizeWeak((plan: RunPlan): readonly Cue[] => {
   return cues
 })
 
+/** Returns true if the captions describe the run's events, and not the author's story or the effect of an edit. */
+export const isNarratedByEvents = (plan: RunPlan): boolean =>
+  getCaptionCues(plan).length === 0 && (isEndlessRun(plan) || isUneditedRun(plan))
+
 /** Returns the caption shown at time `at`, or `undefined` before the first one. */
 export const captionCueAt = (plan: RunPlan, at: Micros): Cue | undefined =>
   getCaptionCues(plan).findLast((cue) => cue.at <= at)
@@ -33,6 +39,10 @@ export const getPreviousCaptionTime = (plan: RunPlan, { at }: Cue): Micros =>
 /** The assumed reading speed for captions on a projector. */
 const CHARS_PER_SECOND = 17
 const MIN_CAPTION_MS = 1500
+
+/** Returns the real time that it takes to read a caption. */
+export const getReadingMs = (text: string): number => Math.max(MIN_CAPTION_MS, (text.length / CHARS_PER_SECOND) * 1000)
+
 /** Extra reading time for a caption that announces a violated guarantee. */
 const VIOLATION_EXTRA_MS = 1000
 /** The real time allowed before the first caption, after a question, and after the last caption. */
@@ -60,8 +70,7 @@ const getSegments = memoizeWeak((plan: RunPlan): readonly Segment[] => {
     ...questionTimes.map((at) => ({ at, durationMs: BRIEF_MS })),
     ...cues.map(({ at, text, isBroken }) => ({
       at,
-      durationMs:
-        Math.max(MIN_CAPTION_MS, (text.length / CHARS_PER_SECOND) * 1000) + (isBroken ? VIOLATION_EXTRA_MS : 0),
+      durationMs: getReadingMs(text) + (isBroken ? VIOLATION_EXTRA_MS : 0),
     })),
   ].toSorted((a, b) => a.at - b.at)
   return marks.flatMap(({ at, durationMs }, i): readonly Segment[] => {
@@ -83,38 +92,31 @@ const getSegments = memoizeWeak((plan: RunPlan): readonly Segment[] => {
   })
 })
 
-/** The maximum real time spent on the idle remainder of a run without captions. */
-const IDLE_TAIL_MS = 1500
-
 /** Returns the playback speed in simulated µs per real ms, and the simulated time until which it applies. */
-function paceAt(plan: RunPlan, at: number, idleFrom: Micros): { readonly usPerMs: number; readonly until: number } {
-  if (getCaptionCues(plan).length === 0) {
-    if (at < idleFrom) return { usPerMs: plan.pace, until: idleFrom }
-    return { usPerMs: Math.max(plan.pace, (plan.endsAt - idleFrom) / IDLE_TAIL_MS), until: Infinity }
-  }
+function paceAt(plan: RunPlan, at: number): { readonly usPerMs: number; readonly until: number } {
+  if (getCaptionCues(plan).length === 0) return { usPerMs: plan.pace, until: Infinity }
   const segment = getSegments(plan).find(({ to }) => to > at)
   return segment ? { usPerMs: segment.usPerMs, until: segment.to } : { usPerMs: plan.pace, until: Infinity }
 }
 
-/**
- * Returns how many simulated µs playback advances from `at` during `elapsedMs` of real time.
- *
- * A `speed` above 1 shortens the `slowIntervals`, but a speed below 1 does not lengthen them. `idleFrom` is the time
- * after which nothing of interest happens, so playback may speed up.
- */
+interface PlaybackPacing {
+  readonly speed?: number
+  /** A `speed` above 1 shortens these intervals, but a speed below 1 does not lengthen them. */
+  readonly slowIntervals?: readonly SlowMotionInterval[]
+  /** Where these intervals overlap, the first one applies. */
+  readonly fastIntervals?: readonly FastForwardInterval[]
+}
+
+/** Returns how many simulated µs playback advances from `at` during `elapsedMs` of real time. */
 export function getPlayheadAdvanceUs(
   plan: RunPlan,
   at: number,
   elapsedMs: number,
-  {
-    speed = 1,
-    slowIntervals = getEventSlowMotion(plan),
-    idleFrom = Infinity,
-  }: { speed?: number; slowIntervals?: readonly SlowMotionInterval[]; idleFrom?: Micros } = {},
+  { speed = 1, slowIntervals = getEventSlowMotion(plan), fastIntervals = [] }: PlaybackPacing = {},
 ): number {
   let now = at
   for (let remainingMs = elapsedMs; remainingMs > 0;) {
-    const pace = paceAt(plan, now, idleFrom)
+    const pace = paceAt(plan, now)
     let { until } = pace
     let usPerMs = pace.usPerMs * speed
     for (const { from, to, minDurationMs } of slowIntervals) {
@@ -124,6 +126,11 @@ export function getPlayheadAdvanceUs(
         usPerMs = Math.min(usPerMs, ((to - from) / minDurationMs) * Math.max(speed, 1))
       }
     }
+
+    const fast = fastIntervals.find(({ from, to }) => from <= now && now < to)
+    if (fast) usPerMs = Math.max(usPerMs, plan.pace * fast.factor * speed)
+    for (const { from, to } of fastIntervals) if (to > now) until = Math.min(until, from > now ? from : to)
+
     const target = Math.min(until, now + remainingMs * usPerMs)
     remainingMs -= (target - now) / usPerMs
     if (target === now) break
