@@ -45,6 +45,7 @@ export const sandbox: AlgorithmSandbox = {
     },
     { label: 'Read', create: (_, world) => [{ op: 'read', key: 'x', to: findChainEnd(world, 'tail') }] },
   ],
+  traffic: ['Write', 'Read'],
   tasks: [
     {
       text: 'Click Write, then click Read. Which server responds?',

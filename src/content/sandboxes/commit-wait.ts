@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { pickRunningServer } from './shared/running-server.ts'
-import { createRegisterSetup, createWrite as write } from './shared/register.ts'
+import { createRegisterSetup, createWrite as write, registerTraffic } from './shared/register.ts'
 import { atStart, click, note, skew, succeeds } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -40,10 +40,11 @@ export const sandbox: AlgorithmSandbox = {
   requests: [
     {
       label: 'Write',
-      create: (count, world) => [{ op: 'write', key: 'x', value: count, to: pickRunningServer(world, count) }],
+      create: (count, world) => [{ op: 'write', key: 'x', value: count, to: pickRunningServer(world, count, 'c1') }],
     },
-    { label: 'Read', create: (count, world) => [{ op: 'read', key: 'x', to: pickRunningServer(world, count) }] },
+    { label: 'Read', create: (count, world) => [{ op: 'read', key: 'x', to: pickRunningServer(world, count, 'c1') }] },
   ],
+  traffic: registerTraffic,
   tasks: [
     {
       text: 'Click Write. How long does the acknowledgement wait?',

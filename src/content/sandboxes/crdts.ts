@@ -1,4 +1,5 @@
 import type { Algorithm, AlgorithmSandbox, SandboxRequest } from './shared/definition.ts'
+import { byFaultOrRepair } from './shared/fault-or-repair.ts'
 import { pickRunningServer } from './shared/running-server.ts'
 import { click, cutOff, heal, note, succeeds, wait } from './shared/tasks.ts'
 
@@ -25,6 +26,9 @@ const createRequest = (
   },
 })
 
+const increment = createRequest('Increment', { op: 'increment', key: 'x', value: 1 })
+const readCounter = createRequest('Read counter', { op: 'count', key: 'x' })
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Shapiro, Preguiça, Baquero and Zawirski, 2011',
   figure: { figure: 'cards' },
@@ -44,12 +48,13 @@ export const sandbox: AlgorithmSandbox = {
     ],
   }),
   requests: [
-    createRequest('Increment', { op: 'increment', key: 'x', value: 1 }),
+    increment,
     createRequest('Decrement', { op: 'decrement', key: 'x', value: 1 }),
-    createRequest('Read counter', { op: 'count', key: 'x' }),
+    readCounter,
     createRequest('Add element', { op: 'add', key: 's', value: 'a' }),
     createRequest('Remove element', { op: 'remove', key: 's', value: 'a' }),
   ],
+  traffic: [byFaultOrRepair({ fault: increment.create, repair: readCounter.create })],
   tasks: [
     {
       text: 'Click Increment twice. Watch the entries merge.',

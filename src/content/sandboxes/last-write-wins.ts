@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { createRegisterSetup, createWrite as write, registerRequests } from './shared/register.ts'
+import { createRegisterSetup, createWrite as write, registerRequests, registerTraffic } from './shared/register.ts'
 import { anyServer, click, cutOff, heal, note, skew, succeeds, wait } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -29,6 +29,7 @@ export const sandbox: AlgorithmSandbox = {
     ],
   }),
   requests: registerRequests,
+  traffic: registerTraffic,
   tasks: [
     {
       text: 'Click Write concurrently. Which write is discarded?',

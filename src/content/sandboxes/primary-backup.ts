@@ -1,4 +1,5 @@
 import type { Algorithm, AlgorithmSandbox, SandboxSetup } from './shared/definition.ts'
+import { byFaultOrRepair } from './shared/fault-or-repair.ts'
 import { click, crash, cutOff, heal, leader, note, succeeds, wait } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -69,6 +70,9 @@ const formerSetup = (size: number): SandboxSetup => ({
   workload: ['x', 'y', 'z'].map((key, i) => ({ atMs: 160 * i, op: 'write', key, value: 0 })),
 })
 
+const write = (count: number) => [{ op: 'write', key: 'x', value: count }]
+const read = () => [{ op: 'read', key: 'x' }]
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Alsberg and Day, 1976; elections as in MongoDB',
   figure: { table: 'open', roles: { replica: 'backup' } },
@@ -78,10 +82,12 @@ export const sandbox: AlgorithmSandbox = {
   setup,
   formerSetup,
   requests: [
-    { label: 'Write', create: (count) => [{ op: 'write', key: 'x', value: count }] },
-    { label: 'Read', create: () => [{ op: 'read', key: 'x' }] },
+    { label: 'Write', create: write },
+    { label: 'Read', create: read },
     { label: 'Write as Ben', create: (count) => [{ client: 'c2', op: 'write', key: 'x', value: count }] },
   ],
+  // After a repair, a read shows which write has survived.
+  traffic: [byFaultOrRepair({ fault: write, repair: read })],
   tasks: [
     {
       text: 'Click Write. Does the primary wait for the backups before it replies OK?',

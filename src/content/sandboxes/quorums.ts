@@ -64,6 +64,7 @@ export const sandbox: AlgorithmSandbox = {
     { label: 'Write', create: (count) => [{ client: 'c1', op: 'write', key: 'x', value: count }] },
     { label: 'Read', create: () => [{ client: 'c2', op: 'read', key: 'x' }] },
   ],
+  traffic: ['Write', 'Read'],
   tasks: [
     {
       text: 'Click Write, then click Read. Find a replica that is in both quorums.',

@@ -18,6 +18,7 @@ export const algorithm: Algorithm = {
 const INITIAL_LOG = ['a', 'b', 'c'].map((key) => ({ term: 1, key, value: 1 }))
 
 const writeValue = (value: number) => ({ op: 'write', key: 'x', value })
+const writeFourValues = (count: number) => [1, 2, 3, 4].map((i) => writeValue(10 * count + i))
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Ongaro and Ousterhout, 2014',
@@ -46,8 +47,13 @@ export const sandbox: AlgorithmSandbox = {
   requests: [
     { label: 'Write', create: (count) => [writeValue(10 * count)] },
     // Enough for a snapshot, so that a crashed follower needs one when it restarts.
-    { label: 'Write 4', create: (count) => [1, 2, 3, 4].map((i) => writeValue(10 * count + i)) },
+    { label: 'Write 4', create: writeFourValues },
     { label: 'Read', create: () => [{ op: 'read', key: 'x' }] },
+  ],
+  // A follower that is away must miss enough entries to need a snapshot.
+  traffic: [
+    (count, _, action) =>
+      action?.do === 'crash' || action?.do === 'partition' ? writeFourValues(count) : [writeValue(10 * count)],
   ],
   tasks: [
     {

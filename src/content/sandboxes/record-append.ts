@@ -56,6 +56,7 @@ export const sandbox: AlgorithmSandbox = {
       },
     },
   ],
+  traffic: ['Append'],
   tasks: [
     {
       text: 'Click Append concurrently. Who picks the offsets?',

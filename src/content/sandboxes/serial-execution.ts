@@ -1,4 +1,5 @@
-import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import type { State } from '../protocols/partitioned-store/host.ts'
+import type { Algorithm, AlgorithmSandbox, TrafficRound } from './shared/definition.ts'
 import { click, crash, note, succeeds } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -20,6 +21,14 @@ const orderTwice = (key: string, count: number) => [
   { client: 'c1', op: 'order', key, value: `Ana${count}` },
   { client: 'c2', op: 'order', key, value: `Ben${count}` },
 ]
+
+/** Orders from a table whose shard is on the faulty server, if there is one. */
+const orderFromFaultyServer: TrafficRound = (count, { nodes }, action) => {
+  const target = action && 'node' in action ? action.node : action && 'to' in action ? action.to : undefined
+  const host = nodes.find(({ client, state }) => !client && state.id === target)?.state.context as State | undefined
+  const isOnTarget = (key: string) => Object.values(host?.replicas ?? {}).some(({ tables }) => key in tables)
+  return [{ op: 'order', key: TABLES.find(isOnTarget) ?? getTable(count), value: `item${count}` }]
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Stonebraker and Weisberg, 2013',
@@ -61,6 +70,7 @@ export const sandbox: AlgorithmSandbox = {
     { label: 'Read all shards', create: () => [{ client: 'c2', op: 'prices' }] },
     { label: 'Roll die', create: () => [{ client: 'c1', op: 'roll', key: 'die' }] },
   ],
+  traffic: [orderFromFaultyServer],
   tasks: [
     {
       text: 'When no call is running, click Order. Does the second call wait?',

@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { createRegisterSetup, createWrite as write, registerRequests } from './shared/register.ts'
+import { createRegisterSetup, createWrite as write, registerRequests, registerTraffic } from './shared/register.ts'
 import { click, cutOff, heal, note, succeeds, wait } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -34,6 +34,7 @@ export const sandbox: AlgorithmSandbox = {
     ],
   }),
   requests: registerRequests,
+  traffic: registerTraffic,
   tasks: [
     {
       text: 'Click Write concurrently. How many values does a replica keep?',

@@ -1,0 +1,70 @@
+import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import {
+  explainCutOffClient,
+  explainDelay,
+  explainToleratedMessage,
+} from '../../../core/protocol-kit/request-results.ts'
+import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import type { ConfigOf } from '../../../core/protocol-kit/spec.ts'
+import { formatValues } from './data-types.ts'
+import type { spec, State } from './replica.ts'
+
+type Config = ConfigOf<typeof spec>
+type Context = ResultContext<State, Config>
+
+export const results: ResultRules<State, Config> = {
+  clocks: ({ config }) =>
+    config.tombstoneMs > 0
+      ? 'counters merge without timestamps. The clock only times the gossip and the expiry of tombstones'
+      : 'counters and sets merge without timestamps, so a wrong clock changes only when a replica gossips',
+
+  explain(result, context) {
+    switch (result.kind) {
+      case 'blocked':
+        return explainCutOffClient(result, context)
+      case 'diverged':
+        return {
+          text: `${result.fact}, because each side accepts updates on its own, and no gossip gets across`,
+          detail: 'CRDTs stay available, and merge their states when gossip gets through again',
+        }
+      case 'delayed':
+        return explainDelay(result, context)
+      case 'tolerated':
+        return isClockFault(context) ? undefined : explainTolerated(result, context)
+      case 'recovered':
+        return explainRecovered(result, context)
+      default:
+        return undefined
+    }
+  },
+}
+
+function explainTolerated(result: ComparedResult, context: Context) {
+  const { gossip, rules } = context.config
+  const isIdempotent = rules['larger-wins']
+  const sendsState = gossip === 'state' && isIdempotent
+  const resends = rules['repeat-until-confirmed']
+    ? 'a replica resends its changes until they are acknowledged'
+    : undefined
+  const aboutMessage = explainToleratedMessage(result, context, {
+    lost: {
+      gossip: sendsState ? 'every later gossip message carries the full state again' : resends,
+      gossipAck: resends,
+    },
+    duplicated: isIdempotent ? 'CRDT merges are idempotent, and a replica applies each request only once' : undefined,
+  })
+  return (
+    aboutMessage ??
+    `${result.fact}, because a replica serves requests on its own, without waiting for any other replica`
+  )
+}
+
+function explainRecovered({ fact, at }: ComparedResult, { run, config: { rules } }: Context): string | undefined {
+  const states = run
+    .serversAt(at)
+    .flatMap(({ up, context }) => (up === 'up' ? formatValues(context.disk.state).join(', ') : []))
+  const [state = ''] = states
+  if (state === '' || states.some((other) => other !== state) || !rules['own-entry'] || !rules['larger-wins'])
+    return undefined
+  return `${fact}. Every running replica has ${state}, because a merge keeps the maximum of each replica’s counter entry`
+}

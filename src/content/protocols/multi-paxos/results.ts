@@ -1,0 +1,89 @@
+import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import { explainWithLeader, type LeaderAlgorithm } from '../../../core/protocol-kit/leader-results.ts'
+import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import { getNotesOfRequest, getNotesUntil, getReachableServers } from '../../../core/protocol-kit/request-results.ts'
+import type { State } from './protocol.ts'
+import { isLeader } from './server.ts'
+import type { Config } from './spec.ts'
+
+type Context = ResultContext<State, Config>
+
+export const results: ResultRules<State, Config> = {
+  clocks: ({ config }) =>
+    config.algorithm === 'multi-paxos'
+      ? 'Multi-Paxos uses clocks only for timeouts, so a wrong clock can start a new ballot but cannot change a chosen value'
+      : 'the groups use clocks only for timeouts, so a wrong clock can cause an election or an abort, but no partial commit',
+
+  explain(result, context) {
+    const aboutTransfer = context.config.algorithm === 'multi-paxos' ? undefined : explainTransfer(result, context)
+    return aboutTransfer ?? explainWithLeader(result, context, describeMultiPaxos(context))
+  },
+}
+
+const RESENDS = 'a value needs only a majority of the acceptors, and the leader resends its request if too few respond'
+const RETRIES = 'a group’s leader repeats its request until the other group responds'
+
+function describeMultiPaxos(context: Context): LeaderAlgorithm<State> {
+  const { names } = context
+  return {
+    words: {
+      leader: context.config.algorithm === 'multi-paxos' ? 'leader' : 'coordinator',
+      epoch: 'ballot',
+      quorum: 'a majority',
+      signal: 'heartbeats',
+      election: 'to complete phase 1',
+    },
+    timeoutNotes: ['prepares'],
+    lost: {
+      heartbeat: 'the next message from the leader arrives before the election timeout',
+      prepare: RESENDS,
+      promise: RESENDS,
+      accept: RESENDS,
+      accepted: RESENDS,
+      txnPrepare: RETRIES,
+      vote: RETRIES,
+      decision: RETRIES,
+      ack: RETRIES,
+      inquiry: RETRIES,
+    },
+    duplicated: 'the messages are idempotent: a copy has the same ballot and slot, and an acceptor counts only once',
+
+    isLeader,
+    getEpoch: ({ context: { promised } }) => promised,
+    getQuorum: ({ id, context: { members, groups, group } }) => ({
+      node: id,
+      voters: members,
+      need: majorityOf(members.length),
+      noun: groups.length > 1 ? `servers of G${group}` : 'servers',
+    }),
+    // Each of the sandbox's transfers involves G1, which therefore coordinates it.
+    servesClients: ({ context: { group } }) => group === 1,
+
+    describeElection({ id, context: { groups, group } }, at) {
+      const { count, members, ballot } = getNotesUntil(at, context, 'becameLeader').at(-1)?.values ?? {}
+      const acceptors = groups.length > 1 ? `acceptors of G${group}` : 'acceptors'
+      return ballot === undefined
+        ? undefined
+        : `${count} of ${members} ${acceptors} promised ${names(id)}’s ballot ${ballot}`
+    },
+    describeCatchUp: ({ id }) => `a follower asks its leader, ${names(id)}, for any chosen values that it lacks`,
+  }
+}
+
+function explainTransfer(result: ComparedResult, context: Context) {
+  const { kind, fact, at, request } = result
+  const { run, names } = context
+
+  const [timeout] = getNotesOfRequest(result, context, 'abortsUnanswered')
+  if (kind === 'rejected' && timeout)
+    return `${fact}, because a commit needs the vote of every group, and the coordinator timed out waiting for ${timeout.values['groups']}`
+  if (kind === 'rejected' && getNotesOfRequest(result, context, 'abortsUnknown').length > 0)
+    return `${fact}, because the coordinator’s new leader found no decision in its log and aborted the transaction`
+  if (kind !== 'blocked' || !request) return undefined
+
+  const reached = getReachableServers(request.client, at, context)
+  const servers = run.serversAt(at)
+  if (reached.length === 0 || servers.some(({ id, context: { group } }) => group === 1 && reached.includes(id)))
+    return undefined
+  return `${fact}, because G1 coordinates the transaction, and ${names(request.client)} reaches none of its servers`
+}

@@ -1,0 +1,142 @@
+import { areConnected } from '../../../core/engine/network/reachability.ts'
+import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
+import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import {
+  explainCutOffClient,
+  explainDelay,
+  explainToleratedMessage,
+  getNotesUntil,
+} from '../../../core/protocol-kit/request-results.ts'
+import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import type { State } from './protocol.ts'
+import { DEFAULT_KEY, usesCommitWait, type Config } from './spec.ts'
+import { formatValue, type Version } from './versions.ts'
+
+type Context = ResultContext<State, Config>
+
+export const results: ResultRules<State, Config> = {
+  clocks: describeClocks,
+
+  find(context) {
+    // No request depends on a single round of anti-entropy.
+    const { action, run } = context
+    const dropped = run.undelivered.find(({ why, message }) => why === 'dropped' && message.type === 'sync')
+    if (action.do !== 'drop' || !dropped) return []
+    return [{ kind: 'tolerated', at: dropped.at, text: `a sync message is lost, but ${RESENDS}` }]
+  },
+
+  explain(result, context) {
+    switch (result.kind) {
+      case 'lost-write':
+        return explainLostWrite(result, context)
+      case 'blocked':
+        return explainCutOffClient(result, context)
+      case 'diverged':
+        return `${result.fact}, because each replica accepts writes on its own, and replication between them fails`
+      case 'delayed':
+        return explainDelay(result, context)
+      case 'tolerated':
+        return isClockFault(context) ? undefined : explainTolerated(result, context)
+      case 'recovered':
+        return explainRecovered(result, context)
+      default:
+        return undefined
+    }
+  },
+}
+
+const RESENDS = 'each round of anti-entropy sends all stored data again'
+
+/** Returns how far the clock of each node is from the true time. */
+const getOffsets = (at: Micros, { run }: Context) =>
+  new Map(run.worldAt(at).nodes.map(({ state, clock }) => [state.id, clock.offset]))
+
+function describeClocks(context: Context): string {
+  const { config, run, from, formatDuration } = context
+  const { order, waitOutMs } = config
+  if (order === 'version vector') return 'version vectors count writes and do not use the clock'
+  if (order === 'client clock')
+    return 'timestamps come from the clients’ clocks, and no write has been misordered so far'
+  if (order === 'hybrid') return 'a hybrid clock moves past every timestamp that it receives, even from a fast clock'
+  if (order !== 'server clock') return 'these timestamps come from counters and do not use the clock'
+
+  const allOffsets = getOffsets(from, context)
+  const offsets = run.serversAt(from).map(({ id }) => allOffsets.get(id) ?? 0)
+  const spread = Math.max(...offsets) - Math.min(...offsets)
+  const difference = `the clocks differ by up to ${formatDuration(spread)}`
+  if (usesCommitWait(config) && spread <= msToMicros(waitOutMs))
+    return `${difference}, and the commit wait of ${waitOutMs} ms outlasts that, so a later write gets a higher timestamp`
+  return `${difference}, but the writes so far were far enough apart to get their timestamps in the right order`
+}
+
+const getVersions = (at: Micros, { run }: Context): readonly Version[] =>
+  run.serversAt(at).flatMap(({ up, context }) => (up === 'up' ? (context.disk.store[DEFAULT_KEY] ?? []) : []))
+
+const findWrite = ({ op }: Version, { run }: Context) =>
+  run.worldAt(run.to).operations.find((record) => record.op.id === op)
+
+const formatWrite = ({ value }: Version): string => `${DEFAULT_KEY} = ${formatValue(value)}`
+
+/** Explains a write that loses to an earlier write from a clock that was ahead. */
+function explainLostWrite({ fact, request, at }: ComparedResult, context: Context): string | undefined {
+  const { config, names, formatDuration } = context
+  const server = request?.responder ?? request?.op.to
+  if (!request || server === undefined || config.order !== 'server clock') return undefined
+
+  for (const version of getVersions(at, context)) {
+    const earlier = findWrite(version, context)
+    if (!earlier || earlier.calledAt >= request.calledAt) continue
+    const lead =
+      (getOffsets(earlier.calledAt, context).get(version.by) ?? 0) -
+      (getOffsets(request.calledAt, context).get(server) ?? 0)
+    if (lead < request.calledAt - earlier.calledAt || version.by === server) continue
+
+    const excess = usesCommitWait(config) ? ', more than the commit wait' : ''
+    const skew = `${names(version.by)}’s clock was ${formatDuration(lead)} ahead of ${names(server)}’s${excess}`
+    return `${fact}. ${skew}, so the earlier ${formatWrite(version)} has a higher timestamp`
+  }
+  return undefined
+}
+
+function explainTolerated(result: ComparedResult, context: Context) {
+  const { fact, at } = result
+  const aboutMessage = explainToleratedMessage(result, context, {
+    lost: { replicate: RESENDS, sync: RESENDS },
+    duplicated: 'a replica recognizes a write that it already stores',
+  })
+  if (aboutMessage || getNotesUntil(at, context, 'asksFirst').length > 0) return aboutMessage
+  return `${fact}, because any replica serves requests on its own, and replicates writes in the background`
+}
+
+function explainRecovered({ fact, at }: ComparedResult, context: Context): string | Partial<Result> | undefined {
+  const { config, run, from } = context
+  const versions = getVersions(at, context)
+  const [winner] = versions
+  if (!winner) return undefined
+
+  const before = getVersions(from, context)
+  const isChanged = JSON.stringify(before) !== JSON.stringify(versions)
+  if (!isChanged) return `${fact}. The replicas missed no write, so anti-entropy has nothing to repair`
+  if (config.order === 'version vector') {
+    return getNotesUntil(at, context, 'keepsBoth').length > 0
+      ? `${fact}. Their version vectors show that the writes are concurrent, so the replicas keep them as siblings`
+      : `${fact}, because anti-entropy delivered the missing write, whose version vector supersedes the old value`
+  }
+  if (versions.some(({ op }) => op !== winner.op)) return undefined
+
+  const discarded = before.find((version) => {
+    const write = findWrite(version, context)
+    return (
+      write?.outcome === 'ok' &&
+      version.op !== winner.op &&
+      !areConnected(run.worldAt(write.calledAt), version.by, winner.by)
+    )
+  })
+  const text = `${fact} on ${formatWrite(winner)}`
+  if (!discarded)
+    return `${fact}, because anti-entropy spread ${formatWrite(winner)}, the write with the highest timestamp`
+  return {
+    text: `${text}, which wins by its timestamp. ${formatWrite(discarded)} from the other side is discarded, although it got an OK`,
+    detail: 'Last write wins keeps only one of two concurrent writes',
+  }
+}

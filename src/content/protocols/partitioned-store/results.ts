@@ -1,0 +1,149 @@
+import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
+import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import {
+  describeUnreachable,
+  explainCutOffClient,
+  explainDelay,
+  explainToleratedMessage,
+  getNotesOfRequest,
+  getNotesUntil,
+  getReachableServers,
+} from '../../../core/protocol-kit/request-results.ts'
+import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { plural } from '../../../lib/format-text.ts'
+import { getPartitionForKey, getPartitionHosts, toNodeId } from './database.ts'
+import { isServing, type State } from './host.ts'
+import type { Config } from './spec.ts'
+
+type Context = ResultContext<State, Config>
+
+export const results: ResultRules<State, Config> = {
+  clocks: () =>
+    'each shard’s leader orders its calls without a clock, and no heartbeat is late enough to remove a server',
+
+  find(context) {
+    const [stop] = context.run.notes(...STOP_NOTES)
+    const text = stop && describeStop(stop.node, stop.at, context)
+    const isDatabaseUp = context.run.serversAt(context.run.to).some((host) => host.up === 'up' && isServing(host))
+    return stop && text !== undefined ? [{ kind: isDatabaseUp ? 'declared-dead' : 'blocked', at: stop.at, text }] : []
+  },
+
+  explain(result, context) {
+    switch (result.kind) {
+      case 'failover':
+        return explainFailover(result, context)
+      case 'blocked':
+      case 'rejected':
+        return explainCutOffClient(result, context) ?? explainUnavailable(result, context)
+      case 'delayed':
+        return explainStall(result, context) ?? explainDelay(result, context)
+      case 'tolerated':
+        return isClockFault(context) ? undefined : explainTolerated(result, context)
+      case 'recovered':
+        return explainRecovered(result, context)
+      default:
+        return undefined
+    }
+  },
+}
+
+const STOP_NOTES = ['stopsAsSmaller', 'stopsAsHalf', 'stopsIncomplete']
+
+/** Returns why a host has shut down since the fault. */
+function describeStop(host: NodeId, at: Micros, context: Context): string | undefined {
+  const stop = getNotesUntil(at, context, ...STOP_NOTES).find(({ node }) => node === host)
+  if (!stop) return undefined
+
+  const name = context.names(host)
+  const { left, hosts, lowest } = stop.values
+  if (stop.note === 'stopsIncomplete')
+    return `${name} shuts down, because a shard has no replica on the remaining servers`
+  const side =
+    stop.note === 'stopsAsHalf'
+      ? `half of the servers, without the tie-breaker ${context.names(String(lowest))}`
+      : `${left} of ${hosts} servers`
+  return `${name} shuts down to prevent a split brain, because its side has only ${side}`
+}
+
+/** Returns the replicas of the request's shard, leader first, according to a host that is serving. */
+function getReplicas({ request, at }: ComparedResult, { run }: Context): readonly NodeId[] {
+  const [cluster] = run
+    .serversAt(at)
+    .flatMap((host) => (host.up === 'up' && isServing(host) ? host.context.cluster : []))
+    .toSorted((a, b) => b.epoch - a.epoch)
+  const key = request?.op.key
+  return cluster && key !== undefined ? getPartitionHosts(cluster, getPartitionForKey(cluster.catalog, key)) : []
+}
+
+const getSuspects = (notes: ReturnType<typeof getNotesUntil>) => notes.map(({ values }) => String(values['peer']))
+
+function explainFailover({ fact, at, nodes }: ComparedResult, context: Context): string | undefined {
+  const { run, names } = context
+  const hosts = run.serversAt(at).find(({ id }) => id === nodes[0])?.context.cluster.hosts ?? []
+  const removed = getSuspects(getNotesUntil(at, context, 'misses')).filter(
+    (id) => !hosts.some((host) => toNodeId(host) === id),
+  )
+  if (removed.length === 0) return undefined
+  return `${fact}, because the heartbeats of ${names(...removed)} timed out, and the remaining servers have a replica of every shard`
+}
+
+function explainUnavailable(result: ComparedResult, context: Context) {
+  const { fact, request, at } = result
+  const { run, names } = context
+  if (!request) return undefined
+
+  const reached = getReachableServers(request.client, at, context)
+  const getHosts = (time: Micros) => run.serversAt(time).filter(({ id }) => reached.includes(id))
+  if (!getHosts(run.to).some(isServing)) {
+    const stop = run.notes(...STOP_NOTES).find(({ node }) => reached.includes(node))
+    if (stop)
+      return { text: describeStop(stop.node, stop.at, context) ?? fact, at: Math.max(at, stop.at), detail: fact }
+    if (getHosts(at).some(isServing)) return undefined
+    return `${fact}, because ${names(...reached)} ${plural(reached.length, 'has', 'have')} left the cluster, and only a running cluster can admit a server`
+  }
+
+  const [leader] = getReplicas(result, context)
+  const unreachable = leader && describeUnreachable(request.client, leader, at, context)
+  return unreachable && `${fact}, because only the leader of its shard executes a call, and ${unreachable}`
+}
+
+function explainStall(result: ComparedResult, context: Context): string | undefined {
+  const { fact, undelivered } = result
+  const suspects = getSuspects(getNotesOfRequest(result, context, 'misses'))
+  if (suspects.length > 0)
+    return `${fact}, because a call waits for every replica of its shard, until the cluster removes a server whose heartbeats time out`
+
+  const isResent = undelivered.some(({ message }) => message.type === 'run' || message.type === 'ran')
+  return isResent
+    ? `${fact}, because the shard’s leader waits for every replica, and had to resend the call`
+    : undefined
+}
+
+function explainTolerated(result: ComparedResult, context: Context) {
+  const aboutMessage = explainToleratedMessage(result, context, {
+    lost: {
+      heartbeat: 'the next heartbeat arrives before the failure detection timeout',
+      ran: 'the replica’s next heartbeat also reports which calls it has executed',
+    },
+    duplicated: 'calls are numbered and heartbeats only repeat a state, so a copy changes nothing',
+  })
+  if (aboutMessage) return aboutMessage
+
+  const replicas = getReplicas(result, context)
+  if (replicas.length === 0) return undefined
+  return `${result.fact}, because a call needs only the ${plural(replicas.length, 'server', 'servers')} of its own shard, ${context.names(...replicas)}`
+}
+
+function explainRecovered({ fact, at }: ComparedResult, context: Context): string | undefined {
+  const { run, names } = context
+  const stopped = run
+    .serversAt(run.to)
+    .flatMap(({ id, up, context: host }) => (up === 'up' && host.isStopped ? id : []))
+  if (stopped.length > 0)
+    return `${fact}, but ${names(...stopped)} ${plural(stopped.length, 'stays', 'stay')} shut down. A server that has left the cluster must restart to rejoin`
+
+  const [joined] = getNotesUntil(at, context, 'isTakenIn')
+  if (joined)
+    return `${fact}. ${names(joined.node)} rejoined the cluster as a new member, which gets a copy of its shards`
+  return undefined
+}

@@ -1,0 +1,119 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import {
+  explainCutOffClient,
+  explainDelay,
+  explainToleratedMessage,
+  getNotesOfRequest,
+  getNotesUntil,
+  getReachableServers,
+} from '../../../core/protocol-kit/request-results.ts'
+import {
+  describeMissingQuorum,
+  describeRemainingQuorum,
+  isClockFault,
+  type Quorum,
+} from '../../../core/protocol-kit/results.ts'
+import { plural } from '../../../lib/format-text.ts'
+import type { State } from './protocol.ts'
+
+type Context = ResultContext<State>
+
+export const results: ResultRules<State> = {
+  clocks: () => 'Paxos uses clocks only to time retries. Proposal numbers, not clocks, decide which value is chosen',
+
+  find: (context) => (context.isRepair ? followUpRepair(context) : []),
+
+  explain(result, context) {
+    switch (result.kind) {
+      case 'blocked':
+        return explainCutOffClient(result, context) ?? explainBlocked(result, context)
+      case 'different-result':
+        return explainOtherValue(result, context)
+      case 'delayed':
+        return explainDelay(result, context) ?? explainNewProposal(result, context)
+      case 'tolerated':
+        return isClockFault(context) ? undefined : explainTolerated(result, context)
+      case 'recovered':
+        return explainRecovered(result, context)
+      default:
+        return undefined
+    }
+  },
+}
+
+function getQuorum(node: NodeId, { run, from }: Context): Quorum {
+  const voters = run.serversAt(from).map(({ id }) => id)
+  return { node, voters, need: majorityOf(voters.length), noun: 'acceptors' }
+}
+
+function explainBlocked({ request, at }: ComparedResult, context: Context): string | undefined {
+  const reached = request ? getReachableServers(request.client, at, context) : []
+  const proposer = reached.find((id) => id === request?.op.to) ?? reached[0]
+  if (proposer === undefined) return undefined
+  return describeMissingQuorum(getQuorum(proposer, context), 'to get a value chosen', context.run.worldAt(at), context)
+}
+
+function explainOtherValue({ fact, at }: ComparedResult, context: Context): Partial<Result> | undefined {
+  const [chosen] = getNotesUntil(at, context, 'chosen')
+  if (!chosen) return undefined
+  const { value, n } = chosen.values
+  return {
+    text: `${fact}, because proposal ${n}, with ${value}, is now the first that a majority accepts`,
+    detail: 'Paxos may choose any proposed value, as long as it chooses only one',
+  }
+}
+
+function explainNewProposal(result: ComparedResult, context: Context): string | undefined {
+  const [retry] = getNotesOfRequest(result, context, 'triesAgain')
+  if (!retry) return undefined
+  return `${result.fact}, because ${context.names(retry.node)} timed out and started again with a higher proposal number`
+}
+
+function explainTolerated(result: ComparedResult, context: Context) {
+  const { fact, at, request } = result
+  const quorum = getQuorum(request?.responder ?? request?.op.to ?? '', context)
+  const majority = `a proposer needs responses from only ${quorum.need} of ${quorum.voters.length} acceptors`
+  const aboutMessage = explainToleratedMessage(result, context, {
+    lost: {
+      prepare: majority,
+      promise: majority,
+      accept: majority,
+      accepted: majority,
+      refuse: 'a Nack is only a hint, and the acceptor keeps its promise anyway',
+      chosen: 'the value stays chosen, because a majority has accepted it',
+    },
+    duplicated: context.config.rules['count-votes-once']
+      ? 'a copy has the same proposal number, and each acceptor counts only once'
+      : undefined,
+  })
+  if (aboutMessage) return aboutMessage
+
+  const remaining = describeRemainingQuorum(quorum, 'a majority', context.run.worldAt(at))
+  return remaining === undefined ? `${fact}, because ${majority}` : `${remaining}, so ${fact}`
+}
+
+function explainRecovered({ fact, at, request }: ComparedResult, context: Context): string | undefined {
+  const chosen = getNotesUntil(at, context, 'chosen').at(-1)
+  if (!chosen || !request) return undefined
+  const { count, members, value } = chosen.values
+  return `${fact}, because ${count} of ${members} acceptors have now accepted ${context.names(chosen.node)}’s proposal of ${value}`
+}
+
+/** A repair brings no new request, so either a proposer that still retries succeeds, or nothing happens. */
+function followUpRepair({ run, from, names }: Context): readonly Result[] {
+  const [chosen] = run.notes('chosen')
+  if (chosen) {
+    const text = `${names(chosen.node)} gets a majority for its proposal, and learns that ${chosen.values['value']} is chosen`
+    return [{ kind: 'recovered', at: chosen.at, text }]
+  }
+
+  const running = run.serversAt(run.to).filter(({ up }) => up === 'up')
+  const known = run.serversAt(from).find(({ context }) => context.chosen)?.context.chosen
+  const unaware = running.flatMap(({ id, context }) => (context.chosen ? [] : id))
+  if (!known) return []
+  const learning = `${names(...unaware)} ${plural(unaware.length, 'learns', 'learn')} that only with the next proposal`
+  const text = `${String(known.value)} is already chosen, and ${unaware.length > 0 ? learning : 'every running server knows it'}`
+  return [{ kind: 'no-effect-yet', at: from, text }]
+}

@@ -1,0 +1,185 @@
+import { chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
+import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
+import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import {
+  explainWithLeader,
+  getRunningLeaders,
+  type LeaderAlgorithm,
+} from '../../../core/protocol-kit/leader-results.ts'
+import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import {
+  explainToleratedMessage,
+  getNotesOfRequest,
+  getNotesUntil,
+} from '../../../core/protocol-kit/request-results.ts'
+import { describeMissingQuorum, isClockFault, type Quorum } from '../../../core/protocol-kit/results.ts'
+import type { State } from './server.ts'
+import type { Config } from './spec.ts'
+
+type Context = ResultContext<State, Config>
+
+export const results: ResultRules<State, Config> = {
+  clocks: () =>
+    'the primary orders writes by their position in its log. Clocks only time heartbeats and failure detection',
+
+  find: findConflictingWrites,
+
+  explain: (result, context) =>
+    explainOwn(result, context) ?? explainWithLeader(result, context, describePrimaryBackup(context)),
+}
+
+function explainOwn(result: ComparedResult, context: Context) {
+  switch (result.kind) {
+    case 'lost-write':
+      return explainLostWrite(result, context)
+    case 'split-brain':
+      return explainSplitBrain(result, context)
+    case 'blocked':
+    case 'rejected':
+      return explainManualFailover(result, context)
+    case 'delayed':
+      return explainFallback(result, context)
+    case 'tolerated':
+      return isClockFault(context) ? undefined : explainTolerated(result, context)
+    default:
+      return undefined
+  }
+}
+
+/** Returns the servers that must store a write before the primary acknowledges it. */
+function getCommitQuorum({ id, context: { members, disk } }: NodeState<State>, { ack }: Config): Quorum {
+  const voters = ack === 'sync' && disk.syncStandbys ? [id, ...disk.syncStandbys] : members
+  const need = { async: 1, 'semi-sync': 2, majority: majorityOf(voters.length), sync: voters.length }[ack]
+  return { node: id, voters, need }
+}
+
+const RESENDS = 'the next heartbeat shows the primary which entries the backup lacks'
+
+function describePrimaryBackup(context: Context): LeaderAlgorithm<State> {
+  const { config, names } = context
+  return {
+    words: {
+      leader: 'primary',
+      epoch: 'term',
+      quorum: config.ack === 'majority' ? 'a majority' : 'enough servers',
+      signal: 'heartbeats',
+      election: 'to become primary',
+    },
+    timeoutNotes: ['soundsOut', 'tookOver'],
+    lost: {
+      ship: `${RESENDS}, and it resends them`,
+      shipAck: 'the backup acknowledges its whole log again in its reply to the next heartbeat',
+      heartbeat: 'a backup cannot replace the primary while a majority still receives its heartbeats',
+    },
+    duplicated: 'log entries have fixed positions and requests have IDs, so a copy changes nothing',
+
+    isLeader: ({ leaf }) => leaf.path === 'primary',
+    getEpoch: ({ context: { disk } }) => disk.epoch,
+    getQuorum: ({ id, context: { members } }) => ({ node: id, voters: members, need: majorityOf(members.length) }),
+    getCommitQuorum: (server) => getCommitQuorum(server, config),
+
+    describeElection({ id }, at) {
+      const { votes, members } = getNotesUntil(at, context, 'elected').find((note) => note.at === at)?.values ?? {}
+      return votes === undefined ? undefined : `${votes} of ${members} servers elected ${names(id)}`
+    },
+
+    describeCatchUp({ id }, at) {
+      const [demoted] = getNotesUntil(at, context, 'gaveWay')
+      return demoted
+        ? `${names(demoted.node)} saw the higher term of ${names(id)} and became its backup`
+        : `the primary, ${names(id)}, sends each backup the entries that it lacks`
+    },
+  }
+}
+
+/** Returns the running primaries, newest first. */
+const getPrimaries = (at: Micros, context: Context) => getRunningLeaders(at, context, describePrimaryBackup(context))
+
+const hasWrite = ({ context: { disk } }: NodeState<State>, id: string): boolean =>
+  chunkedListSlice(disk.log).some(({ write }) => write?.id === id)
+
+function explainSplitBrain({ fact, at }: ComparedResult, context: Context): string | Partial<Result> | undefined {
+  const { config, run, names } = context
+  const [newer, older] = getPrimaries(at, context)
+  if (!newer || !older) {
+    const demoted = getNotesUntil(at, context, 'gaveWay', 'steppedDown').at(-1)
+    const reason = demoted?.note === 'gaveWay' ? 'saw the higher term' : 'timed out without a majority'
+    return demoted && `${fact}, until ${names(demoted.node)} ${reason} and stepped down`
+  }
+
+  const isSafe = config.ack === 'majority' || config.ack === 'sync'
+  const quorum = getCommitQuorum(older, config)
+  const missing = isSafe ? describeMissingQuorum(quorum, 'to acknowledge a write', run.worldAt(at), context) : undefined
+  if (missing !== undefined)
+    return {
+      text: `${fact}, but ${missing}`,
+      detail: `${names(older.id)} cannot acknowledge writes, so it cannot lose one`,
+    }
+
+  const [election] = getNotesUntil(at, context, 'elected', 'tookOver').filter(({ node }) => node === newer.id)
+  const takeover = election?.note === 'tookOver' ? 'promoted itself' : 'was elected'
+  return `${fact}. ${names(newer.id)} ${takeover} in term ${newer.context.disk.epoch}, but ${names(older.id)} has not seen that term and still accepts writes`
+}
+
+/** Updates a lasting split brain when each primary has acknowledged a write that the other lacks. */
+function findConflictingWrites(context: Context): readonly Result[] {
+  const { run, from, names, formatRequest } = context
+  const [newer, older] = getPrimaries(run.to, context)
+  if (!newer || !older) return []
+
+  const { operations } = run.worldAt(run.to)
+  const findOwnWrite = (primary: NodeState<State>, rival: NodeState<State>) =>
+    operations.find(
+      ({ op, outcome, responder = op.to }) =>
+        outcome === 'ok' && responder === primary.id && hasWrite(primary, op.id) && !hasWrite(rival, op.id),
+    )
+  const first = findOwnWrite(older, newer)
+  const second = findOwnWrite(newer, older)
+  if (!first || !second) return []
+
+  const at = Math.max(from, first.returnedAt ?? from, second.returnedAt ?? from)
+  const [left, right] = [first, second].map((write) => `${names(write.client)}’s ${formatRequest(write)}`)
+  const text = `${names(older.id, newer.id)} are both primary and cannot reach each other. ${names(older.id)} acknowledged ${left}, and ${names(newer.id)} acknowledged ${right}`
+  const detail = `${names(older.id)} does not wait for a majority before it replies. The two logs now conflict, and only one of them can survive`
+  return [{ kind: 'split-brain', at, text, detail }]
+}
+
+function explainLostWrite({ fact, request, at }: ComparedResult, context: Context): string | undefined {
+  const { config, names } = context
+  const [primary] = getPrimaries(at, context)
+  const writer = request?.responder ?? request?.op.to
+  const isEarly = config.ack === 'async' || config.ack === 'semi-sync'
+  if (!request || !primary || writer === undefined || writer === primary.id || !isEarly) return undefined
+  if (hasWrite(primary, request.op.id)) return undefined
+
+  const reply = `${names(writer)} replied without waiting for ${config.ack === 'async' ? 'a backup' : 'a majority'}`
+  const hasRolledBack = getNotesUntil(at, context, 'rolledBack').some(({ node }) => node === writer)
+  return hasRolledBack
+    ? `${fact}. ${reply}, and has now rolled back its log to match the new primary, ${names(primary.id)}`
+    : `${fact}. ${reply}, and the new primary, ${names(primary.id)}, never received that part of the log`
+}
+
+function explainManualFailover({ fact, at }: ComparedResult, context: Context): string | undefined {
+  if (context.config.failover !== 'manual' || getPrimaries(at, context).length > 0) return undefined
+  return `${fact}, because no primary is running, and with manual failover only an operator can promote a backup`
+}
+
+function explainFallback(result: ComparedResult, context: Context): string | undefined {
+  const [fallback] = getNotesOfRequest(result, context, 'fellBack')
+  if (!fallback) return undefined
+  return `${result.fact}, because ${context.names(fallback.node)} waited for a backup in vain, and then fell back to asynchronous replication`
+}
+
+function explainTolerated(result: ComparedResult, context: Context) {
+  const { fact, at } = result
+  const { config, names } = context
+  const [primary] = getPrimaries(at, context)
+  if (!primary || (config.ack !== 'async' && config.ack !== 'semi-sync')) return undefined
+
+  const reason =
+    config.ack === 'async'
+      ? 'replicates asynchronously and does not wait for any backup'
+      : 'replicates semi-synchronously and waits for at most one backup'
+  const aboutMessage = explainToleratedMessage(result, context, describePrimaryBackup(context))
+  return aboutMessage ?? `${fact}, because the primary, ${names(primary.id)}, ${reason}`
+}

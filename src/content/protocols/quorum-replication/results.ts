@@ -1,0 +1,112 @@
+import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import {
+  explainDelay,
+  explainToleratedMessage,
+  getNotesOfRequest,
+  getNotesUntil,
+  getReachableServers,
+} from '../../../core/protocol-kit/request-results.ts'
+import { describeMissingQuorum, isClockFault } from '../../../core/protocol-kit/results.ts'
+import type { State } from './coordinator.ts'
+import type { Config } from './spec.ts'
+
+type Context = ResultContext<State, Config>
+
+export const results: ResultRules<State, Config> = {
+  clocks: () => 'version numbers, not clocks, order the writes. A coordinator uses its clock only for timeouts',
+
+  explain(result, context) {
+    switch (result.kind) {
+      case 'violation':
+        return explainStaleRead(result, context)
+      case 'blocked':
+      case 'rejected':
+        return explainMissingQuorum(result, context)
+      case 'diverged':
+        return explainDiverged(result, context)
+      case 'delayed':
+        return explainSlowerQuorum(result, context) ?? explainDelay(result, context)
+      case 'tolerated':
+        return isClockFault(context) ? undefined : explainTolerated(result, context)
+      case 'recovered':
+        return explainRecovered(result, context)
+      default:
+        return undefined
+    }
+  },
+}
+
+function getSizes({ config, run, from }: Context) {
+  const n = run.serversAt(from).length
+  const r = Math.min(config.readQuorum, n)
+  const w = Math.min(config.writeQuorum, n)
+  return { n, r, w, overlaps: r + w > n && config.withoutQuorum === 'refuse' }
+}
+
+function explainStaleRead({ fact, check }: ComparedResult, context: Context): string | undefined {
+  const { n, r, w } = getSizes(context)
+  if (check !== 'linearizable' || r + w > n) return undefined
+  return `${fact}. With R = ${r}, W = ${w} and N = ${n}, the quorums need not overlap`
+}
+
+function explainMissingQuorum(result: ComparedResult, context: Context) {
+  const { fact, request } = result
+  const { config, run, names } = context
+  const failure = getNotesOfRequest(result, context, 'refuses', 'leavesOpen').find(
+    ({ node }) => config.coordination === 'server' || node === request?.client,
+  )
+  if (!failure) return undefined
+
+  const { node, at, values } = failure
+  const { count, needed } = values
+  if (failure.note === 'leavesOpen') {
+    const text = `${fact}: only ${count} of the W = ${needed} required replicas acknowledged it in time, and a partial write cannot be undone`
+    return { kind: 'outcome-unknown' as const, at: Math.max(at, result.at), text }
+  }
+
+  const voters = run.serversAt(at).map(({ id }) => id)
+  const quorum = { node, voters, need: Number(needed), noun: 'replicas' }
+  const reason =
+    describeMissingQuorum(quorum, 'for a quorum', run.worldAt(at), context) ??
+    `${names(node)} got only ${count} of the ${needed} responses of a quorum in time`
+  return { at: Math.max(at, result.at), text: `${fact}, because ${reason}` }
+}
+
+/** If quorums overlap, it is normal that some replicas have an old value. */
+function explainDiverged({ fact }: ComparedResult, context: Context): string | null {
+  const { n, w, overlaps } = getSizes(context)
+  if (overlaps) return null
+  if (context.config.withoutQuorum === 'answer')
+    return `${fact}, because each side accepts writes even without a quorum`
+  return `${fact}, because a write needs only W = ${w} of ${n} replicas, and the others do not receive it`
+}
+
+function explainSlowerQuorum({ fact, request, undelivered }: ComparedResult, context: Context): string | undefined {
+  const missing = undelivered.map(({ from, to }) => (from === request?.client ? to : from))
+  if (missing.length === 0 || context.config.coordination !== 'client') return undefined
+  return `${fact}. Without the response of ${context.names(...missing)}, the quorum has to include a slower replica`
+}
+
+function explainTolerated(result: ComparedResult, context: Context) {
+  const { fact, at, request } = result
+  const { config } = context
+  const { n, r, w } = getSizes(context)
+  const sizes = `a write waits for only W = ${w} of ${n} replicas, and a read for R = ${r}`
+  const aboutMessage = explainToleratedMessage(result, context, {
+    lost: { get: sizes, got: sizes, put: sizes, kept: sizes },
+    duplicated: config.rules['count-replicas-once']
+      ? 'a copy has the same version, and each replica counts only once toward a quorum'
+      : undefined,
+  })
+  if (aboutMessage) return aboutMessage
+
+  const { length } = getReachableServers(request?.client ?? '', at, context)
+  if (length === n || length < Math.max(r, w)) return Math.max(r, w) < n ? `${fact}, because ${sizes}` : undefined
+  return `${length} of ${n} replicas are still enough for W = ${w} and R = ${r}, so ${fact}`
+}
+
+function explainRecovered({ fact, at }: ComparedResult, context: Context): string {
+  const [repair] = getNotesUntil(at, context, 'isRepaired')
+  if (repair) return `${fact}. Read repair sent the newest value to ${context.names(repair.node)}`
+  return `${fact}. Each write goes to all replicas, so it also replaces the old value of a replica that was away`
+}

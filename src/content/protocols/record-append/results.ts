@@ -1,0 +1,91 @@
+import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import {
+  describeUnreachable,
+  explainDelay,
+  explainToleratedMessage,
+  getNotesOfRequest,
+} from '../../../core/protocol-kit/request-results.ts'
+import { describeMissingQuorum, isClockFault } from '../../../core/protocol-kit/results.ts'
+import type { State } from './protocol.ts'
+
+type Context = ResultContext<State>
+
+export const results: ResultRules<State> = {
+  clocks: () => 'the servers do not use clocks. The primary orders the records by assigning their offsets',
+
+  explain(result, context) {
+    switch (result.kind) {
+      case 'blocked':
+        return explainBlocked(result, context)
+      case 'delayed':
+        return explainRetry(result, context) ?? explainDelay(result, context)
+      case 'tolerated':
+        return isClockFault(context) ? undefined : explainTolerated(result, context)
+      case 'recovered':
+        return explainRecovered(result, context)
+      default:
+        return undefined
+    }
+  },
+}
+
+const getReplicas = ({ run, from }: Context) => run.serversAt(from).map(({ id }) => id)
+
+function explainBlocked({ fact, request, at }: ComparedResult, context: Context) {
+  const { run, names } = context
+  const voters = getReplicas(context)
+  const [primary = ''] = voters
+  if (request?.op.op !== 'append') return undefined
+
+  const unreachable = describeUnreachable(request.client, primary, at, context)
+  if (unreachable !== undefined) {
+    return {
+      text: `${fact}, because only the primary, ${names(primary)}, assigns offsets, and ${unreachable}`,
+      detail: 'In GFS, the master would replace a failed primary. Here the primary is fixed',
+    }
+  }
+  const quorum = { node: primary, voters, need: voters.length, noun: 'replicas' }
+  return describeMissingQuorum(quorum, 'to acknowledge an append', run.worldAt(at), context)
+}
+
+/** Explains a request whose record the primary has placed more than once. */
+function explainRetry(result: ComparedResult, context: Context): string | undefined {
+  const { fact, request } = result
+  const attempts = getNotesOfRequest(result, context, 'places').filter(
+    ({ values }) => values['client'] === request?.client,
+  )
+  const [first] = attempts
+  if (!first || attempts.length < 2) return undefined
+  return `${fact}. The client had to retry, and each retry gets a new offset, so ${context.names(first.node)} stores the record ${attempts.length} times`
+}
+
+function explainTolerated(result: ComparedResult, context: Context) {
+  const { fact, request, at } = result
+  const retry = explainRetry(result, context)
+  const isComplete = context.run
+    .serversAt(at)
+    .every(({ context: { disk } }) => disk.file.some((record) => record?.id === request?.op.id))
+  const aboutMessage = explainToleratedMessage(result, context, {
+    lost: {},
+    duplicated:
+      context.action.do === 'duplicate' && getReplicas(context).includes(context.action.from)
+        ? 'only a client’s request gets a new offset, so the record is not stored again'
+        : undefined,
+  })
+  const reason = isComplete ? `${fact}, because the primary still gets the record to every replica` : undefined
+  return retry ?? aboutMessage ?? reason
+}
+
+function explainRecovered(result: ComparedResult, context: Context) {
+  const { fact, at } = result
+  const { run, names } = context
+  if (!context.config.rules['all-copies-first'] || result.request?.op.op !== 'append') return undefined
+
+  const gaps = run.notes('leavesGap').filter((note) => note.at <= at)
+  const text = `${fact}, because the primary reaches every replica again`
+  if (gaps.length === 0) return text
+  return {
+    text,
+    detail: `The failed attempts leave gaps on ${names(...gaps.map(({ node }) => node))}, which readers must skip`,
+  }
+}

@@ -1,0 +1,208 @@
+import { capitalize } from '../../lib/format-text.ts'
+import { getReachableNodes } from '../engine/network/reachability.ts'
+import type { Micros, NodeState } from '../engine/protocol.ts'
+import type { ComparedResult, Result, ResultContext } from '../engine/protocol/results.ts'
+import {
+  describeTimeoutCause,
+  explainCutOffClient,
+  explainDelay,
+  explainToleratedMessage,
+  getNotesUntil,
+  getReachableServers,
+  type MessageReasons,
+} from './request-results.ts'
+import { describeMissingQuorum, describeRemainingQuorum, isClockFault, type Quorum } from './results.ts'
+
+/** The results of protocols in which a leader replicates requests, and a quorum can replace the leader. */
+
+export interface LeaderAlgorithm<S> extends MessageReasons {
+  readonly words: {
+    readonly leader: string
+    /** `term` */
+    readonly epoch: string
+    /** `a majority` */
+    readonly quorum: string
+    /** What the leader sends regularly: `heartbeats`. */
+    readonly signal: string
+    /** `to win an election` */
+    readonly election: string
+  }
+  /** The notes with which a server starts to replace the leader. */
+  readonly timeoutNotes: readonly string[]
+  isLeader(server: NodeState<S>): boolean
+  getEpoch(server: NodeState<S>): number
+  /** The quorum that makes `server` the leader. */
+  getQuorum(server: NodeState<S>): Quorum
+  /** The quorum that a request needs, if it is another one. */
+  getCommitQuorum?(server: NodeState<S>): Quorum
+  /** Returns false if clients cannot use the server's group. */
+  servesClients?(server: NodeState<S>): boolean
+  /** Returns how `leader` has just become the leader: `3 of 5 servers voted for S3`. */
+  describeElection(leader: NodeState<S>, at: Micros): string | undefined
+  /** Returns how a server that was away gets what it lacks. */
+  describeCatchUp(leader: NodeState<S>, at: Micros): string
+}
+
+type Context<S> = ResultContext<S, unknown>
+
+export function explainWithLeader<S>(
+  result: ComparedResult,
+  context: Context<S>,
+  algorithm: LeaderAlgorithm<S>,
+): string | Partial<Result> | null | undefined {
+  switch (result.kind) {
+    case 'failover':
+      return explainFailover(result, context, algorithm)
+    case 'blocked':
+    case 'rejected':
+      return explainCutOffClient(result, context) ?? explainUnavailable(result, context, algorithm)
+    case 'delayed':
+      return explainDelay(result, context)
+    case 'tolerated':
+      return explainTolerated(result, context, algorithm)
+    case 'recovered':
+      return explainRecovered(result, context, algorithm)
+    default:
+      return undefined
+  }
+}
+
+/** Returns the leaders, including those that are down, newest first. */
+const getLeaders = <S>(at: Micros, { run }: Context<S>, algorithm: LeaderAlgorithm<S>): readonly NodeState<S>[] =>
+  run
+    .serversAt(at)
+    .filter((server) => algorithm.isLeader(server))
+    .toSorted((a, b) => algorithm.getEpoch(b) - algorithm.getEpoch(a))
+
+export const getRunningLeaders = <S>(at: Micros, context: Context<S>, algorithm: LeaderAlgorithm<S>) =>
+  getLeaders(at, context, algorithm).filter(({ up }) => up === 'up')
+
+const getCommitQuorum = <S>(server: NodeState<S>, algorithm: LeaderAlgorithm<S>): Quorum =>
+  algorithm.getCommitQuorum?.(server) ?? algorithm.getQuorum(server)
+
+function explainFailover<S>({ fact, at, nodes }: ComparedResult, context: Context<S>, algorithm: LeaderAlgorithm<S>) {
+  const leaders = getRunningLeaders(at, context, algorithm)
+  const leader = leaders.find(({ id }) => nodes.includes(id))
+  if (!leader) return undefined
+
+  // A server that restarts in an old epoch only believes that it is the leader.
+  const { voters } = algorithm.getQuorum(leader)
+  const isReplaced = leaders.some(
+    (other) => voters.includes(other.id) && algorithm.getEpoch(other) > algorithm.getEpoch(leader),
+  )
+  if (isReplaced) return null
+
+  const cause = describeFailoverCause(leader, at, context, algorithm)
+  const election = algorithm.describeElection(leader, at)
+  if (cause === undefined) return election && `${fact}, because ${election}`
+  return election === undefined ? `${fact}, because ${cause}` : `${fact}, because ${cause}. ${capitalize(election)}`
+}
+
+function describeFailoverCause<S>(
+  successor: NodeState<S>,
+  at: Micros,
+  context: Context<S>,
+  algorithm: LeaderAlgorithm<S>,
+): string | undefined {
+  const { run, from, isRepair, names } = context
+  const { words } = algorithm
+  const { voters } = algorithm.getQuorum(successor)
+  const former = getLeaders(from - 1, context, algorithm).find(({ id }) => voters.includes(id))
+  const timeouts = getNotesUntil(at, context, ...algorithm.timeoutNotes).filter(({ node }) => voters.includes(node))
+
+  if (isRepair) {
+    const reachedBefore = getReachableNodes(run.worldAt(from - 1), successor.id, voters)
+    if (reachedBefore.length < algorithm.getQuorum(successor).need && former?.up !== 'up')
+      return `${words.quorum} can communicate again`
+
+    const disrupter = run
+      .serversAt(from - 1)
+      .find((server) => former && voters.includes(server.id) && algorithm.getEpoch(server) > algorithm.getEpoch(former))
+    if (former?.up === 'up' && disrupter)
+      return `${names(disrupter.id)} came back with a higher ${words.epoch}, which deposed ${names(former.id)}`
+  }
+
+  const [timeout] = timeouts
+  if (!former || !timeout) return undefined
+  return describeTimeoutCause({ watcher: timeout.node, peer: former.id, signal: words.signal }, timeout.at, context)
+}
+
+function explainUnavailable<S>(result: ComparedResult, context: Context<S>, algorithm: LeaderAlgorithm<S>) {
+  const { kind, fact, at } = result
+  const { run, names, formatRequest } = context
+  const { words } = algorithm
+  const world = run.worldAt(at)
+  const request = result.request ?? world.operations.find(({ outcome }) => outcome === 'open')
+  if (!request) return undefined
+
+  const reached = getReachableServers(request.client, at, context)
+  const servesClients = (server: NodeState<S>) => algorithm.servesClients?.(server) ?? true
+  const leaders = getRunningLeaders(at, context, algorithm).filter(servesClients)
+  const leader = leaders.find(({ id }) => reached.includes(id))
+  if (leader) {
+    const purpose = `to ${request.op.op === 'read' ? 'answer' : 'commit'} ${formatRequest(request)}`
+    const reason = describeMissingQuorum(getCommitQuorum(leader, algorithm), purpose, world, context)
+    return reason && (kind === 'blocked' ? reason : `${fact}, because ${reason}`)
+  }
+
+  // Without a leader, the request is blocked only if none of the client's servers can become the leader.
+  const reasons = run
+    .serversAt(at)
+    .filter((server) => reached.includes(server.id) && servesClients(server))
+    .map((server) => describeMissingQuorum(algorithm.getQuorum(server), words.election, world, context))
+  const [reason] = reasons
+  const client = names(request.client)
+  if (reason !== undefined && reasons.every(Boolean))
+    return { text: `${client} reaches no ${words.leader}. ${reason}`, detail: result.request ? fact : '' }
+
+  const [lasting] = getRunningLeaders(run.to, context, algorithm).filter(servesClients)
+  if (!lasting || lasting.id !== leaders[0]?.id) return undefined
+  return `${fact}, because only the ${words.leader}, ${names(lasting.id)}, accepts requests, and ${client} is cut off from it`
+}
+
+function explainTolerated<S>(result: ComparedResult, context: Context<S>, algorithm: LeaderAlgorithm<S>) {
+  const { fact, at } = result
+  const { action, run, names } = context
+  const { words } = algorithm
+  if (isClockFault(context)) return undefined
+  const aboutMessage = explainToleratedMessage(result, context, algorithm)
+  if (aboutMessage) return aboutMessage
+
+  const leaders = getRunningLeaders(at, context, algorithm)
+  const target = 'node' in action ? action.node : 'to' in action ? action.to : undefined
+  const ofTarget = leaders.filter((leader) => algorithm.getQuorum(leader).voters.some((id) => id === target))
+  const quorums = (ofTarget.length > 0 ? ofTarget : leaders).map((leader) => getCommitQuorum(leader, algorithm))
+  const remaining = quorums
+    .map((quorum) => describeRemainingQuorum(quorum, words.quorum, run.worldAt(at)))
+    .find(Boolean)
+  if (remaining !== undefined) return `${remaining}, so ${fact}`
+
+  const [quorum] = quorums
+  if (!quorum || quorum.need === quorum.voters.length) return undefined
+  const { node, need, voters, noun = 'servers' } = quorum
+  return `${fact}, because the ${words.leader}, ${names(node)}, needs responses from only ${need} of ${voters.length} ${noun}`
+}
+
+function explainRecovered<S>(
+  { fact, at, request }: ComparedResult,
+  context: Context<S>,
+  algorithm: LeaderAlgorithm<S>,
+) {
+  const { action, from, names } = context
+  const { words } = algorithm
+  const leaders = getRunningLeaders(at, context, algorithm)
+
+  if (request && request.calledAt < from) {
+    const leader = leaders.find((server) => algorithm.servesClients?.(server) ?? true)
+    const client = names(request.client)
+    return (
+      leader &&
+      `${fact}, because ${client} now reaches a ${words.leader}, ${names(leader.id)}, that has ${words.quorum}`
+    )
+  }
+
+  const leader = leaders.find(
+    (server) => !('node' in action) || algorithm.getQuorum(server).voters.includes(action.node),
+  )
+  return leader && `${fact}. ${capitalize(algorithm.describeCatchUp(leader, at))}`
+}
