@@ -86,8 +86,13 @@ export const sandbox: AlgorithmSandbox = {
     { label: 'Read', create: read },
     { label: 'Write as Ben', create: (count) => [{ client: 'c2', op: 'write', key: 'x', value: count }] },
   ],
-  // After a repair, a read shows which write has survived.
-  traffic: [byFaultOrRepair({ fault: write, repair: read })],
+  // After a repair, a read shows which write has survived. If the primary waits for backups, a write shows that it can.
+  traffic: [
+    byFaultOrRepair({
+      fault: write,
+      repair: (count, { config }) => (config['ack'] === 'majority' || config['ack'] === 'sync' ? write(count) : read()),
+    }),
+  ],
   tasks: [
     {
       text: 'Click Write. Does the primary wait for the backups before it replies OK?',

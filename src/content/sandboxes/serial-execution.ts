@@ -25,9 +25,15 @@ const orderTwice = (key: string, count: number) => [
 /** Orders from a table whose shard is on the faulty server, if there is one. */
 const orderFromFaultyServer: TrafficRound = (count, { nodes }, action) => {
   const target = action && 'node' in action ? action.node : action && 'to' in action ? action.to : undefined
-  const host = nodes.find(({ client, state }) => !client && state.id === target)?.state.context as State | undefined
-  const isOnTarget = (key: string) => Object.values(host?.replicas ?? {}).some(({ tables }) => key in tables)
-  return [{ op: 'order', key: TABLES.find(isOnTarget) ?? getTable(count), value: `item${count}` }]
+  const hosts = nodes.flatMap(({ client, state }) => (client ? [] : (state.context as State)))
+  const tables = hosts.flatMap(({ cluster, replicas }) =>
+    cluster.catalog.homes.flatMap((home, shard) =>
+      home.some((id) => id === target) ? Object.keys(replicas[shard]?.tables ?? {}) : [],
+    ),
+  )
+  return [
+    { op: 'order', key: TABLES.find((table) => tables.includes(table)) ?? getTable(count), value: `item${count}` },
+  ]
 }
 
 export const sandbox: AlgorithmSandbox = {

@@ -1,6 +1,6 @@
 import { capitalize } from '../../lib/format-text.ts'
 import { getReachableNodes } from '../engine/network/reachability.ts'
-import type { Micros, NodeState } from '../engine/protocol.ts'
+import type { Micros, NodeId, NodeState } from '../engine/protocol.ts'
 import type { ComparedResult, Result, ResultContext } from '../engine/protocol/results.ts'
 import {
   describeTimeoutCause,
@@ -108,7 +108,6 @@ function describeFailoverCause<S>(
   const { words } = algorithm
   const { voters } = algorithm.getQuorum(successor)
   const former = getLeaders(from - 1, context, algorithm).find(({ id }) => voters.includes(id))
-  const timeouts = getNotesUntil(at, context, ...algorithm.timeoutNotes).filter(({ node }) => voters.includes(node))
 
   if (isRepair) {
     const reachedBefore = getReachableNodes(run.worldAt(from - 1), successor.id, voters)
@@ -119,10 +118,10 @@ function describeFailoverCause<S>(
       .serversAt(from - 1)
       .find((server) => former && voters.includes(server.id) && algorithm.getEpoch(server) > algorithm.getEpoch(former))
     if (former?.up === 'up' && disrupter)
-      return `${names(disrupter.id)} came back with a higher ${words.epoch}, which deposed ${names(former.id)}`
+      return `${names(disrupter.id)} timed out while cut off, and its higher ${words.epoch} deposed ${names(former.id)}`
   }
 
-  const [timeout] = timeouts
+  const timeout = getNotesUntil(at, context, ...algorithm.timeoutNotes).find(({ node }) => voters.includes(node))
   if (!former || !timeout) return undefined
   return describeTimeoutCause({ watcher: timeout.node, peer: former.id, signal: words.signal }, timeout.at, context)
 }
@@ -155,7 +154,7 @@ function explainUnavailable<S>(result: ComparedResult, context: Context<S>, algo
   if (reason !== undefined && reasons.every(Boolean))
     return { text: `${client} reaches no ${words.leader}. ${reason}`, detail: result.request ? fact : '' }
 
-  const [lasting] = getRunningLeaders(run.to, context, algorithm).filter(servesClients)
+  const lasting = getRunningLeaders(run.to, context, algorithm).find(servesClients)
   if (!lasting || lasting.id !== leaders[0]?.id) return undefined
   return `${fact}, because only the ${words.leader}, ${names(lasting.id)}, accepts requests, and ${client} is cut off from it`
 }
@@ -192,17 +191,23 @@ function explainRecovered<S>(
   const { words } = algorithm
   const leaders = getRunningLeaders(at, context, algorithm)
 
-  if (request && request.calledAt < from) {
-    const leader = leaders.find((server) => algorithm.servesClients?.(server) ?? true)
-    const client = names(request.client)
-    return (
-      leader &&
-      `${fact}, because ${client} now reaches a ${words.leader}, ${names(leader.id)}, that has ${words.quorum}`
-    )
-  }
+  const client = request && request.calledAt < from ? request.client : undefined
+  const server = client === undefined ? undefined : findAvailableLeader(client, at, context, algorithm)
+  if (client !== undefined && server && !findAvailableLeader(client, from - 1, context, algorithm))
+    return `${fact}, because ${names(client)} now reaches a ${words.leader}, ${names(server.id)}, that has ${words.quorum}`
 
   const leader = leaders.find(
-    (server) => !('node' in action) || algorithm.getQuorum(server).voters.includes(action.node),
+    (server) => !('node' in action) || algorithm.getQuorum(server).voters.some((id) => id === action.node),
   )
   return leader && `${fact}. ${capitalize(algorithm.describeCatchUp(leader, at))}`
+}
+
+/** Returns a leader that the client reaches, and that reaches enough servers to commit a request. */
+function findAvailableLeader<S>(client: NodeId, at: Micros, context: Context<S>, algorithm: LeaderAlgorithm<S>) {
+  const reached = getReachableServers(client, at, context)
+  return getRunningLeaders(at, context, algorithm).find((leader) => {
+    const { voters, need } = getCommitQuorum(leader, algorithm)
+    const hasQuorum = getReachableNodes(context.run.worldAt(at), leader.id, voters).length >= need
+    return hasQuorum && reached.includes(leader.id) && (algorithm.servesClients?.(leader) ?? true)
+  })
 }

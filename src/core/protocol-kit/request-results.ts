@@ -37,6 +37,12 @@ export interface MessageReasons {
   readonly duplicated: string | undefined
 }
 
+const DUPLICATED_CLIENT_MESSAGES: Readonly<Record<string, string>> = {
+  request: 'the copy has the same request ID, so it does not count as a new request',
+  response: 'a client ignores a second response to the same request',
+  redirect: 'a client ignores a second response to the same request',
+}
+
 /** Explains a tolerated drop or duplicate, or a fault of a link that carries no messages. */
 export function explainToleratedMessage(
   { fact, at }: Pick<ComparedResult, 'fact' | 'at'>,
@@ -55,7 +61,7 @@ export function explainToleratedMessage(
     return { text: `${subject} is lost, but ${reason}`, detail: fact, at: Math.max(at, dropped.at) }
   }
 
-  const isTwoWay = action.do === 'cut' && !action.oneWay
+  const isTwoWay = action.do !== 'duplicate' && !action.oneWay
   const isOnLink = ({ from, to }: { from: NodeId; to: NodeId }) =>
     (from === action.from && to === action.to) || (isTwoWay && from === action.to && to === action.from)
   if (!run.events.some((event) => event.kind === 'send' && isOnLink(event.messageId))) {
@@ -69,7 +75,11 @@ export function explainToleratedMessage(
   )
   if (action.do !== 'duplicate' || copy?.kind !== 'deliver' || duplicated === undefined) return undefined
   const subject = `${names(action.to)} receives ${names(action.from)}’s ${formatMessage(copy.message)} twice`
-  return { text: `${subject}, but ${duplicated}`, detail: fact, at: Math.max(at, copy.at) }
+  return {
+    text: `${subject}, but ${DUPLICATED_CLIENT_MESSAGES[copy.message.type] ?? duplicated}`,
+    detail: fact,
+    at: Math.max(at, copy.at),
+  }
 }
 
 /** Explains a delay by the client's retry, or by a slow link that was in use. */
@@ -108,6 +118,17 @@ export function describeUnreachable(node: NodeId, peer: NodeId, at: Micros, cont
   const up = run.serversAt(at).find(({ id }) => id === peer)?.up
   if (up === 'up') return `${names(node)} is cut off from ${names(peer)}`
   return `${names(peer)} ${up === 'paused' ? 'is paused' : 'has crashed'}`
+}
+
+/** Explains a request to a replica that its client cannot reach, if the client does not try another replica. */
+export function explainUnreachableReplica(result: ComparedResult, context: Context): string | undefined {
+  const { fact, request, at } = result
+  const replica = request?.op.to
+  const hasRetried = getNotesOfRequest(result, context, 'clientAsksAgain').some(({ node }) => node === request?.client)
+  if (!request || replica === undefined || hasRetried) return undefined
+
+  const reason = describeUnreachable(request.client, replica, at, context)
+  return reason && `${fact}, because it went only to ${context.names(replica)}, and ${reason}`
 }
 
 /** Returns why `watcher` timed out on `peer` at `at`, such as `S2 crashed`. `signal` is what `peer` sends regularly. */

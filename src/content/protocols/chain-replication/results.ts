@@ -56,7 +56,8 @@ function findFalseSuspicion(context: Context): readonly Result[] {
   if (run.serversAt(at).find(({ id }) => id === peer)?.up !== 'up') return []
   const cause = describeTimeoutCause({ watcher, peer, signal: 'heartbeats' }, at, context)
   const text = `the master removes ${names(peer)} from the chain although it is running, because ${cause ?? 'its heartbeats timed out'}`
-  return [{ kind: 'declared-dead', at, text }]
+  const others = getPeers(run.notes('removes').filter((note) => note.at === at && note !== removal))
+  return [{ kind: 'declared-dead', at, text, detail: others.length > 0 ? `It also removes ${names(...others)}` : '' }]
 }
 
 function explainFailover({ fact, at, nodes }: ComparedResult, context: Context): string | null | undefined {
@@ -73,6 +74,10 @@ function explainBlocked({ fact, request, at }: ComparedResult, context: Context)
   const { master, chain } = getChain(at, context)
   const [head = '', tail = ''] = [chain[0], chain.at(-1)]
   if (!request) return undefined
+
+  const [masterEpoch = 0, ...epochs] = run.serversAt(at).map((server) => server.context.disk.membership.epoch)
+  if (epochs.some((epoch) => epoch > masterEpoch))
+    return `${fact}, because the master has lost the current configuration, so the tail cannot renew its lease`
 
   const isWrite = request.op.op === 'write'
   const brokenLink = chain

@@ -3,6 +3,7 @@ import {
   explainCutOffClient,
   explainDelay,
   explainToleratedMessage,
+  explainUnreachableReplica,
 } from '../../../core/protocol-kit/request-results.ts'
 import { isClockFault } from '../../../core/protocol-kit/results.ts'
 import type { ConfigOf } from '../../../core/protocol-kit/spec.ts'
@@ -21,7 +22,7 @@ export const results: ResultRules<State, Config> = {
   explain(result, context) {
     switch (result.kind) {
       case 'blocked':
-        return explainCutOffClient(result, context)
+        return explainCutOffClient(result, context) ?? explainUnreachableReplica(result, context)
       case 'diverged':
         return {
           text: `${result.fact}, because each side accepts updates on its own, and no gossip gets across`,
@@ -40,6 +41,13 @@ export const results: ResultRules<State, Config> = {
 }
 
 function explainTolerated(result: ComparedResult, context: Context) {
+  const { action, run, names } = context
+  const merge = run.notes('merged').find(({ node }) => action.do === 'wipe' && node === action.node)
+  if (merge) {
+    const text = `${names(merge.node)} lost its state, but gets the updates back by merging another replica’s gossip`
+    return { text, at: Math.max(result.at, merge.at) }
+  }
+
   const { gossip, rules } = context.config
   const isIdempotent = rules['larger-wins']
   const sendsState = gossip === 'state' && isIdempotent

@@ -79,6 +79,9 @@ function explainTransfer(result: ComparedResult, context: Context) {
     return `${fact}, because a commit needs the vote of every group, and the coordinator timed out waiting for ${timeout.values['groups']}`
   if (kind === 'rejected' && getNotesOfRequest(result, context, 'abortsUnknown').length > 0)
     return `${fact}, because the coordinator’s new leader found no decision in its log and aborted the transaction`
+  const hasWaitedForVotes = getNotesOfRequest(result, context, 'decidesCommit').length > 0
+  if (kind === 'recovered' && request && request.calledAt < context.from && hasWaitedForVotes)
+    return `${fact}, because the coordinator now has the vote of every group`
   if (kind !== 'blocked' || !request) return undefined
 
   const reached = getReachableServers(request.client, at, context)

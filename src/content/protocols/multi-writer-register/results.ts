@@ -5,12 +5,14 @@ import {
   explainCutOffClient,
   explainDelay,
   explainToleratedMessage,
+  explainUnreachableReplica,
   getNotesUntil,
+  getReachableServers,
 } from '../../../core/protocol-kit/request-results.ts'
 import { isClockFault } from '../../../core/protocol-kit/results.ts'
 import type { State } from './protocol.ts'
 import { DEFAULT_KEY, usesCommitWait, type Config } from './spec.ts'
-import { formatValue, type Version } from './versions.ts'
+import { formatValue, mergeVersion, type Version } from './versions.ts'
 
 type Context = ResultContext<State, Config>
 
@@ -29,8 +31,11 @@ export const results: ResultRules<State, Config> = {
     switch (result.kind) {
       case 'lost-write':
         return explainLostWrite(result, context)
+      case 'violation':
+      case 'different-result':
+        return explainStaleRead(result, context)
       case 'blocked':
-        return explainCutOffClient(result, context)
+        return explainCutOffClient(result, context) ?? explainUnreachableReplica(result, context)
       case 'diverged':
         return `${result.fact}, because each replica accepts writes on its own, and replication between them fails`
       case 'delayed':
@@ -66,7 +71,8 @@ function describeClocks(context: Context): string {
   const difference = `the clocks differ by up to ${formatDuration(spread)}`
   if (usesCommitWait(config) && spread <= msToMicros(waitOutMs))
     return `${difference}, and the commit wait of ${waitOutMs} ms outlasts that, so a later write gets a higher timestamp`
-  return `${difference}, but the writes so far were far enough apart to get their timestamps in the right order`
+  const excess = usesCommitWait(config) ? ', more than the commit wait' : ''
+  return `${difference}${excess}, but the writes so far were far enough apart to be ordered correctly`
 }
 
 const getVersions = (at: Micros, { run }: Context): readonly Version[] =>
@@ -98,6 +104,24 @@ function explainLostWrite({ fact, request, at }: ComparedResult, context: Contex
   return undefined
 }
 
+/** Explains a read from a replica that has not received an acknowledged write. */
+function explainStaleRead({ kind, check, at }: ComparedResult, context: Context): string | undefined {
+  const { run, names } = context
+  const read = run.worldAt(at).operations.find(({ op, returnedAt }) => op.op === 'read' && returnedAt === at)
+  const replica = run.serversAt(at).find(({ id }) => id === (read?.responder ?? read?.op.to))
+  if ((kind === 'violation' && check !== 'linearizable') || !read || !replica) return undefined
+
+  const stored = replica.context.disk.store[DEFAULT_KEY] ?? []
+
+  const missed = getVersions(at, context).find((version) => {
+    const { outcome, returnedAt = Infinity } = findWrite(version, context) ?? {}
+    const { outcome: merged } = mergeVersion(stored, version, context.config)
+    return (merged === 'newer' || merged === 'concurrent') && outcome === 'ok' && returnedAt <= read.calledAt
+  })
+  if (!missed) return undefined
+  return `${names(read.client)}’s read is stale, because ${names(replica.id)} answers from its own data and has not received ${formatWrite(missed)}, which already got an OK`
+}
+
 function explainTolerated(result: ComparedResult, context: Context) {
   const { fact, at } = result
   const aboutMessage = explainToleratedMessage(result, context, {
@@ -105,7 +129,14 @@ function explainTolerated(result: ComparedResult, context: Context) {
     duplicated: 'a replica recognizes a write that it already stores',
   })
   if (aboutMessage || getNotesUntil(at, context, 'asksFirst').length > 0) return aboutMessage
-  return `${fact}, because any replica serves requests on its own, and replicates writes in the background`
+
+  const reached = getReachableServers(result.request?.op.to ?? '', at, context)
+  const away = context.run.serversAt(at).flatMap(({ id }) => (reached.includes(id) ? [] : id))
+  const isMissed = away.length > 0 && result.request?.op.op === 'write'
+  return {
+    text: `${fact}, because any replica serves requests on its own, and replicates writes in the background`,
+    detail: isMissed ? `The write cannot go directly to ${context.names(...away)}, and is left to anti-entropy` : '',
+  }
 }
 
 function explainRecovered({ fact, at }: ComparedResult, context: Context): string | Partial<Result> | undefined {

@@ -30,6 +30,8 @@ export const results: ResultRules<State, Config> = {
 
   explain(result, context) {
     switch (result.kind) {
+      case 'lost-write':
+        return explainLostWrite(result, context)
       case 'failover':
         return explainFailover(result, context)
       case 'blocked':
@@ -76,6 +78,11 @@ function getReplicas({ request, at }: ComparedResult, { run }: Context): readonl
 }
 
 const getSuspects = (notes: ReturnType<typeof getNotesUntil>) => notes.map(({ values }) => String(values['peer']))
+
+function explainLostWrite({ fact, at }: ComparedResult, { action, config, from, names }: Context): string | undefined {
+  if (action.do !== 'crash' || at !== from || config.commandLog !== 'off') return undefined
+  return `${fact}. ${names(action.node)} was the last running replica of that data, and kept it only in memory`
+}
 
 function explainFailover({ fact, at, nodes }: ComparedResult, context: Context): string | undefined {
   const { run, names } = context

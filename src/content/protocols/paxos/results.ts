@@ -67,8 +67,13 @@ function explainOtherValue({ fact, at }: ComparedResult, context: Context): Part
 
 function explainNewProposal(result: ComparedResult, context: Context): string | undefined {
   const [retry] = getNotesOfRequest(result, context, 'triesAgain')
-  if (!retry) return undefined
-  return `${result.fact}, because ${context.names(retry.node)} timed out and started again with a higher proposal number`
+  const { fact, request } = result
+  const { names } = context
+  if (retry) return `${fact}, because ${names(retry.node)} timed out and started again with a higher proposal number`
+
+  const learned = getNotesOfRequest(result, context, 'learns').find(({ node }) => node === request?.op.to)
+  if (!learned) return undefined
+  return `${fact}, because ${names(learned.node)} got no majority for its own proposal, and learned the chosen value from ${names(String(learned.values['from']))}`
 }
 
 function explainTolerated(result: ComparedResult, context: Context) {

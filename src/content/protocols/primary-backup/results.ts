@@ -104,6 +104,10 @@ function explainSplitBrain({ fact, at }: ComparedResult, context: Context): stri
   if (!newer || !older) {
     const demoted = getNotesUntil(at, context, 'gaveWay', 'steppedDown').at(-1)
     const reason = demoted?.note === 'gaveWay' ? 'saw the higher term' : 'timed out without a majority'
+    if (demoted?.at === context.from && context.action.do === 'resume') {
+      const text = `${names(demoted.node)} resumed as an outdated primary, but it ${reason} and stepped down at once`
+      return { kind: 'recovered', at: demoted.at, text, detail: '' }
+    }
     return demoted && `${fact}, until ${names(demoted.node)} ${reason} and stepped down`
   }
 
@@ -113,41 +117,39 @@ function explainSplitBrain({ fact, at }: ComparedResult, context: Context): stri
   if (missing !== undefined)
     return {
       text: `${fact}, but ${missing}`,
-      detail: `${names(older.id)} cannot acknowledge writes, so it cannot lose one`,
+      detail: `${names(older.id)} cannot acknowledge a write, so no acknowledged write is at risk`,
     }
 
-  const [election] = getNotesUntil(at, context, 'elected', 'tookOver').filter(({ node }) => node === newer.id)
+  const election = getNotesUntil(at, context, 'elected', 'tookOver').find(({ node }) => node === newer.id)
   const takeover = election?.note === 'tookOver' ? 'promoted itself' : 'was elected'
   return `${fact}. ${names(newer.id)} ${takeover} in term ${newer.context.disk.epoch}, but ${names(older.id)} has not seen that term and still accepts writes`
 }
 
 /** Updates a lasting split brain when each primary has acknowledged a write that the other lacks. */
 function findConflictingWrites(context: Context): readonly Result[] {
-  const { run, from, names, formatRequest } = context
+  const { config, run, from, names, formatRequest } = context
   const [newer, older] = getPrimaries(run.to, context)
-  if (!newer || !older) return []
+  if (!newer || !older || (config.ack !== 'async' && config.ack !== 'semi-sync')) return []
 
   const { operations } = run.worldAt(run.to)
   const findOwnWrite = (primary: NodeState<State>, rival: NodeState<State>) =>
-    operations.find(
-      ({ op, outcome, responder = op.to }) =>
-        outcome === 'ok' && responder === primary.id && hasWrite(primary, op.id) && !hasWrite(rival, op.id),
-    )
+    operations.find(({ op, outcome }) => outcome === 'ok' && hasWrite(primary, op.id) && !hasWrite(rival, op.id))
   const first = findOwnWrite(older, newer)
   const second = findOwnWrite(newer, older)
   if (!first || !second) return []
 
   const at = Math.max(from, first.returnedAt ?? from, second.returnedAt ?? from)
   const [left, right] = [first, second].map((write) => `${names(write.client)}’s ${formatRequest(write)}`)
-  const text = `${names(older.id, newer.id)} are both primary and cannot reach each other. ${names(older.id)} acknowledged ${left}, and ${names(newer.id)} acknowledged ${right}`
-  const detail = `${names(older.id)} does not wait for a majority before it replies. The two logs now conflict, and only one of them can survive`
+  const text = `${names(older.id, newer.id)} are both primary. ${names(older.id)} acknowledged ${left}, and ${names(newer.id)} acknowledged ${right}`
+  const detail = `${names(older.id)} has not seen the newer term, and replies without waiting for a majority. Only one of the two writes can survive`
   return [{ kind: 'split-brain', at, text, detail }]
 }
 
 function explainLostWrite({ fact, request, at }: ComparedResult, context: Context): string | undefined {
   const { config, names } = context
   const [primary] = getPrimaries(at, context)
-  const writer = request?.responder ?? request?.op.to
+  const primariesAtReply = request?.returnedAt === undefined ? [] : getPrimaries(request.returnedAt, context)
+  const writer = primariesAtReply.findLast((server) => request && hasWrite(server, request.op.id))?.id
   const isEarly = config.ack === 'async' || config.ack === 'semi-sync'
   if (!request || !primary || writer === undefined || writer === primary.id || !isEarly) return undefined
   if (hasWrite(primary, request.op.id)) return undefined

@@ -55,19 +55,20 @@ function explainMissingQuorum(result: ComparedResult, context: Context) {
   const failure = getNotesOfRequest(result, context, 'refuses', 'leavesOpen').find(
     ({ node }) => config.coordination === 'server' || node === request?.client,
   )
-  if (!failure) return undefined
+  if (!failure || !request) return undefined
 
   const { node, at, values } = failure
   const { count, needed } = values
   if (failure.note === 'leavesOpen') {
-    const text = `${fact}: only ${count} of the W = ${needed} required replicas acknowledged it in time, and a partial write cannot be undone`
+    const text = `only ${count} of the W = ${needed} required replicas acknowledged ${context.formatRequest(request)} in time, and a partial write cannot be undone`
     return { kind: 'outcome-unknown' as const, at: Math.max(at, result.at), text }
   }
 
   const voters = run.serversAt(at).map(({ id }) => id)
   const quorum = { node, voters, need: Number(needed), noun: 'replicas' }
+  const writesBack = getNotesOfRequest(result, context, 'writesBack').some((note) => note.node === node)
   const reason =
-    describeMissingQuorum(quorum, 'for a quorum', run.worldAt(at), context) ??
+    describeMissingQuorum(quorum, writesBack ? 'to write the value back' : 'for a quorum', run.worldAt(at), context) ??
     `${names(node)} got only ${count} of the ${needed} responses of a quorum in time`
   return { at: Math.max(at, result.at), text: `${fact}, because ${reason}` }
 }

@@ -35,7 +35,9 @@ function describeRaft(context: ResultContext<State, Config>): LeaderAlgorithm<St
       requestVote: ELECTS,
       requestVoteReply: ELECTS,
     },
-    duplicated: 'Raft’s RPCs are idempotent: they name a term and a log index, so a copy changes nothing',
+    duplicated: context.config.rules['apply-once']
+      ? 'Raft’s RPCs are idempotent: they name a term and a log index, so a copy changes nothing'
+      : undefined,
 
     isLeader: ({ leaf }) => leaf.path === 'leader',
     getEpoch: ({ context: { currentTerm } }) => currentTerm,

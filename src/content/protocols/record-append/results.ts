@@ -3,7 +3,6 @@ import {
   describeUnreachable,
   explainDelay,
   explainToleratedMessage,
-  getNotesOfRequest,
 } from '../../../core/protocol-kit/request-results.ts'
 import { describeMissingQuorum, isClockFault } from '../../../core/protocol-kit/results.ts'
 import type { State } from './protocol.ts'
@@ -49,14 +48,11 @@ function explainBlocked({ fact, request, at }: ComparedResult, context: Context)
 }
 
 /** Explains a request whose record the primary has placed more than once. */
-function explainRetry(result: ComparedResult, context: Context): string | undefined {
-  const { fact, request } = result
-  const attempts = getNotesOfRequest(result, context, 'places').filter(
-    ({ values }) => values['client'] === request?.client,
-  )
-  const [first] = attempts
-  if (!first || attempts.length < 2) return undefined
-  return `${fact}. The client had to retry, and each retry gets a new offset, so ${context.names(first.node)} stores the record ${attempts.length} times`
+function explainRetry({ fact, request, at }: ComparedResult, { run, names }: Context): string | undefined {
+  const [primary] = run.serversAt(at)
+  const copies = primary?.context.disk.file.filter((record) => record && record.id === request?.op.id).length ?? 0
+  if (!primary || copies < 2) return undefined
+  return `${fact}. Each repeated request gets a new offset, so ${names(primary.id)} now stores the record ${copies === 2 ? 'twice' : `${copies} times`}`
 }
 
 function explainTolerated(result: ComparedResult, context: Context) {
