@@ -22,7 +22,7 @@ export interface LeaderAlgorithm<S> extends MessageReasons {
     readonly epoch: string
     /** `a majority` */
     readonly quorum: string
-    /** What the leader sends regularly: `heartbeats`. */
+    /** The messages that the leader sends regularly: `heartbeats`. */
     readonly signal: string
     /** `to win an election` */
     readonly election: string
@@ -192,9 +192,9 @@ function explainRecovered<S>(
   const leaders = getRunningLeaders(at, context, algorithm)
 
   const client = request && request.calledAt < from ? request.client : undefined
-  const server = client === undefined ? undefined : findAvailableLeader(client, at, context, algorithm)
-  if (client !== undefined && server && !findAvailableLeader(client, from - 1, context, algorithm))
-    return `${fact}, because ${names(client)} now reaches a ${words.leader}, ${names(server.id)}, that has ${words.quorum}`
+  const available = client === undefined ? undefined : findAvailableLeader(client, at, context, algorithm)
+  if (client !== undefined && available && !findAvailableLeader(client, from - 1, context, algorithm))
+    return `${fact}, because ${names(client)} now reaches a ${words.leader}, ${names(available.id)}, that has ${words.quorum}`
 
   const leader = leaders.find(
     (server) => !('node' in action) || algorithm.getQuorum(server).voters.some((id) => id === action.node),

@@ -37,7 +37,7 @@ export const results: ResultRules<State, Config> = {
       case 'blocked':
         return explainCutOffClient(result, context) ?? explainUnreachableReplica(result, context)
       case 'diverged':
-        return `${result.fact}, because each replica accepts writes on its own, and replication between them fails`
+        return `${result.fact}, because a replica acknowledges a write without waiting for the others, and replication between them fails`
       case 'delayed':
         return explainDelay(result, context)
       case 'tolerated':

@@ -102,7 +102,9 @@ function explainTolerated(result: ComparedResult, context: Context) {
   if (aboutMessage) return aboutMessage
 
   const { length } = getReachableServers(request?.client ?? '', at, context)
-  if (length === n || length < Math.max(r, w)) return Math.max(r, w) < n ? `${fact}, because ${sizes}` : undefined
+  const largest = Math.max(r, w)
+  if (length === n && largest === n) return `${fact}, because every replica still responds, so the quorums are complete`
+  if (length === n || length < largest) return `${fact}, because ${sizes}`
   return `${length} of ${n} replicas are still enough for W = ${w} and R = ${r}, so ${fact}`
 }
 
