@@ -53,6 +53,31 @@ async function runAsJson(...args: readonly string[]): Promise<unknown> {
 }
 
 describe('sim --json', () => {
+  test('names a smallest set of faults for a violation', async () => {
+    const script = [
+      { atMs: 5, do: 'skew', node: 'n3', offsetMs: 1 },
+      { atMs: 10, do: 'skew', node: 'n1', offsetMs: 5000 },
+      { atMs: 20, do: 'crash', node: 'n3' },
+    ]
+    const workload = [
+      { atMs: 100, op: 'write', key: 'x', value: 1, to: 'n1' },
+      { atMs: 500, op: 'write', key: 'x', value: 2, to: 'n2' },
+    ]
+    const file = toFile({
+      ...tiny,
+      protocol: 'register',
+      knobs: { order: 'server clock' },
+      script,
+      workload,
+      expect: [],
+    })
+    const { verdicts } = (await runAsJson(file)) as SimJsonReport
+    expect(verdicts.find(({ check }) => check === 'acked-writes-survive')).toMatchObject({
+      holds: false,
+      faults: [{ atMs: 10, intervention: 'Set S1’s clock offset to +5 s' }],
+    })
+  })
+
   test('prints one object with the documented keys', async () => {
     const report = (await runAsJson(toFile(tiny))) as SimJsonReport
     expect(Object.keys(report).join(' ')).toBe(

@@ -33,7 +33,8 @@ export function describeMissingQuorum(
 
   const others = reached.filter((id) => id !== node)
   const none = voters.includes(node) ? 'no other' : 'none'
-  const needed = need === voters.length ? `all ${need}` : `${need} of ${voters.length}`
+  const all = need === 2 ? 'both' : `all ${need}`
+  const needed = need === voters.length ? all : `${need} of ${voters.length}`
   return `${names(node)} needs ${needed} ${noun} ${purpose}, and reaches ${others.length > 0 ? `only ${names(...others)}` : none}`
 }
 

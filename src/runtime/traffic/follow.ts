@@ -1,6 +1,8 @@
 import { isFault, isFaultOrRepair, type Intervention } from '../../core/engine/faults/interventions.ts'
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import { getAddedInterventions, subtractInterventions } from '../../core/engine/scenario/user-edits.ts'
+import { planHasClients } from '../../core/engine/protocol/applicable-settings.ts'
+import type { WorldSnapshot } from '../../core/engine/world.ts'
 import type { Player } from '../player/player.ts'
 import { getShownRunEntry, replaceRunListEntry, type RunListEntry } from '../player/run-list.ts'
 import { simulateToTime, type PlayerSession } from '../player/session.ts'
@@ -42,10 +44,10 @@ export function followAction(player: Player, sandbox: TrafficSource): void {
   const isUpcoming = (entry: Intervention) => msToMicros(entry.atMs) > frontier.at && log.getOrigin(entry) === 'added'
   const remaining = run.edit(run.plan.script.filter((entry) => !isUpcoming(entry)))
 
-  // The request whose message was dropped is the first round, and Undo removes it with the drop.
+  // Undo removes the request whose message was dropped together with the drop.
   const hasDropRequest = action.do === 'drop' && historyAfterDropRequest.get(player)?.at(-1) === session.past.at(-2)
   const followsRequest = hasDropRequest && session.past.length > 1
-  const rounds = getTrafficRounds(sandbox).slice(followsRequest || interruptsWork(action, remaining) ? 1 : 0)
+  const rounds = getTrafficRounds(sandbox).slice(interruptsWork(action, remaining, player.world()) ? 1 : 0)
   const past = followsRequest ? session.past.slice(0, -1) : session.past
 
   const added = addTraffic(remaining, sandbox, rounds, { action, from: frontier.at, count: log.count })
@@ -57,10 +59,11 @@ export function followAction(player: Player, sandbox: TrafficSource): void {
 /** A type of message that is still sent in this interval after a fault is periodic. In seconds of playback. */
 const LATER = { from: 20, to: 40 }
 
-/** Returns true if the fault hits a message that is not periodic, so that it has met its traffic already. */
-function interruptsWork(action: Intervention, { timeline, plan }: Run): boolean {
+/** Returns true if the fault hits a message of work in progress, which takes the place of the first round. */
+function interruptsWork(action: Intervention, { timeline, plan }: Run, { operations }: WorldSnapshot): boolean {
   if (action.do === 'crash') return action.reaching !== undefined
   if (!('sentAtMs' in action)) return false
+  if (planHasClients(plan)) return operations.some(({ outcome }) => outcome === 'open')
 
   const [from = 0, to = 0] = [LATER.from, LATER.to].map((seconds) => msToMicros(action.atMs + plan.pace * seconds))
   timeline.advanceTo(to)

@@ -1,7 +1,7 @@
 import type { ComparedResult } from '../../../../core/engine/protocol/results.ts'
 import { hasSameJsonText } from '../../../../core/engine/scenario/user-edits.ts'
 import { wasResponseAwaited, type OperationRecord } from '../../../../core/engine/world.ts'
-import { formatResponseValue } from '../../../scene/text/requests.ts'
+import { formatResponseValue, isReadOnlyOp } from '../../../scene/text/requests.ts'
 import { describeClientRequest } from '../text/phrases.ts'
 import { createResult, getEvidenceTime, type Comparison, type ResultFinder } from './comparison.ts'
 import { getUndeliveredAfter, type Observation } from './observed-run.ts'
@@ -76,15 +76,22 @@ function describeMissingResponse(
   const { request, undelivered } = about
   const { client, returnedAt, late } = request
   const subject = describeRequest(request, comparison)
-  const lostResponses = undelivered.filter(({ to, message }) => to === client && message.type === 'response')
-  if (returnedAt !== undefined && (late || lostResponses.length > 0)) {
-    const fact = `${subject} times out, and ${comparison.names(client)} cannot tell whether it took effect`
-    const reasons = lostResponses.length > 0 ? lostResponses : undelivered
-    return createResult({ ...about, undelivered: reasons, kind: 'outcome-unknown', at: returnedAt, fact }, comparison)
-  }
+  const isRead = isReadOnlyOp(request.op, comparison.plan.protocol)
+  const doubt = isRead ? '' : `, and ${comparison.names(client)} cannot tell whether it took effect`
+  if (late && returnedAt !== undefined)
+    return createResult(
+      { ...about, kind: 'outcome-unknown', at: returnedAt, fact: `${subject} times out${doubt}` },
+      comparison,
+    )
 
-  // The request is blocked once its response is overdue, and the run has shown why.
+  const lostResponses = undelivered.filter(({ to, message }) => to === client && message.type === 'response')
+  const isInDoubt = lostResponses.length > 0 && !isRead
+  const reasons = lostResponses.length > 0 ? lostResponses : undelivered
+
+  // The result shows once the response is overdue, and the run has shown why.
   const overdueAt = request.calledAt + (expected.returnedAt ?? 0) - expected.calledAt
-  const at = Math.max(Math.min(overdueAt, returnedAt ?? Infinity), getEvidenceTime(undelivered, comparison))
-  return createResult({ ...about, kind: 'blocked', at, fact: `${subject} gets no response` }, comparison)
+  const at = Math.max(Math.min(overdueAt, returnedAt ?? Infinity), getEvidenceTime(reasons, comparison))
+  const kind = isInDoubt ? 'outcome-unknown' : 'blocked'
+  const fact = `${subject} gets no response${isInDoubt ? doubt : ''}`
+  return createResult({ ...about, undelivered: reasons, kind, at, fact }, comparison)
 }

@@ -102,6 +102,8 @@ function describeSplitBrain(verdict: Verdict, at: Micros, until: Micros | undefi
     ...getCaveat(verdict),
   })
 
+  if (until !== undefined && until <= at) return [create(at, `${rivals('were')} ${role} for an instant`)]
+
   const start = create(at, `${rivals('are')} ${role}`)
   if (until === undefined) return [start]
   const end = findFirstTime(run, (time) => time > at && (getVerdict(run, verdict.check, time)?.until ?? 0) > at)
@@ -118,14 +120,17 @@ export const findFailover: ResultFinder = (comparison) => {
 
   const expected = getIntervals(healthy).flatMap((interval) => (interval.from >= from ? interval.leaders : []))
   const isNew = (id: string) => !formerLeaders.includes(id) && !expected.includes(id)
-  const interval = intervals.find(({ from: start, leaders }) => start >= from && leaders.some(isNew))
-  if (!interval) return []
-
-  const nodes = interval.leaders.filter(isNew).slice(0, 1)
   const title = plan.protocol.leaderTitle ?? 'leader'
-  const fact = `${names(...nodes)} took over as ${title} after ${formatDuration(interval.from - from)}`
   const undelivered = run.undelivered.filter((message) => formerLeaders.includes(message.from))
-  return [createResult({ kind: 'failover', at: interval.from, fact, nodes, undelivered }, comparison)]
+
+  // The protocol may reject the first successor, such as a server that restarts in an old term.
+  const later = intervals.filter((interval) => interval.from >= from)
+  const successors = [...new Set(later.flatMap(({ leaders }) => leaders.filter(isNew)))].slice(0, 2)
+  return successors.map((node) => {
+    const at = later.find(({ leaders }) => leaders.includes(node))?.from ?? from
+    const fact = `${names(node)} took over as ${title} after ${formatDuration(at - from)}`
+    return createResult({ kind: 'failover', at, fact, nodes: [node], undelivered }, comparison)
+  })
 }
 
 export const getGaps = ({ run, serversAt }: Observation, at: Micros): readonly Gap[] =>

@@ -7,7 +7,7 @@ import { formatQuotedRequest } from '../../../scene/text/requests.ts'
 import { getNoOpEditClaim } from '../no-effect-reasons.ts'
 import { describeClaim } from '../text/claim.ts'
 import { getVisibleState } from '../visible-state.ts'
-import type { Comparison } from './comparison.ts'
+import { getUserActions, type Comparison } from './comparison.ts'
 import { describeRequest, getRequests } from './requests.ts'
 
 /** What the page says until the run shows a result. */
@@ -16,6 +16,9 @@ const noEffectYet = (at: number, text: string): Result => ({ kind: 'no-effect-ye
 
 /** Returns why the action changed nothing, if it was not applied or was already in effect. */
 export function findNoOp(edit: UserScriptEdit, { run, from, plan }: Comparison): Result | undefined {
+  // After a rerun, an earlier drop may have lost its message. The other faults still have a result.
+  if ('sentAtMs' in edit.intervention && getUserActions(plan).length > 1) return undefined
+
   const claim = getNoOpEditClaim(getVisibleState(run.run, run.momentAt(run.to), from), edit)
   if (claim?.is !== 'notApplied' && claim?.is !== 'already') return undefined
   return noEffectYet(from, describeClaim(claim, { plan, isOver: false }))
@@ -51,12 +54,16 @@ function describeIdleRun({ run, from, isRepair }: Comparison): string {
   return 'the nodes are idle, and wait for a request'
 }
 
-/** Returns the timeout from which a takeover or a declaration of death follows. */
-function findDecisiveTimer({ kind, at }: Result, { run, from }: Comparison): TraceEventOf<'timer'> | undefined {
-  if (kind !== 'failover' && kind !== 'declared-dead' && kind !== 'split-brain') return undefined
+/** A shorter wait for a timer is not worth a sentence. In seconds of playback. */
+const MIN_TIMER_SECONDS = 2
+
+/** Returns the timeout from which the result follows, if the run has to wait for it. */
+function findDecisiveTimer({ kind, at }: Result, { run, from, second }: Comparison): TraceEventOf<'timer'> | undefined {
+  // A lost message shows these results, and the timer that has sent it is beside the point.
+  if (kind === 'blocked' || kind === 'tolerated' || kind === 'diverged') return undefined
   const { trace } = run.run.timeline
   let event: TraceEvent | undefined = run.events.findLast((candidate) => candidate.at === at)
   while (event && event.at > from && event.kind !== 'timer')
     event = trace[event.kind === 'deliver' ? event.send : event.cause]
-  return event?.kind === 'timer' && event.at > from ? event : undefined
+  return event?.kind === 'timer' && event.at > from + MIN_TIMER_SECONDS * second ? event : undefined
 }

@@ -107,8 +107,9 @@ export class SandboxUser {
     const send = ofServers[Math.min(skipped, ofServers.length - 1)] ?? sends[0]
     if (!send) throw new Error('Drop has nothing to drop.')
 
-    const midpoint = Math.floor((send.at + send.arrivesAt) / 2)
-    this.wait(Math.max(0, midpoint - at) / this.toMicros(1))
+    // A message on a cut link is lost halfway.
+    const dropAt = send.at + Math.floor((send.arrivesAt - send.at) / 3)
+    this.wait(Math.max(0, dropAt - at) / this.toMicros(1))
     return this.act({ do: 'drop', ...toMessageRef(send.messageId) })
   }
 
@@ -136,6 +137,9 @@ export class SandboxUser {
   describe(): readonly string[] {
     const { plan } = this.player.run()
     const { intervention } = this.edit
+    if (this.player.world().isManual)
+      return [describeIntervention(intervention, plan), '  There is no comparison under manual delivery.']
+
     const toSeconds = (at: Micros) =>
       `${((at - msToMicros(intervention.atMs)) / this.toMicros(1)).toFixed(1)} s`.padStart(8)
     const requests = plan.script.filter((entry) => entry.do === 'op' && entry.atMs >= intervention.atMs)
