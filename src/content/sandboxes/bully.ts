@@ -65,6 +65,7 @@ export const sandbox: AlgorithmSandbox = {
       },
     },
   ],
+  traffic: ['Start election'],
   tasks: [
     {
       text: 'When no election is running, click Start election. Who wins?',

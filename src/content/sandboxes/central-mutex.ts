@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { allNodesRequest, createContendedSetup, oneNodeRequest, requestOnce } from './shared/mutex.ts'
+import { allNodesRequest, createContendedSetup, mutexTraffic, oneNodeRequest, requestOnce } from './shared/mutex.ts'
 import { click, crash, inState, note, restart, wait } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -29,6 +29,7 @@ export const sandbox: AlgorithmSandbox = {
     nodes: Array.from({ length: size }, (_, i) => ({ id: `n${i}` })),
   }),
   requests: [oneNodeRequest, allNodesRequest],
+  traffic: mutexTraffic,
   exploration: {
     size: 4,
     workload: requestOnce(1, 2, 3),

@@ -1,5 +1,6 @@
 import type { WorldSnapshot } from '../../core/engine/world.ts'
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { pickRunningServer } from './shared/running-server.ts'
 import { click, hold, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -14,8 +15,9 @@ export const algorithm: Algorithm = {
   },
 }
 
-const getRunningBanks = ({ nodes }: WorldSnapshot): readonly string[] =>
-  nodes.flatMap(({ state, client }) => (!client && state.role !== 'newcomer' && state.up === 'up' ? state.id : []))
+/** Returns the banks that a client can use. */
+const getRunningBanks = (world: WorldSnapshot, client: string): readonly string[] =>
+  world.nodes.map((_, index) => pickRunningServer(world, index, client))
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Chandy and Lamport, 1985',
@@ -40,19 +42,17 @@ export const sandbox: AlgorithmSandbox = {
     {
       label: 'Take snapshot',
       create(_count, world) {
-        const banks = getRunningBanks(world)
+        const banks = getRunningBanks(world, 'c2')
         return [{ op: 'count', client: 'c2', to: banks.find((id) => id === 'n2') ?? banks[0] ?? 'n2' }]
       },
     },
     {
       label: 'Pay',
       // The banks take turns, and each pays the next one.
-      create(count, world) {
-        const banks = getRunningBanks(world)
-        return [{ op: 'pay', client: 'c1', value: 5, to: banks[count % banks.length] ?? 'n1' }]
-      },
+      create: (count, world) => [{ op: 'pay', client: 'c1', value: 5, to: pickRunningServer(world, count, 'c1') }],
     },
   ],
+  traffic: ['Take snapshot'],
   tasks: [
     {
       text: 'Click Take snapshot. Does it find all the money?',

@@ -38,6 +38,13 @@ export const sandbox: AlgorithmSandbox = {
         [...new Set(world.nodes.map((_, i) => pickRunningServer(world, i)))].map((node) => ({ op: 'elect', node })),
     },
   ],
+  traffic: [
+    // A participant refuses to start an election, and a new one would hide the loss of a message.
+    (_count, { nodes }, action) => {
+      const starter = nodes.find(({ state }) => state.up === 'up' && state.leaf.path !== 'participant')
+      return starter && action?.do !== 'drop' ? [{ op: 'elect', node: starter.state.id }] : []
+    },
+  ],
   tasks: [
     {
       text: 'Click Start all. Which id gets all the way around the ring?',

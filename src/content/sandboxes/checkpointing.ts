@@ -1,5 +1,10 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { createLogicalClocksSetup, createLogicalClocksRequest, CLUSTER_SIZES } from './shared/logical-clocks.ts'
+import {
+  CLUSTER_SIZES,
+  createLogicalClocksRequest,
+  createLogicalClocksSetup,
+  logicalClocksTraffic,
+} from './shared/logical-clocks.ts'
 import { pickRunningServer } from './shared/running-server.ts'
 import { atTarget, click, crash, note, restart, wait } from './shared/tasks.ts'
 
@@ -48,7 +53,7 @@ export const sandbox: AlgorithmSandbox = {
       },
     },
   ],
-  traffic: ['Send'],
+  traffic: logicalClocksTraffic,
   tasks: [
     {
       text: 'Click Checkpoint. Find the new checkpoint in the diagram.',

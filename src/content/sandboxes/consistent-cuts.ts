@@ -1,5 +1,10 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { createLogicalClocksSetup, CLUSTER_SIZES, logicalClocksRequests } from './shared/logical-clocks.ts'
+import {
+  CLUSTER_SIZES,
+  createLogicalClocksSetup,
+  logicalClocksRequests,
+  logicalClocksTraffic,
+} from './shared/logical-clocks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Consistent cuts',
@@ -21,6 +26,7 @@ export const sandbox: AlgorithmSandbox = {
   setup: (size) =>
     createLogicalClocksSetup(size, { clock: 'vector' }, { cut: size === 2 ? ['c', 'e'] : ['c', 'd', 'g'] }),
   requests: logicalClocksRequests,
+  traffic: logicalClocksTraffic,
   tasks: [
     {
       text: 'The cut has an orphan message. Drag its handles until it is consistent.',

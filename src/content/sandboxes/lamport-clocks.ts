@@ -1,5 +1,10 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { createLogicalClocksSetup, CLUSTER_SIZES, logicalClocksRequests } from './shared/logical-clocks.ts'
+import {
+  CLUSTER_SIZES,
+  createLogicalClocksSetup,
+  logicalClocksRequests,
+  logicalClocksTraffic,
+} from './shared/logical-clocks.ts'
 import { atStart, atTarget, click, hold, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -21,6 +26,7 @@ export const sandbox: AlgorithmSandbox = {
   defaultSize: 3,
   setup: (size) => createLogicalClocksSetup(size, { clock: 'lamport' }),
   requests: logicalClocksRequests,
+  traffic: logicalClocksTraffic,
   tasks: [
     {
       text: 'Click Send. Predict the receiver’s timestamp.',

@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { allNodesRequest, createContendedSetup, oneNodeRequest, requestOnce } from './shared/mutex.ts'
+import { allNodesRequest, createContendedSetup, mutexTraffic, oneNodeRequest, requestOnce } from './shared/mutex.ts'
 import { atStart, click, hold, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -18,6 +18,7 @@ export const sandbox: AlgorithmSandbox = {
   defaultSize: 3,
   setup: (size) => createContendedSetup('lamport', size, [2, 1, 3, 1, 2, 3, 1, 2], 11),
   requests: [oneNodeRequest, allNodesRequest],
+  traffic: mutexTraffic,
   exploration: { size: 3, workload: requestOnce(1, 2) },
   tasks: [
     {

@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox, SandboxRequest } from './shared/definition.ts'
-import { createMutexSetup, getReleasedMutexNodes, oneNodeRequest } from './shared/mutex.ts'
+import { createMutexSetup, getReleasedMutexNodes, mutexTraffic, oneNodeRequest } from './shared/mutex.ts'
 import { anyServer, atTarget, click, crash, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -42,6 +42,7 @@ export const sandbox: AlgorithmSandbox = {
       [110, 2],
     ]),
   requests: [oneNodeRequest, conflictingRequests],
+  traffic: mutexTraffic,
   exploration: { size: 7 },
   tasks: [
     {

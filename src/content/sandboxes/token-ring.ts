@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { allNodesRequest, createMutexSetup, oneNodeRequest, requestOnce } from './shared/mutex.ts'
+import { allNodesRequest, createMutexSetup, mutexTraffic, oneNodeRequest, requestOnce } from './shared/mutex.ts'
 import { click, drop, hold, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -35,6 +35,7 @@ export const sandbox: AlgorithmSandbox = {
     knobs: { algorithm: 'token-ring', criticalSectionMs: 45 },
   }),
   requests: [oneNodeRequest, allNodesRequest],
+  traffic: mutexTraffic,
   exploration: { size: 5, workload: requestOnce(2, 4, 5) },
   tasks: [
     {

@@ -13,6 +13,8 @@ export const algorithm: Algorithm = {
   },
 }
 
+const beginNight = () => ['n1', 'n2'].map((node) => ({ op: 'nightfall', node }))
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Akkoyunlu et al., 1975; Gray, 1978',
   figure: { diagram: 'causal' },
@@ -32,7 +34,9 @@ export const sandbox: AlgorithmSandbox = {
     // Both generals miss a message, so neither attacks. Only the loss of the last message makes them disagree.
     script: [{ atMs: 0, do: 'drop', from: 'n1', to: 'n2', type: 'ack', nth: 1 }],
   }),
-  requests: [{ label: 'New night', create: () => ['n1', 'n2'].map((node) => ({ op: 'nightfall', node })) }],
+  requests: [{ label: 'New night', create: beginNight }],
+  // A new night would replace the one whose message was dropped.
+  traffic: [(_count, _world, action) => (action?.do === 'drop' ? [] : beginNight())],
   tasks: [
     {
       text: 'Click New night. Do both generals attack?',

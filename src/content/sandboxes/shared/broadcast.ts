@@ -1,5 +1,5 @@
 import type { WorkloadOpSpec } from '../../../core/engine/scenario/schema.ts'
-import type { AlgorithmSandbox, SandboxRequest, SandboxSetup } from './definition.ts'
+import type { AlgorithmSandbox, SandboxRequest, SandboxSetup, TrafficRound } from './definition.ts'
 import { pickRunningServer } from './running-server.ts'
 import { click, note, repeat } from './tasks.ts'
 
@@ -19,6 +19,15 @@ const concurrentBroadcasts: NonNullable<BroadcastSandboxOptions['request']> = {
   label: 'Two senders',
   create: (count, pickNode) =>
     ['a', 'b'].map((part, i) => ({ op: 'broadcast', node: pickNode(count + i), value: `m${count}${part}` })),
+}
+
+/** The sender stays the same from a node's crash to its restart, so that the node sees the gap in its messages. */
+const broadcastAfterFault: TrafficRound = (count, world, action) => {
+  const running = world.nodes.flatMap(({ state }) => (state.up === 'up' && state.role !== 'newcomer' ? state.id : []))
+  const linkSender = running.find((id) => action && 'from' in action && action.from === id)
+  const bystander = running.find((id) => !(action && 'node' in action && action.node === id))
+  const node = linkSender ?? bystander ?? running[0]
+  return node === undefined ? [] : [{ op: 'broadcast', node, value: `m${count}` }]
 }
 
 /** Creates the sandbox of a broadcast algorithm. Its nodes are named P1, P2, …, after the ids that break ties. */
@@ -50,6 +59,7 @@ export const createBroadcastSandbox = ({
       create: (count, world) => request.create(count, (index) => pickRunningServer(world, index)),
     },
   ],
+  traffic: [broadcastAfterFault],
 })
 
 /** Returns a workload to explore, in which a node broadcasts these texts in order. */

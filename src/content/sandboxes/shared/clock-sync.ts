@@ -1,4 +1,4 @@
-import type { AlgorithmSandbox, SandboxSetup } from './definition.ts'
+import type { AlgorithmSandbox, SandboxSetup, TrafficRound } from './definition.ts'
 import { pickRunningServer } from './running-server.ts'
 import type { TaskAction } from './tasks.ts'
 
@@ -19,6 +19,17 @@ const UPRIGHT: readonly (readonly [x: number, y: number])[] = [
 function getStarPosition(index: number, size: number): Record<'at' | 'upright', [x: number, y: number]> {
   const [x, y] = UPRIGHT[index - 1] ?? [0.5, 0.5]
   return { at: index === 0 ? [0.5, 0.2] : [(index - 0.5) / (size - 1), 0.75], upright: [x, y] }
+}
+
+/** Synchronizes the coordinator, or the client that the fault concerns. After a lost message, the next poll is the retry. */
+const synchronizeAfterFault: TrafficRound = (_count, { nodes, config }, action) => {
+  if (action?.do === 'drop') return []
+
+  const requesters = config['algorithm'] === 'berkeley' ? nodes.slice(0, 1) : nodes.slice(1)
+  const running = requesters.flatMap(({ state }) => (state.up === 'up' ? state.id : []))
+  const targets: readonly unknown[] = Object.values(action ?? {})
+  const node = running.find((id) => targets.includes(id)) ?? running[0]
+  return node === undefined ? [] : [{ op: 'sync', node }]
 }
 
 /** Returns a sandbox whose clocks start wrong and drift. Only the first node's clock is correct. */
@@ -61,6 +72,7 @@ export function createClockSyncSandbox(
         },
       },
     ],
+    traffic: [synchronizeAfterFault],
   }
 }
 

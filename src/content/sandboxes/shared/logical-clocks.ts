@@ -1,4 +1,4 @@
-import type { SandboxRequest, SandboxSetup } from './definition.ts'
+import type { SandboxRequest, SandboxSetup, TrafficRound } from './definition.ts'
 import { pickRunningServer } from './running-server.ts'
 
 /** The parts that the sandboxes of the protocol `logical-clocks` have in common. */
@@ -33,3 +33,22 @@ export const logicalClocksRequests = [
   createLogicalClocksRequest('Send', 'send'),
   createLogicalClocksRequest('Local event', 'local'),
 ]
+
+/** Sends a message that meets the fault: over the faulty link, to a process that is out of reach, or from the target. */
+const sendAfterFault: TrafficRound = (_count, { nodes, config }, action) => {
+  // A restart from a checkpoint sends its own messages.
+  if (action?.do === 'restart' && config['checkpointing'] !== 'off') return []
+
+  const processes = nodes.flatMap(({ state }) => (state.role === 'newcomer' ? [] : state))
+  const running = processes.flatMap(({ id, up }) => (up === 'up' ? id : []))
+  const target = action && ('node' in action ? action.node : 'from' in action && action.from)
+  const node = running.find((id) => id === target) ?? running[0]
+
+  const others = processes.filter(({ id }) => id !== node)
+  const isAimedAt = (id: string) => id === target || (action && 'to' in action && action.to === id)
+  const isWanted = (up: string) => (up === 'up') === (action?.do === 'restart' || action?.do === 'heal')
+  const receiver = others.find(({ id }) => isAimedAt(id)) ?? others.find(({ up }) => isWanted(up)) ?? others[0]
+  return node && receiver ? [{ op: 'send', node, key: receiver.id }] : []
+}
+
+export const logicalClocksTraffic = [sendAfterFault]

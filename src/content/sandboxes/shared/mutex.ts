@@ -1,6 +1,7 @@
+import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { WorkloadOpSpec } from '../../../core/engine/scenario/schema.ts'
 import type { WorldSnapshot } from '../../../core/engine/world.ts'
-import type { SandboxRequest, SandboxSetup } from './definition.ts'
+import type { SandboxRequest, SandboxSetup, TrafficRound } from './definition.ts'
 import { pickRunningServer } from './running-server.ts'
 
 /** The parts that the sandboxes of the mutual exclusion algorithms share. */
@@ -69,3 +70,22 @@ export const allNodesRequest: SandboxRequest = {
   label: 'All request',
   create: (_count, world) => getReleasedMutexNodes(world).map((node) => ({ op: 'request', node })),
 }
+
+/** Picks a node that the fault concerns: one that needs a vote from the fault's target, or else the target itself. */
+const requestAfterFault: Exclude<TrafficRound, string> = (count, { nodes }, action) => {
+  const states = nodes.map(({ state }) => state)
+  const released = states.filter(({ up, leaf }) => up === 'up' && leaf.path === 'released')
+  const target = action && ('node' in action ? action.node : 'to' in action && action.to)
+  const affected = new Set(states.flatMap(({ id, up }) => (id === target || up !== 'up' ? id : [])))
+
+  const getVoters = ({ id, context }: NodeState) => (context as { votingSet?: readonly string[] }).votingSet ?? [id]
+  const node =
+    released.find((state) => getVoters(state).some((id) => affected.has(id))) ?? released[count % released.length]
+  return node ? [{ op: 'request', node: node.id }] : []
+}
+
+/** The loss of a RELEASE shows only at the next request. */
+export const mutexTraffic: readonly TrafficRound[] = [
+  requestAfterFault,
+  (count, world, action) => (action?.do === 'drop' ? requestAfterFault(count, world, action) : []),
+]

@@ -1,0 +1,218 @@
+import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
+import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import { getOtherMembers, majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import {
+  describeObstacle,
+  describeRestart,
+  explainSlowLink,
+  findLastingSentence,
+} from '../../../core/protocol-kit/waiting-results.ts'
+import type { Entry } from './process.ts'
+import type { State } from './protocol.ts'
+import { compareTimestamps, isRelaying, isTotalOrder, type Config } from './spec.ts'
+import { findSequencer } from './total-order.ts'
+
+type Context = ResultContext<State, Config>
+type Node = NodeState<State>
+type Broadcast = Pick<Entry, 'id' | 'origin' | 'text'>
+
+const DELIVERY_NOTES = [
+  'delivers',
+  'deliversWithVector',
+  'deliversWithNumber',
+  'deliversWithTimestamp',
+  'deliversWithPriority',
+]
+
+export const results: ResultRules<State, Config> = {
+  milestones: Object.fromEntries(DELIVERY_NOTES.map((note) => [note, { phrase: 'deliver “{text}”' }])),
+
+  clocks: () => 'these broadcast algorithms use no physical clocks or timeouts',
+
+  find(context) {
+    const broadcasts = getAffectedBroadcasts(context)
+    const result = findBlocked(broadcasts, context) ?? findDelivered(broadcasts, context)
+    return result ? [result] : []
+  },
+
+  explain(result, context) {
+    const { kind, check, fact, nodes } = result
+    if (kind === 'delayed') {
+      const isRelayed = result.undelivered.length > 0 && isRelaying(context.config)
+      if (isRelayed) return `${fact}, because a copy is missing and it has to wait for a relayed one`
+      return explainSlowLink(result, 'the algorithm waits without a timeout', context)
+    }
+    if (kind !== 'violation' || !isClaimed(check, context.config)) return null
+    const restart = describeRestart(nodes, context)
+    return restart && `${fact}: ${restart}`
+  },
+}
+
+/** Every order is checked in every run, but an algorithm claims only its own. */
+function isClaimed(check: string | undefined, config: Config): boolean {
+  if (check === 'total-order') return isTotalOrder(config)
+  if (check === 'fifo-order') return ['fifo', 'causal', 'lamport'].includes(config.order)
+  return check !== 'causal-order' || ['causal', 'lamport'].includes(config.order)
+}
+
+const isSame = (a: Broadcast, b: Broadcast) => a.id === b.id && a.text === b.text
+const hasDelivered = ({ context }: Node, broadcast: Broadcast) =>
+  context.disk.delivered.some((other) => isSame(other, broadcast))
+const getRunning = (at: Micros, { run }: Context) => run.serversAt(at).filter(({ up }) => up === 'up')
+
+const getKnownBroadcasts = (at: Micros, { run }: Context): readonly Broadcast[] =>
+  run.serversAt(at).flatMap(({ up, context }) => [...context.disk.delivered, ...(up === 'down' ? [] : context.queue)])
+
+/** Returns the broadcasts with which a node deals after the action. After a repair, also those that a node lacked. */
+function getAffectedBroadcasts(context: Context): readonly Broadcast[] {
+  const { run, from, isRepair } = context
+  const texts = new Set<unknown>([
+    ...run.notes('broadcasts', ...DELIVERY_NOTES).map(({ values }) => values['text']),
+    ...run.events.map((event) => 'message' in event && 'text' in event.message && event.message.text),
+  ])
+  const wasPending = (broadcast: Broadcast) =>
+    getRunning(from, context).some((node) =>
+      isRepair ? !hasDelivered(node, broadcast) : node.context.queue.some((entry) => isSame(entry, broadcast)),
+    )
+  return getKnownBroadcasts(run.to, context)
+    .filter((broadcast, i, all) => all.findIndex((other) => isSame(other, broadcast)) === i)
+    .filter((broadcast) => texts.has(broadcast.text) || wasPending(broadcast))
+}
+
+// A node does not deliver
+
+/** `peers` are the nodes from which the node needs a message. */
+interface Wait {
+  readonly text: string
+  readonly peers: readonly string[]
+}
+
+function getWait({ id, context: node }: Node, entry: Entry, at: Micros, context: Context): Wait | undefined {
+  const { names, config } = context
+  const { members } = node
+  const holds = `${names(id)} holds back “${entry.text}”`
+
+  switch (entry.wait?.condition) {
+    case 'majority':
+      return {
+        text: `${holds} until ${majorityOf(members.length)} of ${members.length} nodes have relayed it`,
+        peers: members.filter((member) => !entry.relayedBy.includes(member)),
+      }
+    case 'next':
+    case 'causes': {
+      const earlier = getKnownBroadcasts(at, context).find((other) => other.id === entry.wait?.missing)
+      const order = config.order === 'fifo' ? 'FIFO' : 'causal'
+      const text = `${holds}, because ${order} order needs ${earlier ? `“${earlier.text}”` : 'an earlier message'} first`
+      return { text, peers: [earlier?.origin ?? entry.origin] }
+    }
+    case 'numbered':
+      return { text: `${holds} until the sequencer’s ORDER arrives`, peers: [findSequencer(config, members) ?? id] }
+    case 'turn':
+      return { text: `${holds}, because total order needs sequence ${entry.wait.missing} first`, peers: [] }
+    case 'later': {
+      const isBehind = (peer: string) => {
+        const latest = node.order === 'lamport' ? node.latest[peer] : undefined
+        return !latest || !entry.stamp || compareTimestamps(latest, entry.stamp) < 0
+      }
+      const text = `${holds} until every other node has sent an equal or later timestamp`
+      return { text, peers: getOtherMembers(node).filter(isBehind) }
+    }
+    case 'agreed':
+      if (entry.origin !== id)
+        return { text: `${holds} until ${names(entry.origin)} sends the agreed priority`, peers: [entry.origin] }
+      return {
+        text: `${holds} until all ${members.length} nodes have proposed a priority`,
+        peers: members.filter((member) => !entry.proposals?.[member]),
+      }
+    default:
+      return undefined
+  }
+}
+
+function describeHeld(node: Node, broadcast: Broadcast, at: Micros, needsCause: boolean, context: Context) {
+  const { queue } = node.context
+  const own = queue.find((entry) => isSame(entry, broadcast))
+  // A message behind the head of the queue waits for the same thing as the head.
+  const entry = own?.wait?.condition === 'head' ? queue[0] : own
+  const wait = entry && getWait(node, entry, at, context)
+  if (!wait) return undefined
+
+  const cause = describeObstacle(node.id, wait.peers, at, context)
+  if (cause) return `${wait.text}, but ${cause}`
+  return needsCause ? undefined : `${wait.text}, and no node resends a lost message`
+}
+
+function describeNotReceived(node: Node, { id, origin, text }: Broadcast, at: Micros, context: Context) {
+  const { names, config, run } = context
+  const { queue, disk } = node.context
+  if (queue.some((entry) => entry.id === id)) return undefined
+  if (disk.delivered.some((other) => other.id === id))
+    return `${names(node.id)} discards “${text}” as a duplicate, because ${names(origin)} lost its disk and reused a sequence number`
+
+  const cause = describeObstacle(node.id, [origin], at, context)
+  const isInFlight = run.worldAt(at).inFlight.some(({ messageId }) => messageId.to === node.id)
+  if (!cause && isInFlight) return undefined
+  const limit = isRelaying(config) ? 'no relayed copy arrives' : 'no node relays or resends it'
+  return `${names(node.id)} does not deliver “${text}”, because ${cause ?? 'its copy was lost'}, and ${limit}`
+}
+
+function findBlocked(broadcasts: readonly Broadcast[], context: Context): Result | undefined {
+  const { run, config } = context
+  const missing = getRunning(run.to, context).flatMap((node) =>
+    broadcasts.flatMap((broadcast) => (hasDelivered(node, broadcast) ? [] : { id: node.id, broadcast })),
+  )
+
+  const find = (describe: (node: Node, broadcast: Broadcast, at: Micros) => string | undefined) =>
+    findLastingSentence((at) => {
+      const nodes = getRunning(at, context)
+      const known = getKnownBroadcasts(at, context)
+      return missing.flatMap(({ id, broadcast }) => {
+        const node = nodes.find((other) => other.id === id)
+        return (node && known.some((other) => isSame(other, broadcast)) && describe(node, broadcast, at)) || []
+      })
+    }, context)
+
+  const found =
+    find((node, broadcast, at) => describeHeld(node, broadcast, at, true, context)) ??
+    find((node, broadcast, at) => describeHeld(node, broadcast, at, false, context)) ??
+    find((node, broadcast, at) => describeNotReceived(node, broadcast, at, context))
+  const model = isTotalOrder(config) ? 'no node crashes' : 'a crashed node stays down'
+  const detail = `The algorithm assumes that links eventually deliver every message, and that ${model}.`
+  return found && { kind: 'blocked', ...found, detail }
+}
+
+// Every running node delivers
+
+function findDelivered(broadcasts: readonly Broadcast[], context: Context): Result | undefined {
+  const { run, from, isRepair, names } = context
+  const running = getRunning(run.to, context)
+  const [broadcast] = broadcasts
+  if (running.length === 0) return { kind: 'blocked', at: from, text: 'no node is left running that could broadcast' }
+  if (!broadcast || !running.every((node) => hasDelivered(node, broadcast))) return undefined
+
+  const last = run.notes(...DELIVERY_NOTES).findLast(({ values }) => values['text'] === broadcast.text)
+  const at = Math.max(from, last?.at ?? from, run.undelivered[0]?.at ?? from)
+  const subject =
+    running.length > 1 ? `all ${running.length} running nodes deliver` : `${names(running[0]?.id ?? '')} delivers`
+  const text = `${subject} “${broadcast.text}”, because ${explainDelivery(running.length, at, context)}`
+  return { kind: isRepair ? 'recovered' : 'tolerated', at, text }
+}
+
+function explainDelivery(running: number, at: Micros, { run, action, config, isRepair }: Context): string {
+  const { length } = run.serversAt(at)
+  if (action.do === 'heal' || action.do === 'resume') return 'the delayed messages arrive, and no node has timed out'
+  if (action.do === 'duplicate') return 'a node recognizes a duplicate by the message’s id and ignores it'
+
+  const isCopyMissing = run.undelivered.some(({ to }) =>
+    run.serversAt(at).some(({ id, up }) => id === to && up === 'up'),
+  )
+  if (isCopyMissing && isRelaying(config)) return 'every node relays a new message, so one copy is enough to receive it'
+  if (isCopyMissing && config.order === 'lamport') return 'any later timestamp from a node replaces its missing ACK'
+  if (running === length || isRepair) return 'every message that they need for it still arrives'
+
+  if (config.reliability === 'uniform')
+    return `they need relays from only ${majorityOf(length)} of ${length} nodes, a majority`
+  if (config.order === 'sequencer') return 'they need only the message and the sequencer’s ORDER'
+  if (isTotalOrder(config)) return 'the stopped node had already sent what they need for it'
+  return 'the sender sends a copy to each node, and none waits for an acknowledgement'
+}

@@ -1,0 +1,89 @@
+import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
+import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import { findDecisionResults } from '../../../core/protocol-kit/decision-results.ts'
+import { describeObstacle, describeWrongClock } from '../../../core/protocol-kit/waiting-results.ts'
+import { plural } from '../../../lib/format-text.ts'
+import type { Config } from './general.ts'
+import type { State } from './invariants.ts'
+import { countPlans, listValues, listVotes } from './oral-messages.ts'
+
+type Context = ResultContext<State, Config>
+type General = NodeState<State>
+
+const clocks = () => 'each general times its rounds by its own clock'
+
+export const results: ResultRules<State, Config> = {
+  clocks,
+
+  find: (context) =>
+    findDecisionResults<State>(
+      {
+        notes: ['usesOnlyValue', 'followsMajority', 'findsNoMajority', 'obeysSigned', 'hasTwoOrders', 'hasNoOrder'],
+        getDecision: ({ decision }) => (decision ? `to ${decision}` : undefined),
+        mustDecide: ({ kind }) => kind !== 'commander',
+        explainAgreement: ([first], at) => (first ? explainDecision(first, at, context) : ''),
+        explainWaiting({ id }, at) {
+          const wrongClock = describeWrongClock([id], at, context)
+          return wrongClock && `${context.names(id)} has not decided, because ${clocks()} and ${wrongClock}`
+        },
+      },
+      context,
+    ),
+
+  explain: (result, context) => (result.kind === 'violation' ? explainViolation(result, context) : undefined),
+}
+
+/** Returns why a lieutenant lacks ORDERs from `senders`. */
+const describeCause = (id: string, senders: readonly string[], at: Micros, context: Context) =>
+  describeWrongClock([id, ...senders], at, context) ?? describeObstacle(id, senders, at, context)
+
+/** Returns the rule by which a lieutenant has made its decision. */
+function explainDecision({ id, context: general }: General, at: Micros, context: Context): string {
+  const { names, config } = context
+  const commander = names(general.commander)
+  const cause = describeCause(id, [general.commander], at, context)
+  const noOrder = `${names(id)} got no order in time, and the default is “retreat”${cause ? `: ${cause}` : ''}`
+
+  if (general.kind === 'signed') {
+    const { length } = general.signedOrders
+    if (length === 0) return noOrder
+    if (length === 1)
+      return `“${general.decision}” is the only order with ${commander}’s signature that ${names(id)} got`
+    return `${names(id)} still gets two different orders with ${commander}’s signature, which exposes ${commander} as a traitor`
+  }
+  if (general.kind !== 'oral' || (general.tree.isMissing && general.decision === 'retreat')) return noOrder
+
+  const votes = config.rules['majority-at-every-level'] ? listVotes(general.tree) : listValues(general.tree)
+  const { attack, retreat } = countPlans(votes)
+  if (attack === retreat) return `no value has a majority at ${names(id)}, and the default is “retreat”`
+  const count = Math.max(attack, retreat)
+  return `a lieutenant follows the majority, and ${count} of ${names(id)}’s ${votes.length} values say “${general.decision}”`
+}
+
+function explainViolation({ check, nodes, at }: ComparedResult, context: Context): string | undefined {
+  const { run, names } = context
+  const generals = run.serversAt(at)
+  const [first, second] = nodes.map((id) => generals.find((general) => general.id === id))
+  if (!first || !second) return undefined
+
+  const fact =
+    check === 'commander-obeyed'
+      ? `${names(second.id)} decides to ${second.context.decision} against loyal ${names(first.id)}’s order`
+      : `${names(first.id)} attacks but ${names(second.id)} retreats`
+
+  if (second.context.kind === 'signed') {
+    const count = ({ context: general }: General) => (general.kind === 'signed' ? general.signedOrders.length : 1)
+    const [uninformed, informed] = count(first) < count(second) ? [first, second] : [second, first]
+    if (uninformed.context.kind === 'commander') return undefined
+    const cause = describeCause(uninformed.id, [informed.id], at, context)
+    return `${fact}, because ${names(uninformed.id)} did not get a signed order in time${cause ? `: ${cause}` : ''}`
+  }
+
+  const hasMissedOrder = run.notes('assumesRetreat').some((note) => note.at <= at)
+  if (!hasMissedOrder) return undefined
+  const traitors = generals.flatMap(({ id, byzantine }) => (byzantine ? id : []))
+  const others = generals.flatMap(({ id }) => (id === second.id ? [] : id))
+  const cause = describeCause(second.id, others, at, context) ?? 'an ORDER missed its round'
+  const treason = `, on top of the ${plural(traitors.length, 'traitor', 'traitors')} ${names(...traitors)}`
+  return `${fact}: ${cause}, and a missing ORDER counts as “retreat”${traitors.length > 0 ? treason : ''}`
+}

@@ -1,0 +1,80 @@
+import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import {
+  describeLoss,
+  describeRestart,
+  describeUnreachable,
+  explainSlowLink,
+} from '../../../core/protocol-kit/waiting-results.ts'
+import type { Config, State } from './protocol.ts'
+
+type Context = ResultContext<State, Config>
+
+export const results: ResultRules<State, Config> = {
+  clocks: () => 'markers, not clocks, determine when each bank records its balance',
+
+  explain(result, context) {
+    if (result.kind === 'violation') return explainWrongTotal(result, context)
+    if (result.request?.op.op !== 'count') return undefined
+    switch (result.kind) {
+      case 'blocked':
+        return explainIncomplete(result, context)
+      case 'delayed':
+        return explainSlowLink(result, 'a snapshot waits for every marker', context) ?? explainResend(result, context)
+      case 'tolerated':
+      case 'recovered':
+        return explainComplete(result, context)
+      default:
+        return undefined
+    }
+  },
+}
+
+const getBanks = ({ run }: Context) => run.serversAt(run.to).map(({ id }) => id)
+
+function explainIncomplete({ request, undelivered, at }: ComparedResult, context: Context): string | undefined {
+  const { run, names } = context
+  const snapshots = run.serversAt(run.to).flatMap((bank) => bank.context.disk.globalSnapshots)
+  const snapshot = snapshots.find(({ requestId }) => requestId === request?.op.id)
+  const [lost] = undelivered
+  const cause = lost && (describeUnreachable(lost.from, [lost.to], at, context) ?? describeLoss(lost, context))
+
+  if (!snapshot) return cause && `${names(lost.from)}’s request starts no snapshot, because ${cause}`
+  if (snapshot.awaitedBanks.length === 0) return undefined
+  if (cause) {
+    const need = lost.message.type === 'report' ? 'a report from every bank' : 'a marker on every channel'
+    return `the snapshot needs ${need}, but ${cause}`
+  }
+
+  const restart = context.action.do === 'wipe' ? describeRestart(getBanks(context), context) : undefined
+  const need = 'the snapshot needs a marker on every FIFO channel'
+  return restart ? `${need}, but ${restart}, including its channels’ sequence numbers` : undefined
+}
+
+function describeResend({ at }: ComparedResult, { run, names }: Context): string | undefined {
+  const gap = run.notes('waits').find((note) => note.at <= at)
+  return (
+    gap &&
+    `${names(gap.node)} noticed a gap in the FIFO channel from ${names(String(gap.values['from']))} and had it filled`
+  )
+}
+
+function explainResend(result: ComparedResult, context: Context): string | undefined {
+  const resend = describeResend(result, context)
+  return resend && `${result.fact}, because ${resend}`
+}
+
+function explainComplete(result: ComparedResult, context: Context): string | undefined {
+  const { action, isRepair } = context
+  if (!isRepair && (action.do === 'skew' || action.do === 'drift')) return undefined
+
+  const fact = `the snapshot completes with a total of ${Number(result.request?.value)}`
+  const resend = describeResend(result, context)
+  if (resend) return `${fact}, because ${resend}`
+  if (action.do === 'duplicate') return `${fact}, because a bank ignores a sequence number that it has already seen`
+  return `${fact}, because every channel between the banks delivers its marker, and every bank reports`
+}
+
+function explainWrongTotal({ fact }: ComparedResult, context: Context): string | undefined {
+  const restart = context.action.do === 'wipe' ? describeRestart(getBanks(context), context) : undefined
+  return restart && `${fact}: ${restart}`
+}

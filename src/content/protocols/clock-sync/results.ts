@@ -1,0 +1,156 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { describeLoss, describeUnreachable } from '../../../core/protocol-kit/waiting-results.ts'
+import { countWithNoun, plural } from '../../../lib/format-text.ts'
+import type { State } from './protocol.ts'
+import type { Config } from './spec.ts'
+
+type Context = ResultContext<State, Config>
+
+export const results: ResultRules<State, Config> = {
+  clocks: () => 'each synchronization measures the offsets of the clocks again, and corrects them',
+
+  find(context) {
+    const [server = '', ...others] = context.run.serversAt(context.from).map(({ id }) => id)
+    const isBerkeley = context.config.algorithm === 'berkeley'
+    const result =
+      findCutOff(server, others, context) ??
+      findLostMessage(server, context) ??
+      (isBerkeley ? findRound(server, context) : findSample(server, context))
+    return result ? [result] : []
+  },
+
+  // A step sets a fast clock back in runs without faults too.
+  explain: ({ check }, { config }) => (check === 'never-backwards' && config.correction === 'step' ? null : undefined),
+}
+
+const getTarget = ({ action }: Context) => ('node' in action ? action.node : undefined)
+
+/** Finds running nodes that cannot reach the time server or the coordinator. */
+function findCutOff(server: NodeId, others: readonly NodeId[], context: Context): Result | undefined {
+  const { run, from, names, config } = context
+  const running = run.serversAt(run.to).flatMap(({ id, up }) => (up === 'up' ? id : []))
+  if (running.length === 0) return { kind: 'blocked', at: from, text: 'no node is left running that could synchronize' }
+
+  const cutOff = others.filter((id) => running.includes(id) && describeUnreachable(id, [server], run.to, context))
+  if (cutOff.length === 0) return undefined
+
+  const [asker, peers] = running.includes(server) ? [server, cutOff] : [cutOff[0] ?? server, [server]]
+  const cause = describeUnreachable(asker, peers, run.to, context)
+  const role = config.algorithm === 'berkeley' ? 'the coordinator’s adjustments' : 'the time server’s responses'
+  const drift = plural(cutOff.length, 'its clock drifts', 'their clocks drift')
+  const text = `${cause}, so ${names(...cutOff)} ${plural(cutOff.length, 'misses', 'miss')} ${role}, and ${drift} freely`
+  return { kind: 'blocked', at: run.undelivered[0]?.at ?? from, text }
+}
+
+function findLostMessage(server: NodeId, context: Context): Result | undefined {
+  const { run, names, config } = context
+  const lost = run.undelivered.find(({ why }) => why === 'dropped' || why === 'lost')
+  if (!lost || isClockFault(context) || context.isRepair) return undefined
+
+  const node = names(lost.from === server ? lost.to : lost.from)
+  const retry = config.algorithm === 'berkeley' ? 'a later round' : 'a later request'
+  const text = `${describeLoss(lost, context)} and is not resent, so ${node} misses one correction and drifts until ${retry}`
+  return { kind: 'delayed', at: lost.at, text }
+}
+
+// Cristian's algorithm and NTP
+
+function findSample(server: NodeId, context: Context): Result | undefined {
+  const { run, from, action, isRepair, names } = context
+  const target = getTarget(context)
+  if (action.do === 'crash' || action.do === 'pause') {
+    const text = `each client synchronizes with the time server on its own, so no other clock depends on ${names(action.node)}`
+    return action.node === server ? undefined : { kind: 'tolerated', at: from, text }
+  }
+
+  const involved = 'from' in action && 'to' in action ? [action.from, action.to] : [target]
+  const client = involved.find((id) => id !== server)
+  const request = run.notes('requests').find(({ node }) => client === undefined || node === client)
+  const sample = run
+    .notes('measures', 'measuresNtp')
+    .find(({ node, values }) => node === request?.node && Number(values['origin']) >= Number(request.values['origin']))
+  if (!sample) return undefined
+
+  const { node, at, values } = sample
+  const findNote = (...notes: string[]) => run.notes(...notes).find((note) => note.node === node && note.at === at)
+  const { action: correction, bound } = findNote('corrects')?.values ?? {}
+  const kept = findNote('keepsSample', 'keepsOutdatedSample')
+  const measures = `${names(node)} measures an offset of ${values['offset']} ms`
+
+  if (isClockFault(context) && target === server) {
+    const text = kept
+      ? `${measures}, and follows ${names(server)}’s changed clock as soon as its filter has no older sample with less delay`
+      : `${names(node)} ${correction}, because a client trusts the time server even if the server’s clock is wrong`
+    return { kind: 'different-result', at, text }
+  }
+  if (isClockFault(context))
+    return { kind: 'tolerated', at, text: `${measures} from the time server, so it ${correction}` }
+  if (isRepair)
+    return { kind: 'recovered', at, text: `${names(node)} gets a sample from the time server again, and ${correction}` }
+  return {
+    kind: 'tolerated',
+    at,
+    text: describeSample(names(node), values['rtt'] ?? values['delay'], bound, kept?.values['best'], context),
+  }
+}
+
+type NoteValue = string | number | undefined
+
+function describeSample(
+  client: string,
+  delay: NoteValue,
+  bound: NoteValue,
+  best: NoteValue,
+  { action }: Context,
+): string {
+  if (action.do === 'duplicate')
+    return `${client} uses only the first response to each request, and ignores a duplicate`
+  if (action.do === 'wipe')
+    return `${client} needs no stored state to synchronize, because one new exchange measures the offset`
+  if (best !== undefined)
+    return `${client}’s clock filter prefers an earlier sample, with a delay of ${best} ms instead of ${delay} ms`
+  return `${client} still synchronizes, but its error bound grows with the round trip: ${delay} ms gives ±${bound} ms`
+}
+
+// The Berkeley algorithm
+
+function findRound(coordinator: NodeId, context: Context): Result | undefined {
+  const { run, isRepair, names, config, action } = context
+  const [start] = run.notes('polls')
+  const end = start && run.notes('averages').find(({ id }) => id > start.id)
+  const servers = end ? run.serversAt(end.at) : []
+  const clocks = servers[0]?.context.result?.clocks
+  if (!end || !clocks) return undefined
+
+  const { at } = end
+  const kind = isRepair ? 'recovered' : 'tolerated'
+  const used = countWithNoun(clocks.filter(({ isUsed }) => isUsed).length, 'clock')
+  const averages = `${names(coordinator)} averages ${used}`
+
+  const skewed = isClockFault(context) ? clocks.find(({ node }) => node === getTarget(context)) : undefined
+  if (skewed?.isUsed) {
+    const text = `${names(skewed.node)}’s changed clock is not discarded as an outlier, so it moves the average that all clocks adjust to`
+    return { kind: 'different-result', at, text }
+  }
+  if (skewed) {
+    const text = `${names(skewed.node)}’s clock is beyond the ${config.toleranceMs} ms tolerance, so ${averages} without it and corrects it too`
+    return { kind, at, text }
+  }
+
+  const missing = servers.flatMap(({ id }) => (clocks.some(({ node }) => node === id) ? [] : id))
+  if (missing.length > 0)
+    return {
+      kind,
+      at,
+      text: `${averages} without ${names(...missing)}, because it waits at most ${config.timeoutMs} ms for responses`,
+    }
+  if (action.do === 'duplicate')
+    return { kind, at, text: `${averages} as usual, because a node ignores a second copy of a message` }
+  return {
+    kind,
+    at,
+    text: `${averages} and sends each node its adjustment, because every node responded in this round`,
+  }
+}

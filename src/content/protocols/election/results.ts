@@ -1,0 +1,173 @@
+import type { Micros } from '../../../core/engine/protocol.ts'
+import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import {
+  describeLoss,
+  describeObstacle,
+  describeUnreachable,
+  explainSlowLink,
+} from '../../../core/protocol-kit/waiting-results.ts'
+import { isInElection, type State } from './protocol.ts'
+import type { Config } from './spec.ts'
+
+type Context = ResultContext<State, Config>
+
+const WINNING_NOTES = ['isHighest', 'getsNoAnswer', 'winsRing', 'leadsAlone']
+const DECIDING_NOTES = [...WINNING_NOTES, 'accepts', 'acceptsHeartbeat', 'learnsLeader']
+
+function clocks({ config }: Context): string {
+  if (config.algorithm === 'bully')
+    return 'the bully algorithm uses clocks only for timeouts, and the highest running id still wins'
+  return config.skipCrashed
+    ? 'the ring uses clocks only for ACK timeouts, and the highest running id still wins'
+    : 'Chang–Roberts compares ids, and uses no clocks or timeouts'
+}
+
+export const results: ResultRules<State, Config> = {
+  milestones: Object.fromEntries(
+    DECIDING_NOTES.map((note) => [note, { phrase: 'learn the election’s result', isPeriodic: true }]),
+  ),
+
+  clocks,
+
+  find(context) {
+    const isUnfinished = getRunning(context.run.to, context).some(isInElection)
+    const result = isUnfinished ? findUnfinished(context) : findAgreement(context)
+    return result ? [result] : []
+  },
+
+  explain(result, context) {
+    const { kind, check, fact } = result
+    if (kind === 'split-brain' || check === 'one-leader') return explainRivals(result, context)
+    if (kind === 'failover') return explainFailover(result, context)
+    if (kind === 'delayed') return explainDelay(result, context)
+    if (check === 'same-coordinator')
+      return { kind: 'diverged', text: `${fact}, because each node believes the last COORDINATOR that it received` }
+    if (kind !== 'violation') return null
+
+    const reason = check?.startsWith('highest-id') ? describeFalseSuspicion(result, context) : undefined
+    return (
+      reason && `a lower id wins although ${context.names(...result.nodes.slice(1))} has not crashed, because ${reason}`
+    )
+  },
+}
+
+const getRunning = (at: Micros, { run }: Context) => run.serversAt(at).filter(({ up }) => up === 'up')
+const getTitle = ({ config }: Context) => (config.algorithm === 'bully' ? 'coordinator' : 'leader')
+
+/** Returns why the latest winner below the highest live id has left out the higher ids. */
+function describeFalseSuspicion({ at }: ComparedResult, context: Context): string | undefined {
+  const { run, names, config } = context
+  const live = run.serversAt(at).filter(({ up }) => up !== 'down')
+  const [highest] = live.toSorted((a, b) => b.context.id - a.context.id)
+  const win = run.notes(...WINNING_NOTES).findLast((note) => note.at <= at && note.node !== highest?.id)
+  if (!win || !highest) return undefined
+
+  const cause = describeObstacle(win.node, [highest.id], win.at, context)
+  const suffix = cause ? `: ${cause}` : ', which looks like a crash'
+  if (win.note === 'getsNoAnswer')
+    return `${names(win.node)} got no ANSWER within ${config.answerTimeoutMs} ms on its clock${suffix}`
+  if (win.note === 'isHighest')
+    return `${names(win.node)} suspected ${names(highest.id)} of having crashed${cause ? suffix : ''}`
+  return config.skipCrashed ? `the ring skipped ${names(highest.id)} after a missing ACK${suffix}` : undefined
+}
+
+function explainRivals(result: ComparedResult, context: Context): string {
+  const { nodes, at } = result
+  const rivals = context.run.serversAt(at).filter(({ id }) => nodes.includes(id))
+  const isOngoing = rivals.every(({ up, context: node }) => up !== 'down' && node.elected === node.id)
+  const fact = `${context.names(...nodes)} ${isOngoing ? 'are' : 'were'} both ${getTitle(context)}s`
+  const reason = describeFalseSuspicion(result, context)
+  if (reason) return `${fact}, because ${reason}`
+  return context.config.algorithm === 'bully'
+    ? `${fact}, because a coordinator steps down only when a higher id reaches it`
+    : fact
+}
+
+function explainFailover({ nodes, at }: ComparedResult, context: Context): string | null | undefined {
+  const { run, names, config, isRepair } = context
+  const win = run.notes(...WINNING_NOTES).find((note) => note.at === at)
+  // That the highest id takes over again is the recovery.
+  if (isRepair && findAgreement(context)) return null
+
+  const fact = `${names(...nodes)} took over as ${getTitle(context)}`
+  if (win?.note === 'getsNoAnswer')
+    return `${fact}, because no higher id answered its ELECTION within ${config.answerTimeoutMs} ms`
+  if (win?.note === 'winsRing') return `${fact}, because its id is the highest that got around the ring`
+  return win && `${fact}, because it has the highest id among the nodes that it does not suspect`
+}
+
+function explainDelay(result: ComparedResult, context: Context): string | null | undefined {
+  const { fact, at } = result
+  const timeout = context.run.notes('getsNoCoordinator', 'skips', 'getsNoAnswer').find((note) => note.at <= at)
+  if (!timeout) return explainSlowLink(result, 'the election waits for its messages', context) ?? null
+
+  const awaited = { getsNoCoordinator: 'a COORDINATOR', skips: 'an ACK' }[timeout.note] ?? 'an ANSWER'
+  const reaction = { getsNoCoordinator: 'started again', skips: 'skipped its successor' }[timeout.note] ?? 'won'
+  return `${fact}, because ${context.names(timeout.node)} timed out waiting for ${awaited} and ${reaction}`
+}
+
+function findUnfinished(context: Context): Result | undefined {
+  const { run, from, config, names } = context
+  const ids = getRunning(run.to, context).flatMap((node) => (isInElection(node) ? node.id : []))
+  const lastChange = run.events.findLast(({ kind }) => kind === 'state')?.at ?? from
+
+  if (config.algorithm === 'bully') {
+    const lost = run.undelivered.find(({ to, message }) => message.type === 'coordinator' && ids.includes(to))
+    const text = `${names(...(lost ? [lost.to] : ids))} got an ANSWER and cannot finish the election without a COORDINATOR`
+    return {
+      kind: 'blocked',
+      at: lost?.at ?? lastChange,
+      text: lost ? `${text}, but ${describeLoss(lost, context)}` : text,
+    }
+  }
+  if (config.skipCrashed) return undefined
+
+  const detail = 'Chang–Roberts assumes that no node crashes, and that links eventually deliver every message.'
+  const [lost] = run.undelivered
+  if (!lost) {
+    const text =
+      'the election is still stuck, because its message is lost and a participant discards smaller ids instead of starting again'
+    return { kind: 'blocked', at: lastChange, text, detail }
+  }
+  const cause = describeUnreachable(lost.from, [lost.to], lost.at, context) ?? describeLoss(lost, context)
+  const text = `${context.formatMessage(lost.message)} must travel around the whole ring, but ${cause}`
+  return { kind: 'blocked', at: lost.at, text, detail }
+}
+
+function findAgreement(context: Context): Result | undefined {
+  const { run, from, isRepair, names } = context
+  const running = getRunning(run.to, context)
+  const [winner] = running.toSorted((a, b) => b.context.id - a.context.id)
+  if (!winner) return { kind: 'blocked', at: from, text: 'no node is left running that could win an election' }
+
+  const last = run.notes(...DECIDING_NOTES).at(-1)
+  if (!last || running.some((node) => node.context.elected !== winner.context.id)) return undefined
+
+  const at = Math.max(last.at, run.undelivered[0]?.at ?? from)
+  if (isClockFault(context)) return { kind: 'tolerated', at, text: clocks(context) }
+  const text = `every running node elects ${names(winner.id)}, the highest running id, because ${explainAgreement(context)}`
+  return { kind: isRepair ? 'recovered' : 'tolerated', at, text }
+}
+
+function explainAgreement({ run, config, action, names }: Context): string {
+  if (config.algorithm !== 'bully') {
+    const [skip] = run.notes('skips')
+    if (skip) return `${names(skip.node)} skips its successor after a missing ACK`
+    return action.do === 'duplicate'
+      ? 'a duplicate cannot change which id is highest'
+      : 'that id gets around the whole ring'
+  }
+
+  const [restart] = run.notes('recovers')
+  if (restart) return `${names(restart.node)} starts an election when it restarts`
+  if (run.notes('getsNoCoordinator').length > 0)
+    return 'a node that gets no COORDINATOR in time starts the election again'
+
+  const [lost] = run.undelivered
+  const isReceiverRunning = run.serversAt(run.to).some(({ id, up }) => id === lost?.to && up === 'up')
+  if (!lost) return 'its COORDINATOR reaches all lower ids'
+  if (!isReceiverRunning) return `an election needs no response from ${names(lost.to)}`
+  if (lost.message.type === 'coordinator') return `${names(lost.to)} knows the winner from another announcement`
+  return 'a node stands down after any one ANSWER or COORDINATOR from a higher id'
+}

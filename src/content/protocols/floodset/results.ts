@@ -1,0 +1,71 @@
+import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
+import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import { findDecisionResults } from '../../../core/protocol-kit/decision-results.ts'
+import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { describeObstacle, describeWrongClock } from '../../../core/protocol-kit/waiting-results.ts'
+import { countWithNoun } from '../../../lib/format-text.ts'
+import { getSchedule, type Config, type State } from './protocol.ts'
+
+type Context = ResultContext<State, Config>
+
+const clocks = () => 'each node times its rounds by its own clock'
+
+export const results: ResultRules<State, Config> = {
+  clocks,
+
+  find: (context) =>
+    findDecisionResults<State>(
+      {
+        notes: ['decides'],
+        getDecision: ({ decision }) => decision?.toString(),
+        explainAgreement: (nodes, at) => explainAgreement(nodes, at, context),
+        explainWaiting({ id }, at) {
+          const wrongClock = describeWrongClock([id], at, context)
+          return wrongClock && `${context.names(id)} has not decided, because ${clocks()} and ${wrongClock}`
+        },
+      },
+      context,
+    ),
+
+  explain: (result, context) => (result.check === 'agreement' ? explainDisagreement(result, context) : undefined),
+}
+
+function explainAgreement(nodes: readonly NodeState<State>[], at: Micros, context: Context): string {
+  const { run, config, names } = context
+  const servers = run.serversAt(at)
+  const smallest = Math.min(...servers.map((server) => server.context.input))
+  const rounds = countWithNoun(getSchedule(config).count, 'round')
+
+  const [first] = nodes
+  if (first && !first.context.known.includes(smallest)) {
+    const owners = servers.flatMap((server) => (server.context.input === smallest ? server.id : []))
+    const cause = describeWrongClock(owners, at, context) ?? describeObstacle(first.id, owners, at, context)
+    return `the smallest input, ${smallest}, is in no W of theirs after ${rounds}${cause ? `: ${cause}` : ''}`
+  }
+
+  if (first && nodes.length === 1) return `a node decides the minimum of its W after ${rounds}, and waits for no other`
+  if (isClockFault(context) && 'node' in context.action)
+    return `the smallest input reaches each in time, although ${names(context.action.node)} times its rounds by a wrong clock`
+  return `every node sends its W to all in each of ${rounds}, so the smallest input still reaches them`
+}
+
+function explainDisagreement({ fact, nodes, at }: ComparedResult, context: Context): string | undefined {
+  const { run, config, names } = context
+  const servers = run.serversAt(at)
+  const [informed, uninformed] = servers
+    .filter(({ id }) => nodes.includes(id))
+    .toSorted((a, b) => (a.context.decision ?? 0) - (b.context.decision ?? 0))
+  if (!informed || !uninformed) return undefined
+
+  const wrongClock = describeWrongClock(nodes, at, context)
+  if (wrongClock) return `${fact}, because ${wrongClock}, so their rounds are not synchronous`
+
+  const { count } = getSchedule(config)
+  const missed = `${informed.context.decision} did not reach ${names(uninformed.id)} in ${countWithNoun(count, 'round')}`
+  const crashes = servers.filter(({ up, context: node }) => up === 'down' || node.hasCrashed).length
+  const cause =
+    crashes >= count
+      ? `${countWithNoun(crashes, 'crash', 'crashes')} need ${crashes + 1} rounds`
+      : describeObstacle(uninformed.id, [informed.id], at, context)
+  return `${fact}, because ${missed}${cause ? `: ${cause}` : ''}`
+}

@@ -1,0 +1,153 @@
+import type { Micros } from '../../../core/engine/protocol.ts'
+import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { describeObstacle, describeRestart, findLastingSentence } from '../../../core/protocol-kit/waiting-results.ts'
+import { countWithNoun } from '../../../lib/format-text.ts'
+import {
+  formatVector,
+  getLatestCheckpoint,
+  showsTimestamps,
+  usesVectorClock,
+  type Config,
+  type Message,
+  type State,
+} from './process.ts'
+
+type Context = ResultContext<State, Config>
+
+function clocks({ config }: Context): string {
+  if (config.clock === 'none')
+    return 'the recovery line depends on the order of messages and checkpoints, not on clocks'
+  return `${usesVectorClock(config) ? 'vector' : 'Lamport'} timestamps count events, and do not use the physical clock`
+}
+
+export const results: ResultRules<State, Config> = {
+  clocks,
+
+  find(context) {
+    const recovery = context.config.checkpointing === 'off' ? undefined : findRecoveryResult(context)
+    const result = recovery ?? findMessageResult(context)
+    return result ? [result] : []
+  },
+
+  explain({ check, fact, nodes }, context) {
+    if (check === 'no-orphans') return null
+    if (check === 'no-domino-effect') return `${fact}, which is the domino effect`
+    const restart = context.action.do === 'wipe' ? describeRestart(nodes, context) : undefined
+    return restart && `${fact}: ${restart}, including its clock`
+  },
+}
+
+// Timestamps and cuts
+
+function findMessageResult(context: Context): Result | undefined {
+  const { run, from, isRepair, names } = context
+  if (run.serversAt(run.to).every(({ up }) => up !== 'up'))
+    return { kind: 'blocked', at: from, text: 'no process is left running that could execute an event' }
+
+  const receipt = run.notes('receives', 'receivesTimed')[0]
+  if (isClockFault(context))
+    return { kind: 'tolerated', at: receipt?.at ?? run.undelivered[0]?.at ?? from, text: clocks(context) }
+
+  const lost = run.undelivered.find(({ message }) => message.type === 'msg')
+  const message = lost?.message as Message | undefined
+  if (lost && message?.type === 'msg' && !(isRepair && receipt))
+    return { kind: 'tolerated', at: lost.at, ...describeMissingMessage(names(lost.to), message, context) }
+  if (!receipt) return undefined
+
+  const { message: name, calculation } = receipt.values
+  const fact = `${names(receipt.node)} receives ${name}${calculation ? ` and computes ${calculation}` : ''}`
+  return { kind: isRepair ? 'recovered' : 'tolerated', at: receipt.at, text: `${fact}. ${describeRule(context)}` }
+}
+
+function describeMissingMessage(receiver: string, message: Extract<Message, { type: 'msg' }>, { config }: Context) {
+  const { name, lamport, vector } = message
+  const fact = `${receiver} does not receive ${name}`
+  if (config.clock === 'none') {
+    const text = `${fact}, but only a received message can become an orphan, so ${name} cannot force a rollback`
+    return { text, detail: 'Checkpoints do not save or resend messages in transit.' }
+  }
+
+  const timestamp = showsTimestamps(config) ? ` or its timestamp ${vector ? formatVector(vector) : lamport}` : ''
+  if (!vector)
+    return {
+      text: `${fact}${timestamp}. A message that does not arrive orders no events, so it cannot violate the clock condition`,
+    }
+  return {
+    text: `${fact}${timestamp}. A message that does not arrive orders no events, so no vector has to count it`,
+    detail: `In a cut that contains its send, ${name} is in transit. Only a receipt without its send makes a cut inconsistent.`,
+  }
+}
+
+function describeRule({ action, config, names }: Context): string {
+  if (action.do === 'wipe') return `${names(action.node)} has lost its disk, and starts again from its initial state`
+  if (config.clock === 'none') return 'A message that is late or repeated is no orphan, so no process rolls back for it'
+  if (action.do === 'restart')
+    return `${names(action.node)} kept its logical clock on disk, so its timestamps keep growing`
+  if (action.do === 'heal')
+    return 'Logical clocks need no repair, because each message carries its sender’s whole timestamp'
+  if (action.do === 'duplicate') return 'A duplicate is just one more receive event'
+  return 'Timestamps depend on the order of events, not on how long a message takes'
+}
+
+// Rollback recovery
+
+function describeOrphans(at: Micros, context: Context): readonly string[] {
+  const { run, names, config } = context
+  const processes = run.serversAt(at)
+  return processes.flatMap(({ id, up, context: { disk } }) =>
+    disk.events.flatMap(({ received }) => {
+      if (!received || up === 'down') return []
+      const { from, serial, message } = received
+      const undone = processes.find((sender) => sender.id === from)?.context.disk.undone[from] ?? []
+      if (!undone.some(([after, upTo]) => after < serial && serial <= upTo)) return []
+
+      const cause = config.rules['roll-back-orphans']
+        ? describeObstacle(id, [from], at, context)
+        : 'rolling back is switched off'
+      return `${names(id)} keeps the orphan ${message}, whose send ${names(from)} has undone, because ${cause ?? 'it has no ROLLBACK for it'}`
+    }),
+  )
+}
+
+function findRecoveryResult(context: Context): Result | undefined {
+  const { run, action, from, names } = context
+  const orphan = findLastingSentence((at) => describeOrphans(at, context), context)
+  if (orphan) return { kind: 'blocked', ...orphan }
+
+  const target = 'node' in action ? action.node : undefined
+  const restore = run.notes('restores').find(({ node }) => node === target)
+  const rollback = run.notes('rollsBack')[0]
+  const at = run.notes('restores', 'rollsBack', 'hasNoOrphan').at(-1)?.at ?? from
+  const kind = context.isRepair ? 'recovered' : 'tolerated'
+
+  if (rollback && (restore || context.isRepair)) {
+    const { from: sender, message, restored } = rollback.values
+    const cause = `${names(String(sender))} has undone the send of ${message}`
+    const text = `${cause}, so ${names(rollback.node)} rolls back to ${restored} to remove that orphan from the recovery line`
+    return { kind, at, text }
+  }
+  if (restore && !isClockFault(context)) {
+    const text = `${names(restore.node)} restarts from ${restore.values['restored']}. No running process has an orphan message, so no other rolls back`
+    return { kind, at, text, detail: `${names(restore.node)} loses ${restore.values['events']}.` }
+  }
+  return action.do === 'crash' ? describeCrash(action.node, context) : undefined
+}
+
+function describeCrash(id: string, { run, from, names }: Context): Result | undefined {
+  const disk = run.serversAt(from).find((process) => process.id === id)?.context.disk
+  if (!disk) return undefined
+
+  const { number, serial } = getLatestCheckpoint(disk)
+  const saved = number === 0 ? 'its initial state' : `its checkpoint C${number}`
+  const { length } = disk.events.filter((event) => event.serial > serial)
+  if (length === 0)
+    return {
+      kind: 'tolerated',
+      at: from,
+      text: `${names(id)} has no event after ${saved}, so its crash undoes no send and creates no orphan`,
+    }
+
+  const text = `${names(id)} loses the ${countWithNoun(length, 'event')} after ${saved}, and the search for a recovery line waits for its restart`
+  return { kind: 'blocked', at: from, text }
+}

@@ -1,0 +1,218 @@
+import type { Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
+import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import {
+  describeLoss,
+  describeObstacle,
+  describeRestart,
+  describeUnreachable,
+  explainSlowLink,
+  findLastingSentence,
+} from '../../../core/protocol-kit/waiting-results.ts'
+import {
+  findDeadlock,
+  getPermissionsNeeded,
+  getPhase,
+  getWaitForEdges,
+  type SeekerState,
+  type State,
+} from './invariants.ts'
+import { usesClocks } from './settings.ts'
+import type { Config } from './spec.ts'
+
+type Context = ResultContext<State, Config>
+type Node = NodeState<State>
+
+function clocks({ config }: Context): string {
+  const stay = 'the clock only times a node’s stay in the critical section'
+  if (config.algorithm === 'token-ring' && config.regenerate)
+    return 'clocks time the critical section and the token timeout, and no second token has appeared so far'
+  if (usesClocks(config)) return `Lamport timestamps order the requests, and ${stay}`
+  const permission = { central: 'the coordinator’s GRANT', 'token-ring': 'the token' }[config.algorithm as string]
+  return `entering depends on ${permission ?? 'votes'}, and ${stay}`
+}
+
+export const results: ResultRules<State, Config> = {
+  milestones: { enters: { phrase: 'enter the critical section' } },
+
+  clocks,
+
+  find(context) {
+    const result = findBlocked(context) ?? findEntry(context)
+    return result ? [result] : []
+  },
+
+  explain(result, context) {
+    if (result.kind === 'violation') return explainViolation(result, context)
+    if (result.kind !== 'delayed') return null
+    if (isClockFault(context)) return `${result.fact}, because a node times its stay inside by its own clock`
+    return explainSlowLink(result, 'a node waits without a timeout', context)
+  },
+}
+
+function explainViolation({ check, fact, nodes, at }: ComparedResult, context: Context): string | null | undefined {
+  const { config, action, run } = context
+  const ordersByTimestamp = config.algorithm === 'lamport' || config.algorithm === 'ricart-agrawala'
+  if (check === 'happened-before-order' && !ordersByTimestamp) return null
+
+  if (run.notes('regenerates').some((note) => note.at <= at))
+    return `${fact}: a timeout cannot tell a slow token from a lost one`
+  if (action.do === 'duplicate') return `${fact}: the algorithm assumes that the network duplicates no message`
+
+  const isOrder = check?.endsWith('-order')
+  const restart = describeRestart(isOrder ? nodes : run.serversAt(at).map(({ id }) => id), context)
+  return restart && `${fact}: ${restart}${isOrder ? ', including its Lamport clock' : ''}`
+}
+
+// A request is never granted
+
+/** `cause` is the fault that keeps the node waiting, if the run shows it. */
+interface Wait {
+  readonly text: string
+  readonly cause: string | undefined
+}
+
+function findBlocked(context: Context): Result | undefined {
+  const { run, config, from } = context
+  const getWaiting = (at: Micros) => run.serversAt(at).filter((node) => node.up === 'up' && getPhase(node) === 'wanted')
+  if (run.serversAt(run.to).every((node) => node.up !== 'up' || node.context.kind === 'coordinator'))
+    return { kind: 'blocked', at: from, text: 'no process is left running that could request the critical section' }
+
+  const stuck = getWaiting(run.to).map(({ id }) => id)
+  const find = (describe: (wait: Wait) => string | undefined) =>
+    findLastingSentence(
+      (at) => getWaiting(at).flatMap((node) => (stuck.includes(node.id) && describe(getWait(node, at, context))) || []),
+      context,
+    )
+
+  const deadlock = config.deadlockHandling
+    ? undefined
+    : findLastingSentence((at) => describeDeadlock(at, context), context)
+  if (deadlock)
+    return {
+      kind: 'blocked',
+      ...deadlock,
+      detail: 'Without deadlock handling, overlapping requests can deadlock even without a fault.',
+    }
+
+  const found =
+    find(({ text, cause }) => cause && `${text}, but ${cause}`) ??
+    find(({ text }) => `${text}, and no node resends a message that was lost`)
+  const detail = 'The algorithm assumes that no node crashes, and that links eventually deliver every message.'
+  return found && { kind: 'blocked', ...found, detail }
+}
+
+function describeDeadlock(at: Micros, { run, names }: Context): readonly string[] {
+  const cycle = findDeadlock(getWaitForEdges(run.serversAt(at))).map(({ from }) => from)
+  return cycle.length > 0
+    ? [`${names(...cycle)} are deadlocked, because each holds a vote that another of them needs`]
+    : []
+}
+
+function getWait({ id, context: node }: Node, at: Micros, context: Context): Wait {
+  if (node.kind === 'central') return getCentralWait(id, node.coordinator, at, context)
+  return 'permissions' in node ? getPermissionWait(node, at, context) : getTokenWait(id, at, context)
+}
+
+function getCentralWait(id: NodeId, coordinator: NodeId, at: Micros, context: Context): Wait {
+  const { run, names } = context
+  const state = run.serversAt(at).find((node) => node.id === coordinator)?.context
+  const lock = state?.kind === 'coordinator' ? state.disk : undefined
+  const isQueued = lock?.queue.includes(id) && !describeUnreachable(id, [coordinator], at, context)
+  if (!isQueued || !lock?.holder) {
+    const text = `${names(id)} needs a GRANT from the coordinator to enter`
+    return { text, cause: describeObstacle(id, [coordinator], at, context) }
+  }
+
+  const text = `the coordinator grants ${names(id)}’s request only after a RELEASE from ${names(lock.holder)}`
+  return { text, cause: describeObstacle(coordinator, [lock.holder], at, context) }
+}
+
+function getTokenWait(id: NodeId, at: Micros, context: Context): Wait {
+  const { run, names } = context
+  const world = run.worldAt(at)
+  const text = `${names(id)} needs the token to enter`
+
+  const inFlight = world.inFlight.find(({ message }) => message.type === 'token')?.messageId
+  if (inFlight) return { text, cause: describeUnreachable(inFlight.from, [inFlight.to], at, context) }
+
+  const holder = world.nodes.find(({ state, inbox }) => {
+    const node = state.context as State
+    const hasToken = node.kind === 'token-ring' && node.token !== null
+    return state.up !== 'down' && (hasToken || inbox.some(({ type }) => type === 'token'))
+  })?.state
+  if (holder) return { text, cause: holder.up === 'paused' ? `${names(holder.id)} has it and is paused` : undefined }
+
+  const lost = run.undelivered.find((entry) => entry.message.type === 'token' && entry.at <= at)
+  const where =
+    lost?.why === 'refused'
+      ? `the token was lost at ${names(lost.to)}, which had crashed`
+      : lost && describeLoss(lost, context)
+  return { text, cause: `${where ?? 'the token is lost'}, and no node creates a new one` }
+}
+
+function getPermissionWait(node: SeekerState, at: Micros, context: Context): Wait {
+  const { run, names } = context
+  const { self } = node
+  const missing = getPermissionsNeeded(node).filter((id) => !node.permissions.includes(id))
+  const cause = describeObstacle(self, missing, at, context)
+  const text = `${names(self)} needs ${describePermissions(node, context)} to enter`
+
+  const head = node.queue[0]?.node
+  if (node.kind === 'lamport' && missing.length === 0 && head !== undefined) {
+    const behind = `${names(self)} needs a RELEASE from ${names(head)}, whose request heads its queue`
+    return { text: behind, cause: describeObstacle(self, [head], at, context) }
+  }
+  if (cause) return { text, cause }
+
+  for (const { id, context: voter } of run.serversAt(at)) {
+    const holder = voter.kind === 'maekawa' && missing.includes(id) ? voter.votedFor?.node : undefined
+    const obstacle = holder && describeObstacle(id, [holder], at, context)
+    if (obstacle)
+      return { text: `${names(self)} needs ${names(id)}’s vote, which ${names(holder)} must release`, cause: obstacle }
+  }
+  return { text, cause: undefined }
+}
+
+function describePermissions(node: State, { names }: Context): string {
+  switch (node.kind) {
+    case 'maekawa':
+      return `the votes of its voting set (${names(...node.votingSet)})`
+    case 'lamport':
+      return 'a later timestamp from every other node'
+    case 'ricart-agrawala':
+      return 'a REPLY from every other node'
+    case 'token-ring':
+      return 'the token'
+    default:
+      return 'a GRANT from the coordinator'
+  }
+}
+
+// Every request is granted
+
+function findEntry(context: Context): Result | undefined {
+  const { run, from, isRepair, action, names, config } = context
+  const waited = run.serversAt(from).flatMap((node) => (getPhase(node) === 'wanted' ? node.id : []))
+  // A request from before a fault may already have had all that it needs.
+  const entries = run.notes('enters')
+  const entry = entries.find(({ node }) => waited.includes(node) === isRepair) ?? entries[0]
+  const node = entry && run.serversAt(entry.at).find(({ id }) => id === entry.node)?.context
+  if (!entry || !node) return undefined
+
+  const { at } = entry
+  const kind = isRepair ? 'recovered' : 'tolerated'
+  if (isClockFault(context)) return { kind, at, text: clocks(context) }
+
+  const fact = `${names(entry.node)} enters the critical section`
+  const needs = describePermissions(node, context)
+  const [regeneration] = run.notes('regenerates')
+  if (regeneration && regeneration.at <= at)
+    return { kind, at, text: `${fact}, because ${names(regeneration.node)} timed out and created a new token` }
+  if (isRepair) return { kind, at, text: `${fact}, because it now gets ${needs}` }
+  if (action.do === 'drop' && config.algorithm === 'lamport')
+    return { kind, at, text: `${fact}, because a later message from the same sender makes up for the lost one` }
+
+  const isPartial = node.kind === 'central' || node.kind === 'maekawa'
+  return { kind, at, text: `${fact}, because it ${isPartial ? 'needs only' : 'still gets'} ${needs}` }
+}

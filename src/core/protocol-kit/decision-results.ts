@@ -1,0 +1,72 @@
+import type { Micros, NodeState } from '../engine/protocol.ts'
+import type { Result, ResultContext } from '../engine/protocol/results.ts'
+import { findLastingSentence } from './waiting-results.ts'
+
+/** The results of an algorithm that runs once, and in which each node makes one final decision. */
+
+interface Decider {
+  readonly hasCrashed: boolean
+}
+
+export interface DecisionRules<S> {
+  /** The names of the notes with which a node decides. */
+  readonly notes: readonly string[]
+  /** Returns the words after `decide`, such as `0` or `to attack`. Returns `undefined` if the node is undecided. */
+  readonly getDecision: (node: S) => string | undefined
+  /** Default: every node. */
+  readonly mustDecide?: (node: S) => boolean
+  /** Returns the clause after `because` for nodes that agree. */
+  readonly explainAgreement: (nodes: readonly NodeState<S>[], at: Micros) => string
+  /** Returns why a node that never decides is waiting at a time. */
+  readonly explainWaiting: (node: NodeState<S>, at: Micros) => string | undefined
+}
+
+/** Finds every result but a disagreement that begins after the action, which a checker reports. */
+export function findDecisionResults<S extends Decider>(
+  { notes, getDecision, mustDecide = () => true, explainAgreement, explainWaiting }: DecisionRules<S>,
+  context: Omit<ResultContext<S>, 'config'>,
+): readonly Result[] {
+  const { run, healthy, from, isRepair, names } = context
+  const isCorrect = ({ up, byzantine, context: node }: NodeState<S>) =>
+    up === 'up' && !byzantine && !node.hasCrashed && mustDecide(node)
+  const correct = run.serversAt(run.to).filter(isCorrect)
+  const ids = correct.map(({ id }) => id)
+  const decisions = new Set(correct.map((node) => getDecision(node.context)))
+
+  if (decisions.has(undefined)) {
+    const undecided = correct.flatMap((node) => (getDecision(node.context) === undefined ? node.id : []))
+    const describe = (at: Micros) =>
+      run.serversAt(at).flatMap((node) => (undecided.includes(node.id) && explainWaiting(node, at)) || [])
+    const waiting = findLastingSentence(describe, context)
+    return waiting ? [{ kind: 'blocked', ...waiting }] : []
+  }
+
+  const [restart] = run.notes('staysOut')
+  if (isRepair && restart) {
+    const text = `${names(restart.node)} cannot rejoin, because it lost its state and the algorithm has no recovery`
+    return [{ kind: 'blocked', at: restart.at, text, detail: 'It still counts as a crashed node.' }]
+  }
+
+  const [decision] = decisions
+  if (decision === undefined)
+    return [{ kind: 'blocked', at: from, text: 'no correct node is left running that could decide' }]
+
+  const at = run.notes(...notes).findLast(({ node }) => ids.includes(node))?.at
+  if (at === undefined) return [describeFinishedRun(decisions.size === 1, context)]
+  if (decisions.size > 1) return []
+
+  const expected = healthy.serversAt(healthy.to).find(isCorrect)
+  const usual = (expected && getDecision(expected.context)) ?? decision
+  const subject = ids.length > 3 ? `all ${ids.length} correct nodes` : names(...ids)
+  const fact = `${subject} ${ids.length > 1 ? 'decide' : 'decides'} ${decision}`
+  const text = `${fact}, because ${explainAgreement(correct, at)}`
+  if (isRepair) return [{ kind: 'recovered', at, text }]
+  if (usual === decision) return [{ kind: 'tolerated', at, text }]
+  return [{ kind: 'different-result', at, text, detail: `Without your faults, the decision is ${usual}.` }]
+}
+
+function describeFinishedRun(agrees: boolean, { from, isRepair }: Pick<ResultContext, 'from' | 'isRepair'>): Result {
+  if (!agrees) return { kind: 'diverged', at: from, text: 'the nodes still disagree, because a decision is final' }
+  const text = 'the correct nodes have already decided, and a decision is final'
+  return { kind: isRepair ? 'no-effect-yet' : 'tolerated', at: from, text }
+}
