@@ -65,7 +65,8 @@ export const sandbox: AlgorithmSandbox = {
       },
     },
   ],
-  traffic: ['Start election'],
+  // A restarted node starts an election by itself.
+  traffic: [(_count, world, action) => (action?.do === 'restart' ? [] : commandLowest('elect', world))],
   tasks: [
     {
       text: 'When no election is running, click Start election. Who wins?',

@@ -13,6 +13,8 @@ export interface DecisionRules<S> {
   readonly notes: readonly string[]
   /** Returns the words after `decide`, such as `0` or `to attack`. Returns `undefined` if the node is undecided. */
   readonly getDecision: (node: S) => string | undefined
+  /** The correct nodes that must decide, in the plural. Default: `correct nodes`. */
+  readonly noun?: string
   /** Default: every node. */
   readonly mustDecide?: (node: S) => boolean
   /** Returns the clause after `because` for nodes that agree. */
@@ -23,7 +25,14 @@ export interface DecisionRules<S> {
 
 /** Finds every result but a disagreement that begins after the action, which a checker reports. */
 export function findDecisionResults<S extends Decider>(
-  { notes, getDecision, mustDecide = () => true, explainAgreement, explainWaiting }: DecisionRules<S>,
+  {
+    notes,
+    getDecision,
+    noun = 'correct nodes',
+    mustDecide = () => true,
+    explainAgreement,
+    explainWaiting,
+  }: DecisionRules<S>,
   context: Omit<ResultContext<S>, 'config'>,
 ): readonly Result[] {
   const { run, healthy, from, isRepair, names } = context
@@ -49,7 +58,7 @@ export function findDecisionResults<S extends Decider>(
 
   const [decision] = decisions
   if (decision === undefined)
-    return [{ kind: 'blocked', at: from, text: 'no correct node is left running that could decide' }]
+    return [{ kind: 'blocked', at: from, text: `no ${noun} are left running that could decide` }]
 
   const at = run.notes(...notes).findLast(({ node }) => ids.includes(node))?.at
   if (at === undefined) return [describeFinishedRun(decisions.size === 1, context)]
@@ -57,7 +66,7 @@ export function findDecisionResults<S extends Decider>(
 
   const expected = healthy.serversAt(healthy.to).find(isCorrect)
   const usual = (expected && getDecision(expected.context)) ?? decision
-  const subject = ids.length > 3 ? `all ${ids.length} correct nodes` : names(...ids)
+  const subject = ids.length > 3 ? `all ${ids.length} ${noun}` : names(...ids)
   const fact = `${subject} ${ids.length > 1 ? 'decide' : 'decides'} ${decision}`
   const text = `${fact}, because ${explainAgreement(correct, at)}`
   if (isRepair) return [{ kind: 'recovered', at, text }]

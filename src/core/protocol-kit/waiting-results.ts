@@ -32,20 +32,16 @@ export function describeUnreachable(node: NodeId, peers: readonly NodeId[], at: 
 /** Returns `S2 has lost its memory in a crash`, if the latest action has restarted one of `nodes`. */
 export function describeRestart(nodes: readonly NodeId[], { action, names }: Context): string | undefined {
   if ((action.do !== 'restart' && action.do !== 'wipe') || !nodes.includes(action.node)) return undefined
-  return `${names(action.node)} ${action.do === 'wipe' ? 'has lost its disk' : 'was down and has lost its memory'}`
+  return `${names(action.node)} ${action.do === 'wipe' ? 'has lost its disk' : 'has lost its memory in a crash'}`
 }
 
-/** Returns why `node` lacks a message from `peers`: they are unreachable, a message was lost, or one has restarted. */
+/** Returns why `node` lacks a message from `peers`: they are unreachable, or a message was lost. */
 export function describeObstacle(node: NodeId, peers: readonly NodeId[], at: Micros, context: Context) {
   const lost = context.run.undelivered.find(
     ({ from, to, at: lostAt }) =>
       lostAt <= at && ((from === node && peers.includes(to)) || (to === node && peers.includes(from))),
   )
-  return (
-    describeUnreachable(node, peers, at, context) ??
-    (lost && describeLoss(lost, context)) ??
-    describeRestart([node, ...peers], context)
-  )
+  return describeUnreachable(node, peers, at, context) ?? (lost && describeLoss(lost, context))
 }
 
 /** Returns `S2’s clock is behind`, for the first of `nodes` whose clock differs from the true time. */

@@ -9,8 +9,10 @@ type Context = ResultContext<State, Config>
 export const results: ResultRules<State, Config> = {
   clocks: () => 'Ben-Or’s algorithm is asynchronous, so it uses no clocks or timeouts',
 
-  find: (context) =>
-    findDecisionResults<State>(
+  find(context) {
+    // A node that waits for the user to deliver a message is not blocked.
+    if (context.run.worldAt(context.from).isManual) return []
+    return findDecisionResults<State>(
       {
         notes: ['decides'],
         getDecision: ({ decision }) => decision?.value.toString(),
@@ -18,7 +20,8 @@ export const results: ResultRules<State, Config> = {
         explainWaiting: (node, at) => explainWaiting(node, at, context),
       },
       context,
-    ),
+    )
+  },
 
   explain: ({ check }) => (check === 'termination' ? null : undefined),
 }
@@ -40,7 +43,9 @@ function explainWaiting({ id, context: node }: NodeState<State>, at: Micros, con
   const noun = node.awaits === 'propose' ? 'proposals' : 'reports'
   const need = `${names(id)} needs ${quorum} of ${node.members.length} ${noun} in round ${node.round}`
 
-  const stopped = run.serversAt(at).filter((other) => missing.includes(other.id) && other.context.hasCrashed)
+  const stopped = run
+    .serversAt(at)
+    .filter((other) => missing.includes(other.id) && other.up === 'up' && other.context.hasCrashed)
   const obstacle =
     stopped.length > 0
       ? `${names(...stopped.map((other) => other.id))} cannot rejoin after a crash`

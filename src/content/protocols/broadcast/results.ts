@@ -7,6 +7,7 @@ import {
   explainSlowLink,
   findLastingSentence,
 } from '../../../core/protocol-kit/waiting-results.ts'
+import { plural } from '../../../lib/format-text.ts'
 import type { Entry } from './process.ts'
 import type { State } from './protocol.ts'
 import { compareTimestamps, isRelaying, isTotalOrder, type Config } from './spec.ts'
@@ -43,7 +44,7 @@ export const results: ResultRules<State, Config> = {
       return explainSlowLink(result, 'the algorithm waits without a timeout', context)
     }
     if (kind !== 'violation' || !isClaimed(check, context.config)) return null
-    const restart = describeRestart(nodes, context)
+    const restart = describeDowntime(nodes, context)
     return restart && `${fact}: ${restart}`
   },
 }
@@ -53,6 +54,13 @@ function isClaimed(check: string | undefined, config: Config): boolean {
   if (check === 'total-order') return isTotalOrder(config)
   if (check === 'fifo-order') return ['fifo', 'causal', 'lamport'].includes(config.order)
   return check !== 'causal-order' || ['causal', 'lamport'].includes(config.order)
+}
+
+/** A restarted node keeps its deliveries on disk, so what it lacks are the messages of its downtime. */
+function describeDowntime(nodes: readonly string[], context: Context): string | undefined {
+  const { action, names } = context
+  if (action.do !== 'restart') return describeRestart(nodes, context)
+  return nodes.includes(action.node) ? `${names(action.node)} was down, and no node resends what it missed` : undefined
 }
 
 const isSame = (a: Broadcast, b: Broadcast) => a.id === b.id && a.text === b.text
@@ -137,7 +145,8 @@ function describeHeld(node: Node, broadcast: Broadcast, at: Micros, needsCause: 
   const wait = entry && getWait(node, entry, at, context)
   if (!wait) return undefined
 
-  const cause = describeObstacle(node.id, wait.peers, at, context)
+  const cause =
+    describeObstacle(node.id, wait.peers, at, context) ?? describeDowntime([node.id, ...wait.peers], context)
   if (cause) return `${wait.text}, but ${cause}`
   return needsCause ? undefined : `${wait.text}, and no node resends a lost message`
 }
@@ -150,10 +159,14 @@ function describeNotReceived(node: Node, { id, origin, text }: Broadcast, at: Mi
     return `${names(node.id)} discards “${text}” as a duplicate, because ${names(origin)} lost its disk and reused a sequence number`
 
   const cause = describeObstacle(node.id, [origin], at, context)
+  const fact = `${names(node.id)} does not deliver “${text}”`
+  const downtime = describeDowntime([node.id], context)
+  if (!cause && downtime) return `${fact}, because ${downtime}`
+
   const isInFlight = run.worldAt(at).inFlight.some(({ messageId }) => messageId.to === node.id)
   if (!cause && isInFlight) return undefined
-  const limit = isRelaying(config) ? 'no relayed copy arrives' : 'no node relays or resends it'
-  return `${names(node.id)} does not deliver “${text}”, because ${cause ?? 'its copy was lost'}, and ${limit}`
+  const limit = isRelaying(config) ? 'no relayed copy arrives' : 'no other node relays it'
+  return `${fact}, because ${cause ?? 'its copy was lost'}, and ${limit}`
 }
 
 function findBlocked(broadcasts: readonly Broadcast[], context: Context): Result | undefined {
@@ -186,21 +199,24 @@ function findBlocked(broadcasts: readonly Broadcast[], context: Context): Result
 function findDelivered(broadcasts: readonly Broadcast[], context: Context): Result | undefined {
   const { run, from, isRepair, names } = context
   const running = getRunning(run.to, context)
-  const [broadcast] = broadcasts
+  const deliveries = run.notes(...DELIVERY_NOTES)
+  const broadcast =
+    broadcasts.find(({ text }) => deliveries.some(({ values }) => values['text'] === text)) ?? broadcasts[0]
   if (running.length === 0) return { kind: 'blocked', at: from, text: 'no node is left running that could broadcast' }
   if (!broadcast || !running.every((node) => hasDelivered(node, broadcast))) return undefined
 
-  const last = run.notes(...DELIVERY_NOTES).findLast(({ values }) => values['text'] === broadcast.text)
+  const last = deliveries.findLast(({ values }) => values['text'] === broadcast.text)
   const at = Math.max(from, last?.at ?? from, run.undelivered[0]?.at ?? from)
-  const subject =
-    running.length > 1 ? `all ${running.length} running nodes deliver` : `${names(running[0]?.id ?? '')} delivers`
-  const text = `${subject} “${broadcast.text}”, because ${explainDelivery(running.length, at, context)}`
+  const ids = running.map(({ id }) => id)
+  const subject = ids.length > 2 ? `all ${ids.length} running nodes` : names(...ids)
+  const text = `${subject} ${plural(ids.length, 'delivers', 'deliver')} “${broadcast.text}”, because ${explainDelivery(running.length, at, context)}`
   return { kind: isRepair ? 'recovered' : 'tolerated', at, text }
 }
 
 function explainDelivery(running: number, at: Micros, { run, action, config, isRepair }: Context): string {
   const { length } = run.serversAt(at)
-  if (action.do === 'heal' || action.do === 'resume') return 'the delayed messages arrive, and no node has timed out'
+  if (action.do === 'heal' || action.do === 'resume')
+    return 'the messages were only delayed, and the algorithm waits without a timeout'
   if (action.do === 'duplicate') return 'a node recognizes a duplicate by the message’s id and ignores it'
 
   const isCopyMissing = run.undelivered.some(({ to }) =>

@@ -1,6 +1,7 @@
 import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import { findDecisionResults } from '../../../core/protocol-kit/decision-results.ts'
+import { isClockFault } from '../../../core/protocol-kit/results.ts'
 import { describeObstacle, describeWrongClock } from '../../../core/protocol-kit/waiting-results.ts'
 import { plural } from '../../../lib/format-text.ts'
 import type { Config } from './general.ts'
@@ -20,8 +21,9 @@ export const results: ResultRules<State, Config> = {
       {
         notes: ['usesOnlyValue', 'followsMajority', 'findsNoMajority', 'obeysSigned', 'hasTwoOrders', 'hasNoOrder'],
         getDecision: ({ decision }) => (decision ? `to ${decision}` : undefined),
+        noun: 'loyal lieutenants',
         mustDecide: ({ kind }) => kind !== 'commander',
-        explainAgreement: ([first], at) => (first ? explainDecision(first, at, context) : ''),
+        explainAgreement: (lieutenants, at) => explainAgreement(lieutenants, at, context),
         explainWaiting({ id }, at) {
           const wrongClock = describeWrongClock([id], at, context)
           return wrongClock && `${context.names(id)} has not decided, because ${clocks()} and ${wrongClock}`
@@ -36,6 +38,17 @@ export const results: ResultRules<State, Config> = {
 /** Returns why a lieutenant lacks ORDERs from `senders`. */
 const describeCause = (id: string, senders: readonly string[], at: Micros, context: Context) =>
   describeWrongClock([id, ...senders], at, context) ?? describeObstacle(id, senders, at, context)
+
+function explainAgreement(lieutenants: readonly General[], at: Micros, context: Context): string {
+  const { run } = context
+  const isAnyLate = run.notes('discardsLate').length > 0 || run.undelivered.length > 0
+  if (isClockFault(context) && !isAnyLate)
+    return 'the wrong clock shifts one general’s rounds, but every ORDER still arrives before its round ends'
+
+  const affected = [...run.undelivered.map(({ to }) => to), ...run.notes('discardsLate').map(({ node }) => node)]
+  const example = lieutenants.find(({ id }) => affected.includes(id)) ?? lieutenants[0]
+  return example ? explainDecision(example, at, context) : ''
+}
 
 /** Returns the rule by which a lieutenant has made its decision. */
 function explainDecision({ id, context: general }: General, at: Micros, context: Context): string {
@@ -76,7 +89,7 @@ function explainViolation({ check, nodes, at }: ComparedResult, context: Context
     const [uninformed, informed] = count(first) < count(second) ? [first, second] : [second, first]
     if (uninformed.context.kind === 'commander') return undefined
     const cause = describeCause(uninformed.id, [informed.id], at, context)
-    return `${fact}, because ${names(uninformed.id)} did not get a signed order in time${cause ? `: ${cause}` : ''}`
+    return `${fact}, because ${names(uninformed.id)} missed one of the signed orders${cause ? `: ${cause}` : ''}`
   }
 
   const hasMissedOrder = run.notes('assumesRetreat').some((note) => note.at <= at)

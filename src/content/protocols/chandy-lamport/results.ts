@@ -1,4 +1,5 @@
-import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import { isClockFault } from '../../../core/protocol-kit/results.ts'
 import {
   describeLoss,
   describeRestart,
@@ -18,6 +19,8 @@ export const results: ResultRules<State, Config> = {
     switch (result.kind) {
       case 'blocked':
         return explainIncomplete(result, context)
+      case 'outcome-unknown':
+        return explainLateSnapshot(result, context)
       case 'delayed':
         return explainSlowLink(result, 'a snapshot waits for every marker', context) ?? explainResend(result, context)
       case 'tolerated':
@@ -54,7 +57,7 @@ function describeResend({ at }: ComparedResult, { run, names }: Context): string
   const gap = run.notes('waits').find((note) => note.at <= at)
   return (
     gap &&
-    `${names(gap.node)} noticed a gap in the FIFO channel from ${names(String(gap.values['from']))} and had it filled`
+    `${names(gap.node)} noticed a gap in the FIFO channel from ${names(String(gap.values['from']))} and asked for a retransmission`
   )
 }
 
@@ -63,9 +66,20 @@ function explainResend(result: ComparedResult, context: Context): string | undef
   return resend && `${result.fact}, because ${resend}`
 }
 
+function explainLateSnapshot(result: ComparedResult, context: Context): Partial<Result> | undefined {
+  const { late, client = '' } = result.request ?? {}
+  if (late?.outcome !== 'ok') return undefined
+
+  const { at, value } = late
+  const reason = describeResend({ ...result, at }, context) ?? 'it waits for every marker and report, however late'
+  const text = `the snapshot completes with a total of ${Number(value)}, because ${reason}`
+  const detail = `${context.names(client)}’s request had timed out by then.`
+  return { kind: context.isRepair ? 'recovered' : 'delayed', at, text, detail }
+}
+
 function explainComplete(result: ComparedResult, context: Context): string | undefined {
-  const { action, isRepair } = context
-  if (!isRepair && (action.do === 'skew' || action.do === 'drift')) return undefined
+  const { action } = context
+  if (isClockFault(context)) return undefined
 
   const fact = `the snapshot completes with a total of ${Number(result.request?.value)}`
   const resend = describeResend(result, context)

@@ -16,6 +16,7 @@ export const results: ResultRules<State, Config> = {
     const isBerkeley = context.config.algorithm === 'berkeley'
     const result =
       findCutOff(server, others, context) ??
+      findUnusedLink(server, context) ??
       findLostMessage(server, context) ??
       (isBerkeley ? findRound(server, context) : findSample(server, context))
     return result ? [result] : []
@@ -42,6 +43,13 @@ function findCutOff(server: NodeId, others: readonly NodeId[], context: Context)
   const drift = plural(cutOff.length, 'its clock drifts', 'their clocks drift')
   const text = `${cause}, so ${names(...cutOff)} ${plural(cutOff.length, 'misses', 'miss')} ${role}, and ${drift} freely`
   return { kind: 'blocked', at: run.undelivered[0]?.at ?? from, text }
+}
+
+function findUnusedLink(server: NodeId, { action, from, isRepair, names }: Context): Result | undefined {
+  const ends = 'from' in action && 'to' in action ? [action.from, action.to].flatMap((id) => id ?? []) : []
+  if (isRepair || ends.length === 0 || ends.includes(server)) return undefined
+  const text = `${names(...ends)} exchange messages only with ${names(server)}, so the algorithm does not use their link`
+  return { kind: 'tolerated', at: from, text }
 }
 
 function findLostMessage(server: NodeId, context: Context): Result | undefined {
@@ -140,6 +148,11 @@ function findRound(coordinator: NodeId, context: Context): Result | undefined {
   }
 
   const missing = servers.flatMap(({ id }) => (clocks.some(({ node }) => node === id) ? [] : id))
+  const late = servers.flatMap(({ id, up }) => (up === 'up' && missing.includes(id) ? id : []))
+  if (late.length > 0) {
+    const text = `${names(coordinator)} does not adjust ${names(...late)}, because it waits at most ${config.timeoutMs} ms for the responses of a round`
+    return { kind: 'blocked', at, text }
+  }
   if (missing.length > 0)
     return {
       kind,

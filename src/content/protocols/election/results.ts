@@ -142,18 +142,21 @@ function findAgreement(context: Context): Result | undefined {
   if (!winner) return { kind: 'blocked', at: from, text: 'no node is left running that could win an election' }
 
   const last = run.notes(...DECIDING_NOTES).at(-1)
-  if (!last || running.some((node) => node.context.elected !== winner.context.id)) return undefined
+  const [lost] = run.undelivered
+  if (!(last || lost) || running.some((node) => node.context.elected !== winner.context.id)) return undefined
 
-  const at = Math.max(last.at, run.undelivered[0]?.at ?? from)
+  const at = Math.max(last?.at ?? from, lost?.at ?? from)
   if (isClockFault(context)) return { kind: 'tolerated', at, text: clocks(context) }
   const text = `every running node elects ${names(winner.id)}, the highest running id, because ${explainAgreement(context)}`
   return { kind: isRepair ? 'recovered' : 'tolerated', at, text }
 }
 
-function explainAgreement({ run, config, action, names }: Context): string {
+function explainAgreement({ run, config, action, from, names }: Context): string {
   if (config.algorithm !== 'bully') {
     const [skip] = run.notes('skips')
     if (skip) return `${names(skip.node)} skips its successor after a missing ACK`
+    if (run.undelivered.some(({ message }) => message.type === 'elected'))
+      return 'they had all recorded it before ELECTED stopped'
     return action.do === 'duplicate'
       ? 'a duplicate cannot change which id is highest'
       : 'that id gets around the whole ring'
@@ -161,6 +164,12 @@ function explainAgreement({ run, config, action, names }: Context): string {
 
   const [restart] = run.notes('recovers')
   if (restart) return `${names(restart.node)} starts an election when it restarts`
+
+  const isCoordinator = (id: string, at: Micros) =>
+    run.serversAt(at).some((node) => node.id === id && node.leaf.path === 'coordinator')
+  const rivals = run.serversAt(from).filter(({ id }) => isCoordinator(id, from))
+  const deposed = rivals.find(({ id }) => !isCoordinator(id, run.to))
+  if (rivals.length > 1 && deposed) return `${names(deposed.id)} steps down when a higher id announces itself`
   if (run.notes('getsNoCoordinator').length > 0)
     return 'a node that gets no COORDINATOR in time starts the election again'
 
@@ -169,5 +178,7 @@ function explainAgreement({ run, config, action, names }: Context): string {
   if (!lost) return 'its COORDINATOR reaches all lower ids'
   if (!isReceiverRunning) return `an election needs no response from ${names(lost.to)}`
   if (lost.message.type === 'coordinator') return `${names(lost.to)} knows the winner from another announcement`
+  if (lost.message.type === 'election')
+    return 'the highest id announces itself to all, whichever node’s ELECTION reaches it'
   return 'a node stands down after any one ANSWER or COORDINATOR from a higher id'
 }

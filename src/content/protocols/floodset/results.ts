@@ -40,12 +40,12 @@ function explainAgreement(nodes: readonly NodeState<State>[], at: Micros, contex
   if (first && !first.context.known.includes(smallest)) {
     const owners = servers.flatMap((server) => (server.context.input === smallest ? server.id : []))
     const cause = describeWrongClock(owners, at, context) ?? describeObstacle(first.id, owners, at, context)
-    return `the smallest input, ${smallest}, is in no W of theirs after ${rounds}${cause ? `: ${cause}` : ''}`
+    return `the smallest input, ${smallest}, did not reach ${names(...nodes.map(({ id }) => id))} in ${rounds}${cause ? `: ${cause}` : ''}`
   }
 
   if (first && nodes.length === 1) return `a node decides the minimum of its W after ${rounds}, and waits for no other`
-  if (isClockFault(context) && 'node' in context.action)
-    return `the smallest input reaches each in time, although ${names(context.action.node)} times its rounds by a wrong clock`
+  if (isClockFault(context))
+    return 'the wrong clock shifts one node’s rounds, but the smallest input still reaches all in time'
   return `every node sends its W to all in each of ${rounds}, so the smallest input still reaches them`
 }
 

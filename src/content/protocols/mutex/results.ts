@@ -2,7 +2,6 @@ import type { Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import { isClockFault } from '../../../core/protocol-kit/results.ts'
 import {
-  describeLoss,
   describeObstacle,
   describeRestart,
   describeUnreachable,
@@ -96,10 +95,27 @@ function findBlocked(context: Context): Result | undefined {
     }
 
   const found =
+    findStoppedToken(context) ??
     find(({ text, cause }) => cause && `${text}, but ${cause}`) ??
-    find(({ text }) => `${text}, and no node resends a message that was lost`)
+    find(({ text }) => `${text}, and no node resends a message that was lost`) ??
+    findBlockedNextRequest(context)
   const detail = 'The algorithm assumes that no node crashes, and that links eventually deliver every message.'
   return found && { kind: 'blocked', ...found, detail }
+}
+
+/** Finds a node that does not wait yet, but cannot reach a node whose permission it needs. */
+function findBlockedNextRequest(context: Context): Pick<Result, 'at' | 'text'> | undefined {
+  const { run, from, names } = context
+  for (const { id, up, context: node } of run.serversAt(run.to)) {
+    const needed =
+      'permissions' in node ? getPermissionsNeeded(node) : node.kind === 'central' ? [node.coordinator] : []
+    const cause = up === 'up' && describeUnreachable(id, needed, run.to, context)
+    if (!cause) continue
+
+    const at = run.notes('enters').findLast((note) => note.node === id)?.at ?? from
+    return { at, text: `${names(id)}’s next request needs ${describePermissions(node, context)}, but ${cause}` }
+  }
+  return undefined
 }
 
 function describeDeadlock(at: Micros, { run, names }: Context): readonly string[] {
@@ -111,7 +127,17 @@ function describeDeadlock(at: Micros, { run, names }: Context): readonly string[
 
 function getWait({ id, context: node }: Node, at: Micros, context: Context): Wait {
   if (node.kind === 'central') return getCentralWait(id, node.coordinator, at, context)
-  return 'permissions' in node ? getPermissionWait(node, at, context) : getTokenWait(id, at, context)
+  if ('permissions' in node) return getPermissionWait(node, at, context)
+  const text = `${context.names(id)} needs the token, which must pass every node on the ring`
+  return { text, cause: describeUnreachable(id, node.members, at, context) }
+}
+
+/** Returns why `id` gets no message from `peers`. */
+function describeCause(id: NodeId, peers: readonly NodeId[], at: Micros, context: Context): string | undefined {
+  const { action, names } = context
+  const hasRestarted = (action.do === 'restart' || action.do === 'wipe') && peers.includes(action.node)
+  const restart = hasRestarted ? `${names(action.node)} has restarted and does not know that it owes one` : undefined
+  return describeObstacle(id, peers, at, context) ?? restart
 }
 
 function getCentralWait(id: NodeId, coordinator: NodeId, at: Micros, context: Context): Wait {
@@ -121,55 +147,70 @@ function getCentralWait(id: NodeId, coordinator: NodeId, at: Micros, context: Co
   const isQueued = lock?.queue.includes(id) && !describeUnreachable(id, [coordinator], at, context)
   if (!isQueued || !lock?.holder) {
     const text = `${names(id)} needs a GRANT from the coordinator to enter`
-    return { text, cause: describeObstacle(id, [coordinator], at, context) }
+    return { text, cause: describeCause(id, [coordinator], at, context) }
   }
 
   const text = `the coordinator grants ${names(id)}’s request only after a RELEASE from ${names(lock.holder)}`
-  return { text, cause: describeObstacle(coordinator, [lock.holder], at, context) }
+  return { text, cause: describeCause(coordinator, [lock.holder], at, context) }
 }
 
-function getTokenWait(id: NodeId, at: Micros, context: Context): Wait {
+/** A ring without regeneration stops for all nodes, whether or not one of them is waiting. */
+function findStoppedToken(context: Context): Pick<Result, 'at' | 'text'> | undefined {
+  const { algorithm, regenerate } = context.config
+  if (algorithm !== 'token-ring' || regenerate) return undefined
+  return findLastingSentence((at) => {
+    const cause = describeStoppedToken(at, context)
+    return cause ? [`no node can enter without the token, and ${cause}`] : []
+  }, context)
+}
+
+function describeStoppedToken(at: Micros, context: Context): string | undefined {
   const { run, names } = context
   const world = run.worldAt(at)
-  const text = `${names(id)} needs the token to enter`
 
-  const inFlight = world.inFlight.find(({ message }) => message.type === 'token')?.messageId
-  if (inFlight) return { text, cause: describeUnreachable(inFlight.from, [inFlight.to], at, context) }
+  const inFlight = world.inFlight.find(({ message }) => message.type === 'token')
+  if (inFlight) {
+    const { from, to } = inFlight.messageId
+    const cause = describeUnreachable(from, [to], at, context)
+    return cause && `${names(from)} cannot pass it on, because ${cause}`
+  }
 
   const holder = world.nodes.find(({ state, inbox }) => {
     const node = state.context as State
     const hasToken = node.kind === 'token-ring' && node.token !== null
     return state.up !== 'down' && (hasToken || inbox.some(({ type }) => type === 'token'))
   })?.state
-  if (holder) return { text, cause: holder.up === 'paused' ? `${names(holder.id)} has it and is paused` : undefined }
+  if (holder) return holder.up === 'paused' ? `it is stuck at ${names(holder.id)}, which is paused` : undefined
 
   const lost = run.undelivered.find((entry) => entry.message.type === 'token' && entry.at <= at)
-  const where =
-    lost?.why === 'refused'
-      ? `the token was lost at ${names(lost.to)}, which had crashed`
-      : lost && describeLoss(lost, context)
-  return { text, cause: `${where ?? 'the token is lost'}, and no node creates a new one` }
+  if (lost?.why === 'refused')
+    return `${names(lost.from)} has passed the only one to ${names(lost.to)}, which had crashed`
+  if (lost) return `the only one was lost between ${names(lost.from)} and ${names(lost.to)}`
+  return 'the only one is gone: this ring never creates a new token'
 }
 
 function getPermissionWait(node: SeekerState, at: Micros, context: Context): Wait {
   const { run, names } = context
   const { self } = node
   const missing = getPermissionsNeeded(node).filter((id) => !node.permissions.includes(id))
-  const cause = describeObstacle(self, missing, at, context)
+  const cause = describeCause(self, missing, at, context)
   const text = `${names(self)} needs ${describePermissions(node, context)} to enter`
 
   const head = node.queue[0]?.node
   if (node.kind === 'lamport' && missing.length === 0 && head !== undefined) {
     const behind = `${names(self)} needs a RELEASE from ${names(head)}, whose request heads its queue`
-    return { text: behind, cause: describeObstacle(self, [head], at, context) }
+    return { text: behind, cause: describeCause(self, [head], at, context) }
   }
   if (cause) return { text, cause }
 
   for (const { id, context: voter } of run.serversAt(at)) {
     const holder = voter.kind === 'maekawa' && missing.includes(id) ? voter.votedFor?.node : undefined
-    const obstacle = holder && describeObstacle(id, [holder], at, context)
+    const obstacle = holder && describeCause(id, [holder], at, context)
     if (obstacle)
-      return { text: `${names(self)} needs ${names(id)}’s vote, which ${names(holder)} must release`, cause: obstacle }
+      return {
+        text: `${names(self)} needs ${names(id)}’s vote, which is free only after a RELEASE from ${names(holder)}`,
+        cause: obstacle,
+      }
   }
   return { text, cause: undefined }
 }
@@ -194,9 +235,8 @@ function describePermissions(node: State, { names }: Context): string {
 function findEntry(context: Context): Result | undefined {
   const { run, from, isRepair, action, names, config } = context
   const waited = run.serversAt(from).flatMap((node) => (getPhase(node) === 'wanted' ? node.id : []))
-  // A request from before a fault may already have had all that it needs.
   const entries = run.notes('enters')
-  const entry = entries.find(({ node }) => waited.includes(node) === isRepair) ?? entries[0]
+  const entry = entries.find(({ node }) => isRepair && waited.includes(node)) ?? entries[0]
   const node = entry && run.serversAt(entry.at).find(({ id }) => id === entry.node)?.context
   if (!entry || !node) return undefined
 
@@ -210,8 +250,14 @@ function findEntry(context: Context): Result | undefined {
   if (regeneration && regeneration.at <= at)
     return { kind, at, text: `${fact}, because ${names(regeneration.node)} timed out and created a new token` }
   if (isRepair) return { kind, at, text: `${fact}, because it now gets ${needs}` }
-  if (action.do === 'drop' && config.algorithm === 'lamport')
-    return { kind, at, text: `${fact}, because a later message from the same sender makes up for the lost one` }
+  if (action.do === 'duplicate' && run.notes('ignores').length > 0)
+    return { kind, at, text: `${fact} as usual, because a node ignores a message that it does not expect` }
+  if (action.do === 'drop' && config.algorithm === 'lamport') {
+    if (action.type === 'ack')
+      return { kind, at, text: `${fact}, because any message with a later timestamp replaces a lost ACK` }
+    const detail = 'One queue was wrong after the loss. With other timing, that violates a guarantee.'
+    return { kind, at, text: `${fact}, because its request heads its queue and it has ${needs}`, detail }
+  }
 
   const isPartial = node.kind === 'central' || node.kind === 'maekawa'
   return { kind, at, text: `${fact}, because it ${isPartial ? 'needs only' : 'still gets'} ${needs}` }

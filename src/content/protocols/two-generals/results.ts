@@ -1,13 +1,13 @@
 import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import { isClockFault } from '../../../core/protocol-kit/results.ts'
-import { describeUnreachable } from '../../../core/protocol-kit/waiting-results.ts'
+import { describeUnreachable, describeWrongClock } from '../../../core/protocol-kit/waiting-results.ts'
 import { getMessageName, getMissingMessages, type Config, type State } from './protocol.ts'
 
 type Context = ResultContext<State, Config>
 type General = NodeState<State>
 
-const clocks = () => 'a general’s clock only decides when dawn comes, and every message still arrived before dawn'
+const clocks = () => 'the generals time the night by their own clocks, and every message still arrived within it'
 
 export const results: ResultRules<State, Config> = {
   clocks,
@@ -19,25 +19,46 @@ export const results: ResultRules<State, Config> = {
     return isAnyRunning ? [] : [{ kind: 'blocked', at: context.from, text: 'neither general is running to attack' }]
   },
 
-  explain({ check, nodes, at }, context) {
-    const stayer = context.run.serversAt(at).find(({ id }) => id === nodes[1])
-    if (check !== 'same-decision' || !stayer) return undefined
-    const attacker = context.names(stayer.context.other)
-    return `${attacker} attacks alone, because ${describeMissing(stayer, context)} before dawn, and no acknowledgement tells ${attacker} so`
+  explain({ check, at }, context) {
+    const generals = context.run.serversAt(at)
+    const [stayer] = getStayers(generals)
+    if (!stayer || check === 'no-attack-without-messages') return undefined
+
+    const missing = describeMissing(stayer, at, context)
+    const attacker = generals.find(({ leaf }) => leaf.path === 'attacking')
+    if (!attacker) return `neither general attacks, because ${missing}`
+    const name = context.names(attacker.id)
+    return `${name} attacks alone, because ${missing}, and no acknowledgement tells ${name} so`
   },
 }
 
-const describeMissing = ({ id, context: general }: General, { names }: Context): string =>
-  `${names(id)} did not get ${getMessageName(getMissingMessages(general)[0] ?? 1)}`
+/** Returns the generals that do not attack. The first one lacks the earliest message. */
+const getStayers = (generals: readonly General[]): readonly General[] =>
+  generals
+    .filter(({ up, leaf }) => up === 'up' && leaf.path === 'notAttacking')
+    .toSorted((a, b) => (getMissingMessages(a.context)[0] ?? 0) - (getMissingMessages(b.context)[0] ?? 0))
+
+function describeMissing({ id, context: general }: General, at: Micros, context: Context): string {
+  const { run, names } = context
+  const name = getMessageName(getMissingMessages(general)[0] ?? 1)
+  const wrongClock = describeWrongClock([id, general.other], at, context)
+  const isIgnored = run
+    .notes('tooLate')
+    .some((note) => note.node === id && note.at <= at && note.values['name'] === name)
+  if (wrongClock && isIgnored) return `${wrongClock}, so ${names(id)} ignores ${name} as not belonging to this night`
+
+  const lost = run.undelivered.findLast((message) => message.to === id && message.at <= at && message.why === 'dropped')
+  const cause = describeUnreachable(id, [general.other], at, context)
+  if (lost && !cause) return `${names(general.other)}’s ${name} to ${names(id)} was lost`
+  return `${names(id)} did not get ${name} before dawn${cause ? ` (${cause})` : ''}`
+}
 
 /** A disagreement between two running generals is left to the checker. */
 function describeDawn(at: Micros, context: Context): readonly Result[] {
   const { run, isRepair, config, names } = context
   const running = run.serversAt(at).filter(({ up }) => up === 'up')
   const attackers = running.filter(({ leaf }) => leaf.path === 'attacking')
-  const stayers = running
-    .filter(({ leaf }) => leaf.path === 'notAttacking')
-    .toSorted((a, b) => (getMissingMessages(a.context)[0] ?? 0) - (getMissingMessages(b.context)[0] ?? 0))
+  const stayers = getStayers(running)
 
   if (attackers.length === 2) {
     const text = isClockFault(context)
@@ -54,7 +75,7 @@ function describeDawn(at: Micros, context: Context): readonly Result[] {
     return cause ? [{ kind: 'different-result', at, text }] : []
   }
 
-  const missing = `${describeMissing(general, context)} before dawn${cause ? `: ${cause}` : ''}`
+  const missing = describeMissing(general, at, context)
   const detail = 'A general attacks only after receiving every message that the protocol expects.'
   return [{ kind: 'blocked', at, text: `neither general attacks, because ${missing}`, detail }]
 }
