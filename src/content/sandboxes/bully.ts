@@ -65,7 +65,7 @@ export const sandbox: AlgorithmSandbox = {
       },
     },
   ],
-  // A restarted node starts an election by itself.
+  // A restarted node starts an election automatically.
   traffic: [(_count, world, action) => (action?.do === 'restart' ? [] : commandLowest('elect', world))],
   tasks: [
     {

@@ -57,7 +57,7 @@ export function explainSlowLink({ fact }: ComparedResult, rule: string, { action
 }
 
 /**
- * Returns the sentence of `describe` that has been true for longest at the end of the observed time, and since when.
+ * Returns the sentence of `describe` that has been true the longest at the end of the observed time, and since when.
  * Returns `undefined` if there is none at the end.
  */
 export function findLastingSentence(

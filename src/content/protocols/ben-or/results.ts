@@ -1,3 +1,4 @@
+import { getReachableNodes } from '../../../core/engine/network/reachability.ts'
 import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
 import type { ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import { findDecisionResults } from '../../../core/protocol-kit/decision-results.ts'
@@ -50,5 +51,11 @@ function explainWaiting({ id, context: node }: NodeState<State>, at: Micros, con
     stopped.length > 0
       ? `${names(...stopped.map((other) => other.id))} cannot rejoin after a crash`
       : describeObstacle(id, missing, at, context)
-  return obstacle ? `${need}, but ${obstacle}` : `${need}, and has only ${senders.length}`
+  if (!obstacle) return `${need}, and has only ${senders.length}`
+
+  // Up to f unreachable nodes do not block a phase, so a lost message must be part of the reason.
+  const reachable = getReachableNodes(run.worldAt(at), id, missing)
+  const isQuorumReachable = senders.length + reachable.length >= quorum
+  const loss = isQuorumReachable ? describeObstacle(id, reachable, at, context) : undefined
+  return `${need}, but ${obstacle}${loss && loss !== obstacle ? ` and ${loss}` : ''}`
 }

@@ -217,6 +217,7 @@ function explainDelivery(running: number, at: Micros, { run, action, config, isR
   const { length } = run.serversAt(at)
   if (action.do === 'heal' || action.do === 'resume')
     return 'the messages were only delayed, and the algorithm waits without a timeout'
+  if (action.do === 'wipe') return 'delivering it does not depend on what the wiped disk held'
   if (action.do === 'duplicate') return 'a node recognizes a duplicate by the message’s id and ignores it'
 
   const isCopyMissing = run.undelivered.some(({ to }) =>

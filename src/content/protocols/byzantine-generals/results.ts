@@ -37,12 +37,14 @@ export const results: ResultRules<State, Config> = {
 
 /** Returns why a lieutenant lacks ORDERs from `senders`. */
 const describeCause = (id: string, senders: readonly string[], at: Micros, context: Context) =>
-  describeWrongClock([id, ...senders], at, context) ?? describeObstacle(id, senders, at, context)
+  describeObstacle(id, senders, at, context) ?? describeWrongClock([id, ...senders], at, context)
 
 function explainAgreement(lieutenants: readonly General[], at: Micros, context: Context): string {
-  const { run } = context
+  const { run, action } = context
+  // A traitor does not report the ORDERs that it discards.
+  const isTraitor = run.serversAt(at).some(({ id, byzantine }) => byzantine && 'node' in action && action.node === id)
   const isAnyLate = run.notes('discardsLate').length > 0 || run.undelivered.length > 0
-  if (isClockFault(context) && !isAnyLate)
+  if (isClockFault(context) && !isAnyLate && !isTraitor)
     return 'the wrong clock shifts one general’s rounds, but every ORDER still arrives before its round ends'
 
   const affected = [...run.undelivered.map(({ to }) => to), ...run.notes('discardsLate').map(({ node }) => node)]

@@ -48,9 +48,13 @@ function explainIncomplete({ request, undelivered, at }: ComparedResult, context
     return `the snapshot needs ${need}, but ${cause}`
   }
 
-  const restart = context.action.do === 'wipe' ? describeRestart(getBanks(context), context) : undefined
-  const need = 'the snapshot needs a marker on every FIFO channel'
-  return restart ? `${need}, but ${restart}, including its channels’ sequence numbers` : undefined
+  const need = 'the snapshot needs a marker on every channel'
+  const [initiator = ''] = snapshot.id.split('/')
+  const obstacle = describeUnreachable(initiator, snapshot.awaitedBanks, at, context)
+  if (obstacle) return `${need}, but ${obstacle}`
+
+  const wipe = context.action.do === 'wipe' ? describeRestart(getBanks(context), context) : undefined
+  return wipe && `${need}, but ${wipe}, including its channels’ sequence numbers`
 }
 
 function describeResend({ at }: ComparedResult, { run, names }: Context): string | undefined {

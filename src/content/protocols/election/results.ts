@@ -126,6 +126,11 @@ function findUnfinished(context: Context): Result | undefined {
   const detail = 'Chang–Roberts assumes that no node crashes, and that links eventually deliver every message.'
   const [lost] = run.undelivered
   if (!lost) {
+    const members = run.serversAt(run.to).map(({ id }) => id)
+    const obstacle = describeUnreachable(ids[0] ?? '', members, run.to, context)
+    if (obstacle)
+      return { kind: 'blocked', at: lastChange, text: `an election needs the whole ring, but ${obstacle}`, detail }
+
     const text =
       'the election is still stuck, because its message is lost and a participant discards smaller ids instead of starting again'
     return { kind: 'blocked', at: lastChange, text, detail }

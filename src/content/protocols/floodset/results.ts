@@ -39,7 +39,7 @@ function explainAgreement(nodes: readonly NodeState<State>[], at: Micros, contex
   const [first] = nodes
   if (first && !first.context.known.includes(smallest)) {
     const owners = servers.flatMap((server) => (server.context.input === smallest ? server.id : []))
-    const cause = describeWrongClock(owners, at, context) ?? describeObstacle(first.id, owners, at, context)
+    const cause = describeObstacle(first.id, owners, at, context) ?? describeWrongClock(owners, at, context)
     return `the smallest input, ${smallest}, did not reach ${names(...nodes.map(({ id }) => id))} in ${rounds}${cause ? `: ${cause}` : ''}`
   }
 
@@ -57,15 +57,13 @@ function explainDisagreement({ fact, nodes, at }: ComparedResult, context: Conte
     .toSorted((a, b) => (a.context.decision ?? 0) - (b.context.decision ?? 0))
   if (!informed || !uninformed) return undefined
 
+  const obstacle = describeObstacle(uninformed.id, [informed.id], at, context)
   const wrongClock = describeWrongClock(nodes, at, context)
-  if (wrongClock) return `${fact}, because ${wrongClock}, so their rounds are not synchronous`
+  if (wrongClock && !obstacle) return `${fact}, because ${wrongClock}, so their rounds are not synchronous`
 
   const { count } = getSchedule(config)
   const missed = `${informed.context.decision} did not reach ${names(uninformed.id)} in ${countWithNoun(count, 'round')}`
   const crashes = servers.filter(({ up, context: node }) => up === 'down' || node.hasCrashed).length
-  const cause =
-    crashes >= count
-      ? `${countWithNoun(crashes, 'crash', 'crashes')} need ${crashes + 1} rounds`
-      : describeObstacle(uninformed.id, [informed.id], at, context)
+  const cause = crashes >= count ? `${countWithNoun(crashes, 'crash', 'crashes')} need ${crashes + 1} rounds` : obstacle
   return `${fact}, because ${missed}${cause ? `: ${cause}` : ''}`
 }

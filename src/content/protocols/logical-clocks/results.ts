@@ -49,7 +49,8 @@ function findMessageResult(context: Context): Result | undefined {
   if (isClockFault(context))
     return { kind: 'tolerated', at: receipt?.at ?? run.undelivered[0]?.at ?? from, text: clocks(context) }
 
-  const lost = run.undelivered.find(({ message }) => message.type === 'msg')
+  const missing = run.undelivered.filter(({ message }) => message.type === 'msg')
+  const lost = missing.find(({ why }) => why === 'dropped') ?? missing[0]
   const message = lost?.message as Message | undefined
   if (lost && message?.type === 'msg' && !(isRepair && receipt))
     return { kind: 'tolerated', at: lost.at, ...describeMissingMessage(names(lost.to), message, context) }

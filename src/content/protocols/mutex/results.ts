@@ -136,7 +136,7 @@ function getWait({ id, context: node }: Node, at: Micros, context: Context): Wai
 function describeCause(id: NodeId, peers: readonly NodeId[], at: Micros, context: Context): string | undefined {
   const { action, names } = context
   const hasRestarted = (action.do === 'restart' || action.do === 'wipe') && peers.includes(action.node)
-  const restart = hasRestarted ? `${names(action.node)} has restarted and does not know that it owes one` : undefined
+  const restart = hasRestarted ? `${names(action.node)} has restarted without a record of it` : undefined
   return describeObstacle(id, peers, at, context) ?? restart
 }
 
