@@ -32,7 +32,7 @@ export const results: ResultRules<State, Config> = {
 
   find(context) {
     const isUnfinished = getRunning(context.run.to, context).some(isInElection)
-    const result = isUnfinished ? findUnfinished(context) : findAgreement(context)
+    const result = findSkippedNode(context) ?? (isUnfinished ? findUnfinished(context) : findAgreement(context))
     return result ? [result] : []
   },
 
@@ -105,6 +105,21 @@ function explainDelay(result: ComparedResult, context: Context): string | null |
   const awaited = { getsNoCoordinator: 'a COORDINATOR', skips: 'an ACK' }[timeout.note] ?? 'an ANSWER'
   const reaction = { getsNoCoordinator: 'started again', skips: 'skipped its successor' }[timeout.note] ?? 'won'
   return `${fact}, because ${context.names(timeout.node)} timed out waiting for ${awaited} and ${reaction}`
+}
+
+/** Finds a running node that the ring still skips at the end. */
+function findSkippedNode(context: Context): Result | undefined {
+  const { run, from, config, names } = context
+  const running = config.algorithm === 'bully' ? [] : getRunning(run.to, context)
+  for (const { id, context: node } of running) {
+    const suspect = running.find((other) => node.suspects.includes(other.id))?.id
+    if (suspect === undefined) continue
+
+    const skip = run.notes('skips').findLast((note) => note.node === id && note.values['suspect'] === suspect)
+    const text = `${names(id)} missed an ACK from ${names(suspect)}, which is running, and skips it until it restarts`
+    return { kind: 'declared-dead', at: skip?.at ?? from, text }
+  }
+  return undefined
 }
 
 function findUnfinished(context: Context): Result | undefined {

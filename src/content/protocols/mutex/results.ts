@@ -44,6 +44,9 @@ export const results: ResultRules<State, Config> = {
   explain(result, context) {
     if (result.kind === 'violation') return explainViolation(result, context)
     if (result.kind !== 'delayed') return null
+    const regeneration = context.run.notes('regenerates').find(({ at }) => at <= result.at)
+    if (regeneration)
+      return `${result.fact}, because ${context.names(regeneration.node)} had to time out and create a new token`
     if (isClockFault(context)) return `${result.fact}, because a node times its stay inside by its own clock`
     return explainSlowLink(result, 'a node waits without a timeout', context)
   },
@@ -103,16 +106,22 @@ function findBlocked(context: Context): Result | undefined {
   return found && { kind: 'blocked', ...found, detail }
 }
 
+function getNeededNodes(node: State): readonly NodeId[] {
+  if ('permissions' in node) return getPermissionsNeeded(node)
+  if (node.kind === 'central') return [node.coordinator]
+  return node.kind === 'token-ring' && node.successor !== null ? [node.successor] : []
+}
+
 /** Finds a node that does not wait yet, but cannot reach a node whose permission it needs. */
 function findBlockedNextRequest(context: Context): Pick<Result, 'at' | 'text'> | undefined {
   const { run, from, names } = context
   for (const { id, up, context: node } of run.serversAt(run.to)) {
-    const needed =
-      'permissions' in node ? getPermissionsNeeded(node) : node.kind === 'central' ? [node.coordinator] : []
+    const needed = getNeededNodes(node)
     const cause = up === 'up' && describeUnreachable(id, needed, run.to, context)
     if (!cause) continue
 
     const at = run.notes('enters').findLast((note) => note.node === id)?.at ?? from
+    if (node.kind === 'token-ring') return { at, text: `no token can get around the ring, because ${cause}` }
     return { at, text: `${names(id)}’s next request needs ${describePermissions(node, context)}, but ${cause}` }
   }
   return undefined

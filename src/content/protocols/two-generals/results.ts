@@ -55,7 +55,7 @@ function describeMissing({ id, context: general }: General, at: Micros, context:
 
 /** A disagreement between two running generals is left to the checker. */
 function describeDawn(at: Micros, context: Context): readonly Result[] {
-  const { run, isRepair, config, names } = context
+  const { run, isRepair, names } = context
   const running = run.serversAt(at).filter(({ up }) => up === 'up')
   const attackers = running.filter(({ leaf }) => leaf.path === 'attacking')
   const stayers = getStayers(running)
@@ -63,7 +63,7 @@ function describeDawn(at: Micros, context: Context): readonly Result[] {
   if (attackers.length === 2) {
     const text = isClockFault(context)
       ? clocks()
-      : `both generals attack, because a copy of each of the ${config.messages} messages arrived before dawn`
+      : 'both generals attack, because each received every message that it expected before dawn'
     return [{ kind: isRepair ? 'recovered' : 'tolerated', at, text }]
   }
 
