@@ -65,6 +65,8 @@ export const sandbox: AlgorithmSandbox = {
       },
     },
   ],
+  // A restarted node starts an election automatically.
+  traffic: [(_count, world, action) => (action?.do === 'restart' ? [] : commandLowest('elect', world))],
   tasks: [
     {
       text: 'When no election is running, click Start election. Who wins?',
