@@ -285,6 +285,11 @@ export interface Protocol {
   readonly adjustsClocks?: true
   /** Returns the clock faults that affect a client's behaviour, apart from its timeouts. Default: none. */
   clientClockFaults?(config: Config): readonly ('skew' | 'drift')[]
+  /**
+   * Returns true if a server's timers do harm when they fire late, because it sends heartbeats or holds a lease. Skew
+   * clock then offers a slow clock first. Default: false.
+   */
+  isHarmedBySlowClock?(this: void, server: NodeState): boolean
   /** Returns true if clients choose the server themselves and ignore a request's `to`. Default: false. */
   clientsPickServer?(config: Config): boolean
   /** Returns true if a busy client queues only the newest request of the workload. Default: it queues all. */

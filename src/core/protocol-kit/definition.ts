@@ -81,6 +81,7 @@ interface ProtocolDefinition<S extends Spec, State> extends Pick<Protocol, PassT
   rounds?(this: void, config: ConfigOf<S>): RoundSchedule | undefined
   usesLink?(this: void, from: NodeState<State>, to: NodeState<State>): boolean
   usesDisk?(server: NodeState<State>): boolean
+  isHarmedBySlowClock?(this: void, server: NodeState<State>): boolean
   view(this: void, node: NodeState<State>): ReturnType<Protocol['view']>
   /** Returns a message's label in the graph, or `undefined` for the label from the spec or the default client. */
   label?(this: void, message: MessageOf<S> | ClientServerMessage): MessageLabel | undefined

@@ -58,6 +58,7 @@ const DEFAULT_RESULTS = {
   replica: [],
   replicaChange: undefined,
   estimateStepCost: 1,
+  isHarmedBySlowClock: false,
   replicationFactor: 0,
   pendingPeers: [],
   acceptsWrites: false,

@@ -47,7 +47,7 @@ const anyIntervention: fc.Arbitrary<Intervention> = fc.oneof(
   ...['crash', 'restart', 'wipe', 'pause', 'resume', 'remove'].map((kind) => ofKind(kind, { node })),
   ofKind('slow', { node, delayMs: ms }),
   ofKind('skew', { node, offsetMs: fc.integer({ min: -9_000_000, max: 9_000_000 }).map((us) => us / 1000) }),
-  ofKind('drift', { node, driftPpm: fc.oneof(fc.integer({ min: -500_000, max: 1_000_000 }), fc.constant(0.5)) }),
+  ofKind('drift', { node, driftPpm: fc.oneof(fc.integer({ min: -800_000, max: 4_000_000 }), fc.constant(0.5)) }),
   ofKind('timeout', { node, timer: name }),
   ...onOffNodeFaultKinds.map((kind) => ofKind(kind, { node, on: flag })),
   ofKind('add', { node }, { role: name }),

@@ -360,6 +360,7 @@ export const protocol = defineProtocol(
     usesLink: ({ context: from }, { context: to }) =>
       from.role === 'server' || (from.role === 'webServer' && to.role !== 'webServer'),
     view,
+    isHarmedBySlowClock: ({ context }) => context.role === 'cache',
     visuals,
     // A cached copy is not a replica: it may be missing or discarded at any time, and it never makes a write durable.
     replicates: false,

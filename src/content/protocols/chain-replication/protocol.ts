@@ -194,6 +194,7 @@ export const protocol = defineProtocol(
       return kind === 'master' || (chain.includes(id) && chain[chain.indexOf(id) + 1] === to.id)
     },
     view,
+    isHarmedBySlowClock: ({ context }) => !isRunningMaster(context),
     visuals,
     replica: ({ context: { disk } }: NodeState<State>) =>
       disk.hist.map(({ index, id, key, value }) => ({

@@ -282,5 +282,6 @@ export const protocol = defineProtocol(spec, machine, {
           `Orders are sent every ${orderEveryMs} ms, but the election timeout can expire after ${shortest} ms, so a drone may replace a healthy controller.`,
         ],
   view,
+  isHarmedBySlowClock: (server) => view(server).kind === 'leader',
   visuals,
 })

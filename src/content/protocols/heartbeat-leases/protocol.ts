@@ -330,6 +330,7 @@ export const protocol = defineProtocol(
     metrics,
     usesLink: ({ context }) => context.kind !== 'worker',
     view,
+    isHarmedBySlowClock: ({ context }) => context.kind === 'worker',
     visuals,
     replicates: false,
     whenDiskIsFull: 'refuse',

@@ -162,6 +162,7 @@ export const protocol = defineProtocol(spec, servers, {
   metrics,
   usesLink: (from) => ['leader', 'candidate'].includes(view(from).kind),
   view,
+  isHarmedBySlowClock: (server) => view(server).kind === 'leader',
   visuals,
   ...replicaAccessors,
   diskSchema,

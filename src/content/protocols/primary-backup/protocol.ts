@@ -304,6 +304,7 @@ export const protocol = defineProtocol(spec, machine, {
   metrics: [rolledBack, snapshotRestores, overlapByClocksMs, failovers],
   usesLink: (from) => ['leader', 'candidate'].includes(view(from).kind),
   view,
+  isHarmedBySlowClock: (server) => view(server).kind === 'leader',
   // An insert has no key until the primary assigns a row id.
   label: (message) =>
     message.type === 'request' && message.op === 'insert'

@@ -13,7 +13,7 @@ import {
 const SECOND = 1_000_000
 const HOUR = 3600 * SECOND
 
-const drift = fc.integer({ min: -500_000, max: 1_000_000 })
+const drift = fc.integer({ min: -800_000, max: 4_000_000 })
 const offset = fc.integer({ min: -HOUR, max: HOUR })
 const time = fc.integer({ min: 0, max: HOUR })
 

@@ -62,7 +62,7 @@ describe('rejects a malformed scenario with the path, found value and expected v
     [{ at: [1, 2, 3] }, 'at[2]: found 3; expected a pair of numbers'],
     [{ at: [1, -Infinity] }, 'at[1]: found -Infinity; expected a finite number'],
     [{ clock: [] }, 'clock: found []; expected an object { offsetMs, driftPpm }'],
-    [{ clock: { driftPpm: -2e6 } }, 'clock.driftPpm: found -2000000; expected a number from -500000 to 1000000'],
+    [{ clock: { driftPpm: -2e6 } }, 'clock.driftPpm: found -2000000; expected a number from -800000 to 4000000'],
   ])('node: %j', (fields, message) => {
     expect(parseError({ nodes: [{ id: 'n1', ...fields }] })).toBe(`nodes[0].${message}`)
   })
@@ -116,7 +116,7 @@ describe('rejects a malformed scenario with the path, found value and expected v
     [{ do: 'bandwidth', from: 'n1', to: 'n2', kbps: 0 }, '.kbps: found 0; expected a number greater than 0'],
     [
       { do: 'drift', node: 'n1', driftPpm: -9e5 },
-      '.driftPpm: found -900000; expected a number from -500000 to 1000000',
+      '.driftPpm: found -900000; expected a number from -800000 to 4000000',
     ],
     [{ do: 'drop', from: 'n1', to: 'n2', nth: 0 }, '.nth: found 0; expected a whole number from 1 to 9007199254740991'],
     [{ do: 'tamper', from: 'n1', to: 'n2', patch: [] }, '.patch: found []; expected an object { name: value, … }'],

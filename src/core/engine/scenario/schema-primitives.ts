@@ -46,8 +46,9 @@ export function integerRangeSchema(min: number, max: number, expectation = `a wh
 }
 export const percentSchema = numberRangeSchema(0, 100)
 export const countSchema = integerRangeSchema(0, 1_000_000)
-/** Schema for clock drift in parts per million. A clock runs at between half and twice the true rate. */
-export const driftPpmSchema = numberRangeSchema(-500_000, 1_000_000)
+/** The range of clock drift in parts per million. A clock runs at between a fifth and five times the true rate. */
+export const DRIFT_PPM_RANGE = { min: -800_000, max: 4_000_000 }
+export const driftPpmSchema = numberRangeSchema(DRIFT_PPM_RANGE.min, DRIFT_PPM_RANGE.max)
 
 /** The maximum virtual time, chosen so that it is still an exact integer in microseconds. */
 export const MAX_VIRTUAL_TIME_MS = 1_000_000_000_000

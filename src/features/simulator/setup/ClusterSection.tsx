@@ -1,4 +1,5 @@
 import { Suspense, use } from 'react'
+import { DRIFT_PPM_RANGE } from '../../../core/engine/scenario/schema-primitives.ts'
 import { loadProtocolTitles } from '../../../content/protocol-registry.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { RunPlanNode } from '../../../core/engine/plan.ts'
@@ -24,8 +25,6 @@ import { appliesWithSettings } from '../../../core/engine/protocol/settings.ts'
 
 const MAX_SERVERS = 128
 const MAX_CLOCK_OFFSET_MS = 3_600_000
-const MIN_DRIFT_PPM = -500_000
-const MAX_DRIFT_PPM = 1_000_000
 
 /** Edits the protocol, the servers and the clients. */
 export function ClusterSection() {
@@ -141,8 +140,8 @@ function NodeForm({ node: { id, name, client, role, region = '', offset, driftPp
         label="Clock drift"
         unit="ppm"
         value={driftPpm}
-        min={MIN_DRIFT_PPM}
-        max={MAX_DRIFT_PPM}
+        min={DRIFT_PPM_RANGE.min}
+        max={DRIFT_PPM_RANGE.max}
         onChange={(next) => change((scenario) => setNodeClock(scenario, id, { driftPpm: Math.round(next) }))}
       />
       {canRemoveNode(plan.scenario, id) && (

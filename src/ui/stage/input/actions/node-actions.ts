@@ -2,11 +2,17 @@ import { formatClockSpeed } from '../../../../lib/clock-speed.ts'
 import { microsToMs, type NodeId } from '../../../../core/engine/protocol.ts'
 import { getByzantineStrategies } from '../../../../core/engine/byzantine/strategies.ts'
 import { onOffNodeFaultKinds } from '../../../../core/engine/faults/interventions.ts'
-import { usesWallClock } from '../../../../core/engine/protocol/clock-use.ts'
+import { DRIFT_PPM_RANGE } from '../../../../core/engine/scenario/schema-primitives.ts'
 import type { RunPlan } from '../../../../core/engine/plan.ts'
 import type { NodeSnapshot, WorldSnapshot } from '../../../../core/engine/world.ts'
+import { getFirstSkew, type ClockSkew } from '../../../../runtime/first-skew.ts'
 import { buildPartitionIntervention } from '../interventions.ts'
-import { createMenuAction, createNumberFormField, type InterventionMenuAction } from './menu-action.ts'
+import {
+  createMenuAction,
+  createNumberFormField,
+  type FormFieldSpec,
+  type InterventionMenuAction,
+} from './menu-action.ts'
 import { getNodeName } from '../../../../view-model/scene/text/format.ts'
 import { getIdLabel } from '../../../../core/engine/protocol/labels.ts'
 import { toggleFaultLabels } from '../../../../view-model/scene/text/toggle-fault-labels.ts'
@@ -189,58 +195,41 @@ function getRemainingSides(node: NodeId, servers: readonly NodeId[], { sides }: 
   return [...remaining, others].filter((part) => part.length > 0)
 }
 
-function clockActions(node: NodeId, { slowUs, clock }: NodeSnapshot, plan: RunPlan): readonly InterventionMenuAction[] {
+function clockActions(node: NodeId, view: NodeSnapshot, plan: RunPlan): readonly InterventionMenuAction[] {
+  const { slowUs, clock } = view
   const delayMs = slowUs > 0 ? microsToMs(slowUs) : 50
-  const skewForm = usesWallClock(plan) || clock.offset !== 0 ? clockOffsetForm : clockSpeedForm
-  const driftRange = { min: -500_000, max: 1_000_000 }
+  const skew = getFirstSkew(plan, view)
   return [
     {
       ...createMenuAction({ do: 'slow', node, delayMs: 50 }, 'Slow down…', 'Enter 0 to restore normal speed.'),
       form: [createNumberFormField('delayMs', 'Processing delay per event', 'ms', delayMs, { min: 0 })],
     },
-    { id: 'skew', label: 'Skew clock…', ...skewForm(node, clock) },
+    { id: 'skew', label: 'Skew clock…', intervention: skew, form: [createSkewField(skew)] },
     {
       ...createMenuAction({ do: 'drift', node, driftPpm: 10_000 }, 'Set clock drift…', '10,000 ppm is 1%.'),
-      form: [createNumberFormField('driftPpm', 'Drift rate', 'ppm', clock.driftPpm || 10_000, driftRange)],
+      form: [createNumberFormField('driftPpm', 'Drift rate', 'ppm', clock.driftPpm || 10_000, DRIFT_PPM_RANGE)],
     },
   ]
 }
 
-type ClockForm = (node: NodeId, clock: NodeSnapshot['clock']) => Pick<InterventionMenuAction, 'intervention' | 'form'>
-
-const clockOffsetForm: ClockForm = (node, { offset }) => ({
-  intervention: { do: 'skew', node, offsetMs: 5000 },
-  form: [
-    createNumberFormField(
-      'offsetMs',
-      'Offset from real time',
-      'ms',
-      offset === 0 ? 5000 : Math.round(microsToMs(offset)),
-    ),
-  ],
-})
-
 const clockSpeeds = [
+  [DRIFT_PPM_RANGE.max, 'timers fire early'],
   [1_000_000, 'timers fire early'],
-  [500_000, 'timers fire early'],
   [0, 'correct'],
-  [-250_000, 'timers fire late'],
   [-500_000, 'timers fire late'],
+  [DRIFT_PPM_RANGE.min, 'timers fire late'],
 ] as const
 
 /** An offset has no effect on an algorithm that only uses timers, so its clock is skewed by running fast or slow. */
-const clockSpeedForm: ClockForm = (node, clock) => {
-  const driftPpm = clock.driftPpm === 0 ? 1_000_000 : 0
+function createSkewField(skew: ClockSkew): FormFieldSpec {
+  if (skew.do === 'skew') return createNumberFormField('offsetMs', 'Offset from real time', 'ms', skew.offsetMs)
+
   const choices = clockSpeeds.map(([ppm, effect]) => ({
     value: String(ppm),
     label: `${formatClockSpeed(ppm)} (${effect})`,
   }))
-  return {
-    intervention: { do: 'drift', node, driftPpm },
-    form: [
-      { name: 'driftPpm', label: 'Clock speed', kind: 'choice', isNumeric: true, value: String(driftPpm), choices },
-    ],
-  }
+  const value = String(skew.driftPpm)
+  return { name: 'driftPpm', label: 'Clock speed', kind: 'choice', isNumeric: true, value, choices }
 }
 
 const diskFaultActions = (node: NodeId, view: NodeSnapshot, hasDisk: boolean): readonly InterventionMenuAction[] =>
