@@ -19,3 +19,13 @@ test('reports no violation that happens after the given moment', () => {
   expect(undecided.map(({ check }) => check)).toContain('acked-writes-survive')
   expect(holding.map(({ check }) => check)).toContain('one-writer-at-once')
 })
+
+test('a split brain and a lost write are failures in a run that expects nothing, such as a sandbox', () => {
+  const guided = runDefaultScenario()
+  const run = guided.derive({ ...guided.plan.scenario, expect: [] })
+  run.timeline.advanceTo(12_000_000)
+  expect(getRunVerdictSummary(run, momentAtMs(run, 12_000)).violated).toMatchObject([
+    { check: 'acked-writes-survive', isNotGuaranteed: true },
+    { check: 'one-writer-at-once', isNotGuaranteed: true },
+  ])
+})

@@ -23,18 +23,22 @@ export interface RunVerdictSummary {
   readonly notGuaranteed: readonly ReadableVerdict[]
 }
 
+/** The checks that find a lost write or a split brain. */
+const ALWAYS_FAILURES = ['acked-writes-survive', 'one-writer-at-once']
+
 /**
- * Returns true if a violation is no failure, because the property is not guaranteed. In a guided scenario, a lost write,
- * a split brain and a violated data check that the scenario is about are still failures, and they have the mark too.
+ * Returns true if a violation is no failure, because the property is not guaranteed. A lost write and a split brain are
+ * always failures. So is a violated data check that a guided scenario is about. These have the mark too.
  */
 export function isForComparison(
-  { check, isNotGuaranteed }: Verdict,
+  { check, holds, isNotGuaranteed }: Verdict,
   { protocol, scenario: { expect } }: RunPlan,
 ): boolean {
   if (!isNotGuaranteed) return false
+  if (holds === false && ALWAYS_FAILURES.includes(check)) return false
   if (expect.length === 0 || protocol.invariants.some(({ id }) => id === check)) return true
   const expected = expect.flatMap((expectation) => ('check' in expectation ? expectation.check : []))
-  return ![...expected, 'acked-writes-survive', 'one-writer-at-once'].includes(check)
+  return ![...expected, ...ALWAYS_FAILURES].includes(check)
 }
 
 /** Keeps only what happened. A short text has no room for the setting, which the Guarantees tab shows. */

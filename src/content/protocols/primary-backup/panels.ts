@@ -178,16 +178,20 @@ function getLogCell({ disk, commitIndex }: State, index: number): StateTableCell
 /** The operations that are searched for the writes in the table. */
 const RECENT_OPERATIONS = 500
 
-/** Returns a row that says which of the writes in `log` their clients got an OK for. */
+/** Returns a row that says which writes got an OK. It covers every log, because a deposed primary has writes of its own. */
 function getAcknowledgedRow(
-  { log }: State['disk'],
+  logs: readonly State['disk']['log'][],
   indexes: readonly number[],
   operations: readonly OperationRecord[],
 ): StateTableRow {
   const outcomes = new Map(operations.slice(-RECENT_OPERATIONS).map(({ op, outcome }) => [op.id, outcome]))
+  const getOutcome = ({ write }: Entry) => outcomes.get(write?.id ?? '')
+
   const cells = indexes.map((index) => {
-    const outcome = outcomes.get(chunkedListAt(log, index - 1)?.write?.id ?? '')
-    return outcome === undefined ? null : outcome === 'ok' ? 'got OK' : 'no OK'
+    const writes = logs.flatMap((log) => chunkedListAt(log, index - 1) ?? []).filter(({ write }) => write !== null)
+    const acknowledged = writes.find((entry) => getOutcome(entry) === 'ok')
+    if (!acknowledged) return writes.length > 0 && writes.every(getOutcome) ? 'no OK' : null
+    return writes.every((entry) => getOutcome(entry) === 'ok') ? 'got OK' : `${formatEntry(acknowledged)} OK`
   })
   return { label: 'Client', cells: [...cells, null, null, null] }
 }
@@ -198,6 +202,7 @@ function getLogTable({ servers, selected, operations }: StateTableInput<State>):
     .toSorted((a, b) => b.context.disk.epoch - a.context.disk.epoch)
   const primary = primaries.find(({ id }) => id === selected) ?? primaries[0]
   const indexes = listLogIndexes(servers.flatMap(({ context }) => [context.disk.log.length, context.commitIndex]))
+  const logs = servers.map(({ context }) => context.disk.log)
   return {
     title: 'Logs',
     isLog: true,
@@ -218,7 +223,7 @@ function getLogTable({ servers, selected, operations }: StateTableInput<State>):
           String(primary?.context.backups[id]?.ackedLength ?? '–'),
         ],
       })),
-      ...(primary && operations ? [getAcknowledgedRow(primary.context.disk, indexes, operations)] : []),
+      ...(operations ? [getAcknowledgedRow(logs, indexes, operations)] : []),
     ],
     legend: { confirmed: 'committed', open: 'not known to be committed' },
     footnote: primary

@@ -99,30 +99,29 @@ function StatusLabel({ guarantee, isOver }: { guarantee: GuaranteeStatus; isOver
     case 'violated':
       return (
         <span className={`${baseClass} font-bold text-lost`}>
-          {mark}
           <span aria-hidden="true">✕ </span>
           {`violated at ${formatViolationTime(guarantee, plan)}`}
+          {mark}
         </span>
       )
     case 'holding':
       return (
         <span className={`${baseClass} font-bold text-committed`}>
-          {mark}
           <span aria-hidden="true">✓ </span>
           {isOver ? 'holds' : 'so far'}
+          {mark}
         </span>
       )
     case 'undecided':
       return (
         <span className={`${baseClass} text-muted`}>
-          {mark}
           {isOver ? 'cannot be decided' : 'not decided yet'}
+          {mark}
         </span>
       )
     case 'notGuaranteed':
       return (
         <span className={`${baseClass} text-muted`}>
-          {mark}
           {guarantee.holds === false && (
             <b className="text-ink">
               <span aria-hidden="true">✕ </span>
@@ -130,6 +129,7 @@ function StatusLabel({ guarantee, isOver }: { guarantee: GuaranteeStatus; isOver
             </b>
           )}
           {guarantee.holds === true && (isOver ? 'held in this run' : 'held so far')}
+          {mark}
         </span>
       )
     case 'vacuous':

@@ -94,7 +94,7 @@ function VerdictCell({ verdict, plan }: { verdict: Verdict | undefined; plan: Ru
   if (!verdict) return '–'
   const { holds, at = Infinity, violatedAt = at, isVacuous } = verdict
   if (isForComparison(verdict, plan) && holds !== null)
-    return <span className="text-muted">{holds ? 'not guaranteed, held so far' : 'not guaranteed, violated'}</span>
+    return <span className="text-muted">{holds ? 'held so far, not guaranteed' : 'violated, not guaranteed'}</span>
   if (isVacuous) return <span className="text-muted">not tested</span>
   if (holds === null) return <span className="text-muted">… undecided</span>
   if (holds) {
@@ -108,9 +108,10 @@ function VerdictCell({ verdict, plan }: { verdict: Verdict | undefined; plan: Ru
     )
   }
   return (
-    <span className="inline-flex items-center gap-1.5 font-bold text-lost">
+    <span className="inline-flex flex-wrap items-center gap-x-1.5 font-bold text-lost">
       <Icon name="octagon" size={14} />
       {violatedAt >= plan.endsAt ? 'violated' : `violated since ${formatTime(violatedAt, plan)}`}
+      {verdict.isNotGuaranteed && <span className="font-normal text-muted">not guaranteed</span>}
     </span>
   )
 }
