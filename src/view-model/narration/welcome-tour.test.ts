@@ -66,6 +66,20 @@ test('explains other faults and suggests what to try next', () => {
   `)
 })
 
+test('the run with the fix explains rolled-back writes only if it has some', () => {
+  const healed = createRun(
+    [
+      { ...cut, atMs: 1000 },
+      { do: 'heal', atMs: 6000 },
+    ],
+    'majority',
+  )
+  expect(observe(healed, 11_000).detail).toMatch(/^S1 never sent an OK for the writes that were rolled back/)
+
+  const crashed = createRun([{ do: 'crash', node: 'n3', atMs: 1000 }], 'majority')
+  expect(observe(crashed, 11_000).detail).toMatch(/^Every acknowledged write/)
+})
+
 test('any partition of S1 and Ana ends in split brain, and loses no write with the fix', () => {
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 13_000 }), fc.integer({ min: 4000, max: 11_000 }), (atMs, waitMs) => {

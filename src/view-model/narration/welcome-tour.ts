@@ -1,10 +1,11 @@
-import { msToMicros, type NodeId } from '../../core/engine/protocol.ts'
+import { msToMicros, type NodeId, type NodeState } from '../../core/engine/protocol.ts'
 import type { DrawnPartitionLine, Intervention } from '../../core/engine/faults/interventions.ts'
 import type { RunPlan } from '../../core/engine/plan.ts'
 import type { RunMoment } from '../../core/engine/timeline.ts'
 import { formatList, getNodeName } from '../scene/text/format.ts'
 import { describeIntervention } from '../scene/text/intervention-labels.ts'
 import { isLinkBlocked } from '../scene/network/link-model.ts'
+import { getCachedNodeCollections } from '../scene/protocol-view-cache.ts'
 import { toSentence } from '../scene/text/event-sentences.ts'
 import type { UntimedIntervention } from '../../runtime/player/player.ts'
 import type { Run } from '../../runtime/run.ts'
@@ -71,7 +72,8 @@ export function getWelcomeTourMessage(run: Run, moment: RunMoment): WelcomeTourM
           'safe',
           ['This time no data is lost.'],
           [
-            'Every acknowledged write is stored on a majority of servers. In exchange, writes are slower, and an isolated primary cannot acknowledge new ones.',
+            describeRolledBackWrites(run, moment),
+            'Every acknowledged write is stored on a majority. In exchange, writes are slower, and an isolated primary cannot acknowledge any.',
           ],
         )
       : message(
@@ -83,6 +85,15 @@ export function getWelcomeTourMessage(run: Run, moment: RunMoment): WelcomeTourM
   return last
     ? describeCluster(run, moment, describeAction(last, plan))
     : message('invite', ['Three servers store Ana’s data.\nCan you make them lose it?'], [])
+}
+
+/** Explains the rolled-back writes in the run with the fix, which look like the lost writes of the first run. */
+function describeRolledBackWrites({ plan, timeline }: Run, moment: RunMoment): string | false {
+  const hasRolledBack = (state: NodeState) =>
+    getCachedNodeCollections(plan.protocol, state).some(({ items }) => items.some((item) => item.state === 'out'))
+  const servers = timeline.worldAt(moment).nodes.filter(({ state, client }) => !client && hasRolledBack(state))
+  const names = servers.map(({ state }) => getNodeName(plan, state.id))
+  return names.length > 0 && `${formatList(names)} never sent an OK for the writes that were rolled back.`
 }
 
 function describeAction(action: Intervention, plan: RunPlan): string {

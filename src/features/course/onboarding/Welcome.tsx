@@ -134,8 +134,8 @@ export function WelcomeCaption() {
     safe: [courseLink, renderButton('Experiment freely', 'outline', experiment)],
   }
   const gestures = isTouch
-    ? 'Draw a line to partition the network, or tap a server to crash it.'
-    : 'Draw a line to partition the network, or click a server to crash it.'
+    ? 'Draw a line to partition the network, or tap a server and choose Crash.'
+    : 'Draw a line to partition the network, or click a server and choose Crash.'
   return (
     <section ref={section} tabIndex={-1} aria-label="Welcome" className="page-caption welcome" data-step={step}>
       <output>

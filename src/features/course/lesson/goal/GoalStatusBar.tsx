@@ -168,7 +168,7 @@ function describeChanges(
   const isMovable = !may || [...move, ...alter, ...change].some(isFaultKind)
   const added =
     faultsMax === undefined
-      ? countWithNoun(faults, 'fault added', 'faults added')
+      ? `${countWithNoun(faults, 'fault')} added.`
       : faultsMax === 0 && faults === 0
         ? isMovable
           ? 'You may change the timing of existing faults, but you may not add new ones.'
