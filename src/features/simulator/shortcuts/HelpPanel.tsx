@@ -68,7 +68,7 @@ const navigationKeys: readonly KeyRow[] = [
 const pointerTips = [
   'Select Drop, Partition, Kill or Skew clock, then select a target. The ⋯ button lists all other faults and actions.',
   'Use Partition on a cut link to heal it. Use Kill on a crashed server to restart it.',
-  'With the Partition tool, click a region’s name to cut the region off from all others.',
+  'With the Partition tool, click a node or a region’s name to isolate it from all others.',
   'With no tool selected, click a message to drop it, a link to cut it, or a server to inspect it. In a sandbox, a click on a message shows its fields instead. Right-click or long-press for more options.',
   'With manual delivery (in the Tools menu), messages wait in front of their receivers. Click a message to deliver it.',
   'Drag a node to move it. Shared links keep the positions. With the Partition tool, dragging draws a line.',

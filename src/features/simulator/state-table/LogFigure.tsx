@@ -1,7 +1,9 @@
 import { useId, useRef, type CSSProperties } from 'react'
-import type { StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
+import { durabilityLabels } from '../../../lib/durability-status.ts'
+import { NodeName } from '../../../ui/components/NodeName.tsx'
+import { getNodeLook } from '../../../view-model/scene/nodes/node-look.ts'
 import { layOutLogs, type LogColumn, type LogLayout } from './log-layout.ts'
-import type { StateTableModel, StateTableRowModel } from './table-model.ts'
+import type { StateTableCellModel, StateTableModel, StateTableRowModel } from './table-model.ts'
 import { useAreaSize, type AreaSize } from './useAreaSize.ts'
 import './log-figure.css'
 
@@ -77,7 +79,7 @@ function LogRow({ row, layout, legend }: LogRowProps) {
   return (
     <tr data-up={node?.up} data-kind={node?.kind} style={{ height: toLength(layout.rowHeightPx) }}>
       <th scope="row">
-        {label}
+        <NodeName name={label} look={getNodeLook(node)} />
         {node?.up === 'down' && <small className={layout.hasDetails ? '' : 'sr-only'}> crashed</small>}
       </th>
       {block && covered.length > 0 && (
@@ -106,11 +108,16 @@ function LogRow({ row, layout, legend }: LogRowProps) {
   )
 }
 
-function Entry(props: { cell: StateTableCell; meaning: string | undefined; isNarrow: boolean; hasDetail: boolean }) {
-  const { text, detail, status, epoch } = props.cell
-  const title = [text, detail, props.meaning].filter(Boolean).join(', ')
+function Entry(props: {
+  cell: StateTableCellModel
+  meaning: string | undefined
+  isNarrow: boolean
+  hasDetail: boolean
+}) {
+  const { text, detail, status, epoch, risk } = props.cell
+  const title = [text, detail, props.meaning, risk && durabilityLabels[risk]].filter(Boolean).join(', ')
   return (
-    <span className="log-entry" data-status={status} style={getEpochStyle(epoch)} title={title}>
+    <span className="log-entry" data-status={status} data-risk={risk} style={getEpochStyle(epoch)} title={title}>
       <span aria-hidden>{props.isNarrow ? (epoch ?? text.slice(0, 2)) : text}</span>
       {props.hasDetail && !props.isNarrow && <small aria-hidden>{detail}</small>}
       <span className="sr-only">{title}</span>

@@ -1,4 +1,6 @@
 import { memo, useId, useRef, useLayoutEffect, type RefObject } from 'react'
+import { NodeName } from '../../../ui/components/NodeName.tsx'
+import { getNodeLook } from '../../../view-model/scene/nodes/node-look.ts'
 import type { StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
 import { withNbspAroundOperators } from '../../../ui/browser/non-breaking-spaces.ts'
 import { useLazyRows } from '../../../ui/hooks/useLazyRows.ts'
@@ -119,7 +121,8 @@ const Row = memo(
               aria-pressed={isSelected}
               onClick={() => select(isSelected ? null : { kind: 'node', id: node.id })}
             >
-              {label} {node.up !== 'up' && <small>{node.up === 'down' ? 'crashed' : 'paused'}</small>}
+              <NodeName name={label} look={getNodeLook(node)} />{' '}
+              {node.up !== 'up' && <small>{node.up === 'down' ? 'crashed' : 'paused'}</small>}
             </button>
           ) : (
             label

@@ -2,6 +2,8 @@ import type { StateTableDefinition } from '../../../core/engine/protocol/state-t
 import type { WorldSnapshot } from '../../../core/engine/world.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { getSpoilerHiddenNodes } from '../../../runtime/player/spoilers.ts'
+import { AtRiskWritesCache } from '../../../ui/state/selectors/at-risk-writes.ts'
+import type { AckedWriteRiskByOp } from '../../../view-model/scene/nodes/stored-items.ts'
 import { buildStateTableModels, type StateTableModel } from './table-model.ts'
 
 /** During playback, the tables are built in one frame and rendered in a later one, if that comes within this time. */
@@ -29,7 +31,9 @@ export function createStateTableSelector(
     const reuseMs = !isContinuing ? 0 : changesInRow < BUSY_CHANGES ? REUSE_MS : BUSY_REUSE_MS
     if (last?.spoilers !== spoilers || now - last.builtAt >= reuseMs) {
       const isSame = last?.spoilers === spoilers && last.world === world
-      if (!isSame) tables = build({ definition, world, plan: player.run().plan, spoilers, selected })
+      let risks: AckedWriteRiskByOp | undefined
+      const getRisks = () => (risks ??= new AtRiskWritesCache(player).get())
+      if (!isSame) tables = build({ definition, world, plan: player.run().plan, spoilers, selected, getRisks })
       const json = isSame && last ? last.json : JSON.stringify(tables)
       if (json !== last?.json) revision++
       changesInRow = isContinuing && json !== last?.json ? changesInRow + 1 : 0

@@ -17,6 +17,7 @@ import {
   getCachedNodeCollections,
 } from '../../../view-model/scene/protocol-view-cache.ts'
 import { getNodesWithHiddenState, withoutHiddenNodes } from '../../../view-model/scene/hidden-nodes.ts'
+import type { AckedWriteRiskByOp } from '../../../view-model/scene/nodes/stored-items.ts'
 import { compareNatural } from '../../../ui/browser/natural-sort.ts'
 
 /** A state table as it is displayed: with node names, and without hidden nodes. */
@@ -32,7 +33,12 @@ export interface StateTableModel {
 export interface StateTableRowModel extends Pick<StateTableRow, 'marks'> {
   readonly label: string
   readonly node?: Pick<NodeState, 'id' | 'up'> & Pick<NodeRoleDisplay, 'kind'>
-  readonly cells: readonly (StateTableCell | null)[]
+  readonly cells: readonly (StateTableCellModel | null)[]
+}
+
+export interface StateTableCellModel extends StateTableCell {
+  /** Set for a log entry whose acknowledged write is at risk or lost. */
+  readonly risk?: 'atRisk' | 'lost'
 }
 
 export interface StateTableSource {
@@ -43,6 +49,8 @@ export interface StateTableSource {
   /** The nodes whose state would give away the answer to a question. */
   readonly spoilers: ReadonlySet<NodeId>
   readonly selected: NodeId | undefined
+  /** Called only for a log, because it is slow. */
+  readonly getRisks?: () => AckedWriteRiskByOp
 }
 
 export function buildStateTableModels(source: StateTableSource): readonly StateTableModel[] {
@@ -76,13 +84,17 @@ export function buildStateTableModels(source: StateTableSource): readonly StateT
       .filter(({ label }) => !names.has(label) || (shown.has(label) && !secret.has(label)))
       .map(({ label, cells, marks }): StateTableRowModel => {
         const state = shown.get(label)
+        const risks = state && isLog ? getRisksByIndex(plan.protocol, state, source.getRisks?.()) : undefined
         return {
           label: format(label),
           ...(marks && { marks }),
           ...(state && { node: { id: state.id, up: state.up, kind: getNodeRoleDisplay(plan.protocol, state).kind } }),
-          cells: cells.map((cell) =>
-            cell === null ? null : formatCell(typeof cell === 'string' ? { text: cell } : cell),
-          ),
+          cells: cells.map((cell, i) => {
+            if (cell === null) return null
+            const model = formatCell(typeof cell === 'string' ? { text: cell } : cell)
+            const risk = risks?.get(columns[i]?.label ?? '')
+            return risk ? { ...model, risk } : model
+          }),
         }
       })
     if (rows.length === 0 && allRows.length > 0) return []
@@ -99,6 +111,13 @@ export function buildStateTableModels(source: StateTableSource): readonly StateT
       footnote: secret.size > 0 ? '' : format(footnote),
     }
   })
+}
+
+/** Returns the entries of a server's log that the graph would mark as at risk or lost, by their index. */
+function getRisksByIndex(protocol: Protocol, state: NodeState, risks: AckedWriteRiskByOp | undefined) {
+  if (!risks || risks.size === 0) return undefined
+  const log = getCachedNodeCollections(protocol, state).find(({ as }) => as === 'row')
+  return new Map(log?.items.map(({ at, op = '' }) => [String(at), risks.get(op)]))
 }
 
 /** Returns `table` without its oldest series columns, so that at most `count` remain. */

@@ -13,6 +13,7 @@ import {
   applyPartitionToLayout,
   type StageLayout,
 } from '../../../view-model/scene/layout/stage-layout.ts'
+import { clipPartitionToGraph } from '../../../view-model/scene/layout/partition/clipping.ts'
 import type { NodeLayoutInput } from '../../../view-model/scene/layout/partition/columns.ts'
 import type { StageViewport } from '../../../view-model/scene/layout/stage-sizes.ts'
 import type { NodePositions } from '../../../view-model/scene/network/flight-path.ts'
@@ -101,7 +102,8 @@ export class NodeLayoutController {
     const isFirst = this.layout === undefined || this.layout.box !== this.baseLayout.box
     const isSamePartition = sides === this.partitionKey
     this.partitionKey = sides
-    this.layout = applyPartitionToLayout(this.baseLayout, this.layoutNodes, partition.sides, partition.along)
+    const layout = applyPartitionToLayout(this.baseLayout, this.layoutNodes, partition.sides, partition.along)
+    this.layout = { ...layout, ...clipPartitionToGraph(layout, layout.box, this.zoomedBox ?? layout.box) }
     this.partitionLayer.update(this.layout, isFirst || isSamePartition || !isLive)
   }
 

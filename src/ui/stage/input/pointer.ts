@@ -48,7 +48,7 @@ export function attachPointerInput(
     press = undefined
   }
 
-  on('pointerdown', (event) => {
+  const begin = (event: PointerEvent): void => {
     const isPan = event.shiftKey && renderer.view.k > 1
     if (event.button !== 0 || !event.isPrimary || isPan) return end()
     const from = { x: event.clientX, y: event.clientY }
@@ -74,7 +74,19 @@ export function attachPointerInput(
         handlers.toggleFault(target)
       }, KILL_PRESS_MS)
     } else if (isTouch) longPressTimer = window.setTimeout(openMenu, LONG_PRESS_MS)
-  })
+  }
+  on('pointerdown', begin)
+
+  // The free space in a row of settings above the graph looks like a part of it, so a line may start there.
+  const beginAbove = (event: PointerEvent): void => {
+    const { left, right, top } = svg.getBoundingClientRect()
+    const isAbove = event.clientY < top && left <= event.clientX && event.clientX <= right
+    if (event.target !== event.currentTarget || !isAbove || getComputedStyle(svg).visibility !== 'visible') return
+    if (event.isTrusted) svg.setPointerCapture(event.pointerId)
+    begin(event)
+  }
+  svg.closest<HTMLElement>('.page-stage')?.addEventListener('pointerdown', beginAbove, { signal: controller.signal })
+  document.addEventListener('selectstart', (event) => press && event.preventDefault(), { signal: controller.signal })
 
   on('pointermove', (event) => {
     if (!press || press.id !== event.pointerId) return
@@ -192,9 +204,13 @@ class Stroke {
 
   finish(isExtended: boolean): DrawnPartitionStroke | undefined {
     const { layout, positions } = this.renderer.layoutController
-    const links = this.renderer.links.all().map(({ model }) => model)
-    const crossed = new Set([...this.crossed].map(({ model }) => model.key))
-    return layout && { points: this.points, box: layout.box, positions, links, crossed, isExtended }
+    const { points } = this
+    const visible = this.renderer.links.all()
+    const links = visible.map(({ model }) => model)
+    // During playback, a link may have appeared after the pointer passed it.
+    const isCrossed = (link: LinkRenderer) => points.some((point, i) => link.isCrossedBy(points[i - 1] ?? point, point))
+    const crossed = new Set(visible.filter(isCrossed).map(({ model }) => model.key))
+    return layout && { points, box: layout.box, positions, links, crossed, isExtended }
   }
 
   extendTo(pointer: Point): void {

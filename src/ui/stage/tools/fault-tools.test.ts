@@ -29,13 +29,13 @@ function getSkewIntervention(...context: Parameters<typeof getMenuActions>) {
 }
 
 describe('stage tools', () => {
-  test('each tool applies to one kind of target, and Kill and Skew skip clients', () => {
+  test('each tool applies to its kinds of target, and Kill and Skew skip clients', () => {
     const world = worldAt(5000)
     const targets = [s2, ana, link]
     const applicability = (tool: FaultTool) => targets.map((target) => canApplyFaultTool(tool, target, world, run.plan))
     expect(applicability('kill')).toEqual([true, false, false])
     expect(applicability('skew')).toEqual([true, false, false])
-    expect(applicability('cut')).toEqual([false, false, true])
+    expect(applicability('cut')).toEqual([true, true, true])
     expect(applicability('drop')).toEqual([false, false, false])
   })
 
@@ -64,7 +64,7 @@ describe('stage tools', () => {
     const world = timeline.worldAt(timeline.momentAt(0))
     expect(canApplyFaultTool('skew', ana, world, plan)).toBe(true)
     expect(canApplyFaultTool('kill', ana, world, plan)).toBe(false)
-    expect(getSkewIntervention(ana, world, plan)).toEqual({ do: 'drift', node: 'c1', driftPpm: 1_000_000 })
+    expect(getSkewIntervention(ana, world, plan)).toEqual({ do: 'drift', node: 'c1', driftPpm: -800_000 })
   })
 
   test.each([
@@ -83,6 +83,14 @@ describe('stage tools', () => {
   ])('%s offers only the tools that can have an effect', async (id, tools) => {
     const { plan, timeline } = await loadLibraryRunForTest(id)
     expect(getOfferedFaultTools(plan, timeline.worldAt(timeline.momentAt(0))).join(' ')).toBe(tools)
+  })
+
+  test('Partition isolates a clicked server, and a second click reconnects it', () => {
+    const isolation = { do: 'partition', sides: [['n2'], ['n1', 'n3', 'c1']] as string[][] } as const
+    expect(interventionForTool('cut', s2, worldAt(1000))).toEqual(isolation)
+
+    const isolated = run.edit([{ ...isolation, atMs: 1000 }])
+    expect(interventionForTool('cut', s2, advanceTestRunToMs(isolated, 1000).world)).toEqual({ do: 'heal' })
   })
 
   test('Kill restarts a crashed server and Cut heals a blocked link', () => {

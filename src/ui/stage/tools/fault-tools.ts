@@ -42,7 +42,7 @@ export function canApplyFaultTool(
     case 'drop':
       return target.kind === 'message' && findDroppableMessage(target.messageId, world) !== undefined
     case 'cut':
-      return target.kind === 'link' || target.kind === 'region'
+      return target.kind !== 'message'
     case 'kill':
       return target.kind === 'node' && !isClient(target.id, world)
     case 'skew':
@@ -71,6 +71,7 @@ export function interventionForTool(
   if (target.kind === 'message') return buildDropIntervention(target.messageId)
   if (target.kind === 'link') return buildLinkCutOrHeal(target.from, target.to, world)
   if (target.kind === 'region') return buildRegionIsolationToggle(target.nodes, world)
+  if (tool === 'cut') return buildRegionIsolationToggle([target.id], world)
   if (tool === 'skew') return undefined
   const node = target.id
   const isDown = world.nodes.some(({ state }) => state.id === node && state.up === 'down')

@@ -5,8 +5,11 @@ import { usesWallClock } from '../../../core/engine/protocol/clock-use.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { getLaneY, type SpaceTimeCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
 import type { SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
+import type { NodeLook } from '../../../view-model/scene/nodes/node-look.ts'
+import { getLaneLookAt } from '../../../view-model/scene/spacetime/role-spans.ts'
 import { formatTimeOffset } from '../../../view-model/scene/text/durations.ts'
 import { getNodeName } from '../../../view-model/scene/text/format.ts'
+import { NodeName } from '../../components/NodeName.tsx'
 import { textWidth } from '../../stage/draw/svg/text-width.ts'
 import { applyActiveFaultTool } from '../../stage/tools/active-tool.ts'
 import { canApplyFaultTool } from '../../stage/tools/fault-tools.ts'
@@ -29,9 +32,13 @@ export function LaneNames(props: LaneNamesProps) {
   const { lanes, plan } = model
   // Checked in every frame, so that the details do not lag behind the lanes.
   const [details, setDetails] = useState<readonly string[]>([])
+  const [looks, setLooks] = useState<readonly NodeLook[]>([])
   usePlayheadEffect(() => {
     const current = lanes.map((node) => describeLane(player, props, node))
     if (current.some((text, i) => text !== details[i])) setDetails(current)
+
+    const currentLooks = lanes.map((node) => getLaneLookAt(model.roleChanges, node, player.getState().at))
+    if (currentLooks.some((look, i) => look !== looks[i])) setLooks(currentLooks)
   })
   const tool = useUiStore((ui) => ui.tool)
   const selected = useUiStore(({ selection }) => selection?.kind === 'node' && selection.id)
@@ -50,7 +57,7 @@ export function LaneNames(props: LaneNamesProps) {
             data-target={(tool && canApplyFaultTool(tool, { kind: 'node', id }, player.world(), plan)) || undefined}
             onClick={(event) => onClick(id, event)}
           >
-            {getNodeName(plan, id)}
+            <NodeName name={getNodeName(plan, id)} look={looks[i] ?? 'plain'} />
             {details[i] && <small className="lane-detail">{details[i]}</small>}
           </button>
         </li>

@@ -14,9 +14,12 @@ import {
   measureDiagram,
   scrollDiagram,
 } from '../../../view-model/scene/spacetime/figure-layout.ts'
+import { rectAround, type Point } from '../../../view-model/scene/layout/geometry.ts'
+import type { NodeLook } from '../../../view-model/scene/nodes/node-look.ts'
+import { getLaneLookAt } from '../../../view-model/scene/spacetime/role-spans.ts'
 import { getNodeName } from '../../../view-model/scene/text/format.ts'
-import { truncateToWidth } from '../../stage/draw/svg/text-width.ts'
-import { rectToPolygon, type DiagramDrawingBackend } from './paint/drawing-backend.ts'
+import { textWidth, truncateToWidth } from '../../stage/draw/svg/text-width.ts'
+import { lineSegment, rectToPolygon, type DiagramDrawingBackend } from './paint/drawing-backend.ts'
 import type { PaintInput } from './paint/input.ts'
 import { paintSpaceTimeDiagram } from './paint/painter.ts'
 import type { DiagramPalette } from './paint/palette.ts'
@@ -44,8 +47,34 @@ export function paintWithNames(pen: DiagramDrawingBackend, input: PaintInput, na
   pen.polygons([rectToPolygon({ left, right: coords.left, top: 0, bottom: coords.height })], palette.bg)
   for (const node of coords.lanes) {
     const name = truncateToWidth(getNodeName(model.plan, node), fontSize, namesWidth - 8)
-    const at = { x: left + 8, y: (getLaneY(coords, node) ?? 0) + fontSize * 0.3 }
-    pen.text(name, at, { fontSize, color: palette.ink, weight: 700 })
+    const start = { x: left + 8, y: getLaneY(coords, node) ?? 0 }
+    paintName(pen, input, name, getLaneLookAt(model.roleChanges, node, input.now), start)
+  }
+}
+
+const lookFills = { leader: 'leader', holder: 'committed', candidate: 'candidate-soft', crashed: 'crashed' } as const
+
+/** Paints a lane's name as `.node-name` in `node-looks.css` does, for pictures that have no style sheet. */
+function paintName(pen: DiagramDrawingBackend, input: PaintInput, name: string, look: NodeLook, start: Point): void {
+  const { palette, fontSize } = input
+  const baseline = { x: start.x, y: start.y + fontSize * 0.3 }
+  const style = { fontSize, color: palette.ink, weight: 700 } as const
+  if (look === 'plain') return pen.text(name, baseline, style)
+
+  const halfWidth = textWidth(name, fontSize) / 2
+  const box = rectAround({ x: start.x + halfWidth, y: start.y }, halfWidth + fontSize * 0.25, fontSize * 0.65)
+  const corners = rectToPolygon(box)
+  const fill = palette[lookFills[look]]
+  pen.polygons([corners], fill)
+
+  if (look === 'candidate') {
+    pen.lines([[...corners, ...corners.slice(0, 1)]], { color: palette.candidate, widthPx: 2, dash: [4, 4] })
+    pen.text(name, baseline, style)
+  } else if (look === 'crashed') {
+    pen.lines([lineSegment(box.left, start.y, box.right, start.y)], { color: palette.ink, widthPx: 1.5 })
+    pen.text(name, baseline, style)
+  } else {
+    pen.text(name, baseline, { ...style, color: palette.bg })
   }
 }
 

@@ -91,17 +91,29 @@ export function getMessageArrowPixels(
   const to = getLaneY(coords, arrow.messageId.to)
   if (from === undefined || to === undefined) return []
   const path = getMessageArrowPath(arrow, now)
-  if (!coords.columns)
-    return path.map(({ at, progress }) => ({ x: at * coords.scale, y: from + (to - from) * progress }))
+  const { end } = arrow
+  const gaps = Math.max(1, Math.round(Math.abs(to - from) / coords.laneSpacing))
+  const partitionGap = findPartitionGap(arrow, coords.lanes)
+
+  if (!coords.columns) {
+    const points = path.map(({ at, progress }) => ({ x: at * coords.scale, y: from + (to - from) * progress }))
+    const tip = points.at(-1)
+    if (!tip || !end || end.outcome === 'arrived' || end.outcome === 'refused') return points
+
+    // On a lane, the cross would read as a crash of that node, or as a message to it.
+    const lane = Math.round(end.progress * gaps)
+    const isOnLane = lane > 0 && Math.abs(end.progress * gaps - lane) < 2 * LANE_CLEARANCE
+    const gap = partitionGap ?? (isOnLane ? lane - 1 : undefined)
+    if (gap === undefined) return points
+    return [...points.slice(0, -1), { x: tip.x, y: from + ((to - from) * (gap + 0.5)) / gaps }]
+  }
 
   const sent = coords.columns.messages.get(arrow.id)?.from
   if (!sent) return []
   const start = { x: getStopX(coords, sent), y: from }
-  const { end } = arrow
   if (end?.outcome === 'arrived') return [start, { x: getEventX(coords, end) ?? start.x, y: to }]
   const aim = { x: getColumnX(coords, sent.column) + coords.scale, y: to }
   const progress = path.at(-1)?.progress ?? 0
-  const gaps = Math.max(1, Math.round(Math.abs(to - from) / coords.laneSpacing))
   if (!end) {
     // The tip waits just before a lane. On it, the message would seem to have arrived there.
     const lane = Math.round(progress * gaps)
@@ -110,9 +122,19 @@ export function getMessageArrowPixels(
   }
   // The cross lies between two lanes. On a lane, it would read as a crash of that node.
   // Refusals from different distances lie at different heights, so that they do not cover each other.
-  const crossed =
-    end.outcome === 'refused' ? gaps - 0.45 / Math.sqrt(gaps) : Math.min(gaps - 1, Math.floor(progress * gaps)) + 0.5
+  const gap = partitionGap ?? Math.min(gaps - 1, Math.floor(progress * gaps))
+  const crossed = end.outcome === 'refused' ? gaps - 0.45 / Math.sqrt(gaps) : gap + 0.5
   return [start, lerpPoint(start, aim, crossed / gaps)]
+}
+
+/** Returns how many lanes a blocked message passes before it leaves its sender's side of the partition. */
+function findPartitionGap({ messageId, end }: MessageArrow, lanes: readonly NodeId[]): number | undefined {
+  const side = end?.senderSide
+  if (!side) return undefined
+  const from = lanes.indexOf(messageId.from)
+  const to = lanes.indexOf(messageId.to)
+  const ahead = from < to ? lanes.slice(from + 1, to + 1) : lanes.slice(to, from).toReversed()
+  return ahead.findIndex((lane) => !side.includes(lane))
 }
 
 /** Whether the diagram leaves out this event, or the arrow of this send event. */

@@ -105,9 +105,17 @@ export class SpaceTimeDiagramModel {
     return this.steps >= moment.step
   }
 
+  /** Returns the sender's side, if the event is a message that a partition has blocked. */
+  private findSenderSide(event: TraceEvent): readonly NodeId[] | undefined {
+    if (event.kind !== 'undelivered' || event.why !== 'blocked') return undefined
+    const { from, to, sentAt } = event.messageId
+    const partition = this.partitions.findLast(({ isCut, to: endsAt }) => !isCut && endsAt >= sentAt)
+    return partition?.sides.find((side) => side.includes(from) && !side.includes(to))
+  }
+
   private addEvent(event: TraceEvent): void {
     this.order.add(event)
-    this.arrows.add(event)
+    this.arrows.add(event, this.findSenderSide(event))
     this.clocks.add(event)
     this.bars.add(event)
     const node = getEventNode(event, this.plan.script)

@@ -1,5 +1,5 @@
 import { partitionPoint } from '../../../lib/lists.ts'
-import type { Message, Micros } from '../../../core/engine/protocol.ts'
+import type { Message, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { InterventionOf } from '../../../core/engine/faults/interventions.ts'
 import type { RunPlan } from '../../../core/engine/plan.ts'
 import { isSameMessageId } from '../network/packet-model.ts'
@@ -25,6 +25,8 @@ interface ArrowEnd {
   readonly outcome: 'arrived' | MessageLossReason
   /** How far the message traveled, from 0 to 1. */
   readonly progress: number
+  /** The nodes on the sender's side of the partition that blocked the message. */
+  readonly senderSide?: readonly NodeId[] | undefined
 }
 
 /** A point on an arrow: a time, and the progress from sender (0) to receiver (1). */
@@ -73,7 +75,8 @@ export class MessageArrowIndex {
     this.plan = plan
   }
 
-  add(event: TraceEvent): void {
+  /** `senderSide` is given for a message that a partition has blocked. */
+  add(event: TraceEvent, senderSide?: readonly NodeId[]): void {
     switch (event.kind) {
       case 'send': {
         const { id, messageId, message, at, arrivesAt } = event
@@ -87,8 +90,10 @@ export class MessageArrowIndex {
       }
       case 'deliver':
         return this.end(event.send, { id: event.id, at: event.at, outcome: 'arrived', progress: 1 })
-      case 'undelivered':
-        return this.end(event.send, { id: event.id, at: event.at, outcome: event.why, progress: event.progress })
+      case 'undelivered': {
+        const { id, at, why, progress } = event
+        return this.end(event.send, { id, at, outcome: why, progress, ...(senderSide && { senderSide }) })
+      }
       case 'stall':
         return this.update(event.send, { heldAt: event.at })
       case 'script':

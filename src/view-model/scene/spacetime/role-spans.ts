@@ -6,6 +6,7 @@ import {
   type RoleChange,
 } from '../../../core/engine/run/role-history.ts'
 import { getHighestEpochLeader } from '../../../core/engine/run/current-leader.ts'
+import { getNodeLook, type NodeLook } from '../nodes/node-look.ts'
 
 export interface LaneRoleAndStatus {
   readonly kind: NodeRoleDisplay['kind']
@@ -48,3 +49,6 @@ const isSameState = ({ state: a }: Pick<LaneRoleSpan, 'state'>, { state: b }: Pi
 
 export const getLaneRoleAt = (spans: readonly LaneRoleSpan[] | undefined, at: Micros): LaneRoleAndStatus | undefined =>
   spans?.findLast(({ from }) => from <= at)?.state
+
+export const getLaneLookAt = (changes: readonly RoleChange[], node: NodeId, at: Micros): NodeLook =>
+  getNodeLook(getLaneRoleAt(getLaneRoleSpans(changes).get(node), at))

@@ -1,9 +1,10 @@
-import { useEffect } from 'react'
+import { useEffect, useLayoutEffect, useState } from 'react'
 import { CaptionBox } from './CaptionBox.tsx'
 import { Button } from '../../../../ui/components/Button.tsx'
 import { useMediaQuery } from '../../../../ui/hooks/useMediaQuery.ts'
 import { useUiStore } from '../../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../../../ui/state/usePlayer.ts'
+import { WIDE_SCREEN_QUERY } from '../../../../ui/state/actions/inspector.ts'
 import { deactivateFaultTool } from '../../../../ui/stage/tools/active-tool.ts'
 import type { FaultTool } from '../../../../ui/state/stage-targets.ts'
 
@@ -15,8 +16,8 @@ const instructions: Readonly<Record<FaultTool, { task: string; byMouse: string; 
   },
   cut: {
     task: 'Draw a line to partition the network.',
-    byMouse: 'Or click a link to cut it. Click a cut link to heal it.',
-    byTouch: 'Or tap a link to cut it. Tap a cut link to heal it.',
+    byMouse: 'Or click a node to isolate it, or a link to cut it. Click it again to heal it.',
+    byTouch: 'Or tap a node to isolate it, or a link to cut it.',
   },
   kill: {
     task: 'Select a server to kill.',
@@ -35,12 +36,14 @@ export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
   const player = usePlayer()
   const isAsking = usePlayerState().status === 'asking'
   const hasNoTargets = useUiStore(({ toolTargets }) => toolTargets.length === 0)
+  const hasOnlyNodes = useUiStore(({ toolTargets }) => toolTargets.every(({ kind }) => kind === 'node'))
   // Touch devices get instructions without keys and clicks.
   const isTouch = useMediaQuery('(pointer: coarse)')
   // If the whole page scrolls, bring the stage and its targets into view.
   useEffect(() => {
     document.querySelector('.page-stage')?.scrollIntoView({ block: 'nearest' })
   }, [])
+  useUnchangedCaptionHeight()
   const isOnDiagram = tool === 'cut' && Boolean(player.run().plan.scenario.stage?.diagram)
   function getDetail(): string {
     if (isOnDiagram) return 'Select a line between two nodes of the diagram, or draw a line on the graph.'
@@ -48,7 +51,7 @@ export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
       return isAsking
         ? 'No message is in flight now. Cancel and answer the question to continue the run.'
         : 'No more messages are in flight for the rest of this run.'
-    if (hasNoTargets && tool === 'cut')
+    if (hasOnlyNodes && tool === 'cut')
       return 'Links are hidden in this view. Draw a line across the whole cluster to partition it. Draw a second line to heal the partition.'
     return instructions[tool][isTouch ? 'byTouch' : 'byMouse']
   }
@@ -57,7 +60,7 @@ export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
       tone="plain"
       text={isOnDiagram ? 'Partition the network.' : instructions[tool].task}
       action={
-        <Button variant="outline" onClick={() => deactivateFaultTool(player)}>
+        <Button variant="outline" className="tool-cancel" onClick={() => deactivateFaultTool(player)}>
           Cancel {!isTouch && <span className="text-13 text-muted">Esc</span>}
         </Button>
       }
@@ -65,4 +68,21 @@ export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
       <p className="caption-detail">{getDetail()}</p>
     </CaptionBox>
   )
+}
+
+/**
+ * Keeps the height of the caption that the prompt replaces. On a narrow screen that height depends on the content, and
+ * the figure would move while the user aims at it.
+ */
+function useUnchangedCaptionHeight(): void {
+  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
+  // During the first render, the page still shows the old caption.
+  const [heightPx] = useState(() => document.querySelector<HTMLElement>('.page-caption')?.offsetHeight)
+
+  useLayoutEffect(() => {
+    const page = document.querySelector<HTMLElement>('#root .page')
+    if (isWide || !page || !heightPx) return undefined
+    page.style.setProperty('--caption-height', `${heightPx}px`)
+    return () => void page.style.removeProperty('--caption-height')
+  }, [isWide, heightPx])
 }

@@ -82,6 +82,7 @@ export class PartitionLayer {
       const outline = `${toPath(area.outline)}Z`
       const { side } = area
       tint.setAll({ d: outline, 'data-side': side === undefined ? '' : side % 2 === 0 ? 'a' : 'b' })
+      tint.set('data-isolated', String(area.isIsolated === true))
       if (side !== undefined) hatch.setAll({ d: outline, fill: `url(#${this.hatchIds[side % 2]})` })
     }
     for (const [i, { band, crack }] of this.crackNodes.entries()) {

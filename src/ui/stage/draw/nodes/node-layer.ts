@@ -11,6 +11,7 @@ import type { RingLayoutNodeSlot } from '../../../../view-model/scene/layout/rin
 import { getTextSlotRect, type ReservedSpace } from '../../../../view-model/scene/layout/nodes/reserved-space.ts'
 import type { StageElementSizes } from '../../../../view-model/scene/layout/stage-sizes.ts'
 import { isSameNodeIgnoringTime, type NodeViewModel } from '../../../../view-model/scene/nodes/node-model.ts'
+import { getNodeLook } from '../../../../view-model/scene/nodes/node-look.ts'
 import type { LinkViewModel } from '../../../../view-model/scene/network/link-model.ts'
 import type { Point, Rect } from '../../../../view-model/scene/layout/geometry.ts'
 import type { SceneNode } from '../../../../view-model/scene/stage-scene.ts'
@@ -258,6 +259,7 @@ class NodeRenderer {
         'aria-label': getAriaLabel(this.group, model.client ? 'client' : 'server', model.title),
         'data-kind': model.kind,
         'data-up': model.up,
+        'data-look': getNodeLook(model),
         'data-tint': model.isByzantine ? 'byzantine' : (model.tint ?? ''),
         'data-stale': String(model.stale),
         'data-badge-error': String(model.isBadgeError),

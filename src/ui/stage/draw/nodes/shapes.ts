@@ -1,8 +1,10 @@
+import { crashCrossPath } from '../../../../view-model/scene/nodes/node-look.ts'
 import { CROWN_HEIGHT } from '../../../../view-model/scene/layout/nodes/extents.ts'
 import { clamp, rectAround, type Rect } from '../../../../view-model/scene/layout/geometry.ts'
 import { circularOccupiedArea, type OccupiedStageArea } from '../../../../view-model/scene/layout/occupied-areas.ts'
 import {
   layOutNodeText,
+  NODE_TEXT_EXTENT_EM,
   type NodeTextLayout,
   type NodeTextLine,
 } from '../../../../view-model/scene/layout/nodes/text.ts'
@@ -62,7 +64,7 @@ export class ClientSvgShape implements NodeSvgShape {
     const nameHalf = textWidth(displayName, px) / 2 + 2
     const nameX = clamp(0, bounds.left + nameHalf, bounds.right - nameHalf)
     this.name.set('x', roundToTenth(nameX)).setText(displayName)
-    this.cross.show(up === 'down').set('d', crossPath(client * 0.72))
+    this.cross.show(up === 'down').set('d', crashCrossPath(ORIGIN, client))
     this.pauseIcon.show(up === 'paused')
     this.pauseIcon.set('transform', `translate(${-client},${-client}) scale(${unit * 1.3})`)
     return [
@@ -90,10 +92,6 @@ export class ClientSvgShape implements NodeSvgShape {
     return this.badge.draw(text, x, y, sizes, bounds)
   }
 }
-
-/** Returns the SVG path of an X with a gap for text. Each arm runs from offset `arm` in to offset `inner`. */
-const crossPath = (arm: number, inner = 0): string =>
-  [-1, 1].flatMap((x) => [-1, 1].map((y) => `M${x * arm},${y * arm} L${x * inner},${y * inner}`)).join(' ')
 
 export class ServerSvgShape implements NodeSvgShape {
   text: NodeTextLayout = {}
@@ -135,8 +133,8 @@ export class ServerSvgShape implements NodeSvgShape {
     const text = layOutNodeText(model, sizes, textWidth)
     this.text = text
     for (const part of ['name', 'label', 'detail'] as const) drawLine(this[part], text[part])
-    // Three lines of text leave no space for the cross.
-    this.cross.show(isDown && !text.detail).set('d', crossPath(radius * 0.66, radius * 0.47))
+    this.cross.show(isDown)
+    if (isDown) this.cross.set('d', crashCrossPath(ORIGIN, radius, getCrossGap(text, sizes)))
     if (!isDown || !isLive) this.crashEffect.stop()
     else if (this.kind) this.crashEffect.play(this.kind, sizes)
     this.kind = isDown ? undefined : model.kind
@@ -163,6 +161,15 @@ export class ServerSvgShape implements NodeSvgShape {
       ...this.badge.draw(badge, x, y, sizes, bounds),
     ]
   }
+}
+
+/** Returns how far from the center, on each axis, the diagonals of a cross are clear of the text. */
+function getCrossGap(layout: NodeTextLayout, { unit, radius }: StageElementSizes): number {
+  const gaps = Object.values(layout).map(({ text, px, y }) => {
+    const height = Math.max(px * NODE_TEXT_EXTENT_EM.above - y, y)
+    return Math.min(textWidth(text, px) / 2, height) + Math.max(8 * unit, 5)
+  })
+  return Math.min(Math.max(0, ...gaps), radius * 0.62)
 }
 
 function drawLine(element: CachedSvgElement<'text'>, line: NodeTextLine | undefined): void {

@@ -10,6 +10,8 @@ const tokens = [
   'leader',
   'follower',
   'candidate',
+  'candidate-soft',
+  'crashed',
   'client',
   'lost',
   'committed',

@@ -1,6 +1,7 @@
 import type { GridMember } from '../../../../core/engine/protocol/figures/sets.ts'
 import type { Point, Rect } from '../../layout/geometry.ts'
 import { isPhoneWidthStage, type StageViewport } from '../../layout/stage-sizes.ts'
+import { crashCrossPath } from '../../nodes/node-look.ts'
 import type { Mark } from '../figure.ts'
 import { discPath } from '../marks.ts'
 import type { SetsMetrics } from './metrics.ts'
@@ -38,10 +39,15 @@ const MIN_WORD_PX = 12
 export function drawGridMember({ id, isDown }: GridMember, at: Point, radius: number): readonly Mark[] {
   const [idPx, wordPx] = [Math.max(MIN_WORD_PX, radius * 0.62), radius * 0.45]
   const hasWord = isDown && wordPx >= MIN_WORD_PX
-  const tone = isDown ? 'bg' : 'ink'
+  const disc = discPath(at, radius)
+  const crashed: readonly Mark[] = [
+    { path: disc, fill: 'solid', tone: 'crashed' },
+    { path: crashCrossPath(at, radius, radius * 0.55), strokePx: Math.max(3, radius * 0.15) },
+  ]
   return [
-    { path: discPath(at, radius), fill: isDown ? 'solid' : 'bg', strokePx: 2, tone: 'muted' },
-    { text: id, x: at.x, y: at.y - (hasWord ? idPx * 0.45 : 0), sizePx: idPx, isBold: true, tone },
-    ...(hasWord ? [{ text: 'failed', x: at.x, y: at.y + wordPx * 0.85, sizePx: wordPx, tone } as const] : []),
+    { path: disc, fill: 'bg', strokePx: 2, tone: 'muted' },
+    ...(isDown ? crashed : []),
+    { text: id, x: at.x, y: at.y - (hasWord ? idPx * 0.45 : 0), sizePx: idPx, isBold: true },
+    ...(hasWord ? [{ text: 'failed', x: at.x, y: at.y + wordPx * 0.85, sizePx: wordPx } as const] : []),
   ]
 }

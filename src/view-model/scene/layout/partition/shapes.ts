@@ -16,6 +16,8 @@ export interface PartitionSideArea {
   /** Index of the side, or `undefined` for a node that can reach all sides. */
   readonly side: number | undefined
   readonly outline: readonly Point[]
+  /** True for a node that is alone on its side, if no straight line separates it. Its outline is then the crack. */
+  readonly isIsolated?: boolean
 }
 
 const NO_PARTITION: PartitionShapes = { areas: [], cracks: [] }
@@ -33,7 +35,10 @@ export function buildPartitionShapes(
   const groups = sides.map((side) => nodes.filter(({ id }) => side.includes(id))).filter((group) => group.length > 0)
   if (groups.length < 2) return NO_PARTITION
   const islands = (members: readonly PlacedNode[], side?: number): readonly PartitionSideArea[] =>
-    members.map((node) => ({ side, outline: getIslandOutline(node, sizes) }))
+    members.map((node) => {
+      const isIsolated = side !== undefined && members.length === 1
+      return { side, outline: getIslandOutline(node, sizes, isIsolated), isIsolated }
+    })
   const others = nodes.filter((node) => !groups.some((group) => group.includes(node)))
   const neutral = islands(others)
   const groupings = [withNeutralNodes(groups, others), groups]
@@ -174,9 +179,10 @@ function buildBorderCrack(
 
 const ISLAND_VERTICES = 24
 
-function getIslandOutline({ x, y, client }: PlacedNode, sizes: StageElementSizes): readonly Point[] {
-  const radius = (client ? sizes.client * 1.2 : sizes.radius) + 14 * sizes.unit
+function getIslandOutline({ x, y, client }: PlacedNode, sizes: StageElementSizes, isJagged: boolean): readonly Point[] {
+  const innerRadius = (client ? sizes.client * 1.2 : sizes.radius) + 14 * sizes.unit
   return Array.from({ length: ISLAND_VERTICES }, (_, i) => {
+    const radius = innerRadius + (isJagged && i % 2 === 0 ? 9 * sizes.unit : 0)
     const angle = (2 * Math.PI * i) / ISLAND_VERTICES
     return { x: x + radius * Math.cos(angle), y: y + radius * Math.sin(angle) }
   })

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+import { momentAtMs, runLibraryScenario } from '../../../view-model/narration/testing/sample-runs.ts'
+import { getLostOrAtRiskWrites } from '../../../ui/state/selectors/at-risk-writes.ts'
+import { stateTables } from '../../../content/protocols/primary-backup/panels.ts'
+import { buildStateTableModels } from './table-model.ts'
+
+test('the logs mark an acknowledged write that only the deposed primary has', async () => {
+  const run = await runLibraryScenario('E3')
+  const moment = momentAtMs(run, 5500)
+  const [logs] = buildStateTableModels({
+    definition: stateTables,
+    world: run.timeline.worldAt(moment),
+    plan: run.plan,
+    spoilers: new Set(),
+    selected: undefined,
+    getRisks: () => getLostOrAtRiskWrites(run, moment),
+  })
+
+  const rows = logs?.rows ?? []
+  const column = rows[0]?.cells.findIndex((cell) => cell?.risk !== undefined) ?? -1
+  expect(rows.map(({ cells }) => cells[column]?.risk)).toEqual(['atRisk', undefined, undefined, undefined])
+  expect(rows.at(-1)?.cells[column]?.text).toBe('got OK')
+})
