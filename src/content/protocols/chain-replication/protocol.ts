@@ -194,6 +194,7 @@ export const protocol = defineProtocol(
       return kind === 'master' || (chain.includes(id) && chain[chain.indexOf(id) + 1] === to.id)
     },
     view,
+    isHarmedBySlowClock: ({ context }) => !isRunningMaster(context),
     visuals,
     keepsLog: true,
     replica: ({ context: { disk } }: NodeState<State>) =>

@@ -212,8 +212,8 @@ function getLogTable({ servers, selected, operations }: StateTableInput<State>):
     .filter(({ leaf, up }) => leaf.path === 'primary' && up !== 'down')
     .toSorted((a, b) => b.context.disk.epoch - a.context.disk.epoch)
   const primary = primaries.find(({ id }) => id === selected) ?? primaries[0]
-  const logs = servers.map(({ context }) => context.disk.log)
   const indexes = listLogIndexes(servers.flatMap(({ context }) => [context.disk.log.length, context.commitIndex]))
+  const logs = servers.map(({ context }) => context.disk.log)
   return {
     title: 'Logs',
     isLog: true,
