@@ -3,6 +3,7 @@ import type { WorldSnapshot } from '../../core/engine/world.ts'
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { pickRunningServer } from './shared/running-server.ts'
 import { atTarget, click, note, succeeds } from './shared/tasks.ts'
+import { isHealOrRestart } from './shared/fault-target.ts'
 
 export const algorithm: Algorithm = {
   name: 'Chord',
@@ -23,6 +24,10 @@ const getUnusedId = ({ nodes }: WorldSnapshot): string =>
 const turnsToNewcomer = ({ values }: TraceEventOf<'note'>, join?: TraceEvent) =>
   join?.kind === 'script' && values['peer'] === join.nodes[0]
 
+const lookUp = (count: number, world: WorldSnapshot) => [
+  { op: 'find', key: `file${count}`, to: pickRunningServer(world, 0, 'c1') },
+]
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Stoica et al., 2001',
   figure: { figure: 'ring' },
@@ -38,12 +43,11 @@ export const sandbox: AlgorithmSandbox = {
     workload: [{ atMs: 0, op: 'find', key: 'Summertime', to: 'n1' }],
   }),
   requests: [
-    {
-      label: 'Look up',
-      create: (count, world) => [{ op: 'find', key: `file${count}`, to: pickRunningServer(world, 0) }],
-    },
+    { label: 'Look up', create: lookUp },
     { label: 'Join', create: () => [], createFaults: (_count, world) => [{ do: 'add', node: getUnusedId(world) }] },
   ],
+  // After a repair, stabilization shows the result.
+  traffic: [(count, world, action) => (isHealOrRestart(action) ? [] : lookUp(count, world))],
   tasks: [
     {
       text: 'Click Look up. Count the hops.',

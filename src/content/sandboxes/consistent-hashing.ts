@@ -1,8 +1,9 @@
-import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import type { Algorithm, AlgorithmSandbox, TrafficRound } from './shared/definition.ts'
 import type { WorldSnapshot } from '../../core/engine/world.ts'
 import { pickRunningServer } from './shared/running-server.ts'
-import type { ControllerState } from '../protocols/sharding/nodes.ts'
+import type { ControllerState, State } from '../protocols/sharding/nodes.ts'
 import { click, note } from './shared/tasks.ts'
+import { findFaultTarget } from './shared/fault-target.ts'
 
 export const algorithm: Algorithm = {
   name: 'Consistent hashing',
@@ -29,6 +30,15 @@ function getServers({ nodes }: WorldSnapshot) {
 /** Returns the key of the latest write, so that a read has a value to return. */
 const getLastWrittenKey = ({ operations }: WorldSnapshot): string =>
   operations.findLast(({ op }) => op.op === 'write')?.op.key ?? 'k1'
+
+/** Writes a key of the shard that the fault affects, or else the key of a write that got no OK. */
+const writeAtTarget: TrafficRound = (count, world, action) => {
+  const target = findFaultTarget(getServers(world).shards, world, action)
+  const shard = world.nodes.find(({ state }) => state.id === target)?.state.context as State | undefined
+  const last = world.operations.at(-1)
+  const key = Object.keys(shard?.disk.rows ?? {})[0] ?? (last?.outcome === 'ok' ? undefined : last?.op.key)
+  return [{ op: 'write', key: key ?? getKey(count), value: count, to: pickRunningServer(world, 0, 'c1') }]
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Karger et al., 1997',
@@ -62,11 +72,13 @@ export const sandbox: AlgorithmSandbox = {
   requests: [
     {
       label: 'Write',
-      create: (count, world) => [{ op: 'write', key: getKey(count), value: count, to: pickRunningServer(world, 0) }],
+      create: (count, world) => [
+        { op: 'write', key: getKey(count), value: count, to: pickRunningServer(world, 0, 'c1') },
+      ],
     },
     {
       label: 'Read',
-      create: (_count, world) => [{ op: 'read', key: getLastWrittenKey(world), to: pickRunningServer(world, 0) }],
+      create: (_count, world) => [{ op: 'read', key: getLastWrittenKey(world), to: pickRunningServer(world, 0, 'c1') }],
     },
     // If no server is spare, the controller rejects the request and says why.
     {
@@ -78,6 +90,7 @@ export const sandbox: AlgorithmSandbox = {
       create: (_count, world) => [{ op: 'leave', node: 'n1', key: getServers(world).shards[0] ?? 'n2' }],
     },
   ],
+  traffic: [writeAtTarget],
   tasks: [
     {
       text: 'When no keys are moving, click Add shard. Which keys move?',

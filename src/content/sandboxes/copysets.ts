@@ -34,6 +34,8 @@ export const sandbox: AlgorithmSandbox = {
     workload: [1500, 6000, 10_500].map((atMs) => ({ atMs, node: 'n1', op: 'outage' })),
   }),
   requests: [{ label: 'Cut power', create: () => [{ op: 'outage', node: 'n1' }] }],
+  // A restart is a power outage.
+  traffic: [],
   tasks: [
     {
       text: 'Click Cut power. Do the failed machines form a copyset?',

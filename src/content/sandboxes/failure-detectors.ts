@@ -42,11 +42,17 @@ export const sandbox: AlgorithmSandbox = {
       create(count, world) {
         const workers = world.nodes.filter(({ client, state }) => !client && state.role !== 'newcomer').slice(1)
         return [
-          { op: 'ask', key: workers[(count - 1) % workers.length]?.state.id ?? 'n2', to: pickRunningServer(world, 0) },
+          {
+            op: 'ask',
+            key: workers[(count - 1) % workers.length]?.state.id ?? 'n2',
+            to: pickRunningServer(world, 0, 'c1'),
+          },
         ]
       },
     },
   ],
+  // The workers send heartbeats by themselves.
+  traffic: [],
   tasks: [
     {
       text: 'Drop one heartbeat. Is the worker declared dead?',

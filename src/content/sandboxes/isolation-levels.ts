@@ -53,6 +53,7 @@ export const sandbox: AlgorithmSandbox = {
     { label: 'Try read skew', create: (count) => readSkew(10 * count) },
     { label: 'Try deadlock', create: (count) => deadlock(10 * count) },
   ],
+  traffic: [(count) => [{ client: 'c1', op: 'txn', txn: [read('x'), write('x', 10 * count + 1)] }]],
   tasks: [
     {
       text: 'Click Try lost update. Which transaction aborts?',

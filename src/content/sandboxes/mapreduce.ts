@@ -42,6 +42,8 @@ export const sandbox: AlgorithmSandbox = {
     workload: [{ atMs: 20, op: 'run', node: 'n1' }],
   }),
   requests: [{ label: 'Run job', create: () => [{ op: 'run', node: 'n1' }] }],
+  // A job that is running shows the fault by itself.
+  traffic: [(_count, { nodes }) => (nodes[0]?.state.leaf.path === 'idle' ? [{ op: 'run', node: 'n1' }] : [])],
   tasks: [
     {
       text: 'When the job is done, click Run job. Follow one word to its count.',

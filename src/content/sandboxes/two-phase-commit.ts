@@ -1,6 +1,7 @@
 import type { WorldSnapshot } from '../../core/engine/world.ts'
-import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import type { Algorithm, AlgorithmSandbox, TrafficRound } from './shared/definition.ts'
 import { click, crashDuring, follower, note } from './shared/tasks.ts'
+import { findFaultTarget, isHealOrRestart } from './shared/fault-target.ts'
 
 export const algorithm: Algorithm = {
   name: 'Two-phase commit',
@@ -29,6 +30,14 @@ const createTransfer = (value: number) => (count: number, world: WorldSnapshot) 
   { op: 'transfer', client: 'c1', to: 'n1', key: `${getBank(count, world)}>${getBank(count + 1, world)}`, value },
 ]
 
+/** A transfer with the bank that the fault affects. After a repair, a bank that is in doubt must learn the decision first. */
+const transferWithTarget: TrafficRound = (count, world, action) => {
+  if (isHealOrRestart(action) && world.nodes.some(({ state }) => state.leaf.path === 'inDoubt')) return []
+  const banks = world.nodes.map((_, index) => getBank(index, world))
+  const target = findFaultTarget(banks, world, action)
+  return createTransfer(100)(target === undefined ? count : banks.indexOf(target), world)
+}
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Gray, 1978',
   figure: { diagram: 'causal' },
@@ -56,6 +65,7 @@ export const sandbox: AlgorithmSandbox = {
       },
     },
   ],
+  traffic: [transferWithTarget],
   tasks: [
     {
       text: 'Click Transfer, then click Overdraw. Compare the votes.',

@@ -1,5 +1,6 @@
 import type { WorldSnapshot } from '../../../core/engine/world.ts'
-import type { AlgorithmSandbox, SandboxSetup } from './definition.ts'
+import type { AlgorithmSandbox, SandboxSetup, TrafficRound } from './definition.ts'
+import { findFaultTarget } from './fault-target.ts'
 
 /** The parts that the caching sandboxes have in common. */
 
@@ -54,6 +55,36 @@ function createSetup(size: number, knobs: NonNullable<SandboxSetup['knobs']>): S
 const getClientIds = ({ nodes }: WorldSnapshot): readonly string[] =>
   nodes.flatMap(({ client, state }) => (client ? state.id : []))
 
+/** Returns the running clients whose own cache or web server is running, or else all running clients. */
+function getColumns(world: WorldSnapshot) {
+  const isUp = (id: string) => world.nodes.some(({ state }) => state.id === id && state.up === 'up')
+  const clients = getClientIds(world)
+  const servers = world.nodes.flatMap(({ client, state }) => (client ? [] : state.id)).slice(-clients.length)
+  const columns = clients
+    .map((client, i) => ({ client, server: servers[i] ?? '' }))
+    .filter(({ client }) => isUp(client))
+  const working = columns.filter(({ server }) => isUp(server))
+  return working.length > 0 ? working : columns
+}
+
+/** Writes on the side of a partition that has the data, so that the write must deal with the other side's copies. */
+const writeOnce: TrafficRound = (count, world) => {
+  const [column] = getColumns(world)
+  const hasData = column && world.sides.every((side) => side.includes(column.client) === side.includes('n1'))
+  return hasData ? [{ op: 'write', client: column.client, key: 'x', value: count }] : []
+}
+
+const readAtTarget: TrafficRound = (_count, world, action) => {
+  const columns = getColumns(world)
+  const target = findFaultTarget(
+    columns.flatMap(({ client, server }) => [client, server]),
+    world,
+    action,
+  )
+  const column = columns.find(({ client, server }) => client === target || server === target) ?? columns.at(-1)
+  return column ? [{ op: 'read', client: column.client, key: 'x' }] : []
+}
+
 /** Creates a caching sandbox in which the first client writes, and the others read in turn. */
 export const createCacheSandbox = (
   source: string,
@@ -69,6 +100,7 @@ export const createCacheSandbox = (
         figure: { figure: 'flow', startMs: 60 },
       }),
   setup: (size) => createSetup(size, knobs),
+  traffic: [writeOnce, readAtTarget],
   requests: [
     {
       label: 'Read',

@@ -1,6 +1,7 @@
 import type { WorldSnapshot } from '../../../core/engine/world.ts'
-import type { AlgorithmSandbox, SandboxRequest } from './definition.ts'
+import type { AlgorithmSandbox, SandboxRequest, TrafficRound } from './definition.ts'
 import { pickRunningServer } from './running-server.ts'
+import { findFaultTarget } from './fault-target.ts'
 
 /** The parts that the sandboxes of the locking protocol have in common. */
 
@@ -42,6 +43,22 @@ const requests: readonly SandboxRequest[] = [
   },
 ]
 
+/** Locks the key of the site that the fault affects, from another site. With one lock, it cannot cause a deadlock. */
+const lockAtTarget: TrafficRound = (count, world, action) => {
+  const sites = getSites(world)
+  const target = findFaultTarget(sites, world, action) ?? sites[count % sites.length]
+  const running = sites.filter((id) => world.nodes.some(({ state }) => state.id === id && state.up === 'up'))
+  const home =
+    findFaultTarget(
+      running.filter((id) => id !== target),
+      world,
+      action,
+    ) ??
+    running.find((id) => id !== target) ??
+    running[0]
+  return home && target ? [run(home, `w(${KEYS[sites.indexOf(target)] ?? 'x'})`)] : []
+}
+
 /** An abort releases its locks before the next step, so that a typed schedule gives the textbook's result. */
 const TEXTBOOK_TIMING = { stepMs: 160, pace: 280 }
 /** The steps follow each other quickly, so that reports and probes can move slowly. */
@@ -66,4 +83,5 @@ export const createLockingSandbox = (
     pace,
   }),
   requests,
+  traffic: [lockAtTarget],
 })

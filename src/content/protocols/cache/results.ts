@@ -1,0 +1,118 @@
+import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import {
+  describeObstacle,
+  describeSlowLink,
+  describeUnmetNeed,
+  findNoteDuring,
+} from '../../../core/protocol-kit/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import type { State } from './protocol.ts'
+import type { Config } from './spec.ts'
+
+type Context = ResultContext<State, Config>
+
+const CLOCK_USES = {
+  ttl: 'a cache uses its clock only to expire its copies, so a wrong clock speed changes how long a stale value can be served',
+  callbacks: 'callbacks never expire, so a clock only decides when the server resends an INVALIDATE',
+  leases: 'clocks only time the leases, and no cache has served a stale copy after the server saw its lease expire',
+  'look-aside':
+    'a DELETE removes the cached value, whatever the time. Clocks only time retries, queries and unused fill tokens',
+}
+
+export const results: ResultRules<State, Config> = {
+  clocks: ({ config }) => CLOCK_USES[config.mode],
+
+  explain(result, context) {
+    switch (result.kind) {
+      case 'blocked':
+        return explainWaitingWrite(result, context) ?? describeUnmetNeed(result, getNeeds(context), context)
+      case 'delayed':
+        return explainDelay(result, context)
+      case 'different-result':
+        return explainRead(result, context)
+      case 'tolerated':
+      case 'recovered':
+        return isClockFault(context) ? undefined : explainSuccess(result, context)
+      default:
+        return undefined
+    }
+  },
+}
+
+/** Returns why a request depends on each type of message. */
+function getNeeds({ config }: Context): Readonly<Record<string, string>> {
+  const isLookAside = config.mode === 'look-aside'
+  const miss = `a cache miss must read from the ${isLookAside ? 'database' : 'server'}`
+  const write = isLookAside ? 'a write must reach the database first' : 'a write-through cache must wait for the server'
+  const request = `each client uses only its own ${isLookAside ? 'web server' : 'cache'}`
+  const shared = { request, read: miss, value: miss, write, written: write }
+  if (!isLookAside) return shared
+
+  const get = 'every read asks the cache first'
+  const deletion = 'a write must delete the cached value'
+  return { ...shared, get, hit: get, miss: get, wait: get, delete: deletion, ack: deletion }
+}
+
+function explainWaitingWrite({ request, at }: ComparedResult, context: Context): Partial<Result> | undefined {
+  const { run, config, names, formatRequest } = context
+  const [server] = run.serversAt(at)
+  if (!request || !server || !('waiting' in server.context)) return undefined
+  const { waiting, holders } = server.context
+  if (!waiting.some(({ id }) => id === request.op.id)) return undefined
+
+  for (const { cache, key } of holders) {
+    const obstacle = describeObstacle(server.id, cache, at, context)
+    if (key !== request.op.key || !obstacle) continue
+    const text = `${names(server.id)} cannot store ${formatRequest(request)} until ${names(cache)} gives up its copy, but ${obstacle}`
+    return { text, ...(config.mode === 'callbacks' && { detail: 'Unlike a lease, a callback never expires.' }) }
+  }
+  return undefined
+}
+
+/** Returns what a write had to wait for. */
+function describeWait(result: ComparedResult, context: Context): string | undefined {
+  const { names } = context
+  if (result.request?.op.op !== 'write') return undefined
+  if (findNoteDuring(result, context, 'delaysWrite'))
+    return 'the restarted server waited until every lease that it may have forgotten had expired'
+
+  const note = findNoteDuring(result, context, 'leaseExpired', 'invalidatesAgain', 'resends')
+  if (!note || note.significance === 'routine') return undefined
+  const cache = names(String(note.values['cache']))
+  if (note.note === 'leaseExpired') return `the server got no ACK from ${cache} and waited until its lease expired`
+  if (note.note === 'invalidatesAgain') return `the server resent the INVALIDATE until ${cache} acknowledged it`
+  return `${names(note.node)} resent its ${note.values['message']} until it was acknowledged`
+}
+
+function explainDelay(result: ComparedResult, context: Context): string | undefined {
+  const isRead = result.request?.op.op === 'read'
+  const fill = isRead && findNoteDuring(result, context, 'asksToWait') && 'another request held the fill token'
+  const miss = isRead && findNoteDuring(result, context, 'miss', 'issuesToken') && 'it missed the cache'
+  const reason = describeWait(result, context) ?? (fill || describeSlowLink(result.at, context) || miss)
+  return reason ? `${result.fact}, because ${reason}` : undefined
+}
+
+function explainRead(result: ComparedResult, context: Context): string | undefined {
+  const value = String(result.request?.value)
+  const hit = findNoteDuring(result, context, 'hit')
+  const miss = findNoteDuring(result, context, 'miss', 'queries')
+  if (hit && !miss && hit.values['value'] === value)
+    return `${result.fact}, because ${context.names(hit.node)} serves its cached copy without asking the server`
+  return miss && !hit ? `${result.fact}, because it misses the cache and gets the value that is stored now` : undefined
+}
+
+const WRITE_REASONS = {
+  ttl: 'the server stores a write without contacting any other cache',
+  callbacks: 'a write waits only for the caches that have a copy, and none of those is unreachable',
+  leases: 'a write waits only for the caches that have a lease, and none of those is unreachable',
+  'look-aside': 'a write needs only its own web server, the database and the cache',
+}
+
+function explainSuccess(result: ComparedResult, context: Context): string | undefined {
+  const { fact, request } = result
+  if (!request) return undefined
+  if (context.action.do === 'duplicate')
+    return `${fact}, because requests are numbered, so a duplicate message cannot apply a write twice`
+  if (request.op.op === 'read') return explainRead(result, context)
+  return `${fact}, because ${describeWait(result, context) ?? WRITE_REASONS[context.config.mode]}`
+}

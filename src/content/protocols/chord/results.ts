@@ -1,0 +1,114 @@
+import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
+import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import {
+  describeLoss,
+  describeObstacle,
+  describeSlowLink,
+  describeUnmetNeed,
+  findLasting,
+  findNoteDuring,
+  getDropped,
+} from '../../../core/protocol-kit/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { clockwiseDistance, getOwnId } from './identifier-ring.ts'
+import { getLiveSuccessor, isUnsuspected, type State } from './protocol.ts'
+
+type Context = ResultContext<State>
+
+export const results: ResultRules<State> = {
+  clocks: () => 'Chord routes by IDs, and uses clocks only to time stabilization and to give up on a silent peer',
+
+  find(context) {
+    const split = findLasting(context, (at) => describeWrongSuccessor(at, context))
+    if (split) return [{ kind: 'diverged', ...split }]
+    const result = findWholeRing(context) ?? findLostMaintenance(context)
+    return result ? [result] : []
+  },
+
+  explain(result, context) {
+    const { kind, fact, at } = result
+    const { names } = context
+    switch (kind) {
+      case 'blocked':
+        return describeUnmetNeed(result, { request: 'a lookup starts at one peer' }, context)
+      case 'rejected': {
+        const note = findNoteDuring(result, context, 'isStuck')
+        return (
+          note &&
+          `${fact}, because ${names(note.node)} gets no response from any peer in its successor list, so the ring is broken there`
+        )
+      }
+      case 'different-result':
+        return explainOtherOwner(result, context)
+      case 'delayed': {
+        const lost = result.undelivered.find(({ message }) => message.type === 'find')
+        const reason = lost
+          ? `${names(lost.from)} timed out waiting for ${names(lost.to)}, and routed around it`
+          : describeSlowLink(at, context)
+        return reason && `${fact}, because ${reason}`
+      }
+      case 'tolerated':
+        if (findWholeRing(context)) return null
+        return isClockFault(context)
+          ? undefined
+          : `${fact}, because each peer on its path has a finger or a successor that responds`
+      case 'recovered':
+        return null
+      default:
+        return undefined
+    }
+  },
+}
+
+function explainOtherOwner(
+  { fact, request, at }: ComparedResult,
+  { run, healthy, names }: Context,
+): string | undefined {
+  const owner = healthy.worldAt(healthy.to).operations.find(({ op }) => op.id === request?.op.id)?.value
+  if (typeof owner !== 'string') return undefined
+  const isSkipped = run.serversAt(at).some((peer) => peer.up === 'up' && !isUnsuspected(peer.context, owner))
+  return isSkipped
+    ? `${fact}, because ${names(owner)} did not respond, so its keys pass to the next peer that does`
+    : undefined
+}
+
+/** Finds a lost message of the periodic maintenance. */
+function findLostMaintenance(context: Context): Result | undefined {
+  const dropped = getDropped(context)
+  if (!dropped || !['check', 'about', 'found'].includes(dropped.message.type)) return undefined
+  const text = `${describeLoss(dropped, context)}, but peers repeat stabilization and finger updates periodically`
+  return { kind: 'tolerated', at: dropped.at, text }
+}
+
+/** Describes a running peer whose successor is not the next running peer on the ring. */
+function describeWrongSuccessor(at: Micros, context: Context): string | undefined {
+  const { run, names } = context
+  const peers = run.serversAt(at).filter(({ up, context: peer }) => up === 'up' && peer.hasJoined)
+  for (const { id, context: peer } of peers) {
+    const getDistance = (other: NodeState<State>) =>
+      clockwiseDistance(peer.ring, getOwnId(peer), getOwnId(other.context))
+    const [next] = peers.filter((other) => other.id !== id).toSorted((a, b) => getDistance(a) - getDistance(b))
+    if (!next || getLiveSuccessor(peer) === next.id) continue
+
+    const reason =
+      describeObstacle(id, next.id, at, context) ??
+      describeSlowLink(at, context) ??
+      'stabilization only asks the current successor, which does not lead to it'
+    return `${names(id)} does not take ${names(next.id)}, the next running peer, as its successor, because ${reason}`
+  }
+  return undefined
+}
+
+/** Returns when the ring is closed again, after a repair or after a peer has stopped. */
+function findWholeRing(context: Context): Result | undefined {
+  const { run, action, isRepair, names } = context
+  const stopped = action.do === 'crash' || action.do === 'pause' ? action.node : undefined
+  const skip = run.notes('passesOver').find(({ values }) => values['peer'] === stopped)
+  if (!isRepair && !(stopped && skip)) return undefined
+
+  const text = stopped
+    ? `the ring closes around ${names(stopped)}: its predecessor times out and takes the next peer from its successor list`
+    : 'the ring is whole, because stabilization points each peer’s successor at the next running peer'
+  const whole = findLasting(context, (at) => (describeWrongSuccessor(at, context) ? undefined : text))
+  return whole && { kind: isRepair ? 'recovered' : 'tolerated', ...whole }
+}

@@ -1,0 +1,141 @@
+import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
+import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import {
+  describeObstacle,
+  describeSlowLink,
+  findNextArrival,
+  findNoteDuring,
+  getDropped,
+  getNewNotes,
+} from '../../../core/protocol-kit/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import type { State } from './server.ts'
+import type { Config } from './spec.ts'
+
+type Context = ResultContext<State, Config>
+
+const CLOCK_USE =
+  'clocks time the heartbeats, the timeout and the leases, and heartbeats still arrive before the timeout'
+
+export const results: ResultRules<State, Config> = {
+  clocks: () => CLOCK_USE,
+
+  find(context) {
+    const harm = [findDeclaration(context), findHandover(context) ?? findStoppedWork(context)]
+    const harmless = context.isRepair ? findRecovery(context) : findTolerance(context)
+    return [...harm, harmless].flatMap((result) => result ?? [])
+  },
+
+  explain(result, context) {
+    // The heartbeats show more than a client's request does.
+    if (result.kind === 'tolerated' || result.kind === 'recovered') return null
+    const refusal = result.kind === 'rejected' ? findNoteDuring(result, context, 'refuses') : undefined
+    if (!refusal) return undefined
+    return `${result.fact}, because ${context.names(refusal.node)} has declared ${context.names(String(refusal.values['owner']))} dead`
+  },
+}
+
+/** Says whether a suspicion is correct. */
+function describeSuspect(monitor: NodeId, peer: NodeId, at: Micros, context: Context): string {
+  const isDown = context.run.serversAt(at).some(({ id, up }) => id === peer && up === 'down')
+  if (isDown) return `The suspicion is correct: ${context.names(peer)} has crashed.`
+  const obstacle = describeObstacle(monitor, peer, at, context) ?? describeSlowLink(at, context)
+  return `${context.names(peer)} is alive. A timeout cannot tell a crash from ${obstacle ? `this: ${obstacle}` : 'late heartbeats'}.`
+}
+
+function findDeclaration(context: Context): Result | undefined {
+  const { names } = context
+  const [note] = getNewNotes(context, 'dropped', 'droppedAfterProbe')
+  if (!note) return undefined
+  const { node, at, values } = note
+  const peer = String(values['peer'])
+  const text = `${names(node)} declared ${names(peer)} dead, because it received no heartbeat for ${values['silentMs']} ms on its own clock`
+  return { kind: 'declared-dead', at, text, detail: describeSuspect(node, peer, at, context) }
+}
+
+function findHandover(context: Context): Result | undefined {
+  const { config, names } = context
+  const [note] = getNewNotes(context, 'handsOver')
+  if (!note) return undefined
+  const { node, at, values } = note
+  const old = String(values['old'])
+  const wait = config.rules.leases ? 'and waited for its lease to expire' : 'without waiting for a lease'
+  const text = `${names(node)} moves task ${values['task']} to ${names(String(values['next']))}, after it declared ${names(old)} dead ${wait}`
+  return {
+    kind: context.isRepair ? 'recovered' : 'failover',
+    at,
+    text,
+    detail: describeSuspect(node, old, at, context),
+  }
+}
+
+function findStoppedWork(context: Context): Result | undefined {
+  const { run, from, isRepair, names } = context
+  const [monitor] = run.serversAt(from)
+  if (monitor?.context.kind !== 'monitor') return undefined
+
+  const [expiry] = getNewNotes(context, 'leaseOver')
+  if (!expiry) {
+    const obstacle = describeObstacle(monitor.id, monitor.id, from, context)
+    if (!obstacle) return undefined
+    return { kind: 'blocked', at: from, text: `${obstacle}, so no node detects failures or renews leases` }
+  }
+  const { node, at, values } = expiry
+  const stop = `${names(node)} stopped working on task ${values['task']}`
+  const resumption = run.notes('takesTask').find((note) => note.node === node && note.at > at)
+  if (resumption && isRepair) return undefined
+  if (resumption)
+    return {
+      kind: 'delayed',
+      at: resumption.at,
+      text: `${stop} for a while, because its lease expired before the renewal arrived`,
+    }
+
+  const obstacle = describeObstacle(node, monitor.id, at, context) ?? describeSlowLink(at, context)
+  return {
+    kind: 'blocked',
+    at,
+    text: `${stop}, because its lease expired without a renewal${obstacle ? `: ${obstacle}` : ''}`,
+  }
+}
+
+function findRecovery({ run, names }: Context): Result | undefined {
+  const [note] = run.notes('back', 'takesTask')
+  if (note) {
+    const { node, at, values } = note
+    const text =
+      note.note === 'back'
+        ? `${names(node)} receives a heartbeat from ${names(String(values['peer']))} again, and no longer considers it dead`
+        : `${names(node)} gets a lease from the monitor, and works on task ${values['task']}`
+    return { kind: 'recovered', at, text }
+  }
+  const beat = run.events.find((event) => event.kind === 'deliver' && event.message.type === 'beat')
+  return (
+    beat && { kind: 'recovered', at: beat.at, text: 'heartbeats arrive in time, so no further node is declared dead' }
+  )
+}
+
+function findTolerance(context: Context): Result | undefined {
+  const { run, from, config, names } = context
+  const dropped = getDropped(context)
+  const next = dropped && findNextArrival(dropped, context)
+  if (next && dropped.message.type === 'beat')
+    return {
+      kind: 'tolerated',
+      at: next.at,
+      text: `${names(dropped.from)}’s next heartbeat arrives before the timeout, so one lost heartbeat causes no suspicion`,
+    }
+  if (next && dropped.message.type === 'grant')
+    return {
+      kind: 'tolerated',
+      at: next.at,
+      text: `every heartbeat renews the lease, so ${names(dropped.to)} gets the next renewal in time`,
+    }
+
+  const at = from + msToMicros(config.timeoutMs)
+  if (at > run.to) return undefined
+  const text = isClockFault(context)
+    ? CLOCK_USE
+    : 'no further node is declared dead, because every trusted node’s heartbeats still arrive before the timeout'
+  return { kind: 'tolerated', at, text }
+}

@@ -1,0 +1,114 @@
+import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import type { TraceEventOf } from '../../../core/engine/trace.ts'
+import { describeLoss, describeSlowLink, findNoteDuring, getNewNotes } from '../../../core/protocol-kit/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import type { ServerState } from './server.ts'
+
+type Context = ResultContext<ServerState>
+
+export const results: ResultRules<ServerState> = {
+  clocks: ({ config }) =>
+    config.rules['fencing']
+      ? 'clocks only time the leases. The storage compares fencing tokens, which come from a counter and not from a clock'
+      : 'clocks time the leases, and no client has written after its lease expired at the lock service',
+
+  find: (context) => [findFencedRequest(context), findExpiry(context)].flatMap((result) => result ?? []),
+
+  explain(result, context) {
+    switch (result.kind) {
+      case 'split-brain':
+        return explainTwoHolders(result, context)
+      case 'blocked':
+      case 'rejected':
+      case 'outcome-unknown':
+        return explainFailure(result, context)
+      case 'delayed':
+      case 'tolerated':
+      case 'recovered':
+        return result.kind === 'tolerated' && isClockFault(context) ? undefined : explainSuccess(result, context)
+      default:
+        return undefined
+    }
+  },
+}
+
+function describeFencing({ node, values }: TraceEventOf<'note'>, { names }: Context): string {
+  const { client, token, seen } = values
+  return `${names(node)} has seen fencing token ${seen}, so it rejects ${names(String(client))}’s request with the older token ${token}`
+}
+
+function findFencedRequest(context: Context): Result | undefined {
+  const isExpected = (token: unknown) =>
+    context.healthy.notes('refused').some(({ values }) => values['token'] === token)
+  const note = context.run.notes('refused').find(({ values }) => !isExpected(values['token']))
+  return note && { kind: 'rejected', at: note.at, text: describeFencing(note, context) }
+}
+
+function findExpiry(context: Context): Result | undefined {
+  const [note] = getNewNotes(context, 'ranOut')
+  if (!note || context.isRepair || isClockFault(context)) return undefined
+  const text = `no release arrives from ${context.names(String(note.values['client']))}, but the lock is a lease, so it expires and is free again`
+  return { kind: 'tolerated', at: note.at, text }
+}
+
+function explainTwoHolders({ fact, nodes, at }: ComparedResult, context: Context): Partial<Result> | undefined {
+  const { run, names } = context
+  const expiry = run.notes('ranOut').findLast((note) => note.at <= at && nodes.includes(String(note.values['client'])))
+  const refusal = run.notes('refused').findLast((note) => note.at <= at && note.at >= (expiry?.at ?? 0))
+  const belief = `${names(...nodes)} both ${fact.includes(' were ') ? 'believed that they held' : 'believe that they hold'} the lock`
+  const reason = expiry ? `, because ${names(String(expiry.values['client']))}’s lease expired unnoticed` : ''
+  return { text: belief + reason, ...(refusal && { detail: describeFencing(refusal, context) }) }
+}
+
+const NEEDS: Readonly<Record<string, string>> = {
+  acquire: 'it needs the lock first',
+  granted: 'it needs the lock first',
+  fetch: 'it must read the file from the storage',
+  contents: 'it must read the file from the storage',
+}
+
+/** The client's timeout is long, so the result shows when the message is lost. */
+function explainFailure(result: ComparedResult, context: Context): Partial<Result> | null | undefined {
+  const { request, undelivered } = result
+  const { from, isRepair, names, formatRequest } = context
+  if (!request) return undefined
+  const subject = `${names(request.client)}’s ${formatRequest(request)}`
+
+  const last = undelivered.findLast(({ message }) => message.type !== 'release')
+  const lost = undelivered.find(({ message }) => message.type === last?.message.type)
+  // A request that was lost before a repair says nothing about the repair.
+  if (!lost) return isRepair && request.calledAt < from ? null : undefined
+
+  const { at, message } = lost
+  const need = NEEDS[message.type]
+  if (need) return { kind: 'blocked', at, text: `${subject} cannot go on: ${need}, but ${describeLoss(lost, context)}` }
+  if (message.type !== 'store' && message.type !== 'stored') return undefined
+  const text = `${names(request.client)} gets no acknowledgement and cannot tell whether the write was stored, because ${describeLoss(lost, context)}`
+  return { kind: 'outcome-unknown', at, text }
+}
+
+function explainSuccess(result: ComparedResult, context: Context): string | undefined {
+  const { fact, kind, request, undelivered, at } = result
+  const { names } = context
+  if (request?.op.op !== 'edit') return undefined
+
+  const lapse = findNoteDuring(result, context, 'lapsed')
+  if (lapse?.node === request.client)
+    return `${fact}, because its lease expired before the write, so it acquired the lock again`
+  const expiry = findNoteDuring(result, context, 'ranOut')
+  const holder = String(expiry?.values['client'] ?? request.client)
+  if (holder !== request.client) return `${fact}, because the lock became free when ${names(holder)}’s lease expired`
+
+  if (kind === 'delayed') {
+    const lost = undelivered.find(({ message }) => ['acquire', 'granted', 'free'].includes(message.type))
+    const reason = lost
+      ? `${describeLoss(lost, context)}, so the client asked for the lock again`
+      : describeSlowLink(at, context)
+    return reason && `${fact}, because ${reason}`
+  }
+  const write = context.run.notes('wrote').findLast((note) => note.at <= at && note.values['client'] === request.client)
+  return (
+    write &&
+    `${fact}, because it gets the lock, and the storage has seen no token higher than its token ${write.values['token']}`
+  )
+}

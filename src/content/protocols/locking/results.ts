@@ -1,0 +1,155 @@
+import type { Micros } from '../../../core/engine/protocol.ts'
+import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import {
+  describeLoss,
+  describeObstacle,
+  describeSlowLink,
+  findLasting,
+  getDropped,
+  getField,
+} from '../../../core/protocol-kit/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { findCycle } from '../../../lib/cycles.ts'
+import type { State } from './deadlock-handling.ts'
+import { getTxnName } from './history.ts'
+import { formatCycle, getTxnNumber, getWaitForEdges, type AttemptName } from './lock-table.ts'
+import { getRequestedKey, isAttemptInProgress } from './site.ts'
+import { getHomeSite, getSiteOfKey, type Config } from './spec.ts'
+
+type Context = ResultContext<State, Config>
+
+const BY_NUMBER =
+  'compares transaction numbers, not clock readings, so a wrong clock only changes when steps and restarts happen'
+
+const CLOCK_USES = {
+  none: 'two-phase locking orders transactions by their locks and does not use the clock',
+  timeout:
+    'clocks only time lock waits and restarts, so a wrong clock can abort a transaction early or late, but cannot break serializability',
+  central: 'the detector finds deadlocks in the wait-for graph, not by timeouts, so it does not depend on any clock',
+  'edge-chasing':
+    'probes find deadlocks by following wait-for edges, not by timeouts, so they do not depend on any clock',
+  'wait-die': `wait-die ${BY_NUMBER}`,
+  'wound-wait': `wound-wait ${BY_NUMBER}`,
+}
+
+export const results: ResultRules<State, Config> = {
+  clocks: ({ config }) => CLOCK_USES[config.algorithm],
+
+  find(context) {
+    for (const describe of [describeOrphanedLock, describeUnansweredRequest, describeDeadlock]) {
+      const blocked = findLasting(context, (at) => describe(at, context))
+      if (blocked) return [{ kind: 'blocked', ...blocked }]
+    }
+    const result = findCommit(context) ?? findStoppedSite(context)
+    return result ? [result] : []
+  },
+
+  // `find` gives the reason why a transaction does not end.
+  explain: ({ check }) => (check === 'every-transaction-ends' ? null : undefined),
+}
+
+const getRunningSites = (at: Micros, { run }: Context) => run.serversAt(at).filter(({ up }) => up === 'up')
+
+/** Returns true if a message about the transaction is still moving, so that the transaction may go on. */
+const hasMessageInFlight = (txn: AttemptName, at: Micros, { run }: Context): boolean =>
+  run.worldAt(at).inFlight.some(({ message, heldAt }) => getField(message, 'txn') === txn && heldAt === undefined)
+
+function describeLostMessage(txn: AttemptName, types: readonly string[], at: Micros, context: Context) {
+  const lost = context.run.undelivered.find(
+    ({ message, at: lostAt }) => lostAt <= at && getField(message, 'txn') === txn && types.includes(message.type),
+  )
+  return lost && describeLoss(lost, context)
+}
+
+/** Describes a lock that its transaction will not release. */
+function describeOrphanedLock(at: Micros, context: Context): string | undefined {
+  const { run, names } = context
+  for (const { id, context: site } of getRunningSites(at, context)) {
+    for (const { txn, key, isHeld } of site.lockTable) {
+      const home = run.serversAt(at).find((other) => other.id === getHomeSite(site.placement, getTxnNumber(txn)))
+      const attempt = home?.context.transactions.find(({ name }) => name === txn)
+      const isAlive = home?.up === 'up' && attempt !== undefined && isAttemptInProgress(attempt)
+      if (!isHeld || !home || isAlive || hasMessageInFlight(txn, at, context)) continue
+
+      const isForgotten = !home.context.transactions.some(({ number }) => number === getTxnNumber(txn))
+      const reason =
+        describeObstacle(id, home.id, at, context) ??
+        describeLostMessage(txn, ['release'], at, context) ??
+        (isForgotten
+          ? `${names(home.id)} lost the transaction in a crash`
+          : 'that attempt has ended, and sends no more')
+      return `${key} stays locked for ${getTxnName(txn)} on ${names(id)}: only a RELEASE from ${names(home.id)} frees it, but ${reason}`
+    }
+  }
+  return undefined
+}
+
+/** Describes a transaction that waits for a lock manager, and not for another transaction. */
+function describeUnansweredRequest(at: Micros, context: Context): string | undefined {
+  const { run, names } = context
+  for (const { id, context: site } of getRunningSites(at, context)) {
+    for (const txn of site.transactions) {
+      const isWaiting = txn.status === 'requesting' || txn.status === 'blocked'
+      if (!isWaiting || hasMessageInFlight(txn.name, at, context)) continue
+
+      const key = getRequestedKey(txn)
+      const manager = getSiteOfKey(site.placement, key)
+      const obstacle = describeObstacle(id, manager, at, context)
+      const table = run.serversAt(at).find((other) => other.id === manager)?.context.lockTable ?? []
+      if (!obstacle && table.some((entry) => entry.txn === txn.name && !entry.isHeld)) continue
+
+      const loss = describeLostMessage(txn.name, ['lock', 'granted', 'abort'], at, context)
+      const reason = obstacle ?? `${loss ?? 'its request or the response was lost'}, and nothing is resent`
+      return `T${txn.number} waits for the lock on ${key}, which only ${names(manager)} can grant, but ${reason}`
+    }
+  }
+  return undefined
+}
+
+function describeDeadlock(at: Micros, context: Context): string | undefined {
+  const { run, config } = context
+  const cycle = findCycle(getRunningSites(at, context).flatMap((site) => getWaitForEdges(site.context.lockTable)))
+  if (!cycle) return undefined
+
+  const deadlock = `the deadlock ${formatCycle(cycle.map(getTxnName))} is not resolved`
+  if (config.algorithm === 'none') return `${deadlock}, because plain two-phase locking has no deadlock handling`
+  const lost = run.undelivered.find(
+    ({ message, at: lostAt }) => lostAt <= at && ['edges', 'confirm', 'probe', 'wait', 'abort'].includes(message.type),
+  )
+  if (lost)
+    return `${deadlock}: that needs every ${context.formatMessage(lost.message)} message, but ${describeLoss(lost, context)}`
+  // A deadlock that is about to be resolved is no result.
+  const isIdle = run.worldAt(run.to).idleSince !== undefined
+  return isIdle ? `${deadlock}, because the sites do not repeat their messages about it` : undefined
+}
+
+function findCommit(context: Context): Result | undefined {
+  const { run, config, isRepair } = context
+  const dropped = getDropped(context)
+  const commits = run.notes('commits')
+  const note = commits.find(({ at }) => at >= (dropped?.at ?? 0))
+  if (!note) return undefined
+
+  const { at } = note
+  const txn = getTxnName(String(note.values['txn']))
+  if (isRepair)
+    return { kind: 'recovered', at, text: `${txn} commits, because it reaches the sites that manage its locks` }
+  if (isClockFault(context)) return { kind: 'tolerated', at, text: CLOCK_USES[config.algorithm] }
+
+  const slowLink = describeSlowLink(at, context)
+  const expected = context.healthy.notes('commits').find(({ values }) => values['txn'] === txn)
+  if (slowLink && expected && expected.at < at)
+    return { kind: 'delayed', at, text: `${txn} commits later, because it must wait for each lock, and ${slowLink}` }
+  const text = dropped
+    ? `${txn} commits although ${describeLoss(dropped, context)}, because it still gets each of its locks`
+    : `${txn} commits, because it needs only the sites that manage its own keys, and they grant its locks`
+  return { kind: 'tolerated', at, text }
+}
+
+function findStoppedSite(context: Context): Result | undefined {
+  const { run, from } = context
+  const site = run.serversAt(run.to).find(({ up }) => up !== 'up')
+  const obstacle = site && describeObstacle(site.id, site.id, from, context)
+  if (!obstacle) return undefined
+  return { kind: 'blocked', at: from, text: `${obstacle}, and no other site can grant the locks on its keys` }
+}

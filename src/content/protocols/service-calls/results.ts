@@ -1,0 +1,120 @@
+import { getReachableNodes } from '../../../core/engine/network/reachability.ts'
+import type { Micros } from '../../../core/engine/protocol.ts'
+import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import {
+  describeLoss,
+  describeObstacle,
+  describeSlowLink,
+  describeUnmetNeed,
+  findLasting,
+  getNewNotes,
+} from '../../../core/protocol-kit/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import type { State } from './server.ts'
+import type { Config } from './spec.ts'
+
+type Context = ResultContext<State, Config>
+
+export const results: ResultRules<State, Config> = {
+  clocks: () =>
+    'the balancer picks servers without a clock. A clock only times the calls and, in this model, a server’s work',
+
+  find(context) {
+    const found = context.isRepair ? [findAvoidedServer(context)] : [findOverload(context), findRetry(context)]
+    return [findOutage(context), ...found].flatMap((result) => result ?? [])
+  },
+
+  explain(result, context) {
+    const { kind, fact, at, undelivered } = result
+    switch (kind) {
+      case 'blocked':
+        return describeUnmetNeed(result, { request: 'every request goes through the balancer' }, context)
+      case 'delayed': {
+        // Any fault changes the queues, and so the response times, by chance.
+        const [lost] = undelivered
+        const reason = lost
+          ? `${describeLoss(lost, context)}, so the balancer timed out and retried`
+          : describeSlowLink(at, context)
+        return reason ? `${fact}, because ${reason}` : null
+      }
+      case 'tolerated':
+      case 'recovered':
+        return isClockFault(context) ? undefined : explainSuccess(result, context)
+      default:
+        return undefined
+    }
+  },
+}
+
+/** Returns the first server, the servers that it calls, and those of them that it can reach. */
+function getPool(at: Micros, { run }: Context) {
+  const [balancer] = run.serversAt(at)
+  const pool = balancer?.context.disk.spec.asks.flat() ?? []
+  return { balancer, pool, reachable: getReachableNodes(run.worldAt(at), balancer?.id ?? '', pool) }
+}
+
+function findOutage(context: Context): Result | undefined {
+  const { from, names } = context
+  const { balancer, pool, reachable } = getPool(from, context)
+  if (!balancer) return undefined
+
+  const obstacle = describeObstacle(balancer.id, balancer.id, from, context)
+  if (obstacle)
+    return {
+      kind: 'blocked',
+      at: from,
+      text: `every request goes through the balancer, a single point of failure, and ${obstacle}`,
+    }
+  if (reachable.length > 0 || pool.length === 0) return undefined
+  return {
+    kind: 'blocked',
+    at: from,
+    text: `${names(balancer.id)} reaches none of its ${pool.length} servers, so no retry can succeed`,
+  }
+}
+
+function findOverload(context: Context): Result | undefined {
+  const { run, healthy, names } = context
+  const [note] = run.notes('refusedToo')
+  if (!note || healthy.notes('refusedToo').length > 0) return undefined
+
+  const { pool, reachable } = getPool(note.at, context)
+  const capacity =
+    reachable.length < pool.length ? `, with only ${reachable.length} of ${pool.length} servers to carry the load` : ''
+  const text = `${names(note.node)} rejects a request, because ${names(String(note.values['peer']))}’s queue is full${capacity}`
+  return { kind: 'rejected', at: note.at, text }
+}
+
+function findRetry(context: Context): Result | undefined {
+  const { run, names } = context
+  const notes = getNewNotes(context, 'silent')
+  const note =
+    notes.find(({ values }) =>
+      run.undelivered.some(({ from, to }) => values['peer'] === from || values['peer'] === to),
+    ) ?? notes[0]
+  if (!note) return undefined
+
+  const { peer, next, waitedMs } = note.values
+  const text = `${names(note.node)} gets no response from ${names(String(peer))} within its timeout of ${waitedMs} ms, so it retries the request with ${next}`
+  return { kind: 'delayed', at: note.at, text }
+}
+
+function findAvoidedServer(context: Context): Result | undefined {
+  const { names } = context
+  const lasting = findLasting(context, (at) => {
+    const { balancer, reachable } = getPool(at, context)
+    const avoided = reachable.find((id) => balancer?.context.suspected.includes(id))
+    if (!balancer || avoided === undefined) return undefined
+    return `${names(balancer.id)} avoids ${names(avoided)}, because a call to it timed out and no health check shows that it is back`
+  })
+  return lasting && { kind: 'declared-dead', ...lasting }
+}
+
+function explainSuccess({ fact, request, at }: ComparedResult, context: Context): string | undefined {
+  const { pool, reachable } = getPool(at, context)
+  if (!request || reachable.length === 0) return undefined
+  if (context.action.do === 'duplicate')
+    return `${fact}, because the balancer matches responses to calls by ID, and ignores a second one`
+  const count = reachable.length === pool.length ? `all ${pool.length}` : `${reachable.length} of ${pool.length}`
+  return `${fact}, because any server can handle a request, and the balancer reaches ${count}`
+}

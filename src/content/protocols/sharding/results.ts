@@ -1,0 +1,100 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import { describeLoss, describeObstacle, describeSlowLink, findNoteDuring } from '../../../core/protocol-kit/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { plural } from '../../../lib/format-text.ts'
+import type { State } from './nodes.ts'
+import { getShardForKey } from './placement.ts'
+import type { Config } from './spec.ts'
+
+type Context = ResultContext<State, Config>
+
+export const results: ResultRules<State, Config> = {
+  milestones: { settled: { phrase: 'complete the migration' } },
+
+  clocks: () =>
+    'the shard map decides where a key is stored, and clocks only time the retransmissions during a migration',
+
+  explain(result, context) {
+    const { kind, request } = result
+    switch (kind) {
+      case 'blocked':
+      case 'rejected':
+        return request ? explainUnavailableKey(result, context) : explainStuckMigration(result, context)
+      case 'delayed':
+      case 'tolerated':
+      case 'recovered':
+        if (kind === 'tolerated' && isClockFault(context)) return undefined
+        return request
+          ? explainSuccess(result, context)
+          : `${result.fact}, because maps and keys are resent until they are acknowledged`
+      default:
+        return undefined
+    }
+  },
+}
+
+function getOwner({ request, at }: ComparedResult, { run }: Context) {
+  const [controller] = run.serversAt(at)
+  const key = request?.op.key ?? ''
+  return { key, owner: controller && getShardForKey(controller.context.disk.map, key) }
+}
+
+function explainUnavailableKey(result: ComparedResult, context: Context): string | Partial<Result> | undefined {
+  const { fact, request, at } = result
+  const { names } = context
+  const { key, owner } = getOwner(result, context)
+  if (!request || owner === undefined) return undefined
+
+  const obstacle = describeObstacle(request.client, owner, at, context)
+  if (obstacle) {
+    const text = `${fact}: ${key} belongs to ${names(owner)} alone, and ${obstacle}`
+    return { text, detail: 'Sharding spreads the keys over the servers, but does not replicate them.' }
+  }
+  const wait = findNoteDuring(result, context, 'waitsForKey')
+  return (
+    wait &&
+    `${fact}, because ${names(wait.node)} may serve ${key} only once it has received the key from ${names(String(wait.values['owner']))}`
+  )
+}
+
+function explainStuckMigration({ fact, at }: ComparedResult, context: Context): string | undefined {
+  const servers = context.run.serversAt(context.run.to)
+  const [controller] = servers
+  if (!controller) return undefined
+
+  const involved = [controller.id, ...controller.context.disk.unsettled]
+  const obstacles = involved.flatMap((from) => involved.flatMap((to) => describeObstacle(from, to, at, context) ?? []))
+  return obstacles[0] && `${fact}: it must hear from every shard that its keys have moved, but ${obstacles[0]}`
+}
+
+function explainSuccess(result: ComparedResult, context: Context): string | undefined {
+  const { kind, fact, request, undelivered, at } = result
+  const { run, action, names } = context
+  const { key, owner } = getOwner(result, context)
+  if (!request || owner === undefined) return undefined
+
+  if (kind === 'delayed') {
+    const [lost] = undelivered
+    const migration = findNoteDuring(result, context, 'waitsForKey') && `${key} was still moving to ${names(owner)}`
+    const reason =
+      migration ??
+      (lost ? `${describeLoss(lost, context)}, so the client timed out and retried` : describeSlowLink(at, context))
+    return reason && `${fact}, because ${reason}`
+  }
+  if (action.do === 'duplicate')
+    return `${fact}, because writes and shard maps are numbered, so a duplicate changes nothing`
+
+  const [controller, ...others] = run.serversAt(at)
+  const isUnreachable = (id: NodeId) => describeObstacle(request.client, id, at, context) !== undefined
+  if (kind === 'tolerated' && controller && isUnreachable(controller.id))
+    return `${fact}, because the shards have the shard map too, and only a change of the map needs the controller`
+  const spares = others.flatMap(({ id }) =>
+    isUnreachable(id) && !controller?.context.disk.map.shards.includes(id) ? id : [],
+  )
+  const spare =
+    kind === 'tolerated' && spares.length > 0
+      ? `, and ${names(...spares)} ${plural(spares.length, 'owns', 'own')} no keys`
+      : ''
+  return `${fact}, because a request needs only its key’s shard, ${names(owner)}${spare}`
+}

@@ -1,0 +1,112 @@
+import { areConnected } from '../../../core/engine/network/reachability.ts'
+import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
+import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import { describeObstacle, findLasting, getNewNotes, getField } from '../../../core/protocol-kit/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { getEntry, type Config, type State } from './member.ts'
+
+type Context = ResultContext<State, Config>
+
+const CLOCK_USE =
+  'SWIM uses clocks only for its probe and suspicion timeouts, and incarnation numbers order the updates'
+
+export const results: ResultRules<State, Config> = {
+  clocks: () => CLOCK_USE,
+
+  find(context) {
+    const result = context.isRepair
+      ? findRecovery(context)
+      : (findDeclaration(context) ?? findRefutation(context) ?? findTolerance(context))
+    return result ? [result] : []
+  },
+}
+
+function findDeclaration(context: Context): Result | undefined {
+  const { run, action, names } = context
+  const notes = getNewNotes(context, 'gaveUp', 'buries')
+  const note = notes.find(({ values }) => 'node' in action && values['peer'] === action.node) ?? notes[0]
+  if (!note) return undefined
+
+  const { node, at, values } = note
+  const peer = String(values['peer'])
+  const reason =
+    note.note === 'buries'
+      ? 'it answered neither a direct nor an indirect probe'
+      : `it was suspected, and no refutation arrived within ${values['waitedMs']} ms`
+  const isDown = run.serversAt(at).some(({ id, up }) => id === peer && up === 'down')
+  const obstacle = describeObstacle(node, peer, at, context)
+  const detail = isDown
+    ? `${names(peer)} has crashed, so it answers neither direct nor indirect probes.`
+    : `This is a false positive${obstacle ? `: ${obstacle}, and SWIM cannot tell that from a crash` : `: ${names(peer)} is alive`}.`
+  return { kind: 'declared-dead', at, text: `${names(node)} declared ${names(peer)} dead, because ${reason}`, detail }
+}
+
+function findRefutation(context: Context): Result | undefined {
+  const [suspicion] = getNewNotes(context, 'suspects')
+  const note = context.run.notes('objects').find(({ node }) => node === suspicion?.values['peer'])
+  if (!suspicion || !note || note.at < suspicion.at) return undefined
+  const text = `${context.names(suspicion.node)} suspected ${context.names(note.node)} after a failed probe, but ${context.names(note.node)} refutes that with a higher incarnation number`
+  return { kind: 'tolerated', at: note.at, text }
+}
+
+function findTolerance(context: Context): Result | undefined {
+  const { run, from, config, action, names } = context
+  const periodEnd = Math.min(run.to, from + 2 * msToMicros(config.periodMs))
+  if (isClockFault(context)) return { kind: 'tolerated', at: periodEnd, text: CLOCK_USE }
+
+  for (const { node, at, values } of getNewNotes(context, 'asksOthers')) {
+    const peer = String(values['peer'])
+    const ack = run.events.find(
+      (event) =>
+        event.kind === 'deliver' && event.at > at && event.node === node && getField(event.message, 'of') === peer,
+    )
+    if (ack?.kind !== 'deliver' || ack.at > at + msToMicros(config.periodMs)) continue
+    const helper = ack.messageId.from
+    const text =
+      helper === peer
+        ? `${names(peer)}’s ack is late, but reaches ${names(node)} before any member is declared dead`
+        : `${names(node)}’s ping to ${names(peer)} times out, but an indirect probe through ${names(helper)} gets an ack`
+    return { kind: 'tolerated', at: ack.at, text }
+  }
+  const text =
+    action.do === 'duplicate'
+      ? 'a duplicate only repeats membership updates, and a member ignores those that it already has'
+      : 'no further member is declared dead, because that takes a failed probe and a suspicion that is not refuted'
+  return { kind: 'tolerated', at: periodEnd, text }
+}
+
+/** Returns a running member that lists a member as suspected or dead, although it can reach that member. */
+function findFalseEntry(at: Micros, { run }: Context) {
+  const world = run.worldAt(at)
+  const running = run.serversAt(at).filter(({ up }) => up === 'up')
+  for (const { id, context: list } of running) {
+    for (const { id: peer } of running) {
+      const status = getEntry(list, peer)?.is ?? 'alive'
+      if (status !== 'alive' && areConnected(world, id, peer)) return { id, peer, status }
+    }
+  }
+  return undefined
+}
+
+function findRecovery(context: Context): Result | undefined {
+  const { run, config, names } = context
+  const wrong = findFalseEntry(run.to, context)
+  if (wrong?.status === 'dead' && config.deathIsFinal) {
+    const text = `${names(wrong.id)} lists ${names(wrong.peer)} as dead, because a dead member is removed permanently`
+    const isDead = (at: Micros) =>
+      run.serversAt(at).some(({ id, context: list }) => id === wrong.id && getEntry(list, wrong.peer)?.is === 'dead')
+    const lasting = findLasting(context, (at) => (isDead(at) ? text : undefined))
+    return lasting && { kind: 'declared-dead', ...lasting }
+  }
+  if (wrong) return findDeclaration(context)
+
+  const [refutation] = run.notes('objects')
+  const fact = 'all members that reach each other list each other as alive'
+  const text = refutation
+    ? `${fact}, because a higher incarnation number overrides a suspicion or a death`
+    : `${fact}, because their probes get acks`
+  const lasting = findLasting(context, (at) =>
+    at >= (refutation?.at ?? 0) && !findFalseEntry(at, context) ? text : undefined,
+  )
+  return lasting && { kind: 'recovered', ...lasting }
+}

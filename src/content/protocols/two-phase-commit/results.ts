@@ -1,0 +1,168 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import {
+  describeLoss,
+  describeObstacle,
+  describeSlowLink,
+  describeUnmetNeed,
+  findNextArrival,
+  getDropped,
+  getNewNotes,
+  getField,
+} from '../../../core/protocol-kit/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { plural } from '../../../lib/format-text.ts'
+import type { Config } from './spec.ts'
+import type { State } from './two-phase.ts'
+
+type Context = ResultContext<State, Config>
+
+export const results: ResultRules<State, Config> = {
+  clocks: ({ config }) =>
+    config.algorithm === 'two-phase'
+      ? 'two-phase commit uses clocks only for timeouts, so a wrong clock can abort a transaction but cannot split the decision'
+      : 'three-phase commit uses clocks for timeouts, which it treats as crashes, and no timeout has changed an outcome so far',
+
+  find(context) {
+    const found = [findInDoubt(context), findTakeover(context), findLateDecision(context), findResentCommit(context)]
+    return found.flatMap((result) => result ?? [])
+  },
+
+  explain(result, context) {
+    switch (result.kind) {
+      case 'blocked':
+        return findInDoubt(context) ? null : describeUnmetNeed(result, NEEDS, context)
+      case 'rejected':
+        return explainAbort(result, context)
+      case 'delayed':
+      case 'tolerated':
+      case 'recovered':
+        return explainCommit(result, context)
+      default:
+        return undefined
+    }
+  },
+}
+
+const NEEDS = { request: 'a transfer needs the coordinator, and a read needs its bank' }
+
+/** A participant that is still prepared at the end is blocked. */
+function findInDoubt(context: Context): Result | undefined {
+  const { run, from, config, names } = context
+  const servers = run.serversAt(run.to)
+  const prepared = servers.filter(({ up, context: { disk } }) => up === 'up' && disk.prepared)
+  const [first] = prepared
+  const [coordinator] = servers
+  if (!first || !coordinator) return undefined
+
+  const txn = first.context.disk.prepared?.txn
+  const banks = prepared.flatMap(({ id, context: { disk } }) => (disk.prepared?.txn === txn ? id : []))
+  const votes = run
+    .notes('promises', 'promisesLightly')
+    .filter(({ node, values }) => banks.includes(node) && values['txn'] === txn)
+  const at = Math.max(from, ...votes.map((note) => note.at))
+  const state = `${names(...banks)} voted yes on T${txn} and must keep ${plural(banks.length, 'its lock', 'their locks')}`
+
+  const minority = run.notes('lacksMajority').find(({ node }) => banks.includes(node))
+  if (minority) {
+    const text = `${state}, because ${names(minority.node)} reaches too few of the ${minority.values['size']} participants to decide`
+    return { kind: 'blocked', at: Math.max(at, minority.at), text }
+  }
+  const obstacle = describeObstacle(first.id, coordinator.id, at, context)
+  const detail =
+    config.algorithm === 'two-phase'
+      ? 'A participant that is in doubt can neither commit nor abort on its own.'
+      : 'A participant that restarts without a decision must learn it from another node.'
+  const text = `${state} until the coordinator’s decision arrives${obstacle ? `, but ${obstacle}` : ''}`
+  return { kind: 'blocked', at, text, detail }
+}
+
+function findTakeover(context: Context): Result | undefined {
+  const [note] = getNewNotes(context, 'terminatesUncertain', 'terminates', 'adoptsDecision')
+  if (!note) return undefined
+
+  const { txn, outcome = 'aborted', count, size, state } = note.values
+  const reason = {
+    terminatesUncertain: 'no participant that it reached was pre-committed',
+    terminates: `${count} of ${size} participants were ${state}`,
+    adoptsDecision: `another participant had already ${outcome}`,
+  }[note.note]
+  const text = `${context.names(note.node)} timed out, ran the termination protocol and ${outcome} T${txn}, because ${reason}`
+  return { kind: context.isRepair ? 'recovered' : 'failover', at: note.at, text }
+}
+
+/** Finds a participant that was in doubt at a repair, or that missed the decision and learned it later. */
+function findLateDecision({ run, from, isRepair, names }: Context): Result | undefined {
+  const wasInDoubt = (id: NodeId, txn: unknown) =>
+    run.serversAt(from).some((server) => server.id === id && server.context.disk.prepared?.txn === txn)
+  const hasMissed = (id: NodeId, txn: unknown) =>
+    run.undelivered.some(
+      ({ to, message }) => to === id && message.type === 'verdict' && getField(message, 'txn') === txn,
+    )
+  const note = run
+    .notes('obeysCommit', 'obeysAbort')
+    .find(({ node, values }) => (isRepair ? wasInDoubt : hasMissed)(node, values['txn']))
+  if (!note) return undefined
+
+  const { txn, waitedMs, from: sender } = note.values
+  const decision = `${names(String(sender))}’s ${note.note === 'obeysCommit' ? 'Commit' : 'Abort'}`
+  const text = isRepair
+    ? `${names(note.node)} receives ${decision} for T${txn}, so it is no longer in doubt and releases its lock`
+    : `${names(note.node)} missed the decision on T${txn}, so it held its lock for ${waitedMs} ms, until ${decision} arrived`
+  return { kind: isRepair ? 'recovered' : 'delayed', at: note.at, text }
+}
+
+function findResentCommit(context: Context): Result | undefined {
+  const dropped = getDropped(context)
+  const next = dropped?.message.type === 'done' ? findNextArrival(dropped, context) : undefined
+  const text =
+    'the decision was already made, and the coordinator resends Commit until every participant acknowledges it'
+  return next && { kind: 'tolerated', at: next.at, text }
+}
+
+/** Returns the coordinator's note in the step in which it responded to the request. */
+function findDecision({ request }: ComparedResult, { run }: Context) {
+  const response = run.events.find(
+    (event) =>
+      event.kind === 'send' && event.message.type === 'response' && getField(event.message, 'id') === request?.op.id,
+  )
+  return run
+    .notes('abortsUnanswered', 'abortsRefused', 'commits', 'commitsAcked', 'commitsUnacked', 'commitsOnMajority')
+    .find(({ step }) => step === response?.step)
+}
+
+function explainAbort(result: ComparedResult, context: Context): Partial<Result> | undefined {
+  const { run, names } = context
+  const note = findDecision(result, context)
+  if (!note) return undefined
+  const { txn, bank, banks } = note.values
+  const abort = `${names(note.node)} aborts T${txn}, because a commit needs a yes from every participant`
+
+  if (note.note === 'abortsRefused') {
+    const isLocked = run.notes('refusesLocked').some(({ node, values }) => node === bank && values['txn'] === txn)
+    const reason = isLocked ? ': an earlier transaction still locks its account' : ''
+    return { text: `${abort}, and ${names(String(bank))} votes no${reason}` }
+  }
+  const [lost] = result.undelivered
+  const isFast = run.worldAt(note.at).nodes.some(({ state, clock }) => state.id === note.node && clock.driftPpm > 0)
+  const drift = isFast ? `${names(note.node)}’s clock runs fast, which shortens its timeout` : undefined
+  const detail = lost ? describeLoss(lost, context) : (describeSlowLink(note.at, context) ?? drift)
+  const text = `${abort}, and it timed out waiting for ${names(...String(banks).split(' and '))}`
+  return { text, ...(detail !== undefined && { detail }) }
+}
+
+function explainCommit(result: ComparedResult, context: Context): string | undefined {
+  const { fact, kind, at } = result
+  const note = findDecision(result, context)
+  if (!note || isClockFault(context)) return undefined
+
+  if (note.note === 'commitsUnacked' || note.note === 'commitsOnMajority')
+    return `${fact}: every participant voted yes, so ${context.names(note.node)} commits once it times out waiting for an ACK`
+  if (kind === 'delayed') {
+    const slowLink = describeSlowLink(at, context)
+    return slowLink && `${fact}: the coordinator must wait for every participant, and ${slowLink}`
+  }
+  return context.action.do === 'duplicate'
+    ? `${fact}, because messages name their transaction, so a duplicate cannot apply it twice`
+    : `${fact}, because the coordinator reaches every participant of T${note.values['txn']}, and all vote yes`
+}
