@@ -53,7 +53,8 @@ export const sandbox: AlgorithmSandbox = {
     { label: 'Try read skew', create: (count) => readSkew(10 * count) },
     { label: 'Try deadlock', create: (count) => deadlock(10 * count) },
   ],
-  traffic: [(count) => [{ client: 'c1', op: 'txn', txn: [read('x'), write('x', 10 * count + 1)] }]],
+  // The two sides of a partition write different rows, so that they do not conflict.
+  traffic: [(count) => [{ client: 'c1', op: 'txn', txn: [write(count % 2 === 1 ? 'x' : 'y', 10 * count + 1)] }]],
   tasks: [
     {
       text: 'Click Try lost update. Which transaction aborts?',

@@ -62,6 +62,7 @@ export const sandbox: AlgorithmSandbox = {
       create: () => Array.from({ length: BURST_SIZE }, () => ({ node: 'n1', op: 'job', key: 'E' })),
     },
   ],
+  traffic: ['Send request'],
   tasks: [
     {
       text: 'Click Send burst. Where do the requests go?',

@@ -4,6 +4,7 @@ import {
   describeSlowLink,
   describeUnmetNeed,
   findNoteDuring,
+  wasLostEarlier,
 } from '../../../core/protocol-kit/causes.ts'
 import { isClockFault } from '../../../core/protocol-kit/results.ts'
 import type { State } from './protocol.ts'
@@ -25,11 +26,12 @@ export const results: ResultRules<State, Config> = {
   explain(result, context) {
     switch (result.kind) {
       case 'blocked':
-        return explainWaitingWrite(result, context) ?? describeUnmetNeed(result, getNeeds(context), context)
+        return explainWaitingWrite(result, context) ?? explainNoResponse(result, context)
       case 'delayed':
         return explainDelay(result, context)
       case 'different-result':
-        return explainRead(result, context)
+        // Otherwise the read only overlaps a delayed write. The checker reports a stale one.
+        return context.config.mode === 'ttl' ? explainRead(result, context) : null
       case 'tolerated':
       case 'recovered':
         return isClockFault(context) ? undefined : explainSuccess(result, context)
@@ -39,6 +41,19 @@ export const results: ResultRules<State, Config> = {
   },
 }
 
+function explainNoResponse(result: ComparedResult, context: Context): string | null | undefined {
+  if (wasLostEarlier(result, context)) return null
+
+  // That a write waits for a lease says more than that a client cannot reach its cache.
+  const waitsForLease = context.run.notes('leaseExpired').some(({ significance }) => significance !== 'routine')
+  if (result.undelivered[0]?.message.type === 'request' && waitsForLease) return null
+
+  const [lost] = result.undelivered
+  if (lost?.why === 'refused' && ['value', 'written', 'hit', 'miss', 'wait'].includes(lost.message.type))
+    return `${result.fact}, because ${context.names(lost.to)} crashed while it was handling the request`
+  return describeUnmetNeed(result, getNeeds(context), context)
+}
+
 /** Returns why a request depends on each type of message. */
 function getNeeds({ config }: Context): Readonly<Record<string, string>> {
   const isLookAside = config.mode === 'look-aside'
@@ -46,7 +61,7 @@ function getNeeds({ config }: Context): Readonly<Record<string, string>> {
   const write = isLookAside ? 'a write must reach the database first' : 'a write-through cache must wait for the server'
   const request = `each client uses only its own ${isLookAside ? 'web server' : 'cache'}`
   const shared = { request, read: miss, value: miss, write, written: write }
-  if (!isLookAside) return shared
+  if (!isLookAside) return { ...shared, ack: 'the server must collect an ACK for each INVALIDATE' }
 
   const get = 'every read asks the cache first'
   const deletion = 'a write must delete the cached value'

@@ -94,7 +94,7 @@ function describeWrongSuccessor(at: Micros, context: Context): string | undefine
       describeObstacle(id, next.id, at, context) ??
       describeSlowLink(at, context) ??
       'stabilization only asks the current successor, which does not lead to it'
-    return `${names(id)} does not take ${names(next.id)}, the next running peer, as its successor, because ${reason}`
+    return `the ring is inconsistent: ${names(id)} skips its true successor ${names(next.id)}, because ${reason}`
   }
   return undefined
 }

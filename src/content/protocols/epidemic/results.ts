@@ -1,6 +1,6 @@
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { findLasting } from '../../../core/protocol-kit/causes.ts'
+import { findLasting, getField } from '../../../core/protocol-kit/causes.ts'
 import { isClockFault } from '../../../core/protocol-kit/results.ts'
 import type { Config, State } from './protocol.ts'
 
@@ -32,21 +32,32 @@ const getLacking = (rumor: string, at: Micros, context: Context): readonly NodeI
 
 function findGap(rumor: string, context: Context): Result | undefined {
   const { run, names } = context
-  const lasting = findLasting(context, (at) => {
-    const running = getRunning(at, context)
-    const lacking = getLacking(rumor, at, context)
-    if (lacking.length === running.length) return undefined
+  const lacking = getLacking(rumor, run.to, context)
+  const { length } = getRunning(run.to, context)
+  const who = lacking.length > MAX_NAMED_NODES ? `${lacking.length} of ${length} running nodes` : names(...lacking)
+  const hasDiedOut = (at: Micros) =>
+    getRunning(at, context).some((site) => site.context.disk.known.includes(rumor)) &&
+    getRunning(at, context).every((site) => site.context.hot.every(({ name }) => name !== rumor))
 
-    const who =
-      lacking.length > MAX_NAMED_NODES ? `${lacking.length} of ${running.length} running nodes` : names(...lacking)
-    const isSpreading = running.some((site) => site.context.hot.some(({ name }) => name === rumor))
-    if (!isSpreading) return `${rumor} has not reached ${who}, and no running node spreads it any more`
-    const isCutOff = run.undelivered.some((lost) => lost.at <= at && lost.why !== 'dropped' && lost.why !== 'lost')
-    return isCutOff
-      ? `${rumor} does not reach ${who}, because gossip needs a path of working links and running nodes`
-      : undefined
-  })
-  return lasting && { kind: 'diverged', ...lasting }
+  const text = `${rumor} has not reached ${who}, and no running node spreads it any more`
+  const end = findLasting(context, (at) => (hasDiedOut(at) ? text : undefined))
+  if (end) return { kind: 'diverged', ...end }
+
+  const lost = run.undelivered.find(
+    ({ message, why }) =>
+      why !== 'dropped' &&
+      why !== 'lost' &&
+      (message.type === 'pull' || (getField(message, 'names') as readonly string[] | undefined)?.includes(rumor)),
+  )
+  const plantedAt = run.notes('planted').find(({ values }) => values['name'] === rumor)?.at ?? 0
+  const reason = 'gossip needs a path of working links and running nodes'
+  return (
+    lost && {
+      kind: 'diverged',
+      at: Math.max(lost.at, plantedAt),
+      text: `${rumor} does not reach ${who}, because ${reason}`,
+    }
+  )
 }
 
 function findFullSpread(rumors: readonly string[], context: Context): Result | undefined {
@@ -55,11 +66,10 @@ function findFullSpread(rumors: readonly string[], context: Context): Result | u
   if (length === 0) return { kind: 'blocked', at: from, text: 'no node is running, so no rumor can spread' }
   if (rumors.length === 0) return undefined
 
-  const who = length === 1 ? 'the only running node has' : `all ${length} running nodes have`
   const reason = isRepair
     ? 'nodes that have a rumor pass it to random peers, including those that missed it'
     : 'each node passes rumors to random peers, so no single node, link or message is essential'
-  const text = isClockFault(context) ? CLOCK_USE : `${who} every rumor, because ${reason}`
+  const text = isClockFault(context) ? CLOCK_USE : `every running node has all rumors, because ${reason}`
   const lasting = findLasting(context, (at) =>
     rumors.every((rumor) => getLacking(rumor, at, context).length === 0) ? text : undefined,
   )

@@ -40,7 +40,7 @@ function describeSuspect(monitor: NodeId, peer: NodeId, at: Micros, context: Con
   const isDown = context.run.serversAt(at).some(({ id, up }) => id === peer && up === 'down')
   if (isDown) return `The suspicion is correct: ${context.names(peer)} has crashed.`
   const obstacle = describeObstacle(monitor, peer, at, context) ?? describeSlowLink(at, context)
-  return `${context.names(peer)} is alive. A timeout cannot tell a crash from ${obstacle ? `this: ${obstacle}` : 'late heartbeats'}.`
+  return `The suspicion is false: ${obstacle ?? 'the heartbeats were only late or lost'}, and a timeout cannot tell that from a crash.`
 }
 
 function findDeclaration(context: Context): Result | undefined {

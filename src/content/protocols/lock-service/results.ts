@@ -1,6 +1,12 @@
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import type { TraceEventOf } from '../../../core/engine/trace.ts'
-import { describeLoss, describeSlowLink, findNoteDuring, getNewNotes } from '../../../core/protocol-kit/causes.ts'
+import {
+  describeLoss,
+  describeSlowLink,
+  findNoteDuring,
+  getNewNotes,
+  wasLostEarlier,
+} from '../../../core/protocol-kit/causes.ts'
 import { isClockFault } from '../../../core/protocol-kit/results.ts'
 import type { ServerState } from './server.ts'
 
@@ -70,14 +76,13 @@ const NEEDS: Readonly<Record<string, string>> = {
 /** The client's timeout is long, so the result shows when the message is lost. */
 function explainFailure(result: ComparedResult, context: Context): Partial<Result> | null | undefined {
   const { request, undelivered } = result
-  const { from, isRepair, names, formatRequest } = context
+  const { names, formatRequest } = context
   if (!request) return undefined
   const subject = `${names(request.client)}’s ${formatRequest(request)}`
 
   const last = undelivered.findLast(({ message }) => message.type !== 'release')
   const lost = undelivered.find(({ message }) => message.type === last?.message.type)
-  // A request that was lost before a repair says nothing about the repair.
-  if (!lost) return isRepair && request.calledAt < from ? null : undefined
+  if (!lost) return wasLostEarlier(result, context) ? null : undefined
 
   const { at, message } = lost
   const need = NEEDS[message.type]

@@ -13,7 +13,7 @@ import { findCycle } from '../../../lib/cycles.ts'
 import type { State } from './deadlock-handling.ts'
 import { getTxnName } from './history.ts'
 import { formatCycle, getTxnNumber, getWaitForEdges, type AttemptName } from './lock-table.ts'
-import { getRequestedKey, isAttemptInProgress } from './site.ts'
+import { getRequestedKey, isAttemptInProgress, isUnfinished } from './site.ts'
 import { getHomeSite, getSiteOfKey, type Config } from './spec.ts'
 
 type Context = ResultContext<State, Config>
@@ -36,19 +36,39 @@ export const results: ResultRules<State, Config> = {
   clocks: ({ config }) => CLOCK_USES[config.algorithm],
 
   find(context) {
-    for (const describe of [describeOrphanedLock, describeUnansweredRequest, describeDeadlock]) {
-      const blocked = findLasting(context, (at) => describe(at, context))
-      if (blocked) return [{ kind: 'blocked', ...blocked }]
-    }
-    const result = findCommit(context) ?? findStoppedSite(context)
+    const result = findBlocked(context) ?? findCommit(context) ?? findStoppedSite(context)
     return result ? [result] : []
   },
 
-  // `find` gives the reason why a transaction does not end.
-  explain: ({ check }) => (check === 'every-transaction-ends' ? null : undefined),
+  explain({ check, fact, nodes, at }, context) {
+    const { run, names } = context
+    if (check === 'every-transaction-ends') return findBlocked(context) ? null : explainLostTransactions(fact, context)
+
+    const crash = run.notes('lostState').find((note) => note.at <= at && nodes.includes(note.node))
+    const isLockLost = crash && (check === 'no-conflicting-locks' || check === 'no-dirty-reads')
+    return isLockLost ? `${fact}, after ${names(crash.node)} lost its lock table in a crash` : undefined
+  },
 }
 
 const getRunningSites = (at: Micros, { run }: Context) => run.serversAt(at).filter(({ up }) => up === 'up')
+
+function findBlocked(context: Context): Result | undefined {
+  for (const describe of [describeOrphanedLock, describeUnansweredRequest, describeDeadlock]) {
+    const blocked = findLasting(context, (at) => describe(at, context))
+    if (blocked) return { kind: 'blocked', ...blocked }
+  }
+  return undefined
+}
+
+/** If no running site has an unfinished transaction, those that never end were on a site that stopped. */
+function explainLostTransactions(fact: string, context: Context): string | undefined {
+  const isWorking = getRunningSites(context.run.to, context).some((site) =>
+    site.context.transactions.some(isUnfinished),
+  )
+  return isWorking
+    ? undefined
+    : `${fact}, because a transaction exists only in the memory of its home site, which was stopped`
+}
 
 /** Returns true if a message about the transaction is still moving, so that the transaction may go on. */
 const hasMessageInFlight = (txn: AttemptName, at: Micros, { run }: Context): boolean =>

@@ -29,7 +29,7 @@ function describeStuckJob(at: Micros, context: Context): string | undefined {
   const [coordinator] = run.serversAt(at)
   if (!coordinator) return undefined
   const crash = describeObstacle(coordinator.id, coordinator.id, at, context)
-  if (crash) return `only the coordinator assigns tasks, so no job can run, and ${crash}`
+  if (crash) return `no job can run, because only the coordinator assigns tasks, and ${crash}`
   if (!coordinator.leaf.path.startsWith('running')) return undefined
 
   const state = coordinator.context as CoordinatorState

@@ -55,7 +55,7 @@ function explainNoResponse({ fact, request, at }: ComparedResult, context: Conte
   if (!obstacle) return undefined
   const retries =
     config.clientRetries > 0
-      ? `up to ${countWithNoun(config.clientRetries, 'retry', 'retries')} cannot help while`
+      ? `up to ${countWithNoun(config.clientRetries, 'retry', 'retries')} cannot help, because`
       : 'it is not retried, and'
   const detail = `Without a response, ${names(request.client)} cannot tell whether the account was charged.`
   return { text: `${fact}: ${retries} ${obstacle}`, detail }

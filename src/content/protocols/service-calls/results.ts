@@ -8,6 +8,7 @@ import {
   describeUnmetNeed,
   findLasting,
   getNewNotes,
+  wasLostEarlier,
 } from '../../../core/protocol-kit/causes.ts'
 import { isClockFault } from '../../../core/protocol-kit/results.ts'
 import type { State } from './server.ts'
@@ -28,6 +29,7 @@ export const results: ResultRules<State, Config> = {
     const { kind, fact, at, undelivered } = result
     switch (kind) {
       case 'blocked':
+        if (wasLostEarlier(result, context)) return null
         return describeUnmetNeed(result, { request: 'every request goes through the balancer' }, context)
       case 'delayed': {
         // Any fault changes the queues, and so the response times, by chance.
@@ -87,14 +89,16 @@ function findOverload(context: Context): Result | undefined {
 
 function findRetry(context: Context): Result | undefined {
   const { run, names } = context
-  const notes = getNewNotes(context, 'silent')
-  const note =
-    notes.find(({ values }) =>
-      run.undelivered.some(({ from, to }) => values['peer'] === from || values['peer'] === to),
-    ) ?? notes[0]
+  const [note] = getNewNotes(context, 'silent')
   if (!note) return undefined
-
   const { peer, next, waitedMs } = note.values
+
+  // The timeout is long, so the result shows when a message is lost.
+  const lost = run.undelivered.find(({ message }) => message.type === 'call' || message.type === 'answer')
+  if (lost) {
+    const text = `a request waits, because ${describeLoss(lost, context)}. The balancer tries another server only after its timeout of ${waitedMs} ms`
+    return { kind: 'delayed', at: lost.at, text }
+  }
   const text = `${names(note.node)} gets no response from ${names(String(peer))} within its timeout of ${waitedMs} ms, so it retries the request with ${next}`
   return { kind: 'delayed', at: note.at, text }
 }
@@ -115,6 +119,6 @@ function explainSuccess({ fact, request, at }: ComparedResult, context: Context)
   if (!request || reachable.length === 0) return undefined
   if (context.action.do === 'duplicate')
     return `${fact}, because the balancer matches responses to calls by ID, and ignores a second one`
-  const count = reachable.length === pool.length ? `all ${pool.length}` : `${reachable.length} of ${pool.length}`
+  const count = reachable.length === pool.length ? 'every server' : `${reachable.length} of ${pool.length}`
   return `${fact}, because any server can handle a request, and the balancer reaches ${count}`
 }

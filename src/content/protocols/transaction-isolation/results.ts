@@ -74,7 +74,7 @@ function explainAbort(result: ComparedResult, context: Context): string | Partia
     describeSlowLink(at, context) ??
     lock
   return {
-    text: `${context.names(note.node)}’s transaction times out before its commit and aborts${cause ? `, because ${cause}` : ''}`,
+    text: `${context.names(note.node)} gets no response in time and aborts the transaction before its commit${cause ? `, because ${cause}` : ''}`,
     detail: 'A transaction is atomic, so none of its writes takes effect.',
   }
 }

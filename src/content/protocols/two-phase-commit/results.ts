@@ -31,7 +31,7 @@ export const results: ResultRules<State, Config> = {
   explain(result, context) {
     switch (result.kind) {
       case 'blocked':
-        return findInDoubt(context) ? null : describeUnmetNeed(result, NEEDS, context)
+        return findInDoubt(context) ? null : describeUnmetNeed(result, getNeeds(result), context)
       case 'rejected':
         return explainAbort(result, context)
       case 'delayed':
@@ -44,7 +44,9 @@ export const results: ResultRules<State, Config> = {
   },
 }
 
-const NEEDS = { request: 'a transfer needs the coordinator, and a read needs its bank' }
+const getNeeds = ({ request }: ComparedResult) => ({
+  request: request?.op.op === 'read' ? 'only one bank has the account' : 'only the coordinator can start a transaction',
+})
 
 /** A participant that is still prepared at the end is blocked. */
 function findInDoubt(context: Context): Result | undefined {

@@ -67,11 +67,13 @@ function getColumns(world: WorldSnapshot) {
   return working.length > 0 ? working : columns
 }
 
-/** Writes on the side of a partition that has the data, so that the write must deal with the other side's copies. */
+/** Writes on the side of a partition that has the data, if it has a client, so that the other side's copies matter. */
 const writeOnce: TrafficRound = (count, world) => {
   const [column] = getColumns(world)
-  const hasData = column && world.sides.every((side) => side.includes(column.client) === side.includes('n1'))
-  return hasData ? [{ op: 'write', client: column.client, key: 'x', value: count }] : []
+  const clientsWithData =
+    world.sides.find((side) => side.includes('n1'))?.filter((id) => getClientIds(world).includes(id)) ?? []
+  const isWriter = column && (clientsWithData.length === 0 || clientsWithData.includes(column.client))
+  return isWriter ? [{ op: 'write', client: column.client, key: 'x', value: count }] : []
 }
 
 const readAtTarget: TrafficRound = (_count, world, action) => {
