@@ -1,0 +1,77 @@
+import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
+import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import { findLasting, getField } from '../../../core/protocol-kit/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import type { Config, State } from './protocol.ts'
+
+type Context = ResultContext<State, Config>
+
+const CLOCK_USE = 'gossip uses a clock only to start each cycle, so a wrong clock only changes how often a node sends'
+const MAX_NAMED_NODES = 4
+
+export const results: ResultRules<State, Config> = {
+  clocks: () => CLOCK_USE,
+
+  find(context) {
+    const { run } = context
+    const running = getRunning(run.to, context)
+    const rumors = [...new Set(running.flatMap((site) => site.context.disk.known))]
+    const latest = String(run.notes('planted').at(-1)?.values['name'] ?? rumors.at(-1))
+    const missed = [latest, ...rumors].find(
+      (rumor) => rumors.includes(rumor) && getLacking(rumor, run.to, context).length > 0,
+    )
+    const result = missed === undefined ? findFullSpread(rumors, context) : findGap(missed, context)
+    return result ? [result] : []
+  },
+}
+
+const getRunning = (at: Micros, { run }: Context) => run.serversAt(at).filter(({ up }) => up === 'up')
+
+const getLacking = (rumor: string, at: Micros, context: Context): readonly NodeId[] =>
+  getRunning(at, context).flatMap(({ id, context: site }) => (site.disk.known.includes(rumor) ? [] : id))
+
+function findGap(rumor: string, context: Context): Result | undefined {
+  const { run, names } = context
+  const lacking = getLacking(rumor, run.to, context)
+  const { length } = getRunning(run.to, context)
+  const who = lacking.length > MAX_NAMED_NODES ? `${lacking.length} of ${length} running nodes` : names(...lacking)
+  const hasDiedOut = (at: Micros) =>
+    getRunning(at, context).some((site) => site.context.disk.known.includes(rumor)) &&
+    getRunning(at, context).every((site) => site.context.hot.every(({ name }) => name !== rumor))
+
+  const text = `${rumor} has not reached ${who}, and no running node spreads it any more`
+  const end = findLasting(context, (at) => (hasDiedOut(at) ? text : undefined))
+  if (end) return { kind: 'diverged', ...end }
+
+  const lost = run.undelivered.find(
+    ({ message, why }) =>
+      why !== 'dropped' &&
+      why !== 'lost' &&
+      (message.type === 'pull' || (getField(message, 'names') as readonly string[] | undefined)?.includes(rumor)),
+  )
+  const plantedAt = run.notes('planted').find(({ values }) => values['name'] === rumor)?.at ?? 0
+  const reason = 'gossip needs a path of working links and running nodes'
+  return (
+    lost && {
+      kind: 'diverged',
+      at: Math.max(lost.at, plantedAt),
+      text: `${rumor} does not reach ${who}, because ${reason}`,
+    }
+  )
+}
+
+function findFullSpread(rumors: readonly string[], context: Context): Result | undefined {
+  const { run, from, isRepair } = context
+  const { length } = getRunning(run.to, context)
+  if (length === 0) return { kind: 'blocked', at: from, text: 'no node is running, so no rumor can spread' }
+  if (rumors.length === 0) return undefined
+
+  const reason = isRepair
+    ? 'nodes that have a rumor pass it to random peers, including those that missed it'
+    : 'each node passes rumors to random peers, so no single node, link or message is essential'
+  const text = isClockFault(context) ? CLOCK_USE : `every running node has all rumors, because ${reason}`
+  const lasting = findLasting(context, (at) =>
+    rumors.every((rumor) => getLacking(rumor, at, context).length === 0) ? text : undefined,
+  )
+  return lasting && { kind: isRepair ? 'recovered' : 'tolerated', ...lasting }
+}
