@@ -51,7 +51,7 @@ export const sandbox: AlgorithmSandbox = {
       },
     },
   ],
-  // The workers send heartbeats by themselves.
+  // The workers send heartbeats automatically.
   traffic: [],
   tasks: [
     {

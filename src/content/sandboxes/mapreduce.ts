@@ -42,7 +42,7 @@ export const sandbox: AlgorithmSandbox = {
     workload: [{ atMs: 20, op: 'run', node: 'n1' }],
   }),
   requests: [{ label: 'Run job', create: () => [{ op: 'run', node: 'n1' }] }],
-  // A job that is running shows the fault by itself.
+  // A job that is running already shows the fault.
   traffic: [(_count, { nodes }) => (nodes[0]?.state.leaf.path === 'idle' ? [{ op: 'run', node: 'n1' }] : [])],
   tasks: [
     {

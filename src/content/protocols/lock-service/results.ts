@@ -86,7 +86,8 @@ function explainFailure(result: ComparedResult, context: Context): Partial<Resul
 
   const { at, message } = lost
   const need = NEEDS[message.type]
-  if (need) return { kind: 'blocked', at, text: `${subject} cannot go on: ${need}, but ${describeLoss(lost, context)}` }
+  if (need)
+    return { kind: 'blocked', at, text: `${subject} makes no progress: ${need}, but ${describeLoss(lost, context)}` }
   if (message.type !== 'store' && message.type !== 'stored') return undefined
   const text = `${names(request.client)} gets no acknowledgement and cannot tell whether the write was stored, because ${describeLoss(lost, context)}`
   return { kind: 'outcome-unknown', at, text }

@@ -70,7 +70,7 @@ function explainLostTransactions(fact: string, context: Context): string | undef
     : `${fact}, because a transaction exists only in the memory of its home site, which was stopped`
 }
 
-/** Returns true if a message about the transaction is still moving, so that the transaction may go on. */
+/** Returns true if a message about the transaction is still moving, so that the transaction may continue. */
 const hasMessageInFlight = (txn: AttemptName, at: Micros, { run }: Context): boolean =>
   run.worldAt(at).inFlight.some(({ message, heldAt }) => getField(message, 'txn') === txn && heldAt === undefined)
 

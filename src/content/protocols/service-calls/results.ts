@@ -1,5 +1,5 @@
 import { getReachableNodes } from '../../../core/engine/network/reachability.ts'
-import type { Micros } from '../../../core/engine/protocol.ts'
+import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import {
   describeLoss,
@@ -21,7 +21,9 @@ export const results: ResultRules<State, Config> = {
     'the balancer picks servers without a clock. A clock only times the calls and, in this model, a server’s work',
 
   find(context) {
-    const found = context.isRepair ? [findAvoidedServer(context)] : [findOverload(context), findRetry(context)]
+    const found = context.isRepair
+      ? [findAvoidedServer(context), findResponse(context)]
+      : [findOverload(context), findRetry(context)]
     return [findOutage(context), ...found].flatMap((result) => result ?? [])
   },
 
@@ -76,9 +78,11 @@ function findOutage(context: Context): Result | undefined {
 }
 
 function findOverload(context: Context): Result | undefined {
-  const { run, healthy, names } = context
+  const { run, healthy, from, config, names } = context
   const [note] = run.notes('refusedToo')
   if (!note || healthy.notes('refusedToo').length > 0) return undefined
+  // A queue that fills only slowly must not hide the retries until then.
+  if (note.at > from + msToMicros(config.callTimeoutMs) && findRetry(context)) return undefined
 
   const { pool, reachable } = getPool(note.at, context)
   const capacity =
@@ -112,6 +116,15 @@ function findAvoidedServer(context: Context): Result | undefined {
     return `${names(balancer.id)} avoids ${names(avoided)}, because a call to it timed out and no health check shows that it is back`
   })
   return lasting && { kind: 'declared-dead', ...lasting }
+}
+
+function findResponse(context: Context): Result | undefined {
+  const { balancer, pool, reachable } = getPool(context.from, context)
+  const response = context.run.events.find(
+    (event) => event.kind === 'deliver' && event.node === balancer?.id && event.message.type === 'answer',
+  )
+  const text = `requests are served, because the balancer reaches ${reachable.length} of ${pool.length} servers, and any of them can handle a request`
+  return response && { kind: 'recovered', at: response.at, text }
 }
 
 function explainSuccess({ fact, request, at }: ComparedResult, context: Context): string | undefined {
