@@ -101,7 +101,3 @@ export function findLasting(
   }
   return { at: times[high] ?? run.to, text }
 }
-
-/** Returns true if a request's message was lost before the latest action, so that it says nothing about that action. */
-export const wasLostEarlier = ({ request, undelivered }: ComparedResult, { from }: Context): boolean =>
-  request !== undefined && request.calledAt < from && undelivered.length === 0

@@ -4,7 +4,6 @@ import {
   describeSlowLink,
   describeUnmetNeed,
   findNoteDuring,
-  wasLostEarlier,
 } from '../../../core/protocol-kit/causes.ts'
 import { isClockFault } from '../../../core/protocol-kit/results.ts'
 import type { State } from './protocol.ts'
@@ -42,8 +41,6 @@ export const results: ResultRules<State, Config> = {
 }
 
 function explainNoResponse(result: ComparedResult, context: Context): string | null | undefined {
-  if (wasLostEarlier(result, context)) return null
-
   // That a write waits for a lease says more than that a client cannot reach its cache.
   const waitsForLease = context.run.notes('leaseExpired').some(({ significance }) => significance !== 'routine')
   if (result.undelivered[0]?.message.type === 'request' && waitsForLease) return null

@@ -1,12 +1,6 @@
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import type { TraceEventOf } from '../../../core/engine/trace.ts'
-import {
-  describeLoss,
-  describeSlowLink,
-  findNoteDuring,
-  getNewNotes,
-  wasLostEarlier,
-} from '../../../core/protocol-kit/causes.ts'
+import { describeLoss, describeSlowLink, findNoteDuring, getNewNotes } from '../../../core/protocol-kit/causes.ts'
 import { isClockFault } from '../../../core/protocol-kit/results.ts'
 import type { ServerState } from './server.ts'
 
@@ -82,7 +76,7 @@ function explainFailure(result: ComparedResult, context: Context): Partial<Resul
 
   const last = undelivered.findLast(({ message }) => message.type !== 'release')
   const lost = undelivered.find(({ message }) => message.type === last?.message.type)
-  if (!lost) return wasLostEarlier(result, context) ? null : undefined
+  if (!lost) return undefined
 
   const { at, message } = lost
   const need = NEEDS[message.type]

@@ -8,7 +8,6 @@ import {
   describeUnmetNeed,
   findLasting,
   getNewNotes,
-  wasLostEarlier,
 } from '../../../core/protocol-kit/causes.ts'
 import { isClockFault } from '../../../core/protocol-kit/results.ts'
 import type { State } from './server.ts'
@@ -31,7 +30,6 @@ export const results: ResultRules<State, Config> = {
     const { kind, fact, at, undelivered } = result
     switch (kind) {
       case 'blocked':
-        if (wasLostEarlier(result, context)) return null
         return describeUnmetNeed(result, { request: 'every request goes through the balancer' }, context)
       case 'delayed': {
         // Any fault changes the queues, and so the response times, by chance.

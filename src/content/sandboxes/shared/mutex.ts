@@ -58,10 +58,21 @@ export function getReleasedMutexNodes(world: WorldSnapshot): readonly string[] {
   return ids.length > 0 ? ids : [pickRunningServer(world, 0)]
 }
 
+/** Returns a node's voting set in Maekawa's algorithm, and otherwise the node itself. */
+const getVoters = ({ id, context }: NodeState) => (context as { votingSet?: readonly string[] }).votingSet ?? [id]
+
+/** Such a node would wait forever and keep its other votes, which blocks every later request. */
+function needsCrashedVoter(id: string, { nodes }: WorldSnapshot): boolean {
+  const voters = nodes.flatMap(({ state }) => (state.id === id ? getVoters(state) : []))
+  return nodes.some(({ state }) => state.up === 'down' && voters.includes(state.id))
+}
+
 export const oneNodeRequest: SandboxRequest = {
   label: 'Request',
   create(count, world) {
-    const ids = getReleasedMutexNodes(world)
+    const released = getReleasedMutexNodes(world)
+    const able = released.filter((id) => !needsCrashedVoter(id, world))
+    const ids = able.length > 0 ? able : released
     return [{ op: 'request', node: ids[count % ids.length] }]
   },
 }
@@ -78,9 +89,10 @@ const requestAfterFault: Exclude<TrafficRound, string> = (count, { nodes }, acti
   const target = action && ('node' in action ? action.node : 'to' in action && action.to)
   const affected = new Set(states.flatMap(({ id, up }) => (id === target || up !== 'up' ? id : [])))
 
-  const getVoters = ({ id, context }: NodeState) => (context as { votingSet?: readonly string[] }).votingSet ?? [id]
-  const node =
-    released.find((state) => getVoters(state).some((id) => affected.has(id))) ?? released[count % released.length]
+  const isAffected = (state: NodeState) => getVoters(state).some((id) => affected.has(id))
+  // After a crash, the request must leave the votes free for the user's own.
+  const isSuitable = (state: NodeState) => isAffected(state) !== (action?.do === 'crash')
+  const node = released.find(isSuitable) ?? released[count % released.length]
   return node ? [{ op: 'request', node: node.id }] : []
 }
 

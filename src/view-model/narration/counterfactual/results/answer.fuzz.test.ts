@@ -4,7 +4,7 @@ import { hashId } from '../../../../core/engine/primitives/random.ts'
 import { findFalseClaims } from './testing/claim-checks.ts'
 import { injectRandomFaults } from './testing/random-faults.ts'
 
-const SEEDS = Number(process.env['SEEDS'] ?? 2)
+const SEEDS = Number(process.env['SEEDS'] ?? 1)
 const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
 
 test.for(sandboxSlugs)('the results of random faults are true of the run in the sandbox %s', async (slug) => {

@@ -1,5 +1,5 @@
 import { isFault, type Intervention } from '../../../../core/engine/faults/interventions.ts'
-import type { Micros } from '../../../../core/engine/protocol.ts'
+import { msToMicros, type Micros } from '../../../../core/engine/protocol.ts'
 import {
   resultLabels,
   type ComparedResult,
@@ -34,7 +34,7 @@ export interface FaultAnswer {
 }
 
 /** A result of the comparison has the fields of `ComparedResult`. One that a protocol finds does not. */
-export type FoundResult = Result & Partial<ComparedResult>
+type FoundResult = Result & Partial<ComparedResult>
 
 /**
  * Returns what a fault or a repair of the user causes, by comparing the run with the same run without the user's faults.
@@ -63,9 +63,6 @@ export function findFaultAnswer(
   })
 }
 
-export const getResultAt = ({ results }: FaultAnswer, at: Micros): ShownResult | undefined =>
-  results.findLast((result) => result.at <= at)
-
 const finders = [
   findLostWrites,
   findViolations,
@@ -77,7 +74,7 @@ const finders = [
 ]
 
 /** Returns everything that the comparison and the protocol find, in the protocol's words. */
-export function findResults(comparison: Comparison): readonly FoundResult[] {
+function findResults(comparison: Comparison): readonly FoundResult[] {
   const { rules } = comparison
   const compared = finders.flatMap((find) => find(comparison))
   const explained = compared.flatMap((result) => {
@@ -110,7 +107,7 @@ function getRank({ kind, check, at, request, undelivered = [] }: FoundResult, { 
 }
 
 /** Returns the results that the page shows in turn: each is more severe than the one before, or updates it. */
-export function selectResults(found: readonly FoundResult[], comparison: Comparison): readonly FoundResult[] {
+function selectResults(found: readonly FoundResult[], comparison: Comparison): readonly FoundResult[] {
   const ranked = found.map((result) => ({ result, rank: getRank(result, comparison) }))
   const worst = Math.min(...ranked.map(({ rank }) => rank))
   const candidates = ranked
@@ -160,18 +157,25 @@ function blame(result: FoundResult, { run: { run }, action, rules }: Comparison)
   return findSmallestSubset(faults, isEnough)
 }
 
+/** Another request may be blocked in the other run, but another lost write is another result. */
 const isSameResult = (a: FoundResult, b: FoundResult): boolean =>
-  a.kind === b.kind && a.check === b.check && a.request?.op.id === b.request?.op.id
+  a.kind === b.kind && a.check === b.check && (a.kind !== 'lost-write' || a.request?.op.id === b.request?.op.id)
 
-function withBlame(result: Result, blamed: readonly Intervention[], { plan }: Comparison): Result {
+function withBlame(result: Result, blamed: readonly Intervention[], comparison: Comparison): Result {
   if (blamed.length === 0) return result
+  const detail = [describeBlame(result, blamed, comparison), result.detail && toSentence(result.detail)]
+  return { ...result, detail: detail.filter(Boolean).join(' ') }
+}
+
+function describeBlame({ kind }: Result, blamed: readonly Intervention[], { action, plan }: Comparison): string {
+  if (blamed.length === 1 && blamed[0] === action) return 'Your earlier faults are not needed for this.'
+
   const labels = blamed.map((fault) => {
     const label = `“${describeIntervention(fault, plan)}”`
-    return 'sentAtMs' in fault ? label : `${label} at ${formatTime(fault.atMs * 1000, plan)}`
+    return 'sentAtMs' in fault ? label : `${label} at ${formatTime(msToMicros(fault.atMs), plan)}`
   })
-  const cause =
-    blamed.length === 1
-      ? `One of your faults is enough for this: ${labels[0]}.`
-      : `This takes ${formatList(labels)} together.`
-  return { ...result, detail: `${cause} ${result.detail ? toSentence(result.detail) : ''}`.trim() }
+  const name = `the result “${resultLabels[kind].toLowerCase()}”`
+  return blamed.length === 1
+    ? `${labels[0]} alone is enough for ${name}.`
+    : `It takes ${formatList(labels)} together for ${name}.`
 }

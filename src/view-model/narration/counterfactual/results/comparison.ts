@@ -108,9 +108,10 @@ function simulateWithinBudget({ timeline }: Run, from: Micros, second: Micros): 
 function findRepairedFaultTime(actions: readonly Intervention[], repair: Intervention): Micros {
   const earlier = actions.slice(0, actions.indexOf(repair))
   const node = 'node' in repair ? repair.node : undefined
+  const sinceHeal = earlier.slice(earlier.findLastIndex((entry) => entry.do === 'heal') + 1)
   const fault =
     node === undefined
-      ? earlier[earlier.findLastIndex((entry) => entry.do === 'heal') + 1]
+      ? sinceHeal.find((entry) => !('node' in entry))
       : earlier.findLast((entry) => 'node' in entry && entry.node === node)
   return msToMicros((fault ?? repair).atMs)
 }
@@ -121,7 +122,7 @@ function sortNodes(ids: readonly NodeId[], { nodes }: RunPlan): readonly NodeId[
 }
 
 /** Returns `S2’s AppendEntries did not reach S1 and S3`, for the first message and those like it. */
-export function describeUndelivered(messages: readonly UndeliveredMessage[], { names, formatMessage }: Comparison) {
+function describeUndelivered(messages: readonly UndeliveredMessage[], { names, formatMessage }: Comparison) {
   const [first] = messages
   if (!first) return undefined
   const alike = messages.filter(({ from, message }) => from === first.from && message.type === first.message.type)

@@ -25,10 +25,7 @@ export const describeRequest = ({ client, op }: OperationRecord, { plan }: Compa
   describeClientRequest(client, op, plan)
 
 /** Returns the undelivered messages of a request. Those of servers come first, because they say more. */
-export function getUndeliveredOfRequest(
-  { callId, client, returnedAt = Infinity }: OperationRecord,
-  { run }: Comparison,
-) {
+function getUndeliveredOfRequest({ callId, client, returnedAt = Infinity }: OperationRecord, { run }: Comparison) {
   const messages = getUndeliveredAfter(run, callId).filter(({ at }) => at <= returnedAt)
   return messages.toSorted((a, b) => Number(a.from === client) - Number(b.from === client))
 }
@@ -52,7 +49,9 @@ function compareRequest(request: OperationRecord, comparison: Comparison): Compa
   const undelivered = getUndeliveredOfRequest(request, comparison)
   const about = { request, nodes: [request.client], undelivered }
   const { returnedAt = Infinity } = request
-  if (!hasResponse(request)) return describeMissingResponse(about, expected, comparison)
+  // A request whose message was lost before the action says nothing about the action.
+  const wasLostEarlier = request.calledAt < comparison.from && undelivered.length === 0
+  if (!hasResponse(request)) return wasLostEarlier ? undefined : describeMissingResponse(about, expected, comparison)
   if (request.outcome === 'failed' && expected.outcome === 'ok')
     return createResult({ ...about, kind: 'rejected', at: returnedAt, fact: `${subject} fails` }, comparison)
 

@@ -18,7 +18,7 @@ test('a coordinator crash after the votes blocks two-phase commit until the rest
 test('a participant that misses the decision keeps its lock, and votes no on the next transfer', async () => {
   const user = (await SandboxUser.open('two-phase-commit')).wait(1.7)
   expect(getSentence(user.drop(2))).toMatchInlineSnapshot(
-    `"Rejected: S1 aborts T2, because a commit needs a yes from every participant, and S2 votes no: an earlier transaction still locks its account."`,
+    `"Delayed: S2 missed the decision on T1, so it held its lock for 853 ms, until S1’s Commit arrived."`,
   )
 })
 

@@ -60,6 +60,7 @@ function act(user: SandboxUser, rng: KeyedRng): SandboxUser {
     case 'kill':
       return user.act({ do: 'crash', node })
     case 'skew':
+      if (rng.chance('first', 0.6)) return user.skew(node)
       return usesWallClock(plan)
         ? user.act({ do: 'skew', node, offsetMs: rng.pick('offset', [-5000, -200, 50, 500, 5000]) })
         : user.act({ do: 'drift', node, driftPpm: rng.pick('drift', [-500_000, 1_000_000]) })

@@ -4,10 +4,10 @@ import { loadAlgorithmSandbox } from '../../../../../content/sandbox-registry.ts
 import { loadScenario } from '../../../../../content/scenario-registry.ts'
 import { toMessageRef } from '../../../../../core/engine/network/message-id.ts'
 import { msToMicros, type Micros, type NodeId } from '../../../../../core/engine/protocol.ts'
-import { usesWallClock } from '../../../../../core/engine/protocol/clock-use.ts'
 import type { ResultRules } from '../../../../../core/engine/protocol/results.ts'
 import { getUserScriptEdits } from '../../../../../core/engine/scenario/user-edits.ts'
 import { isFaultOrRepair, type Intervention } from '../../../../../core/engine/faults/interventions.ts'
+import { getFirstSkew } from '../../../../../runtime/first-skew.ts'
 import { createPlayer, type Player, type UntimedIntervention } from '../../../../../runtime/player/player.ts'
 import { extendShownRun } from '../../../../../runtime/player/session.ts'
 import { Run } from '../../../../../runtime/run.ts'
@@ -78,9 +78,10 @@ export class SandboxUser {
     return this.act({ do: 'partition', sides: [[...side], others] })
   }
 
-  skew(node: NodeId): this {
-    const isJump = usesWallClock(this.player.run().plan)
-    return this.act(isJump ? { do: 'skew', node, offsetMs: 5000 } : { do: 'drift', node, driftPpm: 1_000_000 })
+  /** Applies the first skew that the tool offers. */
+  skew(id: NodeId): this {
+    const node = this.player.world().nodes.find(({ state }) => state.id === id)
+    return node ? this.act(getFirstSkew(this.player.run().plan, node)) : this
   }
 
   /** Picks Drop, and returns the messages that are in flight in the next ten seconds. */
