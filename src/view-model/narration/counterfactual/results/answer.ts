@@ -56,9 +56,10 @@ export function findFaultAnswer(
     const waiting = describeWaiting(found[0], comparison).filter(({ at }) => at < (found[0]?.at ?? Infinity))
     const last = found.at(-1)
     const blamed = last ? blame(last, comparison) : []
-    const results = [...waiting, ...found].map((result) =>
-      toShownResult(result === last ? withBlame(result, blamed, comparison) : result, comparison),
+    const explained = found.map((result) =>
+      result === last ? withBlame(withClockRemark(result, blamed, comparison), blamed, comparison) : result,
     )
+    const results = [...waiting, ...explained].map((result) => toShownResult(result, comparison))
     return { results, blamed, until }
   })
 }
@@ -168,14 +169,22 @@ function withBlame(result: Result, blamed: readonly Intervention[], comparison: 
 }
 
 function describeBlame({ kind }: Result, blamed: readonly Intervention[], { action, plan }: Comparison): string {
-  if (blamed.length === 1 && blamed[0] === action) return 'Your earlier faults are not needed for this.'
-
   const labels = blamed.map((fault) => {
     const label = `“${describeIntervention(fault, plan)}”`
     return 'sentAtMs' in fault ? label : `${label} at ${formatTime(msToMicros(fault.atMs), plan)}`
   })
   const name = `the result “${resultLabels[kind].toLowerCase()}”`
-  return blamed.length === 1
-    ? `${labels[0]} alone is enough for ${name}.`
-    : `It takes ${formatList(labels)} together for ${name}.`
+  if (blamed.length > 1) return `It takes ${formatList(labels)} together for ${name}.`
+  return `${blamed[0] === action ? 'This fault' : labels[0]} alone would also give ${name}.`
+}
+
+/** Says what a wrong clock speed does to timers, if the sentence of a result that it has caused does not name the clock. */
+function withClockRemark(result: Result, blamed: readonly Intervention[], { action, names }: Comparison): Result {
+  const isCause = blamed.length === 0 || blamed.includes(action)
+  if (action.do !== 'drift' || action.driftPpm === 0 || !isCause) return result
+  if (result.kind === 'tolerated' || /clock (runs|made|delayed)|(fast|slow) clock/.test(result.text)) return result
+
+  const [speed, timing] = action.driftPpm > 0 ? ['fast', 'early'] : ['slow', 'late']
+  const remark = `${names(action.node)}’s clock is ${speed}, so its timers fire ${timing}.`
+  return { ...result, detail: `${remark} ${result.detail ?? ''}`.trim() }
 }

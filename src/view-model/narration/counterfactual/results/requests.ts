@@ -1,3 +1,4 @@
+import type { Message } from '../../../../core/engine/protocol.ts'
 import type { ComparedResult } from '../../../../core/engine/protocol/results.ts'
 import { hasSameJsonText } from '../../../../core/engine/scenario/user-edits.ts'
 import { wasResponseAwaited, type OperationRecord } from '../../../../core/engine/world.ts'
@@ -83,7 +84,10 @@ function describeMissingResponse(
       comparison,
     )
 
-  const lostResponses = undelivered.filter(({ to, message }) => to === client && message.type === 'response')
+  const isAbout = (message: Message) => !('id' in message) || message.id === request.op.id
+  const lostResponses = undelivered.filter(
+    ({ to, message }) => to === client && message.type === 'response' && isAbout(message),
+  )
   const isInDoubt = lostResponses.length > 0 && !isRead
   const reasons = lostResponses.length > 0 ? lostResponses : undelivered
 
