@@ -3,7 +3,7 @@ import type { WorldSnapshot } from '../../core/engine/world.ts'
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 import { pickRunningServer } from './shared/running-server.ts'
 import { atTarget, click, note, succeeds } from './shared/tasks.ts'
-import { isHealOrRestart } from './shared/fault-target.ts'
+import { isHealOrRestart } from './shared/fault-traffic.ts'
 
 export const algorithm: Algorithm = {
   name: 'Chord',

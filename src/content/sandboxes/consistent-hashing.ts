@@ -3,7 +3,7 @@ import type { WorldSnapshot } from '../../core/engine/world.ts'
 import { pickRunningServer } from './shared/running-server.ts'
 import type { ControllerState, State } from '../protocols/sharding/nodes.ts'
 import { click, note } from './shared/tasks.ts'
-import { findFaultTarget } from './shared/fault-target.ts'
+import { findFaultTarget } from './shared/fault-traffic.ts'
 
 export const algorithm: Algorithm = {
   name: 'Consistent hashing',

@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox, SandboxRequest } from './shared/definition.ts'
-import { byFaultOrRepair } from './shared/fault-or-repair.ts'
+import { byFaultOrRepair } from './shared/fault-traffic.ts'
 import { pickRunningServer } from './shared/running-server.ts'
 import { click, cutOff, heal, note, succeeds, wait } from './shared/tasks.ts'
 

@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox, SandboxSetup } from './shared/definition.ts'
-import { byFaultOrRepair } from './shared/fault-or-repair.ts'
+import { byFaultOrRepair } from './shared/fault-traffic.ts'
 import { click, crash, cutOff, heal, leader, note, succeeds, wait } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {

@@ -1,7 +1,7 @@
 import type { WorldSnapshot } from '../../core/engine/world.ts'
 import type { Algorithm, AlgorithmSandbox, TrafficRound } from './shared/definition.ts'
 import { click, crashDuring, follower, note } from './shared/tasks.ts'
-import { findFaultTarget, isHealOrRestart } from './shared/fault-target.ts'
+import { findFaultTarget, isHealOrRestart } from './shared/fault-traffic.ts'
 
 export const algorithm: Algorithm = {
   name: 'Two-phase commit',

@@ -1,8 +1,8 @@
 import { getReachableNodes } from '../../../core/engine/network/reachability.ts'
 import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
 import type { ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { findDecisionResults } from '../../../core/protocol-kit/decision-results.ts'
-import { describeObstacle } from '../../../core/protocol-kit/waiting-results.ts'
+import { describeObstacle } from '../../../core/protocol-kit/results/causes.ts'
+import { findDecisionResults } from '../../../core/protocol-kit/results/decision.ts'
 import { getPhaseMessages, getQuorumSize, type Config, type State } from './server.ts'
 
 type Context = ResultContext<State, Config>

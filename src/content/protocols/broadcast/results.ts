@@ -1,12 +1,10 @@
 import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import { getOtherMembers, majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import {
-  describeObstacle,
-  describeRestart,
-  explainSlowLink,
-  findLastingSentence,
-} from '../../../core/protocol-kit/waiting-results.ts'
+import { describeObstacle, describeRestart } from '../../../core/protocol-kit/results/causes.ts'
+import { getRunningServers } from '../../../core/protocol-kit/results/context.ts'
+import { findLongestLasting } from '../../../core/protocol-kit/results/lasting.ts'
+import { explainSlowLink } from '../../../core/protocol-kit/results/requests.ts'
 import { plural } from '../../../lib/format-text.ts'
 import type { Entry } from './process.ts'
 import type { State } from './protocol.ts'
@@ -66,7 +64,6 @@ function describeDowntime(nodes: readonly string[], context: Context): string | 
 const isSame = (a: Broadcast, b: Broadcast) => a.id === b.id && a.text === b.text
 const hasDelivered = ({ context }: Node, broadcast: Broadcast) =>
   context.disk.delivered.some((other) => isSame(other, broadcast))
-const getRunning = (at: Micros, { run }: Context) => run.serversAt(at).filter(({ up }) => up === 'up')
 
 const getKnownBroadcasts = (at: Micros, { run }: Context): readonly Broadcast[] =>
   run.serversAt(at).flatMap(({ up, context }) => [...context.disk.delivered, ...(up === 'down' ? [] : context.queue)])
@@ -79,7 +76,7 @@ function getAffectedBroadcasts(context: Context): readonly Broadcast[] {
     ...run.events.map((event) => 'message' in event && 'text' in event.message && event.message.text),
   ])
   const wasPending = (broadcast: Broadcast) =>
-    getRunning(from, context).some((node) =>
+    getRunningServers(from, context).some((node) =>
       isRepair ? !hasDelivered(node, broadcast) : node.context.queue.some((entry) => isSame(entry, broadcast)),
     )
   return getKnownBroadcasts(run.to, context)
@@ -171,19 +168,19 @@ function describeNotReceived(node: Node, { id, origin, text }: Broadcast, at: Mi
 
 function findBlocked(broadcasts: readonly Broadcast[], context: Context): Result | undefined {
   const { run, config } = context
-  const missing = getRunning(run.to, context).flatMap((node) =>
+  const missing = getRunningServers(run.to, context).flatMap((node) =>
     broadcasts.flatMap((broadcast) => (hasDelivered(node, broadcast) ? [] : { id: node.id, broadcast })),
   )
 
   const find = (describe: (node: Node, broadcast: Broadcast, at: Micros) => string | undefined) =>
-    findLastingSentence((at) => {
-      const nodes = getRunning(at, context)
+    findLongestLasting(context, (at) => {
+      const nodes = getRunningServers(at, context)
       const known = getKnownBroadcasts(at, context)
       return missing.flatMap(({ id, broadcast }) => {
         const node = nodes.find((other) => other.id === id)
         return (node && known.some((other) => isSame(other, broadcast)) && describe(node, broadcast, at)) || []
       })
-    }, context)
+    })
 
   const found =
     find((node, broadcast, at) => describeHeld(node, broadcast, at, true, context)) ??
@@ -198,7 +195,7 @@ function findBlocked(broadcasts: readonly Broadcast[], context: Context): Result
 
 function findDelivered(broadcasts: readonly Broadcast[], context: Context): Result | undefined {
   const { run, from, isRepair, names } = context
-  const running = getRunning(run.to, context)
+  const running = getRunningServers(run.to, context)
   const deliveries = run.notes(...DELIVERY_NOTES)
   const broadcast =
     broadcasts.find(({ text }) => deliveries.some(({ values }) => values['text'] === text)) ?? broadcasts[0]

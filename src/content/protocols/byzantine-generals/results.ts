@@ -1,8 +1,8 @@
 import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { findDecisionResults } from '../../../core/protocol-kit/decision-results.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
-import { describeObstacle, describeWrongClock } from '../../../core/protocol-kit/waiting-results.ts'
+import { describeObstacle, describeWrongClock } from '../../../core/protocol-kit/results/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { explainWaitingForClock, findDecisionResults } from '../../../core/protocol-kit/results/decision.ts'
 import { plural } from '../../../lib/format-text.ts'
 import type { Config } from './general.ts'
 import type { State } from './invariants.ts'
@@ -24,10 +24,7 @@ export const results: ResultRules<State, Config> = {
         noun: 'loyal lieutenants',
         mustDecide: ({ kind }) => kind !== 'commander',
         explainAgreement: (lieutenants, at) => explainAgreement(lieutenants, at, context),
-        explainWaiting({ id }, at) {
-          const wrongClock = describeWrongClock([id], at, context)
-          return wrongClock && `${context.names(id)} has not decided, because ${clocks()} and ${wrongClock}`
-        },
+        explainWaiting: ({ id }, at) => explainWaitingForClock(id, clocks(), at, context),
       },
       context,
     ),

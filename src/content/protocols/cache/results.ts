@@ -1,11 +1,8 @@
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import {
-  describeObstacle,
-  describeSlowLink,
-  describeUnmetNeed,
-  findNoteDuring,
-} from '../../../core/protocol-kit/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { describeSlowLink, describeStopped, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { findNoteBeforeResult } from '../../../core/protocol-kit/results/notes.ts'
+import { explainUnmetNeed } from '../../../core/protocol-kit/results/requests.ts'
 import type { State } from './protocol.ts'
 import type { Config } from './spec.ts'
 
@@ -48,7 +45,7 @@ function explainNoResponse(result: ComparedResult, context: Context): string | n
   const [lost] = result.undelivered
   if (lost?.why === 'refused' && ['value', 'written', 'hit', 'miss', 'wait'].includes(lost.message.type))
     return `${result.fact}, because ${context.names(lost.to)} crashed while it was handling the request`
-  return describeUnmetNeed(result, getNeeds(context), context)
+  return explainUnmetNeed(result, getNeeds(context), context)
 }
 
 /** Returns why a request depends on each type of message. */
@@ -73,7 +70,8 @@ function explainWaitingWrite({ request, at }: ComparedResult, context: Context):
   if (!waiting.some(({ id }) => id === request.op.id)) return undefined
 
   for (const { cache, key } of holders) {
-    const obstacle = describeObstacle(server.id, cache, at, context)
+    const obstacle =
+      describeStopped([server.id, cache], at, context) ?? describeUnreachable(server.id, [cache], at, context)
     if (key !== request.op.key || !obstacle) continue
     const text = `${names(server.id)} cannot store ${formatRequest(request)} until ${names(cache)} gives up its copy, but ${obstacle}`
     return { text, ...(config.mode === 'callbacks' && { detail: 'Unlike a lease, a callback never expires.' }) }
@@ -85,10 +83,10 @@ function explainWaitingWrite({ request, at }: ComparedResult, context: Context):
 function describeWait(result: ComparedResult, context: Context): string | undefined {
   const { names } = context
   if (result.request?.op.op !== 'write') return undefined
-  if (findNoteDuring(result, context, 'delaysWrite'))
+  if (findNoteBeforeResult(result, context, 'delaysWrite'))
     return 'the restarted server waited until every lease that it may have forgotten had expired'
 
-  const note = findNoteDuring(result, context, 'leaseExpired', 'invalidatesAgain', 'resends')
+  const note = findNoteBeforeResult(result, context, 'leaseExpired', 'invalidatesAgain', 'resends')
   if (!note || note.significance === 'routine') return undefined
   const cache = names(String(note.values['cache']))
   if (note.note === 'leaseExpired') return `the server got no ACK from ${cache} and waited until its lease expired`
@@ -98,16 +96,16 @@ function describeWait(result: ComparedResult, context: Context): string | undefi
 
 function explainDelay(result: ComparedResult, context: Context): string | undefined {
   const isRead = result.request?.op.op === 'read'
-  const fill = isRead && findNoteDuring(result, context, 'asksToWait') && 'another request held the fill token'
-  const miss = isRead && findNoteDuring(result, context, 'miss', 'issuesToken') && 'it missed the cache'
+  const fill = isRead && findNoteBeforeResult(result, context, 'asksToWait') && 'another request held the fill token'
+  const miss = isRead && findNoteBeforeResult(result, context, 'miss', 'issuesToken') && 'it missed the cache'
   const reason = describeWait(result, context) ?? (fill || describeSlowLink(result.at, context) || miss)
   return reason ? `${result.fact}, because ${reason}` : undefined
 }
 
 function explainRead(result: ComparedResult, context: Context): string | undefined {
   const value = String(result.request?.value)
-  const hit = findNoteDuring(result, context, 'hit')
-  const miss = findNoteDuring(result, context, 'miss', 'queries')
+  const hit = findNoteBeforeResult(result, context, 'hit')
+  const miss = findNoteBeforeResult(result, context, 'miss', 'queries')
   if (hit && !miss && hit.values['value'] === value)
     return `${result.fact}, because ${context.names(hit.node)} serves its cached copy without asking the server`
   return miss && !hit ? `${result.fact}, because it misses the cache and gets the value that is stored now` : undefined

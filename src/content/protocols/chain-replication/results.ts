@@ -1,15 +1,13 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import { describeTimeoutCause, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { getNotesOfRequest, getNotesUntil, getPeers } from '../../../core/protocol-kit/results/notes.ts'
 import {
-  describeTimeoutCause,
-  describeUnreachable,
   explainCutOffClient,
   explainDelay,
   explainToleratedMessage,
-  getNotesOfRequest,
-  getNotesUntil,
-} from '../../../core/protocol-kit/request-results.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
+} from '../../../core/protocol-kit/results/requests.ts'
 import type { State } from './nodes.ts'
 
 type Context = ResultContext<State>
@@ -43,8 +41,6 @@ function getChain(at: Micros, { run }: Context) {
   const [master] = run.serversAt(at)
   return { master: master?.id ?? '', chain: master?.context.disk.membership.chain ?? [] }
 }
-
-const getPeers = (notes: ReturnType<typeof getNotesUntil>) => notes.map(({ values }) => String(values['peer']))
 
 function findFalseSuspicion(context: Context): readonly Result[] {
   const { run, isRepair, names } = context
@@ -81,7 +77,7 @@ function explainBlocked({ fact, request, at }: ComparedResult, context: Context)
 
   const isWrite = request.op.op === 'write'
   const brokenLink = chain
-    .map((id, i) => describeUnreachable(chain[i - 1] ?? id, id, at, context))
+    .map((id, i) => describeUnreachable(chain[i - 1] ?? id, [id], at, context))
     .find((reason) => reason !== undefined)
   const isMasterRunning = run.serversAt(at)[0]?.up === 'up'
   if (isWrite && brokenLink !== undefined) {
@@ -89,13 +85,13 @@ function explainBlocked({ fact, request, at }: ComparedResult, context: Context)
     return `${fact}, because a write must pass through the whole chain, and ${brokenLink}${remark}`
   }
 
-  const noLease = describeUnreachable(tail, master, at, context)
+  const noLease = describeUnreachable(tail, [master], at, context)
   if (noLease !== undefined)
     return `${fact}, because the tail, ${names(tail)}, responds only with a lease from the master, and ${noLease}`
 
-  const noHead = isWrite ? describeUnreachable(request.client, head, at, context) : undefined
+  const noHead = isWrite ? describeUnreachable(request.client, [head], at, context) : undefined
   if (noHead !== undefined) return `${fact}, because a write must enter at the head, and ${noHead}`
-  const noTail = describeUnreachable(request.client, tail, at, context)
+  const noTail = describeUnreachable(request.client, [tail], at, context)
   return noTail && `${fact}, because only the tail responds to clients, and ${noTail}`
 }
 

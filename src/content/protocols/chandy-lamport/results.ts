@@ -1,11 +1,7 @@
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
-import {
-  describeLoss,
-  describeRestart,
-  describeUnreachable,
-  explainSlowLink,
-} from '../../../core/protocol-kit/waiting-results.ts'
+import { describeLoss, describeUnreachable, describeWipe } from '../../../core/protocol-kit/results/causes.ts'
+import { getServerIds, isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { explainSlowLink } from '../../../core/protocol-kit/results/requests.ts'
 import type { Config, State } from './protocol.ts'
 
 type Context = ResultContext<State, Config>
@@ -32,8 +28,6 @@ export const results: ResultRules<State, Config> = {
   },
 }
 
-const getBanks = ({ run }: Context) => run.serversAt(run.to).map(({ id }) => id)
-
 function explainIncomplete({ request, undelivered, at }: ComparedResult, context: Context): string | undefined {
   const { run, names } = context
   const snapshots = run.serversAt(run.to).flatMap((bank) => bank.context.disk.globalSnapshots)
@@ -53,7 +47,7 @@ function explainIncomplete({ request, undelivered, at }: ComparedResult, context
   const obstacle = describeUnreachable(initiator, snapshot.awaitedBanks, at, context)
   if (obstacle) return `${need}, but ${obstacle}`
 
-  const wipe = context.action.do === 'wipe' ? describeRestart(getBanks(context), context) : undefined
+  const wipe = describeWipe(getServerIds(context.run.to, context), context)
   return wipe && `${need}, but ${wipe}, including its channels’ sequence numbers`
 }
 
@@ -93,6 +87,6 @@ function explainComplete(result: ComparedResult, context: Context): string | und
 }
 
 function explainWrongTotal({ fact }: ComparedResult, context: Context): string | undefined {
-  const restart = context.action.do === 'wipe' ? describeRestart(getBanks(context), context) : undefined
+  const restart = describeWipe(getServerIds(context.run.to, context), context)
   return restart && `${fact}: ${restart}`
 }

@@ -1,15 +1,11 @@
 import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import {
-  describeLoss,
-  describeObstacle,
-  describeSlowLink,
-  describeUnmetNeed,
-  findLasting,
-  findNoteDuring,
-  getDropped,
-} from '../../../core/protocol-kit/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { describeLossCause, describeSlowLink, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
+import { getDropped } from '../../../core/protocol-kit/results/messages.ts'
+import { findNoteBeforeResult } from '../../../core/protocol-kit/results/notes.ts'
+import { explainUnmetNeed } from '../../../core/protocol-kit/results/requests.ts'
 import { clockwiseDistance, getOwnId } from './identifier-ring.ts'
 import { getLiveSuccessor, isUnsuspected, type State } from './protocol.ts'
 
@@ -30,9 +26,9 @@ export const results: ResultRules<State> = {
     const { names } = context
     switch (kind) {
       case 'blocked':
-        return describeUnmetNeed(result, { request: 'a lookup starts at one peer' }, context)
+        return explainUnmetNeed(result, { request: 'a lookup starts at one peer' }, context)
       case 'rejected': {
-        const note = findNoteDuring(result, context, 'isStuck')
+        const note = findNoteBeforeResult(result, context, 'isStuck')
         return (
           note &&
           `${fact}, because ${names(note.node)} gets no response from any peer in its successor list, so the ring is broken there`
@@ -76,7 +72,7 @@ function explainOtherOwner(
 function findLostMaintenance(context: Context): Result | undefined {
   const dropped = getDropped(context)
   if (!dropped || !['check', 'about', 'found'].includes(dropped.message.type)) return undefined
-  const text = `${describeLoss(dropped, context)}, but peers repeat stabilization and finger updates periodically`
+  const text = `${describeLossCause(dropped, context)}, but peers repeat stabilization and finger updates periodically`
   return { kind: 'tolerated', at: dropped.at, text }
 }
 
@@ -91,7 +87,7 @@ function describeWrongSuccessor(at: Micros, context: Context): string | undefine
     if (!next || getLiveSuccessor(peer) === next.id) continue
 
     const reason =
-      describeObstacle(id, next.id, at, context) ??
+      describeUnreachable(id, [next.id], at, context) ??
       describeSlowLink(at, context) ??
       'stabilization only asks the current successor, which does not lead to it'
     return `the ring is inconsistent: ${names(id)} skips its true successor ${names(next.id)}, because ${reason}`

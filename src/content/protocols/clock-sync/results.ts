@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
-import { describeLoss, describeUnreachable } from '../../../core/protocol-kit/waiting-results.ts'
+import { describeLoss, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
+import { getTarget, isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import { countWithNoun, plural } from '../../../lib/format-text.ts'
 import type { State } from './protocol.ts'
 import type { Config } from './spec.ts'
@@ -25,8 +25,6 @@ export const results: ResultRules<State, Config> = {
   // A step sets a fast clock back in runs without faults too.
   explain: ({ check }, { config }) => (check === 'never-backwards' && config.correction === 'step' ? null : undefined),
 }
-
-const getTarget = ({ action }: Context) => ('node' in action ? action.node : undefined)
 
 /** Finds running nodes that cannot reach the time server or the coordinator. */
 function findCutOff(server: NodeId, others: readonly NodeId[], context: Context): Result | undefined {

@@ -1,11 +1,11 @@
 import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import {
   explainCutOffClient,
   explainDelay,
   explainToleratedMessage,
   explainUnreachableReplica,
-} from '../../../core/protocol-kit/request-results.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
+} from '../../../core/protocol-kit/results/requests.ts'
 import type { ConfigOf } from '../../../core/protocol-kit/spec.ts'
 import { formatValues } from './data-types.ts'
 import type { spec, State } from './replica.ts'

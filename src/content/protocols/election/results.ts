@@ -1,12 +1,13 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
 import {
   describeLoss,
+  describeLossCause,
   describeObstacle,
   describeUnreachable,
-  explainSlowLink,
-} from '../../../core/protocol-kit/waiting-results.ts'
+} from '../../../core/protocol-kit/results/causes.ts'
+import { getRunningServers, isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { explainSlowLink } from '../../../core/protocol-kit/results/requests.ts'
 import { isInElection, type State } from './protocol.ts'
 import type { Config } from './spec.ts'
 
@@ -31,7 +32,7 @@ export const results: ResultRules<State, Config> = {
   clocks,
 
   find(context) {
-    const isUnfinished = getRunning(context.run.to, context).some(isInElection)
+    const isUnfinished = getRunningServers(context.run.to, context).some(isInElection)
     const result = findSkippedNode(context) ?? (isUnfinished ? findUnfinished(context) : findAgreement(context))
     return result ? [result] : []
   },
@@ -52,7 +53,6 @@ export const results: ResultRules<State, Config> = {
   },
 }
 
-const getRunning = (at: Micros, { run }: Context) => run.serversAt(at).filter(({ up }) => up === 'up')
 const getTitle = ({ config }: Context) => (config.algorithm === 'bully' ? 'coordinator' : 'leader')
 
 /** Returns why the latest winner below the highest live id has left out the higher ids. */
@@ -110,7 +110,7 @@ function explainDelay(result: ComparedResult, context: Context): string | null |
 /** Finds a running node that the ring still skips at the end. */
 function findSkippedNode(context: Context): Result | undefined {
   const { run, from, config, names } = context
-  const running = config.algorithm === 'bully' ? [] : getRunning(run.to, context)
+  const running = config.algorithm === 'bully' ? [] : getRunningServers(run.to, context)
   for (const { id, context: node } of running) {
     const suspect = running.find((other) => node.suspects.includes(other.id))?.id
     if (suspect === undefined) continue
@@ -124,7 +124,7 @@ function findSkippedNode(context: Context): Result | undefined {
 
 function findUnfinished(context: Context): Result | undefined {
   const { run, from, config, names } = context
-  const ids = getRunning(run.to, context).flatMap((node) => (isInElection(node) ? node.id : []))
+  const ids = getRunningServers(run.to, context).flatMap((node) => (isInElection(node) ? node.id : []))
   const lastChange = run.events.findLast(({ kind }) => kind === 'state')?.at ?? from
 
   if (config.algorithm === 'bully') {
@@ -150,14 +150,14 @@ function findUnfinished(context: Context): Result | undefined {
       'the election is still stuck, because its message is lost and a participant discards smaller ids instead of starting again'
     return { kind: 'blocked', at: lastChange, text, detail }
   }
-  const cause = describeUnreachable(lost.from, [lost.to], lost.at, context) ?? describeLoss(lost, context)
+  const cause = describeLossCause(lost, context)
   const text = `${context.formatMessage(lost.message)} must travel around the whole ring, but ${cause}`
   return { kind: 'blocked', at: lost.at, text, detail }
 }
 
 function findAgreement(context: Context): Result | undefined {
   const { run, from, isRepair, names } = context
-  const running = getRunning(run.to, context)
+  const running = getRunningServers(run.to, context)
   const [winner] = running.toSorted((a, b) => b.context.id - a.context.id)
   if (!winner) return { kind: 'blocked', at: from, text: 'no node is left running that could win an election' }
 

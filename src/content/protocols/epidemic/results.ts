@@ -1,7 +1,8 @@
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { findLasting, getField } from '../../../core/protocol-kit/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { getRunningServers, isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
+import { getField } from '../../../core/protocol-kit/results/messages.ts'
 import type { Config, State } from './protocol.ts'
 
 type Context = ResultContext<State, Config>
@@ -14,7 +15,7 @@ export const results: ResultRules<State, Config> = {
 
   find(context) {
     const { run } = context
-    const running = getRunning(run.to, context)
+    const running = getRunningServers(run.to, context)
     const rumors = [...new Set(running.flatMap((site) => site.context.disk.known))]
     const latest = String(run.notes('planted').at(-1)?.values['name'] ?? rumors.at(-1))
     const missed = [latest, ...rumors].find(
@@ -25,19 +26,17 @@ export const results: ResultRules<State, Config> = {
   },
 }
 
-const getRunning = (at: Micros, { run }: Context) => run.serversAt(at).filter(({ up }) => up === 'up')
-
 const getLacking = (rumor: string, at: Micros, context: Context): readonly NodeId[] =>
-  getRunning(at, context).flatMap(({ id, context: site }) => (site.disk.known.includes(rumor) ? [] : id))
+  getRunningServers(at, context).flatMap(({ id, context: site }) => (site.disk.known.includes(rumor) ? [] : id))
 
 function findGap(rumor: string, context: Context): Result | undefined {
   const { run, names } = context
   const lacking = getLacking(rumor, run.to, context)
-  const { length } = getRunning(run.to, context)
+  const { length } = getRunningServers(run.to, context)
   const who = lacking.length > MAX_NAMED_NODES ? `${lacking.length} of ${length} running nodes` : names(...lacking)
   const hasDiedOut = (at: Micros) =>
-    getRunning(at, context).some((site) => site.context.disk.known.includes(rumor)) &&
-    getRunning(at, context).every((site) => site.context.hot.every(({ name }) => name !== rumor))
+    getRunningServers(at, context).some((site) => site.context.disk.known.includes(rumor)) &&
+    getRunningServers(at, context).every((site) => site.context.hot.every(({ name }) => name !== rumor))
 
   const text = `${rumor} has not reached ${who}, and no running node spreads it any more`
   const end = findLasting(context, (at) => (hasDiedOut(at) ? text : undefined))
@@ -62,7 +61,7 @@ function findGap(rumor: string, context: Context): Result | undefined {
 
 function findFullSpread(rumors: readonly string[], context: Context): Result | undefined {
   const { run, from, isRepair } = context
-  const { length } = getRunning(run.to, context)
+  const { length } = getRunningServers(run.to, context)
   if (length === 0) return { kind: 'blocked', at: from, text: 'no node is running, so no rumor can spread' }
   if (rumors.length === 0) return undefined
 

@@ -1,8 +1,8 @@
 import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { findDecisionResults } from '../../../core/protocol-kit/decision-results.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
-import { describeObstacle, describeWrongClock } from '../../../core/protocol-kit/waiting-results.ts'
+import { describeObstacle, describeWrongClock } from '../../../core/protocol-kit/results/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { explainWaitingForClock, findDecisionResults } from '../../../core/protocol-kit/results/decision.ts'
 import { countWithNoun } from '../../../lib/format-text.ts'
 import { getSchedule, type Config, type State } from './protocol.ts'
 
@@ -19,10 +19,7 @@ export const results: ResultRules<State, Config> = {
         notes: ['decides'],
         getDecision: ({ decision }) => decision?.toString(),
         explainAgreement: (nodes, at) => explainAgreement(nodes, at, context),
-        explainWaiting({ id }, at) {
-          const wrongClock = describeWrongClock([id], at, context)
-          return wrongClock && `${context.names(id)} has not decided, because ${clocks()} and ${wrongClock}`
-        },
+        explainWaiting: ({ id }, at) => explainWaitingForClock(id, clocks(), at, context),
       },
       context,
     ),

@@ -1,14 +1,9 @@
 import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import {
-  describeObstacle,
-  describeSlowLink,
-  findNextArrival,
-  findNoteDuring,
-  getDropped,
-  getNewNotes,
-} from '../../../core/protocol-kit/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { describeSlowLink, describeStopped, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { findNextArrival, getDropped } from '../../../core/protocol-kit/results/messages.ts'
+import { findNoteBeforeResult, getNewNotes } from '../../../core/protocol-kit/results/notes.ts'
 import type { State } from './server.ts'
 import type { Config } from './spec.ts'
 
@@ -29,7 +24,7 @@ export const results: ResultRules<State, Config> = {
   explain(result, context) {
     // The heartbeats show more than a client's request does.
     if (result.kind === 'tolerated' || result.kind === 'recovered') return null
-    const refusal = result.kind === 'rejected' ? findNoteDuring(result, context, 'refuses') : undefined
+    const refusal = result.kind === 'rejected' ? findNoteBeforeResult(result, context, 'refuses') : undefined
     if (!refusal) return undefined
     return `${result.fact}, because ${context.names(refusal.node)} has declared ${context.names(String(refusal.values['owner']))} dead`
   },
@@ -39,7 +34,7 @@ export const results: ResultRules<State, Config> = {
 function describeSuspect(monitor: NodeId, peer: NodeId, at: Micros, context: Context): string {
   const isDown = context.run.serversAt(at).some(({ id, up }) => id === peer && up === 'down')
   if (isDown) return `The suspicion is correct: ${context.names(peer)} has crashed.`
-  const obstacle = describeObstacle(monitor, peer, at, context) ?? describeSlowLink(at, context)
+  const obstacle = describeUnreachable(monitor, [peer], at, context) ?? describeSlowLink(at, context)
   return `The suspicion is false: ${obstacle ?? 'the heartbeats were only late or lost'}, and a timeout cannot tell that from a crash.`
 }
 
@@ -76,7 +71,7 @@ function findStoppedWork(context: Context): Result | undefined {
 
   const [expiry] = getNewNotes(context, 'leaseOver')
   if (!expiry) {
-    const obstacle = describeObstacle(monitor.id, monitor.id, from, context)
+    const obstacle = describeStopped([monitor.id], from, context)
     if (!obstacle) return undefined
     return { kind: 'blocked', at: from, text: `${obstacle}, so no node detects failures or renews leases` }
   }
@@ -91,7 +86,7 @@ function findStoppedWork(context: Context): Result | undefined {
       text: `${stop} for a while, because its lease expired before the renewal arrived`,
     }
 
-  const obstacle = describeObstacle(node, monitor.id, at, context) ?? describeSlowLink(at, context)
+  const obstacle = describeUnreachable(node, [monitor.id], at, context) ?? describeSlowLink(at, context)
   return {
     kind: 'blocked',
     at,

@@ -1,7 +1,8 @@
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import type { TraceEventOf } from '../../../core/engine/trace.ts'
-import { describeLoss, describeSlowLink, findNoteDuring, getNewNotes } from '../../../core/protocol-kit/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { describeLossCause, describeSlowLink } from '../../../core/protocol-kit/results/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { findNoteBeforeResult, getNewNotes } from '../../../core/protocol-kit/results/notes.ts'
 import type { ServerState } from './server.ts'
 
 type Context = ResultContext<ServerState>
@@ -81,9 +82,13 @@ function explainFailure(result: ComparedResult, context: Context): Partial<Resul
   const { at, message } = lost
   const need = NEEDS[message.type]
   if (need)
-    return { kind: 'blocked', at, text: `${subject} makes no progress: ${need}, but ${describeLoss(lost, context)}` }
+    return {
+      kind: 'blocked',
+      at,
+      text: `${subject} makes no progress: ${need}, but ${describeLossCause(lost, context)}`,
+    }
   if (message.type !== 'store' && message.type !== 'stored') return undefined
-  const text = `${names(request.client)} gets no acknowledgement and cannot tell whether the write was stored, because ${describeLoss(lost, context)}`
+  const text = `${names(request.client)} gets no acknowledgement and cannot tell whether the write was stored, because ${describeLossCause(lost, context)}`
   return { kind: 'outcome-unknown', at, text }
 }
 
@@ -92,17 +97,17 @@ function explainSuccess(result: ComparedResult, context: Context): string | unde
   const { names } = context
   if (request?.op.op !== 'edit') return undefined
 
-  const lapse = findNoteDuring(result, context, 'lapsed')
+  const lapse = findNoteBeforeResult(result, context, 'lapsed')
   if (lapse?.node === request.client)
     return `${fact}, because its lease expired before the write, so it acquired the lock again`
-  const expiry = findNoteDuring(result, context, 'ranOut')
+  const expiry = findNoteBeforeResult(result, context, 'ranOut')
   const holder = String(expiry?.values['client'] ?? request.client)
   if (holder !== request.client) return `${fact}, because the lock became free when ${names(holder)}’s lease expired`
 
   if (kind === 'delayed') {
     const lost = undelivered.find(({ message }) => ['acquire', 'granted', 'free'].includes(message.type))
     const reason = lost
-      ? `${describeLoss(lost, context)}, so the client asked for the lock again`
+      ? `${describeLossCause(lost, context)}, so the client asked for the lock again`
       : describeSlowLink(at, context)
     return reason && `${fact}, because ${reason}`
   }

@@ -1,14 +1,14 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import {
-  describeLoss,
-  describeObstacle,
+  describeLossCause,
   describeSlowLink,
-  findLasting,
-  getDropped,
-  getField,
-} from '../../../core/protocol-kit/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
+  describeStopped,
+  describeUnreachable,
+} from '../../../core/protocol-kit/results/causes.ts'
+import { getRunningServers, isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
+import { getDropped, getField } from '../../../core/protocol-kit/results/messages.ts'
 import { findCycle } from '../../../lib/cycles.ts'
 import type { State } from './deadlock-handling.ts'
 import { getTxnName } from './history.ts'
@@ -50,8 +50,6 @@ export const results: ResultRules<State, Config> = {
   },
 }
 
-const getRunningSites = (at: Micros, { run }: Context) => run.serversAt(at).filter(({ up }) => up === 'up')
-
 function findBlocked(context: Context): Result | undefined {
   for (const describe of [describeOrphanedLock, describeUnansweredRequest, describeDeadlock]) {
     const blocked = findLasting(context, (at) => describe(at, context))
@@ -62,7 +60,7 @@ function findBlocked(context: Context): Result | undefined {
 
 /** If no running site has an unfinished transaction, those that never end were on a site that stopped. */
 function explainLostTransactions(fact: string, context: Context): string | undefined {
-  const isWorking = getRunningSites(context.run.to, context).some((site) =>
+  const isWorking = getRunningServers(context.run.to, context).some((site) =>
     site.context.transactions.some(isUnfinished),
   )
   return isWorking
@@ -78,13 +76,13 @@ function describeLostMessage(txn: AttemptName, types: readonly string[], at: Mic
   const lost = context.run.undelivered.find(
     ({ message, at: lostAt }) => lostAt <= at && getField(message, 'txn') === txn && types.includes(message.type),
   )
-  return lost && describeLoss(lost, context)
+  return lost && describeLossCause(lost, context)
 }
 
 /** Describes a lock that its transaction will not release. */
 function describeOrphanedLock(at: Micros, context: Context): string | undefined {
   const { run, names } = context
-  for (const { id, context: site } of getRunningSites(at, context)) {
+  for (const { id, context: site } of getRunningServers(at, context)) {
     for (const { txn, key, isHeld } of site.lockTable) {
       const home = run.serversAt(at).find((other) => other.id === getHomeSite(site.placement, getTxnNumber(txn)))
       const attempt = home?.context.transactions.find(({ name }) => name === txn)
@@ -93,7 +91,7 @@ function describeOrphanedLock(at: Micros, context: Context): string | undefined 
 
       const isForgotten = !home.context.transactions.some(({ number }) => number === getTxnNumber(txn))
       const reason =
-        describeObstacle(id, home.id, at, context) ??
+        describeUnreachable(id, [home.id], at, context) ??
         describeLostMessage(txn, ['release'], at, context) ??
         (isForgotten
           ? `${names(home.id)} lost the transaction in a crash`
@@ -107,14 +105,14 @@ function describeOrphanedLock(at: Micros, context: Context): string | undefined 
 /** Describes a transaction that waits for a lock manager, and not for another transaction. */
 function describeUnansweredRequest(at: Micros, context: Context): string | undefined {
   const { run, names } = context
-  for (const { id, context: site } of getRunningSites(at, context)) {
+  for (const { id, context: site } of getRunningServers(at, context)) {
     for (const txn of site.transactions) {
       const isWaiting = txn.status === 'requesting' || txn.status === 'blocked'
       if (!isWaiting || hasMessageInFlight(txn.name, at, context)) continue
 
       const key = getRequestedKey(txn)
       const manager = getSiteOfKey(site.placement, key)
-      const obstacle = describeObstacle(id, manager, at, context)
+      const obstacle = describeUnreachable(id, [manager], at, context)
       const table = run.serversAt(at).find((other) => other.id === manager)?.context.lockTable ?? []
       if (!obstacle && table.some((entry) => entry.txn === txn.name && !entry.isHeld)) continue
 
@@ -128,7 +126,7 @@ function describeUnansweredRequest(at: Micros, context: Context): string | undef
 
 function describeDeadlock(at: Micros, context: Context): string | undefined {
   const { run, config } = context
-  const cycle = findCycle(getRunningSites(at, context).flatMap((site) => getWaitForEdges(site.context.lockTable)))
+  const cycle = findCycle(getRunningServers(at, context).flatMap((site) => getWaitForEdges(site.context.lockTable)))
   if (!cycle) return undefined
 
   const deadlock = `the deadlock ${formatCycle(cycle.map(getTxnName))} is not resolved`
@@ -137,7 +135,7 @@ function describeDeadlock(at: Micros, context: Context): string | undefined {
     ({ message, at: lostAt }) => lostAt <= at && ['edges', 'confirm', 'probe', 'wait', 'abort'].includes(message.type),
   )
   if (lost)
-    return `${deadlock}: that needs every ${context.formatMessage(lost.message)} message, but ${describeLoss(lost, context)}`
+    return `${deadlock}: that needs every ${context.formatMessage(lost.message)} message, but ${describeLossCause(lost, context)}`
   // A deadlock that is about to be resolved is no result.
   const isIdle = run.worldAt(run.to).idleSince !== undefined
   return isIdle ? `${deadlock}, because the sites do not repeat their messages about it` : undefined
@@ -161,7 +159,7 @@ function findCommit(context: Context): Result | undefined {
   if (slowLink && expected && expected.at < at)
     return { kind: 'delayed', at, text: `${txn} commits later, because it must wait for each lock, and ${slowLink}` }
   const text = dropped
-    ? `${txn} commits although ${describeLoss(dropped, context)}, because it still gets each of its locks`
+    ? `${txn} commits although ${describeLossCause(dropped, context)}, because it still gets each of its locks`
     : `${txn} commits, because it needs only the sites that manage its own keys, and they grant its locks`
   return { kind: 'tolerated', at, text }
 }
@@ -169,7 +167,7 @@ function findCommit(context: Context): Result | undefined {
 function findStoppedSite(context: Context): Result | undefined {
   const { run, from } = context
   const site = run.serversAt(run.to).find(({ up }) => up !== 'up')
-  const obstacle = site && describeObstacle(site.id, site.id, from, context)
+  const obstacle = site && describeStopped([site.id], from, context)
   if (!obstacle) return undefined
   return { kind: 'blocked', at: from, text: `${obstacle}, and no other site can grant the locks on its keys` }
 }

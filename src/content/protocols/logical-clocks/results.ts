@@ -1,7 +1,8 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
-import { describeObstacle, describeRestart, findLastingSentence } from '../../../core/protocol-kit/waiting-results.ts'
+import { describeObstacle, describeWipe } from '../../../core/protocol-kit/results/causes.ts'
+import { getTarget, isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { findLongestLasting } from '../../../core/protocol-kit/results/lasting.ts'
 import { countWithNoun } from '../../../lib/format-text.ts'
 import {
   formatVector,
@@ -33,7 +34,7 @@ export const results: ResultRules<State, Config> = {
   explain({ check, fact, nodes }, context) {
     if (check === 'no-orphans') return null
     if (check === 'no-domino-effect') return `${fact}, which is the domino effect`
-    const restart = context.action.do === 'wipe' ? describeRestart(nodes, context) : undefined
+    const restart = describeWipe(nodes, context)
     return restart && `${fact}: ${restart}, including its clock`
   },
 }
@@ -113,10 +114,10 @@ function describeOrphans(at: Micros, context: Context): readonly string[] {
 
 function findRecoveryResult(context: Context): Result | undefined {
   const { run, action, from, names } = context
-  const orphan = findLastingSentence((at) => describeOrphans(at, context), context)
+  const orphan = findLongestLasting(context, (at) => describeOrphans(at, context))
   if (orphan) return { kind: 'blocked', ...orphan }
 
-  const target = 'node' in action ? action.node : undefined
+  const target = getTarget(context)
   const restore = run.notes('restores').find(({ node }) => node === target)
   const rollback = run.notes('rollsBack')[0]
   const at = run.notes('restores', 'rollsBack', 'hasNoOrphan').at(-1)?.at ?? from

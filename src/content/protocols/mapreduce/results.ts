@@ -1,7 +1,8 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeLoss, describeObstacle, describeSlowLink, findLasting } from '../../../core/protocol-kit/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { describeLossCause, describeSlowLink, describeStopped } from '../../../core/protocol-kit/results/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
 import { joinWithAnd } from '../../../lib/format-text.ts'
 import { listTasks, type CoordinatorState } from './coordinator.ts'
 import type { State } from './protocol.ts'
@@ -28,7 +29,7 @@ function describeStuckJob(at: Micros, context: Context): string | undefined {
   const { run, names } = context
   const [coordinator] = run.serversAt(at)
   if (!coordinator) return undefined
-  const crash = describeObstacle(coordinator.id, coordinator.id, at, context)
+  const crash = describeStopped([coordinator.id], at, context)
   if (crash) return `no job can run, because only the coordinator assigns tasks, and ${crash}`
   if (!coordinator.leaf.path.startsWith('running')) return undefined
 
@@ -45,7 +46,7 @@ function describeStuckJob(at: Micros, context: Context): string | undefined {
     ({ from, to, message, at: lostAt }) =>
       lostAt <= at && message.type in NEEDS && !failed.includes(from) && !failed.includes(to),
   )
-  if (lost) return `the job cannot finish: ${NEEDS[lost.message.type]}, but ${describeLoss(lost, context)}`
+  if (lost) return `the job cannot finish: ${NEEDS[lost.message.type]}, but ${describeLossCause(lost, context)}`
 
   const tasks = listTasks(state)
     .filter((task) => task.state === 'in progress')

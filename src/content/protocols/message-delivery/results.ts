@@ -1,12 +1,8 @@
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import {
-  describeObstacle,
-  describeSlowLink,
-  findNoteDuring,
-  getDropped,
-  getField,
-} from '../../../core/protocol-kit/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { describeSlowLink, describeStopped, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { getDropped, getField } from '../../../core/protocol-kit/results/messages.ts'
+import { findNoteBeforeResult } from '../../../core/protocol-kit/results/notes.ts'
 import { countWithNoun } from '../../../lib/format-text.ts'
 import { chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
 import type { ServerState } from './server.ts'
@@ -51,7 +47,10 @@ export const results: ResultRules<ServerState, Config> = {
 function explainNoResponse({ fact, request, at }: ComparedResult, context: Context): Partial<Result> | undefined {
   const { run, config, names } = context
   const [server] = run.serversAt(at)
-  const obstacle = request && server && describeObstacle(request.client, server.id, at, context)
+  if (!request || !server) return undefined
+
+  const obstacle =
+    describeUnreachable(request.client, [server.id], at, context) ?? describeStopped([request.client], at, context)
   if (!obstacle) return undefined
   const retries =
     config.clientRetries > 0
@@ -71,9 +70,9 @@ function explainSuccess(result: ComparedResult, context: Context): string | unde
 
   const slowLink = describeSlowLink(at, context)
   if (kind === 'delayed' && slowLink) return `${fact}, because ${slowLink}. The account is charged only once`
-  if (findNoteDuring(result, context, 'recognised'))
+  if (findNoteBeforeResult(result, context, 'recognised'))
     return `${fact}: ${names(server.id)} recognized the repeated idempotency key, and charged only once`
-  if (findNoteDuring(result, context, 'askedAgain', 'resumed'))
+  if (findNoteBeforeResult(result, context, 'askedAgain', 'resumed'))
     return `${fact}, because ${names(request.client)} retried after a timeout. The account is charged only once`
   if (kind === 'delayed') return undefined
   return action.do === 'duplicate' && config.rules.keys

@@ -1,13 +1,9 @@
 import type { Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
-import {
-  describeObstacle,
-  describeRestart,
-  describeUnreachable,
-  explainSlowLink,
-  findLastingSentence,
-} from '../../../core/protocol-kit/waiting-results.ts'
+import { describeObstacle, describeRestart, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { findLongestLasting } from '../../../core/protocol-kit/results/lasting.ts'
+import { explainSlowLink } from '../../../core/protocol-kit/results/requests.ts'
 import {
   findDeadlock,
   getPermissionsNeeded,
@@ -82,14 +78,13 @@ function findBlocked(context: Context): Result | undefined {
 
   const stuck = getWaiting(run.to).map(({ id }) => id)
   const find = (describe: (wait: Wait) => string | undefined) =>
-    findLastingSentence(
-      (at) => getWaiting(at).flatMap((node) => (stuck.includes(node.id) && describe(getWait(node, at, context))) || []),
-      context,
+    findLongestLasting(context, (at) =>
+      getWaiting(at).flatMap((node) => (stuck.includes(node.id) && describe(getWait(node, at, context))) || []),
     )
 
   const deadlock = config.deadlockHandling
     ? undefined
-    : findLastingSentence((at) => describeDeadlock(at, context), context)
+    : findLongestLasting(context, (at) => describeDeadlock(at, context))
   if (deadlock)
     return {
       kind: 'blocked',
@@ -167,10 +162,10 @@ function getCentralWait(id: NodeId, coordinator: NodeId, at: Micros, context: Co
 function findStoppedToken(context: Context): Pick<Result, 'at' | 'text'> | undefined {
   const { algorithm, regenerate } = context.config
   if (algorithm !== 'token-ring' || regenerate) return undefined
-  return findLastingSentence((at) => {
+  return findLongestLasting(context, (at) => {
     const cause = describeStoppedToken(at, context)
     return cause ? [`no node can enter without the token, and ${cause}`] : []
-  }, context)
+  })
 }
 
 function describeStoppedToken(at: Micros, context: Context): string | undefined {

@@ -1,7 +1,9 @@
-import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
+import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeObstacle, findLasting, getDropped } from '../../../core/protocol-kit/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
+import { getRunningServers, isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
+import { getDropped } from '../../../core/protocol-kit/results/messages.ts'
 import { sum } from '../../../lib/lists.ts'
 import { diffBlockChains, findBlockById } from './block-tree.ts'
 import type { Config, State } from './miner.ts'
@@ -23,8 +25,6 @@ export const results: ResultRules<State, Config> = {
   },
 }
 
-const getMiners = (at: Micros, { run }: Context) => run.serversAt(at).filter(({ up }) => up === 'up')
-
 /** Returns the length of the longer branch, or 0 if one miner's chain contains the other's. */
 function measureFork(a: NodeState<State> | undefined, b: NodeState<State> | undefined): number {
   if (!a || !b) return 0
@@ -34,17 +34,17 @@ function measureFork(a: NodeState<State> | undefined, b: NodeState<State> | unde
 
 function findFork(context: Context): Result | undefined {
   const { run, names } = context
-  const [first, ...others] = getMiners(run.to, context).filter(({ byzantine }) => !byzantine)
+  const [first, ...others] = getRunningServers(run.to, context).filter(({ byzantine }) => !byzantine)
   const rival = others.find((other) => measureFork(first, other) >= LASTING_FORK_BLOCKS)
   if (!first || !rival) return undefined
 
-  const obstacle = describeObstacle(first.id, rival.id, run.to, context)
+  const obstacle = describeUnreachable(first.id, [rival.id], run.to, context)
   const reason = obstacle
     ? `each extends the longest chain that it knows, and ${obstacle}`
     : 'neither switches to the other’s branch'
   const text = `the chain forks, and ${names(first.id, rival.id)} mine on different branches: ${reason}`
   const lasting = findLasting(context, (at) => {
-    const [a, b] = getMiners(at, context).filter(({ id }) => id === first.id || id === rival.id)
+    const [a, b] = getRunningServers(at, context).filter(({ id }) => id === first.id || id === rival.id)
     return measureFork(a, b) > 0 ? text : undefined
   })
   return lasting && { kind: 'diverged', ...lasting }
@@ -84,7 +84,7 @@ function findRecovery({ run, action, names }: Context): Result | undefined {
 
 function findTolerance(context: Context): Result | undefined {
   const { run, from, action } = context
-  const miners = getMiners(from, context)
+  const miners = getRunningServers(from, context)
   if (miners.length === 0) return { kind: 'blocked', at: from, text: 'no miner is running, so the chain does not grow' }
   const [block] = run.notes('findsBlock', 'findsBlockWithPayments')
   if (!block || action.do === 'byzantine') return undefined

@@ -1,15 +1,13 @@
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import { describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
+import { getReachableServers, isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { getNotesOfRequest, getNotesUntil, getPeers } from '../../../core/protocol-kit/results/notes.ts'
 import {
-  describeUnreachable,
   explainCutOffClient,
   explainDelay,
   explainToleratedMessage,
-  getNotesOfRequest,
-  getNotesUntil,
-  getReachableServers,
-} from '../../../core/protocol-kit/request-results.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
+} from '../../../core/protocol-kit/results/requests.ts'
 import { plural } from '../../../lib/format-text.ts'
 import { getPartitionForKey, getPartitionHosts, toNodeId } from './database.ts'
 import { isServing, type State } from './host.ts'
@@ -77,8 +75,6 @@ function getReplicas({ request, at }: ComparedResult, { run }: Context): readonl
   return cluster && key !== undefined ? getPartitionHosts(cluster, getPartitionForKey(cluster.catalog, key)) : []
 }
 
-const getSuspects = (notes: ReturnType<typeof getNotesUntil>) => notes.map(({ values }) => String(values['peer']))
-
 function explainLostWrite({ fact, at }: ComparedResult, { action, config, from, names }: Context): string | undefined {
   if (action.do !== 'crash' || at !== from || config.commandLog !== 'off') return undefined
   return `${fact}. ${names(action.node)} was the last running replica of that data, and kept it only in memory`
@@ -87,7 +83,7 @@ function explainLostWrite({ fact, at }: ComparedResult, { action, config, from, 
 function explainFailover({ fact, at, nodes }: ComparedResult, context: Context): string | undefined {
   const { run, names } = context
   const hosts = run.serversAt(at).find(({ id }) => id === nodes[0])?.context.cluster.hosts ?? []
-  const removed = getSuspects(getNotesUntil(at, context, 'misses')).filter(
+  const removed = getPeers(getNotesUntil(at, context, 'misses')).filter(
     (id) => !hosts.some((host) => toNodeId(host) === id),
   )
   if (removed.length === 0) return undefined
@@ -110,13 +106,13 @@ function explainUnavailable(result: ComparedResult, context: Context) {
   }
 
   const [leader] = getReplicas(result, context)
-  const unreachable = leader && describeUnreachable(request.client, leader, at, context)
+  const unreachable = leader && describeUnreachable(request.client, [leader], at, context)
   return unreachable && `${fact}, because only the leader of its shard executes a call, and ${unreachable}`
 }
 
 function explainStall(result: ComparedResult, context: Context): string | undefined {
   const { fact, undelivered } = result
-  const suspects = getSuspects(getNotesOfRequest(result, context, 'misses'))
+  const suspects = getPeers(getNotesOfRequest(result, context, 'misses'))
   if (suspects.length > 0)
     return `${fact}, because a call waits for every replica of its shard, until the cluster removes a server whose heartbeats time out`
 

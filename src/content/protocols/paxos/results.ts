@@ -1,20 +1,18 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import { getReachableServers, isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { getNotesOfRequest, getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
+import {
+  describeMissingQuorum,
+  describeRemainingQuorum,
+  type Quorum,
+} from '../../../core/protocol-kit/results/quorum.ts'
 import {
   explainCutOffClient,
   explainDelay,
   explainToleratedMessage,
-  getNotesOfRequest,
-  getNotesUntil,
-  getReachableServers,
-} from '../../../core/protocol-kit/request-results.ts'
-import {
-  describeMissingQuorum,
-  describeRemainingQuorum,
-  isClockFault,
-  type Quorum,
-} from '../../../core/protocol-kit/results.ts'
+} from '../../../core/protocol-kit/results/requests.ts'
 import { plural } from '../../../lib/format-text.ts'
 import type { State } from './protocol.ts'
 

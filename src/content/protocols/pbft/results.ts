@@ -1,6 +1,6 @@
 import type { ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { explainWithLeader, type LeaderAlgorithm } from '../../../core/protocol-kit/leader-results.ts'
-import { getNotesUntil } from '../../../core/protocol-kit/request-results.ts'
+import { explainWithLeader, type LeaderAlgorithm } from '../../../core/protocol-kit/results/leader.ts'
+import { getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
 import { isChangingView, type State } from './replica.ts'
 import { getFaultBound, getPrimary, getQuorumSize, type Config } from './spec.ts'
 

@@ -1,18 +1,16 @@
 import { chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
 import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import {
   explainWithLeader,
   getRunningLeaders,
   type LeaderAlgorithm,
-} from '../../../core/protocol-kit/leader-results.ts'
+} from '../../../core/protocol-kit/results/leader.ts'
+import { getNotesOfRequest, getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
+import { describeMissingQuorum, type Quorum } from '../../../core/protocol-kit/results/quorum.ts'
+import { explainToleratedMessage } from '../../../core/protocol-kit/results/requests.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import {
-  explainToleratedMessage,
-  getNotesOfRequest,
-  getNotesUntil,
-} from '../../../core/protocol-kit/request-results.ts'
-import { describeMissingQuorum, isClockFault, type Quorum } from '../../../core/protocol-kit/results.ts'
 import type { State } from './server.ts'
 import type { Config } from './spec.ts'
 

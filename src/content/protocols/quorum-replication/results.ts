@@ -1,12 +1,8 @@
 import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import {
-  explainDelay,
-  explainToleratedMessage,
-  getNotesOfRequest,
-  getNotesUntil,
-  getReachableServers,
-} from '../../../core/protocol-kit/request-results.ts'
-import { describeMissingQuorum, isClockFault } from '../../../core/protocol-kit/results.ts'
+import { getReachableServers, isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { getNotesOfRequest, getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
+import { describeMissingQuorum } from '../../../core/protocol-kit/results/quorum.ts'
+import { explainDelay, explainToleratedMessage } from '../../../core/protocol-kit/results/requests.ts'
 import type { State } from './coordinator.ts'
 import type { Config } from './spec.ts'
 

@@ -1,7 +1,7 @@
 import type { ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { explainWithLeader, type LeaderAlgorithm } from '../../../core/protocol-kit/leader-results.ts'
+import { explainWithLeader, type LeaderAlgorithm } from '../../../core/protocol-kit/results/leader.ts'
+import { getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getNotesUntil } from '../../../core/protocol-kit/request-results.ts'
 import type { State } from './server.ts'
 import type { Config } from './spec.ts'
 

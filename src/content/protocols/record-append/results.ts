@@ -1,10 +1,8 @@
 import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import {
-  describeUnreachable,
-  explainDelay,
-  explainToleratedMessage,
-} from '../../../core/protocol-kit/request-results.ts'
-import { describeMissingQuorum, isClockFault } from '../../../core/protocol-kit/results.ts'
+import { describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
+import { getServerIds, isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { describeMissingQuorum } from '../../../core/protocol-kit/results/quorum.ts'
+import { explainDelay, explainToleratedMessage } from '../../../core/protocol-kit/results/requests.ts'
 import type { State } from './protocol.ts'
 
 type Context = ResultContext<State>
@@ -28,15 +26,13 @@ export const results: ResultRules<State> = {
   },
 }
 
-const getReplicas = ({ run, from }: Context) => run.serversAt(from).map(({ id }) => id)
-
 function explainBlocked({ fact, request, at }: ComparedResult, context: Context) {
   const { run, names } = context
-  const voters = getReplicas(context)
+  const voters = getServerIds(context.from, context)
   const [primary = ''] = voters
   if (request?.op.op !== 'append') return undefined
 
-  const unreachable = describeUnreachable(request.client, primary, at, context)
+  const unreachable = describeUnreachable(request.client, [primary], at, context)
   if (unreachable !== undefined) {
     return {
       text: `${fact}, because only the primary, ${names(primary)}, assigns offsets, and ${unreachable}`,
@@ -64,7 +60,7 @@ function explainTolerated(result: ComparedResult, context: Context) {
   const aboutMessage = explainToleratedMessage(result, context, {
     lost: {},
     duplicated:
-      context.action.do === 'duplicate' && getReplicas(context).includes(context.action.from)
+      context.action.do === 'duplicate' && getServerIds(context.from, context).includes(context.action.from)
         ? 'only a client’s request gets a new offset, so the record is not stored again'
         : undefined,
   })

@@ -1,15 +1,11 @@
 import { getReachableNodes } from '../../../core/engine/network/reachability.ts'
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import {
-  describeLoss,
-  describeObstacle,
-  describeSlowLink,
-  describeUnmetNeed,
-  findLasting,
-  getNewNotes,
-} from '../../../core/protocol-kit/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { describeLossCause, describeSlowLink, describeStopped } from '../../../core/protocol-kit/results/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
+import { getNewNotes } from '../../../core/protocol-kit/results/notes.ts'
+import { explainUnmetNeed } from '../../../core/protocol-kit/results/requests.ts'
 import type { State } from './server.ts'
 import type { Config } from './spec.ts'
 
@@ -30,12 +26,12 @@ export const results: ResultRules<State, Config> = {
     const { kind, fact, at, undelivered } = result
     switch (kind) {
       case 'blocked':
-        return describeUnmetNeed(result, { request: 'every request goes through the balancer' }, context)
+        return explainUnmetNeed(result, { request: 'every request goes through the balancer' }, context)
       case 'delayed': {
         // Any fault changes the queues, and so the response times, by chance.
         const [lost] = undelivered
         const reason = lost
-          ? `${describeLoss(lost, context)}, so the balancer timed out and retried`
+          ? `${describeLossCause(lost, context)}, so the balancer timed out and retried`
           : describeSlowLink(at, context)
         return reason ? `${fact}, because ${reason}` : null
       }
@@ -60,7 +56,7 @@ function findOutage(context: Context): Result | undefined {
   const { balancer, pool, reachable } = getPool(from, context)
   if (!balancer) return undefined
 
-  const obstacle = describeObstacle(balancer.id, balancer.id, from, context)
+  const obstacle = describeStopped([balancer.id], from, context)
   if (obstacle)
     return {
       kind: 'blocked',
@@ -98,7 +94,7 @@ function findRetry(context: Context): Result | undefined {
   // The timeout is long, so the result shows when a message is lost.
   const lost = run.undelivered.find(({ message }) => message.type === 'call' || message.type === 'answer')
   if (lost) {
-    const text = `a request waits, because ${describeLoss(lost, context)}. The balancer tries another server only after its timeout of ${waitedMs} ms`
+    const text = `a request waits, because ${describeLossCause(lost, context)}. The balancer tries another server only after its timeout of ${waitedMs} ms`
     return { kind: 'delayed', at: lost.at, text }
   }
   const text = `${names(note.node)} gets no response from ${names(String(peer))} within its timeout of ${waitedMs} ms, so it retries the request with ${next}`

@@ -1,7 +1,13 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeLoss, describeObstacle, describeSlowLink, findNoteDuring } from '../../../core/protocol-kit/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import {
+  describeLossCause,
+  describeSlowLink,
+  describeStopped,
+  describeUnreachable,
+} from '../../../core/protocol-kit/results/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { findNoteBeforeResult } from '../../../core/protocol-kit/results/notes.ts'
 import { plural } from '../../../lib/format-text.ts'
 import type { State } from './nodes.ts'
 import { getShardForKey } from './placement.ts'
@@ -46,12 +52,13 @@ function explainUnavailableKey(result: ComparedResult, context: Context): string
   const { key, owner } = getOwner(result, context)
   if (!request || owner === undefined) return undefined
 
-  const obstacle = describeObstacle(request.client, owner, at, context)
+  const obstacle =
+    describeUnreachable(request.client, [owner], at, context) ?? describeStopped([request.client], at, context)
   if (obstacle) {
     const text = `${fact}: ${key} belongs to ${names(owner)} alone, and ${obstacle}`
     return { text, detail: 'Sharding spreads the keys over the servers, but does not replicate them.' }
   }
-  const wait = findNoteDuring(result, context, 'waitsForKey')
+  const wait = findNoteBeforeResult(result, context, 'waitsForKey')
   return (
     wait &&
     `${fact}, because ${names(wait.node)} may serve ${key} only once it has received the key from ${names(String(wait.values['owner']))}`
@@ -64,7 +71,9 @@ function explainStuckMigration({ fact, at }: ComparedResult, context: Context): 
   if (!controller) return undefined
 
   const involved = [controller.id, ...controller.context.disk.unsettled]
-  const obstacles = involved.flatMap((from) => involved.flatMap((to) => describeObstacle(from, to, at, context) ?? []))
+  const obstacles = involved.flatMap((from) =>
+    involved.flatMap((to) => describeUnreachable(from, [to], at, context) ?? []),
+  )
   return obstacles[0] && `${fact}: it must hear from every shard that its keys have moved, but ${obstacles[0]}`
 }
 
@@ -76,17 +85,20 @@ function explainSuccess(result: ComparedResult, context: Context): string | unde
 
   if (kind === 'delayed') {
     const [lost] = undelivered
-    const migration = findNoteDuring(result, context, 'waitsForKey') && `${key} was still moving to ${names(owner)}`
+    const migration =
+      findNoteBeforeResult(result, context, 'waitsForKey') && `${key} was still moving to ${names(owner)}`
     const reason =
       migration ??
-      (lost ? `${describeLoss(lost, context)}, so the client timed out and retried` : describeSlowLink(at, context))
+      (lost
+        ? `${describeLossCause(lost, context)}, so the client timed out and retried`
+        : describeSlowLink(at, context))
     return reason && `${fact}, because ${reason}`
   }
   if (action.do === 'duplicate')
     return `${fact}, because writes and shard maps are numbered, so a duplicate changes nothing`
 
   const [controller, ...others] = run.serversAt(at)
-  const isUnreachable = (id: NodeId) => describeObstacle(request.client, id, at, context) !== undefined
+  const isUnreachable = (id: NodeId) => describeUnreachable(request.client, [id], at, context) !== undefined
   if (kind === 'tolerated' && controller && isUnreachable(controller.id))
     return `${fact}, because the shards have the shard map too, and only a change of the map needs the controller`
   const spares = others.flatMap(({ id }) =>

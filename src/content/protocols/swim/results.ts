@@ -1,8 +1,11 @@
 import { areConnected } from '../../../core/engine/network/reachability.ts'
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeObstacle, findLasting, getNewNotes, getField } from '../../../core/protocol-kit/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
+import { getField } from '../../../core/protocol-kit/results/messages.ts'
+import { getNewNotes } from '../../../core/protocol-kit/results/notes.ts'
 import { getEntry, type Config, type State } from './member.ts'
 
 type Context = ResultContext<State, Config>
@@ -34,7 +37,7 @@ function findDeclaration(context: Context): Result | undefined {
       ? 'it answered neither a direct nor an indirect probe'
       : `it was suspected, and no refutation arrived within ${values['waitedMs']} ms`
   const isDown = run.serversAt(at).some(({ id, up }) => id === peer && up === 'down')
-  const obstacle = describeObstacle(node, peer, at, context)
+  const obstacle = describeUnreachable(node, [peer], at, context)
   const detail = isDown
     ? `${names(peer)} has crashed, so it answers neither direct nor indirect probes.`
     : `This is a false positive${obstacle ? `: ${obstacle}, and SWIM cannot tell that from a crash` : `: ${names(peer)} is alive`}.`

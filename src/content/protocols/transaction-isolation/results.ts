@@ -1,6 +1,7 @@
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeLoss, describeObstacle, describeSlowLink } from '../../../core/protocol-kit/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { describeLossCause, describeSlowLink, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { getNotesOfRequest } from '../../../core/protocol-kit/results/notes.ts'
 import type { State } from './database.ts'
 import type { Config } from './spec.ts'
 
@@ -35,20 +36,17 @@ export const results: ResultRules<State, Config> = {
 }
 
 /** Returns the latest of these notes about the result's transaction. */
-function findOwnNote({ request }: ComparedResult, { run }: Context, ...names: readonly string[]) {
-  if (!request) return undefined
-  const { client, calledAt, returnedAt = Infinity } = request
-  return run
-    .notes(...names)
-    .findLast(({ node, values, at }) => (values['client'] ?? node) === client && at >= calledAt && at <= returnedAt)
-}
+const findOwnNote = (result: ComparedResult, context: Context, ...names: readonly string[]) =>
+  getNotesOfRequest(result, context, ...names).findLast(
+    ({ node, values }) => (values['client'] ?? node) === result.request?.client,
+  )
 
 function explainUnknownCommit(result: ComparedResult, context: Context): Partial<Result> | undefined {
   const note = findOwnNote(result, context, 'givesUpCommit', 'isForgotten')
   if (!note) return undefined
   const text = `${context.names(note.node)} requested a commit and got no acknowledgement, so the transaction may or may not have committed`
   const [lost] = result.undelivered
-  return { kind: 'outcome-unknown', at: note.at, text, ...(lost && { detail: describeLoss(lost, context) }) }
+  return { kind: 'outcome-unknown', at: note.at, text, ...(lost && { detail: describeLossCause(lost, context) }) }
 }
 
 const ABORT_REASONS: Readonly<Record<string, string>> = {
@@ -69,8 +67,8 @@ function explainAbort(result: ComparedResult, context: Context): string | Partia
   const wait = findOwnNote(result, context, 'waits')
   const lock = wait && `T${wait.values['holder']} held the lock on ${wait.values['key']}`
   const cause =
-    (lost && describeLoss(lost, context)) ??
-    describeObstacle(note.node, String(note.values['server']), at, context) ??
+    (lost && describeLossCause(lost, context)) ??
+    describeUnreachable(note.node, [String(note.values['server'])], at, context) ??
     describeSlowLink(at, context) ??
     lock
   return {

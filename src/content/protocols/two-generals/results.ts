@@ -1,7 +1,7 @@
 import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
-import { describeUnreachable, describeWrongClock } from '../../../core/protocol-kit/waiting-results.ts'
+import { describeUnreachable, describeWrongClock } from '../../../core/protocol-kit/results/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import { getMessageName, getMissingMessages, type Config, type State } from './protocol.ts'
 
 type Context = ResultContext<State, Config>

@@ -1,16 +1,10 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import {
-  describeLoss,
-  describeObstacle,
-  describeSlowLink,
-  describeUnmetNeed,
-  findNextArrival,
-  getDropped,
-  getNewNotes,
-  getField,
-} from '../../../core/protocol-kit/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results.ts'
+import { describeLossCause, describeSlowLink, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
+import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { findNextArrival, getDropped, getField } from '../../../core/protocol-kit/results/messages.ts'
+import { getNewNotes } from '../../../core/protocol-kit/results/notes.ts'
+import { explainUnmetNeed } from '../../../core/protocol-kit/results/requests.ts'
 import { plural } from '../../../lib/format-text.ts'
 import type { Config } from './spec.ts'
 import type { State } from './two-phase.ts'
@@ -31,7 +25,7 @@ export const results: ResultRules<State, Config> = {
   explain(result, context) {
     switch (result.kind) {
       case 'blocked':
-        return findInDoubt(context) ? null : describeUnmetNeed(result, getNeeds(result), context)
+        return findInDoubt(context) ? null : explainUnmetNeed(result, getNeeds(result), context)
       case 'rejected':
         return explainAbort(result, context)
       case 'delayed':
@@ -70,7 +64,7 @@ function findInDoubt(context: Context): Result | undefined {
     const text = `${state}, because ${names(minority.node)} reaches too few of the ${minority.values['size']} participants to decide`
     return { kind: 'blocked', at: Math.max(at, minority.at), text }
   }
-  const obstacle = describeObstacle(first.id, coordinator.id, at, context)
+  const obstacle = describeUnreachable(first.id, [coordinator.id], at, context)
   const detail =
     config.algorithm === 'two-phase'
       ? 'A participant that is in doubt can neither commit nor abort on its own.'
@@ -148,7 +142,7 @@ function explainAbort(result: ComparedResult, context: Context): Partial<Result>
   const [lost] = result.undelivered
   const isFast = run.worldAt(note.at).nodes.some(({ state, clock }) => state.id === note.node && clock.driftPpm > 0)
   const drift = isFast ? `${names(note.node)}’s clock runs fast, which shortens its timeout` : undefined
-  const detail = lost ? describeLoss(lost, context) : (describeSlowLink(note.at, context) ?? drift)
+  const detail = lost ? describeLossCause(lost, context) : (describeSlowLink(note.at, context) ?? drift)
   const text = `${abort}, and it timed out waiting for ${names(...String(banks).split(' and '))}`
   return { text, ...(detail !== undefined && { detail }) }
 }

@@ -1,7 +1,7 @@
 import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { explainWithLeader, type LeaderAlgorithm } from '../../../core/protocol-kit/leader-results.ts'
+import { explainWithLeader, type LeaderAlgorithm } from '../../../core/protocol-kit/results/leader.ts'
+import { getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getNotesUntil } from '../../../core/protocol-kit/request-results.ts'
 import { plural } from '../../../lib/format-text.ts'
 import { getStatus, type State } from './server.ts'
 

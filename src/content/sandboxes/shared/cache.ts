@@ -1,6 +1,6 @@
 import type { WorldSnapshot } from '../../../core/engine/world.ts'
 import type { AlgorithmSandbox, SandboxSetup, TrafficRound } from './definition.ts'
-import { findFaultTarget } from './fault-target.ts'
+import { findFaultTarget } from './fault-traffic.ts'
 
 /** The parts that the caching sandboxes have in common. */
 

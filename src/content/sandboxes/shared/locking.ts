@@ -1,7 +1,7 @@
 import type { WorldSnapshot } from '../../../core/engine/world.ts'
 import type { AlgorithmSandbox, SandboxRequest, TrafficRound } from './definition.ts'
 import { pickRunningServer } from './running-server.ts'
-import { findFaultTarget } from './fault-target.ts'
+import { findFaultTarget } from './fault-traffic.ts'
 
 /** The parts that the sandboxes of the locking protocol have in common. */
 

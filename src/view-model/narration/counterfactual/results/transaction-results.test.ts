@@ -36,7 +36,7 @@ test('a lost report leaves a deadlock unresolved', async () => {
   const report = timeline.trace.find((event) => event.kind === 'send' && event.message.type === 'edges')
   user.wait((report?.at ?? 0) / user.toMicros(1) + 0.1)
   expect(getSentence(user.act({ do: 'drop', from: 'n3', to: 'n1', type: 'edges', nth: 1 }))).toMatchInlineSnapshot(
-    `"Blocked: the deadlock T3 → T1 → T2 → T3 is not resolved: that needs every EDGES message, but S3’s EDGES did not reach S1."`,
+    `"Blocked: the deadlock T3 → T1 → T2 → T3 is not resolved: that needs every EDGES message, but S3’s EDGES to S1 was lost."`,
   )
 })
 

@@ -83,7 +83,9 @@ function checkKind({ kind, at, text }: ShownResult, { run, from, until }: Eviden
 
 function checkUndelivered({ at, text }: ShownResult, { run }: Evidence): string | undefined {
   const [, sender = '', label, receivers = ''] =
-    /(?:because|although) ((?:the )?\w+)’s ([^,]+?) did not reach (.*?)(?:, which|, so|, but|\.$)/.exec(text) ?? []
+    /(?:because|although) ((?:the )?\w+)’s ([^,]+?) did not reach (.*?)(?:, which|, so|, but|\.$)/.exec(text) ??
+    /(?:because|although) ((?:the )?\w+)’s ([^,]+?) to ([^,]+?) was lost/.exec(text) ??
+    []
   const [from] = findNodes(sender, run, at)
   const { trace, plan } = run.timeline
   const delivered = new Set(trace.flatMap((event) => (event.kind === 'deliver' && event.at <= at ? event.send : [])))

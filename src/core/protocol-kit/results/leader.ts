@@ -1,17 +1,12 @@
-import { capitalize } from '../../lib/format-text.ts'
-import { getReachableNodes } from '../engine/network/reachability.ts'
-import type { Micros, NodeId, NodeState } from '../engine/protocol.ts'
-import type { ComparedResult, Result, ResultContext } from '../engine/protocol/results.ts'
-import {
-  describeTimeoutCause,
-  explainCutOffClient,
-  explainDelay,
-  explainToleratedMessage,
-  getNotesUntil,
-  getReachableServers,
-  type MessageReasons,
-} from './request-results.ts'
-import { describeMissingQuorum, describeRemainingQuorum, isClockFault, type Quorum } from './results.ts'
+import { capitalize } from '../../../lib/format-text.ts'
+import { getReachableNodes } from '../../engine/network/reachability.ts'
+import type { Micros, NodeId, NodeState } from '../../engine/protocol.ts'
+import type { ComparedResult, Result } from '../../engine/protocol/results.ts'
+import { describeTimeoutCause } from './causes.ts'
+import { getReachableServers, isClockFault, type Context } from './context.ts'
+import { getNotesUntil } from './notes.ts'
+import { describeMissingQuorum, describeRemainingQuorum, type Quorum } from './quorum.ts'
+import { explainCutOffClient, explainDelay, explainToleratedMessage, type MessageReasons } from './requests.ts'
 
 /** The results of protocols in which a leader replicates requests, and a quorum can replace the leader. */
 
@@ -42,8 +37,6 @@ export interface LeaderAlgorithm<S> extends MessageReasons {
   /** Returns how a server that was away gets what it lacks. */
   describeCatchUp(leader: NodeState<S>, at: Micros): string
 }
-
-type Context<S> = ResultContext<S, unknown>
 
 export function explainWithLeader<S>(
   result: ComparedResult,

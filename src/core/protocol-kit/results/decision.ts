@@ -1,6 +1,8 @@
-import type { Micros, NodeState } from '../engine/protocol.ts'
-import type { Result, ResultContext } from '../engine/protocol/results.ts'
-import { findLastingSentence } from './waiting-results.ts'
+import type { Micros, NodeId, NodeState } from '../../engine/protocol.ts'
+import type { Result } from '../../engine/protocol/results.ts'
+import { describeWrongClock } from './causes.ts'
+import type { Context } from './context.ts'
+import { findLongestLasting } from './lasting.ts'
 
 /** The results of an algorithm that runs once, and in which each node makes one final decision. */
 
@@ -33,7 +35,7 @@ export function findDecisionResults<S extends Decider>(
     explainAgreement,
     explainWaiting,
   }: DecisionRules<S>,
-  context: Omit<ResultContext<S>, 'config'>,
+  context: Context<S>,
 ): readonly Result[] {
   const { run, healthy, from, isRepair, names } = context
   const isCorrect = ({ up, byzantine, context: node }: NodeState<S>) =>
@@ -46,7 +48,7 @@ export function findDecisionResults<S extends Decider>(
     const undecided = correct.flatMap((node) => (getDecision(node.context) === undefined ? node.id : []))
     const describe = (at: Micros) =>
       run.serversAt(at).flatMap((node) => (undecided.includes(node.id) && explainWaiting(node, at)) || [])
-    const waiting = findLastingSentence(describe, context)
+    const waiting = findLongestLasting(context, describe)
     return waiting ? [{ kind: 'blocked', ...waiting }] : []
   }
 
@@ -74,8 +76,14 @@ export function findDecisionResults<S extends Decider>(
   return [{ kind: 'different-result', at, text, detail: `Without your faults, the decision is ${usual}.` }]
 }
 
-function describeFinishedRun(agrees: boolean, { from, isRepair }: Pick<ResultContext, 'from' | 'isRepair'>): Result {
+function describeFinishedRun(agrees: boolean, { from, isRepair }: Context): Result {
   if (!agrees) return { kind: 'diverged', at: from, text: 'the nodes still disagree, because a decision is final' }
   const text = 'the correct nodes have already decided, and a decision is final'
   return { kind: isRepair ? 'no-effect-yet' : 'tolerated', at: from, text }
+}
+
+/** Explains a node of a synchronous algorithm that is undecided because of its clock. `clockUse` is the clause of `clocks`. */
+export function explainWaitingForClock(id: NodeId, clockUse: string, at: Micros, context: Context): string | undefined {
+  const wrongClock = describeWrongClock([id], at, context)
+  return wrongClock && `${context.names(id)} has not decided, because ${clockUse} and ${wrongClock}`
 }

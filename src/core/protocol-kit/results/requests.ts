@@ -1,28 +1,10 @@
-import { getReachableNodes } from '../engine/network/reachability.ts'
-import type { Micros, NodeId } from '../engine/protocol.ts'
-import type { ComparedResult, Result, ResultContext } from '../engine/protocol/results.ts'
-import type { TraceEventOf } from '../engine/trace.ts'
-import { isClockFault } from './results.ts'
+import type { NodeId } from '../../engine/protocol.ts'
+import type { ComparedResult, Result } from '../../engine/protocol/results.ts'
+import { describeLoss, describeLossCause, describeUnreachable, formatSlowLink } from './causes.ts'
+import { getReachableServers, isClockFault, type Context } from './context.ts'
+import { getNotesOfRequest } from './notes.ts'
 
-/** The reasons that protocols with clients have in common. */
-
-type Context = ResultContext<unknown, unknown>
-
-/** Returns the notes with these names up to `at`. */
-export const getNotesUntil = (at: Micros, { run }: Context, ...names: string[]): readonly TraceEventOf<'note'>[] =>
-  run.notes(...names).filter((note) => note.at <= at)
-
-/** Returns the notes with these names from the time at which the result's request was open. */
-export function getNotesOfRequest({ request }: ComparedResult, { run }: Context, ...names: string[]) {
-  const { calledAt = Infinity, returnedAt = Infinity } = request ?? {}
-  return run.notes(...names).filter(({ at }) => at >= calledAt && at <= returnedAt)
-}
-
-/** Returns the running servers that `node` can reach. */
-export function getReachableServers(node: NodeId, at: Micros, { run }: Context): readonly NodeId[] {
-  const ids = run.serversAt(at).map(({ id }) => id)
-  return getReachableNodes(run.worldAt(at), node, ids)
-}
+/** Adds reasons to the results of requests and milestones, for `explain`. */
 
 /** Explains a request whose client reaches no running server. */
 export function explainCutOffClient({ fact, request, at }: ComparedResult, context: Context): string | undefined {
@@ -57,8 +39,7 @@ export function explainToleratedMessage(
     const dropped = run.undelivered.find(({ why, to }) => why === 'dropped' && to === action.to)
     const reason = dropped && lost[dropped.message.type]
     if (!dropped || reason === undefined) return undefined
-    const subject = `${names(dropped.from)}’s ${formatMessage(dropped.message)} to ${names(dropped.to)}`
-    return { text: `${subject} is lost, but ${reason}`, detail: fact, at: Math.max(at, dropped.at) }
+    return { text: `${describeLoss(dropped, context)}, but ${reason}`, detail: fact, at: Math.max(at, dropped.at) }
   }
 
   const isTwoWay = action.do !== 'duplicate' && !action.oneWay
@@ -107,17 +88,7 @@ export function explainDelay(result: ComparedResult, context: Context): string |
       ),
     )
   if (!slowLink || isClockFault(context)) return undefined
-  return `${fact}, because it waits for a message on the slow link from ${names(slowLink.from)} to ${names(slowLink.to)}`
-}
-
-/** Returns `S2 has crashed`, `S2 is paused` or `S1 cannot reach S2`, or `undefined` if `node` reaches `peer`. */
-export function describeUnreachable(node: NodeId, peer: NodeId, at: Micros, context: Context): string | undefined {
-  const { run, names } = context
-  if (getReachableServers(node, at, context).includes(peer)) return undefined
-
-  const up = run.serversAt(at).find(({ id }) => id === peer)?.up
-  if (up === 'up') return `${names(node)} is cut off from ${names(peer)}`
-  return `${names(peer)} ${up === 'paused' ? 'is paused' : 'has crashed'}`
+  return `${fact}, because ${formatSlowLink(slowLink, context)}`
 }
 
 /** Explains a request to a replica that its client cannot reach, if the client does not try another replica. */
@@ -127,29 +98,22 @@ export function explainUnreachableReplica(result: ComparedResult, context: Conte
   const hasRetried = getNotesOfRequest(result, context, 'clientAsksAgain').some(({ node }) => node === request?.client)
   if (!request || replica === undefined || hasRetried) return undefined
 
-  const reason = describeUnreachable(request.client, replica, at, context)
+  const reason = describeUnreachable(request.client, [replica], at, context)
   return reason && `${fact}, because it went only to ${context.names(replica)}, and ${reason}`
 }
 
-/** Returns why `watcher` timed out on `peer` at `at`, such as `S2 crashed`. `signal` is what `peer` sends regularly. */
-export function describeTimeoutCause(
-  { watcher, peer, signal }: { readonly watcher: NodeId; readonly peer: NodeId; readonly signal: string },
-  at: Micros,
-  { run, names }: Context,
+/** Returns `{fact}: {need}, but {loss}` for the first undelivered message whose type has an entry in `needs`. */
+export function explainUnmetNeed(
+  { fact, undelivered }: ComparedResult,
+  needs: Readonly<Record<string, string>>,
+  context: Context,
 ): string | undefined {
-  const { nodes, links } = run.worldAt(at)
-  const getNode = (id: NodeId) => nodes.find(({ state }) => state.id === id)
-  const [name, watcherName] = [names(peer), names(watcher)]
+  const lost = undelivered.find(({ message }) => message.type in needs)
+  return lost && `${fact}: ${needs[lost.message.type]}, but ${describeLossCause(lost, context)}`
+}
 
-  const up = getNode(peer)?.state.up
-  if (up !== 'up') return `${name} ${up === 'paused' ? 'is paused' : 'crashed'}`
-  if (run.events.some((event) => event.kind === 'start' && event.node === peer && event.at <= at))
-    return `${name} restarted`
-  if (run.undelivered.some((message) => message.from === peer && message.to === watcher && message.at <= at))
-    return `${name}’s ${signal} did not reach ${watcherName} in time`
-  if (links.some(({ from, to, slowUs }) => from === peer && to === watcher && slowUs > 0))
-    return `the slow link delayed ${name}’s ${signal}`
-  if ((getNode(watcher)?.clock.driftPpm ?? 0) > 0) return `${watcherName}’s fast clock made it time out early`
-  if ((getNode(peer)?.clock.driftPpm ?? 0) < 0) return `${name}’s slow clock delayed its ${signal}`
-  return undefined
+/** Explains a delay, if the latest action is a slow link. `rule` says why the algorithm waits. */
+export function explainSlowLink({ fact }: ComparedResult, rule: string, context: Context): string | undefined {
+  const { action } = context
+  return action.do === 'slowLink' ? `${fact}, because ${formatSlowLink(action, context)} and ${rule}` : undefined
 }

@@ -1,9 +1,9 @@
-import { getReachableNodes } from '../engine/network/reachability.ts'
-import type { NodeId } from '../engine/protocol.ts'
-import type { ResultContext } from '../engine/protocol/results.ts'
-import type { WorldSnapshot } from '../engine/world.ts'
+import { getReachableNodes } from '../../engine/network/reachability.ts'
+import type { NodeId } from '../../engine/protocol.ts'
+import type { WorldSnapshot } from '../../engine/world.ts'
+import type { Context } from './context.ts'
 
-/** The sentences that the results of several protocols share. */
+/** Describes whether a node reaches enough voters. */
 
 /** The responses that a node needs. Take the numbers from the function that the protocol itself tests. */
 export interface Quorum {
@@ -15,8 +15,6 @@ export interface Quorum {
   readonly noun?: string
 }
 
-type Names = Pick<ResultContext, 'names'>
-
 /**
  * Returns `S2 needs 3 of 5 servers to commit x = 2, and reaches only S1`, where `purpose` is `to commit x = 2`. Returns
  * `undefined` if the node is not running, or reaches enough voters.
@@ -25,7 +23,7 @@ export function describeMissingQuorum(
   { node, voters, need, noun = 'servers' }: Quorum,
   purpose: string,
   world: WorldSnapshot,
-  { names }: Names,
+  { names }: Context,
 ): string | undefined {
   const reached = getReachableNodes(world, node, voters)
   const isRunning = getReachableNodes(world, node, [node]).length > 0
@@ -51,7 +49,3 @@ export function describeRemainingQuorum(
   if (length < need || length === voters.length) return undefined
   return `${length} of ${voters.length} ${noun} ${length === 1 ? 'is' : 'are'} still ${name}`
 }
-
-/** Returns true if the user's latest action is a skew or a drift. */
-export const isClockFault = ({ action, isRepair }: Pick<ResultContext, 'action' | 'isRepair'>): boolean =>
-  !isRepair && (action.do === 'skew' || action.do === 'drift')

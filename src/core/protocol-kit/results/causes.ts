@@ -1,0 +1,132 @@
+import { plural } from '../../../lib/format-text.ts'
+import { areConnected } from '../../engine/network/reachability.ts'
+import type { Micros, NodeId } from '../../engine/protocol.ts'
+import type { UndeliveredMessage } from '../../engine/protocol/results.ts'
+import type { Context } from './context.ts'
+
+/** Describes the faults that a run shows. Each function returns a clause, or `undefined` if there is no such fault. */
+
+type LinkEnds = Pick<UndeliveredMessage, 'from' | 'to'>
+
+// Nodes
+
+/** Returns `S2 has crashed` or `S2 and S3 are paused`, for those of `ids` that are not running. */
+export function describeStopped(ids: readonly NodeId[], at: Micros, { run, names }: Context): string | undefined {
+  const states = run.worldAt(at).nodes.flatMap(({ state }) => (ids.includes(state.id) ? state : []))
+
+  const crashed = states.flatMap(({ id, up }) => (up === 'down' ? id : []))
+  if (crashed.length > 0) return `${names(...crashed)} ${plural(crashed.length, 'has', 'have')} crashed`
+
+  const paused = states.flatMap(({ id, up }) => (up === 'paused' ? id : []))
+  return paused.length > 0 ? `${names(...paused)} ${plural(paused.length, 'is', 'are')} paused` : undefined
+}
+
+/** Returns `S2 has lost its disk`, if the latest action has wiped one of `ids`. */
+export const describeWipe = (ids: readonly NodeId[], { action, names }: Context): string | undefined =>
+  action.do === 'wipe' && ids.includes(action.node) ? `${names(action.node)} has lost its disk` : undefined
+
+/** Returns `S2 has lost its memory in a crash`, or its disk, if the latest action has restarted one of `ids`. */
+export function describeRestart(ids: readonly NodeId[], context: Context): string | undefined {
+  const { action, names } = context
+  if (action.do !== 'restart') return describeWipe(ids, context)
+  return ids.includes(action.node) ? `${names(action.node)} has lost its memory in a crash` : undefined
+}
+
+/** Returns `S2’s clock is behind`, for the first of `nodes` whose clock differs from the true time. */
+export function describeWrongClock(nodes: readonly NodeId[], at: Micros, { run, names }: Context): string | undefined {
+  const node = run.worldAt(at).nodes.find(({ state, clock }) => nodes.includes(state.id) && clock.offset !== 0)
+  return node && `${names(node.state.id)}’s clock is ${node.clock.offset > 0 ? 'ahead' : 'behind'}`
+}
+
+// Links
+
+/** Returns why `node` cannot exchange messages with some of `peers`: they have stopped, or a partition or a cut. */
+export function describeUnreachable(
+  node: NodeId,
+  peers: readonly NodeId[],
+  at: Micros,
+  context: Context,
+): string | undefined {
+  const { run, names } = context
+  const stopped = describeStopped(peers, at, context)
+  if (stopped) return stopped
+
+  const world = run.worldAt(at)
+  const separated = peers.filter((id) => !areConnected({ sides: world.sides, links: [] }, node, id))
+  if (separated.length > 0) return `a partition separates ${names(node)} from ${names(...separated)}`
+
+  const peer = peers.find((id) => !areConnected(world, node, id))
+  if (peer === undefined) return undefined
+  const cuts = world.links.filter((link) => link.cut && isBetween(link, node, peer))
+  return `the link between ${names(node, peer)} is cut${cuts.length === 1 ? ' in one direction' : ''}`
+}
+
+const isBetween = ({ from, to }: LinkEnds, a: NodeId, b: NodeId): boolean =>
+  (from === a && to === b) || (from === b && to === a)
+
+export const formatSlowLink = ({ from, to }: LinkEnds, { names }: Context): string =>
+  `the link between ${names(from, to)} is slow`
+
+/** Returns `the link between S1 and S2 is slow` if a message has crossed a slow link since the fault. */
+export function describeSlowLink(at: Micros, context: Context): string | undefined {
+  const isUsed = (from: NodeId, to: NodeId) =>
+    context.run.events.some(
+      (event) => event.kind === 'send' && event.at <= at && event.node === from && event.messageId.to === to,
+    )
+  const link = context.run.worldAt(at).links.find(({ from, to, slowUs }) => slowUs > 0 && isUsed(from, to))
+  return link && formatSlowLink(link, context)
+}
+
+// Messages
+
+/** Returns `S1’s ACK to S2 was lost`. A message that is only held back is not called lost. */
+export function describeLoss(
+  { from, to, message, why }: UndeliveredMessage,
+  { names, formatMessage }: Context,
+): string {
+  const subject = `${names(from)}’s ${formatMessage(message)}`
+  return why === 'waiting' ? `${subject} did not reach ${names(to)}` : `${subject} to ${names(to)} was lost`
+}
+
+/** Returns the fault of a node or a link that stopped a message, or else that the message was lost. */
+export function describeLossCause(lost: UndeliveredMessage, context: Context): string {
+  const { from, to, at, why } = lost
+  if (why === 'dropped' || why === 'lost') return describeLoss(lost, context)
+  return (
+    describeStopped([from, to], at, context) ??
+    describeUnreachable(from, [to], at, context) ??
+    describeLoss(lost, context)
+  )
+}
+
+/** Returns why `node` lacks a message from `peers`: they are unreachable, or a message was lost. */
+export function describeObstacle(node: NodeId, peers: readonly NodeId[], at: Micros, context: Context) {
+  const lost = context.run.undelivered.find(
+    ({ from, to, at: lostAt }) =>
+      lostAt <= at && ((from === node && peers.includes(to)) || (to === node && peers.includes(from))),
+  )
+  return describeUnreachable(node, peers, at, context) ?? (lost && describeLoss(lost, context))
+}
+
+/** Returns why `watcher` timed out on `peer` at `at`, such as `S2 crashed`. `signal` is what `peer` sends regularly. */
+export function describeTimeoutCause(
+  { watcher, peer, signal }: { readonly watcher: NodeId; readonly peer: NodeId; readonly signal: string },
+  at: Micros,
+  { run, names }: Context,
+): string | undefined {
+  const { nodes, links } = run.worldAt(at)
+  const getNode = (id: NodeId) => nodes.find(({ state }) => state.id === id)
+  const [name, watcherName] = [names(peer), names(watcher)]
+
+  const up = getNode(peer)?.state.up
+  if (up !== 'up') return `${name} ${up === 'paused' ? 'is paused' : 'crashed'}`
+  if (run.events.some((event) => event.kind === 'start' && event.node === peer && event.at <= at))
+    return `${name} restarted`
+  if (run.undelivered.some((message) => message.from === peer && message.to === watcher && message.at <= at))
+    return `${name}’s ${signal} did not reach ${watcherName} in time`
+  if (links.some(({ from, to, slowUs }) => from === peer && to === watcher && slowUs > 0))
+    return `the slow link delayed ${name}’s ${signal}`
+  if ((getNode(watcher)?.clock.driftPpm ?? 0) > 0) return `${watcherName}’s fast clock made it time out early`
+  if ((getNode(peer)?.clock.driftPpm ?? 0) < 0) return `${name}’s slow clock delayed its ${signal}`
+  return undefined
+}

@@ -1,0 +1,25 @@
+import { getReachableNodes } from '../../engine/network/reachability.ts'
+import type { Micros, NodeId, NodeState } from '../../engine/protocol.ts'
+import type { ResultContext } from '../../engine/protocol/results.ts'
+
+/** Reads the servers and the user's action from the context of a result. */
+
+/** The context of any protocol. `S` is a server's state. */
+export type Context<S = unknown> = Omit<ResultContext<S>, 'config'>
+
+/** Returns the IDs of all servers, including those that are down. */
+export const getServerIds = (at: Micros, { run }: Context): readonly NodeId[] => run.serversAt(at).map(({ id }) => id)
+
+export const getRunningServers = <S>(at: Micros, { run }: Context<S>): readonly NodeState<S>[] =>
+  run.serversAt(at).filter(({ up }) => up === 'up')
+
+/** Returns the running servers that `node` can reach. */
+export const getReachableServers = (node: NodeId, at: Micros, context: Context): readonly NodeId[] =>
+  getReachableNodes(context.run.worldAt(at), node, getServerIds(at, context))
+
+/** Returns the node of the user's latest action, if the action is about one node. */
+export const getTarget = ({ action }: Context): NodeId | undefined => ('node' in action ? action.node : undefined)
+
+/** Returns true if the user's latest action is a skew or a drift. */
+export const isClockFault = ({ action, isRepair }: Context): boolean =>
+  !isRepair && (action.do === 'skew' || action.do === 'drift')
