@@ -1,9 +1,10 @@
 import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import { getOtherMembers, majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { describeObstacle, describeRestart } from '../../../core/protocol-kit/results/causes.ts'
+import { describeActiveObstacle, describeRestart } from '../../../core/protocol-kit/results/causes.ts'
 import { getRunningServers } from '../../../core/protocol-kit/results/context.ts'
 import { findLongestLasting } from '../../../core/protocol-kit/results/lasting.ts'
+import { getField } from '../../../core/protocol-kit/results/messages.ts'
 import { explainSlowLink } from '../../../core/protocol-kit/results/requests.ts'
 import { plural } from '../../../lib/format-text.ts'
 import type { Entry } from './process.ts'
@@ -143,9 +144,9 @@ function describeHeld(node: Node, broadcast: Broadcast, at: Micros, needsCause: 
   if (!wait) return undefined
 
   const cause =
-    describeObstacle(node.id, wait.peers, at, context) ?? describeDowntime([node.id, ...wait.peers], context)
+    describeActiveObstacle(node.id, wait.peers, at, context) ?? describeDowntime([node.id, ...wait.peers], context)
   if (cause) return `${wait.text}, but ${cause}`
-  return needsCause ? undefined : `${wait.text}, and no node resends a lost message`
+  return needsCause ? undefined : `${wait.text}, but a message that it needs has not arrived`
 }
 
 function describeNotReceived(node: Node, { id, origin, text }: Broadcast, at: Micros, context: Context) {
@@ -155,7 +156,9 @@ function describeNotReceived(node: Node, { id, origin, text }: Broadcast, at: Mi
   if (disk.delivered.some((other) => other.id === id))
     return `${names(node.id)} discards “${text}” as a duplicate, because ${names(origin)} lost its disk and reused a sequence number`
 
-  const cause = describeObstacle(node.id, [origin], at, context)
+  // A copy that was lost before the latest action is not explained by what has happened to its sender since.
+  const isStoppedNow = run.undelivered.some(({ to, message }) => to === node.id && getField(message, 'text') === text)
+  const cause = isStoppedNow ? describeActiveObstacle(node.id, [origin], at, context) : undefined
   const fact = `${names(node.id)} does not deliver “${text}”`
   const downtime = describeDowntime([node.id], context)
   if (!cause && downtime) return `${fact}, because ${downtime}`
@@ -206,15 +209,18 @@ function findDelivered(broadcasts: readonly Broadcast[], context: Context): Resu
   const at = Math.max(from, last?.at ?? from, run.undelivered[0]?.at ?? from)
   const ids = running.map(({ id }) => id)
   const subject = ids.length > 2 ? `all ${ids.length} running nodes` : names(...ids)
-  const text = `${subject} ${plural(ids.length, 'delivers', 'deliver')} “${broadcast.text}”, because ${explainDelivery(running.length, at, context)}`
+  const text = `${subject} ${plural(ids.length, 'delivers', 'deliver')} “${broadcast.text}”, because ${explainDelivery(broadcast, running.length, at, context)}`
   return { kind: isRepair ? 'recovered' : 'tolerated', at, text }
 }
 
-function explainDelivery(running: number, at: Micros, { run, action, config, isRepair }: Context): string {
+function explainDelivery({ text }: Broadcast, running: number, at: Micros, context: Context): string {
+  const { run, action, config, isRepair, names } = context
+  const isNew = run.notes('broadcasts').some(({ values }) => values['text'] === text)
   const { length } = run.serversAt(at)
-  if (action.do === 'heal' || action.do === 'resume')
+  if (!isNew && (action.do === 'heal' || action.do === 'resume'))
     return 'the messages were only delayed, and the algorithm waits without a timeout'
-  if (action.do === 'wipe') return 'delivering it does not depend on what the wiped disk held'
+  if (action.do === 'wipe')
+    return `${names(action.node)} lost only its record of earlier messages, and still takes part in this broadcast`
   if (action.do === 'duplicate') return 'a node recognizes a duplicate by the message’s id and ignores it'
 
   const isCopyMissing = run.undelivered.some(({ to }) =>

@@ -1,7 +1,7 @@
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import { describeSlowLink, describeStopped, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { findNoteBeforeResult } from '../../../core/protocol-kit/results/notes.ts'
+import { getDriftPpm, isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { findNoteBeforeResult, getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
 import { explainUnmetNeed } from '../../../core/protocol-kit/results/requests.ts'
 import type { State } from './protocol.ts'
 import type { Config } from './spec.ts'
@@ -21,6 +21,8 @@ export const results: ResultRules<State, Config> = {
 
   explain(result, context) {
     switch (result.kind) {
+      case 'violation':
+        return explainOutlivedLease(result, context)
       case 'blocked':
         return explainWaitingWrite(result, context) ?? explainNoResponse(result, context)
       case 'delayed':
@@ -35,6 +37,27 @@ export const results: ResultRules<State, Config> = {
         return undefined
     }
   },
+}
+
+/** Explains a stale read from a cache whose lease has expired at the server, because one of their clocks is wrong. */
+function explainOutlivedLease({ check, at }: ComparedResult, context: Context): string | undefined {
+  const { run, names } = context
+  const [server] = run.serversAt(at)
+  const hit = getNotesUntil(at, context, 'hit').at(-1)
+  if (check !== 'linearizable' || !server || !hit) return undefined
+
+  const read = run.worldAt(at).operations.find(({ op, returnedAt }) => op.op === 'read' && returnedAt === at)
+  const isFromHit = read && read.calledAt <= hit.at && String(read.value) === hit.values['value']
+  const hasExpired = getNotesUntil(hit.at, context, 'leaseExpired').some(({ values }) => values['cache'] === hit.node)
+  if (!isFromHit || !hasExpired) return undefined
+
+  const cache = names(hit.node)
+  const stale = `${names(read.client)} reads the stale ${read.op.key} = ${hit.values['value']}`
+  if (getDriftPpm(server.id, at, context) > 0)
+    return `${stale}: the server’s fast clock ended ${cache}’s lease early, so it stored a write without telling ${cache}`
+  if (getDriftPpm(hit.node, at, context) < 0)
+    return `${stale}: ${cache}’s slow clock makes it use its copy after the lease has expired at the server`
+  return undefined
 }
 
 function explainNoResponse(result: ComparedResult, context: Context): string | null | undefined {
@@ -53,13 +76,15 @@ function getNeeds({ config }: Context): Readonly<Record<string, string>> {
   const isLookAside = config.mode === 'look-aside'
   const miss = `a cache miss must read from the ${isLookAside ? 'database' : 'server'}`
   const write = isLookAside ? 'a write must reach the database first' : 'a write-through cache must wait for the server'
+  const written = `the write is stored, and ${isLookAside ? 'the web server' : 'the cache'} waits for the acknowledgement`
   const request = `each client uses only its own ${isLookAside ? 'web server' : 'cache'}`
-  const shared = { request, read: miss, value: miss, write, written: write }
+  const shared = { request, read: miss, value: miss, write, written }
   if (!isLookAside) return { ...shared, ack: 'the server must collect an ACK for each INVALIDATE' }
 
   const get = 'every read asks the cache first'
   const deletion = 'a write must delete the cached value'
-  return { ...shared, get, hit: get, miss: get, wait: get, delete: deletion, ack: deletion }
+  const ack = 'the cached value is deleted, and the web server waits for the ACK'
+  return { ...shared, get, hit: get, miss: get, wait: get, delete: deletion, ack }
 }
 
 function explainWaitingWrite({ request, at }: ComparedResult, context: Context): Partial<Result> | undefined {
@@ -111,11 +136,16 @@ function explainRead(result: ComparedResult, context: Context): string | undefin
   return miss && !hit ? `${result.fact}, because it misses the cache and gets the value that is stored now` : undefined
 }
 
-const WRITE_REASONS = {
-  ttl: 'the server stores a write without contacting any other cache',
-  callbacks: 'a write waits only for the caches that have a copy, and none of those is unreachable',
-  leases: 'a write waits only for the caches that have a lease, and none of those is unreachable',
-  'look-aside': 'a write needs only its own web server, the database and the cache',
+const WRITE_NEEDS = {
+  ttl: 'the client’s own cache and the server',
+  callbacks: 'the client’s own cache, the server and the caches that have a copy',
+  leases: 'the client’s own cache, the server and the caches that have a lease',
+  'look-aside': 'the client’s own web server, the database and the cache',
+}
+
+function describeWritePath({ config, isRepair }: Context): string {
+  const needs = config.rules['wait-for-holders'] || config.mode === 'look-aside' ? config.mode : 'ttl'
+  return isRepair ? `it now reaches ${WRITE_NEEDS[needs]}` : `a write needs only ${WRITE_NEEDS[needs]}`
 }
 
 function explainSuccess(result: ComparedResult, context: Context): string | undefined {
@@ -124,5 +154,5 @@ function explainSuccess(result: ComparedResult, context: Context): string | unde
   if (context.action.do === 'duplicate')
     return `${fact}, because requests are numbered, so a duplicate message cannot apply a write twice`
   if (request.op.op === 'read') return explainRead(result, context)
-  return `${fact}, because ${describeWait(result, context) ?? WRITE_REASONS[context.config.mode]}`
+  return `${fact}, because ${describeWait(result, context) ?? describeWritePath(context)}`
 }

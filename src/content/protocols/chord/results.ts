@@ -1,7 +1,12 @@
-import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
+import type { Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeLossCause, describeSlowLink, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import {
+  describeLossCause,
+  describeSlowLink,
+  describeUnreachable,
+  formatSlowLink,
+} from '../../../core/protocol-kit/results/causes.ts'
+import { getDriftPpm, getRunningServers, isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
 import { getDropped } from '../../../core/protocol-kit/results/messages.ts'
 import { findNoteBeforeResult } from '../../../core/protocol-kit/results/notes.ts'
@@ -49,7 +54,7 @@ export const results: ResultRules<State> = {
           ? undefined
           : `${fact}, because each peer on its path has a finger or a successor that responds`
       case 'recovered':
-        return null
+        return findWholeRing(context) ? null : undefined
       default:
         return undefined
     }
@@ -76,20 +81,35 @@ function findLostMaintenance(context: Context): Result | undefined {
   return { kind: 'tolerated', at: dropped.at, text }
 }
 
+const getRingMembers = (at: Micros, context: Context) =>
+  getRunningServers(at, context).filter(({ context: peer }) => peer.hasJoined)
+
+function describeSkipCause(id: NodeId, next: NodeId, at: Micros, context: Context): string {
+  const obstacle = describeUnreachable(id, [next], at, context)
+  if (obstacle) return obstacle
+  if (getDriftPpm(id, at, context) > 0) return 'its fast clock makes it time out before responses arrive'
+
+  const { links } = context.run.worldAt(at)
+  const slowLink = links.find(
+    ({ from, to, slowUs }) => slowUs > 0 && [id, next].every((end) => end === from || end === to),
+  )
+  return slowLink ? formatSlowLink(slowLink, context) : 'stabilization has not corrected its successor pointer'
+}
+
 /** Describes a running peer whose successor is not the next running peer on the ring. */
 function describeWrongSuccessor(at: Micros, context: Context): string | undefined {
-  const { run, names } = context
-  const peers = run.serversAt(at).filter(({ up, context: peer }) => up === 'up' && peer.hasJoined)
+  const { names } = context
+  // The peer with the fastest clock is the first to skip others, and it keeps doing so.
+  const peers = getRingMembers(at, context).toSorted(
+    (a, b) => getDriftPpm(b.id, at, context) - getDriftPpm(a.id, at, context),
+  )
   for (const { id, context: peer } of peers) {
     const getDistance = (other: NodeState<State>) =>
       clockwiseDistance(peer.ring, getOwnId(peer), getOwnId(other.context))
     const [next] = peers.filter((other) => other.id !== id).toSorted((a, b) => getDistance(a) - getDistance(b))
     if (!next || getLiveSuccessor(peer) === next.id) continue
 
-    const reason =
-      describeUnreachable(id, [next.id], at, context) ??
-      describeSlowLink(at, context) ??
-      'stabilization only asks the current successor, which does not lead to it'
+    const reason = describeSkipCause(id, next.id, at, context)
     return `the ring is inconsistent: ${names(id)} skips its true successor ${names(next.id)}, because ${reason}`
   }
   return undefined
@@ -101,6 +121,7 @@ function findWholeRing(context: Context): Result | undefined {
   const stopped = action.do === 'crash' || action.do === 'pause' ? action.node : undefined
   const skip = run.notes('passesOver').find(({ values }) => values['peer'] === stopped)
   if (!isRepair && !(stopped && skip)) return undefined
+  if (getRingMembers(run.to, context).length < 2) return undefined
 
   const text = stopped
     ? `the ring closes around ${names(stopped)}: its predecessor times out and takes the next peer from its successor list`

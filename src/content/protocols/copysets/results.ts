@@ -13,6 +13,9 @@ export const results: ResultRules<State> = {
       return [{ kind: 'blocked', at: from, text, detail }]
     }
 
+    if (context.action.do === 'resume')
+      return [{ kind: 'recovered', at: from, text: 'the cluster runs again, and a pause loses no replica' }]
+
     const note = run.notes('survives', 'loses').find(({ at }) => at === from)
     if (!note) return []
     const { dead, machines, set } = note.values

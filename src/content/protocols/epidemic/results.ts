@@ -63,12 +63,13 @@ function findFullSpread(rumors: readonly string[], context: Context): Result | u
   const { run, from, isRepair } = context
   const { length } = getRunningServers(run.to, context)
   if (length === 0) return { kind: 'blocked', at: from, text: 'no node is running, so no rumor can spread' }
+  if (length === 1) return { kind: 'blocked', at: from, text: 'only one node is running, so no rumor can spread' }
   if (rumors.length === 0) return undefined
 
   const reason = isRepair
     ? 'nodes that have a rumor pass it to random peers, including those that missed it'
-    : 'each node passes rumors to random peers, so no single node, link or message is essential'
-  const text = isClockFault(context) ? CLOCK_USE : `every running node has all rumors, because ${reason}`
+    : 'each passes rumors to random peers, so a rumor can take any path that still works'
+  const text = isClockFault(context) ? CLOCK_USE : `all running nodes have the same rumors, because ${reason}`
   const lasting = findLasting(context, (at) =>
     rumors.every((rumor) => getLacking(rumor, at, context).length === 0) ? text : undefined,
   )

@@ -35,7 +35,7 @@ function describeSuspect(monitor: NodeId, peer: NodeId, at: Micros, context: Con
   const isDown = context.run.serversAt(at).some(({ id, up }) => id === peer && up === 'down')
   if (isDown) return `The suspicion is correct: ${context.names(peer)} has crashed.`
   const obstacle = describeUnreachable(monitor, [peer], at, context) ?? describeSlowLink(at, context)
-  return `The suspicion is false: ${obstacle ?? 'the heartbeats were only late or lost'}, and a timeout cannot tell that from a crash.`
+  return `The suspicion is false: ${obstacle ?? 'the node was only silent for longer than the timeout'}, and a timeout cannot tell that from a crash.`
 }
 
 function findDeclaration(context: Context): Result | undefined {

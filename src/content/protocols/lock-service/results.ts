@@ -1,8 +1,10 @@
+import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import type { TraceEventOf } from '../../../core/engine/trace.ts'
 import { describeLossCause, describeSlowLink } from '../../../core/protocol-kit/results/causes.ts'
 import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import { findNoteBeforeResult, getNewNotes } from '../../../core/protocol-kit/results/notes.ts'
+import type { ClientState } from './client.ts'
 import type { ServerState } from './server.ts'
 
 type Context = ResultContext<ServerState>
@@ -11,7 +13,7 @@ export const results: ResultRules<ServerState> = {
   clocks: ({ config }) =>
     config.rules['fencing']
       ? 'clocks only time the leases. The storage compares fencing tokens, which come from a counter and not from a clock'
-      : 'clocks time the leases, and no client has written after its lease expired at the lock service',
+      : 'clocks time the leases, and no client has overwritten another’s write so far',
 
   find: (context) => [findFencedRequest(context), findExpiry(context)].flatMap((result) => result ?? []),
 
@@ -22,7 +24,7 @@ export const results: ResultRules<ServerState> = {
       case 'blocked':
       case 'rejected':
       case 'outcome-unknown':
-        return explainFailure(result, context)
+        return explainFailure(result, context) ?? explainRejection(result, context)
       case 'delayed':
       case 'tolerated':
       case 'recovered':
@@ -52,13 +54,52 @@ function findExpiry(context: Context): Result | undefined {
   return { kind: 'tolerated', at: note.at, text }
 }
 
+const getNode = (id: NodeId, at: Micros, { run }: Context) => run.worldAt(at).nodes.find(({ state }) => state.id === id)
+
+/** Returns true if a client still works under a lease that is over by its own clock. */
+function hasOutlivedLease(client: NodeId, at: Micros, context: Context): boolean {
+  const node = getNode(client, at, context)
+  const task = (node?.state.context as ClientState | undefined)?.task
+  return Boolean(node && task && task.token > 0 && task.leaseExpiresAt <= node.clock.mono)
+}
+
+function describeProtection({ config: { rules } }: Context): string {
+  if (!rules['fencing']) return 'Without fencing, the storage accepts writes from both.'
+  const rule = 'the storage rejects the older token once it has seen the newer one'
+  return Object.values(rules).every(Boolean) ? `Fencing protects the file: ${rule}` : rule
+}
+
 function explainTwoHolders({ fact, nodes, at }: ComparedResult, context: Context): Partial<Result> | undefined {
   const { run, names } = context
   const expiry = run.notes('ranOut').findLast((note) => note.at <= at && nodes.includes(String(note.values['client'])))
   const refusal = run.notes('refused').findLast((note) => note.at <= at && note.at >= (expiry?.at ?? 0))
   const belief = `${names(...nodes)} both ${fact.includes(' were ') ? 'believed that they held' : 'believe that they hold'} the lock`
-  const reason = expiry ? `, because ${names(String(expiry.values['client']))}’s lease expired unnoticed` : ''
-  return { text: belief + reason, ...(refusal && { detail: describeFencing(refusal, context) }) }
+  const former = expiry ? String(expiry.values['client']) : nodes.find((id) => hasOutlivedLease(id, at - 1, context))
+  if (former === undefined) return { text: belief }
+
+  const detail = refusal ? describeFencing(refusal, context) : describeProtection(context)
+  return { text: `${belief}, because ${names(former)}’s lease expired unnoticed`, detail }
+}
+
+/** Explains a failure whose cause lies before the latest action, from what the client was waiting for. */
+function explainRejection(result: ComparedResult, context: Context): Partial<Result> | undefined {
+  const { kind, fact, request, at } = result
+  if (kind !== 'rejected' || !request) return undefined
+
+  const note = findNoteBeforeResult(result, context, 'clientRefused', 'clientStopped')
+  if (note?.node !== request.client || note.at !== at) return undefined
+  if (note.note === 'clientRefused')
+    return { text: `${fact}, because the storage has already seen the newer fencing token ${note.values['seen']}` }
+
+  const reason = TIMEOUT_REASONS[getNode(request.client, at - 1, context)?.state.leaf.path ?? '']
+  return { text: `${fact}, because it timed out ${reason ?? 'before the write'}`, detail: 'It has written nothing.' }
+}
+
+/** By the state of the client. */
+const TIMEOUT_REASONS: Readonly<Record<string, string>> = {
+  asking: 'waiting for the lock',
+  looking: 'waiting for the storage, which it asks only once',
+  'holding.reading': 'waiting for the file from the storage, which it asks only once',
 }
 
 const NEEDS: Readonly<Record<string, string>> = {

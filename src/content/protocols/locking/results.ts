@@ -1,4 +1,4 @@
-import type { Micros } from '../../../core/engine/protocol.ts'
+import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import {
   describeLossCause,
@@ -51,7 +51,10 @@ export const results: ResultRules<State, Config> = {
 }
 
 function findBlocked(context: Context): Result | undefined {
-  for (const describe of [describeOrphanedLock, describeUnansweredRequest, describeDeadlock]) {
+  // What the latest action has blocked comes before what was blocked already.
+  const isOld = (describe: typeof describeDeadlock) => Number(describe(context.from - 1, context) !== undefined)
+  const describers = [describeOrphanedLock, describeUnansweredRequest, describeDeadlock]
+  for (const describe of describers.toSorted((a, b) => isOld(a) - isOld(b))) {
     const blocked = findLasting(context, (at) => describe(at, context))
     if (blocked) return { kind: 'blocked', ...blocked }
   }
@@ -72,6 +75,12 @@ function explainLostTransactions(fact: string, context: Context): string | undef
 const hasMessageInFlight = (txn: AttemptName, at: Micros, { run }: Context): boolean =>
   run.worldAt(at).inFlight.some(({ message, heldAt }) => getField(message, 'txn') === txn && heldAt === undefined)
 
+/** Returns a fault between two sites that keeps the transaction waiting. A cut does so only if it holds a message. */
+function describeObstacleTo(txn: AttemptName, site: NodeId, peer: NodeId, at: Micros, context: Context) {
+  const isHeld = context.run.worldAt(at).inFlight.some(({ message }) => getField(message, 'txn') === txn)
+  return isHeld ? describeUnreachable(site, [peer], at, context) : describeStopped([peer], at, context)
+}
+
 function describeLostMessage(txn: AttemptName, types: readonly string[], at: Micros, context: Context) {
   const lost = context.run.undelivered.find(
     ({ message, at: lostAt }) => lostAt <= at && getField(message, 'txn') === txn && types.includes(message.type),
@@ -91,11 +100,11 @@ function describeOrphanedLock(at: Micros, context: Context): string | undefined 
 
       const isForgotten = !home.context.transactions.some(({ number }) => number === getTxnNumber(txn))
       const reason =
-        describeUnreachable(id, [home.id], at, context) ??
+        describeObstacleTo(txn, id, home.id, at, context) ??
         describeLostMessage(txn, ['release'], at, context) ??
         (isForgotten
           ? `${names(home.id)} lost the transaction in a crash`
-          : 'that attempt has ended, and sends no more')
+          : 'that attempt has ended, and a lost RELEASE is not resent')
       return `${key} stays locked for ${getTxnName(txn)} on ${names(id)}: only a RELEASE from ${names(home.id)} frees it, but ${reason}`
     }
   }
@@ -112,7 +121,7 @@ function describeUnansweredRequest(at: Micros, context: Context): string | undef
 
       const key = getRequestedKey(txn)
       const manager = getSiteOfKey(site.placement, key)
-      const obstacle = describeUnreachable(id, [manager], at, context)
+      const obstacle = describeObstacleTo(txn.name, id, manager, at, context)
       const table = run.serversAt(at).find((other) => other.id === manager)?.context.lockTable ?? []
       if (!obstacle && table.some((entry) => entry.txn === txn.name && !entry.isHeld)) continue
 
@@ -158,10 +167,27 @@ function findCommit(context: Context): Result | undefined {
   const expected = context.healthy.notes('commits').find(({ values }) => values['txn'] === txn)
   if (slowLink && expected && expected.at < at)
     return { kind: 'delayed', at, text: `${txn} commits later, because it must wait for each lock, and ${slowLink}` }
-  const text = dropped
-    ? `${txn} commits although ${describeLossCause(dropped, context)}, because it still gets each of its locks`
-    : `${txn} commits, because it needs only the sites that manage its own keys, and they grant its locks`
-  return { kind: 'tolerated', at, text }
+  return { kind: 'tolerated', at, text: describeToleratedCommit(txn, at, context) }
+}
+
+function describeToleratedCommit(txn: string, at: Micros, context: Context): string {
+  const { run, action, from, names, formatMessage } = context
+  const dropped = getDropped(context)
+  if (dropped)
+    return `${txn} commits although ${describeLossCause(dropped, context)}, because it still gets each of its locks`
+
+  if (action.do === 'wipe') {
+    const site = run.serversAt(from - 1).find(({ id }) => id === action.node)
+    const loss = `${names(action.node)} lost its lock table`
+    return site?.context.lockTable.some(({ isHeld }) => isHeld)
+      ? `${loss}, but no conflicting lock has been granted so far, and ${txn} commits`
+      : `${loss}, but no transaction held a lock there, and ${txn} commits`
+  }
+
+  const copy = run.events.find((event) => event.kind === 'deliver' && event.messageId.copy > 0 && event.at <= at)
+  if (action.do === 'duplicate' && copy?.kind === 'deliver')
+    return `${txn} commits although ${names(copy.node)} receives ${formatMessage(copy.message)} twice, because the copy only repeats what it already knows`
+  return `${txn} commits, because it needs only the sites that manage its own keys, and they grant its locks`
 }
 
 function findStoppedSite(context: Context): Result | undefined {

@@ -68,7 +68,7 @@ const NEEDS: Readonly<Record<string, string>> = {
   fetch: SHUFFLE,
   partition: SHUFFLE,
   commit: OUTPUT,
-  committed: OUTPUT,
+  committed: 'a reduce task waits for the store to acknowledge its output',
 }
 
 function findFinishedJob(context: Context): Result | undefined {
@@ -80,7 +80,7 @@ function findFinishedJob(context: Context): Result | undefined {
     return {
       kind: 'recovered',
       at,
-      text: 'the job finishes, because the coordinator can assign every remaining task to a worker that responds',
+      text: 'the job finishes, because every remaining task now gets its input and delivers its output',
     }
 
   const [first, ...others] = run.notes('resetsRunning', 'resetsCompleted').filter((note) => note.at <= at)

@@ -1,6 +1,10 @@
 import type { Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeObstacle, describeRestart, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
+import {
+  describeActiveObstacle,
+  describeRestart,
+  describeUnreachable,
+} from '../../../core/protocol-kit/results/causes.ts'
 import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import { findLongestLasting } from '../../../core/protocol-kit/results/lasting.ts'
 import { explainSlowLink } from '../../../core/protocol-kit/results/requests.ts'
@@ -92,10 +96,12 @@ function findBlocked(context: Context): Result | undefined {
       detail: 'Without deadlock handling, overlapping requests can deadlock even without a fault.',
     }
 
+  // Without a safety rule, nodes can wait for each other although no message is lost.
+  const loss = Object.values(config.rules).every(Boolean) ? ', and no node resends a message that was lost' : ''
   const found =
     findStoppedToken(context) ??
     find(({ text, cause }) => cause && `${text}, but ${cause}`) ??
-    find(({ text }) => `${text}, and no node resends a message that was lost`) ??
+    find(({ text }) => text + loss) ??
     findBlockedNextRequest(context)
   const detail = 'The algorithm assumes that no node crashes, and that links eventually deliver every message.'
   return found && { kind: 'blocked', ...found, detail }
@@ -141,7 +147,7 @@ function describeCause(id: NodeId, peers: readonly NodeId[], at: Micros, context
   const { action, names } = context
   const hasRestarted = (action.do === 'restart' || action.do === 'wipe') && peers.includes(action.node)
   const restart = hasRestarted ? `${names(action.node)} has restarted without a record of it` : undefined
-  return describeObstacle(id, peers, at, context) ?? restart
+  return describeActiveObstacle(id, peers, at, context) ?? restart
 }
 
 function getCentralWait(id: NodeId, coordinator: NodeId, at: Micros, context: Context): Wait {

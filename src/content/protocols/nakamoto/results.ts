@@ -70,7 +70,15 @@ function findRecovery({ run, action, names }: Context): Result | undefined {
     .filter(({ node }) => !('node' in action) || node === action.node)
   const switched = 'node' in action ? undefined : notes.find(({ note }) => note === 'reorganizes')
   const note = switched ?? notes[0]
-  if (!note) return undefined
+  if (!note) {
+    const [block] = run.notes('findsBlock', 'findsBlockWithPayments')
+    if (!block) return undefined
+    return {
+      kind: 'recovered',
+      at: block.at,
+      text: `${names(block.node)} finds a block, because mining needs no quorum`,
+    }
+  }
 
   const { node, at, values } = note
   const fetches =

@@ -2,9 +2,9 @@ import { getReachableNodes } from '../../../core/engine/network/reachability.ts'
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import { describeLossCause, describeSlowLink, describeStopped } from '../../../core/protocol-kit/results/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { getDriftPpm, isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
-import { getNewNotes } from '../../../core/protocol-kit/results/notes.ts'
+import { getNewNotes, getNotesOfRequest } from '../../../core/protocol-kit/results/notes.ts'
 import { explainUnmetNeed } from '../../../core/protocol-kit/results/requests.ts'
 import type { State } from './server.ts'
 import type { Config } from './spec.ts'
@@ -26,7 +26,10 @@ export const results: ResultRules<State, Config> = {
     const { kind, fact, at, undelivered } = result
     switch (kind) {
       case 'blocked':
-        return explainUnmetNeed(result, { request: 'every request goes through the balancer' }, context)
+        return (
+          explainUnmetNeed(result, { request: 'every request goes through the balancer' }, context) ??
+          explainEarlyTimeouts(result, context)
+        )
       case 'delayed': {
         // Any fault changes the queues, and so the response times, by chance.
         const [lost] = undelivered
@@ -42,6 +45,13 @@ export const results: ResultRules<State, Config> = {
         return undefined
     }
   },
+}
+
+function explainEarlyTimeouts(result: ComparedResult, context: Context): Partial<Result> | undefined {
+  const [timeout] = getNotesOfRequest(result, context, 'silent', 'givenUp')
+  if (!timeout || result.undelivered.length > 0 || getDriftPpm(timeout.node, timeout.at, context) <= 0) return undefined
+  const text = `${result.fact}, because the balancer’s fast clock makes its calls time out before the servers can respond`
+  return { text, at: Math.max(result.at, timeout.at) }
 }
 
 /** Returns the first server, the servers that it calls, and those of them that it can reach. */
@@ -94,10 +104,15 @@ function findRetry(context: Context): Result | undefined {
   // The timeout is long, so the result shows when a message is lost.
   const lost = run.undelivered.find(({ message }) => message.type === 'call' || message.type === 'answer')
   if (lost) {
-    const text = `a request waits, because ${describeLossCause(lost, context)}. The balancer tries another server only after its timeout of ${waitedMs} ms`
+    const text = `one of the requests waits, because ${describeLossCause(lost, context)}. The balancer tries another server only after its timeout of ${waitedMs} ms`
     return { kind: 'delayed', at: lost.at, text }
   }
-  const text = `${names(note.node)} gets no response from ${names(String(peer))} within its timeout of ${waitedMs} ms, so it retries the request with ${next}`
+  const isEarly = getDriftPpm(note.node, note.at, context) > 0
+  const cause =
+    describeStopped([String(peer)], note.at, context) ??
+    (isEarly ? 'the balancer’s fast clock shortens the timeout' : '')
+  const timeout = `one of the calls to ${names(String(peer))} times out${cause ? `, because ${cause}` : ` after ${waitedMs} ms`}`
+  const text = `${timeout}, so the balancer retries that call with ${next}`
   return { kind: 'delayed', at: note.at, text }
 }
 

@@ -2,7 +2,7 @@ import { areConnected } from '../../../core/engine/network/reachability.ts'
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import { describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { getDriftPpm, getRunningServers, isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
 import { getField } from '../../../core/protocol-kit/results/messages.ts'
 import { getNewNotes } from '../../../core/protocol-kit/results/notes.ts'
@@ -17,11 +17,24 @@ export const results: ResultRules<State, Config> = {
   clocks: () => CLOCK_USE,
 
   find(context) {
+    const alone = findTooFewMembers(context)
+    if (alone) return [findDeclaration(context) ?? alone]
+
     const result = context.isRepair
       ? findRecovery(context)
       : (findDeclaration(context) ?? findRefutation(context) ?? findTolerance(context))
     return result ? [result] : []
   },
+}
+
+function findTooFewMembers(context: Context): Result | undefined {
+  const { from: at, names } = context
+  const [first, second] = getRunningServers(at, context)
+  if (second) return undefined
+  const text = first
+    ? `${names(first.id)} is the only running member, so no other member answers its probes`
+    : 'no member is running, so none is left to probe the others or declare them dead'
+  return { kind: 'blocked', at, text }
 }
 
 function findDeclaration(context: Context): Result | undefined {
@@ -41,7 +54,10 @@ function findDeclaration(context: Context): Result | undefined {
   const detail = isDown
     ? `${names(peer)} has crashed, so it answers neither direct nor indirect probes.`
     : `This is a false positive${obstacle ? `: ${obstacle}, and SWIM cannot tell that from a crash` : `: ${names(peer)} is alive`}.`
-  return { kind: 'declared-dead', at, text: `${names(node)} declared ${names(peer)} dead, because ${reason}`, detail }
+  const isEarly = !obstacle && getDriftPpm(node, at, context) > 0
+  const awaited = note.note === 'buries' ? 'an ack' : 'a refutation'
+  const cause = isEarly ? `${names(node)}’s fast clock made it time out before ${awaited} arrived` : reason
+  return { kind: 'declared-dead', at, text: `${names(node)} declared ${names(peer)} dead, because ${cause}`, detail }
 }
 
 function findRefutation(context: Context): Result | undefined {

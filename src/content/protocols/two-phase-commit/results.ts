@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import { describeLossCause, describeSlowLink, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { getDriftPpm, isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import { findNextArrival, getDropped, getField } from '../../../core/protocol-kit/results/messages.ts'
 import { getNewNotes } from '../../../core/protocol-kit/results/notes.ts'
 import { explainUnmetNeed } from '../../../core/protocol-kit/results/requests.ts'
@@ -140,10 +140,10 @@ function explainAbort(result: ComparedResult, context: Context): Partial<Result>
     return { text: `${abort}, and ${names(String(bank))} votes no${reason}` }
   }
   const [lost] = result.undelivered
-  const isFast = run.worldAt(note.at).nodes.some(({ state, clock }) => state.id === note.node && clock.driftPpm > 0)
-  const drift = isFast ? `${names(note.node)}’s clock runs fast, which shortens its timeout` : undefined
-  const detail = lost ? describeLossCause(lost, context) : (describeSlowLink(note.at, context) ?? drift)
-  const text = `${abort}, and it timed out waiting for ${names(...String(banks).split(' and '))}`
+  const detail = lost ? describeLossCause(lost, context) : describeSlowLink(note.at, context)
+  const isEarly = detail === undefined && getDriftPpm(note.node, note.at, context) > 0
+  const timeout = isEarly ? 'its fast clock made it stop' : 'it timed out'
+  const text = `${abort}, and ${timeout} waiting for ${names(...String(banks).split(' and '))}`
   return { text, ...(detail !== undefined && { detail }) }
 }
 

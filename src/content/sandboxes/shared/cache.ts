@@ -1,5 +1,6 @@
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import type { WorldSnapshot } from '../../../core/engine/world.ts'
-import type { AlgorithmSandbox, SandboxSetup, TrafficRound } from './definition.ts'
+import type { AlgorithmSandbox, SandboxOperation, SandboxSetup, TrafficRound } from './definition.ts'
 import { findFaultTarget } from './fault-traffic.ts'
 
 /** The parts that the caching sandboxes have in common. */
@@ -68,7 +69,7 @@ function getColumns(world: WorldSnapshot) {
 }
 
 /** Writes on the side of a partition that has the data, if it has a client, so that the other side's copies matter. */
-const writeOnce: TrafficRound = (count, world) => {
+function writeOnce(count: number, world: WorldSnapshot): readonly SandboxOperation[] {
   const [column] = getColumns(world)
   const clientsWithData =
     world.sides.find((side) => side.includes('n1'))?.filter((id) => getClientIds(world).includes(id)) ?? []
@@ -76,16 +77,71 @@ const writeOnce: TrafficRound = (count, world) => {
   return isWriter ? [{ op: 'write', client: column.client, key: 'x', value: count }] : []
 }
 
-const readAtTarget: TrafficRound = (_count, world, action) => {
+function findTargetColumn(world: WorldSnapshot, action: Intervention | undefined) {
   const columns = getColumns(world)
   const target = findFaultTarget(
     columns.flatMap(({ client, server }) => [client, server]),
     world,
     action,
   )
-  const column = columns.find(({ client, server }) => client === target || server === target) ?? columns.at(-1)
+  return columns.find(({ client, server }) => client === target || server === target) ?? columns.at(-1)
+}
+
+const readAtTarget: TrafficRound = (_count, world, action) => {
+  const column = findTargetColumn(world, action)
   return column ? [{ op: 'read', client: column.client, key: 'x' }] : []
 }
+
+/** Returns the cache that outlives its lease, if the action makes the server's clock fast or that cache's clock slow. */
+function findOutlivingColumn(world: WorldSnapshot, action: Intervention | undefined) {
+  if (action?.do !== 'drift') return undefined
+  const column = findTargetColumn(world, action)
+  const isHarmful = action.node === 'n1' ? action.driftPpm > 0 : action.node === column?.server && action.driftPpm < 0
+  return isHarmful ? column : undefined
+}
+
+/** A write always gives its cache a new lease, whereas a read may hit a copy that is about to expire. */
+const takeLease: TrafficRound = (count, world, action) => {
+  const column = findOutlivingColumn(world, action)
+  return column ? [{ op: 'write', client: column.client, key: 'x', value: count }] : writeOnce(count, world)
+}
+
+/** The parts of the server's and a cache's state that show a lease. */
+interface LeaseState {
+  readonly holders?: readonly { readonly cache: string }[]
+  readonly copies?: readonly unknown[]
+}
+
+const getLeaseState = (id: string, { nodes }: WorldSnapshot) =>
+  (nodes.find(({ state }) => state.id === id)?.state.context ?? {}) as LeaseState
+
+/** Reads until the cache has a copy whose lease has expired at the server. */
+const readUntilOutlived: TrafficRound = (_count, world, action) => {
+  const column = findOutlivingColumn(world, action)
+  if (!column) return []
+
+  const { holders = [] } = getLeaseState('n1', world)
+  const { copies = [] } = getLeaseState(column.server, world)
+  const isOutlived = copies.length > 0 && holders.every(({ cache }) => cache !== column.server)
+  return isOutlived ? [] : [{ op: 'read', client: column.client, key: 'x' }]
+}
+
+const writeElsewhere: TrafficRound = (count, world, action) => {
+  const column = findOutlivingColumn(world, action)
+  const other = column && getColumns(world).find(({ client }) => client !== column.client)
+  return other ? [{ op: 'write', client: other.client, key: 'x', value: count }] : []
+}
+
+/** Five cache hits take as long as a lease. Another write may revoke the first lease. */
+const MAX_LEASE_READS = 7
+
+/** With a wrong clock, a cache takes a lease and reads until the server sees it expire. Then another client writes. */
+const LEASE_TRAFFIC = [
+  takeLease,
+  ...Array.from({ length: MAX_LEASE_READS }, () => readUntilOutlived),
+  writeElsewhere,
+  readAtTarget,
+]
 
 /** Creates a caching sandbox in which the first client writes, and the others read in turn. */
 export const createCacheSandbox = (
@@ -102,7 +158,7 @@ export const createCacheSandbox = (
         figure: { figure: 'flow', startMs: 60 },
       }),
   setup: (size) => createSetup(size, knobs),
-  traffic: [writeOnce, readAtTarget],
+  traffic: knobs['mode'] === 'leases' ? LEASE_TRAFFIC : [writeOnce, readAtTarget],
   requests: [
     {
       label: 'Read',

@@ -108,6 +108,14 @@ export function describeObstacle(node: NodeId, peers: readonly NodeId[], at: Mic
   return describeUnreachable(node, peers, at, context) ?? (lost && describeLoss(lost, context))
 }
 
+/** Like `describeObstacle`, but omits a cut that has stopped no message. What `node` lacks was then lost before the cut. */
+export function describeActiveObstacle(node: NodeId, peers: readonly NodeId[], at: Micros, context: Context) {
+  // A peer's own request is not what the node waits for.
+  const needed = context.run.undelivered.filter(({ to, message }) => to !== node || message.type !== 'request')
+  const affected = peers.filter((peer) => needed.some((lost) => isBetween(lost, node, peer)))
+  return describeStopped(peers, at, context) ?? describeObstacle(node, affected, at, context)
+}
+
 /** Returns why `watcher` timed out on `peer` at `at`, such as `S2 crashed`. `signal` is what `peer` sends regularly. */
 export function describeTimeoutCause(
   { watcher, peer, signal }: { readonly watcher: NodeId; readonly peer: NodeId; readonly signal: string },

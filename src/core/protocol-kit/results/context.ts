@@ -17,6 +17,10 @@ export const getRunningServers = <S>(at: Micros, { run }: Context<S>): readonly 
 export const getReachableServers = (node: NodeId, at: Micros, context: Context): readonly NodeId[] =>
   getReachableNodes(context.run.worldAt(at), node, getServerIds(at, context))
 
+/** Returns how much faster than the true time a node's clock runs. It is negative for a slow clock. */
+export const getDriftPpm = (node: NodeId, at: Micros, { run }: Context): number =>
+  run.worldAt(at).nodes.find(({ state }) => state.id === node)?.clock.driftPpm ?? 0
+
 /** Returns the node of the user's latest action, if the action is about one node. */
 export const getTarget = ({ action }: Context): NodeId | undefined => ('node' in action ? action.node : undefined)
 

@@ -11,8 +11,8 @@ import type { RunPlan } from '../../../../core/engine/plan.ts'
 import { getAddedInterventions } from '../../../../core/engine/scenario/user-edits.ts'
 import type { Run } from '../../../../runtime/run.ts'
 import { formatDuration } from '../../../scene/text/durations.ts'
+import { formatList, getNodeNameInSentence } from '../../../scene/text/format.ts'
 import { formatQuotedRequest } from '../../../scene/text/requests.ts'
-import { formatNodeNames } from '../text/phrases.ts'
 import { observeRun, type Observation } from './observed-run.ts'
 
 /** A run after a fault or a repair, and the same run without the user's faults. */
@@ -85,11 +85,26 @@ export function createComparison(start: Run, action: Intervention, rules: Result
     dueAt,
     since: isRepair(action) ? findRepairedFaultTime(actions, action) : from,
     second,
-    names: (...ids) => formatNodeNames(sortNodes(ids, plan), plan),
+    names: (...ids) => formatList(sortNodes(ids, plan).map((id) => getNameInResult(id, plan))),
     formatRequest: ({ op }) => (op.txn ? 'the transaction' : formatQuotedRequest(op, plan)),
     formatMessage: ({ type }) => getIdLabel(plan.protocol, 'messages', type),
     formatDuration: (duration) => formatDuration(duration, plan.protocol),
   }
+}
+
+/** The labels in the figures of sandboxes that do not read as names in a sentence. */
+const NAMES_OF_LABELS = new Map([
+  ['Balancer', 'the balancer'],
+  ['Cache', 'the cache'],
+  ['DB', 'the database'],
+  ['Locks', 'the lock service'],
+  ['Server', 'the server'],
+  ['Store', 'the store'],
+])
+
+function getNameInResult(id: NodeId, plan: RunPlan): string {
+  const name = getNodeNameInSentence(plan, id)
+  return NAMES_OF_LABELS.get(name) ?? name
 }
 
 /** Simulates the observed time after `from`, and returns its end. */
