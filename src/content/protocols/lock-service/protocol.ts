@@ -32,7 +32,7 @@ const uniqueTokens: Invariant<OpIdByToken> = {
     const first = state[token]
     if (first === undefined) return { state: { ...state, [token]: id } }
     if (first === id) return { state }
-    const why = `${node} received token ${token} for ${id}, but that token had already been issued for ${first}.`
+    const why = `${node} received token ${token}, but that token had already been issued for an earlier request.`
     const nodes = from === undefined ? [node] : [node, from]
     return { state, violation: { why, nodes, entries: [String(token)] } }
   },

@@ -85,3 +85,9 @@ test('a fault that changes nothing says why', async () => {
   const user = (await open('raft')).act({ do: 'restart', node: 'n1' })
   expect(getLast(user)?.text).toBe('No effect yet: S1 was already running, so nothing changed.')
 })
+
+test('a violation that a disabled rule causes is not hidden behind “tolerated”, and no fault is blamed for it', async () => {
+  const user = (await open('paxos', {}, ['adopt-accepted'])).skew('n2')
+  expect(getLast(user)).toMatchObject({ kind: 'violation', detail: expect.stringContaining('without your faults too') })
+  expect(user.answer.blamed).toEqual([])
+})

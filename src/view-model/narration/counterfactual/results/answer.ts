@@ -18,7 +18,14 @@ import { createComparison, getUserActions, stopAfter, withoutEntries, type Compa
 import { findHarmlessResult } from './harmless.ts'
 import { findMilestoneResults } from './milestones.ts'
 import { findRequestResults } from './requests.ts'
-import { findDivergence, findFailover, findLostWrites, findViolations, getVerdict } from './safety.ts'
+import {
+  findDivergence,
+  findFailover,
+  findLostWrites,
+  findUnrelatedViolation,
+  findViolations,
+  getVerdict,
+} from './safety.ts'
 import { describeWaiting, findNoOp } from './waiting.ts'
 
 /** A result as the page shows it. `text` is a whole sentence that begins with the result's name. */
@@ -52,12 +59,17 @@ export function findFaultAnswer(
     const noOp = findNoOp(edit, comparison)
     if (noOp) return { results: [toShownResult(noOp, comparison)], blamed: [], until }
 
-    const found = selectResults(findResults(comparison), comparison)
+    const caused = selectResults(findResults(comparison), comparison)
+    // “Tolerated” would hide a violation that has another cause.
+    const unrelated = caused.every(({ kind }) => MILD_KINDS.has(kind)) ? findUnrelatedViolation(comparison) : undefined
+    const found = unrelated ? [unrelated] : caused
     const waiting = describeWaiting(found[0], comparison).filter(({ at }) => at < (found[0]?.at ?? Infinity))
     const last = found.at(-1)
-    const blamed = last ? blame(last, comparison) : []
+    const blamed = last && !unrelated ? blame(last, comparison) : []
     const explained = found.map((result) =>
-      result === last ? withBlame(withClockRemark(result, blamed, comparison), blamed, comparison) : result,
+      result === last && !unrelated
+        ? withBlame(withClockRemark(result, blamed, comparison), blamed, comparison)
+        : result,
     )
     const results = [...waiting, ...explained].map((result) => toShownResult(result, comparison))
     return { results, blamed, until }

@@ -1,7 +1,7 @@
 import { findReplicaGaps, type Gap } from '../../../../core/checkers/guarantees/convergence.ts'
 import type { Verdict } from '../../../../core/checkers/verdict.ts'
 import type { Micros, NodeId } from '../../../../core/engine/protocol.ts'
-import type { ComparedResult } from '../../../../core/engine/protocol/results.ts'
+import type { ComparedResult, Result } from '../../../../core/engine/protocol/results.ts'
 import { plural } from '../../../../lib/format-text.ts'
 import { verdictsAt } from '../../../../runtime/verdicts.ts'
 import { describeLossCause } from '../../caption.ts'
@@ -70,6 +70,20 @@ export const findViolations: ResultFinder = (comparison) => {
     if (!SPLIT_BRAIN_CHECKS.includes(check)) return describeViolation(verdict, at, comparison)
     return describeSplitBrain(verdict, at, until, comparison)
   })
+}
+
+/** Returns a guarantee that is violated after the action with or without faults, for example because a rule is off. */
+export function findUnrelatedViolation(comparison: Comparison): Result | undefined {
+  const { run, healthy, from } = comparison
+  const verdict = verdictsAt(run.run, run.momentAt(run.to)).find(
+    ({ check, holds, at = 0, isNotGuaranteed }) =>
+      holds === false && at >= from && !isNotGuaranteed && getVerdict(healthy, check, healthy.to)?.holds === false,
+  )
+  if (!verdict) return undefined
+
+  const at = findFirstTime(run, (time) => getVerdict(run, verdict.check, time)?.holds === false)
+  const { kind, text } = describeViolation(getVerdict(run, verdict.check, at) ?? verdict, at, comparison)
+  return { kind, at, text, detail: `“${verdict.title.split(':')[0]}” is violated without your faults too.` }
 }
 
 function describeViolation(verdict: Verdict, at: Micros, comparison: Comparison): ComparedResult {

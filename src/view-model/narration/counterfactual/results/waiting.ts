@@ -15,12 +15,18 @@ import { describeRequest, getRequests } from './requests.ts'
 const noEffectYet = (at: number, text: string): Result => ({ kind: 'no-effect-yet', at, text })
 
 /** Returns why the action changed nothing, if it was not applied or was already in effect. */
-export function findNoOp(edit: UserScriptEdit, { run, from, plan }: Comparison): Result | undefined {
+export function findNoOp(edit: UserScriptEdit, { run, from, plan, names }: Comparison): Result | undefined {
   // After a rerun, an earlier drop may have lost its message. The other faults still have a result.
   if ('sentAtMs' in edit.intervention && getUserActions(plan).length > 1) return undefined
 
   const claim = getNoOpEditClaim(getVisibleState(run.run, run.momentAt(run.to), from), edit)
   if (claim?.is !== 'notApplied' && claim?.is !== 'already') return undefined
+
+  const { intervention } = edit
+  if (claim.is === 'notApplied' && 'nth' in intervention) {
+    const link = `from ${names(intervention.from)} to ${names(intervention.to)}`
+    return noEffectYet(from, `this fault waits for a matching message ${link}, and the algorithm has not needed one`)
+  }
   return noEffectYet(from, describeClaim(claim, { plan, isOver: false }))
 }
 
