@@ -1,7 +1,7 @@
 import { getReachableNodes } from '../../../core/engine/network/reachability.ts'
 import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
 import type { ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeObstacle } from '../../../core/protocol-kit/results/causes.ts'
+import { describeObstacle, describeStopped, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
 import { findDecisionResults } from '../../../core/protocol-kit/results/decision.ts'
 import { getPhaseMessages, getQuorumSize, type Config, type State } from './server.ts'
 
@@ -44,18 +44,21 @@ function explainWaiting({ id, context: node }: NodeState<State>, at: Micros, con
   const noun = node.awaits === 'propose' ? 'proposals' : 'reports'
   const need = `${names(id)} needs ${quorum} of ${node.members.length} ${noun} in round ${node.round}`
 
-  const stopped = run
-    .serversAt(at)
-    .filter((other) => missing.includes(other.id) && other.up === 'up' && other.context.hasCrashed)
-  const obstacle =
-    stopped.length > 0
-      ? `${names(...stopped.map((other) => other.id))} cannot rejoin after a crash`
-      : describeObstacle(id, missing, at, context)
-  if (!obstacle) return `${need}, and has only ${senders.length}`
-
-  // Up to f unreachable nodes do not block a phase, so a lost message must be part of the reason.
-  const reachable = getReachableNodes(run.worldAt(at), id, missing)
+  // Up to f silent nodes do not block a phase, so the sentence names every kind of obstacle.
+  const select = (holds: (other: NodeState<State>) => boolean) =>
+    run.serversAt(at).flatMap((other) => (missing.includes(other.id) && holds(other) ? other.id : []))
+  const crashed = select(({ up }) => up === 'down')
+  const paused = select(({ up }) => up === 'paused')
+  const restarted = select((other) => other.up === 'up' && other.context.hasCrashed)
+  const correct = select((other) => other.up === 'up' && !other.context.hasCrashed)
+  const reachable = getReachableNodes(run.worldAt(at), id, correct)
   const isQuorumReachable = senders.length + reachable.length >= quorum
-  const loss = isQuorumReachable ? describeObstacle(id, reachable, at, context) : undefined
-  return `${need}, but ${obstacle}${loss && loss !== obstacle ? ` and ${loss}` : ''}`
+  const obstacles = [
+    describeStopped(crashed, at, context),
+    describeStopped(paused, at, context),
+    restarted.length > 0 && `${names(...restarted)} cannot rejoin after a crash`,
+    describeUnreachable(id, correct, at, context),
+    isQuorumReachable && describeObstacle(id, reachable, at, context),
+  ].filter(Boolean)
+  return obstacles.length > 0 ? `${need}, but ${obstacles.join(', and ')}` : `${need}, and has only ${senders.length}`
 }

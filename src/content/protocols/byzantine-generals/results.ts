@@ -1,7 +1,12 @@
 import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeObstacle, describeWrongClock } from '../../../core/protocol-kit/results/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import {
+  describeLossCause,
+  describeObstacle,
+  describeStopped,
+  describeWrongClock,
+} from '../../../core/protocol-kit/results/causes.ts'
+import { getTarget, isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import { explainWaitingForClock, findDecisionResults } from '../../../core/protocol-kit/results/decision.ts'
 import { plural } from '../../../lib/format-text.ts'
 import type { Config } from './general.ts'
@@ -37,12 +42,13 @@ const describeCause = (id: string, senders: readonly string[], at: Micros, conte
   describeObstacle(id, senders, at, context) ?? describeWrongClock([id, ...senders], at, context)
 
 function explainAgreement(lieutenants: readonly General[], at: Micros, context: Context): string {
-  const { run, action } = context
-  // A traitor does not report the ORDERs that it discards.
-  const isTraitor = run.serversAt(at).some(({ id, byzantine }) => byzantine && 'node' in action && action.node === id)
+  const { run } = context
+  // A faulty general does not report the ORDERs that it discards.
+  const target = run.serversAt(at).find(({ id }) => id === getTarget(context))
+  const isFaulty = target?.up !== 'up' || Boolean(target.byzantine) || target.context.hasCrashed
   const isAnyLate = run.notes('discardsLate').length > 0 || run.undelivered.length > 0
-  if (isClockFault(context) && !isAnyLate && !isTraitor)
-    return 'the wrong clock shifts one general’s rounds, but every ORDER still arrives before its round ends'
+  if (isClockFault(context) && !isAnyLate && !isFaulty)
+    return 'the wrong clock shifts one general’s rounds, but no ORDER arrives after its round has ended'
 
   const affected = [...run.undelivered.map(({ to }) => to), ...run.notes('discardsLate').map(({ node }) => node)]
   const example = lieutenants.find(({ id }) => affected.includes(id)) ?? lieutenants[0]
@@ -94,8 +100,17 @@ function explainViolation({ check, nodes, at }: ComparedResult, context: Context
   const hasMissedOrder = run.notes('assumesRetreat').some((note) => note.at <= at)
   if (!hasMissedOrder) return undefined
   const traitors = generals.flatMap(({ id, byzantine }) => (byzantine ? id : []))
-  const others = generals.flatMap(({ id }) => (id === second.id ? [] : id))
-  const cause = describeCause(second.id, others, at, context) ?? 'an ORDER missed its round'
+  const loyal = generals.flatMap(({ id, byzantine }) => (byzantine ? [] : id))
+
+  // The algorithm tolerates anything from a traitor, so only an ORDER between loyal generals counts.
+  const lost = run.undelivered.find(
+    (message) => message.at <= at && loyal.includes(message.from) && loyal.includes(message.to),
+  )
+  const cause =
+    (lost && describeLossCause(lost, context)) ??
+    describeStopped(loyal, at, context) ??
+    describeWrongClock(loyal, at, context) ??
+    'an ORDER missed its round'
   const treason = `, on top of the ${plural(traitors.length, 'traitor', 'traitors')} ${names(...traitors)}`
   return `${fact}: ${cause}, and a missing ORDER counts as “retreat”${traitors.length > 0 ? treason : ''}`
 }

@@ -42,6 +42,11 @@ function getChain(at: Micros, { run }: Context) {
   return { master: master?.id ?? '', chain: master?.context.disk.membership.chain ?? [] }
 }
 
+const formatChain = (at: Micros, context: Context): string =>
+  getChain(at, context)
+    .chain.map((id) => context.names(id))
+    .join(' → ')
+
 function findFalseSuspicion(context: Context): readonly Result[] {
   const { run, isRepair, names } = context
   const [removal] = run.notes('removes')
@@ -81,7 +86,7 @@ function explainBlocked({ fact, request, at }: ComparedResult, context: Context)
     .find((reason) => reason !== undefined)
   const isMasterRunning = run.serversAt(at)[0]?.up === 'up'
   if (isWrite && brokenLink !== undefined) {
-    const remark = isMasterRunning ? '' : '. Only the master could repair the chain'
+    const remark = isMasterRunning ? '' : '. The master is not running either'
     return `${fact}, because a write must pass through the whole chain, and ${brokenLink}${remark}`
   }
 
@@ -124,15 +129,21 @@ function explainTolerated(result: ComparedResult, context: Context) {
   if (aboutMessage) return aboutMessage
 
   const { chain } = getChain(at, context)
-  return `${fact}, because it needs only the chain ${chain.map((id) => names(id)).join(' → ')}, which still works`
+  if (chain.length === 1) return `${fact}, because it needs only ${names(...chain)}, which is both head and tail`
+  return `${fact}, because it needs only the chain ${formatChain(at, context)}, which still works`
 }
 
-function explainRecovered({ fact, at }: ComparedResult, context: Context): string {
-  const { names } = context
-  const joined = getPeers(getNotesUntil(at, context, 'admits'))
-  if (joined.length > 0)
-    return `${fact}. The master added ${names(...joined)} to the end of the chain, where a server gets a copy of all data`
+function explainRecovered({ fact, at, detail = '' }: ComparedResult, context: Context): string | Partial<Result> {
+  const { run, from, names } = context
+  const admissions = run.notes('admits')
+  const shownAt = Math.max(at, admissions.at(-1)?.at ?? at)
+  const chain = formatChain(shownAt, context)
+  if (chain !== formatChain(run.to, context)) return fact
 
-  const { chain } = getChain(at, context)
-  return `${fact}, and the chain is now ${chain.map((id) => names(id)).join(' → ')}`
+  if (admissions.length > 0) {
+    const text = `the master had removed ${names(...getPeers(admissions))}, and a server rejoins at the tail with a copy of all data. The chain is now ${chain}`
+    return { at: shownAt, text, detail: `${fact}. ${detail}`.trim() }
+  }
+  if (chain !== formatChain(from - 1, context)) return `${fact}, because the master has shortened the chain to ${chain}`
+  return `${fact}, because the chain ${chain} works without a new configuration`
 }

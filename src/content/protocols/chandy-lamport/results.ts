@@ -1,5 +1,5 @@
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeLoss, describeUnreachable, describeWipe } from '../../../core/protocol-kit/results/causes.ts'
+import { describeLossCause, describeUnreachable, describeWipe } from '../../../core/protocol-kit/results/causes.ts'
 import { getServerIds, isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import { explainSlowLink } from '../../../core/protocol-kit/results/requests.ts'
 import type { Config, State } from './protocol.ts'
@@ -33,7 +33,7 @@ function explainIncomplete({ request, undelivered, at }: ComparedResult, context
   const snapshots = run.serversAt(run.to).flatMap((bank) => bank.context.disk.globalSnapshots)
   const snapshot = snapshots.find(({ requestId }) => requestId === request?.op.id)
   const [lost] = undelivered
-  const cause = lost && (describeUnreachable(lost.from, [lost.to], at, context) ?? describeLoss(lost, context))
+  const cause = lost && describeLossCause(lost, context)
 
   if (!snapshot) return cause && `${names(lost.from)}’s request starts no snapshot, because ${cause}`
   if (snapshot.awaitedBanks.length === 0) return undefined

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeLoss, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
+import { describeLoss, describeStopped, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
 import { getTarget, isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import { countWithNoun, plural } from '../../../lib/format-text.ts'
 import type { State } from './protocol.ts'
@@ -30,7 +30,11 @@ export const results: ResultRules<State, Config> = {
 function findCutOff(server: NodeId, others: readonly NodeId[], context: Context): Result | undefined {
   const { run, from, names, config } = context
   const running = run.serversAt(run.to).flatMap(({ id, up }) => (up === 'up' ? id : []))
-  if (running.length === 0) return { kind: 'blocked', at: from, text: 'no node is left running that could synchronize' }
+  if (running.length === 0) {
+    const title = config.algorithm === 'berkeley' ? 'coordinator' : 'time server'
+    const text = `no clock can synchronize without the ${title}, and ${describeStopped([server], run.to, context)}`
+    return { kind: 'blocked', at: from, text, detail: 'No other node is running either' }
+  }
 
   const cutOff = others.filter((id) => running.includes(id) && describeUnreachable(id, [server], run.to, context))
   if (cutOff.length === 0) return undefined
@@ -54,6 +58,12 @@ function findLostMessage(server: NodeId, context: Context): Result | undefined {
   const { run, names, config } = context
   const lost = run.undelivered.find(({ why }) => why === 'dropped' || why === 'lost')
   if (!lost || isClockFault(context) || context.isRepair) return undefined
+
+  // Over a slow link, the later rounds may time out too.
+  const isSlow = run
+    .worldAt(lost.at)
+    .links.some(({ from, to, slowUs }) => from === lost.from && to === lost.to && slowUs > 0)
+  if (isSlow && config.algorithm === 'berkeley') return undefined
 
   const node = names(lost.from === server ? lost.to : lost.from)
   const retry = config.algorithm === 'berkeley' ? 'a later round' : 'a later request'
@@ -114,7 +124,7 @@ function describeSample(
   if (action.do === 'duplicate')
     return `${client} uses only the first response to each request, and ignores a duplicate`
   if (action.do === 'wipe')
-    return `${client} needs no stored state to synchronize, because one new exchange measures the offset`
+    return `a node needs no stored state to synchronize, because one new exchange measures the offset`
   if (best !== undefined)
     return `${client}’s clock filter prefers an earlier sample, with a delay of ${best} ms instead of ${delay} ms`
   return `${client} still synchronizes, but its error bound grows with the round trip: ${delay} ms gives ±${bound} ms`

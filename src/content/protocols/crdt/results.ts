@@ -1,3 +1,4 @@
+import { areConnected } from '../../../core/engine/network/reachability.ts'
 import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import {
@@ -22,12 +23,9 @@ export const results: ResultRules<State, Config> = {
   explain(result, context) {
     switch (result.kind) {
       case 'blocked':
-        return explainCutOffClient(result, context) ?? explainUnreachableReplica(result, context)
+        return explainUnreachableReplica(result, context) ?? explainCutOffClient(result, context)
       case 'diverged':
-        return {
-          text: `${result.fact}, because each side accepts updates on its own, and no gossip gets across`,
-          detail: 'CRDTs stay available, and merge their states when gossip gets through again',
-        }
+        return explainDiverged(result, context)
       case 'delayed':
         return explainDelay(result, context)
       case 'tolerated':
@@ -38,6 +36,16 @@ export const results: ResultRules<State, Config> = {
         return undefined
     }
   },
+}
+
+/** Without a safety rule, replicas can diverge although their gossip arrives. */
+function explainDiverged({ fact, nodes }: ComparedResult, { run }: Context) {
+  const world = run.worldAt(run.to)
+  if (nodes.every((a) => nodes.every((b) => areConnected(world, a, b)))) return undefined
+  return {
+    text: `${fact}, because each side accepts updates on its own, and no gossip gets across`,
+    detail: 'CRDTs stay available, and merge their states when gossip gets through again',
+  }
 }
 
 function explainTolerated(result: ComparedResult, context: Context) {
@@ -67,10 +75,15 @@ function explainTolerated(result: ComparedResult, context: Context) {
   )
 }
 
-function explainRecovered({ fact, at }: ComparedResult, { run, config: { rules } }: Context): string | undefined {
+function explainRecovered(
+  { fact, at, request }: ComparedResult,
+  { run, config: { rules } }: Context,
+): string | undefined {
   const states = run
     .serversAt(at)
     .flatMap(({ up, context }) => (up === 'up' ? formatValues(context.disk.state).join(', ') : []))
+  if (states.length === 1) return request && `${fact}, because a replica serves requests even if no other is running`
+
   const [state = ''] = states
   if (state === '' || states.some((other) => other !== state) || !rules['own-entry'] || !rules['larger-wins'])
     return undefined

@@ -7,6 +7,7 @@ import {
   describeUnreachable,
 } from '../../../core/protocol-kit/results/causes.ts'
 import { getRunningServers, isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
 import { explainSlowLink } from '../../../core/protocol-kit/results/requests.ts'
 import { isInElection, type State } from './protocol.ts'
 import type { Config } from './spec.ts'
@@ -34,7 +35,7 @@ export const results: ResultRules<State, Config> = {
   find(context) {
     const isUnfinished = getRunningServers(context.run.to, context).some(isInElection)
     const result = findSkippedNode(context) ?? (isUnfinished ? findUnfinished(context) : findAgreement(context))
-    return result ? [result] : []
+    return [result ?? [], findLastingRivals(context) ?? []].flat()
   },
 
   explain(result, context) {
@@ -84,6 +85,21 @@ function explainRivals(result: ComparedResult, context: Context): string {
     : fact
 }
 
+/** Finds two coordinators at the end. The checker misses them if they began while a restarted node was rejoining. */
+function findLastingRivals(context: Context): Result | undefined {
+  const rivals = findLasting(context, (at) => {
+    const [higher, lower] = getRunningServers(at, context)
+      .filter(({ leaf }) => leaf.path === 'coordinator')
+      .toSorted((a, b) => b.context.id - a.context.id)
+    if (!higher || !lower) return undefined
+
+    const obstacle = describeUnreachable(lower.id, [higher.id], at, context)
+    const fact = `${context.names(lower.id, higher.id)} are both coordinators`
+    return `${fact}, because a coordinator steps down only when a higher id reaches it${obstacle ? `, and ${obstacle}` : ''}`
+  })
+  return rivals && { kind: 'diverged', ...rivals }
+}
+
 function explainFailover({ nodes, at }: ComparedResult, context: Context): string | null | undefined {
   const { run, names, config, isRepair } = context
   const win = run.notes(...WINNING_NOTES).find((note) => note.at === at)
@@ -116,7 +132,7 @@ function findSkippedNode(context: Context): Result | undefined {
     if (suspect === undefined) continue
 
     const skip = run.notes('skips').findLast((note) => note.node === id && note.values['suspect'] === suspect)
-    const text = `${names(id)} missed an ACK from ${names(suspect)}, which is running, and skips it until it restarts`
+    const text = `${names(id)} missed an ACK from ${names(suspect)}, which is running, and skips it until ${names(suspect)} restarts`
     return { kind: 'declared-dead', at: skip?.at ?? from, text }
   }
   return undefined
@@ -200,5 +216,5 @@ function explainAgreement({ run, config, action, from, names }: Context): string
   if (lost.message.type === 'coordinator') return `${names(lost.to)} knows the winner from another announcement`
   if (lost.message.type === 'election')
     return 'the highest id announces itself to all, whichever node’s ELECTION reaches it'
-  return 'a node stands down after any one ANSWER or COORDINATOR from a higher id'
+  return 'one ANSWER or COORDINATOR from any higher id is enough to stop a node from declaring itself the winner'
 }

@@ -43,7 +43,7 @@ function explainAgreement(nodes: readonly NodeState<State>[], at: Micros, contex
   if (first && nodes.length === 1) return `a node decides the minimum of its W after ${rounds}, and waits for no other`
   if (isClockFault(context))
     return 'the wrong clock shifts one node’s rounds, but the smallest input still reaches all in time'
-  return `every node sends its W to all in each of ${rounds}, so the smallest input still reaches them`
+  return `a correct node sends its W to all in each of ${rounds}, so the smallest input still gets around`
 }
 
 function explainDisagreement({ fact, nodes, at }: ComparedResult, context: Context): string | undefined {

@@ -86,6 +86,7 @@ function describeRule({ action, config, names }: Context): string {
   if (config.clock === 'none') return 'A message that is late or repeated is no orphan, so no process rolls back for it'
   if (action.do === 'restart')
     return `${names(action.node)} kept its logical clock on disk, so its timestamps keep growing`
+  if (!config.rules['merge-on-receive']) return 'With its safety rule off, a receiver ignores the sender’s timestamp'
   if (action.do === 'heal')
     return 'Logical clocks need no repair, because each message carries its sender’s whole timestamp'
   if (action.do === 'duplicate') return 'A duplicate is just one more receive event'
@@ -117,6 +118,8 @@ function findRecoveryResult(context: Context): Result | undefined {
   const orphan = findLongestLasting(context, (at) => describeOrphans(at, context))
   if (orphan) return { kind: 'blocked', ...orphan }
 
+  if (action.do === 'wipe') return describeLostCheckpoints(action.node, context)
+
   const target = getTarget(context)
   const restore = run.notes('restores').find(({ node }) => node === target)
   const rollback = run.notes('rollsBack')[0]
@@ -136,6 +139,41 @@ function findRecoveryResult(context: Context): Result | undefined {
   return action.do === 'crash' ? describeCrash(action.node, context) : undefined
 }
 
+/** A wiped process has no record of the sends that it undoes, so its own notes do not count them. */
+function describeLostCheckpoints(id: string, { run, from, names }: Context): Result {
+  const getReceipts = (at: Micros) =>
+    run
+      .serversAt(at)
+      .flatMap((process) =>
+        process.context.disk.events.flatMap(({ received }) =>
+          received?.from === id && process.id !== id ? `${names(process.id)} keeps the orphan ${received.message}` : [],
+        ),
+      )
+  const fact = `${names(id)} loses its events and checkpoints with its disk`
+  const earlier = getReceipts(from)
+  const orphan = getReceipts(run.to).find((receipt) => earlier.includes(receipt))
+  if (orphan !== undefined) {
+    const text = `${fact}, and ${orphan}, whose send is now undone`
+    return {
+      kind: 'diverged',
+      at: from,
+      text,
+      detail: 'Rollback recovery assumes that checkpoints are on stable storage',
+    }
+  }
+
+  const [rollback] = run.notes('rollsBack')
+  if (rollback) {
+    const text = `${fact}, so ${names(rollback.node)} rolls back to remove the orphan ${rollback.values['message']}`
+    return { kind: 'tolerated', at: rollback.at, text }
+  }
+  return {
+    kind: 'tolerated',
+    at: from,
+    text: `${fact}, but no other process had received a message from it, so there is no orphan`,
+  }
+}
+
 function describeCrash(id: string, { run, from, names }: Context): Result | undefined {
   const disk = run.serversAt(from).find((process) => process.id === id)?.context.disk
   if (!disk) return undefined
@@ -150,6 +188,6 @@ function describeCrash(id: string, { run, from, names }: Context): Result | unde
       text: `${names(id)} has no event after ${saved}, so its crash undoes no send and creates no orphan`,
     }
 
-  const text = `${names(id)} loses the ${countWithNoun(length, 'event')} after ${saved}, and the search for a recovery line waits for its restart`
+  const text = `${names(id)} loses ${countWithNoun(length, 'event')} after ${saved}, and the search for a recovery line waits for its restart`
   return { kind: 'blocked', at: from, text }
 }

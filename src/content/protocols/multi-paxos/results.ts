@@ -1,6 +1,7 @@
+import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import { getReachableServers } from '../../../core/protocol-kit/results/context.ts'
-import { explainWithLeader, type LeaderAlgorithm } from '../../../core/protocol-kit/results/leader.ts'
+import { explainWithLeader, withGuarantee, type LeaderAlgorithm } from '../../../core/protocol-kit/results/leader.ts'
 import { getNotesOfRequest, getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import type { State } from './protocol.ts'
@@ -12,8 +13,16 @@ type Context = ResultContext<State, Config>
 export const results: ResultRules<State, Config> = {
   clocks: ({ config }) =>
     config.algorithm === 'multi-paxos'
-      ? 'Multi-Paxos uses clocks only for timeouts, so a wrong clock can start a new ballot but cannot change a chosen value'
-      : 'the groups use clocks only for timeouts, so a wrong clock can cause an election or an abort, but no partial commit',
+      ? withGuarantee(
+          'Multi-Paxos uses clocks only for timeouts, so a wrong clock can start a new ballot',
+          'but cannot change a chosen value',
+          config.rules,
+        )
+      : withGuarantee(
+          'the groups use clocks only for timeouts, so a wrong clock can cause an election or an abort',
+          'but no partial commit',
+          config.rules,
+        ),
 
   explain(result, context) {
     const aboutTransfer = context.config.algorithm === 'multi-paxos' ? undefined : explainTransfer(result, context)
@@ -73,21 +82,35 @@ function describeMultiPaxos(context: Context): LeaderAlgorithm<State> {
 
 function explainTransfer(result: ComparedResult, context: Context) {
   const { kind, fact, at, request } = result
-  const { run, names } = context
+  const { names } = context
 
   const [timeout] = getNotesOfRequest(result, context, 'abortsUnanswered')
   if (kind === 'rejected' && timeout)
     return `${fact}, because a commit needs the vote of every group, and the coordinator timed out waiting for ${timeout.values['groups']}`
   if (kind === 'rejected' && getNotesOfRequest(result, context, 'abortsUnknown').length > 0)
     return `${fact}, because the coordinator’s new leader found no decision in its log and aborted the transaction`
-  const hasWaitedForVotes = getNotesOfRequest(result, context, 'decidesCommit').length > 0
-  if (kind === 'recovered' && request && request.calledAt < context.from && hasWaitedForVotes)
-    return `${fact}, because the coordinator now has the vote of every group`
-  if (kind !== 'blocked' || !request) return undefined
+  if (kind === 'recovered') return explainRecoveredTransfer(result, context)
+  if ((kind !== 'blocked' && kind !== 'outcome-unknown') || !request) return undefined
 
-  const reached = getReachableServers(request.client, at, context)
-  const servers = run.serversAt(at)
-  if (reached.length === 0 || servers.some(({ id, context: { group } }) => group === 1 && reached.includes(id)))
-    return undefined
+  const isCutOff = getReachableServers(request.client, at, context).length === 0
+  if (isCutOff || reachesFirstGroup(request.client, at, context)) return undefined
   return `${fact}, because G1 coordinates the transaction, and ${names(request.client)} reaches none of its servers`
+}
+
+function reachesFirstGroup(client: NodeId, at: Micros, context: Context): boolean {
+  const reached = getReachableServers(client, at, context)
+  return context.run.serversAt(at).some(({ id, context: { group } }) => group === 1 && reached.includes(id))
+}
+
+function explainRecoveredTransfer(result: ComparedResult, context: Context): string | undefined {
+  const { fact, request } = result
+  const { from, names } = context
+  if (!request) return undefined
+
+  const wasWaiting = request.calledAt < from
+  if (wasWaiting && !reachesFirstGroup(request.client, from - 1, context))
+    return `${fact}, because ${names(request.client)} reaches the coordinating group, G1, again`
+  if (wasWaiting && getNotesOfRequest(result, context, 'decidesCommit').length > 0)
+    return `${fact}, because the coordinator now has the vote of every group`
+  return `${fact}, because each group that it involves has a leader that reaches a majority`
 }

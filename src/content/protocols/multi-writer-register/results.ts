@@ -34,7 +34,7 @@ export const results: ResultRules<State, Config> = {
       case 'different-result':
         return explainStaleRead(result, context)
       case 'blocked':
-        return explainCutOffClient(result, context) ?? explainUnreachableReplica(result, context)
+        return explainUnreachableReplica(result, context) ?? explainCutOffClient(result, context)
       case 'diverged':
         return `${result.fact}, because a replica acknowledges a write without waiting for the others, and replication between them fails`
       case 'delayed':
@@ -138,7 +138,10 @@ function explainTolerated(result: ComparedResult, context: Context) {
   }
 }
 
-function explainRecovered({ fact, at }: ComparedResult, context: Context): string | Partial<Result> | undefined {
+function explainRecovered(
+  { fact, at, request }: ComparedResult,
+  context: Context,
+): string | Partial<Result> | undefined {
   const { config, run, from } = context
   const versions = getVersions(at, context)
   const [winner] = versions
@@ -146,10 +149,15 @@ function explainRecovered({ fact, at }: ComparedResult, context: Context): strin
 
   const before = getVersions(from, context)
   const isChanged = JSON.stringify(before) !== JSON.stringify(versions)
-  if (!isChanged) return `${fact}. The replicas missed no write, so anti-entropy has nothing to repair`
+  if (!isChanged) {
+    const stores = run.serversAt(at).map((server) => JSON.stringify(server.context.disk.store))
+    if (new Set(stores).size === 1)
+      return `${fact}. The replicas store the same data, so anti-entropy has nothing to repair`
+    return request && `${fact}, because any replica serves requests on its own`
+  }
   if (config.order === 'version vector') {
     return getNotesUntil(at, context, 'keepsBoth').length > 0
-      ? `${fact}. Their version vectors show that the writes are concurrent, so the replicas keep them as siblings`
+      ? `${fact}. The version vectors show that the writes are concurrent, so the replicas keep them as siblings`
       : `${fact}, because anti-entropy delivered the missing write, whose version vector supersedes the old value`
   }
   if (versions.some(({ op }) => op !== winner.op)) return undefined

@@ -76,7 +76,10 @@ function getReplicas({ request, at }: ComparedResult, { run }: Context): readonl
 }
 
 function explainLostWrite({ fact, at }: ComparedResult, { action, config, from, names }: Context): string | undefined {
-  if (action.do !== 'crash' || at !== from || config.commandLog !== 'off') return undefined
+  if (at !== from || config.commandLog !== 'off') return undefined
+  if (action.do === 'restart')
+    return `${fact}. Without a command log, a restart cannot bring back what was only in memory`
+  if (action.do !== 'crash') return undefined
   return `${fact}. ${names(action.node)} was the last running replica of that data, and kept it only in memory`
 }
 

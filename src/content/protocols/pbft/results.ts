@@ -1,5 +1,8 @@
-import type { ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { explainWithLeader, type LeaderAlgorithm } from '../../../core/protocol-kit/results/leader.ts'
+import type { Micros } from '../../../core/engine/protocol.ts'
+import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import { describeStopped, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
+import { getRunningServers, getServerIds } from '../../../core/protocol-kit/results/context.ts'
+import { explainWithLeader, withGuarantee, type LeaderAlgorithm } from '../../../core/protocol-kit/results/leader.ts'
 import { getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
 import { isChangingView, type State } from './replica.ts'
 import { getFaultBound, getPrimary, getQuorumSize, type Config } from './spec.ts'
@@ -7,10 +10,54 @@ import { getFaultBound, getPrimary, getQuorumSize, type Config } from './spec.ts
 type Context = ResultContext<State, Config>
 
 export const results: ResultRules<State, Config> = {
-  clocks: () =>
-    'PBFT uses clocks only for timeouts, so a wrong clock can start a view change but cannot reorder requests',
+  clocks: ({ config }) =>
+    withGuarantee(
+      'PBFT uses clocks only for timeouts, so a wrong clock can make a replica suspect the primary',
+      'but cannot reorder requests',
+      config.rules,
+    ),
 
-  explain: (result, context) => explainWithLeader(result, context, describePbft(context)),
+  explain: (result, context) =>
+    explainFutileViewChange(result, context) ??
+    explainLostReply(result, context) ??
+    explainWithLeader(result, context, describePbft(context)),
+}
+
+/** A new primary is no recovery if a request that is waiting for it gets no result in its view either. */
+function explainFutileViewChange({ kind, at }: ComparedResult, context: Context): Partial<Result> | undefined {
+  const { run, config, names, formatRequest } = context
+  if (kind !== 'failover') return undefined
+
+  const getView = (time: Micros) =>
+    Math.max(
+      ...getRunningServers(time, context).map(({ context: replica }) => (isChangingView(replica) ? 0 : replica.view)),
+    )
+  const request = run
+    .worldAt(run.to)
+    .operations.find(({ calledAt, returnedAt = run.to }) => calledAt <= at && getView(returnedAt) > getView(at))
+  if (!request) return undefined
+
+  const subject = `${names(request.client)}’s ${formatRequest(request)}`
+  const need = getQuorumSize({ members: getServerIds(at, context) }, config)
+  const text = `too few replicas collected a quorum of ${need} for ${subject} in time, so the view changes without a result`
+  return { kind: request.outcome === 'ok' ? 'delayed' : 'blocked', text, detail: describeObstacles(at, context) }
+}
+
+/** Returns the replicas that have stopped, and a pair of running replicas that cannot communicate. */
+function describeObstacles(at: Micros, context: Context): string {
+  const running = getRunningServers(at, context).map(({ id }) => id)
+  const separation = running.map((id) => describeUnreachable(id, running, at, context)).find(Boolean)
+  return [describeStopped(getServerIds(at, context), at, context), separation].filter(Boolean).join(', and ')
+}
+
+/** Explains a tolerated cut between a replica and a client. */
+function explainLostReply({ kind, fact, at, request }: ComparedResult, context: Context): string | undefined {
+  const { action } = context
+  if (kind !== 'tolerated' || action.do !== 'cut') return undefined
+  if (action.from !== request?.client && action.to !== request?.client) return undefined
+
+  const { length } = getServerIds(at, context)
+  return `${fact}, because a client needs matching replies from only f + 1 = ${getFaultBound(length) + 1} of ${length} replicas`
 }
 
 function describePbft(context: Context): LeaderAlgorithm<State> {
@@ -29,6 +76,7 @@ function describePbft(context: Context): LeaderAlgorithm<State> {
       election: 'for a view change',
     },
     timeoutNotes: ['suspects'],
+    timeoutsNeeded: matchingReplies,
     lost: {
       prePrepare: quorum,
       prepare: quorum,

@@ -53,6 +53,12 @@ function getCommitQuorum({ id, context: { members, disk } }: NodeState<State>, {
 
 const RESENDS = 'the next heartbeat shows the primary which entries the backup lacks'
 
+function explainLostHeartbeat({ config, run }: Context): string | undefined {
+  if (config.failover === 'manual') return 'with manual failover, a backup never promotes itself'
+  const hasTimedOut = run.notes('soundsOut', 'tookOver').length > 0
+  return hasTimedOut ? undefined : 'the next one arrives before the backup’s failure detection timeout'
+}
+
 function describePrimaryBackup(context: Context): LeaderAlgorithm<State> {
   const { config, names } = context
   return {
@@ -67,7 +73,7 @@ function describePrimaryBackup(context: Context): LeaderAlgorithm<State> {
     lost: {
       ship: `${RESENDS}, and it resends them`,
       shipAck: 'the backup acknowledges its whole log again in its reply to the next heartbeat',
-      heartbeat: 'a backup cannot replace the primary while a majority still receives its heartbeats',
+      heartbeat: explainLostHeartbeat(context),
     },
     duplicated: 'log entries have fixed positions and requests have IDs, so a copy changes nothing',
 

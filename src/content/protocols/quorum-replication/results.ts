@@ -45,6 +45,8 @@ function explainStaleRead({ fact, check }: ComparedResult, context: Context): st
   return `${fact}. With R = ${r}, W = ${w} and N = ${n}, the quorums need not overlap`
 }
 
+const formatShortfall = (count: string | number | undefined): string => (count === 0 ? 'none' : `only ${count}`)
+
 function explainMissingQuorum(result: ComparedResult, context: Context) {
   const { fact, request } = result
   const { config, run, names } = context
@@ -56,16 +58,21 @@ function explainMissingQuorum(result: ComparedResult, context: Context) {
   const { node, at, values } = failure
   const { count, needed } = values
   if (failure.note === 'leavesOpen') {
-    const text = `only ${count} of the W = ${needed} required replicas acknowledged ${context.formatRequest(request)} in time, and a partial write cannot be undone`
+    const text = `${formatShortfall(count)} of the W = ${needed} required replicas acknowledged ${context.formatRequest(request)} in time, and a partial write cannot be undone`
     return { kind: 'outcome-unknown' as const, at: Math.max(at, result.at), text }
   }
 
   const voters = run.serversAt(at).map(({ id }) => id)
   const quorum = { node, voters, need: Number(needed), noun: 'replicas' }
   const writesBack = getNotesOfRequest(result, context, 'writesBack').some((note) => note.node === node)
-  const reason =
-    describeMissingQuorum(quorum, writesBack ? 'to write the value back' : 'for a quorum', run.worldAt(at), context) ??
-    `${names(node)} got only ${count} of the ${needed} responses of a quorum in time`
+  const purpose = writesBack ? 'to write the value back' : 'for a quorum'
+
+  // The network explains the failure only if it has not changed since the call.
+  const [atCall, atFailure] = [request.calledAt, at].map((time) =>
+    describeMissingQuorum(quorum, purpose, run.worldAt(time), context),
+  )
+  const tooFew = `${names(node)} got ${formatShortfall(count)} of the ${needed} responses of a quorum in time`
+  const reason = atCall === atFailure ? (atFailure ?? tooFew) : tooFew
   return { at: Math.max(at, result.at), text: `${fact}, because ${reason}` }
 }
 
@@ -104,8 +111,14 @@ function explainTolerated(result: ComparedResult, context: Context) {
   return `${length} of ${n} replicas are still enough for W = ${w} and R = ${r}, so ${fact}`
 }
 
-function explainRecovered({ fact, at }: ComparedResult, context: Context): string {
+function explainRecovered({ fact, at, request }: ComparedResult, context: Context): string {
   const [repair] = getNotesUntil(at, context, 'isRepaired')
   if (repair) return `${fact}. Read repair sent the newest value to ${context.names(repair.node)}`
-  return `${fact}. Each write goes to all replicas, so it also replaces the old value of a replica that was away`
+  if (!request) return `${fact}, because each write goes to all replicas, and replaces an old value`
+
+  const { n, r, w } = getSizes(context)
+  if (context.config.withoutQuorum !== 'refuse') return fact
+  const need = request.op.op === 'read' ? `R = ${r}` : `W = ${w}`
+  const { length } = getReachableServers(request.client, at, context)
+  return `${fact}, because it needs ${need} of ${n} replicas, and ${context.names(request.client)} now reaches ${length}`
 }

@@ -1,5 +1,5 @@
 import type { ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { explainWithLeader, type LeaderAlgorithm } from '../../../core/protocol-kit/results/leader.ts'
+import { explainWithLeader, withGuarantee, type LeaderAlgorithm } from '../../../core/protocol-kit/results/leader.ts'
 import { getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import type { State } from './server.ts'
@@ -9,7 +9,11 @@ export const results: ResultRules<State, Config> = {
   clocks: ({ config }) =>
     config.readMode === 'lease'
       ? 'Raft uses clocks for timeouts and for the leader’s read lease, and no read has been stale so far'
-      : 'Raft uses clocks only for timeouts, so a wrong clock can start an election but cannot corrupt the log',
+      : withGuarantee(
+          'Raft uses clocks only for timeouts, so a wrong clock can start an election',
+          'but cannot corrupt the log',
+          config.rules,
+        ),
 
   explain: (result, context) => explainWithLeader(result, context, describeRaft(context)),
 }

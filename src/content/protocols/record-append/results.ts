@@ -2,7 +2,7 @@ import type { ComparedResult, ResultContext, ResultRules } from '../../../core/e
 import { describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
 import { getServerIds, isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import { describeMissingQuorum } from '../../../core/protocol-kit/results/quorum.ts'
-import { explainDelay, explainToleratedMessage } from '../../../core/protocol-kit/results/requests.ts'
+import { explainDelay, explainSlowLink, explainToleratedMessage } from '../../../core/protocol-kit/results/requests.ts'
 import type { State } from './protocol.ts'
 
 type Context = ResultContext<State>
@@ -14,6 +14,8 @@ export const results: ResultRules<State> = {
     switch (result.kind) {
       case 'blocked':
         return explainBlocked(result, context)
+      case 'outcome-unknown':
+        return explainSlowLink(result, 'the client gives up after its retries', context)
       case 'delayed':
         return explainRetry(result, context) ?? explainDelay(result, context)
       case 'tolerated':
@@ -64,8 +66,13 @@ function explainTolerated(result: ComparedResult, context: Context) {
         ? 'only a client’s request gets a new offset, so the record is not stored again'
         : undefined,
   })
-  const reason = isComplete ? `${fact}, because the primary still gets the record to every replica` : undefined
-  return retry ?? aboutMessage ?? reason
+  if (retry ?? aboutMessage) return retry ?? aboutMessage
+  if (isComplete) return `${fact}, because the primary still gets the record to every replica`
+
+  const isEarly = request?.op.op === 'append' && !context.config.rules['all-copies-first']
+  return isEarly
+    ? `${fact}, but only because a disabled safety rule lets the primary reply before every replica has the record`
+    : undefined
 }
 
 function explainRecovered(result: ComparedResult, context: Context) {
@@ -74,7 +81,7 @@ function explainRecovered(result: ComparedResult, context: Context) {
   if (!context.config.rules['all-copies-first'] || result.request?.op.op !== 'append') return undefined
 
   const gaps = run.notes('leavesGap').filter((note) => note.at <= at)
-  const text = `${fact}, because the primary reaches every replica again`
+  const text = `${fact}, because the primary gets the record to every replica`
   if (gaps.length === 0) return text
   return {
     text,

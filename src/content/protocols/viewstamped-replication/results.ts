@@ -1,5 +1,5 @@
 import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { explainWithLeader, type LeaderAlgorithm } from '../../../core/protocol-kit/results/leader.ts'
+import { explainWithLeader, withGuarantee, type LeaderAlgorithm } from '../../../core/protocol-kit/results/leader.ts'
 import { getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { plural } from '../../../lib/format-text.ts'
@@ -8,10 +8,15 @@ import { getStatus, type State } from './server.ts'
 type Context = ResultContext<State>
 
 export const results: ResultRules<State> = {
-  clocks: () =>
-    'replicas use clocks only for timeouts, so a wrong clock can start a view change but cannot corrupt the log',
+  clocks: ({ config }) =>
+    withGuarantee(
+      'replicas use clocks only for timeouts, so a wrong clock can start a view change',
+      'but cannot corrupt the log',
+      config.rules,
+    ),
 
   explain(result, context) {
+    if (result.kind === 'lost-write') return explainLostWrite(result, context)
     const stuck = result.kind === 'blocked' ? explainStuckRecovery(result, context) : undefined
     return stuck ?? explainWithLeader(result, context, describeViewstampedReplication(context))
   },
@@ -63,6 +68,11 @@ function describeViewstampedReplication(context: Context): LeaderAlgorithm<State
         : `a replica that is behind gets the missing operations from the primary, ${names(id)}`
     },
   }
+}
+
+function explainLostWrite({ fact, at }: ComparedResult, { action, from, names }: Context): string | undefined {
+  if (action.do !== 'crash' || at !== from) return undefined
+  return `${fact}. Replicas keep their logs only in memory, and ${names(action.node)} had the last copy`
 }
 
 /** Explains why replicas that have lost their logs never finish their recovery. */

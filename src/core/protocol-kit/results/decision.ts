@@ -71,8 +71,7 @@ export function findDecisionResults<S extends Decider>(
   const subject = ids.length > 3 ? `all ${ids.length} ${noun}` : names(...ids)
   const fact = `${subject} ${ids.length > 1 ? 'decide' : 'decides'} ${decision}`
   const text = `${fact}, because ${explainAgreement(correct, at)}`
-  if (isRepair) return [{ kind: 'recovered', at, text }]
-  if (usual === decision) return [{ kind: 'tolerated', at, text }]
+  if (usual === decision) return [{ kind: isRepair ? 'recovered' : 'tolerated', at, text }]
   return [{ kind: 'different-result', at, text, detail: `Without your faults, the decision is ${usual}.` }]
 }
 

@@ -24,6 +24,8 @@ export interface LeaderAlgorithm<S> extends MessageReasons {
   }
   /** The notes with which a server starts to replace the leader. */
   readonly timeoutNotes: readonly string[]
+  /** How many servers must time out to replace the leader. Default: 1. */
+  readonly timeoutsNeeded?: number
   isLeader(server: NodeState<S>): boolean
   getEpoch(server: NodeState<S>): number
   /** The quorum that makes `server` the leader. */
@@ -49,6 +51,9 @@ export function explainWithLeader<S>(
     case 'blocked':
     case 'rejected':
       return explainCutOffClient(result, context) ?? explainUnavailable(result, context, algorithm)
+    case 'different-result':
+      // A message that one follower lacks is not why a request returns another value.
+      return result.fact
     case 'delayed':
       return explainDelay(result, context)
     case 'tolerated':
@@ -59,6 +64,10 @@ export function explainWithLeader<S>(
       return undefined
   }
 }
+
+/** Returns `rule` with the `guarantee` that follows from it, which holds only if all safety rules are on. */
+export const withGuarantee = (rule: string, guarantee: string, rules: Readonly<Record<string, boolean>>): string =>
+  Object.values(rules).every(Boolean) ? `${rule} ${guarantee}` : rule
 
 /** Returns the leaders, including those that are down, newest first. */
 const getLeaders = <S>(at: Micros, { run }: Context<S>, algorithm: LeaderAlgorithm<S>): readonly NodeState<S>[] =>
@@ -114,7 +123,9 @@ function describeFailoverCause<S>(
       return `${names(disrupter.id)} timed out while cut off, and its higher ${words.epoch} deposed ${names(former.id)}`
   }
 
-  const timeout = getNotesUntil(at, context, ...algorithm.timeoutNotes).find(({ node }) => voters.includes(node))
+  const timeouts = getNotesUntil(at, context, ...algorithm.timeoutNotes).filter(({ node }) => voters.includes(node))
+  const watchers = [...new Set(timeouts.map(({ node }) => node))]
+  const timeout = timeouts.find(({ node }) => node === watchers[(algorithm.timeoutsNeeded ?? 1) - 1])
   if (!former || !timeout) return undefined
   return describeTimeoutCause({ watcher: timeout.node, peer: former.id, signal: words.signal }, timeout.at, context)
 }
@@ -186,8 +197,10 @@ function explainRecovered<S>(
 
   const client = request && request.calledAt < from ? request.client : undefined
   const available = client === undefined ? undefined : findAvailableLeader(client, at, context, algorithm)
-  if (client !== undefined && available && !findAvailableLeader(client, from - 1, context, algorithm))
-    return `${fact}, because ${names(client)} now reaches a ${words.leader}, ${names(available.id)}, that has ${words.quorum}`
+  if (client !== undefined && available && !findAvailableLeader(client, from - 1, context, algorithm)) {
+    const quorum = getCommitQuorum(available, algorithm).need > 1 ? `, that has ${words.quorum}` : ''
+    return `${fact}, because ${names(client)} now reaches a ${words.leader}, ${names(available.id)}${quorum}`
+  }
 
   const leader = leaders.find(
     (server) => !('node' in action) || algorithm.getQuorum(server).voters.some((id) => id === action.node),

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../engine/protocol.ts'
 import type { ComparedResult, Result } from '../../engine/protocol/results.ts'
 import { describeLoss, describeLossCause, describeUnreachable, formatSlowLink } from './causes.ts'
-import { getReachableServers, isClockFault, type Context } from './context.ts'
+import { getReachableServers, getServerIds, isClockFault, type Context } from './context.ts'
 import { getNotesOfRequest } from './notes.ts'
 
 /** Adds reasons to the results of requests and milestones, for `explain`. */
@@ -46,6 +46,11 @@ export function explainToleratedMessage(
   const isOnLink = ({ from, to }: { from: NodeId; to: NodeId }) =>
     (from === action.from && to === action.to) || (isTwoWay && from === action.to && to === action.from)
   if (!run.events.some((event) => event.kind === 'send' && isOnLink(event.messageId))) {
+    // A client's next request may go to another server.
+    const servers = getServerIds(at, context)
+    if (!servers.includes(action.from) || !servers.includes(action.to))
+      return { text: `${fact}, because none of this request’s messages uses the faulty link` }
+
     const [from, to] = [names(action.from), names(action.to)]
     const silence = isTwoWay ? `${from} and ${to} send each other no messages` : `${from} sends no messages to ${to}`
     return { text: `${fact} without this link, because ${silence}` }

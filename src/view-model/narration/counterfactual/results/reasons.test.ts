@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest'
+import { SandboxUser } from './testing/sandbox-faults.ts'
+
+const open = async (slug: string, knobs = {}) => (await SandboxUser.open(slug, knobs)).wait(25)
+const getLastSentence = ({ answer }: SandboxUser) => answer.results.at(-1)?.text
+
+test('a PBFT view change that does not help the waiting request is no failover', async () => {
+  const user = (await open('pbft-5')).act({ do: 'pause', node: 'n3' }).wait(13)
+  user.act({ do: 'cut', from: 'n5', to: 'n1', oneWay: true })
+  expect(getLastSentence(user)).toMatch(/^(Blocked|Delayed): .* view/)
+})
+
+test('a quorum request that spans two partitions is not explained by the second alone', async () => {
+  const user = (await open('quorums-4')).cutOff(['n2', 'n3']).wait(3).cutOff(['n1', 'n4'])
+  expect(getLastSentence(user)).toMatch(/^Rejected: .* of the 3 responses of a quorum in time/)
+})
+
+test('a restarted server of a chain is followed until it has rejoined', async () => {
+  const user = (await open('chain-replication')).act({ do: 'crash', node: 'n2' }).wait(11)
+  user.act({ do: 'restart', node: 'n2' })
+  expect(getLastSentence(user)).toContain('The chain is now S1 → S3 → S2')
+})
+
+test('a cut between a client and one replica says nothing about later requests', async () => {
+  const user = (await open('commit-wait-2')).act({ do: 'cut', from: 'n1', to: 'c1' })
+  expect(getLastSentence(user)).not.toContain('send each other no messages')
+})
+
+test('a wiped process does not claim to lose no event', async () => {
+  const user = (await open('checkpointing')).act({ do: 'wipe', node: 'n1' })
+  expect(getLastSentence(user)).toContain('P1 loses its events and checkpoints with its disk')
+})
