@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import { describeLoss, describeStopped, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
 import { getTarget, isClockFault } from '../../../core/protocol-kit/results/context.ts'
@@ -84,9 +84,14 @@ function findSample(server: NodeId, context: Context): Result | undefined {
   const involved = 'from' in action && 'to' in action ? [action.from, action.to] : [target]
   const client = involved.find((id) => id !== server)
   const request = run.notes('requests').find(({ node }) => client === undefined || node === client)
-  const sample = run
-    .notes('measures', 'measuresNtp')
-    .find(({ node, values }) => node === request?.node && Number(values['origin']) >= Number(request.values['origin']))
+  const samples = run.notes('measures', 'measuresNtp').filter(({ node }) => node === request?.node)
+  const firstNew = samples.find(({ values }) => Number(values['origin']) >= Number(request?.values['origin']))
+
+  // An exchange that was in flight can be the first to see the server's changed clock.
+  const [largest] = samples
+    .filter(({ id }) => id <= (firstNew?.id ?? -1))
+    .toSorted((a, b) => getSize(b.values['offset']) - getSize(a.values['offset']))
+  const sample = isClockFault(context) && target === server ? largest : firstNew
   if (!sample) return undefined
 
   const { node, at, values } = sample
@@ -114,6 +119,9 @@ function findSample(server: NodeId, context: Context): Result | undefined {
 
 type NoteValue = string | number | undefined
 
+/** Returns the absolute value of a signed number in a note. */
+const getSize = (value: NoteValue): number => Number(String(value).replace(/^\D/, ''))
+
 function describeSample(
   client: string,
   delay: NoteValue,
@@ -135,7 +143,13 @@ function describeSample(
 function findRound(coordinator: NodeId, context: Context): Result | undefined {
   const { run, isRepair, names, config, action } = context
   const [start] = run.notes('polls')
-  const end = start && run.notes('averages').find(({ id }) => id > start.id)
+  const discardsTarget = ({ at }: { at: Micros }) =>
+    run.serversAt(at)[0]?.context.result?.clocks.some(({ node, isUsed }) => node === getTarget(context) && !isUsed)
+
+  // A round that was in progress can be the first to see a changed clock.
+  const rounds = run.notes('averages')
+  const correcting = isClockFault(context) ? rounds.slice(0, 1).find(discardsTarget) : undefined
+  const end = correcting ?? (start && rounds.find(({ id }) => id > start.id))
   const servers = end ? run.serversAt(end.at) : []
   const clocks = servers[0]?.context.result?.clocks
   if (!end || !clocks) return undefined

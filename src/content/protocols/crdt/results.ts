@@ -4,6 +4,7 @@ import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import {
   explainCutOffClient,
   explainDelay,
+  explainSlowLink,
   explainToleratedMessage,
   explainUnreachableReplica,
 } from '../../../core/protocol-kit/results/requests.ts'
@@ -24,6 +25,9 @@ export const results: ResultRules<State, Config> = {
     switch (result.kind) {
       case 'blocked':
         return explainUnreachableReplica(result, context) ?? explainCutOffClient(result, context)
+      case 'outcome-unknown':
+        // A replica responds without the others, so their lost messages do not make it late.
+        return result.request?.late && (explainSlowLink(result, 'the response comes too late', context) ?? result.fact)
       case 'diverged':
         return explainDiverged(result, context)
       case 'delayed':

@@ -216,5 +216,5 @@ function explainAgreement({ run, config, action, from, names }: Context): string
   if (lost.message.type === 'coordinator') return `${names(lost.to)} knows the winner from another announcement`
   if (lost.message.type === 'election')
     return 'the highest id announces itself to all, whichever node’s ELECTION reaches it'
-  return 'one ANSWER or COORDINATOR from any higher id is enough to stop a node from declaring itself the winner'
+  return 'a node gives up after any one ANSWER or COORDINATOR from a higher id'
 }

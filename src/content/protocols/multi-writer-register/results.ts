@@ -6,6 +6,7 @@ import { getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
 import {
   explainCutOffClient,
   explainDelay,
+  explainSlowLink,
   explainToleratedMessage,
   explainUnreachableReplica,
 } from '../../../core/protocol-kit/results/requests.ts'
@@ -35,6 +36,9 @@ export const results: ResultRules<State, Config> = {
         return explainStaleRead(result, context)
       case 'blocked':
         return explainUnreachableReplica(result, context) ?? explainCutOffClient(result, context)
+      case 'outcome-unknown':
+        // A replica responds without the others, so their lost messages do not make it late.
+        return result.request?.late && (explainSlowLink(result, 'the response comes too late', context) ?? result.fact)
       case 'diverged':
         return `${result.fact}, because a replica acknowledges a write without waiting for the others, and replication between them fails`
       case 'delayed':
@@ -153,6 +157,7 @@ function explainRecovered(
     const stores = run.serversAt(at).map((server) => JSON.stringify(server.context.disk.store))
     if (new Set(stores).size === 1)
       return `${fact}. The replicas store the same data, so anti-entropy has nothing to repair`
+    if (getNotesUntil(at, context, 'asksFirst').length > 0) return undefined
     return request && `${fact}, because any replica serves requests on its own`
   }
   if (config.order === 'version vector') {

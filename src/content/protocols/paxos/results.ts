@@ -26,7 +26,9 @@ export const results: ResultRules<State> = {
   explain(result, context) {
     switch (result.kind) {
       case 'blocked':
-        return explainCutOffClient(result, context) ?? explainBlocked(result, context)
+        return (
+          explainCutOffClient(result, context) ?? explainBlocked(result, context) ?? explainRetries(result, context)
+        )
       case 'different-result':
         return explainOtherValue(result, context)
       case 'delayed':
@@ -51,6 +53,15 @@ function explainBlocked({ request, at }: ComparedResult, context: Context): stri
   const proposer = reached.find((id) => id === request?.op.to) ?? reached[0]
   if (proposer === undefined) return undefined
   return describeMissingQuorum(getQuorum(proposer, context), 'to get a value chosen', context.run.worldAt(at), context)
+}
+
+function explainRetries(result: ComparedResult, context: Context): Partial<Result> | undefined {
+  const { fact, at, request, undelivered } = result
+  const [, retry] = getNotesOfRequest(result, context, 'triesAgain').filter(({ node }) => node === request?.op.to)
+  if (!retry || undelivered.length > 0) return undefined
+
+  const text = `${fact}, because ${context.names(retry.node)} keeps timing out before a majority accepts its proposal`
+  return { text, at: Math.max(at, retry.at) }
 }
 
 function explainOtherValue({ fact, at }: ComparedResult, context: Context): Partial<Result> | undefined {

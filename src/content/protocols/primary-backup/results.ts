@@ -55,8 +55,10 @@ const RESENDS = 'the next heartbeat shows the primary which entries the backup l
 
 function explainLostHeartbeat({ config, run }: Context): string | undefined {
   if (config.failover === 'manual') return 'with manual failover, a backup never promotes itself'
-  const hasTimedOut = run.notes('soundsOut', 'tookOver').length > 0
-  return hasTimedOut ? undefined : 'the next one arrives before the backup’s failure detection timeout'
+  if (run.notes('elected', 'tookOver').length > 0) return undefined
+  return run.notes('soundsOut').length > 0
+    ? 'a backup that times out gets no majority to replace the primary'
+    : 'the next one arrives before the backup’s failure detection timeout'
 }
 
 function describePrimaryBackup(context: Context): LeaderAlgorithm<State> {

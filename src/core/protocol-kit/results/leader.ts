@@ -187,7 +187,7 @@ function explainTolerated<S>(result: ComparedResult, context: Context<S>, algori
 }
 
 function explainRecovered<S>(
-  { fact, at, request }: ComparedResult,
+  { fact, at, request, detail = '' }: ComparedResult,
   context: Context<S>,
   algorithm: LeaderAlgorithm<S>,
 ) {
@@ -205,7 +205,14 @@ function explainRecovered<S>(
   const leader = leaders.find(
     (server) => !('node' in action) || algorithm.getQuorum(server).voters.some((id) => id === action.node),
   )
-  return leader && `${fact}. ${capitalize(algorithm.describeCatchUp(leader, at))}`
+  if (!leader) return undefined
+
+  // A request does not wait for a server that is catching up.
+  const catchUp = capitalize(algorithm.describeCatchUp(leader, at))
+  const serving = request && action.do === 'heal' && findAvailableLeader(request.client, at, context, algorithm)
+  if (!serving) return `${fact}. ${catchUp}`
+  const text = `${fact}, because the ${words.leader}, ${names(serving.id)}, reaches ${words.quorum}`
+  return { text, detail: `${catchUp}. ${detail}`.trim() }
 }
 
 /** Returns a leader that the client reaches, and that reaches enough servers to commit a request. */
