@@ -1,6 +1,6 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeLoss, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
+import { describeLoss, describeStopped, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
 import { getTarget, isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import { countWithNoun, plural } from '../../../lib/format-text.ts'
 import type { State } from './protocol.ts'
@@ -30,7 +30,11 @@ export const results: ResultRules<State, Config> = {
 function findCutOff(server: NodeId, others: readonly NodeId[], context: Context): Result | undefined {
   const { run, from, names, config } = context
   const running = run.serversAt(run.to).flatMap(({ id, up }) => (up === 'up' ? id : []))
-  if (running.length === 0) return { kind: 'blocked', at: from, text: 'no node is left running that could synchronize' }
+  if (running.length === 0) {
+    const title = config.algorithm === 'berkeley' ? 'coordinator' : 'time server'
+    const text = `no clock can synchronize without the ${title}, and ${describeStopped([server], run.to, context)}`
+    return { kind: 'blocked', at: from, text, detail: 'No other node is running either' }
+  }
 
   const cutOff = others.filter((id) => running.includes(id) && describeUnreachable(id, [server], run.to, context))
   if (cutOff.length === 0) return undefined
@@ -55,6 +59,12 @@ function findLostMessage(server: NodeId, context: Context): Result | undefined {
   const lost = run.undelivered.find(({ why }) => why === 'dropped' || why === 'lost')
   if (!lost || isClockFault(context) || context.isRepair) return undefined
 
+  // Over a slow link, the later rounds may time out too.
+  const isSlow = run
+    .worldAt(lost.at)
+    .links.some(({ from, to, slowUs }) => from === lost.from && to === lost.to && slowUs > 0)
+  if (isSlow && config.algorithm === 'berkeley') return undefined
+
   const node = names(lost.from === server ? lost.to : lost.from)
   const retry = config.algorithm === 'berkeley' ? 'a later round' : 'a later request'
   const text = `${describeLoss(lost, context)} and is not resent, so ${node} misses one correction and drifts until ${retry}`
@@ -74,9 +84,14 @@ function findSample(server: NodeId, context: Context): Result | undefined {
   const involved = 'from' in action && 'to' in action ? [action.from, action.to] : [target]
   const client = involved.find((id) => id !== server)
   const request = run.notes('requests').find(({ node }) => client === undefined || node === client)
-  const sample = run
-    .notes('measures', 'measuresNtp')
-    .find(({ node, values }) => node === request?.node && Number(values['origin']) >= Number(request.values['origin']))
+  const samples = run.notes('measures', 'measuresNtp').filter(({ node }) => node === request?.node)
+  const firstNew = samples.find(({ values }) => Number(values['origin']) >= Number(request?.values['origin']))
+
+  // An exchange that was in flight can be the first to see the server's changed clock.
+  const [largest] = samples
+    .filter(({ id }) => id <= (firstNew?.id ?? -1))
+    .toSorted((a, b) => getSize(b.values['offset']) - getSize(a.values['offset']))
+  const sample = isClockFault(context) && target === server ? largest : firstNew
   if (!sample) return undefined
 
   const { node, at, values } = sample
@@ -104,6 +119,9 @@ function findSample(server: NodeId, context: Context): Result | undefined {
 
 type NoteValue = string | number | undefined
 
+/** Returns the absolute value of a signed number in a note. */
+const getSize = (value: NoteValue): number => Number(String(value).replace(/^\D/, ''))
+
 function describeSample(
   client: string,
   delay: NoteValue,
@@ -114,7 +132,7 @@ function describeSample(
   if (action.do === 'duplicate')
     return `${client} uses only the first response to each request, and ignores a duplicate`
   if (action.do === 'wipe')
-    return `${client} needs no stored state to synchronize, because one new exchange measures the offset`
+    return `a node needs no stored state to synchronize, because one new exchange measures the offset`
   if (best !== undefined)
     return `${client}’s clock filter prefers an earlier sample, with a delay of ${best} ms instead of ${delay} ms`
   return `${client} still synchronizes, but its error bound grows with the round trip: ${delay} ms gives ±${bound} ms`
@@ -125,7 +143,13 @@ function describeSample(
 function findRound(coordinator: NodeId, context: Context): Result | undefined {
   const { run, isRepair, names, config, action } = context
   const [start] = run.notes('polls')
-  const end = start && run.notes('averages').find(({ id }) => id > start.id)
+  const discardsTarget = ({ at }: { at: Micros }) =>
+    run.serversAt(at)[0]?.context.result?.clocks.some(({ node, isUsed }) => node === getTarget(context) && !isUsed)
+
+  // A round that was in progress can be the first to see a changed clock.
+  const rounds = run.notes('averages')
+  const correcting = isClockFault(context) ? rounds.slice(0, 1).find(discardsTarget) : undefined
+  const end = correcting ?? (start && rounds.find(({ id }) => id > start.id))
   const servers = end ? run.serversAt(end.at) : []
   const clocks = servers[0]?.context.result?.clocks
   if (!end || !clocks) return undefined

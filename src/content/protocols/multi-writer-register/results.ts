@@ -6,6 +6,7 @@ import { getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
 import {
   explainCutOffClient,
   explainDelay,
+  explainSlowLink,
   explainToleratedMessage,
   explainUnreachableReplica,
 } from '../../../core/protocol-kit/results/requests.ts'
@@ -34,7 +35,10 @@ export const results: ResultRules<State, Config> = {
       case 'different-result':
         return explainStaleRead(result, context)
       case 'blocked':
-        return explainCutOffClient(result, context) ?? explainUnreachableReplica(result, context)
+        return explainUnreachableReplica(result, context) ?? explainCutOffClient(result, context)
+      case 'outcome-unknown':
+        // A replica responds without the others, so their lost messages do not make it late.
+        return result.request?.late && (explainSlowLink(result, 'the response comes too late', context) ?? result.fact)
       case 'diverged':
         return `${result.fact}, because a replica acknowledges a write without waiting for the others, and replication between them fails`
       case 'delayed':
@@ -138,7 +142,10 @@ function explainTolerated(result: ComparedResult, context: Context) {
   }
 }
 
-function explainRecovered({ fact, at }: ComparedResult, context: Context): string | Partial<Result> | undefined {
+function explainRecovered(
+  { fact, at, request }: ComparedResult,
+  context: Context,
+): string | Partial<Result> | undefined {
   const { config, run, from } = context
   const versions = getVersions(at, context)
   const [winner] = versions
@@ -146,10 +153,16 @@ function explainRecovered({ fact, at }: ComparedResult, context: Context): strin
 
   const before = getVersions(from, context)
   const isChanged = JSON.stringify(before) !== JSON.stringify(versions)
-  if (!isChanged) return `${fact}. The replicas missed no write, so anti-entropy has nothing to repair`
+  if (!isChanged) {
+    const stores = run.serversAt(at).map((server) => JSON.stringify(server.context.disk.store))
+    if (new Set(stores).size === 1)
+      return `${fact}. The replicas store the same data, so anti-entropy has nothing to repair`
+    if (getNotesUntil(at, context, 'asksFirst').length > 0) return undefined
+    return request && `${fact}, because any replica serves requests on its own`
+  }
   if (config.order === 'version vector') {
     return getNotesUntil(at, context, 'keepsBoth').length > 0
-      ? `${fact}. Their version vectors show that the writes are concurrent, so the replicas keep them as siblings`
+      ? `${fact}. The version vectors show that the writes are concurrent, so the replicas keep them as siblings`
       : `${fact}, because anti-entropy delivered the missing write, whose version vector supersedes the old value`
   }
   if (versions.some(({ op }) => op !== winner.op)) return undefined
