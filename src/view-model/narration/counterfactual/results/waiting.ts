@@ -30,10 +30,14 @@ export function findNoOp(edit: UserScriptEdit, { run, from, plan, names }: Compa
   return noEffectYet(from, describeClaim(claim, { plan, isOver: false }))
 }
 
+const IDLE_SECONDS = 2
+
 /** Returns what the run waits for, from the action until its `first` result. */
 export function describeWaiting(first: Result | undefined, comparison: Comparison): readonly Result[] {
   const { from, plan, names } = comparison
-  if (!first) return [noEffectYet(from, describeIdleRun(comparison))]
+  // The requests that follow a fault are added a moment after it, so the run is not called idle at once.
+  const idle = noEffectYet(from + IDLE_SECONDS * comparison.second, describeIdleRun(comparison))
+  if (!first) return [noEffectYet(from, 'waiting for a request or a message'), idle]
 
   const work = `waiting for ${describePendingWork(first, comparison)}`
   const timer = findDecisiveTimer(first, comparison)
