@@ -19,7 +19,7 @@ const DROP_WAIT_SECONDS = 3
 /** The undo history just after `prepareDrop` has added a request. */
 const historyAfterDropRequest = new WeakMap<Player, PlayerSession['past']>()
 
-/** The players that `prepareDrop` has rewound. A synchronous run has paused by itself at its end, so it must be resumed. */
+/** The players that `prepareDrop` has rewound. */
 const rewoundForDrop = new WeakSet<Player>()
 
 /** Returns the user's latest fault or repair up to the playhead. */
@@ -75,9 +75,11 @@ function interruptsWork(action: Intervention, { timeline, plan }: Run, { operati
 }
 
 function rerunWith(action: Intervention, player: Player): void {
-  if (rewoundForDrop.delete(player) && action.do === 'drop') return player.play()
-
   const run = player.run()
+  // A synchronous run pauses by itself at its end. Any other pause is the user's, who may be placing more faults.
+  const isSynchronous = run.plan.protocol.rounds?.(run.plan.config) !== undefined
+  if (rewoundForDrop.delete(player) && action.do === 'drop' && isSynchronous) return player.play()
+
   const at = msToMicros(action.atMs)
   const others = run.plan.script.filter((entry) => !isFault(entry) || entry.atMs !== action.atMs)
   if (!isFault(action) || 'sentAtMs' in action || !hasFinished(run.edit(others), at)) return
@@ -86,7 +88,10 @@ function rerunWith(action: Intervention, player: Player): void {
   getTrafficLog(player).record(subtractInterventions(rerun.plan.script, run.plan.script), 'moved')
   const start = simulateToTime(rerun.timeline, getStartTime(run))
   const rewound = { ...player.session(), exactAt: start.at, moment: start }
-  player.setSession(withShownRun(rewound, { run: rerun, frontier: start }), true)
+  player.setSession(
+    withShownRun(rewound, { run: rerun, frontier: start }),
+    isSynchronous || player.getState().status === 'playing',
+  )
 }
 
 /**

@@ -99,6 +99,13 @@ describe('an algorithm that runs only once', () => {
     expect(getAdded(player)).toEqual([])
   })
 
+  it('stays paused if the user has paused it', async () => {
+    const { player, sandbox } = await openAfterOpening('paxos')
+    player.intervene({ do: 'crash', node: 'n2' })
+    followAction(player, sandbox)
+    expect(player.getState()).toMatchObject({ status: 'paused', at: 0 })
+  })
+
   it('runs again without a fault that the user has repaired', async () => {
     const user = (await openAfterOpening('paxos')).cutOff(['n1']).wait(20).act({ do: 'heal' }).wait(100)
     expect(getAdded(user.act({ do: 'crash', node: 'n2' }).player)).toMatchObject([{ do: 'crash' }])

@@ -45,10 +45,15 @@ export function buildResultCaption(
     }
   }
 
-  const isMoved = getTrafficLog(player).getOrigin(edit.intervention) === 'moved'
+  const log = getTrafficLog(player)
+  const isMoved = log.getOrigin(edit.intervention) === 'moved'
+  const hasTraffic = run.plan.script.some(
+    (entry) => entry.atMs > edit.intervention.atMs && log.getOrigin(entry) === 'added',
+  )
   const heading = [
     describeEditWithDuration(edit, run, moment, isFromLink),
     isMoved && 'The algorithm runs only once, so it runs again with this fault.',
+    hasTraffic && 'Faultline adds requests to show the effect.',
     isOld && !isWaiting && `Earlier, at ${formatTime(result.at, run.plan)}:`,
   ]
   return {

@@ -46,6 +46,11 @@ describe('primary-backup', () => {
     expect(getLast(user.wait(60).act({ do: 'heal' }))?.kind).toBe('lost-write')
   })
 
+  test('does not say “no effect” after the old primary has stepped down', async () => {
+    const user = (await open('primary-backup')).cutOff(['n1', 'c1']).wait(60).act({ do: 'heal' })
+    expect(user.answer.results.at(-2)?.text).toMatch(/^No result yet/)
+  })
+
   test('loses nothing with majority acknowledgement', async () => {
     const user = (await open('primary-backup', { ack: 'majority' })).cutOff(['n1', 'c1'])
     expect(getLast(user.wait(60).act({ do: 'heal' }))?.kind).toBe('recovered')

@@ -26,7 +26,7 @@ import {
   findViolations,
   getVerdict,
 } from './safety.ts'
-import { describeWaiting, findNoOp } from './waiting.ts'
+import { describeWaiting, findFirstEffectTime, findNoOp } from './waiting.ts'
 
 /** A result as the page shows it. `text` is a whole sentence that begins with the result's name. */
 export type ShownResult = Required<Result>
@@ -63,7 +63,7 @@ export function findFaultAnswer(
     // “Tolerated” would hide a violation that has another cause.
     const unrelated = caused.every(({ kind }) => MILD_KINDS.has(kind)) ? findUnrelatedViolation(comparison) : undefined
     const found = unrelated ? [unrelated] : caused
-    const waiting = describeWaiting(found[0], comparison).filter(({ at }) => at < (found[0]?.at ?? Infinity))
+    const waiting = showWaiting(found[0], comparison)
     const last = found.at(-1)
     const blamed = last && !unrelated ? blame(last, comparison) : []
     const explained = found.map((result) =>
@@ -71,8 +71,24 @@ export function findFaultAnswer(
         ? withBlame(withClockRemark(result, blamed, comparison), blamed, comparison)
         : result,
     )
-    const results = [...waiting, ...explained].map((result) => toShownResult(result, comparison))
+    const results = [...waiting, ...explained.map((result) => toShownResult(result, comparison))]
     return { results, blamed, until }
+  })
+}
+
+/** Returns the sentences before the `first` result. Once the figure shows an effect, they no longer deny one. */
+function showWaiting(first: Result | undefined, comparison: Comparison): readonly ShownResult[] {
+  const effectAt = findFirstEffectTime(comparison)
+  const stages = describeWaiting(first, comparison)
+  const times = [...new Set([...stages.map(({ at }) => at), effectAt])].toSorted((a, b) => a - b)
+
+  return times.flatMap((at) => {
+    const stage = stages.findLast((candidate) => candidate.at <= at)
+    if (!stage || at >= (first?.at ?? Infinity)) return []
+    const shown = toShownResult({ ...stage, at }, comparison)
+    return at < effectAt
+      ? shown
+      : { ...shown, text: shown.text.replace(resultLabels['no-effect-yet'], 'No result yet') }
   })
 }
 
@@ -186,7 +202,7 @@ function describeBlame({ kind }: Result, blamed: readonly Intervention[], { acti
     return 'sentAtMs' in fault ? label : `${label} at ${formatTime(msToMicros(fault.atMs), plan)}`
   })
   const name = `the result “${resultLabels[kind].toLowerCase()}”`
-  if (blamed.length > 1) return `It takes ${formatList(labels)} together for ${name}.`
+  if (blamed.length > 1) return `No fewer faults give this result: ${formatList(labels)}.`
   return `${blamed[0] === action ? 'This fault' : labels[0]} alone would also give ${name}.`
 }
 

@@ -26,7 +26,8 @@ const CAVEAT = /(?:The algorithm does not guarantee |This run is outside )[^]*/
 
 const getCaveat = (verdict: Verdict | undefined) => {
   const [detail] = CAVEAT.exec(verdict?.why ?? '') ?? []
-  return detail === undefined ? {} : { detail }
+  const [name] = verdict?.title.split(':') ?? []
+  return detail === undefined ? {} : { detail: detail.replace('this property', `“${name}”`) }
 }
 
 export const findLostWrites: ResultFinder = (comparison) => {
@@ -101,7 +102,11 @@ function describeViolation(verdict: Verdict, at: Micros, comparison: Comparison)
     comparison,
   )
   const { detail = '' } = getCaveat(verdict)
-  return { ...result, check, detail: `This violates “${name}”. ${detail}`.trim() }
+  return {
+    ...result,
+    check,
+    detail: detail.includes(`“${name}”`) ? detail : `This violates “${name}”. ${detail}`.trim(),
+  }
 }
 
 function describeSplitBrain(verdict: Verdict, at: Micros, until: Micros | undefined, comparison: Comparison) {

@@ -1,6 +1,6 @@
-import { msToMicros } from '../../../../core/engine/protocol.ts'
+import { msToMicros, type Micros } from '../../../../core/engine/protocol.ts'
 import { getIdLabel } from '../../../../core/engine/protocol/labels.ts'
-import type { Result } from '../../../../core/engine/protocol/results.ts'
+import type { ObservedRun, Result } from '../../../../core/engine/protocol/results.ts'
 import type { UserScriptEdit } from '../../../../core/engine/scenario/user-edits.ts'
 import type { TraceEvent, TraceEventOf } from '../../../../core/engine/trace.ts'
 import { formatQuotedRequest } from '../../../scene/text/requests.ts'
@@ -44,6 +44,17 @@ export function describeWaiting(first: Result | undefined, comparison: Compariso
   if (!timer) return [noEffectYet(from, work)]
   const timeout = `waiting for ${names(timer.node)}’s ${getIdLabel(plan.protocol, 'timers', timer.name)} timer`
   return [noEffectYet(from, timeout), noEffectYet(timer.at, work)]
+}
+
+/** Returns when a node first takes a decision that it does not take without the action. */
+export function findFirstEffectTime({ run, previous, from }: Comparison): Micros {
+  const toKey = ({ node, note, at }: TraceEventOf<'note'>) => `${node} ${note} ${at}`
+  const getDecisions = ({ events }: ObservedRun) =>
+    events.flatMap((event) =>
+      event.kind === 'note' && event.significance !== 'routine' && event.at >= from ? event : [],
+    )
+  const usual = new Set(getDecisions(previous).map(toKey))
+  return getDecisions(run).find((note) => !usual.has(toKey(note)))?.at ?? Infinity
 }
 
 function describePendingWork({ at }: Result, comparison: Comparison): string {
