@@ -40,7 +40,7 @@ export const sandbox: AlgorithmSandbox = {
   requests: [
     { label: 'Suspect', create: (count, world) => [{ op: 'suspect', node: pickRunningServer(world, count) }] },
   ],
-  // The members probe each other by themselves.
+  // The members probe each other automatically.
   traffic: [],
   tasks: [
     {

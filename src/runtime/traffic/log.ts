@@ -4,11 +4,11 @@ import type { Player } from '../player/player.ts'
 
 /** Where a script entry of a sandbox comes from, if the user did not put it there during this visit. */
 type Origin =
-  /** It came with the run, for example in a link. */
+  /** An entry that came with the run, for example in a link. */
   | 'opened'
-  /** It is a request that follows a fault. */
+  /** A request that follows a fault. */
   | 'added'
-  /** It is a fault that was moved to the start of an algorithm that runs only once. */
+  /** A fault that was moved to the start of an algorithm that runs only once. */
   | 'moved'
 
 /** Numbers the requests of a sandbox, and remembers the origins of its entries. A script and a link have neither. */

@@ -46,7 +46,7 @@ export interface Milestone {
   readonly phrase: string
   /** The end of the phrase, if a fault can change it: `{value}` after `decide`. */
   readonly value?: string
-  /** Set if it recurs by itself, so that only its first occurrence after the fault is compared. */
+  /** Set if it recurs automatically, so that only its first occurrence after the fault is compared. */
   readonly isPeriodic?: true
   /** The result if it occurs only because of a fault. Default: `different-result`. */
   readonly kind?: ResultKind
@@ -67,7 +67,7 @@ export interface Result {
 
 /** A result of the general comparison, with what it is about. */
 export interface ComparedResult extends Result {
-  /** What happened, without the reason: `Ana’s x = 2 gets no response`. */
+  /** The event, without the reason: `Ana’s x = 2 gets no response`. */
   readonly fact: string
   /** The nodes that `fact` is about: the new leader, the rivals, the client, or those that wait for a milestone. */
   readonly nodes: readonly NodeId[]
@@ -114,7 +114,7 @@ export interface ResultContext<S = unknown, C = Config> {
   readonly from: Micros
   readonly config: C
   readonly run: ObservedRun<S>
-  /** The same run with the same requests, but without any of the user's faults and repairs. */
+  /** The run with the same requests, but without any of the user's faults and repairs. */
   readonly healthy: ObservedRun<S>
   /** Lists nodes by name: `S1, S2 and S3`, `the bank`. */
   readonly names: (...ids: readonly NodeId[]) => string

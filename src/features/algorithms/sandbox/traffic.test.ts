@@ -45,7 +45,7 @@ describe('the requests that follow a fault', () => {
     expect(getAdded(player)).toEqual([])
   })
 
-  it('wait until the user has placed all faults and plays the run', async () => {
+  it('wait until the user has placed all faults and presses Play', async () => {
     const { player } = await openAfterOpening('raft')
     for (const node of ['n1', 'n2']) {
       player.intervene({ do: 'crash', node })

@@ -23,7 +23,7 @@ export interface Comparison extends ResultContext {
   readonly healthy: Observation
   /** The run without only the latest action. It is `healthy` if there is no other. */
   readonly previous: Observation
-  /** What the run without faults has done by this time is expected of the run with them. */
+  /** The deadline for work: the run with faults is expected to do what the other has done by then. */
   readonly dueAt: Micros
   /** For a repair, the time of the first fault that was in force. Otherwise `from`. */
   readonly since: Micros

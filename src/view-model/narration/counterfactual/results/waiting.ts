@@ -10,7 +10,7 @@ import { getVisibleState } from '../visible-state.ts'
 import { getUserActions, type Comparison } from './comparison.ts'
 import { describeRequest, getRequests } from './requests.ts'
 
-/** What the page says until the run shows a result. */
+/** The sentences that the page has until the run shows a result. */
 
 const noEffectYet = (at: number, text: string): Result => ({ kind: 'no-effect-yet', at, text })
 
