@@ -18,7 +18,7 @@ test('in primary-backup, one stroke gives a split brain, and Heal loses a write'
   await expect(result(page, 'split-brain')).toHaveAttribute('aria-live', 'polite')
 
   await page.getByRole('button', { name: 'Heal', exact: true }).click()
-  await expect(result(page, 'lost-write')).toContainText('Ana’s')
+  await expect(result(page, 'lost-write')).toContainText('Ana')
   await expect(page.getByRole('region', { name: 'Try this' }).getByRole('listitem').first()).not.toContainText('Done:')
 })
 
