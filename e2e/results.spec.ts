@@ -29,3 +29,15 @@ test('an algorithm that has finished runs again with the fault, and says so', as
   await expect(page.getByRole('region', { name: 'Caption' })).toContainText('runs again with this fault')
   await expect(result(page, 'tolerated')).toBeVisible()
 })
+
+test('Drop gets a message in a diagram that has paused because nothing happens', async ({ page }) => {
+  await openApp(page, 'algorithms/fencing-tokens/')
+  await expect(page.getByRole('region', { name: 'Caption' })).toContainText('Ben reads file')
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+  await toolButton(page, 'Drop').click()
+  await page
+    .getByRole('button', { name: /^Drop acquire/ })
+    .first()
+    .click()
+  await expect(result(page, 'delayed')).toBeVisible()
+})

@@ -2,6 +2,7 @@ import { useEffect } from 'react'
 import { isEndlessRun } from '../../../core/engine/run/extension.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Player } from '../../../runtime/player/player.ts'
+import { useUiStore } from '../../state/ui-store.ts'
 import { usePlayer, useWorkspace } from '../../state/usePlayer.ts'
 import { SpaceTimeView } from '../spacetime/SpaceTimeView.tsx'
 
@@ -20,25 +21,31 @@ export function MainDiagram({ isSmall }: { isSmall: boolean }) {
 
 /**
  * Pauses a sandbox one second after its last event, so that the events do not scroll out of view. The user's next change
- * resumes it. Returns a cleanup function.
+ * resumes it, once no fault tool is active. Returns a cleanup function.
  */
 function pauseWhileIdle(player: Player): () => void {
   let { plan } = player.run()
   let { idleSince } = player.world()
   let pausedFor: number | undefined
+  let mustResume = false
   const update = () => {
     const { status, at } = player.getState()
     const isChangedWhileIdle = idleSince !== undefined && player.run().plan !== plan
     plan = player.run().plan
     idleSince = player.world().idleSince
     if (!isEndlessRun(plan)) return
-    if (status === 'paused' && isChangedWhileIdle) return player.play()
+    // Drop adds a request while it is active, and playing would deactivate it.
+    mustResume = status === 'paused' && (mustResume || isChangedWhileIdle)
+    if (mustResume && useUiStore.getState().tool === null) {
+      mustResume = false
+      return player.play()
+    }
     if (idleSince === undefined) pausedFor = undefined
     else if (status === 'playing' && pausedFor !== idleSince && at >= idleSince + msToMicros(plan.pace)) {
       pausedFor = idleSince
       player.pause()
     }
   }
-  const unsubscribes = [player.subscribe(update), player.onFrame(update)]
+  const unsubscribes = [player.subscribe(update), player.onFrame(update), useUiStore.subscribe(update)]
   return () => unsubscribes.forEach((unsubscribe) => unsubscribe())
 }

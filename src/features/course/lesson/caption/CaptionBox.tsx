@@ -19,6 +19,8 @@ interface CaptionBoxProps {
   readonly text: string
   /** Set if the sentence is the result of the user's fault. Screen readers announce it. */
   readonly result?: ResultKind | undefined
+  /** Set in a sandbox from the user's first fault on. On a phone, the caption then has room for a result. */
+  readonly isAfterFault?: boolean
   readonly children?: ReactNode
   readonly action?: ReactNode
 }
@@ -32,6 +34,7 @@ export function CaptionBox({
   heading,
   text,
   result,
+  isAfterFault,
   children,
   action,
 }: CaptionBoxProps) {
@@ -44,6 +47,7 @@ export function CaptionBox({
       className="page-caption caption-box"
       data-tone={editIcon ? 'edit' : tone}
       data-new={isNew}
+      data-after-fault={isAfterFault}
     >
       {tone === 'broken' ? (
         <ViolationIcon size={48} />

@@ -53,6 +53,8 @@ export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
   const isOnDiagram = tool === 'cut' && Boolean(player.run().plan.scenario.stage?.diagram)
   function getDetail(): string {
     if (isOnDiagram) return 'Select a line between two nodes of the diagram, or draw a line on the graph.'
+    // A sandbox is about to send a request, if it can.
+    if (hasNoTargets && tool === 'drop' && isEndlessRun(player.run().plan)) return 'No message is in flight right now.'
     if (hasNoTargets && tool === 'drop')
       return isAsking
         ? 'No message is in flight now. Cancel and answer the question to continue the run.'

@@ -22,6 +22,7 @@ export function ResultCaption({ editIndex }: { editIndex: number }) {
   const kind = getEdit()?.intervention.do
   return (
     <CaptionBox
+      isAfterFault
       tone={tone}
       editIcon={isMain && tone === 'plain' && kind ? interventionIcons[kind] : undefined}
       heading={heading}

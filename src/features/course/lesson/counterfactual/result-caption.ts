@@ -53,7 +53,7 @@ export function buildResultCaption(
   const heading = [
     describeEditWithDuration(edit, run, moment, isFromLink),
     isMoved && 'The algorithm runs only once, so it runs again with this fault.',
-    hasTraffic && 'Faultline adds requests to show the effect.',
+    hasTraffic && 'Requests were added to show the effect.',
     isOld && !isWaiting && `Earlier, at ${formatTime(result.at, run.plan)}:`,
   ]
   return {
