@@ -28,6 +28,9 @@ function findCompletedWork(comparison: Comparison): Work | undefined {
   return describeMilestones(reached, comparison)
 }
 
+/** “Tolerated” waits this many seconds of playback after the work for a lost message that it can name. */
+const MAX_LOSS_WAIT_SECONDS = 5
+
 function findTolerance(comparison: Comparison): ComparedResult | undefined {
   const { run, action, rules } = comparison
   const work = findCompletedWork(comparison)
@@ -36,7 +39,9 @@ function findTolerance(comparison: Comparison): ComparedResult | undefined {
   const isClockFault = action.do === 'skew' || action.do === 'drift'
   const undelivered = run.undelivered.filter(
     ({ why, at }) =>
-      !isClockFault && (why !== 'lost' || action.do === 'lossy') && at <= work.at + 5 * comparison.second,
+      !isClockFault &&
+      (why !== 'lost' || action.do === 'lossy') &&
+      at <= work.at + MAX_LOSS_WAIT_SECONDS * comparison.second,
   )
   const at = Math.max(work.at, getEvidenceTime(undelivered, comparison))
   const result = createResult({ ...work, kind: 'tolerated', at, undelivered }, comparison, 'although')
