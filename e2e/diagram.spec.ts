@@ -27,7 +27,7 @@ test.describe('on a laptop', () => {
       .getByRole('button', { name: /^Drop / })
       .last()
       .click()
-    await expect(narration(page)).toContainText('is dropped')
+    await expect(narration(page)).toContainText('You dropped a message')
 
     await toolButton(page, 'Kill').click()
     await laneName(page, 'S4').click()
