@@ -141,7 +141,8 @@ export class Timeline {
   advanceChecksum(steps: number): boolean {
     if (this.finalChecksum !== null) return true
     const { endsAt } = this.plan
-    if (isEndlessRun(this.plan)) {
+    // A search for the consequences of a fault may have simulated a sandbox beyond its end.
+    if (isEndlessRun(this.plan) && this.head.at <= endsAt) {
       // Only the recording simulation stops at the step limit.
       for (let step = 0; step < steps; step++) {
         // Links contain the checksum at the ordinary limit, unless the script goes on.

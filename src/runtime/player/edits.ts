@@ -36,6 +36,7 @@ const ENDLESS_UNDO_STEPS = 20
 const pushUndo = (session: PlayerSession): PlayerSession => ({
   ...session,
   isPreparedDemo: false,
+  placed: null,
   past: [
     ...session.past.slice(isEndlessRun(getShownRunEntry(session).run.plan) ? 1 - ENDLESS_UNDO_STEPS : 0),
     toUndoEntry(session),
@@ -116,6 +117,21 @@ export function showRunAfterScriptEdit(session: PlayerSession, run: Run): Player
   if (at > entry.frontier.at) return hideStaleStop(replaceRunListEntry(pushUndo(session), { ...entry, run }))
   const forked = showFork(session, run, Math.min(at, session.moment.at), false)
   return seekToTime({ ...forked, stop: null }, session.exactAt)
+}
+
+/**
+ * Shows `run`, in which a fault was placed or moved, at the time of its first change. With `keepsOriginal`, the shown
+ * run stays in the list.
+ */
+export function showRunWithPlacedFault(
+  session: PlayerSession,
+  run: Run,
+  changedAt: Micros,
+  keepsOriginal: boolean,
+): PlayerSession {
+  const { forkedAt } = getShownRunEntry(session)
+  const overrides = forkedAt === undefined ? {} : { forkedAt: Math.min(forkedAt, changedAt) }
+  return { ...showFork(session, run, changedAt, !keepsOriginal, overrides), stop: null }
 }
 
 /** Replaces the shown run with a copy that has a new title or lesson stops, and hides the current stop. */
@@ -204,7 +220,7 @@ function restoreUndoEntry(
   to: UndoEntry,
   history: Pick<PlayerSession, 'past' | 'future'>,
 ): PlayerSession {
-  const restored = { ...session, ...to, ...history }
+  const restored = { ...session, ...to, ...history, placed: null }
   const [before, now] = [getShownRunEntry(session).run, getShownRunEntry(restored).run]
   const isAnnotationChange = before !== now && before.plan.script === now.plan.script
   if (isAnnotationChange) return { ...restored, stop: null }

@@ -18,7 +18,7 @@ export type PlayerMachineEvent =
   /** Advances the playhead by `us` simulated microseconds, which may be fractional. */
   | { type: 'tick'; us: number }
   /** Moves the playhead or switches the run. Pauses playback unless `isPlaying` is set. */
-  | { type: 'move'; change: SessionUpdate; isPlaying: boolean }
+  | { type: 'move'; change: SessionUpdate; isPlaying: boolean; isPreview?: boolean }
   /** Changes the session without pausing playback. */
   | { type: 'change'; change: SessionUpdate }
   | { type: 'answer'; answer: PausePointAnswer }

@@ -44,6 +44,8 @@ import {
   stepToPausePoint,
   seekToTime,
   seekToMoment,
+  seekToResult,
+  getPlacedFault,
   type PausePointAnswer,
   type PlaybackLoopInterval,
   type PlayerOptions,
@@ -77,7 +79,9 @@ export interface PlayerState {
   readonly narration: PausingMode
   readonly canUndo: boolean
   readonly canRedo: boolean
-  /** A counter that increases on every change except the playhead's motion during playback. */
+  /** True while the shown run is a step of a drag. Nothing that happens in it may be saved or counted as done. */
+  readonly isPreview: boolean
+  /** A counter that increases on every change except a preview and the playhead's motion during playback. */
   readonly version: number
 }
 
@@ -97,6 +101,7 @@ export interface Player {
   /**
    * Says that a consequence of the user's last action becomes visible at time `at`. Playback then fast-forwards as
    * needed to get there in about 7 s at normal speed. An edit or a rewind cancels this, and so does `undefined`.
+   * After a fault that was placed at another time than the playhead, jumps there instead.
    */
   expect(at: Micros | undefined): void
   playback(): Playback
@@ -149,6 +154,8 @@ export interface Player {
   /** Returns the complete session. A modified copy can be applied with `setSession`. */
   session(): PlayerSession
   setSession(session: PlayerSession, isPlaying: boolean): void
+  /** Shows a session as one step of a drag. Like playback, this calls only the frame listeners. */
+  preview(session: PlayerSession): void
 }
 
 export function createPlayer(options: PlayerOptions): Player {
@@ -159,7 +166,7 @@ export function createPlayer(options: PlayerOptions): Player {
   // The `resolving` state is transient, so it is never observed here.
   const getStatus = () => actor.getSnapshot().value as PlayerStatus
   const shownRun = () => getShownRunEntry(actor.getSnapshot().context).run
-  let state = toPlayerState(actor.getSnapshot().context, getStatus(), 0)
+  let state = toPlayerState(actor.getSnapshot().context, getStatus(), 0, false)
   const pacer = new Pacer(actor.getSnapshot().context)
   /** The time at which playback pauses for the user's next move, under manual delivery. */
   let pauseAt: Micros | undefined
@@ -179,13 +186,14 @@ export function createPlayer(options: PlayerOptions): Player {
     scheduler.withoutYielding(() => actor.send(event))
     const session = actor.getSnapshot().context
     const status = getStatus()
-    if (session === previous && status === before.status) return
+    const isPreview = event.type === 'move' && event.isPreview === true
+    if (session === previous && status === before.status && isPreview === before.isPreview) return
     pacer.follow(previous, session, status === 'playing' && before.status === 'playing')
     const isSameRun = getShownRunEntry(session).run === getShownRunEntry(previous).run
-    const isMotion = event.type === 'tick' && status === before.status && session.stop === previous.stop && isSameRun
-    scheduler.withoutYielding(
-      () => (state = toPlayerState(session, status, isMotion ? before.version : before.version + 1)),
-    )
+    const isPlayback = event.type === 'tick' && status === before.status && session.stop === previous.stop && isSameRun
+    const isMotion = isPlayback || isPreview
+    const version = isMotion ? before.version : before.version + 1
+    scheduler.withoutYielding(() => (state = toPlayerState(session, status, version, isPreview)))
     const errors: unknown[] = []
     const notify = (listener: (at: Micros) => void) => {
       try {
@@ -262,7 +270,13 @@ export function createPlayer(options: PlayerOptions): Player {
       else move((session) => seekToTime(session, turnAt ?? 0))
     },
     holdPlayback: (durationMs) => pacer.hold(durationMs),
-    expect: (at) => pacer.expect(at),
+    expect: (at) => {
+      const placed = getPlacedFault(actor.getSnapshot().context)
+      if (!placed || state.status === 'playing') return pacer.expect(at)
+      if (at === undefined || at <= state.at) return
+      const seek = (session: PlayerSession) => seekToResult(session, { ...placed, resultAt: at })
+      send({ type: 'move', change: seek, isPlaying: false, isPreview: state.isPreview })
+    },
     playback: () => pacer.playback,
     play: () => send({ type: 'play' }),
     pause: () => send({ type: 'pause' }),
@@ -327,6 +341,7 @@ export function createPlayer(options: PlayerOptions): Player {
     setNarration: (narration) => change((session) => ({ ...session, narration })),
     session: () => actor.getSnapshot().context,
     setSession: (session, isPlaying) => move(() => session, isPlaying),
+    preview: (session) => send({ type: 'move', change: () => session, isPlaying: false, isPreview: true }),
   }
 }
 
@@ -336,7 +351,7 @@ function previewEvent(session: PlayerSession, status: PlayerStatus, event: Playe
   return event.type === 'play' && status === 'ended' ? continueAfterRunEnd(session) : session
 }
 
-function toPlayerState(session: PlayerSession, status: PlayerStatus, version: number): PlayerState {
+function toPlayerState(session: PlayerSession, status: PlayerStatus, version: number, isPreview: boolean): PlayerState {
   const beside = getComparedMoment(session, session.beside)
   return {
     status,
@@ -351,6 +366,7 @@ function toPlayerState(session: PlayerSession, status: PlayerStatus, version: nu
     narration: session.narration,
     canUndo: session.past.length > 0,
     canRedo: session.future.length > 0,
+    isPreview,
     version,
   }
 }

@@ -4,7 +4,10 @@ import { setPlayhead, showPausePoint, simulateToTime, type PausePointAnswer, typ
 import { getReachedPausePoints, type LocatedPausePoint } from './pause-points.ts'
 
 /** A serializable player position, used to keep another player with the same runs in sync. */
-export interface PlayerPosition extends Omit<PlayerSession, 'runs' | 'answers' | 'isPreparedDemo' | 'past' | 'future'> {
+export interface PlayerPosition extends Omit<
+  PlayerSession,
+  'runs' | 'answers' | 'isPreparedDemo' | 'placed' | 'past' | 'future'
+> {
   readonly answers: readonly (readonly [stop: string, given: PausePointAnswer])[]
 }
 

@@ -57,8 +57,16 @@ export interface PlayerSession extends UndoablePlayerState {
   readonly movedNodes: readonly DraggedNodePosition[]
   /** True while the run is a demo that someone prepared for the viewer, who has not edited it yet. */
   readonly isPreparedDemo: boolean
+  /** Set by the last edit, if it has put a fault at another time than the playhead. */
+  readonly placed: PlacedFault | null
   readonly past: readonly UndoEntry[]
   readonly future: readonly UndoEntry[]
+}
+
+/** A fault that was placed or moved to the time `at`. The playhead has jumped to `resultAt`, to show its result. */
+export interface PlacedFault {
+  readonly at: Micros
+  readonly resultAt: Micros
 }
 
 export interface PlaybackLoopInterval {
@@ -100,6 +108,7 @@ export function createPlayerSession(options: PlayerOptions): PlayerSession {
     loop: null,
     movedNodes: options.movedNodes ?? [],
     isPreparedDemo,
+    placed: null,
     past: [],
     future: [],
   }
@@ -117,6 +126,18 @@ export const isWaitingAtPausePoint = ({ stop }: PlayerSession): boolean => stop 
 
 export const isPlayheadAtEnd = (session: PlayerSession): boolean =>
   session.exactAt >= timelineOf(session).plan.endsAt && !isEndlessRun(timelineOf(session).plan)
+
+/** Returns the fault that the last edit has placed, as long as the playhead stays at its result. */
+export const getPlacedFault = ({ placed, exactAt }: PlayerSession): PlacedFault | undefined =>
+  placed?.resultAt === exactAt ? placed : undefined
+
+/** Moves the playhead to the time `resultAt`, where the fault at `at` shows its result. Extends a sandbox if needed. */
+export function seekToResult(session: PlayerSession, { at, resultAt }: PlacedFault): PlayerSession {
+  const entry = getShownRunEntry(session)
+  const run = isEndlessRun(entry.run.plan) ? entry.run.extendPast(resultAt) : entry.run
+  const moved = seekToTime(replaceRunListEntry(session, { ...entry, run }), resultAt)
+  return { ...moved, placed: { at, resultAt: moved.exactAt } }
+}
 
 /** Moves the playhead to an already simulated moment, ignoring any stops in between. */
 export function setPlayhead(session: PlayerSession, moment: RunMoment, exactAt: number = moment.at): PlayerSession {

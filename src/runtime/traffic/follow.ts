@@ -51,7 +51,7 @@ export function followAction(player: Player, sandbox: TrafficSource): void {
   const past = followsRequest ? session.past.slice(0, -1) : session.past
 
   const added = addTraffic(remaining, sandbox, rounds, { action, from: frontier.at, count: log.count })
-  recordTraffic(player, remaining, added)
+  recordTraffic(player, remaining, added, action)
   added.run.timeline.advanceTo(frontier.at)
   player.setSession(withShownRun({ ...session, past }, { run: added.run }), player.getState().status === 'playing')
 }
@@ -126,10 +126,10 @@ export function prepareDrop(player: Player, sandbox: TrafficSource): boolean {
   return false
 }
 
-function recordTraffic(player: Player, before: Run, { run, count }: ReturnType<typeof addTraffic>): void {
+function recordTraffic(player: Player, before: Run, added: ReturnType<typeof addTraffic>, action?: Intervention): void {
   const log = getTrafficLog(player)
-  log.record(subtractInterventions(run.plan.script, before.plan.script), 'added')
-  log.count = count
+  log.recordRequests(subtractInterventions(added.run.plan.script, before.plan.script), action)
+  log.count = added.count
 }
 
 /** Changes the shown run without a new undo step. */

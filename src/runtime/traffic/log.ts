@@ -15,6 +15,8 @@ type Origin =
 class TrafficLog {
   private readonly player: Player
   private readonly origins = new Map<string, Origin>()
+  /** The fault or repair that each added request follows. */
+  private readonly actions = new Map<string, string>()
   private lastCount: number | undefined
 
   constructor(player: Player) {
@@ -34,6 +36,17 @@ class TrafficLog {
 
   record(entries: readonly Intervention[], origin: Origin): void {
     for (const entry of entries) this.origins.set(JSON.stringify(entry), origin)
+  }
+
+  /** Records requests that were added to show the effect of `action`, or to give Drop a message. */
+  recordRequests(requests: readonly Intervention[], action?: Intervention): void {
+    this.record(requests, 'added')
+    for (const request of requests) this.actions.set(JSON.stringify(request), JSON.stringify(action ?? null))
+  }
+
+  /** Returns true if `request` was added to show the effect of `action`. */
+  follows(request: Intervention, action: Intervention): boolean {
+    return this.getOrigin(request) === 'added' && this.actions.get(JSON.stringify(request)) === JSON.stringify(action)
   }
 
   getOrigin(entry: Intervention): Origin | undefined {

@@ -86,6 +86,8 @@ interface UiState {
   readonly isTimelineOpen: boolean
   /** Whether the history, message or chart view takes the graph's place, instead of that of the timeline's lanes. */
   readonly isTimeViewExpanded: boolean
+  /** Whether the main figure is a space-time diagram that has arrows. Drop then needs no message in flight. */
+  readonly hasArrows: boolean
   /** Whether the user has opened or closed the state table. If `undefined`, the scenario decides. */
   readonly isStateTableOpen: boolean | undefined
   /** Whether the state table beside the graph shows the servers' logs, so that the graph need not draw them. */
@@ -135,6 +137,7 @@ export const useUiStore = create<UiState>()((set) => ({
   timeView: 'lanes',
   isTimelineOpen: false,
   isTimeViewExpanded: false,
+  hasArrows: false,
   isStateTableOpen: undefined,
   isLogInTable: false,
   toast: null,

@@ -42,6 +42,13 @@ export function usePlayerState(): PlayerState {
   return player.getState()
 }
 
+/** Like `usePlayerState`, but also re-renders on each step of a drag. For the few views that must follow the pointer. */
+export function usePreviewState(): PlayerState {
+  const player = usePlayer()
+  useSyncExternalStore(player.onFrame, () => player.getState().isPreview && player.getState())
+  return usePlayerState()
+}
+
 /** Returns `selector(player)` and re-renders when its JSON changes. Throttled during playback. */
 export function usePlayerSelector<View>(selector: (player: Player) => View): View {
   const player = usePlayer()

@@ -250,3 +250,7 @@ export const isRepair = (intervention: Intervention): boolean =>
   getInterventionTraits(intervention.do).lasting?.isActive(intervention) === false
 
 export const isFaultOrRepair = (intervention: Intervention): boolean => isFault(intervention) || isRepair(intervention)
+
+/** Returns true for a fault or a repair that could happen at another time. A fault of one message could not. */
+export const isMovable = (intervention: Intervention): boolean =>
+  isFaultOrRepair(intervention) && getInterventionTraits(intervention.do).target !== 'message'

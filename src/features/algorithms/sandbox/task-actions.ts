@@ -16,6 +16,7 @@ import { focusWhenShown } from '../../../ui/browser/focus.ts'
 import { setCollapsibleOpen } from '../../../ui/components/Collapsible.tsx'
 import { toggleFaultTool } from '../../../ui/stage/tools/active-tool.ts'
 import { revealInspectorTab } from '../../../ui/state/actions/inspector.ts'
+import { playAfterNextEdit } from '../../../ui/state/actions/interventions.ts'
 import type { FaultTool } from '../../../ui/state/stage-targets.ts'
 import { useUiStore, type MenuAnchor } from '../../../ui/state/ui-store.ts'
 import { getTrafficLog } from '../../../runtime/traffic/log.ts'
@@ -88,19 +89,6 @@ export function revealTaskSetting({ rulesOff: [rule] = [], knobs = {} }: Sandbox
   setCollapsibleOpen('rules', rule !== undefined)
   revealInspectorTab('script')
   focusWhenShown(() => document.querySelector(`.page-side details ${selector}`))
-}
-
-/** Resumes the paused run as soon as the user has acted, so that the result follows at once. */
-function playAfterNextEdit(player: Player): void {
-  const before = player.session()
-  const unsubscribe = player.subscribe(() => {
-    const { past, future } = player.session()
-    const isPaused = player.getState().status === 'paused'
-    if (isPaused && past === before.past) return
-    unsubscribe()
-    const wasUndone = future.length > 0
-    if (isPaused && !wasUndone) player.play()
-  })
 }
 
 const TOOLS: Partial<Record<UntimedIntervention['do'], FaultTool>> = {

@@ -42,8 +42,8 @@ export function findTaskAnswer(
     if (!isSelected?.(player, selection)) return undefined
     return hasPrescribedSettings(player, sandbox, task) ? answer : ''
   }
-  // The faults in a link are someone else's.
-  if (player.session().isPreparedDemo) return undefined
+  // The faults in a link are someone else's, and a drag only passes through its steps.
+  if (player.session().isPreparedDemo || player.getState().isPreview) return undefined
   const run = player.run()
   const log = getTrafficLog(player)
   const isClicked = (request: Intervention) => log.getOrigin(request) === undefined

@@ -16,11 +16,11 @@ let wasPlaying = false
 
 /** Activates the tool and pauses the run, or deactivates the tool if it is already active. */
 export function toggleFaultTool(player: Player, tool: FaultTool): void {
-  const { tool: active } = useUiStore.getState()
+  const { tool: active, hasArrows } = useUiStore.getState()
   if (active === tool) return deactivateFaultTool(player)
   if (!getOfferedFaultTools(player.run().plan, player.world()).includes(tool)) return
   if (!active) wasPlaying = player.getState().status === 'playing'
-  if (tool === 'drop') pauseWithMessageInFlight(player)
+  if (tool === 'drop' && !hasArrows) pauseWithMessageInFlight(player)
   else player.pause()
   useUiStore.setState({ tool, menu: null })
 }

@@ -42,6 +42,16 @@ export function applyUserInterventions(player: Player, ...interventions: readonl
   // A click on a node opens the Node tab, whose buttons also inject faults that do not name the node.
   if (tab === 'node' || interventions.some((entry) => 'node' in entry && entry.node === id))
     useUiStore.setState({ isSelectionForAction: true })
+  announceEdit(player, previousRun, runCount, interventions)
+}
+
+/** Names the user's last edit in a toast with an Undo button. `runCount` is the number of runs before it. */
+export function announceEdit(
+  player: Player,
+  previousRun: Run,
+  runCount: number,
+  interventions: readonly UntimedIntervention[],
+): void {
   const { runs, shown } = player.getState()
   const description = interventions
     .map((intervention) => describeIntervention({ ...intervention, atMs: 0 }, previousRun.plan))
@@ -52,6 +62,19 @@ export function applyUserInterventions(player: Player, ...interventions: readonl
   if (!warnIfEditInvalidatesLesson(player, previousRun, message)) {
     useUiStore.getState().showToast({ text: message, undo: true, editCount: player.session().past.length })
   }
+}
+
+/** Resumes the paused run as soon as the user has acted at the playhead, so that the result follows at once. */
+export function playAfterNextEdit(player: Player): void {
+  const before = player.session()
+  const unsubscribe = player.subscribe(() => {
+    const { past, future, placed } = player.session()
+    const isPaused = player.getState().status === 'paused'
+    if (isPaused && past === before.past) return
+    unsubscribe()
+    const wasUndone = future.length > 0
+    if (isPaused && !wasUndone && !placed) player.play()
+  })
 }
 
 const isRevealedByTraffic = (interventions: readonly UntimedIntervention[]): boolean =>

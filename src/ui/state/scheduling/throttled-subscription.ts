@@ -8,6 +8,8 @@ const POLL_INTERVAL_MS = 400
 /** A new caption is shown in the frame of its event, at most this often, unless the cluster is too large to afford that. */
 const NEW_CAPTION = { intervalMs: 100, maxNodes: 16 }
 const FRAME_BUDGET_MS = 0.3
+/** Interval between updates while the user drags a fault. The last step of a drag always gets one. */
+const PREVIEW_INTERVAL_MS = 150
 
 /** Checks for a change. Returns a function that renders it, or `undefined` if nothing changed. */
 type Poll = () => (() => void) | undefined
@@ -16,8 +18,9 @@ type Poll = () => (() => void) | undefined
 type Flush = (render: () => void) => void
 
 /**
- * Calls `poll` immediately after a pause, seek or edit, and a few times per second during playback. During playback,
- * the work is spread over several frames to avoid dropped frames, except for a new caption. Returns an unsubscribe function.
+ * Calls `poll` immediately after a pause, seek or edit, and a few times per second during playback or a drag. During
+ * playback, the work is spread over several frames to avoid dropped frames, except for a new caption. Returns an
+ * unsubscribe function.
  */
 export function subscribeThrottled(player: Player, poll: Poll, flush: Flush = (render) => render()): () => void {
   const polls = getPlaybackPolls(player)
@@ -49,7 +52,13 @@ const getPlaybackPolls = memoizeWeak((player: Player): Map<Poll, Flush> => {
       if (render) tasks.push(() => flush(render))
     })
   }
+  let previewTimer: ReturnType<typeof setTimeout> | undefined
+  const pollPreview = (): void => {
+    previewTimer = undefined
+    if (player.getState().isPreview) for (const poll of polls.keys()) poll()?.()
+  }
   const onFrame = (): void => {
+    if (player.getState().isPreview) previewTimer ??= setTimeout(pollPreview, PREVIEW_INTERVAL_MS)
     const startedAt = performance.now()
     const isPlaying = player.getState().status === 'playing'
     const isUrgent = isPlaying && hasNewCaption(startedAt)

@@ -74,6 +74,9 @@ export function runOrRetryAsLongTask(work: () => void): void {
   if (!scheduler.attempt(work)) scheduler.retry(work)
 }
 
+/** Runs `work`, unless its simulation takes longer than `limitMs`. Returns false if it was interrupted. */
+export const tryWithin = (limitMs: number, work: () => void): boolean => scheduler.attempt(work, limitMs)
+
 /** Creates a run whose simulation yields to the browser regularly, so that the page stays responsive. */
 export const createTimeSlicedRun = (
   scenario: Scenario,

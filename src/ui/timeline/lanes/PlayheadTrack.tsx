@@ -1,4 +1,6 @@
 import { useRef } from 'react'
+import { isMovable } from '../../../core/engine/faults/interventions.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import { describeIntervention } from '../../../view-model/scene/text/intervention-labels.ts'
 import { Icon, ViolationIcon } from '../../components/Icon.tsx'
 import { getRunProgressFraction, usePlayheadEffect } from '../usePlayheadEffect.ts'
@@ -34,11 +36,16 @@ export function PlayheadTrack() {
         title: describeIntervention(intervention, run.plan),
       })),
   ].toSorted((a, b) => a.at - b.at)
+  // The faults that can be moved have handles instead.
+  const handleTimes = run.plan.protocol.tape
+    ? []
+    : run.plan.script.filter(isMovable).map(({ atMs }) => msToMicros(atMs))
   const violatedAt = Math.min(...lanes.violations.map(({ at }) => at))
   return (
     <div className="lanes lanes-track" aria-hidden="true">
       <span ref={progress} className="lanes-progress" />
       {[...new Map(faults.map((fault) => [fault.at, fault])).values()]
+        .filter(({ at }) => !handleTimes.includes(at))
         .slice(-MAX_FAULT_MARKS)
         .map(({ at, icon, title }) => (
           <span key={at} className="lanes-fault" title={title} {...place(at)}>

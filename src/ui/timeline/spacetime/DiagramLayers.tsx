@@ -7,7 +7,7 @@ import type { SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
 import { DiagramCanvas } from './DiagramCanvas.tsx'
 import { EventButtons } from './EventButtons.tsx'
-import { FaultTargets } from './FaultTargets.tsx'
+import { FaultLayer } from './faults/FaultLayer.tsx'
 
 /** The part of the diagram that is on screen, for an export. */
 export interface DiagramView {
@@ -47,8 +47,10 @@ export function DiagramLayers(props: ChartProps & DiagramView & { readonly revea
         {...{ player, model, cone, coords, fontSize, preview, frontierAt, modelStep }}
         version={coords.isFigure ? version : 0}
       />
-      <EventButtons {...{ player, model, cone, coords, reveal, onSelect }} version={deferredVersion} />
-      <FaultTargets {...{ model, coords }} />
+      {!player.getState().isPreview && (
+        <EventButtons {...{ player, model, cone, coords, reveal, onSelect }} version={deferredVersion} />
+      )}
+      <FaultLayer {...{ model, preview, coords }} size={props.size} selected={cone?.id} />
     </>
   )
 }

@@ -1,18 +1,24 @@
 import { useLayoutEffect, useMemo, useRef, useState, type CSSProperties, type PointerEvent } from 'react'
 import type { Micros } from '../../../core/engine/protocol.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import { isUneditedRun } from '../../../core/engine/scenario/user-edits.ts'
+import { getPlacedFault } from '../../../runtime/player/session.ts'
 import { findEventAtPoint, getTimeX } from '../../../view-model/scene/spacetime/coordinates.ts'
 import { getPreviewDiagram, hasPreview } from '../../../view-model/scene/spacetime/diagram-model.ts'
 import {
   DEFAULT_EXTENT,
   getFollowedLeft,
+  keepInView,
   layOutDiagram,
   measureDiagram,
   scrollDiagram,
+  type DiagramExtent,
 } from '../../../view-model/scene/spacetime/figure-layout.ts'
 import { lazyComponent } from '../../components/lazy-component.tsx'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
 import { useIsLargeTextMode } from '../../state/selectors/layout.ts'
 import { useUiStore } from '../../state/ui-store.ts'
+import { useDragStore } from '../drag/store.ts'
 import { useElementSize } from '../pane/useAxisZoom.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
 import { DiagramLayers, type ChartProps } from './DiagramLayers.tsx'
@@ -30,6 +36,21 @@ interface FigureChartProps extends ChartProps {
   readonly cutStatus: HTMLElement | null
 }
 
+/** Most faults make a run at most this much longer. */
+const ROOM_FOR_FAULTS = 1.6
+
+/** Zooms out once, before the user aims a tool, so that the figure need not move when it shows the result. */
+function useRoomForFaults(opening: DiagramExtent, plan: RunPlan): DiagramExtent {
+  const hasTool = useUiStore(({ tool }) => tool !== null && tool !== 'skew')
+  const [hadTool, setHadTool] = useState(false)
+  const isZoomedOut = hasTool || (hadTool && !isUneditedRun(plan))
+  if (isZoomedOut !== hadTool) setHadTool(isZoomedOut)
+  return useMemo(
+    () => (isZoomedOut ? { ...opening, columns: opening.columns * ROOM_FOR_FAULTS } : opening),
+    [opening, isZoomedOut],
+  )
+}
+
 /** The space-time diagram as a figure, in columns or in real time. It fits the run, and scrolls to its latest events. */
 export function FigureChart(props: FigureChartProps) {
   const { player, model, isCausal, hidesRoutine, cutStatus, onSelect, onHover } = props
@@ -38,7 +59,8 @@ export function FigureChart(props: FigureChartProps) {
   const pane = useRef<HTMLFieldSetElement>(null)
   const { width, height } = useElementSize(pane)
   const scale = useIsLargeTextMode() ? LARGE_TEXT_SCALE : 1
-  const [extent] = useState(() => (stage?.diagram ? measureDiagram(getPreviewDiagram(timeline)) : DEFAULT_EXTENT))
+  const [opening] = useState(() => (stage?.diagram ? measureDiagram(getPreviewDiagram(timeline)) : DEFAULT_EXTENT))
+  const extent = useRoomForFaults(opening, plan)
   const layout = useMemo(
     () => layOutDiagram(model, extent, { width, height, scale, isCausal, hidesRoutine }),
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the model adds lanes as it advances
@@ -52,13 +74,20 @@ export function FigureChart(props: FigureChartProps) {
   const [followedLeft, setFollowedLeft] = useState(0)
   const [scrollLeft, setScrollLeft] = useState(0)
   const hasTool = useUiStore(({ tool }) => tool !== null)
+  const isDragging = useDragStore(({ drag }) => drag !== undefined)
+  const placed = getPlacedFault(player.session())
   usePlayheadEffect(() =>
     setFollowedLeft(width > 0 ? getFollowedLeft(model, layout.coords, player.getState().at, hasTool) : 0),
   )
-  useLayoutEffect(() => {
-    pane.current?.scrollTo({ left: followedLeft, behavior: 'instant' })
-    setScrollLeft(followedLeft)
-  }, [followedLeft])
+  const scroll = useStableCallback(() => {
+    // Nothing may move under the pointer.
+    if (isDragging) return
+    const faultX = placed && getTimeX(layout.coords, placed.at)
+    const left = faultX === undefined ? followedLeft : keepInView(faultX, scrollLeft, followedLeft, layout.coords)
+    pane.current?.scrollTo({ left, behavior: 'instant' })
+    setScrollLeft(left)
+  })
+  useLayoutEffect(scroll, [scroll, followedLeft, placed, isDragging])
   const coords = useMemo(() => scrollDiagram(layout.coords, scrollLeft), [layout, scrollLeft])
   const reveal = useStableCallback((at: Micros) => {
     const x = getTimeX(coords, at)
@@ -85,7 +114,10 @@ export function FigureChart(props: FigureChartProps) {
         <LaneNames {...{ model, coords }} height={coords.height} room={namesWidth / fontSize} />
         <div
           className="chart-lane spacetime-lane"
-          style={{ width: followedLeft + layout.coords.right, height: coords.height }}
+          style={{
+            width: Math.max(followedLeft, isDragging || placed ? scrollLeft : 0) + layout.coords.right,
+            height: coords.height,
+          }}
           onPointerUp={(event) => event.target instanceof HTMLCanvasElement && onSelect(hitTest(event))}
           onPointerMove={(event) => event.pointerType === 'mouse' && onHover(hitTest(event))}
           onPointerLeave={() => onHover(undefined)}

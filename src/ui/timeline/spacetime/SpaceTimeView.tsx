@@ -16,7 +16,7 @@ import {
 import { hasQuestionAhead } from '../../../runtime/player/spoilers.ts'
 import { useDiagramSelection } from '../../state/diagram-selection.ts'
 import { useUiStore, type UiSelection } from '../../state/ui-store.ts'
-import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
+import { usePlayer, usePreviewState } from '../../state/usePlayer.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Timeline } from '../../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
@@ -49,7 +49,7 @@ function describeFigure(timeline: Timeline, model: SpaceTimeDiagramModel, isCaus
 
 export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
   const player = usePlayer()
-  const { version } = usePlayerState()
+  const { version } = usePreviewState()
   const { timeline, plan } = player.run()
   const { diagram, cut, legend } = plan.scenario.stage ?? {}
   const [isCausal, setCausal] = useState(diagram === 'causal')

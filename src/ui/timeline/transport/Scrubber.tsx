@@ -1,15 +1,25 @@
 import { useEffect, useId, useRef, type KeyboardEvent, type PointerEvent } from 'react'
+import { isMovable } from '../../../core/engine/faults/interventions.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
+import type { Player } from '../../../runtime/player/player.ts'
 import { formatTime } from '../../../view-model/scene/text/format.ts'
 import { lazyComponent } from '../../components/lazy-component.tsx'
 import { subscribeThrottled } from '../../state/scheduling/throttled-subscription.ts'
-import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
+import { usePlayer, usePlayerSelector, usePlayerState } from '../../state/usePlayer.ts'
+import { getFurthestPlayedMoment } from '../furthest-moment.ts'
 
 const TimelineLanes = lazyComponent(() => import('../lanes/TimelineLanes.tsx'), 'TimelineLanes')
 const PlayheadTrack = lazyComponent(() => import('../lanes/PlayheadTrack.tsx'), 'PlayheadTrack')
+const SliderHandles = lazyComponent(() => import('../drag/SliderHandles.tsx'), 'SliderHandles')
 
 const DRAG_THRESHOLD_PX = 3
 /** With at least `nodes` nodes, rows may be merged, and labels such as `6 clients` need `labelChars` of space. */
 const GROUPING = { nodes: 6, labelChars: 7 }
+
+function hasPlayedFault(player: Player): boolean {
+  const { at } = getFurthestPlayedMoment(player)
+  return player.run().plan.script.some((entry) => isMovable(entry) && msToMicros(entry.atMs) <= at)
+}
 
 /** The time slider, drawn as one row per node. With `isCompact`, it is only a thin track. */
 export function Scrubber({ isCompact }: { isCompact: boolean }) {
@@ -24,7 +34,7 @@ export function Scrubber({ isCompact }: { isCompact: boolean }) {
       const { plan } = player.run()
       const groupLabelChars = plan.nodes.length < GROUPING.nodes ? 0 : GROUPING.labelChars
       const longest = Math.max(groupLabelChars, ...plan.nodes.map(({ name }) => name.length))
-      slider.style.setProperty('--name-length', String(longest))
+      slider.parentElement?.style.setProperty('--name-length', String(longest))
       slider.setAttribute('aria-valuenow', String(Math.round(at / 1000)))
       slider.setAttribute('aria-valuetext', formatTime(at, plan))
     }
@@ -51,35 +61,39 @@ export function Scrubber({ isCompact }: { isCompact: boolean }) {
     player.seek(Math.min(endsAt, Math.max(0, Math.round(at))))
   }
   const hintId = useId()
+  const hasFaults = usePlayerSelector(hasPlayedFault)
   return (
-    <div
-      ref={track}
-      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- an `<input>` cannot contain the lanes
-      role="slider"
-      tabIndex={0}
-      aria-label="Real time (not visible to any node)"
-      aria-valuemin={0}
-      aria-valuemax={Math.round(player.run().plan.endsAt / 1000)}
-      aria-valuenow={0}
-      className={`timeline-scrubber ${isCompact ? 'timeline-compact' : ''}`}
-      aria-describedby={hintId}
-      onKeyDown={seekByKey}
-      onPointerDown={(event) => {
-        event.currentTarget.setPointerCapture(event.pointerId)
-        pressX.current = event.clientX
-        const mark = event.target instanceof Element && event.target.closest<HTMLElement>('[data-at]')
-        if (mark) player.seek(Number(mark.dataset['at']))
-        else seekTo(event)
-      }}
-      onPointerMove={(event) => {
-        const isDrag = Math.abs(event.clientX - pressX.current) > DRAG_THRESHOLD_PX
-        if (isDrag && event.currentTarget.hasPointerCapture(event.pointerId)) seekTo(event)
-      }}
-    >
-      {isCompact ? <PlayheadTrack /> : <TimelineLanes />}
-      <span id={hintId} className="timeline-hint">
-        ← → event · Shift + ← → significant event · Page Up/Down pause point · ↓ ↑ 10% of the run
-      </span>
+    <div className={`timeline-slider ${isCompact ? 'timeline-compact' : ''}`}>
+      <div
+        ref={track}
+        // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- an `<input>` cannot contain the lanes
+        role="slider"
+        tabIndex={0}
+        aria-label="Real time (not visible to any node)"
+        aria-valuemin={0}
+        aria-valuemax={Math.round(player.run().plan.endsAt / 1000)}
+        aria-valuenow={0}
+        className="timeline-scrubber"
+        aria-describedby={hintId}
+        onKeyDown={seekByKey}
+        onPointerDown={(event) => {
+          event.currentTarget.setPointerCapture(event.pointerId)
+          pressX.current = event.clientX
+          const mark = event.target instanceof Element && event.target.closest<HTMLElement>('[data-at]')
+          if (mark) player.seek(Number(mark.dataset['at']))
+          else seekTo(event)
+        }}
+        onPointerMove={(event) => {
+          const isDrag = Math.abs(event.clientX - pressX.current) > DRAG_THRESHOLD_PX
+          if (isDrag && event.currentTarget.hasPointerCapture(event.pointerId)) seekTo(event)
+        }}
+      >
+        {isCompact ? <PlayheadTrack /> : <TimelineLanes />}
+        <span id={hintId} className="timeline-hint">
+          ← → event · Shift + ← → significant event · Page Up/Down pause point · ↓ ↑ 10% of the run
+        </span>
+      </div>
+      {hasFaults && <SliderHandles />}
     </div>
   )
 }

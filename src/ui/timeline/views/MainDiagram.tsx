@@ -21,7 +21,7 @@ export function MainDiagram({ isSmall }: { isSmall: boolean }) {
 
 /**
  * Pauses a sandbox one second after its last event, so that the events do not scroll out of view. The user's next change
- * resumes it, once no fault tool is active. Returns a cleanup function.
+ * at the playhead resumes it, once no fault tool is active. Returns a cleanup function.
  */
 function pauseWhileIdle(player: Player): () => void {
   let { plan } = player.run()
@@ -35,7 +35,7 @@ function pauseWhileIdle(player: Player): () => void {
     idleSince = player.world().idleSince
     if (!isEndlessRun(plan)) return
     // Drop adds a request while it is active, and playing would deactivate it.
-    mustResume = status === 'paused' && (mustResume || isChangedWhileIdle)
+    mustResume = status === 'paused' && (mustResume || isChangedWhileIdle) && !player.session().placed
     if (mustResume && useUiStore.getState().tool === null) {
       mustResume = false
       return player.play()

@@ -7,6 +7,8 @@ import { getMessageLabel } from '../protocol-view-cache.ts'
 import { getSynchronousRounds } from '../synchronous-rounds.ts'
 import { getIdLabel } from '../../../core/engine/protocol/labels.ts'
 import { getLabelKind, getNoteHeading } from './event-labels.ts'
+import { targetsMessage } from './message-arrows.ts'
+import { getPin, type Pin } from './pins.ts'
 import { getEventNode, isSendFromReplayFault } from './drawn-events.ts'
 
 /**
@@ -42,7 +44,7 @@ export interface LaneStop {
   readonly at: Micros
   readonly column: number
   readonly slot: number
-  /** How far into its column it is, from 0 to 1. Only a fault during a message's flight is not at the left edge. */
+  /** How far into its column it is, from 0 to 1. Only a fault or a delayed message is not at the left edge. */
   readonly progress: number
   readonly hasMarks: boolean
 }
@@ -57,7 +59,21 @@ export interface ColumnMessage {
   readonly chain: Thread
 }
 
+/** Where a partition starts or ends. */
+interface PartitionEdge {
+  readonly column: number
+  readonly isAfterSteps: boolean
+  /** How far into its column it is, if the user has put it there. */
+  readonly progress?: number
+}
+
 const SILENCE_WIDTH = 0.5
+const PIN_ROOM = 0.6
+/** A message that is sent further into a column than this would be too steep if it arrived in the next one. */
+const MAX_PROGRESS = 0.6
+
+/** Returns the first column in which a message from this step can arrive. */
+export const getNextColumn = ({ column, progress }: LaneStop): number => column + (progress > MAX_PROGRESS ? 2 : 1)
 
 /**
  * Arranges a trace in columns by causality, as a paper draws an algorithm's phases:
@@ -66,6 +82,7 @@ const SILENCE_WIDTH = 0.5
  *    behind the newest.
  * 2. Requests, timers and faults stand in the newest column. A silence becomes a column of its own.
  * 3. Heartbeats, and retries to a node that did not get the last attempt, are left out.
+ * 4. A fault or a delayed message that the user has dragged stands at its pin.
  *
  * A position depends only on earlier events, so a longer run or a new fault never moves a finished shape.
  */
@@ -74,7 +91,7 @@ export class ColumnLayout {
   /** The messages that are drawn, by the trace id of their send. */
   readonly messages = new Map<number, ColumnMessage>()
   /** Where partitions start and end, by their time. */
-  readonly edges = new Map<Micros, { readonly column: number; readonly isAfterSteps: boolean }>()
+  readonly edges = new Map<Micros, PartitionEdge>()
   hasHidden = false
   private readonly plan: RunPlan
   private readonly isShown: (node: NodeId) => boolean
@@ -87,11 +104,14 @@ export class ColumnLayout {
   private readonly byzantine = new Set<NodeId>()
   private readonly clientThreads = new Map<NodeId, Thread>()
   private readonly types: string[] = []
+  private readonly pinnedStops = new Set<LaneStop>()
   private threadCount = 0
   /** No later step may stand before this column. */
   private floor = 0
   private lastAt = 0
   private lastDelay = 0
+  /** The width that the pins need, with room for a label. */
+  private pinnedWidth = 0
 
   constructor(plan: RunPlan, isShown: (node: NodeId) => boolean) {
     this.plan = plan
@@ -125,7 +145,8 @@ export class ColumnLayout {
   get width(): number {
     const last = this.columns.at(-1)
     if (!last) return 0
-    return last.start + (last.headings.length > 0 ? 1.1 : last.hasMarks ? 0.85 : 0.2)
+    const width = last.start + (last.headings.length > 0 ? 1.1 : last.hasMarks ? 0.85 : 0.2)
+    return Math.max(width, this.pinnedWidth)
   }
 
   /** Returns the thread of a type of message, if the colors are by type. */
@@ -150,21 +171,34 @@ export class ColumnLayout {
     const fault = this.plan.script[event.line]
     if (!event.applied || !fault || isSchedulerMove(this.plan, fault)) return
     const node = getEventNode(event, this.plan.script)
+    const pin = getPin(fault, this.plan.script)
     if (node !== undefined && this.isShown(node)) {
       if (fault.do === 'byzantine') this.byzantine.add(node)
       if (fault.do === 'restart' || fault.do === 'resume') this.unreachable.clear()
-      this.stopsByEvent.set(
-        event.id,
-        this.stand(node, this.findColumnForNow(event.at), event.at, true, this.getProgress(event.at)),
-      )
+      const stop = pin
+        ? this.standAtPin(node, pin, event.at, true)
+        : this.stand(node, this.findColumnForNow(event.at), event.at, true, this.getProgress(event.at))
+      this.stopsByEvent.set(event.id, stop)
     } else if (fault.do === 'partition' || fault.do === 'cut' || fault.do === 'heal') {
-      // A partition has straight edges, so every earlier step must be left of it, and every later one right.
-      const index = this.findColumnForNow(event.at)
-      const isUsed = this.reach(index, event.at).at < event.at
-      this.floor = isUsed ? index + 1 : index
-      this.edges.set(event.at, { column: index, isAfterSteps: isUsed })
+      this.addEdge(event.at, pin)
       this.unreachable.clear()
     }
+  }
+
+  /** A partition has straight edges, so every earlier step must be left of it, and every later one right. */
+  private addEdge(at: Micros, pin: Pin | undefined): void {
+    if (pin && pin.column >= this.columns.length - 1) {
+      this.addColumns(pin.column, at).hasMarks = true
+      this.floor = pin.column + 1
+      this.pinnedWidth = this.startOf(pin.column) + pin.progress + PIN_ROOM
+      this.edges.set(at, { column: pin.column, isAfterSteps: true, progress: pin.progress })
+      return
+    }
+
+    const index = this.findColumnForNow(at)
+    const isUsed = this.reach(index, at).at < at
+    this.floor = isUsed ? index + 1 : index
+    this.edges.set(at, { column: index, isAfterSteps: isUsed })
   }
 
   /** Returns how far the newest column's messages have traveled, within limits that keep a symbol off both edges. */
@@ -172,7 +206,7 @@ export class ColumnLayout {
     const column = this.columns.at(-1)
     const arrivals = [...this.inFlight.values()].filter((arrivesAt) => arrivesAt > now)
     if (!column?.headings.length || column.at === now || arrivals.length === 0) return 0
-    return Math.max(0.25, Math.min(0.6, (now - column.at) / (Math.min(...arrivals) - column.at)))
+    return Math.max(0.25, Math.min(MAX_PROGRESS, (now - column.at) / (Math.min(...arrivals) - column.at)))
   }
 
   private addLoss({ send, at, why, messageId }: TraceEventOf<'undelivered'>): void {
@@ -180,7 +214,7 @@ export class ColumnLayout {
     if (!message) return
     this.inFlight.delete(send)
     if (why === 'blocked' || why === 'refused') this.unreachable.add(getRetryKey(messageId))
-    if (this.inFlight.size === 0) this.reach(message.from.column + 1, at).hasArrival = true
+    if (this.inFlight.size === 0) this.reach(getNextColumn(message.from), at).hasArrival = true
   }
 
   private addNodeStep(node: NodeId, events: readonly TraceEvent[]): void {
@@ -195,8 +229,7 @@ export class ColumnLayout {
     if (!arrival && !hasMarks && sends.length === 0) return
 
     if (first.kind === 'deliver') this.inFlight.delete(first.send)
-    const index = arrival ? this.findArrivalColumn(node, arrival, hasMarks) : this.findOwnColumn(node, first)
-    const stop = this.stand(node, index, first.at, hasMarks)
+    const stop = this.placeStep(node, first, arrival, hasMarks)
     const column = this.columns[stop.column] as Column
     if (arrival) column.hasArrival = true
     for (const { id } of events) this.stopsByEvent.set(id, stop)
@@ -222,6 +255,22 @@ export class ColumnLayout {
       else if (same.thread !== thread) same.thread = undefined
       column.round ??= this.findRound(at)
     }
+  }
+
+  private placeStep(node: NodeId, first: TraceEvent, arrival: ColumnMessage | undefined, hasMarks: boolean): LaneStop {
+    // A node that restarts takes its first step at the restart.
+    const previous = this.stopsByLane.get(node)?.at(-1)
+    if (previous?.at === first.at && this.pinnedStops.has(previous) && !arrival)
+      return this.stand(node, previous.column, first.at, hasMarks)
+    if (!arrival || first.kind !== 'deliver')
+      return this.stand(node, this.findOwnColumn(node, first), first.at, hasMarks)
+
+    const { script } = this.plan
+    const hold = script.find((entry) => entry.do === 'hold' && targetsMessage(entry, first.messageId))
+    const pin = hold && getPin(hold, script)
+    const isPinned = pin?.at === first.at && pin.column >= Math.max(getNextColumn(arrival.from), this.floor)
+    if (isPinned) return this.standAtPin(node, pin, first.at, hasMarks)
+    return this.stand(node, this.findArrivalColumn(node, arrival, hasMarks), first.at, hasMarks)
   }
 
   /** Returns the headings that a step's notes give to the sends of the next type of message, by their trace ids. */
@@ -261,7 +310,7 @@ export class ColumnLayout {
 
   private findArrivalColumn(node: NodeId, { from }: ColumnMessage, hasMarks: boolean): number {
     const previous = this.stopsByLane.get(node)?.at(-1)
-    const index = Math.max(from.column + 1, previous?.column ?? 0, this.floor, this.columns.length - 2)
+    const index = Math.max(getNextColumn(from), previous?.column ?? 0, this.floor, this.columns.length - 2)
     // An overtaken message with an effect gets a column of its own, so that the overtaking is visible.
     const isOvertaken = hasMarks && previous?.hasMarks && previous.column === index && index > from.column + 1
     return isOvertaken ? index + 1 : index
@@ -301,6 +350,17 @@ export class ColumnLayout {
     return this.threadCount++
   }
 
+  /** Unlike another step, it does not end a silence, whose duration would otherwise depend on the pin. */
+  private standAtPin(node: NodeId, { column, progress }: Pin, at: Micros, hasMarks: boolean): LaneStop {
+    const { lastAt } = this
+    const stop = { ...this.stand(node, column, at, hasMarks, progress), ...(progress > 0 && { slot: 0 }) }
+    this.stopsByLane.get(node)?.splice(-1, 1, stop)
+    this.pinnedStops.add(stop)
+    this.pinnedWidth = this.startOf(stop.column) + stop.progress + PIN_ROOM
+    if (column === this.columnAt(lastAt)) this.lastAt = lastAt
+    return stop
+  }
+
   private stand(node: NodeId, index: number, at: Micros, hasMarks: boolean, progress = 0): LaneStop {
     const stops = this.stopsByLane.get(node) ?? []
     const previous = stops.at(-1)
@@ -323,6 +383,11 @@ export class ColumnLayout {
 
   private reach(index: number, at: Micros): Column {
     this.lastAt = at
+    return this.addColumns(index, at)
+  }
+
+  /** Returns the column at `index`, after adding it and those before it if they do not exist. */
+  private addColumns(index: number, at: Micros): Column {
     while (this.columns.length <= index)
       this.columns.push({ start: this.startOf(this.columns.length), width: 1, at, headings: [] })
     return this.columns[index] as Column

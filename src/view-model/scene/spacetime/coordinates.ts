@@ -1,6 +1,6 @@
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { partitionPoint } from '../../../lib/lists.ts'
-import type { ColumnLayout, LaneStop } from './columns.ts'
+import { getNextColumn, type ColumnLayout, type LaneStop } from './columns.ts'
 import { distance, lerpPoint, type Point } from '../layout/geometry.ts'
 import { getMessageLabel } from '../protocol-view-cache.ts'
 import { isRoutineTimer } from './event-labels.ts'
@@ -62,7 +62,8 @@ export function getTimeX(coords: SpaceTimeCoordinates, at: Micros, node?: NodeId
   if (!columns || !Number.isFinite(at)) return at * coords.scale
   const stop = node === undefined ? undefined : columns.stopAt(node, at)
   if (stop) return getStopX(coords, stop)
-  const { column, isAfterSteps } = columns.edges.get(at) ?? { column: columns.columnAt(at) }
+  const { column, isAfterSteps, progress } = columns.edges.get(at) ?? { column: columns.columnAt(at) }
+  if (progress !== undefined) return getColumnX(coords, column) + coords.scale * progress
   return getColumnX(coords, column) + (isAfterSteps ? getStepsWidth(coords) : -MARGIN_PX)
 }
 
@@ -112,7 +113,7 @@ export function getMessageArrowPixels(
   if (!sent) return []
   const start = { x: getStopX(coords, sent), y: from }
   if (end?.outcome === 'arrived') return [start, { x: getEventX(coords, end) ?? start.x, y: to }]
-  const aim = { x: getColumnX(coords, sent.column) + coords.scale, y: to }
+  const aim = { x: getColumnX(coords, sent.column) + coords.scale * (getNextColumn(sent) - sent.column), y: to }
   const progress = path.at(-1)?.progress ?? 0
   if (!end) {
     // The tip waits just before a lane. On it, the message would seem to have arrived there.
@@ -124,7 +125,10 @@ export function getMessageArrowPixels(
   // Refusals from different distances lie at different heights, so that they do not cover each other.
   const gap = partitionGap ?? Math.min(gaps - 1, Math.floor(progress * gaps))
   const crossed = end.outcome === 'refused' ? gaps - 0.45 / Math.sqrt(gaps) : gap + 0.5
-  return [start, lerpPoint(start, aim, crossed / gaps)]
+  const cross = lerpPoint(start, aim, crossed / gaps)
+  // A message that was in flight when a partition began gets as far as the partition.
+  const isCutOff = end.outcome === 'blocked' && coords.columns.edges.get(end.at)?.progress !== undefined
+  return [start, isCutOff ? { ...cross, x: Math.max(cross.x, getTimeX(coords, end.at) + MARGIN_PX) } : cross]
 }
 
 /** Returns how many lanes a blocked message passes before it leaves its sender's side of the partition. */
@@ -179,7 +183,7 @@ export function findEventAtPoint(
   return nearest
 }
 
-function distanceToPolyline(points: readonly Point[], point: Point): number {
+export function distanceToPolyline(points: readonly Point[], point: Point): number {
   let minDistance = Infinity
   for (const [i, end] of points.entries()) {
     const start = points[i - 1] ?? end

@@ -132,6 +132,16 @@ export function getFollowedLeft(
 
 const MAX_SCANNED_EVENTS = 200
 
+/** In widths of the view. */
+const FAULT_MARGINS = { min: 0.05, wanted: 0.3 }
+
+/** Returns how far a figure scrolls from `left` toward `followedLeft`, without losing sight of the fault at `x`. */
+export function keepInView(x: number, left: number, followedLeft: number, { right }: SpaceTimeCoordinates): number {
+  const revealing = Math.min(left, x - right * FAULT_MARGINS.min)
+  const following = Math.min(followedLeft, x - right * FAULT_MARGINS.wanted)
+  return Math.round(Math.max(0, revealing, following))
+}
+
 /** Returns the coordinates of a view that is scrolled to `left`. */
 export const scrollDiagram = (coords: SpaceTimeCoordinates, left: number): SpaceTimeCoordinates => ({
   ...coords,

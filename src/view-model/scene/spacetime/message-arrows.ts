@@ -1,5 +1,5 @@
 import { partitionPoint } from '../../../lib/lists.ts'
-import type { Message, Micros, NodeId } from '../../../core/engine/protocol.ts'
+import { msToMicros, type Message, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
 import type { InterventionOf } from '../../../core/engine/faults/interventions.ts'
 import type { RunPlan } from '../../../core/engine/plan.ts'
 import { isSameMessageId } from '../network/packet-model.ts'
@@ -12,9 +12,11 @@ export interface MessageArrow {
   readonly messageId: MessageId
   readonly message: Message
   readonly sentAt: Micros
-  /** The arrival time that was scheduled when the message was sent. */
+  /** The arrival time that was scheduled when the message was sent, plus the duration of its `hold`. */
   readonly arrivesAt: Micros
+  /** When it began to wait, if that was for an unknown time. */
   readonly heldAt?: Micros
+  readonly hold?: InterventionOf<'hold'>
   readonly end?: ArrowEnd
 }
 
@@ -143,17 +145,22 @@ export class MessageArrowIndex {
     if (arrow) this.all[index] = { ...arrow, ...patch }
   }
 
-  /** Records when a `hold` intervention stopped a message in the network. */
+  /** Records a `hold` intervention. With a duration, it is drawn as a longer flight, like a delay in a textbook. */
   private hold(event: TraceEventOf<'script'>): void {
     const intervention = this.plan.script[event.line]
     if (!event.applied || intervention?.do !== 'hold') return
     const arrow =
       this.findBySendId(event.cause) ?? this.all.findLast(({ messageId }) => targetsMessage(intervention, messageId))
-    if (arrow) this.update(arrow.id, { heldAt: event.at })
+    if (!arrow) return
+
+    const { forMs } = intervention
+    const change = forMs === undefined ? { heldAt: event.at } : { arrivesAt: arrow.arrivesAt + msToMicros(forMs) }
+    this.update(arrow.id, { ...change, hold: intervention })
   }
 }
 
-function targetsMessage(intervention: InterventionOf<'hold'>, messageId: MessageId): boolean {
+/** Returns true if the intervention names this message by the time at which it was sent. */
+export function targetsMessage(intervention: InterventionOf<'hold'>, messageId: MessageId): boolean {
   const { from, to, type = messageId.type, sentAtMs, k = 0, copy = 0 } = intervention
   return (
     sentAtMs !== undefined &&

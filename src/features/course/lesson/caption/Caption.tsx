@@ -10,7 +10,13 @@ import { GoalStatusBar, useLearnerGoalText, GoalHint } from '../goal/GoalStatusB
 import { getCurrentGoal } from '../goal/current-goal.ts'
 import { useIsGoalHintOpen } from '../store.ts'
 import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import { usePlayerState, usePlayerSelector, useSandboxSlug, useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import {
+  usePlayer,
+  usePlayerState,
+  usePlayerSelector,
+  useSandboxSlug,
+  useWorkspace,
+} from '../../../../ui/state/usePlayer.ts'
 import { getPlayerCaption } from '../../../../view-model/narration/playback-caption.ts'
 import { CaptionBox, useScrollToCaption } from './CaptionBox.tsx'
 import { ShowFixButton } from '../ShowFixButton.tsx'
@@ -21,6 +27,10 @@ const ResultCaption = lazyComponent(() => import('../counterfactual/ResultCaptio
 /** The caption at the playhead: the narration or, after a user edit, the effect of that edit. */
 export function Caption() {
   const edit = usePlayerSelector(findExplainedEdit)
+  // A drag is one edit, wherever its fault is.
+  const [key, setKey] = useState(edit?.key)
+  const isPlaced = usePlayer().session().placed !== null
+  if (key !== edit?.key && !isPlaced) setKey(edit?.key)
   const isSandbox = useSandboxSlug() !== undefined
   useEffect(() => (isSandbox ? undefined : EditEffectCaption.load()), [isSandbox])
   const isHintOpen = useIsGoalHintOpen()
@@ -28,9 +38,9 @@ export function Caption() {
   if (!edit) return <NarrationCaption />
   // The key remounts on each edit, so that the previous edit's caption is replaced immediately.
   return isSandbox ? (
-    <ResultCaption key={edit.key} editIndex={edit.index} fallback={<NarrationCaption />} />
+    <ResultCaption key={key} editIndex={edit.index} fallback={<NarrationCaption />} />
   ) : (
-    <EditEffectCaption key={edit.key} fallback={<NarrationCaption />} />
+    <EditEffectCaption key={key} fallback={<NarrationCaption />} />
   )
 }
 

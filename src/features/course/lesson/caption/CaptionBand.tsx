@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
 import { BigPlayButton } from '../../../../ui/timeline/transport/BigPlayButton.tsx'
 import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import { usePlayerState, useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import { usePreviewState, useWorkspace } from '../../../../ui/state/usePlayer.ts'
 import { useAdHocQuestion } from '../ad-hoc-question.ts'
 import { CaptionBox } from './CaptionBox.tsx'
 
@@ -13,7 +13,7 @@ const FaultToolPrompt = lazyComponent(() => import('./FaultToolPrompt.tsx'), 'Fa
 /** The text area below the simulation. Shows a fault tool's instructions, a lesson question or the caption. */
 export function CaptionBand() {
   const { question } = useWorkspace().origin
-  const { stop, status } = usePlayerState()
+  const { stop, status, isPreview } = usePreviewState()
   const tool = useUiStore((ui) => ui.tool)
   const sideQuestion = useAdHocQuestion()
   // Preload both, so that the first question and the first tool prompt appear without delay.
@@ -22,7 +22,7 @@ export function CaptionBand() {
     FaultToolPrompt.load()
   }, [])
   const fallback = <CaptionBox tone="plain" text={question} action={<BigPlayButton />} />
-  if (tool) return <FaultToolPrompt tool={tool} fallback={fallback} />
+  if (tool && !isPreview) return <FaultToolPrompt tool={tool} fallback={fallback} />
   if (stop || sideQuestion || status === 'ended')
     return <LessonCaption stop={stop} status={status} fallback={fallback} />
   return <Caption fallback={fallback} />

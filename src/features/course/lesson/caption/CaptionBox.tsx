@@ -21,6 +21,8 @@ interface CaptionBoxProps {
   readonly result?: ResultKind | undefined
   /** Set in a sandbox from the user's first fault on. On a phone, the caption then has room for a result. */
   readonly isAfterFault?: boolean
+  /** Set while the sentence is that of a dragged fault's previous place. */
+  readonly isStale?: boolean | undefined
   readonly children?: ReactNode
   readonly action?: ReactNode
 }
@@ -35,6 +37,7 @@ export function CaptionBox({
   text,
   result,
   isAfterFault,
+  isStale,
   children,
   action,
 }: CaptionBoxProps) {
@@ -46,6 +49,7 @@ export function CaptionBox({
       aria-label={label}
       className="page-caption caption-box"
       data-tone={editIcon ? 'edit' : tone}
+      aria-busy={isStale}
       data-new={isNew}
       data-after-fault={isAfterFault}
     >

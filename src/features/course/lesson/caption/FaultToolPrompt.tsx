@@ -32,6 +32,20 @@ const instructions: Readonly<Record<FaultTool, { task: string; byMouse: string; 
   },
 }
 
+/** The instructions while a diagram is the main figure, where a fault happens at the point that the user selects. */
+const diagramInstructions: Readonly<Partial<Record<FaultTool, { task: string; detail: string }>>> = {
+  drop: { task: 'Select a message to drop.', detail: 'Any arrow can be dropped. The rest of the run is drawn again.' },
+  cut: {
+    task: 'Partition the network.',
+    detail: 'Select a point between two nodes’ lines. The partition starts there, and you can drag both of its ends.',
+  },
+  kill: {
+    task: 'Select the point at which a server crashes.',
+    detail:
+      'Select any point on its line, and drag the crash to try others. A point after a crash restarts the server.',
+  },
+}
+
 /** Replaces the caption with instructions while a fault tool is active. */
 export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
   const player = usePlayer()
@@ -50,9 +64,9 @@ export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
       void import('../counterfactual/useFaultAnswer.ts').then(({ prepareAnswers }) => prepareAnswers(plan))
   }, [player])
   useUnchangedCaptionHeight()
-  const isOnDiagram = tool === 'cut' && Boolean(player.run().plan.scenario.stage?.diagram)
+  const onDiagram = useUiStore(({ hasArrows }) => (hasArrows ? diagramInstructions[tool] : undefined))
   function getDetail(): string {
-    if (isOnDiagram) return 'Select a line between two nodes of the diagram, or draw a line on the graph.'
+    if (onDiagram) return onDiagram.detail
     // A sandbox is about to send a request, if it can.
     if (hasNoTargets && tool === 'drop' && isEndlessRun(player.run().plan)) return 'No message is in flight right now.'
     if (hasNoTargets && tool === 'drop')
@@ -66,7 +80,7 @@ export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
   return (
     <CaptionBox
       tone="plain"
-      text={isOnDiagram ? 'Partition the network.' : instructions[tool].task}
+      text={(onDiagram ?? instructions[tool]).task}
       action={
         <Button variant="outline" className="tool-cancel" onClick={() => deactivateFaultTool(player)}>
           Cancel {!isTouch && <span className="text-13 text-muted">Esc</span>}

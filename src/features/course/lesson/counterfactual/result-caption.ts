@@ -2,6 +2,7 @@ import { msToMicros, type Micros } from '../../../../core/engine/protocol.ts'
 import type { ResultKind } from '../../../../core/engine/protocol/results.ts'
 import { getAddedInterventions, type UserScriptEdit } from '../../../../core/engine/scenario/user-edits.ts'
 import type { Player } from '../../../../runtime/player/player.ts'
+import { getPlacedFault } from '../../../../runtime/player/session.ts'
 import { getTrafficLog } from '../../../../runtime/traffic/log.ts'
 import type { StageCaption } from '../../../../view-model/narration/caption.ts'
 import type { FaultAnswer, ShownResult } from '../../../../view-model/narration/counterfactual/results/answer.ts'
@@ -65,6 +66,17 @@ export function buildResultCaption(
   }
 }
 
+/** Keeps the result of a dragged fault's previous place, so that the text holds still until the new one is known. */
+export function buildStaleCaption(
+  player: Player,
+  edit: UserScriptEdit,
+  previous: FaultAnswer | undefined,
+): StageCaption {
+  const { kind, text = 'Finding the result…', detail = '' } = previous?.results.at(-1) ?? {}
+  const heading = describeEditWithDuration(edit, player.run(), player.getState().moment)
+  return { tone: kind && RED_KINDS.has(kind) ? 'broken' : 'plain', heading, text, detail }
+}
+
 function findShownResult(
   player: Player,
   { intervention }: UserScriptEdit,
@@ -92,7 +104,7 @@ function findShownResult(
 function isSteppedTo(player: Player, since: Micros): boolean {
   const { status, moment } = player.getState()
   const { at } = player.run().timeline.momentOfStep(moment.step)
-  return status === 'paused' && at === moment.at && at > since
+  return status === 'paused' && at === moment.at && at > since && !getPlacedFault(player.session())
 }
 
 /** Returns true if the user has sent a request or changed a setting after the time `since`. */

@@ -5,7 +5,7 @@ import { usesManualDelivery } from '../../../../core/engine/network/scheduler-mo
 import { memoizeWeak } from '../../../../lib/memoize.ts'
 import { omit } from '../../../../lib/omit.ts'
 import { runInWorker } from '../../../../ui/browser/workers.ts'
-import { usePlayer, usePlayerState } from '../../../../ui/state/usePlayer.ts'
+import { usePlayer, usePreviewState } from '../../../../ui/state/usePlayer.ts'
 import type { FaultAnswer } from '../../../../view-model/narration/counterfactual/results/answer.ts'
 
 /** The timeline of a sandbox grows during playback, which changes no result. */
@@ -31,13 +31,19 @@ async function findAnswer({ scenario, authored }: RunPlan, editIndex: number): P
   }
 }
 
+interface FoundAnswer {
+  readonly answer: FaultAnswer | undefined
+  /** True if the user has dragged a fault since, or if the first answer to a placed fault is not known yet. */
+  readonly isStale: boolean
+}
+
 /**
  * Returns the answer to the user's edit at `editIndex`, once it is known and if there is one. Makes playback reach its
  * last result soon.
  */
-export function useFaultAnswer(editIndex: number): FaultAnswer | undefined {
+export function useFaultAnswer(editIndex: number): FoundAnswer {
   const player = usePlayer()
-  usePlayerState()
+  usePreviewState()
   const runKey = getRunKey(player.run().plan)
   const [found, setFound] = useState<{ readonly runKey: string; readonly answer: FaultAnswer | undefined }>()
 
@@ -48,15 +54,21 @@ export function useFaultAnswer(editIndex: number): FaultAnswer | undefined {
       if (!isCurrent()) return
       // A run that is too large to compare keeps its narration.
       const answer = await findAnswer(player.run().plan, editIndex).catch(() => undefined)
-      if (!isCurrent()) return
-      setFound({ runKey, answer })
-      player.expect(answer?.results.at(-1)?.at)
+      // While the pointer moves, no answer is still current when it arrives.
+      if (isCurrent() || player.getState().isPreview) setFound({ runKey, answer })
     })
     return () => void (isMounted = false)
   }, [player, runKey, editIndex])
 
-  if (!found?.answer || found.runKey === runKey) return found?.answer
+  const { placed } = player.session()
+  const resultAt = found?.runKey === runKey ? found.answer?.results.at(-1)?.at : undefined
+  const expectedAt = placed && (resultAt ?? 0) <= placed.resultAt ? undefined : resultAt
+  useEffect(() => player.expect(expectedAt), [player, expectedAt])
+
+  if (found?.runKey === runKey || placed) return { answer: found?.answer, isStale: found?.runKey !== runKey }
   // While a new request is being taken into account, what has been shown stays. What the run waits for may have changed.
-  const results = found.answer.results.filter(({ kind, at }) => kind !== 'no-effect-yet' && at <= player.getState().at)
-  return { ...found.answer, results }
+  const results = found?.answer?.results.filter(
+    ({ kind, at }) => kind !== 'no-effect-yet' && at <= player.getState().at,
+  )
+  return { answer: found?.answer && results && { ...found.answer, results }, isStale: false }
 }

@@ -74,13 +74,13 @@ function GoalControls() {
   const { origin, isPreset } = workspace
   const task = getCurrentGoal(workspace)
   const { hint, solution, isExercise = false } = task ?? {}
-  const { narration, shown, at, canUndo } = usePlayerState()
+  const { narration, shown, at, canUndo, isPreview } = usePlayerState()
   const ownRun = findEditedAttemptIndex(workspace)
   const status = usePlayerSelector(() => getGoalAttemptStatus(workspace))
   const isReached = hasReached(status)
   useEffect(() => {
-    if (isReached && isPreset && !isExercise) recordScenarioProgress(origin.id, { reached: true })
-  }, [isReached, isPreset, isExercise, origin.id])
+    if (isReached && !isPreview && isPreset && !isExercise) recordScenarioProgress(origin.id, { reached: true })
+  }, [isReached, isPreview, isPreset, isExercise, origin.id])
   const isSolution = status.kind === 'solution'
   const isInExercise = useIsInExercise()
   const isEdited = status.kind === 'attempt' && !status.isUntouched

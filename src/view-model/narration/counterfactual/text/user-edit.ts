@@ -79,6 +79,9 @@ export function describeUserEdit(
       // This drop waits for the next message, which may never be sent.
       if (intervention.sentAtMs === undefined) return generic()
       return `You dropped a message from ${name(intervention.from)} to ${name(intervention.to)}.`
+    case 'hold':
+      if (intervention.sentAtMs === undefined || intervention.forMs === undefined) return generic()
+      return `You delayed a message from ${name(intervention.from)} to ${name(intervention.to)}.`
     case 'set': {
       const knob = plan.protocol.knobs[intervention.knob ?? '']
       if (!knob) return generic()

@@ -1,0 +1,197 @@
+import { flushSync } from 'react-dom'
+import { isEndlessRun } from '../../../core/engine/run/extension.ts'
+import { ignoreScenarioError } from '../../../core/engine/scenario/errors.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { getShownRunEntry } from '../../../runtime/player/run-list.ts'
+import type { PlayerSession } from '../../../runtime/player/session.ts'
+import type { MovableFault } from '../../../view-model/drag/faults.ts'
+import { FaultMove } from '../../../view-model/drag/move.ts'
+import type { Placement, Ruler } from '../../../view-model/drag/ruler.ts'
+import { clamp, type Point } from '../../../view-model/scene/layout/geometry.ts'
+import type { SpaceTimeCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
+import { announceEdit, playAfterNextEdit, tryEdit } from '../../state/actions/interventions.ts'
+import { useDiagramSelection } from '../../state/diagram-selection.ts'
+import { runOrRetryAsLongTask, tryWithin } from '../../state/scheduling/time-slicing.ts'
+import { useUiStore } from '../../state/ui-store.ts'
+import { useDragStore } from './store.ts'
+
+export interface DragOptions {
+  readonly player: Player
+  readonly fault: MovableFault
+  /** The element that `coords` and `grip` refer to. It must stay on the page during the drag. */
+  readonly surface: HTMLElement
+  readonly coords: SpaceTimeCoordinates
+  /** The position of the fault's mark. */
+  readonly grip: Point
+  /** Called if the pointer is released where it was pressed. Without it, the press itself places the fault. */
+  readonly onTap?: (() => void) | undefined
+  /** Keeps the fault where the press has placed it. */
+  readonly isFixed?: boolean
+}
+
+const DRAG_THRESHOLD_PX = 4
+const MAX_STEP_MS = 80
+/** After this many longer steps in a row, the run follows only when the pointer rests. A first step is often slow. */
+const MAX_SLOW_STEPS = 3
+const REST_MS = 200
+
+/** Shows the run with the fault under the pointer, until the pointer is released or Escape is pressed. */
+export class DragGesture {
+  private readonly options: DragOptions
+  private readonly press: PointerEvent
+  private readonly listeners = new AbortController()
+  private readonly wasPlaying: boolean
+  private move: FaultMove | undefined
+  private ruler: Ruler | undefined
+  private x: number
+  private place: Placement | undefined
+  private slowSteps = 0
+  private cancelStep: (() => void) | undefined
+
+  private constructor(press: PointerEvent, options: DragOptions) {
+    this.options = options
+    this.press = press
+    this.wasPlaying = options.player.getState().status === 'playing'
+    this.x = options.grip.x
+  }
+
+  static start(press: PointerEvent, options: DragOptions): void {
+    if (press.button !== 0 || !press.isPrimary || useDragStore.getState().drag) return
+    const gesture = new DragGesture(press, options)
+    gesture.listen()
+    if (!options.onTap) gesture.follow(press)
+  }
+
+  private get isSlow(): boolean {
+    return this.slowSteps >= MAX_SLOW_STEPS
+  }
+
+  private listen(): void {
+    const options = { signal: this.listeners.signal, capture: true }
+    const on = (type: 'pointermove' | 'pointerup' | 'pointercancel', listener: (event: PointerEvent) => void) =>
+      addEventListener(type, (event) => event.pointerId === this.press.pointerId && listener(event), options)
+    on('pointermove', (event) => this.onMove(event))
+    on('pointerup', (event) => this.onRelease(event))
+    on('pointercancel', () => this.cancel())
+    addEventListener('keydown', (event) => this.onKey(event), options)
+  }
+
+  private onMove(event: PointerEvent): void {
+    const hasStarted = this.move !== undefined
+    const isFar = Math.abs(event.clientX - this.press.clientX) >= DRAG_THRESHOLD_PX
+    if (this.options.isFixed ? isFar && !hasStarted : isFar || hasStarted) this.follow(event)
+  }
+
+  /** Other shortcuts would act on a run that the next step replaces. */
+  private onKey(event: KeyboardEvent): void {
+    if (!this.move) return
+    event.stopPropagation()
+    if (event.key === 'Escape') this.cancel()
+  }
+
+  private follow({ clientX }: PointerEvent): void {
+    const { player, fault, surface, coords, grip, isFixed } = this.options
+    if (!this.move) {
+      surface.setPointerCapture(this.press.pointerId)
+      this.move = startMove(player, fault)
+    }
+
+    this.x = clamp(grip.x + (isFixed ? 0 : clientX - this.press.clientX), coords.left, coords.right)
+    this.place = undefined
+    this.showMark()
+    this.scheduleStep()
+  }
+
+  private showMark(): void {
+    const { fault, surface, grip } = this.options
+    const place = this.ruler?.placeAt(this.x)
+    const entries = fault.moveTo(place ?? fault.place)
+    const isBehind = this.isSlow && !this.place
+    useDragStore.setState({ drag: { fault, surface, x: place?.x ?? this.x, y: grip.y, entries, isBehind } })
+  }
+
+  private scheduleStep(): void {
+    this.cancelStep?.()
+    const timer = this.isSlow ? window.setTimeout(() => this.step(), REST_MS) : undefined
+    const frame = this.isSlow ? undefined : requestAnimationFrame(() => this.step())
+    this.cancelStep = () => (frame === undefined ? clearTimeout(timer) : cancelAnimationFrame(frame))
+  }
+
+  private step(): void {
+    const { move } = this
+    if (!move) return
+    const startedAt = performance.now()
+
+    let session: PlayerSession | undefined
+    const isDone = tryWithin(MAX_STEP_MS, () => {
+      // The release reports an error.
+      session = ignoreScenarioError(() => {
+        const place = this.findPlace(move)
+        return place && move.getSession(place)
+      })
+    })
+    if (!isDone) this.place = undefined
+    flushSync(() => session && this.options.player.preview(session))
+
+    this.slowSteps = isDone && performance.now() - startedAt <= MAX_STEP_MS ? 0 : this.slowSteps + 1
+    this.showMark()
+    if (!isDone && !this.isSlow) this.scheduleStep()
+  }
+
+  private findPlace(move: FaultMove): Placement | undefined {
+    this.ruler ??= move.createRuler(this.options.coords)
+    return (this.place ??= this.ruler.placeAt(this.x))
+  }
+
+  private onRelease(event: PointerEvent): void {
+    const { move } = this
+    this.stop()
+    if (!move) return this.options.onTap?.()
+
+    // The release of a drag does not select what is under the pointer.
+    event.stopPropagation()
+    const { player } = this.options
+    const finish = () => {
+      const place = ignoreScenarioError(() => this.findPlace(move))
+      if (!place || !commitMove(player, move, place)) player.setSession(move.start, false)
+    }
+    // If the simulation takes long, the user can cancel it and is back at the start.
+    if (!tryWithin(MAX_STEP_MS, finish)) {
+      player.setSession(move.start, false)
+      runOrRetryAsLongTask(finish)
+    }
+    useDragStore.setState({ drag: undefined })
+  }
+
+  private cancel(): void {
+    this.stop()
+    if (this.move) this.options.player.setSession(this.move.start, this.wasPlaying)
+    useDragStore.setState({ drag: undefined })
+  }
+
+  private stop(): void {
+    this.listeners.abort()
+    this.cancelStep?.()
+  }
+}
+
+export function startMove(player: Player, fault: MovableFault): FaultMove {
+  player.pause()
+  // The selected event may not exist in the changed run.
+  useDiagramSelection.setState({ picked: undefined })
+  useUiStore.setState({ selection: null, menu: null })
+  return new FaultMove(player, fault)
+}
+
+/** Puts the fault at `place`. If the scenario does not allow that, says why and returns false. */
+export function commitMove(player: Player, move: FaultMove, place: Placement): boolean {
+  const { run } = getShownRunEntry(move.start)
+  const isDone = tryEdit(() => {
+    const entries = move.commit(place)
+    if (entries.length > 0) announceEdit(player, run, move.start.runs.length, entries)
+  })
+
+  useUiStore.setState({ tool: null })
+  if (isDone && isEndlessRun(run.plan)) playAfterNextEdit(player)
+  return isDone
+}

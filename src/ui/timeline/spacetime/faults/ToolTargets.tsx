@@ -1,0 +1,209 @@
+import { useState, type MouseEvent, type PointerEvent, type RefObject } from 'react'
+import type { NodeId } from '../../../../core/engine/protocol.ts'
+import { createDrop } from '../../../../view-model/drag/faults.ts'
+import { aimAtLane, aimPartition, seekToSilence, type Aim } from '../../../../view-model/drag/aim.ts'
+import { lerpPoint } from '../../../../view-model/scene/layout/geometry.ts'
+import { distanceToPolyline, getLaneY } from '../../../../view-model/scene/spacetime/coordinates.ts'
+import { getNodeName } from '../../../../view-model/scene/text/format.ts'
+import { Icon } from '../../../components/Icon.tsx'
+import { buildPartitionIntervention, findDroppableMessage } from '../../../stage/input/interventions.ts'
+import { applyActiveFaultTool, deactivateFaultTool } from '../../../stage/tools/active-tool.ts'
+import { canApplyFaultTool } from '../../../stage/tools/fault-tools.ts'
+import { applyUserInterventions } from '../../../state/actions/interventions.ts'
+import { runOrRetryAsLongTask } from '../../../state/scheduling/time-slicing.ts'
+import type { FaultTool } from '../../../state/stage-targets.ts'
+import { usePlayer } from '../../../state/usePlayer.ts'
+import { commitMove, DragGesture, startMove } from '../../drag/gesture.ts'
+import { useDragStore } from '../../drag/store.ts'
+import { findNearest, getArrowsInView, getLocalPoint, type Drawn, type DrawnArrow } from './drawn.ts'
+import { describeArrow } from './handles.ts'
+
+interface ToolTargetsProps {
+  readonly tool: FaultTool
+  readonly drawn: Drawn
+  readonly surface: RefObject<HTMLElement | null>
+}
+
+/** Covers the diagram while a fault tool is active, so that a click can only apply that tool. */
+export function ToolTargets(props: ToolTargetsProps) {
+  const Targets = { drop: ArrowTargets, cut: GapTargets, kill: LaneTargets, skew: LaneTargets }[props.tool]
+  const isDragging = useDragStore(({ drag }) => drag !== undefined)
+  return (
+    // The pane would capture the pointer.
+    <div
+      className="fault-targets"
+      data-hidden={isDragging || undefined}
+      onPointerDown={(event) => event.stopPropagation()}
+    >
+      <Targets {...props} />
+    </div>
+  )
+}
+
+/** More arrows than this can be dropped only with a pointer. */
+const MAX_ARROW_BUTTONS = 100
+const ARROW_RADIUS_PX = 22
+
+function ArrowTargets({ drawn }: ToolTargetsProps) {
+  const player = usePlayer()
+  const [pointed, setPointed] = useState<number>()
+  const arrows = getArrowsInView(drawn).filter(({ arrow }) => isInFlight(arrow.messageId) || createDrop(arrow))
+
+  function isInFlight(messageId: DrawnArrow['arrow']['messageId']): boolean {
+    return findDroppableMessage(messageId, player.world()) !== undefined
+  }
+  const findArrow = (event: MouseEvent) => {
+    const point = getLocalPoint(event, event.currentTarget)
+    return findNearest(arrows, ARROW_RADIUS_PX, ({ points }) => distanceToPolyline(points, point))
+  }
+  const drop = ({ arrow }: DrawnArrow) => {
+    const { messageId } = arrow
+    const fault = createDrop(arrow)
+    if (isInFlight(messageId) || !fault)
+      return applyActiveFaultTool(player, { kind: 'message', messageId }, { x: 0, y: 0 })
+    const move = startMove(player, fault)
+    return runOrRetryAsLongTask(() => commitMove(player, move, fault.place))
+  }
+  const onClick = (event: MouseEvent) => {
+    const shape = findArrow(event)
+    if (shape) drop(shape)
+  }
+
+  return (
+    <>
+      <svg
+        className="arrow-targets"
+        aria-hidden="true"
+        data-pointing={pointed !== undefined || undefined}
+        onPointerMove={(event) => setPointed(findArrow(event)?.arrow.id)}
+        onPointerLeave={() => setPointed(undefined)}
+        onClick={onClick}
+      >
+        {arrows.map(({ arrow, points }) => (
+          <polyline
+            key={arrow.id}
+            data-pointed={arrow.id === pointed || undefined}
+            points={points.map(({ x, y }) => `${x},${y}`).join(' ')}
+          />
+        ))}
+      </svg>
+      {arrows.slice(-MAX_ARROW_BUTTONS).map((shape) => {
+        const { arrow, points } = shape
+        const [start, tip] = [points[0], points.at(-1)]
+        if (!start || !tip) return null
+        const { x, y } = arrow.end ? lerpPoint(start, tip, 0.6) : tip
+        const label = `Drop ${describeArrow(arrow, drawn.model)}`
+        return (
+          <button
+            key={arrow.id}
+            type="button"
+            className="message-target"
+            aria-label={label}
+            data-shown={arrow.id === pointed || undefined}
+            data-in-flight={isInFlight(arrow.messageId) || undefined}
+            style={{ left: x, top: y }}
+            onClick={() => drop(shape)}
+          >
+            <Icon name="close" size={14} />
+          </button>
+        )
+      })}
+    </>
+  )
+}
+
+/**
+ * Returns a function that puts a fault where the pointer is pressed. After the last event, the fault would hit nothing,
+ * so a tap there calls `applyNow`, which acts at the playhead.
+ */
+function usePlacement({ drawn, surface }: ToolTargetsProps) {
+  const player = usePlayer()
+  const { coords } = drawn
+
+  return (event: PointerEvent, y: number, findAim: (x: number) => Aim | undefined, applyNow: () => void) => {
+    const element = surface.current
+    const x = element ? getLocalPoint(event, element).x : 0
+    const aim = findAim(x)
+    if (!element || !aim) return
+
+    const applyAfterEnd = () => {
+      player.setSession(seekToSilence(player.session(), aim, coords), false)
+      applyNow()
+    }
+    const { fault } = aim
+    const isAfterEnd = aim.silentSince !== undefined
+    const isFixed = fault.node === undefined
+    if (isAfterEnd && isFixed) return applyAfterEnd()
+    const onTap = isAfterEnd ? applyAfterEnd : undefined
+    DragGesture.start(event.nativeEvent, { player, fault, surface: element, coords, grip: { x, y }, onTap, isFixed })
+  }
+}
+
+/** The lanes, for a pointer. The keyboard has their names. */
+function LaneTargets(props: ToolTargetsProps) {
+  const { tool, drawn } = props
+  const { model, coords, until } = drawn
+  const player = usePlayer()
+  const place = usePlacement(props)
+
+  const applyNow = (id: NodeId, { clientX: x, clientY: y }: MouseEvent) =>
+    applyActiveFaultTool(player, { kind: 'node', id }, { x, y })
+  const onPress = (event: PointerEvent, id: NodeId) => {
+    const run = { plan: model.plan, trace: model.trace, until, coords }
+    const findAim = (x: number) => aimAtLane(player.run().timeline, run, id, x)
+    place(event, getLaneY(coords, id) ?? 0, findAim, () => applyNow(id, event))
+  }
+
+  const lanes = coords.lanes.filter((id) => canApplyFaultTool(tool, { kind: 'node', id }, player.world(), model.plan))
+  return lanes.map((id) => (
+    <button
+      key={id}
+      type="button"
+      className="lane-target"
+      tabIndex={-1}
+      aria-hidden="true"
+      style={{ top: getLaneY(coords, id), height: Math.min(coords.laneSpacing, MAX_LANE_TARGET_PX) }}
+      onPointerDown={(event) => tool === 'kill' && onPress(event, id)}
+      onClick={(event) => tool === 'skew' && applyNow(id, event)}
+    />
+  ))
+}
+
+const MAX_LANE_TARGET_PX = 64
+
+function GapTargets(props: ToolTargetsProps) {
+  const { model, coords, until } = props.drawn
+  const { plan } = model
+  const { lanes, laneSpacing, repeatLabelX } = coords
+  const player = usePlayer()
+  const place = usePlacement(props)
+
+  const partitionNow = (above: readonly NodeId[]) => {
+    applyUserInterventions(player, buildPartitionIntervention(above, player.world()))
+    deactivateFaultTool(player)
+  }
+  const onPress = (event: PointerEvent, above: readonly NodeId[], y: number) => {
+    const run = { plan, trace: model.trace, until, coords }
+    const findAim = (x: number) =>
+      aimPartition(player.run().timeline, run, x, (world) => buildPartitionIntervention(above, world))
+    place(event, y, findAim, () => partitionNow(above))
+  }
+
+  return lanes.slice(1).map((below, i) => {
+    const above = lanes.slice(0, i + 1)
+    const y = (getLaneY(coords, below) ?? 0) - laneSpacing / 2
+    return (
+      <button
+        key={below}
+        type="button"
+        className="gap-target"
+        style={{ top: y, height: laneSpacing, paddingLeft: repeatLabelX }}
+        onPointerDown={(event) => onPress(event, above, y)}
+        // A click by keyboard has no position.
+        onClick={({ detail }) => detail === 0 && partitionNow(above)}
+      >
+        <span>{`Partition between ${getNodeName(plan, lanes[i] ?? '')} and ${getNodeName(plan, below)}`}</span>
+      </button>
+    )
+  })
+}

@@ -1,0 +1,85 @@
+import { msToMicros } from '../../../../core/engine/protocol.ts'
+import { usesManualDelivery } from '../../../../core/engine/network/scheduler-moves.ts'
+import type { Player } from '../../../../runtime/player/player.ts'
+import { createDelay, createFault, getMovableFaults } from '../../../../view-model/drag/faults.ts'
+import type { PartitionInterval } from '../../../../view-model/scene/fault-intervals.ts'
+import { formatMessageLabel } from '../../../../view-model/scene/protocol-view-cache.ts'
+import {
+  getLaneY,
+  getNowX,
+  getTimeX,
+  type SpaceTimeCoordinates,
+} from '../../../../view-model/scene/spacetime/coordinates.ts'
+import type { SpaceTimeDiagramModel } from '../../../../view-model/scene/spacetime/diagram-model.ts'
+import type { MessageArrow } from '../../../../view-model/scene/spacetime/message-arrows.ts'
+import { getNodeName } from '../../../../view-model/scene/text/format.ts'
+import type { Handle } from '../../drag/FaultHandles.tsx'
+import { getDrawnMoment } from '../../furthest-moment.ts'
+import { getArrowsInView, type Drawn, type DrawnArrow } from './drawn.ts'
+
+/** Keeps the handle of an open end inside the view. */
+const END_MARGIN_PX = 24
+
+/** Returns the handles of the faults that are drawn, of delayed messages, and of the selected message. */
+export function getHandles(
+  player: Player,
+  model: SpaceTimeDiagramModel,
+  coords: SpaceTimeCoordinates,
+  selected: number | undefined,
+): readonly Handle[] {
+  const drawn = { model, coords, until: getDrawnMoment(player, coords.isFigure).at }
+  const heads = getArrowsInView(drawn)
+    .filter(
+      ({ arrow }) =>
+        arrow.hold !== undefined || (selected !== undefined && [arrow.id, arrow.end?.id].includes(selected)),
+    )
+    .flatMap((shape) => getHeadHandle(shape, model) ?? [])
+
+  // A handle outside the view stays, so that it keeps the focus until the view has followed it.
+  return [...getFaultHandles(player, drawn), ...getOpenEnd(player, drawn), ...heads]
+}
+
+function getFaultHandles(player: Player, { model, coords, until }: Drawn): readonly Handle[] {
+  return getMovableFaults(player.run().timeline, until, true).flatMap((fault) => {
+    const { node, place } = fault
+    const partition = model.partitions.find(({ from, to }) => from === place.at || to === place.at)
+    const isOfNode = fault.entries.some((entry) => 'node' in entry)
+    const y = isOfNode ? getLaneY(coords, node ?? '') : partition && getBorderY(partition, coords)
+    return y === undefined ? [] : { fault, x: getTimeX(coords, place.at, node), y }
+  })
+}
+
+/** Returns the handle that heals a partition which lasts until now. */
+function getOpenEnd(player: Player, { model, coords, until }: Drawn): readonly Handle[] {
+  const { plan } = model
+  const partition = model.partitions.find(({ isCut, to }) => !isCut && to === Infinity)
+  const y = partition && getBorderY(partition, coords)
+  const endsLater = plan.script.some(({ do: kind, atMs }) => kind === 'heal' && msToMicros(atMs) > until)
+  if (!partition || y === undefined || endsLater || until <= partition.from) return []
+
+  const heal = createFault({ do: 'heal', ...(player.world().links.length > 0 && { partitionOnly: true }) }, until, plan)
+  const x = Math.min(getNowX(coords, until), coords.right - END_MARGIN_PX)
+  const isApart = x > getTimeX(coords, partition.from) + END_MARGIN_PX
+  return isApart ? [{ fault: heal, x, y, label: 'End of the partition' }] : []
+}
+
+/** Returns the height of the first border between two sides. */
+function getBorderY({ sides }: PartitionInterval, coords: SpaceTimeCoordinates): number | undefined {
+  const lanes = coords.lanes.filter((lane) => sides.flat().includes(lane))
+  const [first = ''] = lanes
+  const below = lanes.find((lane) => !sides.some((side) => side.includes(first) && side.includes(lane)))
+  const y = below === undefined ? undefined : getLaneY(coords, below)
+  return y === undefined ? undefined : y - coords.laneSpacing / 2
+}
+
+/** Returns the handle that delays a message. Under manual delivery, the user chooses the order in another way. */
+export function getHeadHandle({ arrow, points }: DrawnArrow, model: SpaceTimeDiagramModel): Handle | undefined {
+  const fault = usesManualDelivery(model.plan.scenario) ? undefined : createDelay(arrow, model.trace)
+  const head = points.at(-1)
+  return fault && head && { fault, ...head, label: `Arrival of ${describeArrow(arrow, model)}` }
+}
+
+export function describeArrow({ message, messageId }: MessageArrow, { plan }: SpaceTimeDiagramModel): string {
+  const nameOf = (id: string) => getNodeName(plan, id)
+  return `${formatMessageLabel(plan.protocol, message, nameOf)} from ${nameOf(messageId.from)} to ${nameOf(messageId.to)}`
+}

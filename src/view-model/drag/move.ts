@@ -1,0 +1,119 @@
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import { usesManualDelivery } from '../../core/engine/network/scheduler-moves.ts'
+import { microsToMs, msToMicros, type Micros } from '../../core/engine/protocol.ts'
+import { isEndlessRun } from '../../core/engine/run/extension.ts'
+import { getAddedInterventions } from '../../core/engine/scenario/user-edits.ts'
+import { showRunWithPlacedFault } from '../../runtime/player/edits.ts'
+import type { Player } from '../../runtime/player/player.ts'
+import { seekToResult, type PlayerSession } from '../../runtime/player/session.ts'
+import { hasQuestionAhead } from '../../runtime/player/spoilers.ts'
+import type { Run } from '../../runtime/run.ts'
+import { getTrafficLog } from '../../runtime/traffic/log.ts'
+import type { SpaceTimeCoordinates } from '../scene/spacetime/coordinates.ts'
+import { setPin } from '../scene/spacetime/pins.ts'
+import type { MovableFault } from './faults.ts'
+import { drawRun, Ruler, type Placement } from './ruler.ts'
+import { findSettledTime } from './settled-time.ts'
+
+/** The run with the fault at one place. */
+interface Attempt {
+  readonly place: Placement
+  readonly run: Run
+  readonly entries: readonly Intervention[]
+  readonly requests: readonly Intervention[]
+}
+
+/**
+ * One drag of a fault. Every attempt starts from the session in which the drag began, so the whole drag is one undo
+ * step. The methods simulate, and continue where they stopped if they are called again after an interruption.
+ */
+export class FaultMove {
+  readonly fault: MovableFault
+  /** The session before the drag. */
+  readonly start: PlayerSession
+  private readonly player: Player
+  private readonly run: Run
+  /** The requests that were added to show the fault's effect. They keep their distance from it. */
+  private readonly requests: readonly Intervention[]
+  private readonly jumpsToResult: boolean
+  private withoutFault: Run | undefined
+  private last: Attempt | undefined
+
+  constructor(player: Player, fault: MovableFault) {
+    const log = getTrafficLog(player)
+    this.player = player
+    this.fault = fault
+    this.start = player.session()
+    this.run = player.run()
+    this.requests = this.run.plan.script.filter((request) => fault.entries.some((entry) => log.follows(request, entry)))
+    // The result would answer a question that is still open. Under manual delivery, nothing happens without the user.
+    this.jumpsToResult = !hasQuestionAhead(player) && !usesManualDelivery(this.run.plan.scenario)
+  }
+
+  /** Returns the ruler for a view of the shown run with these coordinates. */
+  createRuler(coords: SpaceTimeCoordinates): Ruler {
+    const run = this.getRunWithoutFault()
+    const inView = coords.columns ? 0 : Math.floor(coords.right / coords.scale)
+    const latest = Math.max(inView, this.getResultTime(run, this.fault.place.at))
+    const until = isEndlessRun(run.plan) ? latest : Math.min(latest, run.plan.endsAt)
+    return new Ruler(drawRun(run.timeline, until, coords), this.fault.track)
+  }
+
+  /** Returns the session with the fault at `place`, and the playhead at its result. Throws `ScenarioError`. */
+  getSession(place: Placement): PlayerSession {
+    const { fault, start } = this
+    if (place !== this.last?.place) this.last = this.attempt(place)
+    const { run, entries, requests } = this.last
+    if (entries.length === 0 && fault.entries.length === 0) return start
+
+    // A scenario keeps its own run beside the user's.
+    const own = getAddedInterventions(this.run.plan)
+    const isOwn = fault.entries.length > 0 && fault.entries.every((entry) => own.includes(entry))
+    const changedAt = Math.min(...[...fault.entries, ...entries].map(({ atMs }) => msToMicros(atMs)))
+    const edited = showRunWithPlacedFault(start, run, changedAt, !isEndlessRun(run.plan) && !isOwn)
+
+    const lastAt = Math.max(place.at, ...requests.map(({ atMs }) => msToMicros(atMs)))
+    return seekToResult(edited, { at: place.at, resultAt: this.getResultTime(run, lastAt) })
+  }
+
+  /** Ends the drag with the fault at `place`. Returns its entries. Throws `ScenarioError`. */
+  commit(place: Placement): readonly Intervention[] {
+    const session = this.getSession(place)
+    const { entries = [], requests = [] } = this.last ?? {}
+    getTrafficLog(this.player).recordRequests(requests, entries.at(-1))
+    this.player.setSession(session, false)
+    return entries
+  }
+
+  private getRunWithoutFault(): Run {
+    const { entries, pending } = this.fault
+    const kept = this.run.plan.script.filter((entry) => !entries.includes(entry) && !this.requests.includes(entry))
+    return (this.withoutFault ??= this.run.edit([...kept, ...pending]))
+  }
+
+  /** The playhead never moves back, so that nothing that the user has seen disappears. */
+  private getResultTime(run: Run, faultAt: Micros): Micros {
+    const earliest = Math.max(Math.floor(this.start.exactAt), faultAt)
+    return this.jumpsToResult ? Math.max(earliest, findSettledTime(run, faultAt)) : earliest
+  }
+
+  private attempt(place: Placement): Attempt {
+    const { fault } = this
+    const shift = place.at - fault.place.at
+    const moved = this.requests.map((request) => ({ ...request, atMs: microsToMs(msToMicros(request.atMs) + shift) }))
+    const added = [...fault.moveTo(place), ...moved]
+    const kept = this.run.plan.script.filter(
+      (entry) => !fault.entries.includes(entry) && !this.requests.includes(entry),
+    )
+
+    const lastAt = Math.max(place.at, ...added.map(({ atMs }) => msToMicros(atMs)))
+    const base = isEndlessRun(this.run.plan) ? this.run.extendPast(lastAt) : this.run
+    const run = base.edit([...kept, ...added])
+
+    // The plan has validated copies of the new entries.
+    const copies = run.plan.script.filter((entry) => !kept.includes(entry))
+    const entries = copies.filter((entry) => entry.do !== 'op')
+    for (const entry of entries) if (place.pin) setPin(entry, run.plan.script, place.pin)
+    return { place, run, entries, requests: copies.filter((entry) => entry.do === 'op') }
+  }
+}

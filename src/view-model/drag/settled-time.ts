@@ -1,0 +1,46 @@
+import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
+import { isEndlessRun } from '../../core/engine/run/extension.ts'
+import type { TraceEvent } from '../../core/engine/trace.ts'
+import type { Run } from '../../runtime/run.ts'
+
+// Durations in seconds of playback.
+/** A run has settled if nothing new happens for this long. Most timeouts are shorter. */
+const QUIET_SECONDS = 15
+const MAX_SECONDS = 60
+
+/**
+ * Returns the time by which the consequences of a fault at `from` have shown: the end of a scenario, or in a sandbox
+ * the time just after the last event that is not a repetition. Heartbeats and retries may go on forever.
+ */
+export function findSettledTime({ plan, timeline }: Run, from: Micros): Micros {
+  if (!isEndlessRun(plan)) return plan.endsAt
+
+  const second = msToMicros(plan.pace)
+  const limit = from + MAX_SECONDS * second
+  const seen = new Set<string>()
+  let lastAt = from
+  let scannedAt = from - 1
+  while (scannedAt < Math.min(lastAt + QUIET_SECONDS * second, limit)) {
+    const until = lastAt + QUIET_SECONDS * second
+    timeline.advanceTo(until)
+    const [first, last] = [scannedAt, until].map((at) => timeline.traceCount(timeline.momentAt(at)))
+    for (const event of timeline.trace.slice(first, last)) {
+      // A request starts an exchange that may look like an earlier one.
+      if (event.kind === 'script') seen.clear()
+      const key = getRepetitionKey(event)
+      if (!seen.has(key)) lastAt = event.at
+      seen.add(key)
+    }
+    scannedAt = until
+  }
+
+  const { idleSince = lastAt } = timeline.worldAt(timeline.momentAt(scannedAt))
+  return Math.max(lastAt, idleSince) + 1
+}
+
+function getRepetitionKey(event: TraceEvent): string {
+  if ('messageId' in event) return `${event.kind} ${event.messageId.from} ${event.messageId.to} ${event.messageId.type}`
+  if (event.kind === 'script') return event.kind
+  const name = event.kind === 'note' ? event.note : event.kind === 'timer' ? event.name : ''
+  return `${event.kind} ${event.node} ${name}`
+}
