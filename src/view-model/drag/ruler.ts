@@ -70,9 +70,12 @@ export class Ruler {
   /** From left to right. */
   readonly spans: readonly Span[]
   private readonly coords: SpaceTimeCoordinates
+  /** The time from which round durations are counted. A delay counts from the arrival without it. */
+  private readonly origin: Micros
 
   constructor(run: DrawnRun, track: Track) {
     this.coords = run.coords
+    this.origin = track.send === undefined ? 0 : track.from
     const spans = getSpans(run, track.node)
     const split = track.isCrash ? spans.flatMap((span) => splitSpan(span, run)) : spans
     this.spans = split.flatMap((span) => clipSpan(span, track, run.coords) ?? [])
@@ -107,7 +110,7 @@ export class Ruler {
     const { columns, scale } = coords
     // The first time of a track stands for its left end, where a message is not delayed.
     const earliest = Math.min(from + 1, to)
-    if (!columns) return { at: clamp(roundTime(x / scale, 1 / scale), earliest, to), reaching }
+    if (!columns) return { at: clamp(this.round(x / scale, 1 / scale), earliest, to), reaching }
 
     const column = findColumn(coords, columns, x)
     const left = getColumnX(coords, column)
@@ -116,15 +119,15 @@ export class Ruler {
     const end = clamp(Math.floor(getColumnTime(columns, column + 1, to + 1)) - 1, start, to)
 
     const perPixel = (end - start) / width
-    const at = clamp(roundTime(start + (x - left) * perPixel, perPixel), start, end)
+    const at = clamp(this.round(start + (x - left) * perPixel, perPixel), start, end)
     return { at, reaching, pin: { at, column, progress: clamp((x - left) / scale, 0, 0.99) } }
   }
-}
 
-/** Rounds to a power of ten no larger than one pixel's duration, so that faults get round times. */
-function roundTime(at: number, perPixel: number): Micros {
-  const resolution = 10 ** Math.max(0, Math.floor(Math.log10(perPixel)))
-  return Math.round(at / resolution) * resolution
+  /** Rounds to a power of ten that is a few pixels wide at most, so that faults get round times. */
+  private round(at: number, perPixel: number): Micros {
+    const resolution = 10 ** Math.max(0, Math.round(Math.log10(perPixel)))
+    return this.origin + Math.round((at - this.origin) / resolution) * resolution
+  }
 }
 
 /** Returns the column at `x`. One more column follows the last, for what happens after it. */

@@ -34,7 +34,10 @@ const instructions: Readonly<Record<FaultTool, { task: string; byMouse: string; 
 
 /** The instructions while a diagram is the main figure, where a fault happens at the point that the user selects. */
 const diagramInstructions: Readonly<Partial<Record<FaultTool, { task: string; detail: string }>>> = {
-  drop: { task: 'Select a message to drop.', detail: 'Any arrow can be dropped. The rest of the run is drawn again.' },
+  drop: {
+    task: 'Select a message to drop.',
+    detail: 'Select any arrow. To delay a message instead, cancel and drag the head of its arrow.',
+  },
   cut: {
     task: 'Partition the network.',
     detail: 'Select a point between two nodes’ lines. The partition starts there, and you can drag both of its ends.',

@@ -63,13 +63,13 @@ function getOpenEnd(player: Player, { model, coords, until }: Drawn): readonly H
   return isApart ? [{ fault: heal, x, y, label: 'End of the partition' }] : []
 }
 
-/** Returns the height of the first border between two sides. */
+/** Returns a height at the first border between two sides. The crosses of blocked messages are on the border itself. */
 function getBorderY({ sides }: PartitionInterval, coords: SpaceTimeCoordinates): number | undefined {
   const lanes = coords.lanes.filter((lane) => sides.flat().includes(lane))
   const [first = ''] = lanes
   const below = lanes.find((lane) => !sides.some((side) => side.includes(first) && side.includes(lane)))
   const y = below === undefined ? undefined : getLaneY(coords, below)
-  return y === undefined ? undefined : y - coords.laneSpacing / 2
+  return y === undefined ? undefined : y - coords.laneSpacing / 4
 }
 
 /** Returns the handle that delays a message. Under manual delivery, the user chooses the order in another way. */

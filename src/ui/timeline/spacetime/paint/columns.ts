@@ -123,6 +123,8 @@ export function getPillStyle(kind: ReturnType<typeof getLabelKind>, palette: Dia
   return { color: palette.ink, box: palette.line, weight: 600 } as const
 }
 
+const HANDLE_ROOM_PX = 12
+
 /** One label on a lane. `x` and `row` are its place among the labels of the same column. */
 interface Pill {
   readonly event: TraceEvent
@@ -148,7 +150,8 @@ function placeLaneLabels(
   if (!stop || y === undefined) return
   const gap = fontSize * 1.05
   const dotX = getStopX(coords, stop)
-  const indent = fontSize * 1.1
+  // A fault's handle is wider than a dot.
+  const indent = fontSize * 1.1 + (events.some(({ kind }) => kind === 'script') ? HANDLE_ROOM_PX : 0)
   const space = Math.min(getColumnX(coords, stop.column + 1), coords.right) - dotX
   // In a narrow column, the labels lie beside the lane, where they can use the whole width.
   const isNarrow = coords.scale < fontSize * NARROW_COLUMN_EM && coords.laneSpacing > fontSize * 7 && !stop.progress
