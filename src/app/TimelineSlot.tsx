@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react'
-import type { PausePointAnswer } from '../runtime/player/session.ts'
+import { getPlacedFault, type PausePointAnswer } from '../runtime/player/session.ts'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { useUiStore } from '../ui/state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../ui/state/usePlayer.ts'
@@ -20,7 +20,9 @@ export function TimelineSlot({ children }: { children: ReactNode }) {
   // The history, message and chart views are part of the timeline, so selecting one keeps it visible.
   const hasOtherView = useUiStore(({ timeView }) => timeView !== 'lanes')
   const hasTool = useUiStore(({ tool }) => tool !== null)
-  if (isDismissed && !isOver) setDismissed(false)
+  // A fault that is dragged back to its place restores the lesson's run, and its handle must stay.
+  const isDragged = getPlacedFault(player.session()) !== undefined
+  if (isDismissed !== isDragged && !(isOver && isDismissed)) setDismissed(isDragged)
   // The active tool and the answers would both use the digit keys.
   if (hasTool) return children
   const question =

@@ -3,7 +3,11 @@ import { getUserEditsUpTo } from '../core/engine/scenario/user-edits.ts'
 import type { Micros } from '../core/engine/protocol.ts'
 import type { Scenario, PausePoint } from '../core/engine/scenario/schema.ts'
 import type { RunMoment } from '../core/engine/timeline.ts'
-import { findLastEditEffect, findEditEffect } from '../view-model/narration/counterfactual/edit-effect.ts'
+import {
+  endsBeforeHarmShows,
+  findLastEditEffect,
+  findEditEffect,
+} from '../view-model/narration/counterfactual/edit-effect.ts'
 import type { CounterfactualFinding } from '../view-model/narration/counterfactual/claims.ts'
 import { getRunPairForEdit } from '../view-model/narration/counterfactual/run-pair.ts'
 import { Run } from '../runtime/run.ts'
@@ -20,10 +24,14 @@ export const api = {
   },
 
   /** Compares the run at `moment` with the same run without the last user edit. `null` if there is no edit yet. */
-  compareAt(moment: RunMoment): CounterfactualComparison | null {
-    const finding = this.run && findLastEditEffect(this.run, moment)
-    const diff = this.run && getCounterfactualDiff(this.run, moment)
-    return finding && diff ? { finding, diff } : null
+  compareAt(moment: RunMoment, placedAt?: Micros): CounterfactualComparison | null {
+    const { run } = this
+    const finding = run && findLastEditEffect(run, moment, placedAt)
+    const diff = run && getCounterfactualDiff(run, moment, placedAt)
+    if (!finding || !diff) return null
+
+    const seemsHarmless = ['nothing', 'prevented', 'less'].includes(finding.effect)
+    return { finding, diff, isCutShort: seemsHarmless && endsBeforeHarmShows(run, moment) }
   },
 
   findEffect(index: number, moment: RunMoment): CounterfactualFinding | undefined {
@@ -32,13 +40,15 @@ export const api = {
     return pair && findEditEffect(pair, moment)
   },
 
-  getLaneDiff(at: Micros, unanswered: readonly PausePoint[]): LaneDiff | undefined {
+  getLaneDiff(at: Micros, unanswered: readonly PausePoint[], placedAt?: Micros): LaneDiff | undefined {
     this.run?.timeline.advanceTo(at)
-    return this.run && getLaneDiff(this.run, at, unanswered)
+    return this.run && getLaneDiff(this.run, at, unanswered, placedAt)
   },
 }
 
 export interface CounterfactualComparison {
   readonly finding: CounterfactualFinding
   readonly diff: CounterfactualDiff
+  /** True if the edit has done no harm by the end of the run, but harm follows after the end. */
+  readonly isCutShort: boolean
 }

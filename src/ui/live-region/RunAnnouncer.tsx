@@ -36,7 +36,8 @@ export function RunAnnouncer() {
     }
     let announcedAt = 0
     const onFrame = () => {
-      const { status } = player.getState()
+      const { status, isPreview } = player.getState()
+      if (isPreview) return
       if (status === 'playing' && performance.now() - announcedAt < DIGEST_INTERVAL_MS) return
       const before = count
       count = getTraceCount(player)

@@ -15,6 +15,8 @@ import type { LaneDiff } from '../../view-model/lanes/lane-diff.ts'
 export interface CounterfactualWatchResult {
   readonly run: Run
   readonly moment: RunMoment
+  /** The time of the fault that the user has placed last. That edit is the one that is compared. */
+  readonly placedAt: Micros | undefined
   readonly comparison: CounterfactualComparison | null
   /** The lanes that would differ without the last edit, up to the furthest time played. */
   readonly laneDiff: LaneDiff | undefined
@@ -86,14 +88,17 @@ export function watchCounterfactual(player: Player, onResult: (result: Counterfa
     }
   }
 
-  const compute = (run: Run, moment: RunMoment): Promise<CounterfactualWatchResult> =>
+  const compute = (run: Run, moment: RunMoment, placedAt: Micros | undefined): Promise<CounterfactualWatchResult> =>
     query(run, async ({ api }) => {
-      const comparison = await api.compareAt(moment)
+      const comparison = await api.compareAt(moment, placedAt)
+      // A drag may have replaced the run in the meantime.
+      if (run !== player.run()) return { run, moment, placedAt, comparison, laneDiff: undefined }
+
       const { at } = getFurthestPlayedMoment(player)
       const unanswered = getUnansweredQuestions(run.plan, player.session())
-      const key = `${at} ${unanswered.length}`
-      if (cached?.key !== key) cached = { key, laneDiff: await api.getLaneDiff(at, unanswered) }
-      return { run, moment, comparison, laneDiff: cached.laneDiff }
+      const key = `${at} ${unanswered.length} ${placedAt}`
+      if (cached?.key !== key) cached = { key, laneDiff: await api.getLaneDiff(at, unanswered, placedAt) }
+      return { run, moment, placedAt, comparison, laneDiff: cached.laneDiff }
     })
 
   const computePerEdit = async (result: CounterfactualWatchResult, isCurrent: () => boolean): Promise<void> => {
@@ -108,9 +113,9 @@ export function watchCounterfactual(player: Player, onResult: (result: Counterfa
   }
 
   const getStateKey = (): string => {
-    const { moment } = player.getState()
+    const { moment, isPreview } = player.getState()
     const unanswered = getUnansweredQuestions(player.run().plan, player.session())
-    return `${moment.at} ${moment.step} ${getFurthestPlayedMoment(player).at} ${unanswered.length}`
+    return `${moment.at} ${moment.step} ${getFurthestPlayedMoment(player).at} ${unanswered.length} ${isPreview}`
   }
   const update = async () => {
     // A sandbox may have run for hours, and the worker would simulate it twice after every click.
@@ -122,13 +127,14 @@ export function watchCounterfactual(player: Player, onResult: (result: Counterfa
     const key = getStateKey()
     const { moment } = player.getState()
     const isCurrent = () => !isStopped && player.run() === run && getStateKey() === key
-    const result = await compute(run, moment)
+    const result = await compute(run, moment, player.session().placed?.at)
     if (isStopped) return
     onResult(result)
     const pause = new Promise<void>((resolve) => {
       timer = setTimeout(resolve, THROTTLE_MS)
     })
-    if (player.getState().status !== 'playing') await computePerEdit(result, isCurrent)
+    const { status, isPreview } = player.getState()
+    if (status !== 'playing' && !isPreview) await computePerEdit(result, isCurrent)
     await pause
     isUpdating = false
     if (!isStopped && !isCurrent()) void update()

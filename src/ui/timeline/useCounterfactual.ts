@@ -29,10 +29,17 @@ const getStore = memoizeWeak((player: Player) => {
       if (listeners.size > 0) return
       stop?.()
       stop = undefined
+      latest = undefined
     }
   }
   return { subscribe, getSnapshot: () => latest }
 })
+
+/** Returns the latest comparison. During a drag, it may be that of a run with the fault at a previous place. */
+export function useLatestCounterfactual(): CounterfactualWatchResult | undefined {
+  const { subscribe, getSnapshot } = getStore(usePlayer())
+  return useSyncExternalStore(subscribe, getSnapshot)
+}
 
 const NO_FINDINGS: readonly CounterfactualFinding[] = []
 
@@ -40,8 +47,7 @@ const NO_FINDINGS: readonly CounterfactualFinding[] = []
 export function useLastEditCounterfactual(): CounterfactualComparison | null {
   const player = usePlayer()
   const { at, speed } = usePlayerState()
-  const { subscribe, getSnapshot } = getStore(player)
-  const result = useSyncExternalStore(subscribe, getSnapshot)
+  const result = useLatestCounterfactual()
   return result?.run === player.run() && isCounterfactualUpToDate(result, at, speed) ? result.comparison : null
 }
 
@@ -49,8 +55,7 @@ export function useLastEditCounterfactual(): CounterfactualComparison | null {
 export function usePerEditCounterfactuals(): readonly CounterfactualFinding[] {
   const player = usePlayer()
   const { moment } = usePlayerState()
-  const { subscribe, getSnapshot } = getStore(player)
-  const result = useSyncExternalStore(subscribe, getSnapshot)
+  const result = useLatestCounterfactual()
   const isCurrent = result?.run === player.run() && result.moment.at === moment.at && result.moment.step === moment.step
   return (isCurrent && result.perEdit) || NO_FINDINGS
 }

@@ -2,6 +2,7 @@ import { getInterventionTraits, isMovable, type Intervention } from '../../core/
 import { toMessageRef } from '../../core/engine/network/message-id.ts'
 import type { RunPlan } from '../../core/engine/plan.ts'
 import { microsToMs, msToMicros, type Micros, type NodeId } from '../../core/engine/protocol.ts'
+import { getEditInterventions, getUserScriptEdits } from '../../core/engine/scenario/user-edits.ts'
 import type { Timeline } from '../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import { groupBy } from '../../lib/lists.ts'
@@ -72,7 +73,9 @@ function toMovable(group: readonly Intervention[], at: Micros, node: NodeId | un
   const isCrash = group.length === 1 && first?.do === 'crash'
   // A node that is down or paused takes no steps.
   const isStopped = first?.do === 'restart' || first?.do === 'resume'
-  const track = { ...getRange(group, at, plan), node: isStopped || group.length > 1 ? undefined : node, isCrash }
+  const range = getRange(group, at, plan)
+  const home = first && findHome(first, range, plan)
+  const track = { ...range, node: isStopped || group.length > 1 ? undefined : node, isCrash, home }
 
   const moveTo = ({ at: time, reaching }: Placement) =>
     group.map((entry): Intervention => {
@@ -81,6 +84,16 @@ function toMovable(group: readonly Intervention[], at: Micros, node: NodeId | un
       return { ...omit(entry, 'reaching'), atMs, ...(reaching && { reaching }) }
     })
   return { place: { at, reaching: isCrash ? first.reaching : undefined }, node, pending: [], track, moveTo }
+}
+
+/** Returns the place that an entry has in the scenario as it was written, if the entry can still go there. */
+function findHome(entry: Intervention, { from, to }: Pick<Track, 'from' | 'to'>, plan: RunPlan): Placement | undefined {
+  const edit = getUserScriptEdits(plan).find((other) => getEditInterventions(other).includes(entry))
+  const authored = edit ? edit.replaced?.[0] : plan.script.find((other) => other === entry)
+  if (!authored) return undefined
+
+  const at = msToMicros(authored.atMs)
+  return at < from || at > to ? undefined : { at, reaching: authored.do === 'crash' ? authored.reaching : undefined }
 }
 
 /** Names what an entry changes. Crashes and pauses of one node concern the same thing, and so do all links. */

@@ -2,9 +2,11 @@ import type { Intervention } from '../../core/engine/faults/interventions.ts'
 import { usesManualDelivery } from '../../core/engine/network/scheduler-moves.ts'
 import { microsToMs, msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import { isEndlessRun } from '../../core/engine/run/extension.ts'
-import { getAddedInterventions } from '../../core/engine/scenario/user-edits.ts'
+import { getAddedInterventions, hasSameJsonText, isUneditedRun } from '../../core/engine/scenario/user-edits.ts'
 import { showRunWithPlacedFault } from '../../runtime/player/edits.ts'
+import { getUnansweredQuestions } from '../../runtime/player/pause-points.ts'
 import type { Player } from '../../runtime/player/player.ts'
+import { getShownRunEntry } from '../../runtime/player/run-list.ts'
 import { seekToResult, type PlayerSession } from '../../runtime/player/session.ts'
 import { hasQuestionAhead } from '../../runtime/player/spoilers.ts'
 import type { Run } from '../../runtime/run.ts'
@@ -35,7 +37,8 @@ export class FaultMove {
   private readonly run: Run
   /** The requests that were added to show the fault's effect. They keep their distance from it. */
   private readonly requests: readonly Intervention[]
-  private readonly jumpsToResult: boolean
+  /** True if the rest of the run would answer a question that is still open. */
+  private readonly hasOpenQuestion: boolean
   private withoutFault: Run | undefined
   private last: Attempt | undefined
 
@@ -46,8 +49,9 @@ export class FaultMove {
     this.start = player.session()
     this.run = player.run()
     this.requests = this.run.plan.script.filter((request) => fault.entries.some((entry) => log.follows(request, entry)))
-    // The result would answer a question that is still open. Under manual delivery, nothing happens without the user.
-    this.jumpsToResult = !hasQuestionAhead(player) && !usesManualDelivery(this.run.plan.scenario)
+    // An edited run no longer stops at the lesson's questions, but its caption still offers them.
+    const isOffered = !isUneditedRun(this.run.plan) && getUnansweredQuestions(this.run.plan, this.start).length > 0
+    this.hasOpenQuestion = isOffered || hasQuestionAhead(player)
   }
 
   /** Returns the ruler for a view of the shown run with these coordinates. */
@@ -55,7 +59,8 @@ export class FaultMove {
     const run = this.getRunWithoutFault()
     const inView = coords.columns ? 0 : Math.floor(coords.right / coords.scale)
     const latest = Math.max(inView, this.getResultTime(run, this.fault.place.at))
-    const until = isEndlessRun(run.plan) ? latest : Math.min(latest, run.plan.endsAt)
+    const end = isEndlessRun(run.plan) ? Infinity : run.plan.endsAt
+    const until = Math.min(latest, this.hasOpenQuestion ? getShownRunEntry(this.start).frontier.at : end)
     return new Ruler(drawRun(run.timeline, until, coords), this.fault.track)
   }
 
@@ -64,7 +69,7 @@ export class FaultMove {
     const { fault, start } = this
     if (place !== this.last?.place) this.last = this.attempt(place)
     const { run, entries, requests } = this.last
-    if (entries.length === 0 && fault.entries.length === 0) return start
+    if (hasSameJsonText(entries, fault.entries)) return start
 
     // A scenario keeps its own run beside the user's.
     const own = getAddedInterventions(this.run.plan)
@@ -79,7 +84,7 @@ export class FaultMove {
   /** Ends the drag with the fault at `place`. Returns its entries. Throws `ScenarioError`. */
   commit(place: Placement): readonly Intervention[] {
     const session = this.getSession(place)
-    const { entries = [], requests = [] } = this.last ?? {}
+    const { entries = [], requests = [] } = (session !== this.start && this.last) || {}
     getTrafficLog(this.player).recordRequests(requests, entries.at(-1))
     this.player.setSession(session, false)
     return entries
@@ -94,7 +99,9 @@ export class FaultMove {
   /** The playhead never moves back, so that nothing that the user has seen disappears. */
   private getResultTime(run: Run, faultAt: Micros): Micros {
     const earliest = Math.max(Math.floor(this.start.exactAt), faultAt)
-    return this.jumpsToResult ? Math.max(earliest, findSettledTime(run, faultAt)) : earliest
+    // Under manual delivery, nothing happens without the user.
+    if (this.hasOpenQuestion || usesManualDelivery(run.plan.scenario)) return earliest
+    return Math.max(earliest, findSettledTime(run, faultAt))
   }
 
   private attempt(place: Placement): Attempt {

@@ -59,12 +59,15 @@ export interface Track {
   readonly isCrash?: boolean
   /** For the arrival of a message, the trace id of its send. */
   readonly send?: number
+  /** The place that the scenario's author gave the fault. A pointer that comes close to it hits it exactly. */
+  readonly home?: Placement | undefined
 }
 
 /** The width that stands for one way to crash while sending, if the gap has room for it. */
 const SENDING_PX = 30
 /** The part of a gap that all those ways may take together. */
 const MAX_SENDING_SHARE = 0.5
+const HOME_PX = 2
 
 export class Ruler {
   /** From left to right. */
@@ -72,10 +75,12 @@ export class Ruler {
   private readonly coords: SpaceTimeCoordinates
   /** The time from which round durations are counted. A delay counts from the arrival without it. */
   private readonly origin: Micros
+  private readonly home: Placement | undefined
 
   constructor(run: DrawnRun, track: Track) {
     this.coords = run.coords
     this.origin = track.send === undefined ? 0 : track.from
+    this.home = track.home
     const spans = getSpans(run, track.node)
     const split = track.isCrash ? spans.flatMap((span) => splitSpan(span, run)) : spans
     this.spans = split.flatMap((span) => clipSpan(span, track, run.coords) ?? [])
@@ -89,18 +94,19 @@ export class Ruler {
 
     const span = this.spans.findLast(({ left }) => left < x) ?? first
     const inside = Math.min(x, span.right)
-    return { ...this.placeIn(span, inside), x: inside }
+    const { home, coords } = this
+    const isNearHome = home && !coords.columns && Math.abs(home.at * coords.scale - inside) <= HOME_PX
+    return { ...(isNearHome ? home : this.placeIn(span, inside)), x: inside }
   }
 
   /** Returns the place one event before or after `current`. Undefined at the end of the track. */
   step(current: Placement, direction: 1 | -1): Placement | undefined {
     const [first] = this.spans
-    const isHere = ({ from, to, reaching }: Span) =>
-      from <= current.at && current.at <= to && reaching?.length === current.reaching?.length
-    const found = this.spans.findIndex(isHere)
+    const found = this.spans.findIndex((span) => isInSpan(current, span))
     const index = found >= 0 ? found : this.spans.findLastIndex(({ from }) => from <= current.at)
 
     const next = this.spans[index + direction]
+    if (next && this.home && isInSpan(this.home, next)) return this.home
     if (next) return this.placeIn(next, (next.left + next.right) / 2)
     return first && direction < 0 && current.at > first.from ? this.placeAt(first.left) : undefined
   }
@@ -129,6 +135,9 @@ export class Ruler {
     return this.origin + Math.round((at - this.origin) / resolution) * resolution
   }
 }
+
+const isInSpan = (place: Placement, { from, to, reaching }: Span): boolean =>
+  from <= place.at && place.at <= to && reaching?.length === place.reaching?.length
 
 /** Returns the column at `x`. One more column follows the last, for what happens after it. */
 function findColumn(coords: SpaceTimeCoordinates, { columns }: ColumnLayout, x: number): number {

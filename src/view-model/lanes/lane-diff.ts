@@ -1,5 +1,6 @@
-import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
+import type { Micros } from '../../core/engine/protocol.ts'
 import type { PausePoint } from '../../core/engine/scenario/schema.ts'
+import { getEditTime } from '../../core/engine/scenario/user-edits.ts'
 import { getRunPairAt } from '../narration/counterfactual/run-pair.ts'
 import { locatePausePoints } from '../../runtime/player/pause-points.ts'
 import type { Run } from '../../runtime/run.ts'
@@ -12,7 +13,7 @@ export interface LaneDiff {
   readonly to: Micros
   readonly lanes: readonly TimelineLane[]
   readonly violations: readonly ViolationMarker[]
-  /** True if the edit moved an intervention earlier. In the run without the edit, it happens at its original time. */
+  /** True if the edit moved an intervention. In the run without the edit, it happens at its original time. */
   readonly isMoved: boolean
   readonly endsAtQuestion: boolean
 }
@@ -21,11 +22,16 @@ export interface LaneDiff {
  * Returns the lanes that differ without the last edit, up to `at`. Stops at the first unanswered question so as not to
  * reveal its answer. Returns `undefined` if there is no edit or no difference.
  */
-export function getLaneDiff(run: Run, at: Micros, unanswered: readonly PausePoint[]): LaneDiff | undefined {
-  const pair = getRunPairAt(run, at)
+export function getLaneDiff(
+  run: Run,
+  at: Micros,
+  unanswered: readonly PausePoint[],
+  placedAt?: Micros,
+): LaneDiff | undefined {
+  const pair = getRunPairAt(run, at, placedAt)
   if (!pair) return undefined
   const { timeline } = pair.without
-  const since = msToMicros(pair.edit.intervention.atMs)
+  const since = getEditTime(pair.edit)
   timeline.advanceTo(at)
   const question = locatePausePoints(unanswered, timeline)[0]?.moment
   const to = Math.min(at, question?.at ?? Infinity)

@@ -10,10 +10,10 @@ import type { Scenario } from './schema.ts'
 export interface UserScriptEdit {
   readonly intervention: Intervention
   readonly isRemoved: boolean
-  /** The edit's other interventions: links cut or healed in one gesture, or nodes stopped or started together. */
+  /** The edit's other interventions: links cut or healed in one gesture, or entries made or moved together. */
   readonly grouped?: readonly Intervention[]
-  /** The authored intervention that this one replaces, by moving it earlier or changing its value. */
-  readonly replaced?: Intervention
+  /** The authored interventions that this edit replaces, by moving them or changing their values. */
+  readonly replaced?: readonly Intervention[]
 }
 
 export const getEditInterventions = ({
@@ -38,8 +38,11 @@ export function subtractInterventions(
 }
 
 /** Returns the entries of a run's script that the user has added. */
-export const getAddedInterventions = ({ script, authored }: RunPlan): readonly Intervention[] =>
-  subtractInterventions(script, authored.script)
+export const getAddedInterventions = (plan: RunPlan): readonly Intervention[] =>
+  subtractInterventions(plan.script, getAuthoredScript(plan))
+
+/** Applies the run's jitter to the authored script, so that it does not count as an edit. */
+const getAuthoredScript = ({ authored, seed }: RunPlan) => applyFaultJitter(authored.script, seed)
 
 type LinkEdit = InterventionOf<'cut' | 'heal'> & { readonly from: NodeId; readonly to: NodeId }
 
@@ -82,44 +85,75 @@ function joinSimultaneous(edits: readonly UserScriptEdit[]): readonly UserScript
   )
 }
 
-export const isSameInterventionLater = (a: Intervention, b: Intervention): boolean =>
-  a.atMs > b.atMs && hasSameJsonText({ ...a, atMs: b.atMs }, b)
+const differsOnlyInTime = (a: Intervention, b: Intervention): boolean => hasSameJsonText({ ...a, atMs: b.atMs }, b)
+
+/** Returns the time from which an edit has moved authored interventions. Undefined if it has changed anything else. */
+export function getTimeBeforeMove({ intervention, replaced: [old] = [] }: UserScriptEdit): Micros | undefined {
+  return old && differsOnlyInTime(old, intervention) ? msToMicros(old.atMs) : undefined
+}
+
+/** Returns when an edit starts to change the run. A postponed intervention is missing from its original time on. */
+export const getEditTime = ({ intervention, replaced = [] }: UserScriptEdit): Micros =>
+  msToMicros(Math.min(intervention.atMs, ...replaced.map(({ atMs }) => atMs)))
 
 /** Overrides for every value field, so that two interventions can be compared by kind and target alone. */
 const BLANK_VALUES = { sides: 0, reaching: 0, offsetMs: 0, driftPpm: 0, delayMs: 0, pct: 0, kbps: 0, value: 0, on: 0 }
 
-const hasSameTarget = (a: Intervention, b: Intervention): boolean =>
-  hasSameJsonText({ ...a, ...BLANK_VALUES, atMs: 0 }, { ...b, ...BLANK_VALUES, atMs: 0 })
+const withoutValues = (entry: Intervention) => Object.assign({ ...BLANK_VALUES }, entry, BLANK_VALUES, { atMs: 0 })
 
-/**
- * Links an added intervention to the removed one that it replaces, such as the same crash at a later time. The pair
- * then counts as one user edit.
- */
-function withReplaced(edit: UserScriptEdit, removed: readonly Intervention[]): UserScriptEdit {
-  const { intervention } = edit
-  const replaced =
-    removed.find((old) => isSameInterventionLater(old, intervention)) ??
-    removed.find((old) => old.atMs >= intervention.atMs && hasSameTarget(old, intervention))
-  return replaced ? { ...edit, replaced } : edit
+const hasSameTarget = (a: Intervention, b: Intervention): boolean => hasSameJsonText(withoutValues(a), withoutValues(b))
+
+/** Returns true if `entry` gives `old` other values. A dragged crash may also become, or stop being, one while sending. */
+const isAlteredTo = (old: Intervention, entry: Intervention): boolean =>
+  hasSameTarget(old, entry) && (old.atMs >= entry.atMs || entry.do === 'crash')
+
+/** Maps added interventions to the removed ones that they replace, such as the same crash at another time. */
+function findReplacements(
+  added: readonly Intervention[],
+  removed: readonly Intervention[],
+): ReadonlyMap<Intervention, Intervention> {
+  const replacements = new Map<Intervention, Intervention>()
+  const unmatched = new Set(removed)
+  for (const matches of [differsOnlyInTime, isAlteredTo]) {
+    for (const entry of added) {
+      const old = replacements.has(entry) ? undefined : [...unmatched].find((other) => matches(other, entry))
+      if (!old) continue
+      replacements.set(entry, old)
+      unmatched.delete(old)
+    }
+  }
+  return replacements
 }
 
 /** Returns the user's edits to the authored script, in time order. */
 export const getUserScriptEdits = memoizeWeak((plan: RunPlan): readonly UserScriptEdit[] => {
-  // Apply the same jitter to the authored script, so that it does not count as an edit.
-  const authored = applyFaultJitter(plan.authored.script, plan.seed)
-  const removed = subtractInterventions(authored, plan.script)
-  const added = toUserEdits(subtractInterventions(plan.script, authored)).map((edit) => withReplaced(edit, removed))
+  const added = getAddedInterventions(plan)
+  const removed = subtractInterventions(getAuthoredScript(plan), plan.script)
+  const replacements = findReplacements(added, removed)
+
+  const movedTogether = groupBy([...replacements], ([entry, old]) => `${old.atMs} ${entry.atMs}`)
+  const moves = [...movedTogether.values()].flatMap((pairs): UserScriptEdit | [] => {
+    const [intervention, ...grouped] = pairs.map(([entry]) => entry)
+    const replaced = pairs.map(([, old]) => old)
+    return intervention ? { intervention, isRemoved: false, replaced, ...(grouped.length > 0 && { grouped }) } : []
+  })
+
+  const replaced = new Set(replacements.values())
   return joinSimultaneous([
-    // Removals go first, so that a postponed intervention is described by its new time, not by its removal.
-    ...removed
-      .filter((intervention) => added.every(({ replaced }) => replaced !== intervention))
-      .map((intervention) => ({ intervention, isRemoved: true })),
-    ...added,
-  ]).toSorted((a, b) => a.intervention.atMs - b.intervention.atMs)
+    ...removed.filter((entry) => !replaced.has(entry)).map((intervention) => ({ intervention, isRemoved: true })),
+    ...moves,
+    ...toUserEdits(added.filter((entry) => !replacements.has(entry))),
+  ]).toSorted((a, b) => getEditTime(a) - getEditTime(b))
 })
 
 export const getUserEditsUpTo = (plan: RunPlan, at: Micros): readonly UserScriptEdit[] =>
-  getUserScriptEdits(plan).filter(({ intervention }) => msToMicros(intervention.atMs) <= at)
+  getUserScriptEdits(plan).filter((edit) => getEditTime(edit) <= at)
+
+/** Returns the edit to explain at the time `at`: the fault that the user has just put at `placedAt`, or else the last. */
+export function findLastEdit(plan: RunPlan, at: Micros, placedAt?: Micros): UserScriptEdit | undefined {
+  const edits = getUserEditsUpTo(plan, at)
+  return edits.findLast(({ intervention }) => msToMicros(intervention.atMs) === placedAt) ?? edits.at(-1)
+}
 
 /** Returns everything that determines a run, except its script and end time. */
 const getRunSettings = ({ protocol, knobs, rulesOff, nodes, clients, network, workload, seed }: Scenario) => [
@@ -148,7 +182,7 @@ export const isUneditedRun = (plan: RunPlan): boolean =>
 export const getFirstEditTime = (plan: RunPlan): Micros => {
   if (!hasAuthoredSettings(plan)) return 0
   const [first] = getUserScriptEdits(plan)
-  return first ? msToMicros(first.intervention.atMs) : Infinity
+  return first ? getEditTime(first) : Infinity
 }
 
 /** Returns true if the run equals the authored run up to and including `at`. */

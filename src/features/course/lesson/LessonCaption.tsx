@@ -41,7 +41,7 @@ export function LessonCaption({ stop, status }: LessonCaptionProps) {
   }
   if (stop?.stop.options && status === 'paused' && state.at === stop.at)
     return <AnswerFeedback stop={stop} heading={heading} />
-  return status === 'ended' && isAtLessonEnd(state) ? <Principle /> : <Caption />
+  return status === 'ended' && !state.isPreview && isAtLessonEnd(state) ? <Principle /> : <Caption />
 }
 
 /** Shows the explanation at a pause point, with the learner's guess if it answers an earlier question. */

@@ -116,7 +116,9 @@ function reportPlayback(player: Player, post: (message: EmbedEvent) => void, now
   }
   report()
   const onFrame = () => {
-    if (player.getState().status !== 'playing' || nowMs() - reportedAtMs >= REPORT_INTERVAL_MS) report()
+    const { status, isPreview } = player.getState()
+    if (isPreview) return
+    if (status !== 'playing' || nowMs() - reportedAtMs >= REPORT_INTERVAL_MS) report()
   }
   const unsubscribers = [player.onFrame(onFrame), player.subscribe(report)]
   return () => unsubscribers.forEach((unsubscribe) => unsubscribe())

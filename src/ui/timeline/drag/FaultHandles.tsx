@@ -22,6 +22,8 @@ export interface Handle extends Point {
   readonly fault: MovableFault
   /** Names a fault that has no entry yet. */
   readonly label?: string
+  /** How far the handle is drawn beside its fault, to make room for another. */
+  readonly offset?: number
 }
 
 interface FaultHandlesProps {
@@ -51,7 +53,7 @@ export function FaultHandles({ handles, surface, coords, onTap }: FaultHandlesPr
         // A handle would lose the focus if it changed places with another.
         .toSorted((a, b) => a.fault.key.localeCompare(b.fault.key))
         .map((handle) => {
-          const { fault, x, y, label = describeEntries(fault.entries, plan) } = handle
+          const { fault, x, y, offset = 0, label = describeEntries(fault.entries, plan) } = handle
           return (
             <span
               key={fault.key}
@@ -67,7 +69,7 @@ export function FaultHandles({ handles, surface, coords, onTap }: FaultHandlesPr
               aria-valuetext={formatTime(fault.place.at, plan)}
               data-new={fault.entries.length === 0 || undefined}
               data-dragged={fault.key === draggedKey || undefined}
-              style={{ left: x, top: y }}
+              style={{ left: x + offset, top: y }}
               onPointerDown={(event) => grab(event, handle)}
               onKeyDown={(event) => moveByKey(event, fault)}
             >

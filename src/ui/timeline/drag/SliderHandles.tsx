@@ -1,13 +1,18 @@
 import { useRef } from 'react'
+import type { Player } from '../../../runtime/player/player.ts'
+import { getPlacedFault } from '../../../runtime/player/session.ts'
 import { getSpoilerHiddenNodes } from '../../../runtime/player/spoilers.ts'
-import { getMovableFaults } from '../../../view-model/drag/faults.ts'
+import { getMovableFaults, type MovableFault } from '../../../view-model/drag/faults.ts'
+import { spreadPositions } from '../../../view-model/drag/spread.ts'
 import { usePlayerSelector, usePlayer, usePreviewState } from '../../state/usePlayer.ts'
 import { getFurthestPlayedMoment } from '../furthest-moment.ts'
 import { useElementSize } from '../pane/useAxisZoom.ts'
 import { FaultHandles } from './FaultHandles.tsx'
 
-/** With more faults than this, only the latest have a handle. */
-const MAX_HANDLES = 12
+const MAX_HANDLES = 8
+const MAX_TICKS = 40
+/** The room between two handles, for their arrows. */
+const GAP_PX = 16
 
 /** The handles on the time slider, for the faults and repairs that have been played. */
 export function SliderHandles() {
@@ -15,25 +20,43 @@ export function SliderHandles() {
   usePreviewState()
   const surface = useRef<HTMLDivElement>(null)
   const { width, height } = useElementSize(surface)
+  const distance = height + GAP_PX
+  const count = Math.min(MAX_HANDLES, Math.floor(width / distance) + 1)
 
-  const getFaults = () => {
-    const { at } = getFurthestPlayedMoment(player)
-    const hidden = getSpoilerHiddenNodes(player, at)
-    return getMovableFaults(player.run().timeline, at, false).filter(
-      ({ node = '', place }) => place.at < hidden.since || !hidden.nodes.has(node),
-    )
-  }
   // Playback passes faults, and extends a sandbox.
-  const { endsAt } = usePlayerSelector(() => ({ count: getFaults().length, endsAt: player.run().plan.endsAt }))
+  const { endsAt } = usePlayerSelector(() => ({
+    keys: getNearest(getPlayedFaults(player), count, player).map(({ key }) => key),
+    endsAt: player.run().plan.endsAt,
+  }))
 
   const scale = width / endsAt
-  const handles = getFaults()
-    .slice(-MAX_HANDLES)
-    .map((fault) => ({ fault, x: fault.place.at * scale, y: height / 2 }))
+  const faults = getPlayedFaults(player)
+  const marks = getNearest(faults, count, player).map((fault) => ({ fault, x: fault.place.at * scale, y: height / 2 }))
+  const wanted = marks.map(({ x }) => x)
+  const positions = spreadPositions(wanted, distance, width)
+  const handles = marks.map((mark, i) => ({ ...mark, offset: (positions[i] ?? mark.x) - mark.x }))
   const coords = { scale, left: 0, right: width, height, repeatLabelX: 0, lanes: [], laneSpacing: 0, firstLaneY: 0 }
   return (
     <div ref={surface} className="slider-handles">
+      {getNearest(faults, MAX_TICKS, player).map(({ key, place }) => (
+        <span key={key} className="slider-tick" style={{ left: place.at * scale }} />
+      ))}
       {width > 0 && <FaultHandles {...{ handles, surface, coords }} onTap={({ place }) => player.seek(place.at)} />}
     </div>
   )
+}
+
+function getPlayedFaults(player: Player): readonly MovableFault[] {
+  const { at } = getFurthestPlayedMoment(player)
+  const hidden = getSpoilerHiddenNodes(player, at)
+  return getMovableFaults(player.run().timeline, at, false).filter(
+    ({ node = '', place }) => place.at < hidden.since || !hidden.nodes.has(node),
+  )
+}
+
+/** Returns, in time order, the `count` faults that are nearest to the playhead, or to the fault that was just moved. */
+function getNearest(faults: readonly MovableFault[], count: number, player: Player): readonly MovableFault[] {
+  const { at } = getPlacedFault(player.session()) ?? player.getState()
+  const nearest = faults.toSorted((a, b) => Math.abs(a.place.at - at) - Math.abs(b.place.at - at)).slice(0, count)
+  return faults.filter((fault) => nearest.includes(fault))
 }

@@ -135,7 +135,7 @@ export class DragGesture {
 
     this.slowSteps = isDone && performance.now() - startedAt <= MAX_STEP_MS ? 0 : this.slowSteps + 1
     this.showMark()
-    if (!isDone && !this.isSlow) this.scheduleStep()
+    if (!isDone) this.scheduleStep()
   }
 
   private findPlace(move: FaultMove): Placement | undefined {

@@ -36,7 +36,7 @@ test('compares an edited partition with the one that it replaced', async () => {
   const sides = ['n1 c1', 'n2 n3 n4 n5 c2'].map((side) => side.split(' '))
   const intervention: Intervention = { atMs: 150, do: 'partition', sides }
   const run = authored.edit([intervention, ...rest])
-  expect(getUserScriptEdits(run.plan)).toEqual([{ intervention, isRemoved: false, replaced }])
+  expect(getUserScriptEdits(run.plan)).toEqual([{ intervention, isRemoved: false, replaced: [replaced] }])
   expect(describeAtEnd(run)).toEqual({
     now: 'So Ana’s write is not acknowledged in time.',
     without: 'With the original version of that action: it is acknowledged, but it is lost.',

@@ -1,9 +1,10 @@
-import { isSameInterventionLater, type UserScriptEdit } from '../../../core/engine/scenario/user-edits.ts'
-import { msToMicros } from '../../../core/engine/protocol.ts'
+import { getEditTime, getTimeBeforeMove, type UserScriptEdit } from '../../../core/engine/scenario/user-edits.ts'
+import type { Micros } from '../../../core/engine/protocol.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { WorldSnapshot } from '../../../core/engine/world.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { getVisibleState, type VisibleState } from './visible-state.ts'
+import { getViolatedProperties } from '../verdict-summary.ts'
+import { getHarmBeyondThreshold, getVisibleState, type VisibleState } from './visible-state.ts'
 import {
   findResponseDiff,
   findLatencyDiff,
@@ -36,8 +37,8 @@ import { getRunPairAt, type CounterfactualRunPair } from './run-pair.ts'
 import { findLostWritesDiff, getWriteDurabilityClaim } from './comparators/writes.ts'
 
 /** Returns the effect of the user's last edit before `moment`, by also simulating the run without that edit. */
-export function findLastEditEffect(run: Run, moment: RunMoment): CounterfactualFinding | undefined {
-  const pair = getRunPairAt(run, moment.at)
+export function findLastEditEffect(run: Run, moment: RunMoment, placedAt?: Micros): CounterfactualFinding | undefined {
+  const pair = getRunPairAt(run, moment.at, placedAt)
   return pair && findEditEffect(pair, moment)
 }
 
@@ -47,7 +48,7 @@ export function findEditEffect(pair: CounterfactualRunPair, { at }: RunMoment): 
   const [state, other] = [run, without].map((side) => {
     // Include all steps at this instant, because their order is not visible to the user.
     side.timeline.advanceTo(at)
-    return getVisibleState(side, side.timeline.momentAt(at), msToMicros(edit.intervention.atMs))
+    return getVisibleState(side, side.timeline.momentAt(at), getEditTime(edit))
   }) as [VisibleState, VisibleState]
   const noOp = getNoOpEditClaim(state, edit)
   const finding = noOp
@@ -57,10 +58,26 @@ export function findEditEffect(pair: CounterfactualRunPair, { at }: RunMoment): 
   return {
     ...finding,
     ...(isOpen && { isOpen }),
-    ...(edit.replaced && {
-      original: isSameInterventionLater(edit.replaced, edit.intervention) ? msToMicros(edit.replaced.atMs) : 'other',
-    }),
+    ...(edit.replaced && { original: getTimeBeforeMove(edit) ?? 'other' }),
   }
+}
+
+/** Returns true if a run has ended at `moment`, and would show more harm if the user played on. */
+export function endsBeforeHarmShows(run: Run, moment: RunMoment): boolean {
+  if (moment.at < run.plan.endsAt) return false
+
+  const longer = run.extend()
+  longer.timeline.advanceTo(longer.plan.endsAt)
+  const harm = measureHarm(run, moment)
+  const laterHarm = measureHarm(longer, longer.timeline.momentAt(longer.plan.endsAt))
+  return laterHarm.some((amount, i) => amount > (harm[i] ?? 0))
+}
+
+function measureHarm(run: Run, moment: RunMoment): readonly number[] {
+  const { stakes } = run.plan.scenario
+  const { lost, outOfReach, impact } = getVisibleState(run, moment)
+  const impactHarm = stakes && impact !== null ? getHarmBeyondThreshold(impact, stakes) : 0
+  return [lost.length, outOfReach.length, impactHarm, getViolatedProperties(run, moment).length]
 }
 
 /** Describes the effect of the last user edit up to `moment` as text. */

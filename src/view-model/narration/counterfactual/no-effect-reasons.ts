@@ -12,7 +12,8 @@ import { omit } from '../../../lib/omit.ts'
 
 /** Explains a user edit that did nothing: not applied (yet), already in effect, or skewing a clock that is not read. */
 export function getNoOpEditClaim({ world, run }: VisibleState, edit: UserScriptEdit): CounterfactualClaim | undefined {
-  if (edit.isRemoved) return undefined
+  // Even a replacement that does nothing changes the run, which lacks the original.
+  if (edit.isRemoved || edit.replaced) return undefined
   const states = getEditInterventions(edit).map((intervention) => world.script[run.plan.script.indexOf(intervention)])
   const [state] = states
   if (state?.state === 'skipped' && states.every((other) => other?.state === 'skipped'))
@@ -60,7 +61,7 @@ export function findNoEffectReason(
   edit: UserScriptEdit,
 ): NoEffectReason | undefined {
   const { intervention, isRemoved } = edit
-  if (isRemoved) return undefined
+  if (isRemoved || edit.replaced) return undefined
   const { target, lasting } = getInterventionTraits(intervention.do)
   if ('node' in intervention && intervention.node !== undefined) {
     // These reasons are about a single node.

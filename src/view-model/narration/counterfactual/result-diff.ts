@@ -1,4 +1,5 @@
 import type { Verdict } from '../../../core/checkers/verdict.ts'
+import type { Micros } from '../../../core/engine/protocol.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
@@ -22,8 +23,8 @@ export interface CounterfactualDiff {
 const COMMON_METRICS = ['ackedLost', 'outOfReach', 'ok', 'failed', 'unknown', 'leaderlessMs']
 
 /** Returns the verdicts and metrics changed by the last user edit, if any. Simulates both runs. */
-export function getCounterfactualDiff(run: Run, { at }: RunMoment): CounterfactualDiff | undefined {
-  const pair = getRunPairAt(run, at)
+export function getCounterfactualDiff(run: Run, { at }: RunMoment, placedAt?: Micros): CounterfactualDiff | undefined {
+  const pair = getRunPairAt(run, at, placedAt)
   if (!pair) return undefined
   const { without } = pair
   // Include all steps at this instant, as `findEditEffect` does.

@@ -1,9 +1,10 @@
 import {
-  getUserEditsUpTo,
+  findLastEdit,
+  getEditTime,
   getEditInterventions,
   type UserScriptEdit,
 } from '../../../core/engine/scenario/user-edits.ts'
-import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
+import type { Micros } from '../../../core/engine/protocol.ts'
 import { ignoreScenarioError } from '../../../core/engine/scenario/errors.ts'
 import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import type { Run } from '../../../runtime/run.ts'
@@ -23,8 +24,8 @@ export interface CounterfactualRunPair {
 const cache = new WeakMap<Run, Map<UserScriptEdit, CounterfactualRunPair | undefined>>()
 
 /** Pairs a run with the same run without the user's last edit up to `at`. `undefined` if there is no edit. */
-export function getRunPairAt(run: Run, at: Micros): CounterfactualRunPair | undefined {
-  const edit = getUserEditsUpTo(run.plan, at).at(-1)
+export function getRunPairAt(run: Run, at: Micros, placedAt?: Micros): CounterfactualRunPair | undefined {
+  const edit = findLastEdit(run.plan, at, placedAt)
   return edit && getRunPairForEdit(run, edit)
 }
 
@@ -45,15 +46,15 @@ export function getRunPairForEdit(run: Run, edit: UserScriptEdit): Counterfactua
 
 function createRunPair(run: Run, edit: UserScriptEdit): CounterfactualRunPair {
   const { script } = run.plan
-  const { intervention, isRemoved, replaced } = edit
+  const { isRemoved, replaced = [] } = edit
   const interventions = getEditInterventions(edit)
   const rest = isRemoved ? [...script, ...interventions] : script.filter((other) => !interventions.includes(other))
-  const without = run.edit(replaced ? [...rest, replaced] : rest)
+  const without = run.edit([...rest, ...replaced])
   // A request targets only its client and server, not nodes that its arguments mention.
   const getTargets = (part: Intervention) => (part.do === 'op' ? [part.node, part.client] : Object.values(part))
   const touched = new Set(interventions.flatMap((part) => getTargets(part).flatMap(collectStrings)))
   const createCheck = (ignored: ReadonlySet<string>) =>
-    createDivergenceCheck(run.timeline, without.timeline, msToMicros(intervention.atMs), ignored)
+    createDivergenceCheck(run.timeline, without.timeline, getEditTime(edit), ignored)
   return { run, without, edit, anyNodeDiverged: createCheck(new Set()), otherNodesDiverged: createCheck(touched) }
 }
 

@@ -33,11 +33,13 @@ export function Caption() {
   if (key !== edit?.key && !isPlaced) setKey(edit?.key)
   const isSandbox = useSandboxSlug() !== undefined
   useEffect(() => (isSandbox ? undefined : EditEffectCaption.load()), [isSandbox])
+  const { isPreview } = usePlayerState()
   const isHintOpen = useIsGoalHintOpen()
   if (isHintOpen) return <GoalHint />
-  if (!edit) return <NarrationCaption />
+  // A dragged fault may pass its original place.
+  if (!edit && (isSandbox || !isPreview)) return <NarrationCaption />
   // The key remounts on each edit, so that the previous edit's caption is replaced immediately.
-  return isSandbox ? (
+  return isSandbox && edit ? (
     <ResultCaption key={key} editIndex={edit.index} fallback={<NarrationCaption />} />
   ) : (
     <EditEffectCaption key={key} fallback={<NarrationCaption />} />

@@ -1,10 +1,8 @@
 import { useState } from 'react'
-import { getUserEditsUpTo, hasExactlyOneEdit } from '../../../../core/engine/scenario/user-edits.ts'
+import { findLastEdit, getEditTime, hasExactlyOneEdit } from '../../../../core/engine/scenario/user-edits.ts'
 import { isFault } from '../../../../core/engine/faults/interventions.ts'
 import { resultLabels } from '../../../../core/engine/protocol/results.ts'
-import { msToMicros } from '../../../../core/engine/protocol.ts'
 import type { PausePoint } from '../../../../core/engine/scenario/schema.ts'
-import type { RunMoment } from '../../../../core/engine/timeline.ts'
 import { getLeadershipIntervalsUpTo } from '../../../../view-model/narration/counterfactual/visible-state.ts'
 import { stripSpoilers, describeFinding } from '../../../../view-model/narration/counterfactual/text/finding.ts'
 import type { CounterfactualFinding } from '../../../../view-model/narration/counterfactual/claims.ts'
@@ -13,7 +11,7 @@ import {
   refreshEditEffectCounts,
 } from '../../../../view-model/narration/counterfactual/revalidation.ts'
 import type { Player } from '../../../../runtime/player/player.ts'
-import { simulateToTime } from '../../../../runtime/player/session.ts'
+import { getPlacedFault, simulateToTime } from '../../../../runtime/player/session.ts'
 import { getUnansweredQuestions } from '../../../../runtime/player/pause-points.ts'
 import { getStageCaption } from '../../../../view-model/narration/caption.ts'
 import { BigPlayButton } from '../../../../ui/timeline/transport/BigPlayButton.tsx'
@@ -37,27 +35,46 @@ import {
 } from './prediction.ts'
 import { playOriginalFromFirstEdit } from './original-run.ts'
 import { interventionIcons } from '../../../../ui/timeline/lanes/intervention-icons.ts'
-import { useLastEditCounterfactual } from '../../../../ui/timeline/useCounterfactual.ts'
+import { useLastEditCounterfactual, useLatestCounterfactual } from '../../../../ui/timeline/useCounterfactual.ts'
+
+/**
+ * Returns the comparison to describe, and a function that returns its run and moment. While a fault is dragged, that is
+ * the last step whose result is known, so that the text does not switch between the result and the narration.
+ */
+function useDescribedRun() {
+  const player = usePlayer()
+  const current = useLastEditCounterfactual()
+  const latest = useLatestCounterfactual()
+  const isPlaced = getPlacedFault(player.session()) !== undefined
+  const isBehind = isPlaced && latest?.run !== player.run()
+  const previous = isPlaced && !current ? latest : undefined
+
+  const getShown = () => previous ?? { run: player.run(), moment: player.getState().moment }
+  const placedAt = previous ? previous.placedAt : player.session().placed?.at
+  return { comparison: current ?? previous?.comparison, getShown, placedAt, isBehind, isWaiting: isPlaced && !latest }
+}
 
 export function EditEffectCaption() {
   const player = usePlayer()
   const state = usePlayerState()
-  const caption = usePlayerSelector(() => getStageCaption(player.run(), player.getState().moment))
+  const { comparison, getShown, placedAt, isBehind, isWaiting } = useDescribedRun()
+  const { run, moment } = getShown()
+  const { plan } = run
+  const caption = usePlayerSelector(() => getStageCaption(getShown().run, getShown().moment))
   // If the edit was made during playback, delay the caption so that the stage shows the effect first.
   const [mountedWhilePlaying] = useState(() => state.status === 'playing')
-  const run = player.run()
-  const { plan } = run
-  const lastEffect = useLastEditCounterfactual()?.finding
   const refreshed = usePlayerSelector(
-    () => lastEffect && refreshEditEffectCounts(lastEffect, run, player.getState().moment),
+    () => comparison && refreshEditEffectCounts(comparison.finding, run, getShown().moment),
   )
-  const isStale = usePlayerSelector(() => refreshed !== undefined && !staysTrueUntilRead(refreshed, player))
-  const leaders = usePlayerSelector(() => getLeadershipIntervalsUpTo(run, player.getState().moment).at(-1)?.leaders)
-  const finding = isStale ? undefined : refreshed
+  const isOutdated = usePlayerSelector(() => refreshed && !isBehind && !staysTrueUntilRead(refreshed, player))
+  const leaders = usePlayerSelector(() => getLeadershipIntervalsUpTo(run, getShown().moment).at(-1)?.leaders)
+  const isCutShort = comparison?.isCutShort === true
+  const isOver = moment.at >= plan.endsAt && !isCutShort
+  const finding = isOutdated || !refreshed ? undefined : { ...refreshed, ...(isCutShort && { isOpen: true as const }) }
   const [question] = getUnansweredQuestions(plan, player.session())
   // Hide the parts of the finding that would reveal the answer to the pending question.
   const shown = finding && question ? stripSpoilers(finding) : finding
-  const lastEdit = getUserEditsUpTo(plan, state.at).at(-1)
+  const lastEdit = findLastEdit(plan, moment.at, placedAt)
   const { prediction } = usePredictionStore()
   const predictionText = usePlayerSelector(() => (prediction ? describePredictionOutcome(prediction, player) : ''))
   const answerText = useAdHocFeedback()
@@ -68,18 +85,19 @@ export function EditEffectCaption() {
     const status = hasGoal && getGoalAttemptStatus(workspace)
     return status && status.kind === 'attempt' && status.state === 'reached'
   })
-  const hasViolationSinceEdit = (moment: RunMoment) =>
-    getRunVerdictSummary(run, moment).violated.some(
-      ({ since = 0 }) => since > msToMicros(lastEdit?.intervention.atMs ?? 0),
+  const hasViolationSinceEdit = () =>
+    getRunVerdictSummary(run, getShown().moment).violated.some(
+      ({ since = 0 }) => since > (lastEdit ? getEditTime(lastEdit) : 0),
     )
-  const hasNewViolation = usePlayerSelector(() => hasViolationSinceEdit(state.moment))
+  const hasNewViolation = usePlayerSelector(hasViolationSinceEdit)
   const latest = buildEffectCaption({
-    editText: lastEdit ? describeEditWithDuration(lastEdit, run, state.moment, isShared) : '',
+    editText: lastEdit ? describeEditWithDuration(lastEdit, run, moment, isShared) : 'This is the original run.',
     finding,
-    findingText: shown && describeFinding(shown, plan, state.at >= plan.endsAt),
+    findingText: shown && describeFinding(shown, plan, isOver),
     caption,
-    isOnlyEdit: hasExactlyOneEdit(plan, state.at),
-    hasNewViolation,
+    isOnlyEdit: hasExactlyOneEdit(plan, moment.at),
+    hasNewViolation: hasNewViolation && !isWaiting,
+    isCutShort,
     hasQuestion: question !== undefined,
     hasGoal,
     isGoalReached,
@@ -87,17 +105,16 @@ export function EditEffectCaption() {
   })
   const result = usePlayerSelector(() => {
     if (!shown || !lastEdit || lastEdit.isRemoved || !isFault(lastEdit.intervention)) return undefined
-    const violated = getViolatedProperties(run, player.getState().moment).map(({ check }) => check)
-    return getResultKind(shown, violated, state.at >= plan.endsAt)
+    // A moved fault is compared with its original, so no difference does not mean that it is tolerated.
+    if (lastEdit.replaced && shown.effect === 'nothing') return undefined
+    const violated = getViolatedProperties(run, getShown().moment).map(({ check }) => check)
+    return getResultKind(shown, violated, isOver)
   })
   const model = useHeldEffect(
     { ...latest, finding, result },
     (previous) => {
-      const { moment } = player.getState()
-      const isStillTrue = !previous.finding || isEditEffectStillTrue(previous.finding, run, moment)
-      return (
-        isStillTrue && (previous.tone === 'broken' ? hasViolationSinceEdit(moment) : editHasEffect(previous.finding))
-      )
+      const isStillTrue = !previous.finding || isEditEffectStillTrue(previous.finding, run, getShown().moment)
+      return isStillTrue && (previous.tone === 'broken' ? hasViolationSinceEdit() : editHasEffect(previous.finding))
     },
     leaders?.join(),
     latest.tone === 'broken' || editHasEffect(finding),
@@ -107,6 +124,7 @@ export function EditEffectCaption() {
   return (
     <CaptionBox
       tone={model.tone}
+      isStale={isBehind}
       isNew={isBroken ? model.isNew : mountedWhilePlaying}
       editIcon={
         isBroken || !lastEdit ? undefined : lastEdit.isRemoved ? 'undo' : interventionIcons[lastEdit.intervention.do]

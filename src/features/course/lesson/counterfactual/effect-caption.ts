@@ -11,6 +11,8 @@ export interface EffectCaptionInput {
   readonly caption: Pick<StageCaption, 'tone' | 'heading' | 'text'>
   readonly isOnlyEdit: boolean
   readonly hasNewViolation: boolean
+  /** Whether the run has ended before the edit could show its harm. */
+  readonly isCutShort?: boolean
   readonly hasQuestion: boolean
   /** Whether a goal is shown, which leaves less room for text. */
   readonly hasGoal: boolean
@@ -38,6 +40,7 @@ export function buildEffectCaption(input: EffectCaptionInput): EffectCaption {
     caption,
     isOnlyEdit,
     hasNewViolation,
+    isCutShort,
     hasQuestion,
     hasGoal,
     isGoalReached,
@@ -63,7 +66,8 @@ export function buildEffectCaption(input: EffectCaptionInput): EffectCaption {
     ...outcomes,
     isAlsoInAuthored ? 'This also happens in the original run.' : '',
     usesCaption && isCausedByEdit ? joinSentences([editText, hasGoal ? '' : effectText]) : '',
-    wouldSpoil || (isBroken && hasGoal) ? '' : (findingText?.without ?? ''),
+    isCutShort ? 'The run ends too soon to show the whole effect. Press Play to continue it.' : '',
+    wouldSpoil || isCutShort || (isBroken && hasGoal) ? '' : (findingText?.without ?? ''),
   ]
   return {
     tone: isBroken ? 'broken' : 'plain',

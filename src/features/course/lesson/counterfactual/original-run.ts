@@ -1,5 +1,4 @@
-import { getUserScriptEdits, isUneditedRun } from '../../../../core/engine/scenario/user-edits.ts'
-import { msToMicros } from '../../../../core/engine/protocol.ts'
+import { getEditTime, getUserScriptEdits, isUneditedRun } from '../../../../core/engine/scenario/user-edits.ts'
 import type { RunListEntry } from '../../../../runtime/player/run-list.ts'
 import type { Player } from '../../../../runtime/player/player.ts'
 import type { Run } from '../../../../runtime/run.ts'
@@ -68,7 +67,7 @@ export function playOriginalFromFirstEdit(workspace: Workspace): void {
   const [first] = getUserScriptEdits(player.run().plan)
   showRunWithoutEdits(workspace)
   if (!first) return
-  player.seek(msToMicros(first.intervention.atMs))
+  player.seek(getEditTime(first))
   // Playing now would skip the pending question.
   if (player.getState().status !== 'asking') player.play()
 }

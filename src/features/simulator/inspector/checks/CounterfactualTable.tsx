@@ -1,6 +1,6 @@
 import { getUnansweredQuestions } from '../../../../runtime/player/pause-points.ts'
 import { isForComparison } from '../../../../view-model/narration/verdict-summary.ts'
-import { getUserEditsUpTo } from '../../../../core/engine/scenario/user-edits.ts'
+import { getUserEditsUpTo, hasExactlyOneEdit } from '../../../../core/engine/scenario/user-edits.ts'
 import { TitledSection } from '../../../../ui/components/TitledSection.tsx'
 import { usePlayer, usePlayerSelector } from '../../../../ui/state/usePlayer.ts'
 import { useLastEditCounterfactual } from '../../../../ui/timeline/useCounterfactual.ts'
@@ -28,7 +28,7 @@ function DiffTable() {
   // The counterfactual column would reveal the answer to a pending question.
   if (!lastEdit || getUnansweredQuestions(plan, player.session()).length > 0) return null
   const rows = getCounterfactualRows(lastEdit.diff, plan, isOver)
-  const isAgainstAuthored = lastEdit.finding.original !== undefined
+  const isAgainstAuthored = lastEdit.finding.original !== undefined && hasExactlyOneEdit(plan, player.getState().at)
   if (rows.length === 0) return null
   return (
     <TitledSection title="Differences so far">

@@ -41,7 +41,7 @@ export function verifyEditedRun(edited: RandomlyEditedRun): readonly NarrationCh
       if (!userEdit) return []
       const script = [
         ...plan.script.filter((entry) => entry !== intervention),
-        ...(isRemoved ? [intervention] : userEdit.replaced ? [userEdit.replaced] : []),
+        ...(isRemoved ? [intervention] : (userEdit.replaced ?? [])),
       ].toSorted((a, b) => a.atMs - b.atMs)
       const otherOracle = otherOracles.get(edit) ?? new RunOracle(plan.scenario, plan.protocol, script)
       otherOracles.set(edit, otherOracle)
@@ -60,7 +60,8 @@ export function verifyEditedRun(edited: RandomlyEditedRun): readonly NarrationCh
         // Earlier edits are shown in a panel, where the length limit does not apply.
         ...verifyWording(sentences, finding, plan).filter((error) => isLast || error !== NARRATION_TOO_LONG_ERROR),
       ]
-      if (wasSkipped && finding.now[0]?.is !== 'notApplied') problems.push('the text omits that the edit did not apply')
+      if (wasSkipped && !userEdit.replaced && finding.now[0]?.is !== 'notApplied')
+        problems.push('the text omits that the edit did not apply')
       return [{ at, text: prefix + [sentences.now, sentences.without].filter(Boolean).join(' '), problems }]
     }),
   )

@@ -1,6 +1,7 @@
 import {
   isLifecycleIntervention,
   getEditInterventions,
+  getTimeBeforeMove,
   type UserScriptEdit,
 } from '../../../../core/engine/scenario/user-edits.ts'
 import { msToMicros, type Micros } from '../../../../core/engine/protocol.ts'
@@ -27,11 +28,20 @@ export function describeEditWithDuration(
   moment: RunMoment,
   isFromLink = false,
 ): string {
+  const time = isMove(edit) ? ` at ${formatTime(msToMicros(edit.intervention.atMs), run.plan)}` : ''
   const text = isFromLink
-    ? `Action in this run: ${describeInterventionGroup(getEditInterventions(edit), run.plan)}.`
+    ? `Action in this run${time}: ${describeInterventionGroup(getEditInterventions(edit), run.plan)}.`
     : describeUserEdit(edit, run.plan, moment.at)
+  if (edit.replaced && isSkipped(run, edit, moment)) return `${text} At that time it does not apply.`
+  if (isMove(edit)) return text
+
   const end = getEditEndTime(run, edit, moment)
   return end === undefined ? text : `${text} That lasted until ${formatTime(end, run.plan)}.`
+}
+
+function isSkipped({ plan, timeline }: Run, edit: UserScriptEdit, moment: RunMoment): boolean {
+  const states = timeline.worldAt(moment).script
+  return getEditInterventions(edit).every((entry) => states[plan.script.indexOf(entry)]?.state === 'skipped')
 }
 
 /** Describes a user edit in the second person, e.g. `You killed S1.` */
@@ -42,6 +52,8 @@ export function describeUserEdit(
 ): string {
   const { intervention, isRemoved } = edit
   if (isRemoved) return `Undone: ${describeInterventionGroup(getEditInterventions(edit), plan)}.`
+  if (isMove(edit)) return describeMove(edit, plan)
+
   const name = (id: string) => getNodeNameInSentence(plan, id)
   const generic = () => `Your action: ${describeIntervention(intervention, plan)}.`
   const nodes = getEditInterventions(edit).flatMap((other) => (isLifecycleIntervention(other) ? name(other.node) : []))
@@ -91,6 +103,19 @@ export function describeUserEdit(
       return generic()
   }
 }
+
+/** The place of a crash includes how far the node gets with sending. */
+const isMove = (edit: UserScriptEdit): boolean =>
+  getTimeBeforeMove(edit) !== undefined || (edit.replaced !== undefined && edit.intervention.do === 'crash')
+
+function describeMove(edit: UserScriptEdit, plan: RunPlan): string {
+  const entries = getEditInterventions(edit)
+  const name = entries.every((entry) => entry.do === edit.intervention.do) && SHORT_NAMES[edit.intervention.do]
+  const subject = name || `“${describeInterventionGroup(entries, plan)}”`
+  return `You moved ${subject} to ${formatTime(msToMicros(edit.intervention.atMs), plan)}.`
+}
+
+const SHORT_NAMES: Partial<Record<Intervention['do'], string>> = { partition: 'the partition', heal: 'the heal' }
 
 /** Describes the links of an edit: by node names if one node is on all of them, otherwise by their count. */
 function describeEditedLinks(edit: UserScriptEdit, plan: RunPlan): string {
