@@ -93,3 +93,9 @@ describe('a sandbox', () => {
     expect(isPlayheadAtStepLimit(player.session())).toBe(false)
   })
 })
+
+it('has the same checksum after a search has simulated it beyond its end', () => {
+  const { timeline, plan } = play().run()
+  timeline.advanceTo(plan.endsAt * 3)
+  expect(timeline.checksum()).toBe(play().run().timeline.checksum())
+})

@@ -4,6 +4,7 @@ import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import { createShareLink, openShareLink } from '../../runtime/link/share-link.ts'
 import { Run } from '../../runtime/run.ts'
+import { propertyRuns } from '../../testing/property-runs.ts'
 import { getMessageArrowPixels } from '../scene/spacetime/coordinates.ts'
 import { isSameMessageId } from '../scene/network/packet-model.ts'
 import { createFault } from './faults.ts'
@@ -80,11 +81,11 @@ test.for(diagramSlugs)('dragged faults give the run of their script, which their
     expect(getEvents(run, at)).toEqual(getEvents(scripted, at))
     expect(getEvents(await openLink(run), at)).toEqual(getEvents(scripted, at))
   })
-  await fc.assert(property, { numRuns: 5 })
+  await fc.assert(property, { numRuns: propertyRuns(20) })
 })
 
-/** The left end of a track has no pin, so a mark there may be a few pixels off. */
-const MAX_OFFSET_PX = 24
+/** A mark cannot stand in the margin before the first column. */
+const MAX_OFFSET_PX = 16
 
 test.for(diagramSlugs)('a mark is drawn at the pointer in %s', async (slug) => {
   const property = fc.asyncProperty(fc.array(anyGesture, { minLength: 1, maxLength: 3 }), async (gestures) => {
@@ -94,5 +95,5 @@ test.for(diagramSlugs)('a mark is drawn at the pointer in %s', async (slug) => {
       expect(Math.abs(markX - pointerX)).toBeLessThan(MAX_OFFSET_PX)
     }
   })
-  await fc.assert(property, { numRuns: Number(process.env['N'] ?? 5) })
+  await fc.assert(property, { numRuns: propertyRuns(40) })
 })

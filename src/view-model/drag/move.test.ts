@@ -98,12 +98,10 @@ test('a crash while sending makes best-effort broadcast reach only some nodes', 
 test('a drop in the past adds no requests, and the playhead jumps to its result', async () => {
   const user = await DiagramUser.open('two-phase-commit')
   user.player.seek(0)
-  const decision = (await DiagramUser.open('two-phase-commit')).arrows.find(
-    ({ message }) => message.type === 'decision',
-  )
+  const decision = (await DiagramUser.open('two-phase-commit')).arrows.find(({ message }) => message.type === 'verdict')
   if (decision) user.drop(decision)
   user.player.expect(getResult(user)?.at)
-  expect(getEdits(user)).toMatchObject([{ do: 'drop', type: 'decision' }])
+  expect(getEdits(user)).toMatchObject([{ do: 'drop', type: 'verdict' }])
   expect(user.player.getState()).toMatchObject({
     status: 'paused',
     at: getPlacedFault(user.player.session())?.resultAt,

@@ -85,7 +85,7 @@ export class Ruler {
   placeAt(x: number): (Placement & { readonly x: number }) | undefined {
     const [first] = this.spans
     if (!first) return undefined
-    if (x <= first.left) return { at: first.from, reaching: first.reaching, x: first.left }
+    if (x <= first.left) return { ...this.placeIn({ ...first, to: first.from }, first.left), x: first.left }
 
     const span = this.spans.findLast(({ left }) => left < x) ?? first
     const inside = Math.min(x, span.right)

@@ -187,9 +187,11 @@ export class ColumnLayout {
 
   /** A partition has straight edges, so every earlier step must be left of it, and every later one right. */
   private addEdge(at: Micros, pin: Pin | undefined): void {
-    if (pin && pin.column >= this.columns.length - 1) {
+    const isAfterSteps = (column: number) =>
+      [...this.stopsByLane.values()].every((stops) => (stops.at(-1)?.column ?? 0) <= column)
+    if (pin && isAfterSteps(pin.column)) {
       this.addColumns(pin.column, at).hasMarks = true
-      this.floor = pin.column + 1
+      this.floor = Math.max(this.floor, pin.column + 1)
       this.pinnedWidth = this.startOf(pin.column) + pin.progress + PIN_ROOM
       this.edges.set(at, { column: pin.column, isAfterSteps: true, progress: pin.progress })
       return

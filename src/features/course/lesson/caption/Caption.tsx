@@ -38,7 +38,7 @@ export function Caption() {
   if (!edit) return <NarrationCaption />
   // The key remounts on each edit, so that the previous edit's caption is replaced immediately.
   return isSandbox ? (
-    <ResultCaption key={key} editIndex={edit.index} fallback={<NarrationCaption />} />
+    <ResultCaption editIndex={edit.index} fallback={<NarrationCaption />} />
   ) : (
     <EditEffectCaption key={key} fallback={<NarrationCaption />} />
   )

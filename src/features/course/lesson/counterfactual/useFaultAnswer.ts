@@ -1,15 +1,19 @@
 import pLimit from 'p-limit'
 import { useEffect, useState } from 'react'
+import { isFaultOrRepair } from '../../../../core/engine/faults/interventions.ts'
 import type { RunPlan } from '../../../../core/engine/plan.ts'
 import { usesManualDelivery } from '../../../../core/engine/network/scheduler-moves.ts'
 import { memoizeWeak } from '../../../../lib/memoize.ts'
 import { omit } from '../../../../lib/omit.ts'
+import { getPlacedFault } from '../../../../runtime/player/session.ts'
 import { runInWorker } from '../../../../ui/browser/workers.ts'
 import { usePlayer, usePreviewState } from '../../../../ui/state/usePlayer.ts'
 import type { FaultAnswer } from '../../../../view-model/narration/counterfactual/results/answer.ts'
 
 /** The timeline of a sandbox grows during playback, which changes no result. */
 const getRunKey = memoizeWeak(({ scenario }: RunPlan) => JSON.stringify(omit(scenario, 'endMs')))
+
+const getFaultsKey = memoizeWeak(({ script }: RunPlan) => JSON.stringify(script.filter(isFaultOrRepair)))
 
 /** All jobs use one worker in turn, because a second one takes longer to start than a job does. */
 const enqueue = pLimit(1)
@@ -44,31 +48,34 @@ interface FoundAnswer {
 export function useFaultAnswer(editIndex: number): FoundAnswer {
   const player = usePlayer()
   usePreviewState()
-  const runKey = getRunKey(player.run().plan)
-  const [found, setFound] = useState<{ readonly runKey: string; readonly answer: FaultAnswer | undefined }>()
+  const { plan } = player.run()
+  const runKey = getRunKey(plan)
+  const [found, setFound] = useState<{ plan: RunPlan; editIndex: number; answer: FaultAnswer | undefined }>()
 
   useEffect(() => {
     let isMounted = true
     const isCurrent = () => isMounted && getRunKey(player.run().plan) === runKey
     void enqueue(async () => {
       if (!isCurrent()) return
+      const asked = player.run().plan
       // A run that is too large to compare keeps its narration.
-      const answer = await findAnswer(player.run().plan, editIndex).catch(() => undefined)
+      const answer = await findAnswer(asked, editIndex).catch(() => undefined)
       // While the pointer moves, no answer is still current when it arrives.
-      if (isCurrent() || player.getState().isPreview) setFound({ runKey, answer })
+      if (isCurrent() || player.getState().isPreview) setFound({ plan: asked, editIndex, answer })
     })
     return () => void (isMounted = false)
   }, [player, runKey, editIndex])
 
-  const { placed } = player.session()
-  const resultAt = found?.runKey === runKey ? found.answer?.results.at(-1)?.at : undefined
+  const placed = getPlacedFault(player.session())
+  const isOfSameFaults = found?.editIndex === editIndex && getFaultsKey(found.plan) === getFaultsKey(plan)
+  const isCurrent = isOfSameFaults && getRunKey(found.plan) === runKey
+  const resultAt = isCurrent ? found.answer?.results.at(-1)?.at : undefined
   const expectedAt = placed && (resultAt ?? 0) <= placed.resultAt ? undefined : resultAt
   useEffect(() => player.expect(expectedAt), [player, expectedAt])
 
-  if (found?.runKey === runKey || placed) return { answer: found?.answer, isStale: found?.runKey !== runKey }
+  if (isCurrent || placed) return { answer: found?.answer, isStale: !isCurrent }
+  if (!isOfSameFaults || !found.answer) return { answer: undefined, isStale: false }
   // While a new request is being taken into account, what has been shown stays. What the run waits for may have changed.
-  const results = found?.answer?.results.filter(
-    ({ kind, at }) => kind !== 'no-effect-yet' && at <= player.getState().at,
-  )
-  return { answer: found?.answer && results && { ...found.answer, results }, isStale: false }
+  const results = found.answer.results.filter(({ kind, at }) => kind !== 'no-effect-yet' && at <= player.getState().at)
+  return { answer: { ...found.answer, results }, isStale: false }
 }
