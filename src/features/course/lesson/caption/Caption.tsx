@@ -40,7 +40,7 @@ export function Caption() {
   if (!edit && (isSandbox || !isPreview)) return <NarrationCaption />
   // The key remounts on each edit, so that the previous edit's caption is replaced immediately.
   return isSandbox && edit ? (
-    <ResultCaption key={key} editIndex={edit.index} fallback={<NarrationCaption />} />
+    <ResultCaption editIndex={edit.index} fallback={<NarrationCaption />} />
   ) : (
     <EditEffectCaption key={key} fallback={<NarrationCaption />} />
   )

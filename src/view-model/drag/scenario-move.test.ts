@@ -1,0 +1,102 @@
+import { expect, test } from 'vitest'
+import { msToMicros } from '../../core/engine/protocol.ts'
+import { getUserScriptEdits, isUneditedRun } from '../../core/engine/scenario/user-edits.ts'
+import { createPlayer, type Player } from '../../runtime/player/player.ts'
+import { describeFinding } from '../narration/counterfactual/text/finding.ts'
+import { endsBeforeHarmShows, findLastEditEffect } from '../narration/counterfactual/edit-effect.ts'
+import { getRunPairAt } from '../narration/counterfactual/run-pair.ts'
+import { describeEditWithDuration } from '../narration/counterfactual/text/user-edit.ts'
+import { loadLibraryRunForTest } from '../narration/testing/sample-runs.ts'
+import { getMovableFaults } from './faults.ts'
+import { FaultMove } from './move.ts'
+
+/** Drags of the faults that a scenario's author has written, on a slider of this width. */
+const WIDTH_PX = 650
+
+async function openAtEnd(id: string, variant?: string): Promise<Player> {
+  const player = createPlayer({ run: await loadLibraryRunForTest(id, variant), at: 0 })
+  player.setNarration('none')
+  player.seekToEnd()
+  return player
+}
+
+/** Drags the fault at `index`, in time order, to the pixel that stands for `atMs`. */
+function drag(player: Player, index: number, atMs: number): void {
+  const { timeline, plan } = player.run()
+  const move = new FaultMove(player, getMovableFaults(timeline, player.getState().at, false)[index]!)
+  const scale = WIDTH_PX / plan.endsAt
+  const rows = { height: 0, repeatLabelX: 0, lanes: [], laneSpacing: 0, firstLaneY: 0 }
+  const ruler = move.createRuler({ scale, left: 0, right: WIDTH_PX, ...rows })
+  move.commit(ruler.placeAt(Math.round(msToMicros(atMs) * scale))!)
+}
+
+function describe(player: Player): string {
+  const run = player.run()
+  const { moment } = player.getState()
+  const placedAt = player.session().placed?.at
+  const { edit } = getRunPairAt(run, moment.at, placedAt)!
+  const { now } = describeFinding(findLastEditEffect(run, moment, placedAt)!, run.plan, true)
+  return `${describeEditWithDuration(edit, run, moment)} ${now}`
+}
+
+test('a fault that is moved earlier or later is compared with its original place', async () => {
+  const player = await openAtEnd('E6')
+  drag(player, 1, 5400)
+  expect(describe(player)).toBe('You moved the heal to 5.40 s. So none of Ana’s writes is lost.')
+
+  drag(player, 1, 11_400)
+  expect(describe(player)).toBe('You moved the heal to 11.40 s. So 24 of Ana’s writes are lost instead of 18.')
+  expect(player.getState().runs).toHaveLength(2)
+})
+
+test('a postponed fault changes the run from its original time on', async () => {
+  const player = await openAtEnd('E6')
+  drag(player, 1, 11_400)
+  expect(getRunPairAt(player.run(), msToMicros(9404))).toBeUndefined()
+  expect(getRunPairAt(player.run(), msToMicros(9405))).toBeDefined()
+})
+
+test('the fault that was moved last is explained, even if another edit is later', async () => {
+  const player = await openAtEnd('E6')
+  drag(player, 1, 5400)
+  drag(player, 0, 4400)
+  expect(describe(player)).toMatch(/^You moved the partition to 4.40 s\. So .* writes are lost\.$/)
+})
+
+test('a fault can be dragged back to exactly its original time', async () => {
+  const player = await openAtEnd('E6')
+  drag(player, 1, 9405)
+  expect(player.getState().canUndo).toBe(false)
+
+  drag(player, 1, 7000)
+  drag(player, 1, 9405)
+  expect(isUneditedRun(player.run().plan)).toBe(true)
+})
+
+test('notices that the run ends before a moved fault shows its harm', async () => {
+  const player = await openAtEnd('E6')
+  const isCutShort = () => endsBeforeHarmShows(player.run(), player.getState().moment)
+  drag(player, 1, 5400)
+  expect(isCutShort()).toBe(false)
+
+  drag(player, 1, 12_980)
+  expect(isCutShort()).toBe(true)
+})
+
+test('faults at the same time move as one edit', async () => {
+  const player = await openAtEnd('E6')
+  const crashes = ['n2', 'n3'].map((node) => ({ atMs: 1000, do: 'crash' as const, node }))
+  const run = player.run().derive({ ...player.run().plan.scenario, stops: [], script: crashes })
+  const own = createPlayer({ run, at: run.plan.endsAt })
+  drag(own, 0, 2000)
+  expect(getUserScriptEdits(own.run().plan)).toHaveLength(1)
+  expect(describe(own)).toContain('You moved “Crash S2 and S3” to 2.00 s.')
+})
+
+test('no drag plays past a question that is still open', async () => {
+  const player = createPlayer({ run: await loadLibraryRunForTest('E6'), at: msToMicros(7000) })
+  drag(player, 0, 5000)
+  drag(player, 0, 4000)
+  drag(player, 0, 9000)
+  expect(player.getState().at).toBe(msToMicros(7000))
+})
