@@ -30,7 +30,8 @@ export const api = {
     const diff = run && getCounterfactualDiff(run, moment, placedAt)
     if (!finding || !diff) return null
 
-    const seemsHarmless = ['nothing', 'prevented', 'less'].includes(finding.effect)
+    const { effect, without } = finding
+    const seemsHarmless = effect === 'prevented' || effect === 'less' || (effect === 'nothing' && without.length === 0)
     return { finding, diff, isCutShort: seemsHarmless && endsBeforeHarmShows(run, moment) }
   },
 

@@ -13,8 +13,8 @@ import { FaultMove } from './move.ts'
 /** Drags of the faults that a scenario's author has written, on a slider of this width. */
 const WIDTH_PX = 650
 
-async function openAtEnd(id: string, variant?: string): Promise<Player> {
-  const player = createPlayer({ run: await loadLibraryRunForTest(id, variant), at: 0 })
+async function openAtEnd(id: string): Promise<Player> {
+  const player = createPlayer({ run: await loadLibraryRunForTest(id), at: 0 })
   player.setNarration('none')
   player.seekToEnd()
   return player
@@ -81,6 +81,12 @@ test('notices that the run ends before a moved fault shows its harm', async () =
 
   drag(player, 1, 12_980)
   expect(isCutShort()).toBe(true)
+})
+
+test('says that a fault which does no harm comes after the last request', async () => {
+  const player = await openAtEnd('E1')
+  drag(player, 0, 5000)
+  expect(describe(player)).toContain('You moved “Crash S1” to 5.00 s, after the last request.')
 })
 
 test('faults at the same time move as one edit', async () => {

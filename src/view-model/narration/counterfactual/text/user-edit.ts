@@ -5,7 +5,7 @@ import {
   type UserScriptEdit,
 } from '../../../../core/engine/scenario/user-edits.ts'
 import { msToMicros, type Micros } from '../../../../core/engine/protocol.ts'
-import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
+import { isFault, type Intervention } from '../../../../core/engine/faults/interventions.ts'
 import type { RunPlan } from '../../../../core/engine/plan.ts'
 import type { RunMoment, Timeline } from '../../../../core/engine/timeline.ts'
 import { getNodeNameInSentence, formatList, formatTime } from '../../../scene/text/format.ts'
@@ -33,10 +33,18 @@ export function describeEditWithDuration(
     ? `Action in this run${time}: ${describeInterventionGroup(getEditInterventions(edit), run.plan)}.`
     : describeUserEdit(edit, run.plan, moment.at)
   if (edit.replaced && isSkipped(run, edit, moment)) return `${text} At that time it does not apply.`
-  if (isMove(edit)) return text
+  if (isMove(edit))
+    return !isFromLink && followsLastRequest(run, edit, moment) ? `${text.slice(0, -1)}, after the last request.` : text
 
   const end = getEditEndTime(run, edit, moment)
   return end === undefined ? text : `${text} That lasted until ${formatTime(end, run.plan)}.`
+}
+
+/** Returns true if a finished run has no request that could show the effect of a fault. */
+function followsLastRequest({ plan, timeline }: Run, { intervention }: UserScriptEdit, moment: RunMoment): boolean {
+  const { operations } = timeline.worldAt(moment)
+  const isBefore = operations.every(({ returnedAt = Infinity }) => returnedAt < msToMicros(intervention.atMs))
+  return isFault(intervention) && moment.at >= plan.endsAt && operations.length > 0 && isBefore
 }
 
 function isSkipped({ plan, timeline }: Run, edit: UserScriptEdit, moment: RunMoment): boolean {
