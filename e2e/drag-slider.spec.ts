@@ -105,7 +105,7 @@ test.describe('on a phone', () => {
 test.describe('in a presentation', () => {
   test.use(projector)
 
-  test('the speaker window gets the dragged run, and the clicker still works', async ({ page }) => {
+  test('the speaker window gets the dragged run, and the clicker returns to the slide', async ({ page }) => {
     await openFailover(page, '?theme=projector')
     const speaker = await openSpeaker(page)
     await dragHeal(page, 5350)
@@ -114,6 +114,6 @@ test.describe('in a presentation', () => {
     await expect(currentSlide(speaker).getByText('87 entries').first()).toBeVisible()
 
     await press(page, 'PageUp')
-    await expect.poll(() => getPlayheadMs(page)).toBeLessThan(END_MS)
+    await expect(currentSlide(speaker).getByText('69 entries').first()).toBeVisible()
   })
 })

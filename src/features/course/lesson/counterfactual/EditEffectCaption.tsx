@@ -98,6 +98,7 @@ export function EditEffectCaption() {
     isOnlyEdit: hasExactlyOneEdit(plan, moment.at),
     hasNewViolation: hasNewViolation && !isWaiting,
     isCutShort,
+    isMove: lastEdit?.replaced !== undefined,
     hasQuestion: question !== undefined,
     hasGoal,
     isGoalReached,

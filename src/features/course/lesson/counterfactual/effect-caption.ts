@@ -13,6 +13,8 @@ export interface EffectCaptionInput {
   readonly hasNewViolation: boolean
   /** Whether the run has ended before the edit could show its harm. */
   readonly isCutShort?: boolean
+  /** Whether the edit moves a fault. Its effect then stays the main sentence, so that a drag changes only the numbers. */
+  readonly isMove?: boolean
   readonly hasQuestion: boolean
   /** Whether a goal is shown, which leaves less room for text. */
   readonly hasGoal: boolean
@@ -41,6 +43,7 @@ export function buildEffectCaption(input: EffectCaptionInput): EffectCaption {
     isOnlyEdit,
     hasNewViolation,
     isCutShort,
+    isMove,
     hasQuestion,
     hasGoal,
     isGoalReached,
@@ -59,7 +62,7 @@ export function buildEffectCaption(input: EffectCaptionInput): EffectCaption {
     finding?.now.some(({ is }) => ['unchanged', 'noClock'].includes(is)) === true
   // Omit the violation's caption if the edit's effect already describes it.
   const isRedundant = effectText.toLowerCase().includes(caption.text.toLowerCase().replace(/\.$/, ''))
-  const usesCaption = isBroken && !isRedundant
+  const usesCaption = isBroken && !isRedundant && !(isMove && editHasEffect(finding))
   // With a goal the effect text is omitted, so mention the edit only if it may have caused the violation.
   const isCausedByEdit = !hasGoal || finding === undefined || ['caused', 'more'].includes(finding.effect)
   const detail = [
