@@ -1,6 +1,6 @@
 import { expect, test, type Page } from '@playwright/test'
 import { laptop, openApp } from './pages/app-shell.ts'
-import { toolButton } from './pages/fault-toolbar.ts'
+import { toolButton, toolTargets } from './pages/fault-toolbar.ts'
 import { drag, getCenter, killByKey, node } from './pages/stage.ts'
 
 const result = (page: Page, kind: string) => page.locator(`[data-result="${kind}"]`)
@@ -30,14 +30,13 @@ test('an algorithm that has finished runs again with the fault, and says so', as
   await expect(result(page, 'tolerated')).toBeVisible()
 })
 
-test('Drop gets a message in a diagram that has paused because nothing happens', async ({ page }) => {
+test('Drop gets a message in a graph that has paused because nothing happens', async ({ page }) => {
   await openApp(page, 'algorithms/fencing-tokens/')
   await expect(page.getByRole('region', { name: 'Caption' })).toContainText('Ben reads file')
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+  await page.getByRole('button', { name: 'Show graph' }).click()
   await toolButton(page, 'Drop').click()
-  await page
-    .getByRole('button', { name: /^Drop acquire/ })
-    .first()
-    .click()
+  await toolTargets(page).first().waitFor()
+  await page.keyboard.press('1')
   await expect(result(page, 'delayed')).toBeVisible()
 })

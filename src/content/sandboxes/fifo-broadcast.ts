@@ -43,7 +43,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'Every node delivers the messages of one sender in the order they were sent.',
     },
     {
-      text: 'Hold the first message to P2, so that the second overtakes it. Then release it.',
+      text: 'Let the second message to P2 overtake the first: drag the head of the first arrow, or hold it.',
       setUp: [click('Send two')],
       steps: [
         hold({ to: 'n2' }, 400),

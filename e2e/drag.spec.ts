@@ -1,0 +1,125 @@
+import { expect, test, type Page } from '@playwright/test'
+import { laptop, newIsolatedPage, openApp, phone } from './pages/app-shell.ts'
+import { toolButton } from './pages/fault-toolbar.ts'
+import { diagram, diagramEvent } from './pages/inspector.ts'
+import { findAxeViolations } from './pages/layout-checks.ts'
+import { narration } from './pages/narration.ts'
+import { pause, seek, waitForPaint } from './pages/playback.ts'
+import { getShareLink } from './pages/share.ts'
+import { createFinger, drag, getCenter } from './pages/stage.ts'
+
+const result = (page: Page, kind: string) => page.locator(`[data-result="${kind}"]`)
+const handle = (page: Page, name: RegExp) => diagram(page).getByRole('slider', { name })
+
+/** Opens a sandbox, paused after its opening. */
+async function openFinished(page: Page, slug: string): Promise<void> {
+  await openApp(page, `algorithms/${slug}/`)
+  await pause(page)
+  await seek(page, 0.5)
+  await waitForPaint(page)
+}
+
+const findEvent = (page: Page, name: RegExp) => getCenter(diagramEvent(page, name).first())
+
+/** Picks a tool in two-phase commit, and returns points on the coordinator's lane. */
+async function aimAtCoordinator(page: Page, tool: 'Kill' | 'Partition') {
+  await openFinished(page, 'two-phase-commit')
+  await toolButton(page, tool).click()
+  const prepare = await findEvent(page, /S1 sends .*Prepare/)
+  const decision = await findEvent(page, /S1 sends .*Commit/)
+  const column = (decision.x - prepare.x) / 2
+  const { y } = prepare
+  return { duringVotes: { x: decision.x - column / 2, y }, afterDecision: { x: decision.x + column * 0.7, y } }
+}
+
+test.describe('on a laptop', () => {
+  test.use(laptop)
+
+  test('a crash happens where Kill is used, follows a drag, and is in the link', async ({ page, browser }) => {
+    const { duringVotes, afterDecision } = await aimAtCoordinator(page, 'Kill')
+    await page.mouse.click(afterDecision.x, afterDecision.y)
+    await expect(result(page, 'tolerated')).toBeVisible()
+
+    await page.mouse.down()
+    await page.mouse.move(duringVotes.x, duringVotes.y, { steps: 4 })
+    await expect(result(page, 'blocked')).toBeVisible()
+    await page.mouse.up()
+    expect((await getCenter(handle(page, /^Crash S1/))).x).toBeCloseTo(duringVotes.x, -1)
+    expect(await findAxeViolations(page)).toEqual([])
+
+    const { link, checksum } = await getShareLink(page)
+    const receiver = await newIsolatedPage(browser, laptop)
+    await openApp(receiver, link)
+    await expect(result(receiver, 'blocked')).toBeVisible()
+    expect((await getShareLink(receiver)).checksum).toBe(checksum)
+
+    await page.keyboard.press('u')
+    await expect(result(page, 'tolerated')).toBeVisible()
+  })
+
+  test('the arrow keys move a crash by one event, and Escape cancels a drag', async ({ page }) => {
+    const { duringVotes, afterDecision } = await aimAtCoordinator(page, 'Kill')
+    await page.mouse.click(afterDecision.x, afterDecision.y)
+    await expect(result(page, 'tolerated')).toBeVisible()
+
+    await page.mouse.down()
+    await page.mouse.move(duringVotes.x, duringVotes.y, { steps: 4 })
+    await expect(result(page, 'blocked')).toBeVisible()
+    await page.keyboard.press('Escape')
+    await page.mouse.up()
+    await expect(result(page, 'tolerated')).toBeVisible()
+
+    await page.keyboard.press('Tab')
+    await handle(page, /^Crash S1/).press('ArrowLeft')
+    await expect(handle(page, /^Crash S1 while sending/)).toBeFocused()
+  })
+
+  test('a partition starts where its stroke begins, and its end can be dragged in', async ({ page }) => {
+    const { duringVotes } = await aimAtCoordinator(page, 'Partition')
+    const { y } = await getCenter(diagram(page).getByRole('button', { name: 'Partition between S1 and S2' }))
+    await drag(page, { x: duringVotes.x, y }, { x: duringVotes.x + 200, y })
+    await expect(result(page, 'blocked')).toBeVisible()
+    expect((await getCenter(handle(page, /^Partition/))).x).toBeCloseTo(duringVotes.x, -1)
+
+    const end = await getCenter(handle(page, /^End of the partition/))
+    await drag(page, end, { ...end, x: duringVotes.x + 150 })
+    await expect(narration(page)).toContainText('You healed the network')
+  })
+
+  test('Drop hits an arrow that has long arrived', async ({ page }) => {
+    await openFinished(page, 'two-phase-commit')
+    await toolButton(page, 'Drop').click()
+    const { x, y } = await getCenter(diagram(page).getByRole('button', { name: /^Drop .*Commit from S1 to S2/ }))
+    await page.mouse.click(x, y)
+    await expect(result(page, 'delayed')).toContainText('S2')
+  })
+})
+
+test.describe('on a phone', () => {
+  test.use(phone)
+
+  test('a finger drags a crash', async ({ page }) => {
+    await openFinished(page, 'two-phase-commit')
+    await page.getByRole('button', { name: 'Faults', exact: true }).tap()
+    await toolButton(page, 'Kill').tap()
+    const decision = await findEvent(page, /S1 sends .*Commit/)
+    const finger = await createFinger(page)
+    await finger.down({ ...decision, x: decision.x + 35 })
+    await expect(result(page, 'tolerated')).toBeVisible()
+    await finger.move({ ...decision, x: decision.x - 20 })
+    await finger.lift()
+    await expect(result(page, 'blocked')).toBeVisible()
+  })
+
+  test('a finger drags the head of an arrow past another', async ({ page }) => {
+    await openApp(page, 'algorithms/fifo-broadcast/')
+    await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+    const [first, second] = await Promise.all([1, 2].map((n) => findEvent(page, new RegExp(`P2 receives .*#${n}`))))
+    const finger = await createFinger(page)
+    await finger.down(first!)
+    await finger.move({ ...second!, x: second!.x + 25 })
+    await finger.lift()
+    await expect(narration(page)).toContainText('You delayed a message from P1 to P2')
+    await expect(diagramEvent(page, /P2 holds/)).toHaveCount(1)
+  })
+})
