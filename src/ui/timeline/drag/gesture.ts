@@ -25,7 +25,7 @@ export interface DragOptions {
   readonly grip: Point
   /** Called if the pointer is released where it was pressed. Without it, the press itself places the fault. */
   readonly onTap?: (() => void) | undefined
-  /** Keeps the fault where the press has placed it. */
+  /** Ignores the pointer's moves, so that a stroke acts where it begins. */
   readonly isFixed?: boolean
 }
 
@@ -79,7 +79,7 @@ export class DragGesture {
   private onMove(event: PointerEvent): void {
     const hasStarted = this.move !== undefined
     const isFar = Math.abs(event.clientX - this.press.clientX) >= DRAG_THRESHOLD_PX
-    if (this.options.isFixed ? isFar && !hasStarted : isFar || hasStarted) this.follow(event)
+    if (!this.options.isFixed && (isFar || hasStarted)) this.follow(event)
   }
 
   /** Other shortcuts would act on a run that the next step replaces. */
@@ -90,13 +90,13 @@ export class DragGesture {
   }
 
   private follow({ clientX }: PointerEvent): void {
-    const { player, fault, surface, coords, grip, isFixed } = this.options
+    const { player, fault, surface, coords, grip } = this.options
     if (!this.move) {
       surface.setPointerCapture(this.press.pointerId)
       this.move = startMove(player, fault)
     }
 
-    this.x = clamp(grip.x + (isFixed ? 0 : clientX - this.press.clientX), coords.left, coords.right)
+    this.x = clamp(grip.x + clientX - this.press.clientX, coords.left, coords.right)
     this.place = undefined
     this.showMark()
     this.scheduleStep()

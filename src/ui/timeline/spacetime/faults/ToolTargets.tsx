@@ -131,10 +131,8 @@ function usePlacement({ drawn, surface }: ToolTargetsProps) {
       applyNow()
     }
     const { fault } = aim
-    const isAfterEnd = aim.silentSince !== undefined
     const isFixed = fault.node === undefined
-    if (isAfterEnd && isFixed) return applyAfterEnd()
-    const onTap = isAfterEnd ? applyAfterEnd : undefined
+    const onTap = aim.silentSince === undefined ? undefined : applyAfterEnd
     DragGesture.start(event.nativeEvent, { player, fault, surface: element, coords, grip: { x, y }, onTap, isFixed })
   }
 }
