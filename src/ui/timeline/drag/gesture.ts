@@ -139,8 +139,11 @@ export class DragGesture {
   }
 
   private findPlace(move: FaultMove): Placement | undefined {
-    this.ruler ??= move.createRuler(this.options.coords)
-    return (this.place ??= this.ruler.placeAt(this.x))
+    const { fault, coords, grip } = this.options
+    this.ruler ??= move.createRuler(coords)
+    // The mark of a scenario's fault is not always drawn where the ruler has its place.
+    const isBack = fault.entries.length > 0 && Math.abs(this.x - grip.x) < DRAG_THRESHOLD_PX / 2
+    return (this.place ??= isBack ? fault.place : this.ruler.placeAt(this.x))
   }
 
   private onRelease(event: PointerEvent): void {
