@@ -3,7 +3,10 @@ import {
   isLifecycleIntervention,
   getEditInterventions,
   isUneditedRun,
+  scenariosProduceSameRun,
+  subtractInterventions,
 } from '../../core/engine/scenario/user-edits.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
 import { isEndlessRun } from '../../core/engine/run/extension.ts'
 import { msToMicros, microsToMs, type Micros } from '../../core/engine/protocol.ts'
 import { usesManualDelivery } from '../../core/engine/network/scheduler-moves.ts'
@@ -129,9 +132,17 @@ export function showRunWithPlacedFault(
   changedAt: Micros,
   keepsOriginal: boolean,
 ): PlayerSession {
-  const { forkedAt } = getShownRunEntry(session)
-  const overrides = forkedAt === undefined ? {} : { forkedAt: Math.min(forkedAt, changedAt) }
+  const parent = session.runs.find(({ id }) => id === getShownRunEntry(session).parent)
+  const overrides = parent ? { forkedAt: findFirstDifference(parent.run.plan, run.plan) ?? changedAt } : {}
   return { ...showFork(session, run, changedAt, !keepsOriginal, overrides), stop: null }
+}
+
+/** Returns the time from which two runs differ, or undefined if they are the same. */
+function findFirstDifference(a: RunPlan, b: RunPlan): Micros | undefined {
+  if (!scenariosProduceSameRun({ ...a.scenario, script: [] }, { ...b.scenario, script: [] })) return 0
+
+  const changed = [...subtractInterventions(a.script, b.script), ...subtractInterventions(b.script, a.script)]
+  return changed.length === 0 ? undefined : msToMicros(Math.min(...changed.map(({ atMs }) => atMs)))
 }
 
 /** Replaces the shown run with a copy that has a new title or lesson stops, and hides the current stop. */

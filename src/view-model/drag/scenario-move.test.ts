@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { msToMicros } from '../../core/engine/protocol.ts'
 import { getUserScriptEdits, isUneditedRun } from '../../core/engine/scenario/user-edits.ts'
 import { createPlayer, type Player } from '../../runtime/player/player.ts'
+import { describeRunFork } from '../narration/compare/setup-differences.ts'
 import { describeFinding } from '../narration/counterfactual/text/finding.ts'
 import { endsBeforeHarmShows, findLastEditEffect } from '../narration/counterfactual/edit-effect.ts'
 import { getRunPairAt } from '../narration/counterfactual/run-pair.ts'
@@ -46,7 +47,11 @@ test('a fault that is moved earlier or later is compared with its original place
 
   drag(player, 1, 11_400)
   expect(describe(player)).toBe('You moved the heal to 11.40 s. So 24 of Ana’s writes are lost instead of 18.')
-  expect(player.getState().runs).toHaveLength(2)
+
+  const [original, own, ...others] = player.getState().runs
+  expect(others).toEqual([])
+  expect(own?.forkedAt).toBe(msToMicros(9405))
+  expect(describeRunFork(own!, original)).toBe('Heal the network, moved to 11.40 s')
 })
 
 test('a postponed fault changes the run from its original time on', async () => {

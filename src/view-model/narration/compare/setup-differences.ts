@@ -57,6 +57,9 @@ function diffScripts(a: RunPlan, b: RunPlan): readonly RunComparisonRow[] {
 
 export function describeRunFork(entry: RunListEntry, parent: RunListEntry | undefined): string {
   if (!parent) return 'as opened'
+  const move = entry.title === parent.title && describeMove(entry.run.plan, parent.run.plan)
+  if (move) return move
+
   const what = describeForkCause(entry, parent)
   return entry.forkedAt ? `${what}, at ${formatTime(entry.forkedAt, entry.run.plan)}` : `${what}, from the start`
 }
@@ -75,9 +78,17 @@ function describeFirstScriptChange(plan: RunPlan, before: RunPlan): string | und
   const removed = getEarliest(subtractInterventions(before.script, plan.script))
   if (added.length === 0)
     return removed.length === 0 ? undefined : `Without: ${describeInterventionGroup(removed, before)}`
-  const moved = added.filter((entry) => removed.some((old) => hasSameJsonText({ ...old, atMs: entry.atMs }, entry)))
-  const action = describeInterventionGroup(added, plan)
-  return moved.length === added.length ? `${action}, at a different time` : action
+  return describeInterventionGroup(added, plan)
+}
+
+/** Describes the first change of a script, if it has put interventions at another time. */
+function describeMove(plan: RunPlan, before: RunPlan): string | undefined {
+  const added = getEarliest(subtractInterventions(plan.script, before.script))
+  const removed = getEarliest(subtractInterventions(before.script, plan.script))
+  const [first] = added
+  const isMoved = added.every((entry) => removed.some((old) => hasSameJsonText({ ...old, atMs: entry.atMs }, entry)))
+  if (!first || !isMoved) return undefined
+  return `${describeInterventionGroup(added, plan)}, moved to ${formatTime(msToMicros(first.atMs), plan)}`
 }
 
 const getEarliest = (script: RunPlan['script']): RunPlan['script'] =>

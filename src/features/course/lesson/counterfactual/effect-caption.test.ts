@@ -39,6 +39,12 @@ test.each<[string, Partial<EffectCaptionInput>, Partial<EffectCaption>]>([
     {},
     { ...red, text: 'An acknowledged write is gone.', detail: `${editAndEffect} Without that: none is lost.` },
   ],
+  ['keeps the effect of a moved fault as the main sentence', { isMove: true }, { ...red, text: editAndEffect }],
+  [
+    'says that the run ends before the harm shows',
+    { hasNewViolation: false, isCutShort: true },
+    { detail: 'The run ends too soon to show the whole effect. Press Play to continue it.' },
+  ],
   [
     'does not attribute an earlier violation to the edit',
     { hasNewViolation: false },

@@ -3,7 +3,7 @@ import type { RunListEntry } from '../../../../runtime/player/run-list.ts'
 import type { Player, PlayerState } from '../../../../runtime/player/player.ts'
 import type { ComparedRunAtMoment } from '../../../../view-model/narration/compare/outcomes.ts'
 import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import { usePlayerState } from '../../../../ui/state/usePlayer.ts'
+import { usePreviewState } from '../../../../ui/state/usePlayer.ts'
 import { capitalize } from '../../../../lib/format-text.ts'
 
 export function getComparedRunIndexes({ shown, beside }: PlayerState): readonly [number, number] | undefined {
@@ -17,7 +17,7 @@ export function getComparedRuns(state: PlayerState): readonly [RunListEntry, Run
   return a && b && [a, b]
 }
 
-export const useComparedRuns = () => getComparedRuns(usePlayerState())
+export const useComparedRuns = () => getComparedRuns(usePreviewState())
 
 export function getComparedRunMoments(player: Player): readonly ComparedRunAtMoment[] {
   const state = player.getState()
