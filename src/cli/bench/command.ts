@@ -49,6 +49,7 @@ const sections: readonly Section[] = [
   ['CPU time of a frame of busy Raft, over that of 5 servers', inBrowser('frames')],
   ['Grading each challenge’s solution in the page', inBrowser('programs')],
   ['Exploring every execution: states and CPU time', benchExploration],
+  ['CPU time of a drag step, over that of a frame of busy Raft', inBrowser('dragging')],
 ]
 
 async function runSection([heading, benchmark]: Section): Promise<readonly BenchResult[]> {

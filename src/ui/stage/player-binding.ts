@@ -70,7 +70,7 @@ export function bindStageToPlayer(
     const figure = hasFigure ? getFigure() : undefined
     // The nodes would jump when the figure's layout arrives.
     if (hasFigure && isFigureLoading(plan)) return
-    const { at, moment, status } = player.getState()
+    const { at, moment, status, isPreview } = player.getState()
     const isPlaying = status === 'playing'
     svg.toggleAttribute('data-resting', !isPlaying)
     renderer.draw({
@@ -81,6 +81,7 @@ export function bindStageToPlayer(
       keepsGraph,
       movedNodes: player.session().movedNodes,
       isPlaying,
+      isPreview,
     })
   }
   const redraw = guarded(draw)

@@ -16,6 +16,8 @@ export interface StageFrame extends Omit<StageSceneInput, 'focus' | 'layout' | '
   readonly keepsGraph?: boolean
   readonly movedNodes?: readonly DraggedNodePosition[] | undefined
   readonly isPlaying: boolean
+  /** True for a step of a drag. The next step would restart its animations, so it has none. */
+  readonly isPreview?: boolean
 }
 
 /** Collects the run's state for drawing one frame. `at` is the playback time, at or after `moment`. */
@@ -47,10 +49,10 @@ export interface StageFrameDiff {
 export const MIN_MESSAGE_FLIGHT_FRAMES = 4
 
 export function diffStageFrames(
-  { at, plan, trace, eventCount, isPlaying }: StageFrame,
+  { at, plan, trace, eventCount, isPlaying, isPreview }: StageFrame,
   before: StageFrame | undefined,
 ): StageFrameDiff {
-  const isLive = before !== undefined && (isPlaying || before.isPlaying || plan !== before.plan)
+  const isLive = before !== undefined && !isPreview && (isPlaying || before.isPlaying || plan !== before.plan)
   const deliveries = new Map<NodeId, readonly string[]>()
   const callers: NodeId[] = []
   for (let id = isLive ? before.eventCount : eventCount; id < eventCount; id++) {

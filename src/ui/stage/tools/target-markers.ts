@@ -21,7 +21,9 @@ export function highlightToolTargets(svg: SVGSVGElement, renderer: StageRenderer
     const { tool } = useUiStore.getState()
     svg.toggleAttribute('data-tool-active', tool !== null)
     const world = player.world()
-    const elements = tool ? renderer.highlighter.getFocusGroups().flat() : []
+    // During a drag, the tool has its target. Measuring the others would force a layout in each step.
+    const isAiming = tool !== null && !player.getState().isPreview
+    const elements = isAiming ? renderer.highlighter.getFocusGroups().flat() : []
     const found = elements.flatMap((element): readonly [SVGElement, StageClickTarget][] => {
       const target = getElementStageTarget(element)
       return tool && target && canApplyFaultTool(tool, target, world, player.run().plan) ? [[element, target]] : []

@@ -12,6 +12,7 @@ import { subscribeThrottled } from '../../state/scheduling/throttled-subscriptio
 import { AtRiskWritesCache } from '../../state/selectors/at-risk-writes.ts'
 import { usePlayerSelector } from '../../state/usePlayer.ts'
 import { getDrawnMoment } from '../furthest-moment.ts'
+import { usePlayheadEffect } from '../usePlayheadEffect.ts'
 import { createPaintInput } from './paint/input.ts'
 import { SpaceTimePainter } from './paint/painter.ts'
 import { useDiagramPalette } from './paint/palette.ts'
@@ -35,7 +36,7 @@ const findShownViolation = (player: Player) =>
 /** Minimum time between paints during playback. The playhead still moves on every frame. */
 const PAINT_INTERVAL_MS = 45
 
-/** The diagram's canvas. Repaints fully on each render, and incrementally during playback. */
+/** The diagram's canvas. It is painted after a render and during playback, if the picture has changed. */
 export const DiagramCanvas = memo(function DiagramCanvas(props: DiagramCanvasProps) {
   const { player, model, cone, coords, fontSize, preview } = props
   const canvas = useRef<HTMLCanvasElement>(null)
@@ -69,5 +70,24 @@ export const DiagramCanvas = memo(function DiagramCanvas(props: DiagramCanvasPro
   useEffect(() => player.onFrame(onFrame), [player, onFrame])
   useEffect(() => subscribeThrottled(player, () => atRisk.refresh()), [player, atRisk])
   const { left, right, height } = coords
-  return <canvas ref={canvas} aria-hidden="true" style={{ left, width: right - left, height }} />
+  return (
+    <>
+      {coords.isFigure && !coords.columns && <FigurePlayhead coords={coords} />}
+      <canvas ref={canvas} aria-hidden="true" style={{ left, width: right - left, height }} />
+    </>
+  )
 })
+
+const PLAYHEAD_RADIUS_PX = 3
+
+function FigurePlayhead({ coords }: Pick<DiagramCanvasProps, 'coords'>) {
+  const line = useRef<HTMLDivElement>(null)
+  usePlayheadEffect((player) => {
+    if (!line.current) return
+    const x = Math.round(player.getState().at * coords.scale)
+    // Beyond the view, it would make the pane scroll further.
+    line.current.hidden = x + PLAYHEAD_RADIUS_PX > coords.right
+    line.current.style.translate = `${Math.min(x, coords.right)}px`
+  })
+  return <div ref={line} className="figure-playhead" hidden />
+}

@@ -119,7 +119,7 @@ export function FigureChart(props: FigureChartProps) {
             height: coords.height,
           }}
           onPointerUp={(event) => event.target instanceof HTMLCanvasElement && onSelect(hitTest(event))}
-          onPointerMove={(event) => event.pointerType === 'mouse' && onHover(hitTest(event))}
+          onPointerMove={(event) => event.pointerType === 'mouse' && onHover(isDragging ? undefined : hitTest(event))}
           onPointerLeave={() => onHover(undefined)}
         >
           {width > 0 && <DiagramLayers {...props} {...{ coords, fontSize, preview, reveal }} />}

@@ -6,6 +6,7 @@ import {
   isHiddenAsRoutine,
   type SpaceTimeCoordinates,
 } from '../../../../view-model/scene/spacetime/coordinates.ts'
+import type { MessageArrow } from '../../../../view-model/scene/spacetime/message-arrows.ts'
 import type { AckedWriteRiskByOp } from '../../../../view-model/scene/nodes/stored-items.ts'
 import type { Player } from '../../../../runtime/player/player.ts'
 import type { AtRiskWritesCache } from '../../../state/selectors/at-risk-writes.ts'
@@ -39,17 +40,20 @@ export interface PaintInput {
 
 const DENSE_MESSAGES_PER_PX = 1.2
 
-/** Returns the arrows to draw between two times. The selected message is drawn even if it is routine. */
-export const getVisibleArrows = (
+/** Returns the arrows to draw between two times. In real time, the selected message is drawn even if it is routine. */
+export function getVisibleArrows(
   { model, coords, cone }: Pick<PaintInput, 'model' | 'coords' | 'cone'>,
   from: Micros,
   to: Micros,
-) =>
-  model.arrows
-    .between(from, to)
-    .filter(
-      ({ id, end }) => !isHiddenAsRoutine(model.trace[id], model, coords) || (cone && [id, end?.id].includes(cone.id)),
-    )
+): readonly MessageArrow[] {
+  const { columns } = coords
+  const arrows = model.arrows.between(from, to)
+  if (columns) return arrows.filter(({ id }) => columns.messages.has(id))
+
+  return arrows.filter(
+    ({ id, end }) => !isHiddenAsRoutine(model.trace[id], model, coords) || (cone && [id, end?.id].includes(cone.id)),
+  )
+}
 
 /** Whether the lanes are far enough apart for the labels of messages and events. */
 export const lanesHaveRoomForLabels = ({ coords, fontSize }: PaintInput): boolean =>
@@ -65,6 +69,8 @@ export function createPaintInput(
   return {
     ...base,
     now: getDrawnMoment(player, base.coords.isFigure).at,
+    // The playhead is an element behind the canvas, so that it can move without a paint.
+    isStill: !base.coords.columns,
     dirtyX: left,
     isDense: inView.length > (right - left) * DENSE_MESSAGES_PER_PX,
     writeRisks: atRisk.get(),

@@ -12,6 +12,7 @@ import { labelPartitionSides, paintPartitions } from './partitions.ts'
 import { lineSegment, type DiagramDrawingBackend } from './drawing-backend.ts'
 import { lanesHaveRoomForLabels, type PaintInput } from './input.ts'
 import { CanvasDrawingBackend } from './canvas-backend.ts'
+import { getPictureState, hasSameSettings, isSamePicture, OVERHANG_PX, type PictureState } from './picture-state.ts'
 
 /** Paints the whole diagram, back to front. Labels are drawn last; those placed first win overlaps. */
 export function paintSpaceTimeDiagram(pen: DiagramDrawingBackend, input: PaintInput): void {
@@ -61,17 +62,14 @@ function paintTimeAxis(pen: DiagramDrawingBackend, input: PaintInput, labels: La
   if (!isStill) pen.lines([playhead], { color: palette['leader-soft'], widthPx: 6 })
 }
 
-/** Maximum distance by which labels and glyphs extend beyond their event. */
-const OVERHANG_PX = 240
-
-/** Paints the diagram on a canvas. During playback, repaints only the strip that may have changed. */
+/** Paints the diagram on a canvas, unless the canvas already shows that picture. */
 export class SpaceTimePainter {
   private readonly context: CanvasRenderingContext2D
   private readonly pen: CanvasDrawingBackend
-  private lastInput: PaintInput | undefined
-  private signature: readonly unknown[] = []
-  private oldestInFlightAt = Infinity
-  private step = 0
+  private state: PictureState | undefined
+  /** The earliest time at which the picture can change without a new label. */
+  private openSince = 0
+  private isPatched = false
 
   constructor(canvas: HTMLCanvasElement) {
     const context = canvas.getContext('2d')
@@ -81,54 +79,47 @@ export class SpaceTimePainter {
   }
 
   repaint(input: PaintInput): void {
-    const { left, right, height } = input.coords
-    const ratio = devicePixelRatio
-    this.context.canvas.width = Math.round((right - left) * ratio)
-    this.context.canvas.height = Math.round(height * ratio)
-    this.paintFrom(left, input)
+    const before = this.state
+    const after = (this.state = getPictureState(input))
+    if (!before || this.isPatched || !isSamePicture(before, after, input)) this.paintFrom(input.coords.left, input)
   }
 
-  /** Paints what has changed since the last paint. The coordinates must be the same. */
+  /** Paints the next picture of playback. In the timeline, that is only the strip that may have changed. */
   update(input: PaintInput): void {
-    const previous = this.lastInput
-    const { left, scale } = input.coords
-    if (!previous) return
-    if (input.coords.isFigure) return this.paintFrom(left, input)
-    // Skip the paint if there are no new events and time has advanced by less than a pixel.
-    if (input.model.step === this.step && Math.floor(previous.now * scale) === Math.floor(input.now * scale)) return
+    const before = this.state
+    if (!before) return
+    const after = (this.state = getPictureState(input))
+    if (isSamePicture(before, after, input)) return
+
+    const { left, scale, isFigure } = input.coords
     // A new event's label may displace others anywhere in the view.
-    const mayMoveLabels = !input.isDense && lanesHaveRoomForLabels(input) && input.model.step !== this.step
-    const isSame = !mayMoveLabels && getSignature(input).every((part, i) => part === this.signature[i])
-    const since = Math.min(previous.now, this.oldestInFlightAt)
-    this.paintFrom(isSame ? Math.max(left, Math.floor(since * scale) - OVERHANG_PX) : left, input)
+    const mayMoveLabels = !input.isDense && lanesHaveRoomForLabels(input) && after.eventCount !== before.eventCount
+    const canPatch = !isFigure && !mayMoveLabels && hasSameSettings(before, after)
+    this.paintFrom(canPatch ? Math.max(left, Math.floor(this.openSince * scale) - OVERHANG_PX) : left, input)
   }
 
   private paintFrom(dirtyX: number, input: PaintInput): void {
     const { context, pen } = this
     const { canvas } = context
+    const { left, right, height } = input.coords
     const ratio = devicePixelRatio
-    const { left } = input.coords
+
+    // Setting a size allocates a new bitmap, even if it is the same size.
+    const size = { width: Math.round((right - left) * ratio), height: Math.round(height * ratio) }
+    if (canvas.width !== size.width || canvas.height !== size.height) Object.assign(canvas, size)
+
     context.setTransform(ratio, 0, 0, ratio, -left * ratio, 0)
     context.lineCap = 'round'
     context.lineJoin = 'round'
     context.save()
     context.beginPath()
-    context.rect(dirtyX, 0, canvas.width, canvas.height)
+    context.rect(dirtyX, 0, canvas.width / ratio, canvas.height / ratio)
     context.clip()
-    context.clearRect(dirtyX, 0, canvas.width, canvas.height)
+    context.clearRect(dirtyX, 0, canvas.width / ratio, canvas.height / ratio)
     paintSpaceTimeDiagram(pen, { ...input, dirtyX })
     context.restore()
-    this.lastInput = input
-    this.signature = getSignature(input)
-    this.step = input.model.step
-    this.oldestInFlightAt = input.model.arrows.openSince
+
+    this.openSince = Math.min(input.now, input.model.arrows.openSince)
+    this.isPatched = dirtyX > left
   }
 }
-
-/** Returns the values that require a full repaint when they change. */
-const getSignature = (input: PaintInput): readonly unknown[] => [
-  input.isDense,
-  input.model.roleChanges,
-  input.model.partitions,
-  input.writeRisks,
-]

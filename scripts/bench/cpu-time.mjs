@@ -1,0 +1,35 @@
+/** Measures the CPU time of a page's main thread, which depends little on how busy the machine is. */
+
+/** Makes each frame advance the page's clock by 1/60 s, so that a frame has the same work on a busy machine. */
+export function fixFrameRate() {
+  const [request, now] = [requestAnimationFrame.bind(window), performance.now.bind(performance)]
+  let [pageTime, frameTime, startedAt] = [now(), 0, now()]
+  window.requestAnimationFrame = (callback) =>
+    request((time) => {
+      if (time !== frameTime) [pageTime, frameTime, startedAt] = [pageTime + 1000 / 60, time, now()]
+      callback(pageTime)
+    })
+  performance.now = () => pageTime + Math.min(1000 / 60, now() - startedAt)
+}
+
+/** Returns the CPU time of `work` in ms. @param {import('@playwright/test').Page} page @param {() => Promise<void>} work */
+export async function measureCpuMs(page, work) {
+  const cdp = await page.context().newCDPSession(page)
+  await cdp.send('Performance.enable', { timeDomain: 'threadTicks' })
+  const readCpuMs = async () =>
+    1000 * Number((await cdp.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'ThreadTime')?.value)
+
+  const startMs = await readCpuMs()
+  await work()
+  const endMs = await readCpuMs()
+  await cdp.detach()
+  return endMs - startMs
+}
+
+/** Returns a result that is the ratio of two CPU times. @param {string} name @param {number} atMost */
+export const compareCpuMs = (name, atMost, ms = NaN, baseMs = NaN) => ({
+  label: `${name}: ${ms.toFixed(1)} ms ÷ ${baseMs.toFixed(1)} ms`,
+  value: ms / baseMs,
+  unit: '×',
+  atMost,
+})

@@ -1,0 +1,142 @@
+import { beforeAll, describe, expect, test, vi } from 'vitest'
+import { loadProtocolFor } from '../../../../content/protocol-registry.ts'
+import { sandboxSlugs } from '../../../../content/sandbox-registry.ts'
+import { loadScenario } from '../../../../content/scenario-registry.ts'
+import { toMessageRef } from '../../../../core/engine/network/message-id.ts'
+import { microsToMs, msToMicros, type Micros } from '../../../../core/engine/protocol.ts'
+import { hasMainDiagram } from '../../../../core/engine/scenario/main-diagram.ts'
+import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
+import { Run } from '../../../../runtime/run.ts'
+import { getCausalCone } from '../../../../view-model/scene/spacetime/causal-cone.ts'
+import { layOutSvgDiagram } from '../svg-diagram.ts'
+import type { PaintInput } from './input.ts'
+import { paintSpaceTimeDiagram, SpaceTimePainter } from './painter.ts'
+import type { DiagramPalette } from './palette.ts'
+import { SvgBackend } from './svg-backend.ts'
+
+beforeAll(() => {
+  vi.stubGlobal('document', { createElement: () => ({ getContext: () => null }) })
+  vi.stubGlobal('devicePixelRatio', 1)
+  vi.stubGlobal('Path2D', Object)
+  return () => void vi.unstubAllGlobals()
+})
+
+const createPalette = () => new Proxy({}, { get: (_, token) => String(token) }) as DiagramPalette
+const palette = createPalette()
+const writeRisks = new Map()
+
+/** Returns a painter whose canvas counts how often it is painted and allocated. */
+function createPainter() {
+  const counts = { paints: 0, allocations: 0 }
+  let width = 0
+  const canvas = {
+    getContext: () => context,
+    get width() {
+      return width
+    },
+    set width(value) {
+      width = value
+      counts.allocations++
+    },
+  }
+  const members = { canvas, clearRect: () => counts.paints++ }
+  const context: object = new Proxy(members, { get: (target, name) => Reflect.get(target, name) ?? (() => {}) })
+  return { counts, painter: new SpaceTimePainter(canvas as unknown as HTMLCanvasElement) }
+}
+
+const createRun = async (scenario: Scenario) => Run.create(scenario, await loadProtocolFor(scenario))
+
+function getInput(run: Run, now: Micros): PaintInput {
+  run.timeline.advanceTo(now)
+  const box = { width: 1080, height: 640, scale: 1 }
+  const { model, coords, fontSize } = layOutSvgDiagram(run, run.timeline.momentAt(now), box)
+  const view = { coords, palette, fontSize, dirtyX: coords.left, isStill: !coords.columns, isDense: false }
+  return { ...view, model, now, writeRisks, cone: undefined }
+}
+
+function toSvg(input: PaintInput): string {
+  const pen = new SvgBackend()
+  paintSpaceTimeDiagram(pen, input)
+  return pen.toGroup(0)
+}
+
+/** Adds a crash of the first server, just after it has received `count` messages. */
+async function withCrash(scenario: Scenario, count: number): Promise<Scenario> {
+  const { timeline, plan } = await createRun(scenario)
+  timeline.advanceTo(plan.endsAt)
+  const deliveries = timeline.trace.filter((event) => event.kind === 'deliver' && event.node === 'n1')
+  const crash = { atMs: microsToMs((deliveries[count - 1]?.at ?? 0) + 1), do: 'crash', node: 'n1' } as const
+  return { ...scenario, script: [...scenario.script, crash].toSorted((a, b) => a.atMs - b.atMs) }
+}
+
+/** Plays from one second of playback to another, and returns the number of paints. */
+function countPaints(run: Run, from: number, to: number): number {
+  const { painter, counts } = createPainter()
+  const second = msToMicros(run.plan.pace)
+  painter.repaint(getInput(run, from * second))
+  for (let at = from; at < to; at += 0.25) painter.update(getInput(run, Math.round(at * second)))
+  return counts.paints - 1
+}
+
+describe('a diagram at rest', () => {
+  test.each(['pbft', 'paxos', 'viewstamped-replication', 'vector-clocks'])('is not painted again: %s', async (slug) => {
+    expect(countPaints(await createRun(await loadScenario(slug)), 60, 90)).toBe(0)
+  })
+
+  test('is not painted again for the hidden retries of a blocked two-phase commit', async () => {
+    const run = await createRun(await withCrash(await loadScenario('two-phase-commit'), 1))
+    const paints = countPaints(run, 60, 120)
+    expect(run.timeline.trace.at(-1)?.at).toBeGreaterThan(msToMicros(run.plan.pace) * 60)
+    expect(paints).toBe(0)
+  })
+
+  test('is not painted again while a message is held', async () => {
+    const scenario = await loadScenario('best-effort-broadcast')
+    const run = await createRun(scenario)
+    run.timeline.advanceTo(run.plan.endsAt)
+    const send = run.timeline.trace.findLast((event) => event.kind === 'send')
+    if (!send) throw new Error('The opening sends no message.')
+
+    const hold = { atMs: microsToMs(send.at + 1), do: 'hold', ...toMessageRef(send.messageId) } as const
+    const held = run.edit([...run.plan.script, hold])
+    expect(countPaints(held, 60, 90)).toBe(0)
+    expect(getInput(held, held.timeline.frontier.at).model.arrows.openSince).toBe(send.at)
+  })
+
+  test('is painted for each change of its input, on the same bitmap', async () => {
+    const run = await createRun(await loadScenario('two-phase-commit'))
+    const input = getInput(run, run.plan.endsAt)
+    const changes: readonly Partial<PaintInput>[] = [
+      { focus: ['n1'] },
+      { violation: ['n1', 'n2'] },
+      { palette: createPalette() },
+      { writeRisks: new Map([['1', 'lost']]) },
+      { cone: getCausalCone(input.model, input.model.getLastMarks(1)[0]?.event.id ?? 0) },
+      { coords: { ...input.coords, scale: 50 } },
+    ]
+    const { painter, counts } = createPainter()
+    for (const change of changes) {
+      painter.repaint(input)
+      painter.update({ ...input, ...change })
+      painter.repaint({ ...input, ...change })
+    }
+    expect(counts).toEqual({ paints: 2 * changes.length, allocations: 1 })
+  })
+})
+
+const sandboxes = (await Promise.all(sandboxSlugs.map(loadScenario))).filter(hasMainDiagram)
+
+test.each(sandboxes)('the sandbox $sandbox is painted whenever its picture changes', async (sandbox) => {
+  const run = await createRun(await withCrash(sandbox, 2))
+  const { painter, counts } = createPainter()
+  painter.repaint(getInput(run, 0))
+
+  let painted = toSvg(getInput(run, 0))
+  for (let second = 0.5; second < 30; second += 0.5) {
+    const input = getInput(run, msToMicros(run.plan.pace * second))
+    const { paints } = counts
+    painter.update(input)
+    if (counts.paints > paints) painted = toSvg(input)
+    else expect(toSvg(input), `after ${second} s`).toBe(painted)
+  }
+})
