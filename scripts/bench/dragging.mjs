@@ -37,6 +37,7 @@ function runTimersByFrame() {
 
 /** @param {import('@playwright/test').Locator} locator */
 async function findCenter(locator) {
+  await locator.waitFor()
   const box = await locator.boundingBox()
   if (!box) throw new Error('The target of the drag is not visible.')
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 }
@@ -53,7 +54,8 @@ async function aimKill(page) {
 async function findHeal(page) {
   await page.getByRole('button', { name: 'A day' }).click()
   await page.keyboard.press('End')
-  return findCenter(page.locator('.slider-handles').getByRole('slider').nth(1))
+  await page.getByRole('button', { name: 'Back to the timeline' }).click()
+  return findCenter(page.locator('.slider-handles').getByRole('slider', { name: /heal/i }))
 }
 
 /** @type {Record<string, Drag>} */

@@ -36,7 +36,7 @@ export function Breadcrumbs({ title, subtitle, parent, children }: TitleBarFrame
           {title}
         </h1>
         {subtitle && (
-          <p className="line-clamp-1 shrink-[10000] text-13 leading-[1.15] text-muted laptop:line-clamp-2 laptop:text-14">
+          <p className="title-subtitle line-clamp-1 shrink-[10000] text-13 leading-[1.15] text-muted laptop:line-clamp-2 laptop:text-14">
             {subtitle}
           </p>
         )}

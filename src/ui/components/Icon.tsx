@@ -64,7 +64,7 @@ export function Icon({ name, size = 20, className = '' }: IconProps) {
       viewBox="0 0 24 24"
       width={size}
       height={size}
-      className={`shrink-0 ${className}`}
+      className={`ui-icon shrink-0 ${className}`}
       fill={isFilled || name === 'back' || name === 'forward' ? 'currentColor' : 'none'}
       stroke={isFilled ? 'none' : 'currentColor'}
       strokeWidth="2"

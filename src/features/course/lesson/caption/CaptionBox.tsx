@@ -79,14 +79,26 @@ const PADDING_PX = 8
 
 /** Scales the font down until the text fits, so that the box never grows. */
 function useShrinkToFit(box: RefObject<HTMLElement | null>): void {
+  const fitted = useRef<{ readonly content: string; readonly observer: ResizeObserver }>(undefined)
   useLayoutEffect(() => {
     const { current } = box
-    if (!current) return undefined
+    // Each try forces a layout, and a drag renders the same text many times.
+    const content = current?.innerHTML ?? ''
+    if (!current || content === fitted.current?.content) return
+    fitted.current?.observer.disconnect()
+
     // A ResizeObserver also fires once at the start, after layout and before paint.
     const observer = new ResizeObserver(() => void FONT_SCALES.some((scale) => tryFontScale(current, scale)))
     observer.observe(current)
-    return () => observer.disconnect()
+    fitted.current = { content, observer }
   })
+  useLayoutEffect(
+    () => () => {
+      fitted.current?.observer.disconnect()
+      fitted.current = undefined
+    },
+    [],
+  )
 }
 
 function tryFontScale(box: HTMLElement, scale: number): boolean {
