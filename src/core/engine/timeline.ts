@@ -205,7 +205,8 @@ export class Timeline {
       traceCounts: this.traceCounts.slice(0, steps),
       checkpoints: kept,
     })
-    forked.advanceTo(at)
+    // An interrupted fork would be lost, and might never finish. It replays only the steps since a checkpoint.
+    plan.budget.scheduler.outsideAttempt(() => forked.advanceTo(at))
     return forked
   }
 

@@ -37,7 +37,7 @@ export class FaultMove {
   private readonly requests: readonly Intervention[]
   private readonly jumpsToResult: boolean
   private withoutFault: Run | undefined
-  private last: Attempt | undefined
+  private last: (Attempt & { readonly key: string; session?: PlayerSession }) | undefined
 
   constructor(player: Player, fault: MovableFault) {
     const log = getTrafficLog(player)
@@ -61,9 +61,22 @@ export class FaultMove {
 
   /** Returns the session with the fault at `place`, and the playhead at its result. Throws `ScenarioError`. */
   getSession(place: Placement): PlayerSession {
+    const key = JSON.stringify([place.at, place.reaching, place.pin])
+    if (key !== this.last?.key) this.last = { key, ...this.attempt(place) }
+    return (this.last.session ??= this.showAttempt(this.last))
+  }
+
+  /** Ends the drag with the fault at `place`. Returns its entries. Throws `ScenarioError`. */
+  commit(place: Placement): readonly Intervention[] {
+    const session = this.getSession(place)
+    const { entries = [], requests = [] } = this.last ?? {}
+    getTrafficLog(this.player).recordRequests(requests, entries.at(-1))
+    this.player.setSession(session, false)
+    return entries
+  }
+
+  private showAttempt({ place, run, entries, requests }: Attempt): PlayerSession {
     const { fault, start } = this
-    if (place !== this.last?.place) this.last = this.attempt(place)
-    const { run, entries, requests } = this.last
     if (entries.length === 0 && fault.entries.length === 0) return start
 
     // A scenario keeps its own run beside the user's.
@@ -74,15 +87,6 @@ export class FaultMove {
 
     const lastAt = Math.max(place.at, ...requests.map(({ atMs }) => msToMicros(atMs)))
     return seekToResult(edited, { at: place.at, resultAt: this.getResultTime(run, lastAt) })
-  }
-
-  /** Ends the drag with the fault at `place`. Returns its entries. Throws `ScenarioError`. */
-  commit(place: Placement): readonly Intervention[] {
-    const session = this.getSession(place)
-    const { entries = [], requests = [] } = this.last ?? {}
-    getTrafficLog(this.player).recordRequests(requests, entries.at(-1))
-    this.player.setSession(session, false)
-    return entries
   }
 
   private getRunWithoutFault(): Run {

@@ -6,7 +6,7 @@ import { clamp } from '../scene/layout/geometry.ts'
 import { getMessageLabel } from '../scene/protocol-view-cache.ts'
 import { getNextColumn, type ColumnLayout } from '../scene/spacetime/columns.ts'
 import { getColumnX, getEventX, getTimeX, type SpaceTimeCoordinates } from '../scene/spacetime/coordinates.ts'
-import { SpaceTimeDiagramModel } from '../scene/spacetime/diagram-model.ts'
+import { getSpaceTimeDiagram } from '../scene/spacetime/diagram-model.ts'
 import { getEventNode, hasSpaceTimeMarker } from '../scene/spacetime/drawn-events.ts'
 import { isRoutineTimer } from '../scene/spacetime/event-labels.ts'
 import type { Pin } from '../scene/spacetime/pins.ts'
@@ -39,14 +39,21 @@ export interface DrawnRun {
   readonly coords: SpaceTimeCoordinates
 }
 
-/** Simulates a run up to `until`, and lays it out at the scale of `coords`. */
+/** This many steps are laid out between two chances to interrupt. */
+const LAYOUT_STEPS = 50
+
+/** Simulates a run up to `until`, and lays it out at the scale of `coords`. An interrupted call can be repeated. */
 export function drawRun(timeline: Timeline, until: Micros, coords: SpaceTimeCoordinates): DrawnRun {
   timeline.advanceTo(until)
   const run = { plan: timeline.plan, trace: timeline.trace, until, coords }
   if (!coords.columns) return run
 
-  const model = new SpaceTimeDiagramModel(timeline)
-  while (!model.advance(timeline.momentAt(until)));
+  const end = timeline.momentAt(until)
+  const model = getSpaceTimeDiagram(timeline, end, 'ruler')
+  while (model.step < end.step) {
+    model.advance(timeline.momentOfStep(Math.min(end.step, model.step + LAYOUT_STEPS)))
+    timeline.plan.budget.scheduler.afterRecordedStep()
+  }
   return { ...run, coords: { ...coords, columns: model.columns } }
 }
 

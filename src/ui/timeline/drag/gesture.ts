@@ -9,6 +9,7 @@ import { FaultMove } from '../../../view-model/drag/move.ts'
 import type { Placement, Ruler } from '../../../view-model/drag/ruler.ts'
 import { clamp, type Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { SpaceTimeCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
+import { MAX_STEPS_PER_FRAME } from '../../../view-model/scene/spacetime/diagram-model.ts'
 import { announceEdit, playAfterNextEdit, tryEdit } from '../../state/actions/interventions.ts'
 import { useDiagramSelection } from '../../state/diagram-selection.ts'
 import { runOrRetryAsLongTask, tryWithin } from '../../state/scheduling/time-slicing.ts'
@@ -41,17 +42,23 @@ export class DragGesture {
   private readonly press: PointerEvent
   private readonly listeners = new AbortController()
   private readonly wasPlaying: boolean
+  /** Such a diagram takes several frames to build, so each step would show only its beginning. */
+  private readonly isLongDiagram: boolean
   private move: FaultMove | undefined
   private ruler: Ruler | undefined
   private x: number
-  private place: Placement | undefined
+  private shown: PlayerSession | undefined
+  /** True until the page shows the run for `x`. */
+  private isPending = true
   private slowSteps = 0
   private cancelStep: (() => void) | undefined
 
   private constructor(press: PointerEvent, options: DragOptions) {
     this.options = options
     this.press = press
-    this.wasPlaying = options.player.getState().status === 'playing'
+    const { status, moment } = options.player.getState()
+    this.wasPlaying = status === 'playing'
+    this.isLongDiagram = options.coords.lanes.length > 0 && moment.step > MAX_STEPS_PER_FRAME
     this.x = options.grip.x
   }
 
@@ -63,7 +70,7 @@ export class DragGesture {
   }
 
   private get isSlow(): boolean {
-    return this.slowSteps >= MAX_SLOW_STEPS
+    return this.isLongDiagram || this.slowSteps >= MAX_SLOW_STEPS
   }
 
   private listen(): void {
@@ -97,7 +104,7 @@ export class DragGesture {
     }
 
     this.x = clamp(grip.x + clientX - this.press.clientX, coords.left, coords.right)
-    this.place = undefined
+    this.isPending = true
     this.showMark()
     this.scheduleStep()
   }
@@ -106,7 +113,7 @@ export class DragGesture {
     const { fault, surface, grip } = this.options
     const place = this.ruler?.placeAt(this.x)
     const entries = fault.moveTo(place ?? fault.place)
-    const isBehind = this.isSlow && !this.place
+    const isBehind = this.isSlow && this.isPending
     useDragStore.setState({ drag: { fault, surface, x: place?.x ?? this.x, y: grip.y, entries, isBehind } })
   }
 
@@ -130,17 +137,26 @@ export class DragGesture {
         return place && move.getSession(place)
       })
     })
-    if (!isDone) this.place = undefined
-    flushSync(() => session && this.options.player.preview(session))
+    this.isPending = !isDone
 
-    this.slowSteps = isDone && performance.now() - startedAt <= MAX_STEP_MS ? 0 : this.slowSteps + 1
+    // A step that changes nothing says nothing about the speed of the others.
+    const isNew = session !== undefined && session !== this.shown
+    if (session && isNew) this.show(session)
+    if (!isDone || performance.now() - startedAt > MAX_STEP_MS) this.slowSteps++
+    else if (isNew) this.slowSteps = 0
+
     this.showMark()
     if (!isDone && !this.isSlow) this.scheduleStep()
   }
 
+  private show(session: PlayerSession): void {
+    this.shown = session
+    flushSync(() => this.options.player.preview(session))
+  }
+
   private findPlace(move: FaultMove): Placement | undefined {
     this.ruler ??= move.createRuler(this.options.coords)
-    return (this.place ??= this.ruler.placeAt(this.x))
+    return this.ruler.placeAt(this.x)
   }
 
   private onRelease(event: PointerEvent): void {

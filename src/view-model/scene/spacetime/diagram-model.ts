@@ -20,7 +20,8 @@ export interface SpaceTimeEventMarker {
   readonly node: NodeId
 }
 
-const MAX_STEPS_PER_FRAME = 4000
+/** The diagram of a longer run is built over several frames. */
+export const MAX_STEPS_PER_FRAME = 4000
 
 /** The data for a run's space-time diagram. Built incrementally during playback; each event is processed once. */
 export class SpaceTimeDiagramModel {
@@ -137,10 +138,11 @@ const hasRequests = ({ scenario, script, protocol }: RunPlan, id: NodeId, isFirs
     (entry) => 'op' in entry && (entry.client === undefined ? isFirst && !entry.node : entry.client === id),
   )
 
-/** The timeline's diagram is drawn up to the furthest moment shown, and a figure up to the playhead. */
+/** The timeline's diagram is drawn up to the furthest moment shown, a figure up to the playhead, and a ruler beyond it. */
 const caches = {
   timeline: new WeakMap<Timeline, SpaceTimeDiagramModel>(),
   figure: new WeakMap<Timeline, SpaceTimeDiagramModel>(),
+  ruler: new WeakMap<Timeline, SpaceTimeDiagramModel>(),
 }
 
 /** Returns the cached diagram of a run, advanced toward `moment`. Starts over if `moment` has moved backward. */

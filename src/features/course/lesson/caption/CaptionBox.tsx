@@ -83,7 +83,7 @@ function useShrinkToFit(box: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     const { current } = box
     // Each try forces a layout, and a drag renders the same text many times.
-    const content = current?.innerHTML ?? ''
+    const content = `${current?.querySelectorAll('*').length} ${current?.textContent}`
     if (!current || content === fitted.current?.content) return
     fitted.current?.observer.disconnect()
 

@@ -50,6 +50,6 @@ export function getLocalPoint({ clientX, clientY }: Pick<MouseEvent, 'clientX' |
 /** Returns the item with the smallest distance, if that is at most `limit`. */
 export function findNearest<Item>(items: readonly Item[], limit: number, measure: (item: Item) => number) {
   const distances = items.map(measure)
-  const smallest = Math.min(limit, ...distances)
+  const smallest = distances.reduce((a, b) => Math.min(a, b), limit)
   return items[distances.lastIndexOf(smallest)]
 }

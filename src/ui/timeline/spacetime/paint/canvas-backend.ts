@@ -54,10 +54,11 @@ export class CanvasDrawingBackend implements DiagramDrawingBackend {
 
   text(text: string, { x, y }: Point, { fontSize, color, weight, halo, angle = 0 }: DiagramTextStyle): void {
     const { context } = this
+    // Changing the font is slow, so it stays set for the next text.
+    context.font = `${weight} ${fontSize}px ${FONT_FAMILY}`
     context.save()
     context.translate(x, y)
     context.rotate(angle)
-    context.font = `${weight} ${fontSize}px ${FONT_FAMILY}`
     if (halo !== undefined) {
       this.applyStroke({ color: halo, widthPx: fontSize * 0.4 })
       context.strokeText(text, 0, 0)
