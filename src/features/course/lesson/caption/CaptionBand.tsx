@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
 import { BigPlayButton } from '../../../../ui/timeline/transport/BigPlayButton.tsx'
 import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import { usePreviewState, useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import { usePlayerSelector, usePlayerState, useWorkspace } from '../../../../ui/state/usePlayer.ts'
 import { useAdHocQuestion } from '../ad-hoc-question.ts'
 import { CaptionBox } from './CaptionBox.tsx'
 
@@ -13,7 +13,9 @@ const FaultToolPrompt = lazyComponent(() => import('./FaultToolPrompt.tsx'), 'Fa
 /** The text area below the simulation. Shows a fault tool's instructions, a lesson question or the caption. */
 export function CaptionBand() {
   const { question } = useWorkspace().origin
-  const { stop, status, isPreview } = usePreviewState()
+  const { stop, status } = usePlayerState()
+  // The caption follows a drag a few times per second, as it follows playback.
+  const isPreview = usePlayerSelector((player) => player.getState().isPreview && player.getState().status) !== false
   const tool = useUiStore((ui) => ui.tool)
   const sideQuestion = useAdHocQuestion()
   // Preload both, so that the first question and the first tool prompt appear without delay.

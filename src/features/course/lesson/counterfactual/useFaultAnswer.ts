@@ -7,7 +7,7 @@ import { memoizeWeak } from '../../../../lib/memoize.ts'
 import { omit } from '../../../../lib/omit.ts'
 import { getPlacedFault } from '../../../../runtime/player/session.ts'
 import { runInWorker } from '../../../../ui/browser/workers.ts'
-import { usePlayer, usePreviewState } from '../../../../ui/state/usePlayer.ts'
+import { usePlayer, usePlayerSelector, usePlayerState } from '../../../../ui/state/usePlayer.ts'
 import type { FaultAnswer } from '../../../../view-model/narration/counterfactual/results/answer.ts'
 
 /** The timeline of a sandbox grows during playback, which changes no result. */
@@ -47,9 +47,9 @@ interface FoundAnswer {
  */
 export function useFaultAnswer(editIndex: number): FoundAnswer {
   const player = usePlayer()
-  usePreviewState()
+  usePlayerState()
   const { plan } = player.run()
-  const runKey = getRunKey(plan)
+  const runKey = usePlayerSelector(() => getRunKey(player.run().plan))
   const [found, setFound] = useState<{ plan: RunPlan; editIndex: number; answer: FaultAnswer | undefined }>()
 
   useEffect(() => {
