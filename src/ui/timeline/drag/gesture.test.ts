@@ -62,7 +62,7 @@ async function openLongRun(slug: string, seconds: number) {
   const endMs = seconds * (sandbox.pace ?? 1)
   const scenario = { ...sandbox, endMs, script: [{ atMs: endMs / 2, do: 'crash', node: 'n2' } as const] }
   const run = Run.create(scenario, await loadProtocolFor(scenario), undefined, { ...defaultRunBudget, scheduler })
-  const player = createPlayer({ run })
+  const player = createPlayer({ run, at: 0 })
   player.seekToEnd()
 
   const scale = WIDTH_PX / msToMicros(endMs)

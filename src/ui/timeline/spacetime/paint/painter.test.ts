@@ -136,7 +136,8 @@ test.each(sandboxes)('the sandbox $sandbox is painted whenever its picture chang
     const input = getInput(run, msToMicros(run.plan.pace * second))
     const { paints } = counts
     painter.update(input)
-    if (counts.paints > paints) painted = toSvg(input)
-    else expect(toSvg(input), `after ${second} s`).toBe(painted)
+    const picture = toSvg(input)
+    if (counts.paints > paints) painted = picture
+    expect(picture, `after ${second} s`).toBe(painted)
   }
 })
