@@ -131,7 +131,7 @@ async function countPaintsAtRest(site, path) {
   const page = await openAtEnd(site, path)
   await page.evaluate(fixFrameRate)
   await page.keyboard.press('Space')
-  // A diagram in real time pauses once by itself.
+  // A diagram in real time pauses once automatically.
   await page.evaluate(countPaints, 10)
   if (await page.locator('.stage[data-resting]').count()) await page.keyboard.press('Space')
 

@@ -10,7 +10,7 @@ import { getVisibleArrows, type PaintInput } from './input.ts'
 /** Maximum distance by which labels and glyphs extend beyond their event. */
 export const OVERHANG_PX = 240
 
-/** What a picture depends on. The model grows in place, so two inputs cannot be compared directly. */
+/** The values that a picture depends on. The model grows in place, so two inputs cannot be compared directly. */
 export interface PictureState {
   /** The values that may change any part of the picture. */
   readonly settings: readonly unknown[]
