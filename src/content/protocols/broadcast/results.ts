@@ -1,5 +1,5 @@
 import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
-import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import { getOtherMembers, majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { describeActiveObstacle, describeRestart } from '../../../core/protocol-kit/results/causes.ts'
 import { getRunningServers } from '../../../core/protocol-kit/results/context.ts'
@@ -9,7 +9,7 @@ import { explainSlowLink } from '../../../core/protocol-kit/results/requests.ts'
 import { plural } from '../../../lib/format-text.ts'
 import type { Entry } from './process.ts'
 import type { State } from './protocol.ts'
-import { compareTimestamps, isRelaying, isTotalOrder, type Config } from './spec.ts'
+import { compareTimestamps, isRelaying, isTotalOrder, toleratesCrashes, type Config } from './spec.ts'
 import { findSequencer } from './total-order.ts'
 
 type Context = ResultContext<State, Config>
@@ -31,7 +31,7 @@ export const results: ResultRules<State, Config> = {
 
   find(context) {
     const broadcasts = getAffectedBroadcasts(context)
-    const result = findBlocked(broadcasts, context) ?? findDelivered(broadcasts, context)
+    const result = findBlocked(broadcasts, context) ?? findDelivered(broadcasts, context) ?? findUnsent(context)
     return result ? [result] : []
   },
 
@@ -42,6 +42,7 @@ export const results: ResultRules<State, Config> = {
       if (isRelayed) return `${fact}, because a copy is missing and it has to wait for a relayed one`
       return explainSlowLink(result, 'the algorithm waits without a timeout', context)
     }
+    if (check === 'agreement') return explainDisagreement(result, context) ?? null
     if (kind !== 'violation' || !isClaimed(check, context.config)) return null
     const restart = describeDowntime(nodes, context)
     return restart && `${fact}: ${restart}`
@@ -189,9 +190,35 @@ function findBlocked(broadcasts: readonly Broadcast[], context: Context): Result
     find((node, broadcast, at) => describeHeld(node, broadcast, at, true, context)) ??
     find((node, broadcast, at) => describeHeld(node, broadcast, at, false, context)) ??
     find((node, broadcast, at) => describeNotReceived(node, broadcast, at, context))
-  const model = isTotalOrder(config) ? 'no node crashes' : 'a crashed node stays down'
+  const model = toleratesCrashes(config) ? 'a crashed node stays down' : 'no node crashes'
   const detail = `The algorithm assumes that links eventually deliver every message, and that ${model}.`
   return found && { kind: 'blocked', ...found, detail }
+}
+
+/** Explains a message that only some correct nodes deliver because its sender has crashed, if no node is waiting. */
+function explainDisagreement({ fact }: ComparedResult, context: Context): Partial<Result> | undefined {
+  const { run, action, config, names } = context
+  if (action.do !== 'crash' || isRelaying(config)) return undefined
+
+  const isCutShort = run.undelivered.some(
+    ({ from, message }) => from === action.node && fact.includes(`“${String(getField(message, 'text'))}”`),
+  )
+  const isWaiting = getRunningServers(run.to, context).some((node) => node.context.queue.length > 0)
+  if (!action.reaching || !isCutShort || isWaiting) return undefined
+  return {
+    kind: 'violation',
+    text: `${fact}, because ${names(action.node)} crashed while sending, and no node relays it`,
+  }
+}
+
+/** Finds a broadcast that does not happen, because its sender has crashed before it. */
+function findUnsent({ run, healthy, action, names }: Context): Result | undefined {
+  const note = healthy.notes('broadcasts').find(({ node }) => action.do === 'crash' && node === action.node)
+  if (!note || run.notes('broadcasts').length > 0) return undefined
+
+  const text = `no node delivers “${note.values['text']}”, because ${names(note.node)} crashed before it could broadcast it`
+  const detail = 'That violates no guarantee, because a message that was never broadcast need not be delivered.'
+  return { kind: 'different-result', at: note.at, text, detail }
 }
 
 // Every running node delivers

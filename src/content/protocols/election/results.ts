@@ -93,7 +93,7 @@ function findLastingRivals(context: Context): Result | undefined {
       .toSorted((a, b) => b.context.id - a.context.id)
     if (!higher || !lower) return undefined
 
-    const obstacle = describeUnreachable(lower.id, [higher.id], at, context)
+    const obstacle = describeObstacle(lower.id, [higher.id], at, context)
     const fact = `${context.names(lower.id, higher.id)} are both coordinators`
     return `${fact}, because a coordinator steps down only when a higher id reaches it${obstacle ? `, and ${obstacle}` : ''}`
   })
@@ -183,8 +183,31 @@ function findAgreement(context: Context): Result | undefined {
 
   const at = Math.max(last?.at ?? from, lost?.at ?? from)
   if (isClockFault(context)) return { kind: 'tolerated', at, text: clocks(context) }
+  const beforeRestart = explainLossBeforeRestart(context)
+  if (beforeRestart) {
+    const detail = `After the restart, every running node elects ${names(winner.id)}.`
+    return { kind: 'tolerated', at, text: beforeRestart, detail }
+  }
+
   const text = `every running node elects ${names(winner.id)}, the highest running id, because ${explainAgreement(context)}`
   return { kind: isRepair ? 'recovered' : 'tolerated', at, text }
+}
+
+/** Describes the election in which a message was dropped, if a restart then begins another election. */
+function explainLossBeforeRestart(context: Context): string | undefined {
+  const { run, action, names } = context
+  const dropped = run.undelivered.find(({ why }) => why === 'dropped')
+  const [restart] = run.notes('recovers')
+  if (action.do !== 'drop' || !dropped || !restart) return undefined
+
+  const loss = describeLoss(dropped, context)
+  const running = getRunningServers(restart.at - 1, context)
+  const [highest] = running.toSorted((a, b) => b.context.id - a.context.id)
+  const unaware = running.flatMap(({ id, context: node }) => (node.elected === highest?.context.id ? [] : id))
+  const restarted = `${names(restart.node)} restarted`
+  if (highest && unaware.length === 0)
+    return `${loss}, but every running node still elected ${names(highest.id)} before ${restarted}`
+  return `${loss}, and ${names(...unaware)} did not know the winner until ${restarted} and a new election began`
 }
 
 function explainAgreement({ run, config, action, from, names }: Context): string {

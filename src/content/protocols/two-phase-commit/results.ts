@@ -1,11 +1,18 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeLossCause, describeSlowLink, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
+import {
+  describeLossCause,
+  describeSlowLink,
+  describeStopped,
+  describeUnreachable,
+} from '../../../core/protocol-kit/results/causes.ts'
 import { getDriftPpm, isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
 import { findNextArrival, getDropped, getField } from '../../../core/protocol-kit/results/messages.ts'
 import { getNewNotes } from '../../../core/protocol-kit/results/notes.ts'
 import { explainUnmetNeed } from '../../../core/protocol-kit/results/requests.ts'
 import { plural } from '../../../lib/format-text.ts'
+import { findRecord } from './disk.ts'
 import type { Config } from './spec.ts'
 import type { State } from './two-phase.ts'
 
@@ -18,18 +25,19 @@ export const results: ResultRules<State, Config> = {
       : 'three-phase commit uses clocks for timeouts, which it treats as crashes, and no timeout has changed an outcome so far',
 
   find(context) {
-    const found = [findInDoubt(context), findTakeover(context), findLateDecision(context), findResentCommit(context)]
-    return found.flatMap((result) => result ?? [])
+    const finders = [findInDoubt, findTakeover, findLateDecision, findResentCommit, findLateCrash]
+    return finders.flatMap((find) => find(context) ?? [])
   },
 
   explain(result, context) {
     switch (result.kind) {
       case 'blocked':
-        return findInDoubt(context) ? null : explainUnmetNeed(result, getNeeds(result), context)
+        return findInDoubt(context) ? null : explainMissingResponse(result, context)
       case 'rejected':
         return explainAbort(result, context)
-      case 'delayed':
       case 'tolerated':
+        return findLateCrash(context) ? null : explainCommit(result, context)
+      case 'delayed':
       case 'recovered':
         return explainCommit(result, context)
       default:
@@ -38,9 +46,22 @@ export const results: ResultRules<State, Config> = {
   },
 }
 
-const getNeeds = ({ request }: ComparedResult) => ({
-  request: request?.op.op === 'read' ? 'only one bank has the account' : 'only the coordinator can start a transaction',
-})
+/** In atomic commit, “blocked” means that a participant cannot decide. A transfer that only lacks its response is not. */
+function explainMissingResponse(result: ComparedResult, context: Context): string | Partial<Result> | undefined {
+  const { fact, request, at } = result
+  if (request?.op.op !== 'transfer')
+    return explainUnmetNeed(result, { request: 'only one bank has the account' }, context)
+
+  const kind = 'outcome-unknown'
+  const doubt = `${context.names(request.client)} cannot tell whether it took effect`
+  const unstarted = explainUnmetNeed(result, { request: 'only the coordinator can start a transaction' }, context)
+  if (unstarted) return { kind, text: unstarted, detail: `This transfer blocks no participant, but ${doubt}.` }
+
+  const [coordinator] = context.run.serversAt(at)
+  const stopped = coordinator && describeStopped([coordinator.id], at, context)
+  const text = stopped ? `${fact}: only the coordinator responds to the client, but ${stopped}` : result.text
+  return { kind, text, detail: `${doubt}.` }
+}
 
 /** A participant that is still prepared at the end is blocked. */
 function findInDoubt(context: Context): Result | undefined {
@@ -114,6 +135,52 @@ function findResentCommit(context: Context): Result | undefined {
   const text =
     'the decision was already made, and the coordinator resends Commit until every participant acknowledges it'
   return next && { kind: 'tolerated', at: next.at, text }
+}
+
+/** Finds a crash that comes too late to keep a transaction from committing, if no request follows it. */
+function findLateCrash(context: Context): Result | undefined {
+  const { run, action, from, config, names } = context
+  const hasLaterRequest = run.worldAt(run.to).operations.some(({ calledAt }) => calledAt >= from)
+  // The sentence about a missing ACK says more.
+  const hasTimedOut = run.notes('commitsUnacked', 'commitsOnMajority').length > 0
+  if (action.do !== 'crash' || hasLaterRequest || hasTimedOut) return undefined
+
+  const servers = run.serversAt(from - 1)
+  const [coordinator] = servers
+  const crashed = servers.find(({ id }) => id === action.node)
+  const unacked = coordinator?.context.disk.unackedCommits.at(-1)
+  if (!coordinator || !crashed) return undefined
+  if (crashed === coordinator) return unacked && findCommitWithoutCoordinator(unacked.txn, coordinator.id, context)
+
+  const { prepared, outcomes } = crashed.context.disk
+  const name = names(crashed.id)
+  if (!prepared) {
+    if (!unacked || !findRecord(outcomes, unacked.txn)?.committed) return undefined
+    return { kind: 'tolerated', at: from, text: `${name} had already committed T${unacked.txn} when it crashed` }
+  }
+
+  const commit = findLasting(context, (at) => {
+    const isCommitted = findRecord((run.serversAt(at)[0] ?? coordinator).context.disk.commits, prepared.txn)
+    return (
+      isCommitted && `${names(coordinator.id)} commits T${prepared.txn}, because ${name} voted yes before it crashed`
+    )
+  })
+  const detail = config.rules['vote-is-durable']
+    ? `${name}’s vote is on its disk, so it must ask for the decision when it restarts.`
+    : ''
+  return commit && { kind: 'tolerated', ...commit, detail }
+}
+
+function findCommitWithoutCoordinator(txn: number, coordinator: NodeId, context: Context): Result | undefined {
+  const { run, names } = context
+  const commit = findLasting(context, (at) => {
+    const banks = run
+      .serversAt(at)
+      .flatMap(({ id, context: { disk } }) => (findRecord(disk.outcomes, txn)?.committed ? id : []))
+    const fact = `${names(...banks)} ${plural(banks.length, 'commits', 'commit')} T${txn}`
+    return banks.length > 0 ? `${fact}, because ${names(coordinator)} sent its decision before it crashed` : undefined
+  })
+  return commit && { kind: 'tolerated', ...commit }
 }
 
 /** Returns the coordinator's note in the step in which it responded to the request. */

@@ -9,6 +9,7 @@ import {
 } from '../../../../core/engine/protocol/results.ts'
 import { ignoreScenarioError } from '../../../../core/engine/scenario/errors.ts'
 import { getEditInterventions, type UserScriptEdit } from '../../../../core/engine/scenario/user-edits.ts'
+import { omit } from '../../../../lib/omit.ts'
 import { findSmallestSubset } from '../../../../lib/smallest-subset.ts'
 import type { Run } from '../../../../runtime/run.ts'
 import { humanizeIdsAndTimes, toSentence } from '../../../scene/text/event-sentences.ts'
@@ -109,7 +110,9 @@ function findResults(comparison: Comparison): readonly FoundResult[] {
   const explained = compared.flatMap((result) => {
     const change = rules?.explain?.(result, comparison)
     if (change === null) return []
-    return { ...result, ...(typeof change === 'string' ? { text: change } : change) }
+    if (typeof change === 'string') return { ...result, text: change }
+    // A protocol that names the result also decides how severe it is, whatever the check guarantees.
+    return { ...(change?.kind ? omit(result, 'check') : result), ...change }
   })
   return [...(rules?.find?.(comparison) ?? []), ...explained]
 }
