@@ -141,7 +141,7 @@ const noCommitWhileUncertain: Invariant<TxnByBank, State> = {
 const participantsDecide: Invariant<TxnByBank, State> = {
   id: 'participants-decide',
   title: 'Termination: every running participant decides',
-  only: onlyThreePhase,
+  whyNotGuaranteed: ({ algorithm }) => algorithm === 'two-phase' && 'with two phases',
   start: () => ({}),
   step: (state, _event, _before, { id, up, context, byzantine }) => ({
     state: withTxn(state, id, up === 'down' || byzantine ? undefined : context.disk.prepared?.txn),

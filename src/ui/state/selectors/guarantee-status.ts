@@ -78,13 +78,30 @@ export function getGuaranteeGroups(player: Player): GuaranteeGroups {
  * Summarizes all checks. `notGuaranteed` means that only a property without a guarantee is violated. Returns `undefined`
  * if nothing is decided yet, or if it would reveal an answer.
  */
-export function getOverallGuaranteeStatus(player: Player): 'violated' | 'notGuaranteed' | 'holding' | undefined {
+export function getOverallGuaranteeStatus(
+  player: Player,
+): 'violated' | 'notGuaranteed' | 'waiting' | 'holding' | undefined {
   const { at, moment } = player.getState()
   if (at === 0 || isPausedAtQuestion(player) || isOutcomeHidden(player)) return undefined
-  const { violated, notGuaranteed, holding } = getRunVerdictSummary(player.run(), moment)
+  const { violated, notGuaranteed, undecided, holding } = getRunVerdictSummary(player.run(), moment)
   if (violated.length > 0) return 'violated'
   if (notGuaranteed.some(isViolated)) return 'notGuaranteed'
+  if (isWaitingDuringFault([...undecided, ...notGuaranteed], player)) return 'waiting'
   return holding.length > 0 ? 'holding' : undefined
+}
+
+/**
+ * Returns true if a liveness property is open while a server is stopped or a link loses messages. A blocked node that
+ * retries forever never violates such a property, because a repair could still end its wait.
+ */
+function isWaitingDuringFault(verdicts: readonly ReadableVerdict[], player: Player): boolean {
+  const { invariants } = player.run().plan.protocol
+  const isLiveness = (check: string) => invariants.some(({ id, findWaiting }) => id === check && findWaiting)
+  if (!verdicts.some(({ check, holds, isVacuous }) => holds === null && !isVacuous && isLiveness(check))) return false
+
+  const { nodes, sides, links } = player.world()
+  const hasStoppedServer = nodes.some(({ client, state }) => !client && state.up !== 'up')
+  return hasStoppedServer || sides.length > 1 || links.some(({ cut, lossPct }) => cut || lossPct > 0)
 }
 
 const isViolated = ({ holds }: ReadableVerdict): boolean => holds === false
