@@ -1,10 +1,12 @@
 import { loadResultRules } from '../content/protocol-displays.ts'
 import { loadProtocolFor } from '../content/protocol-registry.ts'
+import type { Intervention } from '../core/engine/faults/interventions.ts'
 import { extendedRunBudget } from '../core/engine/run/budget.ts'
 import type { Scenario } from '../core/engine/scenario/schema.ts'
 import { getUserScriptEdits } from '../core/engine/scenario/user-edits.ts'
 import { Run } from '../runtime/run.ts'
 import { findFaultAnswer, type FaultAnswer } from '../view-model/narration/counterfactual/results/answer.ts'
+import { tryFault } from '../view-model/narration/counterfactual/results/trial.ts'
 
 const loadProtocolAndRules = (scenario: Scenario) =>
   Promise.all([loadProtocolFor(scenario), loadResultRules(scenario.protocol)])
@@ -22,5 +24,12 @@ export const api = {
     const run = Run.create(scenario, protocol, authored, extendedRunBudget)
     const edit = getUserScriptEdits(run.plan)[editIndex]
     return edit && findFaultAnswer(run, edit, rules)
+  },
+
+  /** Returns how the scenario ends with each of the faults alone. */
+  async tryFaults(scenario: Scenario, authored: Scenario, faults: readonly Intervention[]) {
+    const [protocol, rules] = await loadProtocolAndRules(scenario)
+    const run = Run.create(scenario, protocol, authored, extendedRunBudget)
+    return faults.map((fault) => tryFault(run, fault, rules))
   },
 }

@@ -30,6 +30,7 @@ export const sandbox: AlgorithmSandbox = {
   }),
   requests: [{ label: 'Run again', restartsRun: 'withNewSeed', create: () => [] }],
   traffic: 'rerun',
+  faultMaps: ['crash'],
   tasks: [
     {
       text: 'Click Run again. Which value do the nodes decide?',

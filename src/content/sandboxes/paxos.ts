@@ -66,6 +66,7 @@ export const sandbox: AlgorithmSandbox = {
     },
   ],
   traffic: 'rerun',
+  faultMaps: ['crash'],
   tasks: [
     {
       text: 'When all servers know the value, click Restart and propose. Which value is proposed?',

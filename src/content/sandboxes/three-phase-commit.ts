@@ -57,6 +57,7 @@ export const sandbox: AlgorithmSandbox = {
     { label: 'Transfer', create: (count, world) => [createTransfer(getBanks(world), count + 1, 50)] },
     { label: 'Overdraw', create: (count, world) => [createTransfer(getBanks(world), count + 1, EXCESSIVE_AMOUNT)] },
   ],
+  faultMaps: ['crash', 'drop'],
   tasks: [
     {
       text: 'Click Transfer. Find the phase that two-phase commit does not have.',

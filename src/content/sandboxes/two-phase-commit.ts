@@ -1,6 +1,6 @@
 import type { WorldSnapshot } from '../../core/engine/world.ts'
 import type { Algorithm, AlgorithmSandbox, TrafficRound } from './shared/definition.ts'
-import { click, crashDuring, follower, note } from './shared/tasks.ts'
+import { atStart, click, crash, crashDuring, follower, note } from './shared/tasks.ts'
 import { findFaultTarget, isHealOrRestart } from './shared/fault-traffic.ts'
 
 export const algorithm: Algorithm = {
@@ -38,6 +38,10 @@ const transferWithTarget: TrafficRound = (count, world, action) => {
   return createTransfer(100)(target === undefined ? count : banks.indexOf(target), world)
 }
 
+const isBlocked = ({ nodes }: WorldSnapshot): boolean =>
+  nodes.some(({ state }) => state.id === 'n1' && state.up === 'down') &&
+  nodes.some(({ state }) => state.leaf.path === 'inDoubt' && state.up === 'up')
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Gray, 1978',
   figure: { diagram: 'causal' },
@@ -66,6 +70,7 @@ export const sandbox: AlgorithmSandbox = {
     },
   ],
   traffic: [transferWithTarget],
+  faultMaps: ['crash', 'drop'],
   tasks: [
     {
       text: 'Click Transfer, then click Overdraw. Compare the votes.',
@@ -75,16 +80,18 @@ export const sandbox: AlgorithmSandbox = {
     {
       text: 'Kill a participant before it votes. What does the coordinator decide?',
       setUp: [click('Transfer')],
-      steps: [crashDuring({ type: 'prepare' }, follower), note('abortsUnanswered')],
+      steps: [crash(follower), note('abortsUnanswered')],
+      solution: [crashDuring({ type: 'prepare' }, follower)],
       answer: 'The coordinator times out and aborts. That is safe, because it has not committed.',
     },
     {
-      text: 'Kill the coordinator while the yes votes are in flight. How long do the banks wait?',
-      setUp: [click('Transfer')],
-      steps: [crashDuring({ type: 'vote' }, 'n1'), note('wonders')],
+      text: 'Kill the coordinator on its line, and drag the crash. Where do the banks block?',
+      setUp: atStart,
+      steps: [crash('n1'), note('wonders')],
+      solution: [crashDuring({ type: 'vote' }, 'n1')],
       settleMs: 300,
-      never: ['obeysCommit', 'obeysAbort', 'comesBack'],
-      answer: 'A bank that voted yes is blocked, with its lock, until the coordinator returns.',
+      shows: isBlocked,
+      answer: 'A bank that voted yes and has no decision is blocked until the coordinator returns.',
     },
   ],
   exploration: {

@@ -12,7 +12,7 @@ const MAX_SECONDS = 60
  * Returns the time by which the consequences of a fault at `from` have shown: the end of a scenario, or in a sandbox
  * the time just after the last event that is not a repetition. Heartbeats and retries may go on forever.
  */
-export function findSettledTime({ plan, timeline }: Run, from: Micros): Micros {
+export function findSettledTime({ plan, timeline }: Pick<Run, 'plan' | 'timeline'>, from: Micros): Micros {
   if (!isEndlessRun(plan)) return plan.endsAt
 
   const second = msToMicros(plan.pace)

@@ -60,6 +60,7 @@ export const createBroadcastSandbox = ({
     },
   ],
   traffic: [broadcastAfterFault],
+  faultMaps: ['crash'],
 })
 
 /** Returns a workload to explore, in which a node broadcasts these texts in order. */

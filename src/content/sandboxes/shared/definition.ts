@@ -55,6 +55,11 @@ export interface AlgorithmSandbox {
    * `rerun` is for an algorithm that runs only once: it runs again with the fault. Default: the main button.
    */
   readonly traffic?: readonly TrafficRound[] | 'rerun'
+  /**
+   * The faults for which the diagram offers “Try every crash” or “Try every drop”. List one only if the opening run shows
+   * something with it, and check the map in `src/view-model/drag/golden` against the textbook.
+   */
+  readonly faultMaps?: readonly MappedFault[]
   /** The tasks of “Try this”: see the algorithm work, inject the fault that it exists for, and then break it. */
   readonly tasks: readonly [SandboxTask, SandboxTask, SandboxTask]
   /** The case for the exhaustive search. If omitted, Explore tries random runs. */
@@ -84,6 +89,8 @@ export interface FeaturedKnob {
   /** The menu ends at the number of servers. */
   readonly countsServers?: true
 }
+
+export type MappedFault = 'crash' | 'drop'
 
 export type SandboxTopology = 'mesh' | 'grid' | 'tree' | 'racks'
 

@@ -9,7 +9,7 @@ import { useDiagramSelection } from '../../../ui/state/diagram-selection.ts'
 import { usePlayer, usePlayerSelector, useSandboxSlug, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { RunContinueLink } from '../../course/progress/RunContinueLink.tsx'
 import { recordStepDone } from '../../course/path/storage.ts'
-import { findTaskAnswer, useTaskAnswers } from './task-progress.ts'
+import { findTaskAnswer, getShownAnswer, useTaskAnswers } from './task-progress.ts'
 import { useAlgorithmSandbox } from './useAlgorithmSandbox.ts'
 import './try-this.css'
 
@@ -46,7 +46,12 @@ function useAnswers(slug: string, sandbox: AlgorithmSandbox): readonly (string |
   useEffect(() => {
     if (found.length > 0) useTaskAnswers.setState(Object.fromEntries(found))
   }, [found])
-  return sandbox.tasks.map((_, index) => stored[`${slug}/${index}`])
+  return usePlayerSelector((player) =>
+    sandbox.tasks.map((task, index) => {
+      const answer = stored[`${slug}/${index}`]
+      return answer && getShownAnswer(player, sandbox, task, answer)
+    }),
+  )
 }
 
 function TaskList({ slug, sandbox, isCompact }: { slug: string; sandbox: AlgorithmSandbox; isCompact: boolean }) {

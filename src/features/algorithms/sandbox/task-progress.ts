@@ -2,10 +2,12 @@ import type { AlgorithmSandbox } from '../../../content/sandboxes/shared/definit
 import type { SandboxTask } from '../../../content/sandboxes/shared/tasks.ts'
 import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import { resolveInitialConfig } from '../../../core/engine/plan.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
 import { isSameJsonValue } from '../../../lib/json-equality.ts'
 import type { Player } from '../../../runtime/player/player.ts'
+import { getPlacedFault, simulateToTime } from '../../../runtime/player/session.ts'
 import { findTaskCompletion } from '../../../runtime/tasks/completion.ts'
-import { countServers, withTaskSettings } from '../../../runtime/tasks/steps.ts'
+import { countServers, getTaskSteps, isTaskAction, withTaskSettings } from '../../../runtime/tasks/steps.ts'
 import { getTrafficLog } from '../../../runtime/traffic/log.ts'
 import { webStorageItem } from '../../../ui/browser/web-storage.ts'
 import { createStoredState } from '../../../ui/state/stored-state.ts'
@@ -44,13 +46,33 @@ export function findTaskAnswer(
   }
   // The faults in a link are someone else's, and a drag only passes through its steps.
   if (player.session().isPreparedDemo || player.getState().isPreview) return undefined
-  const run = player.run()
+  const { run, moment } = getJudgedRun(player, task)
   const log = getTrafficLog(player)
   const isClicked = (request: Intervention) => log.getOrigin(request) === undefined
-  const completion = findTaskCompletion(task, sandbox.requests, run, player.getState().moment, isClicked)
+  const completion = findTaskCompletion(task, sandbox.requests, run, moment, isClicked)
   if (!completion) return undefined
   if (!hasPrescribedSettings(player, sandbox, task)) return ''
   const { lastNote, measure } = completion
   const text = answer.replace('{measure}', String(Math.round(Math.abs(measure ?? 0))))
   return lastNote ? humanizeIdsAndTimes(fillNoteTemplate(text, lastNote), run.plan) : text
+}
+
+/** A placed fault pauses the run where it has settled, so a task's `settleMs` passes without the user's pressing Play. */
+function getJudgedRun(player: Player, { settleMs }: SandboxTask) {
+  const { moment, at } = player.getState()
+  if (settleMs === undefined || !getPlacedFault(player.session())) return { run: player.run(), moment }
+
+  const settledAt = at + msToMicros(settleMs)
+  const run = player.run().extendPast(settledAt)
+  return { run, moment: simulateToTime(run.timeline, settledAt) }
+}
+
+/**
+ * Returns the answer that a ticked task shows. While the user tries a fault at other places, the answer of a task about a
+ * fault shows only if it is true of the run, which may now end in another way.
+ */
+export function getShownAnswer(player: Player, sandbox: AlgorithmSandbox, task: SandboxTask, stored: string): string {
+  const isAboutFault = getTaskSteps(task, player.run().plan).some((step) => isTaskAction(step) && step.do !== 'click')
+  if (!isAboutFault || !player.session().placed) return stored
+  return findTaskAnswer(player, sandbox, task) ?? ''
 }

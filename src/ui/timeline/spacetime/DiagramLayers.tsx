@@ -4,10 +4,14 @@ import type { Player } from '../../../runtime/player/player.ts'
 import type { CausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
 import type { SpaceTimeCoordinates } from '../../../view-model/scene/spacetime/coordinates.ts'
 import type { SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
+import { lazyComponent } from '../../components/lazy-component.tsx'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
 import { DiagramCanvas } from './DiagramCanvas.tsx'
 import { EventButtons } from './EventButtons.tsx'
 import { FaultLayer } from './faults/FaultLayer.tsx'
+import type { ShownFaultMap } from './faults/useFaultMapSwitch.tsx'
+
+const FaultMap = lazyComponent(() => import('./faults/FaultMap.tsx'), 'FaultMap')
 
 /** The part of the diagram that is on screen, for an export. */
 export interface DiagramView {
@@ -28,6 +32,7 @@ export interface ChartProps {
   /** `strip` is in the timeline or beside the graph, `full` is in the graph's place, and `main` is the main figure. */
   readonly size: 'strip' | 'full' | 'main'
   readonly hidesRoutine: boolean
+  readonly faultMap: ShownFaultMap | undefined
   /** Receives the event's trace id, or `undefined` when the selection is cleared. */
   readonly onSelect: (event: number | undefined) => void
   readonly onHover: (event: number | undefined) => void
@@ -43,6 +48,7 @@ export function DiagramLayers(props: ChartProps & DiagramView & { readonly revea
   const deferredVersion = useDeferredValue(version)
   return (
     <>
+      {props.faultMap && <FaultMap {...props.faultMap} {...{ model, preview, coords }} />}
       <DiagramCanvas
         {...{ player, model, cone, coords, fontSize, preview, frontierAt, modelStep }}
         version={coords.isFigure ? version : 0}

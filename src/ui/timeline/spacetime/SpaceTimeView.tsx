@@ -27,6 +27,7 @@ import { DropdownMenu, DropdownMenuItem } from '../../components/DropdownMenu.ts
 import { Prose } from '../../components/Prose.tsx'
 import { navigate } from '../../state/navigation.ts'
 import type { ChartProps, DiagramView } from './DiagramLayers.tsx'
+import { useFaultMapSwitch } from './faults/useFaultMapSwitch.tsx'
 import { FigureChart } from './FigureChart.tsx'
 import { TimeChart } from './TimeChart.tsx'
 import './spacetime.css'
@@ -69,6 +70,7 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
   const [cutStatus, setCutStatus] = useState<HTMLElement | null>(null)
   const hasNamedEvents = getNamedEvents(model).byLane.size > 0
   const canCut = size === 'main' && !isCausal && (hasNamedEvents || showsCut)
+  const { mapSwitch, mapLegend, faultMap } = useFaultMapSwitch(size === 'main')
   const isEmbedded = useUiStore((ui) => ui.isEmbedded)
   const viewRef = useRef<DiagramView>(null)
   const download = async (format: 'svg' | 'tikz') => {
@@ -115,6 +117,7 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
     cone,
     size,
     hidesRoutine,
+    faultMap,
     viewRef,
     onSelect,
     onHover: setHovered,
@@ -130,6 +133,7 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
           <Prose text={order ?? (described && narrateEvent(described, { plan, trace: timeline.trace }))} />{' '}
           <span className="text-muted">{getHint()}</span>
         </p>
+        {mapSwitch}
         <DropdownMenu label="Diagram">
           <DropdownMenuItem
             title={isCausal ? 'Arrange by real time' : 'Arrange in columns'}
@@ -155,6 +159,7 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
         </DropdownMenu>
       </div>
       {canCut && showsCut && <p ref={setCutStatus} className="spacetime-cut" aria-live="polite" />}
+      {mapLegend}
       {isFigure ? <FigureChart {...chart} {...{ isCausal, cutStatus }} /> : <TimeChart {...chart} />}
     </div>
   )

@@ -1,38 +1,25 @@
-import pLimit from 'p-limit'
 import { useEffect, useState } from 'react'
 import { isFaultOrRepair } from '../../../../core/engine/faults/interventions.ts'
 import type { RunPlan } from '../../../../core/engine/plan.ts'
 import { usesManualDelivery } from '../../../../core/engine/network/scheduler-moves.ts'
 import { memoizeWeak } from '../../../../lib/memoize.ts'
-import { omit } from '../../../../lib/omit.ts'
 import { getPlacedFault } from '../../../../runtime/player/session.ts'
 import { runInWorker } from '../../../../ui/browser/workers.ts'
+import { callResultWorker, enqueueResultJob, getRunKey } from '../../../../ui/state/result-worker.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '../../../../ui/state/usePlayer.ts'
 import type { FaultAnswer } from '../../../../view-model/narration/counterfactual/results/answer.ts'
 
-/** The timeline of a sandbox grows during playback, which changes no result. */
-const getRunKey = memoizeWeak(({ scenario }: RunPlan) => JSON.stringify(omit(scenario, 'endMs')))
-
 const getFaultsKey = memoizeWeak(({ script }: RunPlan) => JSON.stringify(script.filter(isFaultOrRepair)))
-
-/** All jobs use one worker in turn, because a second one takes longer to start than a job does. */
-const enqueue = pLimit(1)
 
 /** Starts the worker while the user aims a fault tool. If that fails, the first answer tries again. */
 export function prepareAnswers({ scenario }: RunPlan): void {
-  enqueue(() => runInWorker('result', (api) => api.load(scenario))).catch(() => undefined)
+  enqueueResultJob(() => runInWorker('result', (api) => api.load(scenario))).catch(() => undefined)
 }
 
 async function findAnswer({ scenario, authored }: RunPlan, editIndex: number): Promise<FaultAnswer | undefined> {
   // Without the fault, the later moves of a manual schedule would name messages that were never sent.
   if (usesManualDelivery(scenario)) return undefined
-  try {
-    return await runInWorker('result', (api) => api.findAnswer(scenario, authored, editIndex))
-  } catch {
-    // The single HTML file may have no workers.
-    const { api } = await import('../../../../worker/result.ts')
-    return api.findAnswer(scenario, authored, editIndex)
-  }
+  return callResultWorker((api) => api.findAnswer(scenario, authored, editIndex))
 }
 
 interface FoundAnswer {
@@ -55,7 +42,7 @@ export function useFaultAnswer(editIndex: number): FoundAnswer {
   useEffect(() => {
     let isMounted = true
     const isCurrent = () => isMounted && getRunKey(player.run().plan) === runKey
-    void enqueue(async () => {
+    void enqueueResultJob(async () => {
       if (!isCurrent()) return
       const asked = player.run().plan
       // A run that is too large to compare keeps its narration.
