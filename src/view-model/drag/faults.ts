@@ -109,7 +109,7 @@ function getRange(group: readonly Intervention[], at: Micros, { script }: RunPla
 }
 
 /** Returns a time at which a message is in flight, if there is one. */
-export function getFlightTime({ sentAt, arrivesAt, heldAt, end }: MessageArrow): Micros | undefined {
+function getFlightTime({ sentAt, arrivesAt, heldAt, end }: MessageArrow): Micros | undefined {
   const until = Math.min(arrivesAt, end?.at ?? Infinity)
   // A message that waits behind another is delayed from where it has stopped.
   const at = heldAt === undefined ? Math.floor((sentAt + until) / 2) : sentAt + 1

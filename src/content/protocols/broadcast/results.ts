@@ -1,10 +1,17 @@
 import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
-import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import type {
+  ComparedResult,
+  DelayedMessage,
+  Result,
+  ResultContext,
+  ResultRules,
+} from '../../../core/engine/protocol/results.ts'
 import { getOtherMembers, majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { describeActiveObstacle, describeRestart } from '../../../core/protocol-kit/results/causes.ts'
 import { getRunningServers } from '../../../core/protocol-kit/results/context.ts'
 import { findLongestLasting } from '../../../core/protocol-kit/results/lasting.ts'
 import { getField } from '../../../core/protocol-kit/results/messages.ts'
+import { measureLateness } from '../../../core/protocol-kit/results/notes.ts'
 import { explainSlowLink } from '../../../core/protocol-kit/results/requests.ts'
 import { plural } from '../../../lib/format-text.ts'
 import type { Entry } from './process.ts'
@@ -31,13 +38,18 @@ export const results: ResultRules<State, Config> = {
 
   find(context) {
     const broadcasts = getAffectedBroadcasts(context)
-    const result = findBlocked(broadcasts, context) ?? findDelivered(broadcasts, context) ?? findUnsent(context)
+    const result =
+      findBlocked(broadcasts, context) ??
+      findHeldBack(context) ??
+      findDelivered(broadcasts, context) ??
+      findUnsent(context)
     return result ? [result] : []
   },
 
   explain(result, context) {
     const { kind, check, fact, nodes } = result
     if (kind === 'delayed') {
+      if (findHeldBack(context)?.kind === 'delayed') return null
       const isRelayed = result.undelivered.length > 0 && isRelaying(context.config)
       if (isRelayed) return `${fact}, because a copy is missing and it has to wait for a relayed one`
       return explainSlowLink(result, 'the algorithm waits without a timeout', context)
@@ -221,14 +233,56 @@ function findUnsent({ run, healthy, action, names }: Context): Result | undefine
   return { kind: 'different-result', at: note.at, text, detail }
 }
 
+// A message is delayed
+
+/** Finds a message that the delayed one's receiver, or else its sender, holds back until that arrives. */
+function findHeldBack(context: Context): Result | undefined {
+  const { run, delayed } = context
+  if (!delayed) return undefined
+
+  const nodes = run.serversAt(delayed.at - 1)
+  const ends = [delayed.to, delayed.from].flatMap((id) => nodes.find((node) => node.id === id) ?? [])
+  const found = ends.flatMap((node) =>
+    node.context.queue.flatMap((entry) => describeHeldBack(node, entry, delayed, context) ?? []),
+  )
+  return found[0]
+}
+
+function describeHeldBack(node: Node, entry: Entry, delayed: DelayedMessage, context: Context): Result | undefined {
+  const { run, names } = context
+  const delivery = run.notes(...DELIVERY_NOTES).find((note) => note.node === node.id && note.values['id'] === entry.id)
+  const lateness = delivery && measureLateness(delivery, 'id', context)
+  const wait = getWait(node, entry, delayed.at - 1, context)
+  if (!delivery || !lateness || !wait) return undefined
+
+  const { condition, missing } = entry.wait ?? {}
+  const isReceiver = node.id === delayed.to
+  const isOutOfOrder = condition === 'next' || condition === 'causes'
+  const hasOvertaken = isReceiver && isOutOfOrder && node.context.queue.every(({ id }) => id !== missing)
+  const otherEnd = isReceiver ? delayed.from : delayed.to
+  const waitsForLink = wait.peers.includes(otherEnd) || (isReceiver && condition === 'turn')
+  if (!hasOvertaken && !waitsForLink) return undefined
+
+  const name = names(node.id)
+  const cause = hasOvertaken ? `“${entry.text}” has overtaken it on the way to ${name}` : `${delayed.name} is delayed`
+  const detail = `${name} delivers “${entry.text}” ${lateness.later}.`
+  return { kind: lateness.kind, at: delivery.at, text: `${wait.text}, and ${cause}`, detail }
+}
+
 // Every running node delivers
+
+function isAboutDelayed({ id, text }: Broadcast, { delayed }: Context): boolean {
+  return delayed !== undefined && (getField(delayed.message, 'text') === text || getField(delayed.message, 'id') === id)
+}
 
 function findDelivered(broadcasts: readonly Broadcast[], context: Context): Result | undefined {
   const { run, from, isRepair, names } = context
   const running = getRunningServers(run.to, context)
   const deliveries = run.notes(...DELIVERY_NOTES)
   const broadcast =
-    broadcasts.find(({ text }) => deliveries.some(({ values }) => values['text'] === text)) ?? broadcasts[0]
+    broadcasts.find((candidate) => isAboutDelayed(candidate, context)) ??
+    broadcasts.find(({ text }) => deliveries.some(({ values }) => values['text'] === text)) ??
+    broadcasts[0]
   if (running.length === 0) return { kind: 'blocked', at: from, text: 'no node is left running that could broadcast' }
   if (!broadcast || !running.every((node) => hasDelivered(node, broadcast))) return undefined
 
@@ -249,6 +303,14 @@ function explainDelivery({ text }: Broadcast, running: number, at: Micros, conte
   if (action.do === 'wipe')
     return `${names(action.node)} lost only its record of earlier messages, and still takes part in this broadcast`
   if (action.do === 'duplicate') return 'a node recognizes a duplicate by the message’s id and ignores it'
+
+  const { delayed } = context
+  const lastDelivery = run.notes(...DELIVERY_NOTES).findLast(({ values }) => values['text'] === text)
+  if (delayed && (lastDelivery?.at ?? 0) < delayed.at) {
+    if (isRelaying(config) && delayed.message.type === 'data')
+      return `every node relays a new message, so no node has to wait for ${delayed.name}`
+    return `no node has to wait for ${delayed.name} to deliver it`
+  }
 
   const isCopyMissing = run.undelivered.some(({ to }) =>
     run.serversAt(at).some(({ id, up }) => id === to && up === 'up'),

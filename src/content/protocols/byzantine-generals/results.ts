@@ -1,9 +1,11 @@
 import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import {
+  describeDelay,
   describeLossCause,
   describeObstacle,
   describeStopped,
+  describeUnreachable,
   describeWrongClock,
 } from '../../../core/protocol-kit/results/causes.ts'
 import { getTarget, isClockFault } from '../../../core/protocol-kit/results/context.ts'
@@ -50,7 +52,11 @@ function explainAgreement(lieutenants: readonly General[], at: Micros, context: 
   if (isClockFault(context) && !isAnyLate && !isFaulty)
     return 'the wrong clock shifts one general’s rounds, but no ORDER arrives after its round has ended'
 
-  const affected = [...run.undelivered.map(({ to }) => to), ...run.notes('discardsLate').map(({ node }) => node)]
+  const affected = [
+    context.delayed?.to,
+    ...run.undelivered.map(({ to }) => to),
+    ...run.notes('discardsLate').map(({ node }) => node),
+  ]
   const example = lieutenants.find(({ id }) => affected.includes(id)) ?? lieutenants[0]
   return example ? explainDecision(example, at, context) : ''
 }
@@ -106,9 +112,14 @@ function explainViolation({ check, nodes, at }: ComparedResult, context: Context
   const lost = run.undelivered.find(
     (message) => message.at <= at && loyal.includes(message.from) && loyal.includes(message.to),
   )
+  const stalled = run.events
+    .filter((event) => event.kind === 'stall')
+    .find(({ node, messageId }) => loyal.includes(node) && loyal.includes(messageId.from))
   const cause =
     (lost && describeLossCause(lost, context)) ??
     describeStopped(loyal, at, context) ??
+    describeDelay(at, context) ??
+    (stalled && describeUnreachable(stalled.messageId.from, [stalled.node], stalled.at, context)) ??
     describeWrongClock(loyal, at, context) ??
     'an ORDER missed its round'
   const treason = `, on top of the ${plural(traitors.length, 'traitor', 'traitors')} ${names(...traitors)}`

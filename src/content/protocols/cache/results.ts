@@ -123,7 +123,9 @@ function explainDelay(result: ComparedResult, context: Context): string | undefi
   const isRead = result.request?.op.op === 'read'
   const fill = isRead && findNoteBeforeResult(result, context, 'asksToWait') && 'another request held the fill token'
   const miss = isRead && findNoteBeforeResult(result, context, 'miss', 'issuesToken') && 'it missed the cache'
-  const reason = describeWait(result, context) ?? (fill || describeSlowLink(result.at, context) || miss)
+  const wait = describeWait(result, context)
+  if (context.delayed && !wait) return undefined
+  const reason = wait ?? (fill || describeSlowLink(result.at, context) || miss)
   return reason ? `${result.fact}, because ${reason}` : undefined
 }
 

@@ -11,6 +11,8 @@ export const results: ResultRules<State, Config> = {
 
   explain(result, context) {
     if (result.kind === 'violation') return explainWrongTotal(result, context)
+    if (result.kind === 'tolerated' && context.delayed?.message.type === 'payment')
+      return explainLatePayment(result, context)
     if (result.request?.op.op !== 'count') return undefined
     switch (result.kind) {
       case 'blocked':
@@ -69,7 +71,9 @@ function explainLateSnapshot(result: ComparedResult, context: Context): Partial<
   if (late?.outcome !== 'ok') return undefined
 
   const { at, value } = late
-  const reason = describeResend({ ...result, at }, context) ?? 'it waits for every marker and report, however late'
+  const isOfSnapshot = ['marker', 'report'].includes(context.delayed?.message.type ?? 'marker')
+  const wait = isOfSnapshot ? 'it waits for every marker and report, however late' : 'no bank gives up on it'
+  const reason = describeResend({ ...result, at }, context) ?? wait
   const text = `the snapshot completes with a total of ${Number(value)}, because ${reason}`
   const detail = `${context.names(client)}’s request had timed out by then.`
   return { kind: context.isRepair ? 'recovered' : 'delayed', at, text, detail }
@@ -84,6 +88,19 @@ function explainComplete(result: ComparedResult, context: Context): string | und
   if (resend) return `${fact}, because ${resend}`
   if (action.do === 'duplicate') return `${fact}, because a bank ignores a sequence number that it has already seen`
   return `${fact}, because every channel between the banks delivers its marker, and every bank reports`
+}
+
+/** Says how a snapshot deals with a delayed payment. */
+function explainLatePayment(result: ComparedResult, context: Context): Partial<Result> | undefined {
+  const { run, delayed, names } = context
+  const count = run
+    .notes('countsArrival')
+    .find(({ node, values }) => node === delayed?.to && values['from'] === delayed.from)
+  if (!count) return undefined
+
+  const payment = `${names(String(count.values['from']))}’s payment of ${count.values['amount']}`
+  const text = `${names(count.node)} records ${payment} as in transit, because it gets it after recording its balance and before that channel’s marker`
+  return { at: count.at, text, detail: describeResend({ ...result, at: count.at }, context) ?? '' }
 }
 
 function explainWrongTotal({ fact }: ComparedResult, context: Context): string | undefined {

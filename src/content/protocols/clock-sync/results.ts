@@ -2,6 +2,7 @@ import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import { describeLoss, describeStopped, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
 import { getTarget, isClockFault } from '../../../core/protocol-kit/results/context.ts'
+import { getField } from '../../../core/protocol-kit/results/messages.ts'
 import { countWithNoun, plural } from '../../../lib/format-text.ts'
 import type { State } from './protocol.ts'
 import type { Config } from './spec.ts'
@@ -18,6 +19,7 @@ export const results: ResultRules<State, Config> = {
       findCutOff(server, others, context) ??
       findUnusedLink(server, context) ??
       findLostMessage(server, context) ??
+      (isBerkeley ? undefined : findDelayedSample(server, context)) ??
       (isBerkeley ? findRound(server, context) : findSample(server, context))
     return result ? [result] : []
   },
@@ -72,6 +74,33 @@ function findLostMessage(server: NodeId, context: Context): Result | undefined {
 }
 
 // Cristian's algorithm and NTP
+
+/** Describes the exchange to which the delayed message belongs. */
+function findDelayedSample(server: NodeId, context: Context): Result | undefined {
+  const { run, delayed, names } = context
+  if (!delayed) return undefined
+
+  const client = delayed.to === server ? delayed.from : delayed.to
+  const origin = getField(delayed.message, 'origin')
+  const response = run.events.find(
+    (event) => event.kind === 'deliver' && event.node === client && getField(event.message, 'origin') === origin,
+  )
+  if (!response) return undefined
+
+  const { at, step } = response
+  const findNote = (...notes: string[]) => run.notes(...notes).find((note) => note.step === step)
+  const sample = findNote('measures', 'measuresNtp')
+  if (!sample) {
+    const text = `${names(client)} ignores the late response, because it no longer waits for that exchange`
+    return findNote('ignoresOld') && { kind: 'tolerated', at, text }
+  }
+
+  const { rtt, delay, offset } = sample.values
+  const best = findNote('keepsSample', 'keepsOutdatedSample')?.values['best']
+  const text = describeSample(names(client), rtt ?? delay, findNote('corrects')?.values['bound'], best, context)
+  const detail = `${names(client)} measures an offset of ${offset} ms. A delay in one direction shifts that estimate by half of the delay.`
+  return { kind: 'tolerated', at, text, detail }
+}
 
 function findSample(server: NodeId, context: Context): Result | undefined {
   const { run, from, action, isRepair, names } = context

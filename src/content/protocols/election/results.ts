@@ -1,6 +1,13 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
-import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import type {
+  ComparedResult,
+  Result,
+  ResultContext,
+  ResultRules,
+  UndeliveredMessage,
+} from '../../../core/engine/protocol/results.ts'
 import {
+  describeDelay,
   describeLoss,
   describeLossCause,
   describeObstacle,
@@ -57,12 +64,18 @@ export const results: ResultRules<State, Config> = {
 const getTitle = ({ config }: Context) => (config.algorithm === 'bully' ? 'coordinator' : 'leader')
 
 /** Returns why the latest winner below the highest live id has left out the higher ids. */
-function describeFalseSuspicion({ at }: ComparedResult, context: Context): string | undefined {
+function describeFalseSuspicion({ at, kind, nodes }: ComparedResult, context: Context): string | undefined {
   const { run, names, config } = context
-  const live = run.serversAt(at).filter(({ up }) => up !== 'down')
+  // A split brain is between its rivals, even if a higher id has restarted since.
+  const isCandidate = (id: string) => kind !== 'split-brain' || nodes.includes(id)
+  const live = run.serversAt(at).filter(({ id, up }) => up !== 'down' && isCandidate(id))
   const [highest] = live.toSorted((a, b) => b.context.id - a.context.id)
-  const win = run.notes(...WINNING_NOTES).findLast((note) => note.at <= at && note.node !== highest?.id)
+  const win = run
+    .notes(...WINNING_NOTES)
+    .findLast((note) => note.at <= at && note.node !== highest?.id && isCandidate(note.node))
   if (!win || !highest) return undefined
+  const wasDown = run.serversAt(win.at).some(({ id, up }) => id === highest.id && up === 'down')
+  if (wasDown) return undefined
 
   const cause = describeObstacle(win.node, [highest.id], win.at, context)
   const suffix = cause ? `: ${cause}` : ', which looks like a crash'
@@ -179,6 +192,11 @@ function findAgreement(context: Context): Result | undefined {
 
   const last = run.notes(...DECIDING_NOTES).at(-1)
   const [lost] = run.undelivered
+  const { action } = context
+  if (!last && !lost && action.do === 'crash' && context.config.algorithm === 'bully') {
+    const text = `no node has noticed that ${names(action.node)} has crashed, because none has sent it a message`
+    return { kind: 'no-effect-yet', at: from, text }
+  }
   if (!(last || lost) || running.some((node) => node.context.elected !== winner.context.id)) return undefined
 
   const at = Math.max(last?.at ?? from, lost?.at ?? from)
@@ -193,14 +211,20 @@ function findAgreement(context: Context): Result | undefined {
   return { kind: isRepair ? 'recovered' : 'tolerated', at, text }
 }
 
-/** Describes the election in which a message was dropped, if a restart then begins another election. */
+/** Describes the election in which a message was lost or delayed, if a restart then begins another election. */
 function explainLossBeforeRestart(context: Context): string | undefined {
-  const { run, action, names } = context
-  const dropped = run.undelivered.find(({ why }) => why === 'dropped')
+  const { run, previous, isRepair, names } = context
   const [restart] = run.notes('recovers')
-  if (action.do !== 'drop' || !dropped || !restart) return undefined
+  if (isRepair || !restart) return undefined
 
-  const loss = describeLoss(dropped, context)
+  const isLostAnyway = ({ from, to, why }: UndeliveredMessage) =>
+    previous.undelivered.some((other) => other.from === from && other.to === to && other.why === why)
+  const lost = run.undelivered.find((message) => message.at < restart.at && !isLostAnyway(message))
+  const stall = run.events.filter((event) => event.kind === 'stall').find(({ at }) => at < restart.at)
+  const wait = stall && `a message from ${names(stall.messageId.from)} to ${names(stall.node)} had to wait`
+  const loss = describeDelay(restart.at, context) ?? (lost ? describeLoss(lost, context) : wait)
+  if (!loss) return undefined
+
   const running = getRunningServers(restart.at - 1, context)
   const [highest] = running.toSorted((a, b) => b.context.id - a.context.id)
   const unaware = running.flatMap(({ id, context: node }) => (node.elected === highest?.context.id ? [] : id))
@@ -221,7 +245,7 @@ function explainAgreement({ run, config, action, from, names }: Context): string
       : 'that id gets around the whole ring'
   }
 
-  const [restart] = run.notes('recovers')
+  const restart = run.notes('recovers').at(-1)
   if (restart) return `${names(restart.node)} starts an election when it restarts`
 
   const isCoordinator = (id: string, at: Micros) =>

@@ -1,9 +1,14 @@
 import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeSlowLink, describeStopped, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
+import {
+  describeObstacle,
+  describeSlowLink,
+  describeStopped,
+  describeUnreachable,
+} from '../../../core/protocol-kit/results/causes.ts'
 import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import { findNextArrival, getDropped } from '../../../core/protocol-kit/results/messages.ts'
-import { findNoteBeforeResult, getNewNotes } from '../../../core/protocol-kit/results/notes.ts'
+import { findNoteBeforeResult, getNewNotes, getNotesUntil, getPeers } from '../../../core/protocol-kit/results/notes.ts'
 import type { State } from './server.ts'
 import type { Config } from './spec.ts'
 
@@ -33,14 +38,19 @@ export const results: ResultRules<State, Config> = {
 /** Says whether a suspicion is correct. */
 function describeSuspect(monitor: NodeId, peer: NodeId, at: Micros, context: Context): string {
   const isDown = context.run.serversAt(at).some(({ id, up }) => id === peer && up === 'down')
-  if (isDown) return `The suspicion is correct: ${context.names(peer)} has crashed.`
-  const obstacle = describeUnreachable(monitor, [peer], at, context) ?? describeSlowLink(at, context)
+  if (isDown) return `The suspicion is correct: ${describeStopped([peer], at, context)}.`
+  const obstacle = describeObstacle(monitor, [peer], at, context) ?? describeSlowLink(at, context)
   return `The suspicion is false: ${obstacle ?? 'the node was only silent for longer than the timeout'}, and a timeout cannot tell that from a crash.`
 }
 
+const DECLARATION_NOTES = ['dropped', 'droppedAfterProbe']
+
 function findDeclaration(context: Context): Result | undefined {
   const { names } = context
-  const [note] = getNewNotes(context, 'dropped', 'droppedAfterProbe')
+  // A node that is declared dead without the user's faults too says less about them.
+  const expected = getPeers(context.healthy.notes(...DECLARATION_NOTES))
+  const notes = getNewNotes(context, ...DECLARATION_NOTES)
+  const note = notes.find(({ values }) => !expected.includes(String(values['peer']))) ?? notes[0]
   if (!note) return undefined
   const { node, at, values } = note
   const peer = String(values['peer'])
@@ -126,6 +136,13 @@ function findTolerance(context: Context): Result | undefined {
       at: next.at,
       text: `every heartbeat renews the lease, so ${names(dropped.to)} gets the next renewal in time`,
     }
+
+  const { delayed } = context
+  if (delayed?.message.type === 'beat') {
+    const text = `${names(delayed.from)}’s late heartbeat causes no suspicion, because the monitor gets one within its timeout of ${config.timeoutMs} ms`
+    const isSuspected = getPeers(getNotesUntil(delayed.at, context, ...DECLARATION_NOTES)).includes(delayed.from)
+    if (!isSuspected) return { kind: 'tolerated', at: delayed.at, text }
+  }
 
   const at = from + msToMicros(config.timeoutMs)
   if (at > run.to) return undefined

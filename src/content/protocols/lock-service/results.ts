@@ -50,7 +50,9 @@ function findFencedRequest(context: Context): Result | undefined {
 function findExpiry(context: Context): Result | undefined {
   const [note] = getNewNotes(context, 'ranOut')
   if (!note || context.isRepair || isClockFault(context)) return undefined
-  const text = `no release arrives from ${context.names(String(note.values['client']))}, but the lock is a lease, so it expires and is free again`
+  const client = String(note.values['client'])
+  const isLate = context.delayed?.from === client && context.delayed.message.type === 'release'
+  const text = `no release arrives from ${context.names(client)}${isLate ? ' in time' : ''}, but the lock is a lease, so it expires and is free again`
   return { kind: 'tolerated', at: note.at, text }
 }
 
@@ -77,7 +79,7 @@ function explainTwoHolders({ fact, nodes, at }: ComparedResult, context: Context
   const former = expiry ? String(expiry.values['client']) : nodes.find((id) => hasOutlivedLease(id, at - 1, context))
   if (former === undefined) return { text: belief }
 
-  const detail = refusal ? describeFencing(refusal, context) : describeProtection(context)
+  const detail = refusal?.values['client'] === former ? describeFencing(refusal, context) : describeProtection(context)
   return { text: `${belief}, because ${names(former)}’s lease expired unnoticed`, detail }
 }
 
@@ -118,7 +120,7 @@ function explainFailure(result: ComparedResult, context: Context): Partial<Resul
 
   const last = undelivered.findLast(({ message }) => message.type !== 'release')
   const lost = undelivered.find(({ message }) => message.type === last?.message.type)
-  if (!lost) return undefined
+  if (!lost || (result.kind === 'rejected' && lost.at < context.from)) return undefined
 
   const { at, message } = lost
   const need = NEEDS[message.type]

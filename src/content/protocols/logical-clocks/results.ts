@@ -1,8 +1,10 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import type { TraceEventOf } from '../../../core/engine/trace.ts'
 import { describeObstacle, describeWipe } from '../../../core/protocol-kit/results/causes.ts'
 import { getTarget, isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import { findLongestLasting } from '../../../core/protocol-kit/results/lasting.ts'
+import { findNoteAtArrival, measureLateness } from '../../../core/protocol-kit/results/notes.ts'
 import { countWithNoun } from '../../../lib/format-text.ts'
 import {
   formatVector,
@@ -27,7 +29,7 @@ export const results: ResultRules<State, Config> = {
 
   find(context) {
     const recovery = context.config.checkpointing === 'off' ? undefined : findRecoveryResult(context)
-    const result = recovery ?? findMessageResult(context)
+    const result = recovery ?? findDelayedReceipt(context) ?? findMessageResult(context)
     return result ? [result] : []
   },
 
@@ -58,8 +60,47 @@ function findMessageResult(context: Context): Result | undefined {
   if (!receipt) return undefined
 
   const { message: name, calculation } = receipt.values
+  const rollback = run.notes('rollsBack').find(({ values }) => values['message'] === name)
+  if (rollback)
+    return { kind: isRepair ? 'recovered' : 'tolerated', at: rollback.at, text: describeRollback(rollback, context) }
+
   const fact = `${names(receipt.node)} receives ${name}${calculation ? ` and computes ${calculation}` : ''}`
   return { kind: isRepair ? 'recovered' : 'tolerated', at: receipt.at, text: `${fact}. ${describeRule(context)}` }
+}
+
+/** A delay matters only if it changes the order of the receiver's events. */
+function findDelayedReceipt(context: Context): Result | undefined {
+  const { run, previous, config, names } = context
+  const receipt = findNoteAtArrival(context, 'receives', 'receivesTimed')
+  if (!receipt) return undefined
+
+  const { node, at, values } = receipt
+  const { message: name, calculation } = values
+  const getEarlierEvents = (side: Context['run'], time: Micros) => {
+    const events = side.serversAt(time).find(({ id }) => id === node)?.context.disk.events ?? []
+    return events.slice(
+      0,
+      Math.max(
+        0,
+        events.findLastIndex(({ received }) => received?.message === name),
+      ),
+    )
+  }
+  const usual = previous.notes(receipt.note).find((note) => note.node === node && note.values['message'] === name)
+  const usualNames = getEarlierEvents(previous, usual?.at ?? at).map((event) => event.name)
+  const passed = getEarlierEvents(run, at).flatMap((event) => (usualNames.includes(event.name) ? [] : event.name))
+
+  const fact = `${names(node)} receives ${name}`
+  const computes = calculation ? ` and computes ${calculation}` : ''
+  if (config.clock === 'none') return { kind: 'tolerated', at, text: `${fact} late, but a delay alone makes no orphan` }
+  if (!usual || passed.length === 0)
+    return { kind: 'tolerated', at, text: `${fact}${computes}. ${describeRule(context)}` }
+  return {
+    kind: 'different-result',
+    at,
+    text: `${fact} only after its event ${passed.at(-1)}${computes}`,
+    detail: 'Timestamps depend on the order of events, and the delay has changed that order.',
+  }
 }
 
 function describeMissingMessage(receiver: string, message: Extract<Message, { type: 'msg' }>, { config }: Context) {
@@ -113,12 +154,43 @@ function describeOrphans(at: Micros, context: Context): readonly string[] {
   )
 }
 
+function describeRollback({ node, values }: TraceEventOf<'note'>, { names }: Context): string {
+  const { from: sender, message, restored } = values
+  const cause = `${names(String(sender))} has undone the send of ${message}`
+  return `${cause}, so ${names(node)} rolls back to ${restored} to remove that orphan from the recovery line`
+}
+
+/** Says what the receiver does with a delayed ROLLBACK, or with a delayed message whose send has been undone. */
+function findDelayedRecovery(context: Context): Result | undefined {
+  const { names } = context
+  const note = findNoteAtArrival(context, 'discards', 'rollsBack', 'hasNoOrphan')
+  if (!note) return undefined
+
+  const { at, values } = note
+  const [receiver, sender] = [names(note.node), names(String(values['from']))]
+  if (note.note === 'hasNoOrphan')
+    return {
+      kind: 'tolerated',
+      at,
+      text: `${receiver} has no orphan from ${sender}, so the late ROLLBACK undoes nothing`,
+    }
+  if (note.note === 'discards') {
+    const text = `${receiver} discards the late ${values['message']}, because it already knows that ${sender} has undone its send`
+    return { kind: 'tolerated', at, text, detail: `So ${values['message']} does not become an orphan.` }
+  }
+
+  const lateness = measureLateness(note, 'message', context)
+  const text = `${receiver} keeps the orphan ${values['message']} until ${sender}’s delayed ROLLBACK arrives, and then rolls back to ${values['restored']}`
+  return { kind: lateness?.kind ?? 'tolerated', at, text }
+}
+
 function findRecoveryResult(context: Context): Result | undefined {
   const { run, action, from, names } = context
   const orphan = findLongestLasting(context, (at) => describeOrphans(at, context))
   if (orphan) return { kind: 'blocked', ...orphan }
 
   if (action.do === 'wipe') return describeLostCheckpoints(action.node, context)
+  if (context.delayed) return findDelayedRecovery(context)
 
   const target = getTarget(context)
   const restore = run.notes('restores').find(({ node }) => node === target)
@@ -126,12 +198,7 @@ function findRecoveryResult(context: Context): Result | undefined {
   const at = run.notes('restores', 'rollsBack', 'hasNoOrphan').at(-1)?.at ?? from
   const kind = context.isRepair ? 'recovered' : 'tolerated'
 
-  if (rollback && (restore || context.isRepair)) {
-    const { from: sender, message, restored } = rollback.values
-    const cause = `${names(String(sender))} has undone the send of ${message}`
-    const text = `${cause}, so ${names(rollback.node)} rolls back to ${restored} to remove that orphan from the recovery line`
-    return { kind, at, text }
-  }
+  if (rollback && (restore || context.isRepair)) return { kind, at, text: describeRollback(rollback, context) }
   if (restore && !isClockFault(context)) {
     const text = `${names(restore.node)} restarts from ${restore.values['restored']}. No running process has an orphan message, so no other rolls back`
     return { kind, at, text, detail: `${names(restore.node)} loses ${restore.values['events']}.` }

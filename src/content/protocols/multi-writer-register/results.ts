@@ -38,6 +38,7 @@ export const results: ResultRules<State, Config> = {
         return explainUnreachableReplica(result, context) ?? explainCutOffClient(result, context)
       case 'outcome-unknown':
         // A replica responds without the others, so their lost messages do not make it late.
+        if (context.delayed) return undefined
         return result.request?.late && (explainSlowLink(result, 'the response comes too late', context) ?? result.fact)
       case 'diverged':
         return `${result.fact}, because a replica acknowledges a write without waiting for the others, and replication between them fails`

@@ -1,6 +1,11 @@
 import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
 import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeUnreachable, describeWrongClock } from '../../../core/protocol-kit/results/causes.ts'
+import {
+  describeDelay,
+  describeLossCause,
+  describeUnreachable,
+  describeWrongClock,
+} from '../../../core/protocol-kit/results/causes.ts'
 import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import { getMessageName, getMissingMessages, type Config, type State } from './protocol.ts'
 
@@ -50,7 +55,10 @@ function describeMissing({ id, context: general }: General, at: Micros, context:
   const lost = run.undelivered.findLast((message) => message.to === id && message.at <= at && message.why === 'dropped')
   const cause = describeUnreachable(id, [general.other], at, context)
   if (lost && !cause) return `${names(general.other)}’s ${name} to ${names(id)} was lost`
-  return `${names(id)} did not get ${name} before dawn${cause ? ` (${cause})` : ''}`
+  const missed = context.history.undelivered.findLast((message) => message.to === id && message.why !== 'dropped')
+  const delay = context.delayed?.to === id && context.delayed.at > at ? describeDelay(at, context) : undefined
+  const obstacle = cause ?? delay ?? (missed && missed.at <= at ? describeLossCause(missed, context) : undefined)
+  return `${names(id)} did not get ${name} before dawn${obstacle ? ` (${obstacle})` : ''}`
 }
 
 /** A disagreement between two running generals is left to the checker. */

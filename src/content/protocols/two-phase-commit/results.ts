@@ -1,6 +1,7 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import {
+  describeDelay,
   describeLossCause,
   describeSlowLink,
   describeStopped,
@@ -9,7 +10,7 @@ import {
 import { getDriftPpm, isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
 import { findNextArrival, getDropped, getField } from '../../../core/protocol-kit/results/messages.ts'
-import { getNewNotes } from '../../../core/protocol-kit/results/notes.ts'
+import { findNoteAtArrival, getNewNotes, measureLateness } from '../../../core/protocol-kit/results/notes.ts'
 import { explainUnmetNeed } from '../../../core/protocol-kit/results/requests.ts'
 import { plural } from '../../../lib/format-text.ts'
 import { findRecord } from './disk.ts'
@@ -25,7 +26,7 @@ export const results: ResultRules<State, Config> = {
       : 'three-phase commit uses clocks for timeouts, which it treats as crashes, and no timeout has changed an outcome so far',
 
   find(context) {
-    const finders = [findInDoubt, findTakeover, findLateDecision, findResentCommit, findLateCrash]
+    const finders = [findInDoubt, findTakeover, findLateDecision, findDelayedDecision, findResentCommit, findLateCrash]
     return finders.flatMap((find) => find(context) ?? [])
   },
 
@@ -36,7 +37,7 @@ export const results: ResultRules<State, Config> = {
       case 'rejected':
         return explainAbort(result, context)
       case 'tolerated':
-        return findLateCrash(context) ? null : explainCommit(result, context)
+        return (findLateCrash(context) ?? findDelayedDecision(context)) ? null : explainCommit(result, context)
       case 'delayed':
       case 'recovered':
         return explainCommit(result, context)
@@ -129,6 +130,22 @@ function findLateDecision({ run, from, isRepair, names }: Context): Result | und
   return { kind: isRepair ? 'recovered' : 'delayed', at: note.at, text }
 }
 
+/** Finds a participant that stays in doubt for longer because the decision is delayed, or a delayed acknowledgement. */
+function findDelayedDecision(context: Context): Result | undefined {
+  const { delayed, names } = context
+  if (delayed?.message.type === 'done') {
+    const text = `the decision was already made, so a late acknowledgement from ${names(delayed.from)} cannot change it`
+    return { kind: 'tolerated', at: delayed.at, text }
+  }
+
+  const note = findNoteAtArrival(context, 'obeysCommit', 'obeysAbort')
+  const lateness = note && measureLateness(note, 'txn', context)
+  if (!delayed || !note || !lateness) return undefined
+  const doubt = `${names(note.node)} stays in doubt about T${note.values['txn']} and keeps its lock`
+  const text = `${doubt} until ${names(delayed.from)}’s delayed decision arrives`
+  return { kind: lateness.kind, at: note.at, text, detail: `${names(note.node)} releases its lock ${lateness.later}.` }
+}
+
 function findResentCommit(context: Context): Result | undefined {
   const dropped = getDropped(context)
   const next = dropped?.message.type === 'done' ? findNextArrival(dropped, context) : undefined
@@ -207,7 +224,9 @@ function explainAbort(result: ComparedResult, context: Context): Partial<Result>
     return { text: `${abort}, and ${names(String(bank))} votes no${reason}` }
   }
   const [lost] = result.undelivered
-  const detail = lost ? describeLossCause(lost, context) : describeSlowLink(note.at, context)
+  const detail = lost
+    ? describeLossCause(lost, context)
+    : (describeDelay(note.at, context) ?? describeSlowLink(note.at, context))
   const isEarly = detail === undefined && getDriftPpm(note.node, note.at, context) > 0
   const timeout = isEarly ? 'its fast clock made it stop' : 'it timed out'
   const text = `${abort}, and ${timeout} waiting for ${names(...String(banks).split(' and '))}`
@@ -221,6 +240,7 @@ function explainCommit(result: ComparedResult, context: Context): string | undef
 
   if (note.note === 'commitsUnacked' || note.note === 'commitsOnMajority')
     return `${fact}: every participant voted yes, so ${context.names(note.node)} commits once it times out waiting for an ACK`
+  if (kind === 'tolerated' && context.delayed) return undefined
   if (kind === 'delayed') {
     const slowLink = describeSlowLink(at, context)
     return slowLink && `${fact}: the coordinator must wait for every participant, and ${slowLink}`

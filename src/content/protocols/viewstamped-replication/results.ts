@@ -1,6 +1,7 @@
-import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import { describeDelay } from '../../../core/protocol-kit/results/causes.ts'
 import { explainWithLeader, withGuarantee, type LeaderAlgorithm } from '../../../core/protocol-kit/results/leader.ts'
-import { getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
+import { getNotesUntil, measureLateness } from '../../../core/protocol-kit/results/notes.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { plural } from '../../../lib/format-text.ts'
 import { getStatus, type State } from './server.ts'
@@ -14,6 +15,8 @@ export const results: ResultRules<State> = {
       'but cannot corrupt the log',
       config.rules,
     ),
+
+  find: (context) => (context.delayed ? findDelayedStep(context) : []),
 
   explain(result, context) {
     if (result.kind === 'lost-write') return explainLostWrite(result, context)
@@ -68,6 +71,24 @@ function describeViewstampedReplication(context: Context): LeaderAlgorithm<State
         : `a replica that is behind gets the missing operations from the primary, ${names(id)}`
     },
   }
+}
+
+const STEPS: Readonly<Record<string, string>> = {
+  startsView: 'starts the new view',
+  entersView: 'enters the new view',
+  recovers: 'finishes its recovery',
+}
+
+/** Finds a view change or a recovery that waits for the delayed message. No request may show that. */
+function findDelayedStep(context: Context): readonly Result[] {
+  for (const note of context.run.notes(...Object.keys(STEPS))) {
+    const lateness = measureLateness(note, 'view', context)
+    const delay = describeDelay(note.at, context)
+    if (lateness?.kind !== 'delayed' || !delay) continue
+    const text = `${context.names(note.node)} ${STEPS[note.note]} ${lateness.later}, because ${delay}`
+    return [{ kind: 'delayed', at: note.at, text }]
+  }
+  return []
 }
 
 function explainLostWrite({ fact, at }: ComparedResult, { action, from, names }: Context): string | undefined {

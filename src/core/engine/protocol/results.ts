@@ -93,6 +93,16 @@ export interface UndeliveredMessage {
   readonly why: MessageLossReason | 'waiting'
 }
 
+/** A message that the user has held for some time, and that then arrived. */
+export interface DelayedMessage extends Pick<UndeliveredMessage, 'from' | 'to' | 'message' | 'send'> {
+  /** Its name in a sentence: `S1’s ACK to S2`. */
+  readonly name: string
+  /** The time at which it would have arrived. */
+  readonly dueAt: Micros
+  /** The time at which it arrived. */
+  readonly at: Micros
+}
+
 /** A run from a fault until its consequences are over, if the user does nothing more. */
 export interface ObservedRun<S = unknown> {
   readonly events: readonly TraceEvent[]
@@ -116,6 +126,14 @@ export interface ResultContext<S = unknown, C = Config> {
   readonly run: ObservedRun<S>
   /** The run with the same requests, but without any of the user's faults and repairs. */
   readonly healthy: ObservedRun<S>
+  /** The run without only the latest action. It is `healthy` if there is no other. */
+  readonly previous: ObservedRun<S>
+  /** The run from the user's first fault on. Unlike `run`, it has the causes that precede `action`. */
+  readonly history: ObservedRun<S>
+  /** The message that `action` has delayed. */
+  readonly delayed: DelayedMessage | undefined
+  /** One second of playback. A shorter delay counts as tolerated. */
+  readonly second: Micros
   /** Lists nodes by name: `S1, S2 and S3`, `the bank`. */
   readonly names: (...ids: readonly NodeId[]) => string
   /** Formats a request without its client: `x = 2`, `“read x”`. */

@@ -4,7 +4,10 @@ import type { Micros, NodeId } from '../../engine/protocol.ts'
 import type { UndeliveredMessage } from '../../engine/protocol/results.ts'
 import type { Context } from './context.ts'
 
-/** Describes the faults that a run shows. Each function returns a clause, or `undefined` if there is no such fault. */
+/**
+ * Describes the faults that a run shows. Each function returns a clause, or `undefined` if there is no such fault. A
+ * fault that the run repairs is in the past tense, because the sentence stays after the repair.
+ */
 
 type LinkEnds = Pick<UndeliveredMessage, 'from' | 'to'>
 
@@ -13,11 +16,14 @@ type LinkEnds = Pick<UndeliveredMessage, 'from' | 'to'>
 /** Returns `S2 has crashed` or `S2 and S3 are paused`, for those of `ids` that are not running. */
 export function describeStopped(ids: readonly NodeId[], at: Micros, { run, names }: Context): string | undefined {
   const states = run.worldAt(at).nodes.flatMap(({ state }) => (ids.includes(state.id) ? state : []))
+  const runsAgain = (id: NodeId) => run.worldAt(run.to).nodes.some(({ state }) => state.id === id && state.up === 'up')
 
   const crashed = states.flatMap(({ id, up }) => (up === 'down' ? id : []))
+  if (crashed.some(runsAgain)) return `${names(...crashed)} ${plural(crashed.length, 'was', 'were')} down`
   if (crashed.length > 0) return `${names(...crashed)} ${plural(crashed.length, 'has', 'have')} crashed`
 
   const paused = states.flatMap(({ id, up }) => (up === 'paused' ? id : []))
+  if (paused.some(runsAgain)) return `${names(...paused)} ${plural(paused.length, 'was', 'were')} paused`
   return paused.length > 0 ? `${names(...paused)} ${plural(paused.length, 'is', 'are')} paused` : undefined
 }
 
@@ -52,13 +58,16 @@ export function describeUnreachable(
   if (stopped) return stopped
 
   const world = run.worldAt(at)
+  const isHealed = (id: NodeId) => areConnected(run.worldAt(run.to), node, id)
   const separated = peers.filter((id) => !areConnected({ sides: world.sides, links: [] }, node, id))
-  if (separated.length > 0) return `a partition separates ${names(node)} from ${names(...separated)}`
+  const separates = separated.some(isHealed) ? 'separated' : 'separates'
+  if (separated.length > 0) return `a partition ${separates} ${names(node)} from ${names(...separated)}`
 
   const peer = peers.find((id) => !areConnected(world, node, id))
   if (peer === undefined) return undefined
   const cuts = world.links.filter((link) => link.cut && isBetween(link, node, peer))
-  return `the link between ${names(node, peer)} is cut${cuts.length === 1 ? ' in one direction' : ''}`
+  const direction = cuts.length === 1 ? ' in one direction' : ''
+  return `the link between ${names(node, peer)} ${isHealed(peer) ? 'was' : 'is'} cut${direction}`
 }
 
 const isBetween = ({ from, to }: LinkEnds, a: NodeId, b: NodeId): boolean =>
@@ -88,6 +97,11 @@ export function describeLoss(
   return why === 'waiting' ? `${subject} did not reach ${names(to)}` : `${subject} to ${names(to)} was lost`
 }
 
+/** Returns `S1’s ACK to S2 is delayed`, if the latest action has delayed a message that was due by `at`. */
+export function describeDelay(at: Micros, { delayed }: Context): string | undefined {
+  return delayed && delayed.dueAt <= at ? `${delayed.name} is delayed` : undefined
+}
+
 /** Returns the fault of a node or a link that stopped a message, or else that the message was lost. */
 export function describeLossCause(lost: UndeliveredMessage, context: Context): string {
   const { from, to, at, why } = lost
@@ -99,13 +113,16 @@ export function describeLossCause(lost: UndeliveredMessage, context: Context): s
   )
 }
 
-/** Returns why `node` lacks a message from `peers`: they are unreachable, or a message was lost. */
+/** Returns why `node` lacks a message from `peers`: they are unreachable, or a message was lost or delayed. */
 export function describeObstacle(node: NodeId, peers: readonly NodeId[], at: Micros, context: Context) {
   const lost = context.run.undelivered.find(
     ({ from, to, at: lostAt }) =>
       lostAt <= at && ((from === node && peers.includes(to)) || (to === node && peers.includes(from))),
   )
-  return describeUnreachable(node, peers, at, context) ?? (lost && describeLoss(lost, context))
+  const { delayed } = context
+  const isDelayed = delayed && peers.some((peer) => isBetween(delayed, node, peer))
+  const delay = isDelayed ? describeDelay(at, context) : undefined
+  return describeUnreachable(node, peers, at, context) ?? (lost ? describeLoss(lost, context) : delay)
 }
 
 /** Like `describeObstacle`, but omits a cut that has stopped no message. What `node` lacks was then lost before the cut. */
@@ -120,7 +137,7 @@ export function describeActiveObstacle(node: NodeId, peers: readonly NodeId[], a
 export function describeTimeoutCause(
   { watcher, peer, signal }: { readonly watcher: NodeId; readonly peer: NodeId; readonly signal: string },
   at: Micros,
-  { run, names }: Context,
+  { run, delayed, names }: Context,
 ): string | undefined {
   const { nodes, links } = run.worldAt(at)
   const getNode = (id: NodeId) => nodes.find(({ state }) => state.id === id)
@@ -130,7 +147,8 @@ export function describeTimeoutCause(
   if (up !== 'up') return `${name} ${up === 'paused' ? 'is paused' : 'crashed'}`
   if (run.events.some((event) => event.kind === 'start' && event.node === peer && event.at <= at))
     return `${name} restarted`
-  if (run.undelivered.some((message) => message.from === peer && message.to === watcher && message.at <= at))
+  const isOverdue = delayed?.from === peer && delayed.to === watcher && delayed.dueAt <= at && delayed.at > at
+  if (isOverdue || run.undelivered.some((lost) => lost.from === peer && lost.to === watcher && lost.at <= at))
     return `${name}’s ${signal} did not reach ${watcherName} in time`
   if (links.some(({ from, to, slowUs }) => from === peer && to === watcher && slowUs > 0))
     return `the slow link delayed ${name}’s ${signal}`

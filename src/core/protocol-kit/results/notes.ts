@@ -1,5 +1,5 @@
 import type { Micros, NodeId } from '../../engine/protocol.ts'
-import type { ComparedResult } from '../../engine/protocol/results.ts'
+import type { ComparedResult, ResultKind } from '../../engine/protocol/results.ts'
 import type { TraceEventOf } from '../../engine/trace.ts'
 import type { Context } from './context.ts'
 
@@ -30,6 +30,24 @@ export function getNewNotes({ run, healthy }: Context, ...names: readonly string
   const toKey = ({ node, note, at }: Note) => `${node} ${note} ${at}`
   const expected = new Set(healthy.notes(...names).map(toKey))
   return run.notes(...names).filter((note) => !expected.has(toKey(note)))
+}
+
+/** Returns a note of the step in which the delayed message arrives. */
+export const findNoteAtArrival = ({ run, delayed }: Context, ...names: readonly string[]): Note | undefined =>
+  run.notes(...names).find(({ node, at }) => node === delayed?.to && at === delayed.at)
+
+/**
+ * Compares a note with the one that its node writes without the latest action. Returns the kind of result, and
+ * `40 ms later than without this fault`. Returns `undefined` if the note is not later.
+ */
+export function measureLateness(note: Note, key: string, { previous, second, formatDuration }: Context) {
+  const usual = previous
+    .notes(note.note)
+    .find(({ node, values }) => node === note.node && values[key] === note.values[key])
+  const lateness = note.at - (usual ?? note).at
+  if (lateness <= 0) return undefined
+  const kind: ResultKind = lateness < second ? 'tolerated' : 'delayed'
+  return { kind, later: `${formatDuration(lateness)} later than without this fault` }
 }
 
 /** Returns the `peer` value of each note. */

@@ -25,13 +25,19 @@ const DUPLICATED_CLIENT_MESSAGES: Readonly<Record<string, string>> = {
   redirect: 'a client ignores a second response to the same request',
 }
 
-/** Explains a tolerated drop or duplicate, or a fault of a link that carries no messages. */
+/** Explains a tolerated drop, delay or duplicate, or a fault of a link that carries no messages. */
 export function explainToleratedMessage(
   { fact, at }: Pick<ComparedResult, 'fact' | 'at'>,
   context: Context,
   { lost, duplicated }: MessageReasons,
 ): Partial<Result> | undefined {
-  const { action, run, names, formatMessage } = context
+  const { action, run, delayed, names, formatMessage } = context
+  if (delayed) {
+    // Work that is complete before the message arrives would also survive its loss.
+    const reason = at < delayed.at ? lost[delayed.message.type] : undefined
+    const text = `${delayed.name} is delayed, but ${reason}`
+    return reason === undefined ? {} : { text, detail: fact }
+  }
   if (action.do !== 'drop' && action.do !== 'duplicate' && action.do !== 'cut' && action.do !== 'slowLink')
     return undefined
 

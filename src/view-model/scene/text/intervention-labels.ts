@@ -10,7 +10,9 @@ import { getIdLabel } from '../../../core/engine/protocol/labels.ts'
 import { toggleFaultLabels } from './toggle-fault-labels.ts'
 import { formatRequest } from './requests.ts'
 
-const formatMs = (ms: number) => (Math.abs(ms) >= 1000 ? `${ms / 1000} s` : `${ms} ms`)
+const formatMs = (ms: number) => (Math.abs(ms) >= 1000 ? `${Number((ms / 1000).toFixed(6))} s` : `${ms} ms`)
+/** A dragged duration has more digits than are worth reading. */
+const roundDuration = (ms: number) => (ms < 100 ? Number(ms.toPrecision(3)) : Math.round(ms))
 const formatSignedMs = (ms: number) => `${ms < 0 ? '−' : '+'}${formatMs(Math.abs(ms))}`
 
 const lifecycleLabels = {
@@ -107,7 +109,7 @@ export function describeIntervention(intervention: Intervention, plan: RunPlan):
       const message = formatMessageTarget(intervention, plan)
       return intervention.forMs === undefined
         ? `Hold ${message}`
-        : `Hold ${message} for ${formatMs(intervention.forMs)}`
+        : `Hold ${message} for ${formatMs(roundDuration(intervention.forMs))}`
     }
     case 'op': {
       const request = formatRequest(withOpDefaults(intervention, plan.protocol), plan)

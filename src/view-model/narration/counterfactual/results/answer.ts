@@ -1,32 +1,18 @@
 import { isFault, type Intervention } from '../../../../core/engine/faults/interventions.ts'
 import { msToMicros, type Micros } from '../../../../core/engine/protocol.ts'
-import {
-  resultLabels,
-  type ComparedResult,
-  type Result,
-  type ResultKind,
-  type ResultRules,
-} from '../../../../core/engine/protocol/results.ts'
+import { resultLabels, type Result, type ResultRules } from '../../../../core/engine/protocol/results.ts'
 import { ignoreScenarioError } from '../../../../core/engine/scenario/errors.ts'
 import { getEditInterventions, type UserScriptEdit } from '../../../../core/engine/scenario/user-edits.ts'
-import { omit } from '../../../../lib/omit.ts'
 import { findSmallestSubset } from '../../../../lib/smallest-subset.ts'
 import type { Run } from '../../../../runtime/run.ts'
 import { humanizeIdsAndTimes, toSentence } from '../../../scene/text/event-sentences.ts'
 import { formatList, formatTime } from '../../../scene/text/format.ts'
 import { describeIntervention } from '../../../scene/text/intervention-labels.ts'
 import { createComparison, getUserActions, stopAfter, withoutEntries, type Comparison } from './comparison.ts'
-import { findHarmlessResult } from './harmless.ts'
-import { findMilestoneResults } from './milestones.ts'
-import { findRequestResults } from './requests.ts'
-import {
-  findDivergence,
-  findFailover,
-  findLostWrites,
-  findUnrelatedViolation,
-  findViolations,
-  getVerdict,
-} from './safety.ts'
+import { withDelayRemark } from './delay.ts'
+import { withRepairedFault } from './repair.ts'
+import { findUnrelatedViolation } from './safety.ts'
+import { findResults, formatResult, MILD_KINDS, selectResults, type FoundResult } from './selection.ts'
 import { describeWaiting, findFirstEffectTime, findNoOp } from './waiting.ts'
 
 /** A result as the page shows it. `text` is a whole sentence that begins with the result's name. */
@@ -40,9 +26,6 @@ export interface FaultAnswer {
   /** The end of the observed time. After it, the last result may no longer describe the run. */
   readonly until: Micros
 }
-
-/** A result of the comparison has the fields of `ComparedResult`. One that a protocol finds does not. */
-type FoundResult = Result & Partial<ComparedResult>
 
 /**
  * Returns what a fault or a repair of the user causes, by comparing the run with the same run without the user's faults.
@@ -60,7 +43,8 @@ export function findFaultAnswer(
     const noOp = findNoOp(edit, comparison)
     if (noOp) return { results: [toShownResult(noOp, comparison)], blamed: [], until }
 
-    const caused = selectResults(findResults(comparison), comparison)
+    const own = selectResults(findResults(comparison), comparison)
+    const caused = comparison.isRepair ? withRepairedFault(own, comparison) : withDelayRemark(own, comparison)
     // “Tolerated” would hide a violation that has another cause.
     const unrelated = caused.every(({ kind }) => MILD_KINDS.has(kind)) ? findUnrelatedViolation(comparison) : undefined
     const found = unrelated ? [unrelated] : caused
@@ -92,80 +76,6 @@ function showWaiting(first: Result | undefined, comparison: Comparison): readonl
       : { ...shown, text: shown.text.replace(resultLabels['no-effect-yet'], 'No result yet') }
   })
 }
-
-const finders = [
-  findLostWrites,
-  findViolations,
-  findFailover,
-  findRequestResults,
-  findMilestoneResults,
-  findDivergence,
-  findHarmlessResult,
-]
-
-/** Returns everything that the comparison and the protocol find, in the protocol's words. */
-function findResults(comparison: Comparison): readonly FoundResult[] {
-  const { rules } = comparison
-  const compared = finders.flatMap((find) => find(comparison))
-  const explained = compared.flatMap((result) => {
-    const change = rules?.explain?.(result, comparison)
-    if (change === null) return []
-    if (typeof change === 'string') return { ...result, text: change }
-    // A protocol that names the result also decides how severe it is, whatever the check guarantees.
-    return { ...(change?.kind ? omit(result, 'check') : result), ...change }
-  })
-  return [...(rules?.find?.(comparison) ?? []), ...explained]
-}
-
-const KINDS = Object.keys(resultLabels) as readonly ResultKind[]
-
-/** These say that nothing worse happens, so they are never shown before another result. */
-const MILD_KINDS: ReadonlySet<ResultKind> = new Set(['delayed', 'recovered', 'tolerated', 'no-effect-yet'])
-/** These are worth a second sentence beside a result that is not about clients. */
-const CLIENT_KINDS: ReadonlySet<ResultKind> = new Set(['blocked', 'rejected', 'outcome-unknown'])
-
-/** Returns a number that is lower for a more severe result. */
-function getRank({ kind, check, at, request, undelivered = [] }: FoundResult, { run }: Comparison): number {
-  // That a client reaches no server says least about the algorithm.
-  const isCutOff =
-    kind === 'blocked' &&
-    undelivered.length > 0 &&
-    undelivered.every(({ from, message }) => from === request?.client && message.type === 'request')
-  if (isCutOff) return KINDS.indexOf('diverged') + 0.25
-
-  // That the replicas diverge says more than that they lack a consistency which they never promised.
-  const isExpected = kind === 'violation' && check !== undefined && getVerdict(run, check, at)?.isNotGuaranteed
-  return isExpected ? KINDS.indexOf('diverged') + 0.5 : KINDS.indexOf(kind)
-}
-
-/** Returns the results that the page shows in turn: each is more severe than the one before, or updates it. */
-function selectResults(found: readonly FoundResult[], comparison: Comparison): readonly FoundResult[] {
-  const ranked = found.map((result) => ({ result, rank: getRank(result, comparison) }))
-  const worst = Math.min(...ranked.map(({ rank }) => rank))
-  const candidates = ranked
-    .filter(({ result, rank }) => rank === worst || !MILD_KINDS.has(result.kind))
-    .toSorted((a, b) => a.result.at - b.result.at || a.rank - b.rank)
-
-  const shown: FoundResult[] = []
-  let main: (typeof ranked)[number] | undefined
-  let client: FoundResult | undefined
-  for (const candidate of candidates) {
-    const { result, rank } = candidate
-    const isUpdate = rank === main?.rank && (result.kind === 'split-brain' || result.kind === 'lost-write')
-    const isMain = !main || rank < main.rank || isUpdate
-    const isFirstForClient = !client && CLIENT_KINDS.has(result.kind)
-    if (isMain) main = candidate
-    if (isFirstForClient) client = result
-    if (!main || !(isMain || (isFirstForClient && main.result.kind === 'failover'))) continue
-
-    const detail = main.result.kind === 'failover' && client ? formatResult(client) : main.result.detail
-    if (shown.at(-1)?.at === result.at) shown.pop()
-    shown.push({ ...main.result, at: result.at, ...(detail !== undefined && { detail }) })
-  }
-  return shown
-}
-
-const formatResult = ({ kind, text }: Result): string => toSentence(`${resultLabels[kind]}: ${text}`)
 
 function toShownResult(result: Result, { plan }: Comparison): ShownResult {
   const { kind, at, detail = '' } = result

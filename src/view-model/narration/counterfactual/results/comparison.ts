@@ -1,19 +1,20 @@
 import { isFaultOrRepair, isRepair, type Intervention } from '../../../../core/engine/faults/interventions.ts'
-import { msToMicros, type Micros, type NodeId } from '../../../../core/engine/protocol.ts'
+import { msToMicros, type Message, type Micros, type NodeId } from '../../../../core/engine/protocol.ts'
 import { getIdLabel } from '../../../../core/engine/protocol/labels.ts'
 import type {
   ComparedResult,
   ResultContext,
+  ResultKind,
   ResultRules,
   UndeliveredMessage,
 } from '../../../../core/engine/protocol/results.ts'
 import type { RunPlan } from '../../../../core/engine/plan.ts'
-import { getAddedInterventions } from '../../../../core/engine/scenario/user-edits.ts'
+import { getAddedInterventions, subtractInterventions } from '../../../../core/engine/scenario/user-edits.ts'
 import type { Run } from '../../../../runtime/run.ts'
 import { formatDuration } from '../../../scene/text/durations.ts'
 import { formatList, getNodeNameInSentence } from '../../../scene/text/format.ts'
 import { formatQuotedRequest } from '../../../scene/text/requests.ts'
-import { observeRun, type Observation } from './observed-run.ts'
+import { findDelayedMessage, observeRun, type Observation } from './observed-run.ts'
 
 /** A run after a fault or a repair, and the same run without the user's faults. */
 export interface Comparison extends ResultContext {
@@ -21,14 +22,14 @@ export interface Comparison extends ResultContext {
   readonly rules: ResultRules | undefined
   readonly run: Observation
   readonly healthy: Observation
-  /** The run without only the latest action. It is `healthy` if there is no other. */
   readonly previous: Observation
+  readonly history: Observation
   /** The deadline for work: the run with faults is expected to do what the other has done by then. */
   readonly dueAt: Micros
-  /** For a repair, the time of the first fault that was in force. Otherwise `from`. */
+  /** For a repair, the first fault that was in force. Otherwise `action`. */
+  readonly fault: Intervention
+  /** The time of `fault`. */
   readonly since: Micros
-  /** One second of playback. */
-  readonly second: Micros
 }
 
 /** Finds one kind of result. */
@@ -44,6 +45,16 @@ const MAX_OBSERVED_STEPS = 60_000
 
 export const getUserActions = (plan: RunPlan): readonly Intervention[] =>
   getAddedInterventions(plan).filter(isFaultOrRepair)
+
+/** Returns the user's actions. A user who moves the opening's crash also owns its restart, and the other way around. */
+function getOwnedActions(plan: RunPlan): readonly Intervention[] {
+  const added = getUserActions(plan)
+  const getTarget = (entry: Intervention) => ('node' in entry ? entry.node : undefined)
+  const moved = subtractInterventions(plan.authored.script, plan.script).filter(isFaultOrRepair).map(getTarget)
+  return plan.script.filter(
+    (entry) => added.includes(entry) || (isFaultOrRepair(entry) && moved.includes(getTarget(entry))),
+  )
+}
 
 export const withoutEntries = (run: Run, entries: readonly Intervention[]): Run =>
   run.edit(run.plan.script.filter((entry) => !entries.includes(entry)))
@@ -66,11 +77,17 @@ export function createComparison(start: Run, action: Intervention, rules: Result
   const to = simulateWithinBudget(start, lastAt, second)
   const dueAt = lastAt + Math.floor(((to - lastAt) * DUE_SECONDS) / OBSERVED_SECONDS)
 
-  const actions = getUserActions(plan)
+  const actions = getOwnedActions(plan)
+  const fault = isRepair(action) ? findRepairedFault(actions, action) : action
+  const firstAt = Math.min(from, ...actions.map(({ atMs }) => msToMicros(atMs)))
   const latest = actions.filter(({ atMs }) => atMs === action.atMs)
   const run = observeRun(start, from, to)
   const healthy = observeRun(withoutEntries(run.run, actions), from, to)
   const previous = latest.length === actions.length ? healthy : observeRun(withoutEntries(run.run, latest), from, to)
+
+  const names = (...ids: readonly NodeId[]) => formatList(sortNodes(ids, plan).map((id) => getNameInResult(id, plan)))
+  const formatMessage = ({ type }: Message) => getIdLabel(plan.protocol, 'messages', type)
+  const held = findDelayedMessage(run, action)
 
   return {
     action,
@@ -82,12 +99,15 @@ export function createComparison(start: Run, action: Intervention, rules: Result
     run,
     healthy,
     previous,
+    history: firstAt < from ? observeRun(run.run, firstAt, to) : run,
+    delayed: held && { ...held, name: `${names(held.from)}’s ${formatMessage(held.message)} to ${names(held.to)}` },
     dueAt,
-    since: isRepair(action) ? findRepairedFaultTime(actions, action) : from,
+    fault,
+    since: msToMicros(fault.atMs),
     second,
-    names: (...ids) => formatList(sortNodes(ids, plan).map((id) => getNameInResult(id, plan))),
+    names,
     formatRequest: ({ op }) => (op.txn ? 'the transaction' : formatQuotedRequest(op, plan)),
-    formatMessage: ({ type }) => getIdLabel(plan.protocol, 'messages', type),
+    formatMessage,
     formatDuration: (duration) => formatDuration(duration, plan.protocol),
   }
 }
@@ -119,8 +139,8 @@ function simulateWithinBudget({ timeline }: Run, from: Micros, second: Micros): 
   return Math.min(to, timeline.limitAt)
 }
 
-/** Returns the time of the fault that a repair ends: the last one of its node, or the first since the last heal. */
-function findRepairedFaultTime(actions: readonly Intervention[], repair: Intervention): Micros {
+/** Returns the fault that a repair ends: the last one of its node, or the first since the last heal. */
+function findRepairedFault(actions: readonly Intervention[], repair: Intervention): Intervention {
   const earlier = actions.slice(0, actions.indexOf(repair))
   const node = 'node' in repair ? repair.node : undefined
   const sinceHeal = earlier.slice(earlier.findLastIndex((entry) => entry.do === 'heal') + 1)
@@ -128,7 +148,7 @@ function findRepairedFaultTime(actions: readonly Intervention[], repair: Interve
     node === undefined
       ? sinceHeal.find((entry) => !('node' in entry))
       : earlier.findLast((entry) => 'node' in entry && entry.node === node)
-  return msToMicros((fault ?? repair).atMs)
+  return fault ?? repair
 }
 
 function sortNodes(ids: readonly NodeId[], { nodes }: RunPlan): readonly NodeId[] {
@@ -137,7 +157,7 @@ function sortNodes(ids: readonly NodeId[], { nodes }: RunPlan): readonly NodeId[
 }
 
 /** Returns `S2’s AppendEntries did not reach S1 and S3`, for the first message and those like it. */
-function describeUndelivered(messages: readonly UndeliveredMessage[], { names, formatMessage }: Comparison) {
+export function describeUndelivered(messages: readonly UndeliveredMessage[], { names, formatMessage }: Comparison) {
   const [first] = messages
   if (!first) return undefined
   const alike = messages.filter(({ from, message }) => from === first.from && message.type === first.message.type)
@@ -147,14 +167,22 @@ function describeUndelivered(messages: readonly UndeliveredMessage[], { names, f
   return `${names(first.from)}’s ${formatMessage(first.message)} did not reach ${receivers}${remark}`
 }
 
-/** Creates a result whose reason is the first undelivered message. `conjunction` joins the two. */
+/** These compare the run with one that differs only in the latest action, so a delayed message is their cause. */
+const KINDS_OF_ACTION: ReadonlySet<ResultKind> = new Set(['delayed', 'different-result'])
+
+/** Creates a result whose reason is the first undelivered message, or a delayed one. `conjunction` joins the two. */
 export function createResult(
   result: Omit<ComparedResult, 'text' | 'undelivered'> & Partial<Pick<ComparedResult, 'undelivered'>>,
   comparison: Comparison,
   conjunction: 'because' | 'although' = 'because',
 ): ComparedResult {
   const undelivered = (result.undelivered ?? []).filter(({ at }) => at <= result.at)
-  const reason = describeUndelivered(undelivered, comparison)
+  const isOnlyFault = comparison.previous === comparison.healthy
+  const isCausedByAction =
+    KINDS_OF_ACTION.has(result.kind) || (isOnlyFault && result.request && conjunction === 'because')
+  const { delayed } = comparison
+  const isDelayed = isCausedByAction && delayed && delayed.dueAt <= result.at
+  const reason = isDelayed ? `${delayed.name} is delayed` : describeUndelivered(undelivered, comparison)
   return { ...result, undelivered, text: reason ? `${result.fact}, ${conjunction} ${reason}` : result.fact }
 }
 

@@ -1,9 +1,11 @@
-import type { ComparedResult } from '../../../../core/engine/protocol/results.ts'
+import type { ComparedResult, UndeliveredMessage } from '../../../../core/engine/protocol/results.ts'
+import type { OperationRecord } from '../../../../core/engine/world.ts'
 import { plural } from '../../../../lib/format-text.ts'
 import { createResult, getEvidenceTime, type Comparison, type ResultFinder } from './comparison.ts'
+import { describeWaitForDelayed, findRequestOfDelayed } from './delay.ts'
 import { describeMilestones, getMilestones } from './milestones.ts'
 import { findFirstTime } from './observed-run.ts'
-import { describeRequest, getRequests, hasResponse } from './requests.ts'
+import { describeRequest, findCounterpart, getRequests, hasLaterRequest, hasResponse } from './requests.ts'
 import { findMutualGaps, getGaps, getLostWrites, getVerdict, isSameGap, storesWrite } from './safety.ts'
 
 /** The results `tolerated` and `recovered`. Each needs work that the run has completed, so that it is never a guess. */
@@ -15,11 +17,22 @@ export const findHarmlessResult: ResultFinder = (comparison) => {
 
 type Work = Pick<ComparedResult, 'at' | 'fact' | 'nodes' | 'request' | 'note'>
 
-/** Returns the first request that succeeds, or else the first milestone. `at` is when all the work is complete. */
+/** Returns a request that gets no response without the repair, if none was added to show its effect. */
+function findUnblocked(requests: readonly OperationRecord[], comparison: Comparison) {
+  const { isRepair, previous } = comparison
+  if (!isRepair || hasLaterRequest(comparison)) return undefined
+  return requests.find((request) => {
+    const other = findCounterpart(request, previous)
+    return other && !hasResponse(other)
+  })
+}
+
+/** Returns a request that succeeds, or else the first milestone. `at` is when all the work is complete. */
 function findCompletedWork(comparison: Comparison): Work | undefined {
   const { run, from, dueAt } = comparison
   const requests = getRequests(comparison).filter(hasResponse)
-  const request = requests.find(({ outcome }) => outcome === 'ok')
+  const succeeded = requests.filter(({ outcome }) => outcome === 'ok')
+  const request = findRequestOfDelayed(succeeded, comparison) ?? findUnblocked(succeeded, comparison) ?? succeeded[0]
   if (request) {
     const at = request.returnedAt ?? from
     return { at, fact: `${describeRequest(request, comparison)} succeeds`, nodes: [request.client], request }
@@ -32,16 +45,19 @@ function findCompletedWork(comparison: Comparison): Work | undefined {
 const MAX_LOSS_WAIT_SECONDS = 5
 
 function findTolerance(comparison: Comparison): ComparedResult | undefined {
-  const { run, action, rules } = comparison
+  const { run, healthy, action, delayed, rules } = comparison
   const work = findCompletedWork(comparison)
   if (!work) return undefined
+  if (delayed)
+    return { ...work, kind: 'tolerated', text: describeWaitForDelayed(work, delayed, comparison), undelivered: [] }
 
   const isClockFault = action.do === 'skew' || action.do === 'drift'
+  const isLostAnyway = ({ from, to, why }: UndeliveredMessage) =>
+    why === 'lost'
+      ? action.do !== 'lossy'
+      : healthy.undelivered.some((other) => other.from === from && other.to === to && other.why === why)
   const undelivered = run.undelivered.filter(
-    ({ why, at }) =>
-      !isClockFault &&
-      (why !== 'lost' || action.do === 'lossy') &&
-      at <= work.at + MAX_LOSS_WAIT_SECONDS * comparison.second,
+    (lost) => !isClockFault && !isLostAnyway(lost) && lost.at <= work.at + MAX_LOSS_WAIT_SECONDS * comparison.second,
   )
   const at = Math.max(work.at, getEvidenceTime(undelivered, comparison))
   const result = createResult({ ...work, kind: 'tolerated', at, undelivered }, comparison, 'although')

@@ -1,5 +1,6 @@
-import type { Micros, NodeState } from '../../../../core/engine/protocol.ts'
-import type { ObservedRun, UndeliveredMessage } from '../../../../core/engine/protocol/results.ts'
+import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
+import { msToMicros, type Micros, type NodeState } from '../../../../core/engine/protocol.ts'
+import type { DelayedMessage, ObservedRun, UndeliveredMessage } from '../../../../core/engine/protocol/results.ts'
 import type { RunMoment } from '../../../../core/engine/timeline.ts'
 import type { TraceEvent, TraceEventOf } from '../../../../core/engine/trace.ts'
 import type { Run } from '../../../../runtime/run.ts'
@@ -49,6 +50,29 @@ function findUndelivered(events: readonly TraceEvent[], from: Micros, to: Micros
     })
     .toSorted((a, b) => a.at - b.at)
 }
+
+/** Returns the message that `action` has held for some time, if it arrives. */
+export function findDelayedMessage(
+  { run, events }: Observation,
+  action: Intervention,
+): Omit<DelayedMessage, 'name'> | undefined {
+  if (action.do !== 'hold' || action.forMs === undefined) return undefined
+  const { from, to, type, sentAtMs, forMs } = action
+
+  for (const event of events) {
+    const send = event.kind === 'deliver' ? run.timeline.trace[event.send] : undefined
+    if (send?.kind !== 'send' || send.node !== from || send.messageId.to !== to) continue
+    const isMatch = (type ?? send.message.type) === send.message.type
+    const isSentThen = sentAtMs === undefined || msToMicros(sentAtMs) === send.at
+    if (isMatch && isSentThen && event.at >= send.arrivesAt + msToMicros(forMs))
+      return { from, to, message: send.message, send: send.id, dueAt: send.arrivesAt, at: event.at }
+  }
+  return undefined
+}
+
+/** Returns the event that has led to `event`. For an arrival, that is the send. */
+export const getCause = ({ run }: Observation, event: TraceEvent): TraceEvent | undefined =>
+  run.timeline.trace[event.kind === 'deliver' ? event.send : event.cause]
 
 /** Returns the undelivered messages that the event `root` caused, directly or not. */
 export function getUndeliveredAfter({ run, undelivered, momentAt, to }: Observation, root: number) {

@@ -1,11 +1,11 @@
 import type { Message } from '../../../../core/engine/protocol.ts'
 import type { ComparedResult } from '../../../../core/engine/protocol/results.ts'
-import { hasSameJsonText } from '../../../../core/engine/scenario/user-edits.ts'
+import { getAddedInterventions, hasSameJsonText } from '../../../../core/engine/scenario/user-edits.ts'
 import { wasResponseAwaited, type OperationRecord } from '../../../../core/engine/world.ts'
 import { formatResponseValue, isReadOnlyOp } from '../../../scene/text/requests.ts'
 import { describeClientRequest } from '../text/phrases.ts'
 import { createResult, getEvidenceTime, type Comparison, type ResultFinder } from './comparison.ts'
-import { getUndeliveredAfter, type Observation } from './observed-run.ts'
+import { getCause, getUndeliveredAfter, type Observation } from './observed-run.ts'
 
 /** The results that clients see. Requests are paired by their ids. */
 
@@ -17,7 +17,7 @@ export const getRequests = ({ run, from, dueAt }: Comparison): readonly Operatio
       (request) => wasResponseAwaited(request) && (request.returnedAt ?? run.to) >= from && request.calledAt <= dueAt,
     )
 
-const findCounterpart = ({ op }: OperationRecord, { worldAt, to }: Observation) =>
+export const findCounterpart = ({ op }: OperationRecord, { worldAt, to }: Observation) =>
   worldAt(to).operations.find((other) => other.op.id === op.id)
 
 export const hasResponse = ({ outcome }: OperationRecord): boolean => outcome === 'ok' || outcome === 'failed'
@@ -26,9 +26,24 @@ export const describeRequest = ({ client, op }: OperationRecord, { plan }: Compa
   describeClientRequest(client, op, plan)
 
 /** Returns the undelivered messages of a request. Those of servers come first, because they say more. */
-function getUndeliveredOfRequest({ callId, client, returnedAt = Infinity }: OperationRecord, { run }: Comparison) {
-  const messages = getUndeliveredAfter(run, callId).filter(({ at }) => at <= returnedAt)
+function getUndeliveredOfRequest(request: OperationRecord, { run, history, from }: Comparison) {
+  const { callId, calledAt, client, returnedAt = Infinity } = request
+  const earlier = calledAt < from ? getUndeliveredAfter(history, callId).filter(({ at }) => at < from) : []
+  const later = getUndeliveredAfter(run, callId).filter(({ send }) => earlier.every((lost) => lost.send !== send))
+
+  // A message that was sent with the response, or after it, is not its cause.
+  const responseStep = findResponseStep(request, run)
+  const messages = [...earlier, ...later].filter(
+    ({ at, send }) => at <= returnedAt && (run.run.timeline.trace[send]?.step ?? 0) < responseStep,
+  )
   return messages.toSorted((a, b) => Number(a.from === client) - Number(b.from === client))
+}
+
+/** Returns the step in which the message was sent that ends a request. Infinity if it is open, or has timed out. */
+function findResponseStep({ op }: OperationRecord, run: Observation): number {
+  const end = run.events.find((event) => event.kind === 'return' && event.op === op.id)
+  const arrival = run.events.find(({ kind, step }) => kind === 'deliver' && step === end?.step)
+  return (arrival && getCause(run, arrival)?.step) ?? Infinity
 }
 
 export const findRequestResults: ResultFinder = (comparison) => {
@@ -38,34 +53,47 @@ export const findRequestResults: ResultFinder = (comparison) => {
     comparison.isRepair &&
     calledAt < comparison.from &&
     requests.some((later) => later.client === client && later.calledAt > calledAt)
-  return requests.flatMap((request) => (isOutdated(request) ? [] : (compareRequest(request, comparison) ?? [])))
+  return requests.flatMap((request) => (isOutdated(request) ? [] : compareRequest(request, comparison)))
 }
 
-function compareRequest(request: OperationRecord, comparison: Comparison): ComparedResult | undefined {
-  const { healthy, previous, isRepair, second, formatDuration } = comparison
+/** Returns true if a request has been added after the action. Those of the opening do not count. */
+export const hasLaterRequest = ({ plan, action }: Comparison): boolean =>
+  getAddedInterventions(plan).some((entry) => entry.do === 'op' && entry.atMs >= action.atMs)
+
+function compareRequest(request: OperationRecord, comparison: Comparison): readonly ComparedResult[] {
+  const { healthy, previous, from, isRepair, second, formatDuration } = comparison
   const expected = findCounterpart(request, healthy)
-  if (!expected || !hasResponse(expected)) return undefined
+  if (!expected || !hasResponse(expected)) return []
 
   const subject = describeRequest(request, comparison)
   const undelivered = getUndeliveredOfRequest(request, comparison)
   const about = { request, nodes: [request.client], undelivered }
   const { returnedAt = Infinity } = request
-  // A request whose message was lost before the action says nothing about the action.
-  const wasLostEarlier = request.calledAt < comparison.from && undelivered.length === 0
-  if (!hasResponse(request)) return wasLostEarlier ? undefined : describeMissingResponse(about, expected, comparison)
+  if (!hasResponse(request)) {
+    // Later requests say more about the action than one whose message was lost before it.
+    const wasLostEarlier = request.calledAt < from && undelivered.every(({ at }) => at < from)
+    const isBesideThePoint = wasLostEarlier && comparison.action.do !== 'hold' && hasLaterRequest(comparison)
+    return isBesideThePoint ? [] : [describeMissingResponse(about, expected, comparison)]
+  }
   if (request.outcome === 'failed' && expected.outcome === 'ok')
-    return createResult({ ...about, kind: 'rejected', at: returnedAt, fact: `${subject} fails` }, comparison)
+    return [createResult({ ...about, kind: 'rejected', at: returnedAt, fact: `${subject} fails` }, comparison)]
 
   // Small differences are compared with the run that has the earlier faults, so that those are not blamed again.
   const other = findCounterpart(request, previous)
-  if (isRepair || request.outcome !== 'ok' || other?.outcome !== 'ok') return undefined
+  if (isRepair || request.outcome !== 'ok' || other?.outcome !== 'ok') return []
+
+  // A protocol may dismiss the other value. The request is then still late.
+  const differences: ComparedResult[] = []
   if (!request.op.txn && !hasSameJsonText(request.value, other.value)) {
     const fact = `${subject} returns ${formatResponseValue(request.value)} instead of ${formatResponseValue(other.value)}`
-    return createResult({ ...about, kind: 'different-result', at: returnedAt, fact }, comparison)
+    differences.push(createResult({ ...about, kind: 'different-result', at: returnedAt, fact }, comparison))
   }
   const delay = returnedAt - (other.returnedAt ?? returnedAt)
-  const fact = `${subject} succeeds ${formatDuration(delay)} later than without this fault`
-  return delay < second ? undefined : createResult({ ...about, kind: 'delayed', at: returnedAt, fact }, comparison)
+  if (delay >= second) {
+    const fact = `${subject} succeeds ${formatDuration(delay)} later than without this fault`
+    differences.push(createResult({ ...about, kind: 'delayed', at: returnedAt, fact }, comparison))
+  }
+  return differences
 }
 
 function describeMissingResponse(

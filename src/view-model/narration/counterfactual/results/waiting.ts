@@ -7,8 +7,9 @@ import { formatQuotedRequest } from '../../../scene/text/requests.ts'
 import { getNoOpEditClaim } from '../no-effect-reasons.ts'
 import { describeClaim } from '../text/claim.ts'
 import { getVisibleState } from '../visible-state.ts'
-import { getUserActions, type Comparison } from './comparison.ts'
-import { describeRequest, getRequests } from './requests.ts'
+import { describeUndelivered, getUserActions, type Comparison } from './comparison.ts'
+import { getCause } from './observed-run.ts'
+import { describeRequest, getRequests, hasLaterRequest } from './requests.ts'
 
 /** The sentences that the page has until the run shows a result. */
 
@@ -36,7 +37,8 @@ const IDLE_SECONDS = 2
 export function describeWaiting(first: Result | undefined, comparison: Comparison): readonly Result[] {
   const { from, plan, names } = comparison
   // The requests that follow a fault are added a moment after it, so the run is not called idle at once.
-  const idle = noEffectYet(from + IDLE_SECONDS * comparison.second, describeIdleRun(comparison))
+  const idleAt = from + IDLE_SECONDS * comparison.second
+  const idle = findUnneededLoss(idleAt, comparison) ?? noEffectYet(idleAt, describeIdleRun(comparison))
   if (!first) return [noEffectYet(from, 'waiting for a request or a message'), idle]
 
   const work = `waiting for ${describePendingWork(first, comparison)}`
@@ -69,6 +71,18 @@ function describePendingWork({ at }: Result, comparison: Comparison): string {
   return `the outcome of ${formatQuotedRequest(command, plan)} at ${names(command.node)}`
 }
 
+/** A drop or a healed partition is over, so there is nothing more to wait for. */
+function findUnneededLoss(idleAt: Micros, comparison: Comparison): Result | undefined {
+  const { action, history, previous, healthy, since } = comparison
+  const why = { drop: 'dropped', heal: 'blocked' }[action.do as string]
+  const lost = history.undelivered.find((message) => message.why === why && message.at >= since)
+  const isOnlyFault = action.do === 'drop' ? previous === healthy : getUserActions(comparison.plan).length === 2
+  if (!lost || !isOnlyFault || hasLaterRequest(comparison)) return undefined
+
+  const text = `${describeUndelivered([lost], comparison)}, but no request is waiting for it`
+  return { kind: 'tolerated', at: Math.max(idleAt, lost.at), text }
+}
+
 function describeIdleRun({ run, from, isRepair }: Comparison): string {
   const hasMessages = run.events.some(({ kind, at }) => kind === 'send' && at > from)
   if (hasMessages) return `no request has depended on this ${isRepair ? 'repair' : 'fault'} so far`
@@ -82,9 +96,7 @@ const MIN_TIMER_SECONDS = 2
 function findDecisiveTimer({ kind, at }: Result, { run, from, second }: Comparison): TraceEventOf<'timer'> | undefined {
   // A lost message shows these results, and the timer that has sent it is beside the point.
   if (kind === 'blocked' || kind === 'tolerated' || kind === 'diverged') return undefined
-  const { trace } = run.run.timeline
   let event: TraceEvent | undefined = run.events.findLast((candidate) => candidate.at === at)
-  while (event && event.at > from && event.kind !== 'timer')
-    event = trace[event.kind === 'deliver' ? event.send : event.cause]
+  while (event && event.at > from && event.kind !== 'timer') event = getCause(run, event)
   return event?.kind === 'timer' && event.at > from + MIN_TIMER_SECONDS * second ? event : undefined
 }

@@ -28,7 +28,7 @@ export async function findFalseClaims(user: SandboxUser): Promise<readonly strin
   const from = msToMicros(getEditInterventions(user.edit)[0]?.atMs ?? 0)
 
   const isOrdered = results.every(({ at }, i) => (i === 0 ? at === from : at > (results[i - 1]?.at ?? 0)))
-  const checks = [checkWording, checkKind, checkUndelivered, checkQuorum, checkRequests]
+  const checks = [checkWording, checkKind, checkUndelivered, checkTense, checkQuorum, checkRequests]
   const problems = results.flatMap((result) =>
     checks.flatMap((check) => {
       const problem = check(result, { run, from, until })
@@ -98,6 +98,16 @@ function checkUndelivered({ at, text }: ShownResult, { run }: Evidence): string 
   const isMissing = (to: NodeId) =>
     missing.some((id) => id.to === to && (!isKnownType || getIdLabel(plan.protocol, 'messages', id.type) === label))
   return from === undefined || findNodes(receivers, run, at).every(isMissing) ? undefined : 'The message arrived'
+}
+
+/** The sentence stays, so a fault in the present tense must last. */
+function checkTense({ text }: ShownResult, { run, until }: Evidence): string | undefined {
+  const { sides, nodes } = worldAt(run, until)
+  if (/partition separates/.test(text) && sides.length === 0) return 'The partition has healed'
+
+  const [, name = ''] = /(?:but|because|and) ((?:the )?\w+) has crashed/.exec(text) ?? []
+  const [crashed] = findNodes(name, run, until)
+  return nodes.some(({ state }) => state.id === crashed && state.up === 'up') ? 'The node has restarted' : undefined
 }
 
 function checkQuorum({ at, text }: ShownResult, { run }: Evidence): string | undefined {

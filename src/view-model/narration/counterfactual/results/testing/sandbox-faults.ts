@@ -22,7 +22,7 @@ export class SandboxUser {
   readonly sandbox: TrafficSource
   readonly rules: ResultRules | undefined
 
-  private constructor(player: Player, sandbox: TrafficSource, rules: ResultRules | undefined) {
+  constructor(player: Player, sandbox: TrafficSource, rules: ResultRules | undefined) {
     this.player = player
     this.sandbox = sandbox
     this.rules = rules
