@@ -1,6 +1,13 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
-import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
+import type {
+  ComparedResult,
+  Result,
+  ResultContext,
+  ResultRules,
+  UndeliveredMessage,
+} from '../../../core/engine/protocol/results.ts'
 import {
+  describeDelay,
   describeLoss,
   describeLossCause,
   describeObstacle,
@@ -57,12 +64,18 @@ export const results: ResultRules<State, Config> = {
 const getTitle = ({ config }: Context) => (config.algorithm === 'bully' ? 'coordinator' : 'leader')
 
 /** Returns why the latest winner below the highest live id has left out the higher ids. */
-function describeFalseSuspicion({ at }: ComparedResult, context: Context): string | undefined {
+function describeFalseSuspicion({ at, kind, nodes }: ComparedResult, context: Context): string | undefined {
   const { run, names, config } = context
-  const live = run.serversAt(at).filter(({ up }) => up !== 'down')
+  // A split brain is between its rivals, even if a higher id has restarted since.
+  const isCandidate = (id: string) => kind !== 'split-brain' || nodes.includes(id)
+  const live = run.serversAt(at).filter(({ id, up }) => up !== 'down' && isCandidate(id))
   const [highest] = live.toSorted((a, b) => b.context.id - a.context.id)
-  const win = run.notes(...WINNING_NOTES).findLast((note) => note.at <= at && note.node !== highest?.id)
+  const win = run
+    .notes(...WINNING_NOTES)
+    .findLast((note) => note.at <= at && note.node !== highest?.id && isCandidate(note.node))
   if (!win || !highest) return undefined
+  const wasDown = run.serversAt(win.at).some(({ id, up }) => id === highest.id && up === 'down')
+  if (wasDown) return undefined
 
   const cause = describeObstacle(win.node, [highest.id], win.at, context)
   const suffix = cause ? `: ${cause}` : ', which looks like a crash'
@@ -93,7 +106,7 @@ function findLastingRivals(context: Context): Result | undefined {
       .toSorted((a, b) => b.context.id - a.context.id)
     if (!higher || !lower) return undefined
 
-    const obstacle = describeUnreachable(lower.id, [higher.id], at, context)
+    const obstacle = describeObstacle(lower.id, [higher.id], at, context)
     const fact = `${context.names(lower.id, higher.id)} are both coordinators`
     return `${fact}, because a coordinator steps down only when a higher id reaches it${obstacle ? `, and ${obstacle}` : ''}`
   })
@@ -179,12 +192,46 @@ function findAgreement(context: Context): Result | undefined {
 
   const last = run.notes(...DECIDING_NOTES).at(-1)
   const [lost] = run.undelivered
+  const { action } = context
+  if (!last && !lost && action.do === 'crash' && context.config.algorithm === 'bully') {
+    const text = `no node has noticed that ${names(action.node)} has crashed, because none has sent it a message`
+    return { kind: 'no-effect-yet', at: from, text }
+  }
   if (!(last || lost) || running.some((node) => node.context.elected !== winner.context.id)) return undefined
 
   const at = Math.max(last?.at ?? from, lost?.at ?? from)
   if (isClockFault(context)) return { kind: 'tolerated', at, text: clocks(context) }
+  const beforeRestart = explainLossBeforeRestart(context)
+  if (beforeRestart) {
+    const detail = `After the restart, every running node elects ${names(winner.id)}.`
+    return { kind: 'tolerated', at, text: beforeRestart, detail }
+  }
+
   const text = `every running node elects ${names(winner.id)}, the highest running id, because ${explainAgreement(context)}`
   return { kind: isRepair ? 'recovered' : 'tolerated', at, text }
+}
+
+/** Describes the election in which a message was lost or delayed, if a restart then begins another election. */
+function explainLossBeforeRestart(context: Context): string | undefined {
+  const { run, previous, isRepair, names } = context
+  const [restart] = run.notes('recovers')
+  if (isRepair || !restart) return undefined
+
+  const isLostAnyway = ({ from, to, why }: UndeliveredMessage) =>
+    previous.undelivered.some((other) => other.from === from && other.to === to && other.why === why)
+  const lost = run.undelivered.find((message) => message.at < restart.at && !isLostAnyway(message))
+  const stall = run.events.filter((event) => event.kind === 'stall').find(({ at }) => at < restart.at)
+  const wait = stall && `a message from ${names(stall.messageId.from)} to ${names(stall.node)} had to wait`
+  const loss = describeDelay(restart.at, context) ?? (lost ? describeLoss(lost, context) : wait)
+  if (!loss) return undefined
+
+  const running = getRunningServers(restart.at - 1, context)
+  const [highest] = running.toSorted((a, b) => b.context.id - a.context.id)
+  const unaware = running.flatMap(({ id, context: node }) => (node.elected === highest?.context.id ? [] : id))
+  const restarted = `${names(restart.node)} restarted`
+  if (highest && unaware.length === 0)
+    return `${loss}, but every running node still elected ${names(highest.id)} before ${restarted}`
+  return `${loss}, and ${names(...unaware)} did not know the winner until ${restarted} and a new election began`
 }
 
 function explainAgreement({ run, config, action, from, names }: Context): string {
@@ -198,7 +245,7 @@ function explainAgreement({ run, config, action, from, names }: Context): string
       : 'that id gets around the whole ring'
   }
 
-  const [restart] = run.notes('recovers')
+  const restart = run.notes('recovers').at(-1)
   if (restart) return `${names(restart.node)} starts an election when it restarts`
 
   const isCoordinator = (id: string, at: Micros) =>
