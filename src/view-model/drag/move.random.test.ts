@@ -24,7 +24,10 @@ function perform(user: DiagramUser, { kind, target, xs }: Gesture): readonly [nu
   const { lanes } = user.coords
   const arrow = pick(user.arrows)
 
-  if (kind === 'drop') return void (arrow && user.drop(arrow))
+  if (kind === 'drop') {
+    if (arrow) user.drop(arrow)
+    return undefined
+  }
   if (kind === 'delay') {
     const place = arrow && user.delay(arrow, ...xs)
     const delayed = user.arrows.find(

@@ -142,7 +142,8 @@ export function broadcastRun(workspace: Workspace): () => void {
   const { player } = workspace
   let isStopped = false
   const broadcast = () => {
-    if (isStopped) return
+    // The phones get a dragged fault once it is released.
+    if (isStopped || player.getState().isPreview) return
     recordAsked(workspace)
     const { host } = useLecturerRoomStore.getState()
     if (!host) return

@@ -9,7 +9,7 @@ import {
 import type { SpaceTimeDiagramModel } from '../../../../view-model/scene/spacetime/diagram-model.ts'
 import type { MessageArrow } from '../../../../view-model/scene/spacetime/message-arrows.ts'
 
-/** What the user can aim at: the run up to the time `until`, including the faint arrows of its future. */
+/** The run that the user can aim at, up to the time `until`. It includes the faint arrows of its future. */
 export interface Drawn {
   readonly model: SpaceTimeDiagramModel
   readonly coords: SpaceTimeCoordinates
