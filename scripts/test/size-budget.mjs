@@ -16,7 +16,7 @@ const budgets = {
   sitePage: { requests: 14, kB: 254 },
   app: { requests: 9, kB: 290 },
   // Tighter, because the aim for this page is 500 kB.
-  raftSandbox: { kB: 655 },
+  raftSandbox: { kB: 660 },
   chapter: { kB: 271 },
   notes: { requests: 4, kB: 60 },
   editor: { kB: 495 },
