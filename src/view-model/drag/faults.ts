@@ -121,17 +121,17 @@ function getRange(group: readonly Intervention[], at: Micros, { script }: RunPla
   }
 }
 
-/** Returns a time at which a message is in flight, if there is one. */
-function getFlightTime({ sentAt, arrivesAt, heldAt, end }: MessageArrow): Micros | undefined {
+/** Returns the time at which a message has done a share of its flight. Undefined if it is never in flight. */
+function getFlightTime({ sentAt, arrivesAt, heldAt, end }: MessageArrow, share: number): Micros | undefined {
   const until = Math.min(arrivesAt, end?.at ?? Infinity)
   // A message that waits behind another is delayed from where it has stopped.
-  const at = heldAt === undefined ? Math.floor((sentAt + until) / 2) : sentAt + 1
+  const at = heldAt === undefined ? Math.ceil(sentAt + (until - sentAt) * share) : sentAt + 1
   return sentAt < at && at < until ? at : undefined
 }
 
 /** Returns the drop of a message. Undefined if it is lost anyway. */
 export function createDrop(arrow: MessageArrow): MovableFault | undefined {
-  const at = getFlightTime(arrow)
+  const at = getFlightTime(arrow, 0.5)
   if (at === undefined || (arrow.end && arrow.end.outcome !== 'arrived')) return undefined
 
   const drop: Intervention = { do: 'drop', atMs: microsToMs(at), ...toMessageRef(arrow.messageId) }
@@ -154,7 +154,8 @@ export function createDrop(arrow: MessageArrow): MovableFault | undefined {
 export function createDelay(arrow: MessageArrow, trace: readonly TraceEvent[]): MovableFault | undefined {
   const { id, messageId, end, hold } = arrow
   const send = trace[id]
-  const at = getFlightTime(arrow)
+  // The delay starts early, so that it precedes what it causes.
+  const at = getFlightTime(arrow, 0.1)
   if (end?.outcome !== 'arrived' || send?.kind !== 'send' || at === undefined) return undefined
   if (messageId.from === messageId.to || (hold && hold.forMs === undefined)) return undefined
 

@@ -140,6 +140,14 @@ describe('dragging the head of an arrow', () => {
     expect(after).toEqual(after.toSorted((a, b) => a - b))
   })
 
+  test('delays the last message of a run that is paused at its arrival', async () => {
+    const user = await DiagramUser.open('causal-broadcast')
+    const question = user.arrows.find(({ messageId }) => messageId.from === 'n1' && messageId.to === 'n3')
+    user.player.seek(question?.end?.at ?? 0)
+    if (question) user.delay(question, inColumn(user, 3.6))
+    expect(getResult(user)).toMatchObject({ kind: 'delayed', text: expect.stringContaining('P3 holds back “Yes”') })
+  })
+
   test('back to its start removes the delay', async () => {
     const user = await DiagramUser.open('fifo-broadcast')
     delayFirst(user, getHeadX(user, 0) + 100)

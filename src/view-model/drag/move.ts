@@ -11,6 +11,7 @@ import { seekToResult, type PlayerSession } from '../../runtime/player/session.t
 import { hasQuestionAhead } from '../../runtime/player/spoilers.ts'
 import type { Run } from '../../runtime/run.ts'
 import { getTrafficLog } from '../../runtime/traffic/log.ts'
+import { getMedianServerDelay } from '../scene/network/median-delay.ts'
 import type { SpaceTimeCoordinates } from '../scene/spacetime/coordinates.ts'
 import { setPin } from '../scene/spacetime/pins.ts'
 import type { MovableFault } from './faults.ts'
@@ -57,8 +58,10 @@ export class FaultMove {
   /** Returns the ruler for a view of the shown run with these coordinates. */
   createRuler(coords: SpaceTimeCoordinates): Ruler {
     const run = this.getRunWithoutFault()
-    const inView = coords.columns ? 0 : Math.floor(coords.right / coords.scale)
-    const latest = Math.max(inView, this.getResultTime(run, this.fault.place.at))
+    const resultAt = this.getResultTime(run, this.fault.place.at)
+    // The last column and the one after it stand for at least one message delay each.
+    const inView = coords.columns ? resultAt + 2 * getMedianServerDelay(run.plan) : coords.right / coords.scale
+    const latest = Math.floor(Math.max(inView, resultAt))
     const end = isEndlessRun(run.plan) ? Infinity : run.plan.endsAt
     const until = Math.min(latest, this.hasOpenQuestion ? getShownRunEntry(this.start).frontier.at : end)
     return new Ruler(drawRun(run.timeline, until, coords), this.fault.track)

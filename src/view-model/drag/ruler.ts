@@ -121,14 +121,12 @@ export class Ruler {
   private placeIn({ from, to, reaching }: Span, x: number): Placement {
     const { coords } = this
     const { columns, scale } = coords
-    // The first time of a track stands for its left end, where a message is not delayed.
-    const earliest = Math.min(from + 1, to)
-    if (!columns) return { at: clamp(this.round(x / scale, 1 / scale), earliest, to), reaching }
+    if (!columns) return { at: clamp(this.round(x / scale, 1 / scale), from, to), reaching }
 
     const column = findColumn(coords, columns, x)
     const left = getColumnX(coords, column)
     const width = getColumnX(coords, column + 1) - left
-    const start = clamp(Math.ceil(getColumnTime(columns, column, to)), earliest, to)
+    const start = clamp(Math.ceil(getColumnTime(columns, column, to)), from, to)
     const end = clamp(Math.floor(getColumnTime(columns, column + 1, to + 1)) - 1, start, to)
 
     const perPixel = (end - start) / width

@@ -48,8 +48,12 @@ export function paintColumns(
     const column = all.columns[index]
     if (!column) break
     const [left, right] = [xOf(index), xOf(index + 1)]
-    if (index === newest && !isStill && layout.columns[index]?.headings.length)
-      pen.polygons([rectToPolygon({ left, right, top: 0, bottom: coords.height })], palette['leader-soft'])
+    if (index === newest && !isStill && layout.columns[index]?.headings.length) {
+      // A fault map lies under the canvas, and must show through.
+      pen.setOpacity(HIGHLIGHT_OPACITY)
+      pen.polygons([rectToPolygon({ left, right, top: 0, bottom: coords.height })], palette.leader)
+      pen.setOpacity(1)
+    }
     pen.lines([lineSegment(left, 0, left, coords.height)], { color: palette.line, widthPx: 1 })
     inView.push({ column, index, left, width: right - left })
   }
@@ -124,6 +128,7 @@ export function getPillStyle(kind: ReturnType<typeof getLabelKind>, palette: Dia
 }
 
 const HANDLE_ROOM_PX = 12
+const HIGHLIGHT_OPACITY = 0.11
 
 /** One label on a lane. `x` and `row` are its place among the labels of the same column. */
 interface Pill {
