@@ -3,7 +3,7 @@ import { laptop, newIsolatedPage, openApp, phone } from './pages/app-shell.ts'
 import { toolButton } from './pages/fault-toolbar.ts'
 import { diagram, diagramEvent } from './pages/inspector.ts'
 import { findAxeViolations } from './pages/layout-checks.ts'
-import { narration } from './pages/narration.ts'
+import { narration, undoButton } from './pages/narration.ts'
 import { pause, seek, waitForPaint } from './pages/playback.ts'
 import { getShareLink } from './pages/share.ts'
 import { createFinger, drag, getCenter } from './pages/stage.ts'
@@ -53,7 +53,7 @@ test.describe('on a laptop', () => {
     await expect(result(receiver, 'blocked')).toBeVisible()
     expect((await getShareLink(receiver)).checksum).toBe(checksum)
 
-    await page.keyboard.press('u')
+    await undoButton(page).click()
     await expect(result(page, 'tolerated')).toBeVisible()
   })
 

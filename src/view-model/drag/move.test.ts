@@ -95,6 +95,15 @@ test('a crash while sending makes best-effort broadcast reach only some nodes', 
   ])
 })
 
+test('a partition after a crash while sending PRE-COMMIT ends with the split decision of three-phase commit', async () => {
+  const user = await DiagramUser.open('three-phase-commit')
+  const preCommit = user.arrows.find(({ message }) => message.type === 'preCommit')
+  const sentX = (preCommit && getMessageArrowPixels(preCommit, user.coords, Infinity)[0]?.x) ?? NaN
+  user.kill('n1', sentX + 5)
+  user.partition(2, sentX + 1.3 * user.coords.scale)
+  expect(getResult(user)?.text).toMatch(/^Violation: .*commit.*abort|^Violation: .*abort.*commit/)
+})
+
 test('a drop in the past adds no requests, and the playhead jumps to its result', async () => {
   const user = await DiagramUser.open('two-phase-commit')
   user.player.seek(0)

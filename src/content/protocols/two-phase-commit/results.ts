@@ -102,7 +102,7 @@ function findTakeover(context: Context): Result | undefined {
   const { txn, outcome = 'aborted', count, size, state } = note.values
   const reason = {
     terminatesUncertain: 'no participant that it reached was pre-committed',
-    terminates: `${count} of ${size} participants were ${state}`,
+    terminates: `${count} of ${size} participants were ${state} by the end of it`,
     adoptsDecision: `another participant had already ${outcome}`,
   }[note.note]
   const text = `${context.names(note.node)} timed out, ran the termination protocol and ${outcome} T${txn}, because ${reason}`

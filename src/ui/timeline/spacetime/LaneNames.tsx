@@ -40,7 +40,8 @@ export function LaneNames(props: LaneNamesProps) {
     const currentLooks = lanes.map((node) => getLaneLookAt(model.roleChanges, node, player.getState().at))
     if (currentLooks.some((look, i) => look !== looks[i])) setLooks(currentLooks)
   })
-  const tool = useUiStore((ui) => ui.tool)
+  // In the main figure, the user aims at a point of the lane. A name still acts at the playhead, for the keyboard.
+  const tool = useUiStore((ui) => (ui.hasArrows && ui.tool !== 'skew' ? null : ui.tool))
   const selected = useUiStore(({ selection }) => selection?.kind === 'node' && selection.id)
   const onClick = (id: NodeId, { clientX: x, clientY: y }: MouseEvent) => {
     if (!applyActiveFaultTool(player, { kind: 'node', id }, { x, y }))

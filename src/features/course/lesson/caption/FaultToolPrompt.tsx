@@ -43,9 +43,8 @@ const diagramInstructions: Readonly<Partial<Record<FaultTool, { task: string; de
     detail: 'Select a point between two nodes’ lines. The partition starts there, and you can drag both of its ends.',
   },
   kill: {
-    task: 'Select the point at which a server crashes.',
-    detail:
-      'Select any point on its line, and drag the crash to try others. A point after a crash restarts the server.',
+    task: 'Select a point on a server’s line to crash it.',
+    detail: 'Then drag the crash. Just after a broadcast, it crashes while sending. After a crash, it restarts.',
   },
 }
 

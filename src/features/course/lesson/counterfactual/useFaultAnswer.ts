@@ -9,7 +9,7 @@ import { callResultWorker, enqueueResultJob, getRunKey } from '../../../../ui/st
 import { usePlayer, usePlayerSelector, usePlayerState } from '../../../../ui/state/usePlayer.ts'
 import type { FaultAnswer } from '../../../../view-model/narration/counterfactual/results/answer.ts'
 
-const getFaultsKey = memoizeWeak(({ script }: RunPlan) => JSON.stringify(script.filter(isFaultOrRepair)))
+export const getFaultsKey = memoizeWeak(({ script }: RunPlan) => JSON.stringify(script.filter(isFaultOrRepair)))
 
 /** Starts the worker while the user aims a fault tool. If that fails, the first answer tries again. */
 export function prepareAnswers({ scenario }: RunPlan): void {

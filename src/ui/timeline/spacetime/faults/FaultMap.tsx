@@ -113,7 +113,7 @@ function CrashMap(props: MapProps & { readonly timeline: Timeline; readonly move
     return { kind: band.kind, label, points: [band.left, band.right].map((x) => ({ x, y })) }
   })
   const assumption = moved
-    ? `The result if ${getNodeName(copy.plan, moved.node ?? '')} crashes there instead, in this run.`
+    ? `The result if you drag ${getNodeName(copy.plan, moved.node ?? '')}’s crash there.`
     : 'The result of one more crash, in this run.'
   return <FaultMapView fault="crash" laneSpacing={coords.laneSpacing} {...{ marks, assumption, legend }} {...trials} />
 }

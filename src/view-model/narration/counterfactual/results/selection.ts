@@ -71,7 +71,7 @@ export const MILD_KINDS: ReadonlySet<ResultKind> = new Set(['delayed', 'recovere
 const CLIENT_KINDS: ReadonlySet<ResultKind> = new Set(['blocked', 'rejected', 'outcome-unknown'])
 
 /** Returns a number that is lower for a more severe result. */
-function getRank({ kind, check, at, request, undelivered = [] }: FoundResult, { run }: Comparison): number {
+function getRank({ kind, check, at, request, undelivered = [] }: FoundResult, { run, plan }: Comparison): number {
   // That a client reaches no server says least about the algorithm.
   const isCutOff =
     kind === 'blocked' &&
@@ -81,7 +81,11 @@ function getRank({ kind, check, at, request, undelivered = [] }: FoundResult, { 
 
   // That the replicas diverge says more than that they lack a consistency which they never promised.
   const isExpected = kind === 'violation' && check !== undefined && getVerdict(run, check, at)?.isNotGuaranteed
-  return isExpected ? KINDS.indexOf('diverged') + 0.5 : KINDS.indexOf(kind)
+  if (isExpected) return KINDS.indexOf('diverged') + 0.5
+
+  // A protocol lists its most important invariant first, so that violation replaces an earlier one of another.
+  const isAuxiliary = kind === 'violation' && plan.protocol.invariants.slice(1).some(({ id }) => id === check)
+  return KINDS.indexOf(kind) + (isAuxiliary ? 0.5 : 0)
 }
 
 /** Returns the results that the page shows in turn: each is more severe than the one before, or updates it. */
