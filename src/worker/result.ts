@@ -6,6 +6,7 @@ import type { Scenario } from '../core/engine/scenario/schema.ts'
 import { getUserScriptEdits } from '../core/engine/scenario/user-edits.ts'
 import { Run } from '../runtime/run.ts'
 import { findFaultAnswer, type FaultAnswer } from '../view-model/narration/counterfactual/results/answer.ts'
+import type { ExplainedEdit } from '../view-model/narration/explained-edit.ts'
 import { tryFault } from '../view-model/narration/counterfactual/results/trial.ts'
 
 const loadProtocolAndRules = (scenario: Scenario) =>
@@ -18,12 +19,12 @@ export const api = {
     await loadProtocolAndRules(scenario)
   },
 
-  /** `editIndex` is the fault's index among the user's edits. */
-  async findAnswer(scenario: Scenario, authored: Scenario, editIndex: number): Promise<FaultAnswer | undefined> {
+  async findAnswer(scenario: Scenario, authored: Scenario, explained: ExplainedEdit): Promise<FaultAnswer | undefined> {
     const [protocol, rules] = await loadProtocolAndRules(scenario)
     const run = Run.create(scenario, protocol, authored, extendedRunBudget)
-    const edit = getUserScriptEdits(run.plan)[editIndex]
-    return edit && findFaultAnswer(run, edit, rules)
+    const edits = getUserScriptEdits(run.plan)
+    const edit = edits[explained.index]
+    return edit && findFaultAnswer(run, edit, rules, edits[explained.lastIndex])
   },
 
   /** Returns how the scenario ends with each of the faults alone. */

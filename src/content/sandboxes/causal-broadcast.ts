@@ -53,7 +53,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'The reply’s vector counts the question, so every node delivers the question first.',
     },
     {
-      text: 'Delay the question to P3: drag the head of its arrow, or hold it. What happens to the reply?',
+      text: 'Drag the head of the question’s arrow to P3, or hold it. What happens to the reply?',
       setUp: [click('Ask and reply')],
       steps: [hold({ from: 'n1', to: 'n3' }, 300), note('holdsForEarlier', { node: 'n3' })],
       answer: 'P3 holds back “{text}” until it has delivered message {missing}.',

@@ -43,7 +43,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'Every node delivers the messages of one sender in the order they were sent.',
     },
     {
-      text: 'Let the second message to P2 overtake the first: drag the head of the first arrow, or hold it.',
+      text: 'Drag the head of an arrow to P2, or hold its message, until the next one overtakes it.',
       setUp: [click('Send two')],
       steps: [
         hold({ to: 'n2' }, 400),

@@ -104,6 +104,25 @@ test('a partition after a crash while sending PRE-COMMIT ends with the split dec
   expect(getResult(user)?.text).toMatch(/^Violation: .*commit.*abort|^Violation: .*abort.*commit/)
 })
 
+describe('a fault that is placed before another', () => {
+  test('gets its own result', async () => {
+    const user = await DiagramUser.open('two-phase-commit')
+    user.sandbox.act({ do: 'crash', node: 'n1' })
+    user.kill('n2', inColumn(user, 1.5))
+    expect(getResult(user)?.kind).toMatch(/rejected|outcome-unknown/)
+    expect(user.sandbox.answer.results.map(({ kind }) => kind)).toContain('rejected')
+  })
+
+  test.for([
+    ['n4', 'n1'],
+    ['n1', 'n4'],
+  ])('does not hide that best-effort broadcast violates agreement, if %s crashes first', async (nodes) => {
+    const user = await DiagramUser.open('best-effort-broadcast')
+    for (const node of nodes) user.kill(node, inColumn(user, node === 'n1' ? 0.02 : 0.9))
+    expect(getResult(user)).toMatchObject({ kind: 'violation', text: expect.stringContaining('P1 crashed while') })
+  })
+})
+
 test('a drop in the past adds no requests, and the playhead jumps to its result', async () => {
   const user = await DiagramUser.open('two-phase-commit')
   user.player.seek(0)

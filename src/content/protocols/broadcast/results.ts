@@ -209,17 +209,18 @@ function findBlocked(broadcasts: readonly Broadcast[], context: Context): Result
 
 /** Explains a message that only some correct nodes deliver because its sender has crashed, if no node is waiting. */
 function explainDisagreement({ fact }: ComparedResult, context: Context): Partial<Result> | undefined {
-  const { run, action, config, names } = context
-  if (action.do !== 'crash' || isRelaying(config)) return undefined
+  const { run, history, config, names } = context
+  const isDown = (id: string, at: Micros) => history.serversAt(at).some((node) => node.id === id && node.up === 'down')
+  const cutShort = history.undelivered.find(({ from, message, at }) => {
+    const isLostAtCrash = isDown(from, at) && !isDown(from, at - 1) && isDown(from, run.to)
+    return isLostAtCrash && fact.includes(`“${String(getField(message, 'text'))}”`)
+  })
 
-  const isCutShort = run.undelivered.some(
-    ({ from, message }) => from === action.node && fact.includes(`“${String(getField(message, 'text'))}”`),
-  )
   const isWaiting = getRunningServers(run.to, context).some((node) => node.context.queue.length > 0)
-  if (!action.reaching || !isCutShort || isWaiting) return undefined
+  if (!cutShort || isRelaying(config) || isWaiting) return undefined
   return {
     kind: 'violation',
-    text: `${fact}, because ${names(action.node)} crashed while sending, and no node relays it`,
+    text: `${fact}, because ${names(cutShort.from)} crashed while sending, and no node relays it`,
   }
 }
 

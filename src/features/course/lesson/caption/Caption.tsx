@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import { isFaultOrRepair } from '../../../../core/engine/faults/interventions.ts'
 import type { Player } from '../../../../runtime/player/player.ts'
+import { getPlacedFault } from '../../../../runtime/player/session.ts'
 import { isEndlessRun } from '../../../../core/engine/run/extension.ts'
 import { usesManualDelivery } from '../../../../core/engine/network/scheduler-moves.ts'
 import { getUserEditsUpTo } from '../../../../core/engine/scenario/user-edits.ts'
@@ -17,6 +17,7 @@ import {
   useSandboxSlug,
   useWorkspace,
 } from '../../../../ui/state/usePlayer.ts'
+import { findExplainedEdit, type ExplainedEdit } from '../../../../view-model/narration/explained-edit.ts'
 import { getPlayerCaption } from '../../../../view-model/narration/playback-caption.ts'
 import { CaptionBox, useScrollToCaption } from './CaptionBox.tsx'
 import { ShowFixButton } from '../ShowFixButton.tsx'
@@ -26,38 +27,37 @@ const ResultCaption = lazyComponent(() => import('../counterfactual/ResultCaptio
 
 /** The caption at the playhead: the narration or, after a user edit, the effect of that edit. */
 export function Caption() {
-  const edit = usePlayerSelector(findExplainedEdit)
-  // A drag is one edit, wherever its fault is.
-  const [key, setKey] = useState(edit?.key)
+  const editKey = usePlayerSelector(findEditKey)
+  const explained = usePlayerSelector(findSandboxEdit)
+  // The key remounts on each edit, so that the previous caption is replaced at once. A drag is one edit.
+  const [key, setKey] = useState(editKey)
   const isPlaced = usePlayer().session().placed !== null
-  if (key !== edit?.key && !isPlaced) setKey(edit?.key)
+  if (key !== editKey && !isPlaced) setKey(editKey)
+
   const isSandbox = useSandboxSlug() !== undefined
   useEffect(() => (isSandbox ? undefined : EditEffectCaption.load()), [isSandbox])
   const { isPreview } = usePlayerState()
   const isHintOpen = useIsGoalHintOpen()
   if (isHintOpen) return <GoalHint />
+  if (explained) return <ResultCaption {...explained} fallback={<NarrationCaption />} />
+
   // A dragged fault may pass its original place.
-  if (!edit && (isSandbox || !isPreview)) return <NarrationCaption />
-  // The key remounts on each edit, so that the previous edit's caption is replaced immediately.
-  return isSandbox && edit ? (
-    <ResultCaption editIndex={edit.index} fallback={<NarrationCaption />} />
-  ) : (
-    <EditEffectCaption key={key} fallback={<NarrationCaption />} />
-  )
+  const isEdited = editKey !== undefined || (isPreview && !isSandbox)
+  return isEdited ? <EditEffectCaption key={key} fallback={<NarrationCaption />} /> : <NarrationCaption />
 }
 
-/** Returns the user's last edit up to the playhead. In a sandbox, requests follow a fault, so it is the last fault or repair. */
-function findExplainedEdit(player: Player) {
+/** Identifies the user's last edit of a scenario up to the playhead. */
+function findEditKey(player: Player): string | undefined {
   const { plan } = player.run()
-  const isSandbox = isEndlessRun(plan)
   // A manual schedule no longer fits if one move is left out.
-  if (!isSandbox && usesManualDelivery(plan.scenario)) return undefined
+  if (isEndlessRun(plan) || usesManualDelivery(plan.scenario)) return undefined
+  return JSON.stringify(getUserEditsUpTo(plan, player.getState().at).at(-1))
+}
 
-  const edits = getUserEditsUpTo(plan, player.getState().at)
-  const index = edits.findLastIndex(
-    ({ intervention, isRemoved }) => !isSandbox || (!isRemoved && isFaultOrRepair(intervention)),
-  )
-  return index < 0 ? undefined : { index, key: JSON.stringify(edits[index]) }
+function findSandboxEdit(player: Player): ExplainedEdit | undefined {
+  const { plan } = player.run()
+  if (!isEndlessRun(plan)) return undefined
+  return findExplainedEdit(plan, player.getState().at, getPlacedFault(player.session())?.at)
 }
 
 function NarrationCaption() {

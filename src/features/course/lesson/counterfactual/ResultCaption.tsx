@@ -5,16 +5,17 @@ import { Button } from '../../../../ui/components/Button.tsx'
 import { usePlayerSelector, useWorkspace } from '../../../../ui/state/usePlayer.ts'
 import { interventionIcons } from '../../../../ui/timeline/lanes/intervention-icons.ts'
 import { BigPlayButton } from '../../../../ui/timeline/transport/BigPlayButton.tsx'
+import type { ExplainedEdit } from '../../../../view-model/narration/explained-edit.ts'
 import { getPlayerCaption } from '../../../../view-model/narration/playback-caption.ts'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
 import { buildResultCaption, buildStaleCaption, type ResultCaptionModel } from './result-caption.ts'
 import { getFaultsKey, useFaultAnswer } from './useFaultAnswer.ts'
 
-/** A sandbox's caption after the user's fault or repair, which is at `editIndex` among the user's edits. */
-export function ResultCaption({ editIndex }: { editIndex: number }) {
+/** A sandbox's caption after the user's fault or repair. */
+export function ResultCaption(explained: ExplainedEdit) {
   const { player, sharedScript } = useWorkspace()
-  const { answer, isStale } = useFaultAnswer(editIndex)
-  const getEdit = () => getUserScriptEdits(player.run().plan)[editIndex]
+  const { answer, isStale } = useFaultAnswer(explained)
+  const getEdit = () => getUserScriptEdits(player.run().plan)[explained.index]
   const { tone, heading, text, detail, result } = usePlayerSelector((): ResultCaptionModel => {
     const edit = getEdit()
     if (!edit) return getPlayerCaption(player)

@@ -8,6 +8,7 @@ import { runInWorker } from '../../../../ui/browser/workers.ts'
 import { callResultWorker, enqueueResultJob, getRunKey } from '../../../../ui/state/result-worker.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '../../../../ui/state/usePlayer.ts'
 import type { FaultAnswer } from '../../../../view-model/narration/counterfactual/results/answer.ts'
+import type { ExplainedEdit } from '../../../../view-model/narration/explained-edit.ts'
 
 export const getFaultsKey = memoizeWeak(({ script }: RunPlan) => JSON.stringify(script.filter(isFaultOrRepair)))
 
@@ -16,10 +17,10 @@ export function prepareAnswers({ scenario }: RunPlan): void {
   enqueueResultJob(() => runInWorker('result', (api) => api.load(scenario))).catch(() => undefined)
 }
 
-async function findAnswer({ scenario, authored }: RunPlan, editIndex: number): Promise<FaultAnswer | undefined> {
+async function findAnswer({ scenario, authored }: RunPlan, explained: ExplainedEdit): Promise<FaultAnswer | undefined> {
   // Without the fault, the later moves of a manual schedule would name messages that were never sent.
   if (usesManualDelivery(scenario)) return undefined
-  return callResultWorker((api) => api.findAnswer(scenario, authored, editIndex))
+  return callResultWorker((api) => api.findAnswer(scenario, authored, explained))
 }
 
 interface FoundAnswer {
@@ -29,15 +30,15 @@ interface FoundAnswer {
 }
 
 /**
- * Returns the answer to the user's edit at `editIndex`, once it is known and if there is one. Makes playback reach its
+ * Returns the answer to the user's edit, once it is known and if there is one. Makes playback reach its
  * last result soon.
  */
-export function useFaultAnswer(editIndex: number): FoundAnswer {
+export function useFaultAnswer({ index, lastIndex }: ExplainedEdit): FoundAnswer {
   const player = usePlayer()
   usePlayerState()
   const { plan } = player.run()
   const runKey = usePlayerSelector(() => getRunKey(player.run().plan))
-  const [found, setFound] = useState<{ plan: RunPlan; editIndex: number; answer: FaultAnswer | undefined }>()
+  const [found, setFound] = useState<ExplainedEdit & { plan: RunPlan; answer: FaultAnswer | undefined }>()
 
   useEffect(() => {
     let isMounted = true
@@ -46,15 +47,16 @@ export function useFaultAnswer(editIndex: number): FoundAnswer {
       if (!isCurrent()) return
       const asked = player.run().plan
       // A run that is too large to compare keeps its narration.
-      const answer = await findAnswer(asked, editIndex).catch(() => undefined)
+      const answer = await findAnswer(asked, { index, lastIndex }).catch(() => undefined)
       // While the pointer moves, no answer is still current when it arrives.
-      if (isCurrent() || player.getState().isPreview) setFound({ plan: asked, editIndex, answer })
+      if (isCurrent() || player.getState().isPreview) setFound({ plan: asked, index, lastIndex, answer })
     })
     return () => void (isMounted = false)
-  }, [player, runKey, editIndex])
+  }, [player, runKey, index, lastIndex])
 
   const placed = getPlacedFault(player.session())
-  const isOfSameFaults = found?.editIndex === editIndex && getFaultsKey(found.plan) === getFaultsKey(plan)
+  const isOfSameEdit = found?.index === index && found.lastIndex === lastIndex
+  const isOfSameFaults = isOfSameEdit && getFaultsKey(found.plan) === getFaultsKey(plan)
   const isCurrent = isOfSameFaults && getRunKey(found.plan) === runKey
   const resultAt = isCurrent ? found.answer?.results.at(-1)?.at : undefined
   const expectedAt = placed && (resultAt ?? 0) <= placed.resultAt ? undefined : resultAt

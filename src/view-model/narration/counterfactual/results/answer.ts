@@ -1,4 +1,4 @@
-import { isFault, type Intervention } from '../../../../core/engine/faults/interventions.ts'
+import { isFault, isRepair, type Intervention } from '../../../../core/engine/faults/interventions.ts'
 import { msToMicros, type Micros } from '../../../../core/engine/protocol.ts'
 import { resultLabels, type Result, type ResultRules } from '../../../../core/engine/protocol/results.ts'
 import { ignoreScenarioError } from '../../../../core/engine/scenario/errors.ts'
@@ -29,16 +29,18 @@ export interface FaultAnswer {
 
 /**
  * Returns what a fault or a repair of the user causes, by comparing the run with the same run without the user's faults.
- * Returns `undefined` if there is no such run. Simulates up to two minutes of playback beyond the last request.
+ * Returns `undefined` if there is no such run. Simulates up to two minutes of playback beyond the last request. The
+ * user's faults after `lastEdit` are left out.
  */
 export function findFaultAnswer(
   run: Run,
   edit: UserScriptEdit,
   rules: ResultRules | undefined,
+  lastEdit: UserScriptEdit = edit,
 ): FaultAnswer | undefined {
   return ignoreScenarioError(() => {
     const action = getEditInterventions(edit).at(-1) ?? edit.intervention
-    const comparison = createComparison(stopAfter(run, action), action, rules)
+    const comparison = createComparison(stopAfter(run, lastEdit.intervention), action, rules)
     const until = comparison.run.to
     const noOp = findNoOp(edit, comparison)
     if (noOp) return { results: [toShownResult(noOp, comparison)], blamed: [], until }
@@ -96,7 +98,14 @@ function blame(result: FoundResult, { run: { run }, action, rules }: Comparison)
     const found = ignoreScenarioError(() => findResults(createComparison(withoutEntries(run, others), action, rules)))
     return found?.some((other) => isSameResult(other, result)) ?? false
   }
-  return findSmallestSubset(faults, isEnough)
+  const smallest = findSmallestSubset(faults, isEnough)
+  const [only] = smallest
+  if (!only || smallest.length > 1 || only === action || isRepair(action)) return smallest
+
+  // On its own, another fault may have a worse result, which the comparison from the time of `action` cannot see.
+  const others = faults.filter((fault) => fault !== only)
+  const alone = createComparison(withoutEntries(run, others), only, rules)
+  return selectResults(findResults(alone), alone).at(-1)?.kind === result.kind ? smallest : []
 }
 
 /** Another request may be blocked in the other run, but another lost write is another result. */

@@ -44,7 +44,8 @@ function classifyClaim(claim: CounterfactualClaim, violated: readonly string[]):
     case 'storedValues':
     case 'writeCount':
     case 'label':
-      return 'different-result'
+      // A run that violates a guarantee has not just finished with another value.
+      return violated.length > 0 ? undefined : 'different-result'
     default:
       return undefined
   }

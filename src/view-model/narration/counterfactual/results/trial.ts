@@ -1,9 +1,11 @@
 import { describeBrokenAssumption } from '../../../../core/checkers/applicability/system-model.ts'
-import { isFaultOrRepair, type Intervention } from '../../../../core/engine/faults/interventions.ts'
+import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
+import { msToMicros } from '../../../../core/engine/protocol.ts'
 import type { ResultRules } from '../../../../core/engine/protocol/results.ts'
 import { ignoreScenarioError } from '../../../../core/engine/scenario/errors.ts'
 import { getUserScriptEdits } from '../../../../core/engine/scenario/user-edits.ts'
 import type { Run } from '../../../../runtime/run.ts'
+import { findExplainedEdit } from '../../explained-edit.ts'
 import { findFaultAnswer, type ShownResult } from './answer.ts'
 import { observeRun } from './observed-run.ts'
 
@@ -18,10 +20,12 @@ export interface FaultTrial {
 export function tryFault(base: Run, fault: Intervention, rules: ResultRules | undefined): FaultTrial | undefined {
   return ignoreScenarioError(() => {
     const run = base.edit([...base.plan.script, fault])
-    // The caption is about the user's last fault or repair, which need not be the new one.
     const edits = getUserScriptEdits(run.plan)
-    const edit = edits.findLast(({ intervention, isRemoved }) => !isRemoved && isFaultOrRepair(intervention))
-    const answer = edit && findFaultAnswer(run, edit, rules)
+    const { index = -1, lastIndex = -1 } = findExplainedEdit(run.plan, Infinity, msToMicros(fault.atMs)) ?? {}
+    const edit = edits[index]
+    // The result of a later repair covers the new fault only if it is the one that is repaired.
+    const isOfFault = edit?.intervention.atMs === fault.atMs || edits[index - 1]?.intervention.atMs === fault.atMs
+    const answer = edit && isOfFault ? findFaultAnswer(run, edit, rules, edits[lastIndex]) : undefined
     const result = answer?.results.at(-1)
     if (!answer || !result) return undefined
 

@@ -83,9 +83,14 @@ function findUnneededLoss(idleAt: Micros, comparison: Comparison): Result | unde
   return { kind: 'tolerated', at: Math.max(idleAt, lost.at), text }
 }
 
-function describeIdleRun({ run, from, isRepair }: Comparison): string {
+function describeIdleRun(comparison: Comparison): string {
+  const { run, from, isRepair } = comparison
+  const subject = isRepair ? 'this repair' : 'this fault'
+  if (run.undelivered.length > 0 && getRequests(comparison).length > 0)
+    return `${subject} has not changed the outcome of a request so far`
+
   const hasMessages = run.events.some(({ kind, at }) => kind === 'send' && at > from)
-  if (hasMessages) return `no request has depended on this ${isRepair ? 'repair' : 'fault'} so far`
+  if (hasMessages) return `no request has depended on ${subject} so far`
   return 'the nodes are idle, and wait for a request'
 }
 

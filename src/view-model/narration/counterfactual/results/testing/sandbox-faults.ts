@@ -5,15 +5,16 @@ import { loadScenario } from '../../../../../content/scenario-registry.ts'
 import { toMessageRef } from '../../../../../core/engine/network/message-id.ts'
 import { msToMicros, type Micros, type NodeId } from '../../../../../core/engine/protocol.ts'
 import type { ResultRules } from '../../../../../core/engine/protocol/results.ts'
-import { getUserScriptEdits } from '../../../../../core/engine/scenario/user-edits.ts'
+import { getUserScriptEdits, type UserScriptEdit } from '../../../../../core/engine/scenario/user-edits.ts'
 import { isFaultOrRepair, type Intervention } from '../../../../../core/engine/faults/interventions.ts'
 import { getFirstSkew } from '../../../../../runtime/first-skew.ts'
 import { createPlayer, type Player, type UntimedIntervention } from '../../../../../runtime/player/player.ts'
-import { extendShownRun } from '../../../../../runtime/player/session.ts'
+import { extendShownRun, getPlacedFault } from '../../../../../runtime/player/session.ts'
 import { Run } from '../../../../../runtime/run.ts'
 import { followAction, prepareDrop } from '../../../../../runtime/traffic/follow.ts'
 import type { TrafficSource } from '../../../../../runtime/traffic/requests.ts'
 import { describeIntervention } from '../../../../scene/text/intervention-labels.ts'
+import { findExplainedEdit } from '../../../explained-edit.ts'
 import { findFaultAnswer, type FaultAnswer } from '../answer.ts'
 
 /** A user of a sandbox, who acts through the functions that the page calls. */
@@ -123,13 +124,16 @@ export class SandboxUser {
   }
 
   get answer(): FaultAnswer {
-    return this.findAnswer(this.edit.intervention)
+    const { plan } = this.player.run()
+    const placedAt = getPlacedFault(this.player.session())?.at
+    const explained = getUserScriptEdits(plan)[findExplainedEdit(plan, Infinity, placedAt)?.index ?? -1]
+    return this.findAnswer((explained ?? this.edit).intervention, this.edit)
   }
 
-  findAnswer(action: Intervention): FaultAnswer {
+  findAnswer(action: Intervention, lastEdit?: UserScriptEdit): FaultAnswer {
     const run = this.player.run()
     const edit = getUserScriptEdits(run.plan).find(({ intervention }) => intervention === action)
-    const answer = edit && findFaultAnswer(run, edit, this.rules)
+    const answer = edit && findFaultAnswer(run, edit, this.rules, lastEdit)
     if (!answer) throw new Error('The run has no comparison.')
     return answer
   }

@@ -1,0 +1,29 @@
+import { isFault, isFaultOrRepair } from '../../core/engine/faults/interventions.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
+import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
+import { getUserEditsUpTo } from '../../core/engine/scenario/user-edits.ts'
+
+/** Indexes into the user's edits. */
+export interface ExplainedEdit {
+  /** The fault or repair whose result is shown. */
+  readonly index: number
+  /** The last fault or repair that has happened. */
+  readonly lastIndex: number
+}
+
+/**
+ * Returns the edit that a sandbox explains at the time `at`. That is the last fault or repair, unless the user has just
+ * put a fault at `placedAt`, and only more faults follow it. The result of those would not show what it has caused.
+ */
+export function findExplainedEdit(plan: RunPlan, at: Micros, placedAt?: Micros): ExplainedEdit | undefined {
+  const actions = getUserEditsUpTo(plan, at).flatMap(({ intervention, isRemoved }, index) =>
+    !isRemoved && isFaultOrRepair(intervention) ? { intervention, index } : [],
+  )
+  const last = actions.at(-1)
+  if (!last) return undefined
+
+  const position = actions.findLastIndex(({ intervention }) => msToMicros(intervention.atMs) === placedAt)
+  const hasOnlyFaults = actions.slice(position).every(({ intervention }) => isFault(intervention))
+  const placed = hasOnlyFaults ? actions[position] : undefined
+  return { index: (placed ?? last).index, lastIndex: last.index }
+}
