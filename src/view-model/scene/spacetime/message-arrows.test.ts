@@ -34,10 +34,17 @@ describe('getMessageArrowPath', () => {
     expect(path(inFlight, 25)).toEqual(['0 at 20', '0.5 at 25'])
   })
 
-  test('pauses while the message is held', () => {
+  test('is one longer flight if the message is held for a given time', () => {
     const arrow = arrowFrom(arrowsOf({ atMs: 60, do: 'hold', from: 'n1', to: 'n2', forMs: 40 }), 60)
-    const sent = arrow.sentAt / 1000
-    expect(path(arrow, 1000)).toEqual([`0 at ${sent}`, `0 at ${sent}`, `0 at ${sent + 40}`, `1 at ${sent + 50}`])
+    expect(path(arrow, 1000)).toEqual(['0 at 90', '1 at 140'])
+  })
+
+  test('pauses until a held message is released', () => {
+    const arrows = arrowsOf(
+      { atMs: 60, do: 'hold', from: 'n1', to: 'n2' },
+      { atMs: 130, do: 'release', from: 'n1', to: 'n2' },
+    )
+    expect(path(arrowFrom(arrows, 60), 1000)).toEqual(['0 at 90', '0 at 90', '0 at 130', '1 at 140'])
   })
 
   test('stays in place for a message that is never released', () => {
