@@ -26,7 +26,7 @@ test.describe('on a laptop', () => {
     await diagram(page)
       .getByRole('button', { name: /^Drop / })
       .last()
-      .click()
+      .press('Enter')
     await expect(narration(page)).toContainText('You dropped a message')
 
     await toolButton(page, 'Kill').click()

@@ -2,11 +2,15 @@ import { expect, test } from '@playwright/test'
 import { laptop, openApp } from './pages/app-shell.ts'
 import { toolButton } from './pages/fault-toolbar.ts'
 import { findAxeViolations } from './pages/layout-checks.ts'
+import { pause, seek } from './pages/playback.ts'
 
 test.use(laptop)
 
 test('Try every crash shows where two-phase commit blocks, and a crash there gives that result', async ({ page }) => {
   await openApp(page, 'algorithms/two-phase-commit/')
+  // The arrows that are in flight at the playhead are not mapped.
+  await pause(page)
+  await seek(page, 0.5)
   await toolButton(page, 'Kill').click()
   const mapSwitch = page.getByRole('switch', { name: 'Try every crash' })
   await expect(mapSwitch).not.toBeChecked()
