@@ -4,6 +4,7 @@ import { getPlacedFault } from '../../../runtime/player/session.ts'
 import { getSpoilerHiddenNodes } from '../../../runtime/player/spoilers.ts'
 import { getMovableFaults, type MovableFault } from '../../../view-model/drag/faults.ts'
 import { spreadPositions } from '../../../view-model/drag/spread.ts'
+import { useUiStore } from '../../state/ui-store.ts'
 import { usePlayerSelector, usePlayer, usePreviewState } from '../../state/usePlayer.ts'
 import { getFurthestPlayedMoment } from '../furthest-moment.ts'
 import { useElementSize } from '../pane/useAxisZoom.ts'
@@ -20,6 +21,8 @@ export function SliderHandles() {
   usePreviewState()
   const surface = useRef<HTMLDivElement>(null)
   const { width, height } = useElementSize(surface)
+  // A main diagram has the handles of the faults on its lanes.
+  const hasDiagram = useUiStore(({ hasArrows }) => hasArrows)
   const distance = height + GAP_PX
   const count = Math.min(MAX_HANDLES, Math.floor(width / distance) + 1)
 
@@ -31,7 +34,8 @@ export function SliderHandles() {
 
   const scale = width / endsAt
   const faults = getPlayedFaults(player)
-  const marks = getNearest(faults, count, player).map((fault) => ({ fault, x: fault.place.at * scale, y: height / 2 }))
+  const movable = faults.filter(({ node }) => !hasDiagram || node === undefined)
+  const marks = getNearest(movable, count, player).map((fault) => ({ fault, x: fault.place.at * scale, y: height / 2 }))
   const wanted = marks.map(({ x }) => x)
   const positions = spreadPositions(wanted, distance, width)
   const handles = marks.map((mark, i) => ({ ...mark, offset: (positions[i] ?? mark.x) - mark.x }))
