@@ -34,8 +34,8 @@ function perform(user: DiagramUser, { kind, target, xs }: Gesture): readonly [nu
       ({ messageId, hold }) => hold && arrow && isSameMessageId(messageId, arrow.messageId),
     )
     // A message can be kept waiting, or be lost, by another fault.
-    const head =
-      delayed?.end?.at === place?.at && delayed && getMessageArrowPixels(delayed, user.coords, Infinity).at(-1)
+    const hasArrived = delayed?.end?.outcome === 'arrived' && delayed.end.at === place?.at
+    const head = hasArrived && getMessageArrowPixels(delayed, user.coords, Infinity).at(-1)
     return place && head ? [place.x, head.x] : undefined
   }
   if (kind === 'partition' || kind === 'heal') {
