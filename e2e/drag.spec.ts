@@ -32,17 +32,23 @@ async function aimAtCoordinator(page: Page, tool: 'Kill' | 'Partition') {
   return { duringVotes: { x: decision.x - column / 2, y }, afterDecision: { x: decision.x + column * 0.7, y } }
 }
 
+/** Crashes the coordinator after its decision, and drags the crash to the votes without releasing it. Returns that point. */
+async function dragCrashToVotes(page: Page) {
+  const { duringVotes, afterDecision } = await aimAtCoordinator(page, 'Kill')
+  await page.mouse.click(afterDecision.x, afterDecision.y)
+  await expect(result(page, 'tolerated')).toBeVisible()
+
+  await page.mouse.down()
+  await page.mouse.move(duringVotes.x, duringVotes.y, { steps: 4 })
+  await expect(result(page, 'blocked')).toBeVisible()
+  return duringVotes
+}
+
 test.describe('on a laptop', () => {
   test.use(laptop)
 
   test('a crash happens where Kill is used, follows a drag, and is in the link', async ({ page, browser }) => {
-    const { duringVotes, afterDecision } = await aimAtCoordinator(page, 'Kill')
-    await page.mouse.click(afterDecision.x, afterDecision.y)
-    await expect(result(page, 'tolerated')).toBeVisible()
-
-    await page.mouse.down()
-    await page.mouse.move(duringVotes.x, duringVotes.y, { steps: 4 })
-    await expect(result(page, 'blocked')).toBeVisible()
+    const duringVotes = await dragCrashToVotes(page)
     await page.mouse.up()
     expect((await getCenter(handle(page, /^Crash S1/))).x).toBeCloseTo(duringVotes.x, -1)
     expect(await findAxeViolations(page)).toEqual([])
@@ -58,13 +64,7 @@ test.describe('on a laptop', () => {
   })
 
   test('the arrow keys move a crash by one event, and Escape cancels a drag', async ({ page }) => {
-    const { duringVotes, afterDecision } = await aimAtCoordinator(page, 'Kill')
-    await page.mouse.click(afterDecision.x, afterDecision.y)
-    await expect(result(page, 'tolerated')).toBeVisible()
-
-    await page.mouse.down()
-    await page.mouse.move(duringVotes.x, duringVotes.y, { steps: 4 })
-    await expect(result(page, 'blocked')).toBeVisible()
+    await dragCrashToVotes(page)
     await page.keyboard.press('Escape')
     await page.mouse.up()
     await expect(result(page, 'tolerated')).toBeVisible()
