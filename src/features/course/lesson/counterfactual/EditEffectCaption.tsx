@@ -21,7 +21,7 @@ import { getGoalAttemptStatus } from '../goal/attempt.ts'
 import { GoalStatusBar, useLearnerGoalText } from '../goal/GoalStatusBar.tsx'
 import { askAdHocQuestion, useAdHocFeedback } from '../ad-hoc-question.ts'
 import { Button } from '../../../../ui/components/Button.tsx'
-import { getResultKind } from '../../../../view-model/narration/counterfactual/results/classification.ts'
+import { classifyFinding } from '../../../../view-model/narration/counterfactual/results/classification.ts'
 import { getRunVerdictSummary, getViolatedProperties } from '../../../../view-model/narration/verdict-summary.ts'
 import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '../../../../ui/state/usePlayer.ts'
 import { buildEffectCaption, editHasEffect } from './effect-caption.ts'
@@ -109,7 +109,7 @@ export function EditEffectCaption() {
     // A moved fault is compared with its original, so no difference does not mean that it is tolerated.
     if (lastEdit.replaced && shown.effect === 'nothing') return undefined
     const violated = getViolatedProperties(run, getShown().moment).map(({ check }) => check)
-    return getResultKind(shown, violated, isOver)
+    return classifyFinding(shown, violated, isOver)
   })
   const model = useHeldEffect(
     { ...latest, finding, result },

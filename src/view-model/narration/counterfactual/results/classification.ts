@@ -1,14 +1,12 @@
 import type { ResultKind } from '../../../../core/engine/protocol/results.ts'
+import { SPLIT_BRAIN_CHECKS } from '../../what-can-go-wrong.ts'
 import type { CounterfactualClaim, CounterfactualFinding } from '../claims.ts'
-
-/** Only these checks may call a run a split brain. Two Raft leaders of different terms are none. */
-export const SPLIT_BRAIN_CHECKS: readonly string[] = ['one-writer-at-once', 'one-coordinator']
 
 /**
  * Names the effect of a fault in a scenario with the word that a sandbox uses. Returns `undefined` if the fault has helped,
  * or if no word fits. `violated` has the checks that the run violates, and `isOver` says that it has ended.
  */
-export function getResultKind(
+export function classifyFinding(
   { effect, now }: CounterfactualFinding,
   violated: readonly string[],
   isOver: boolean,

@@ -5,15 +5,13 @@ import type { ComparedResult, Result } from '../../../../core/engine/protocol/re
 import { plural } from '../../../../lib/format-text.ts'
 import { verdictsAt } from '../../../../runtime/verdicts.ts'
 import { describeLossCause } from '../../caption.ts'
+import { DURABILITY_CHECK, getPropertyName, getResultKind, SPLIT_BRAIN_CHECKS } from '../../what-can-go-wrong.ts'
 import { describeClientWrite, spellOutSmallCount } from '../text/phrases.ts'
 import { getLeadershipIntervalsUpTo, getWritesWithDurability } from '../visible-state.ts'
-import { SPLIT_BRAIN_CHECKS } from './classification.ts'
 import { createResult, getEvidenceTime, type Comparison, type ResultFinder } from './comparison.ts'
 import { findFirstTime, type Observation } from './observed-run.ts'
 
 /** The results that only a checker may report, and those about leaders and replicas. */
-
-const DURABILITY_CHECK = 'acked-writes-survive'
 
 export const getVerdict = ({ run, momentAt }: Observation, check: string, at: Micros): Verdict | undefined =>
   verdictsAt(run, momentAt(at)).find((verdict) => verdict.check === check)
@@ -84,23 +82,19 @@ export function findUnrelatedViolation(comparison: Comparison): Result | undefin
 
   const at = findFirstTime(run, (time) => getVerdict(run, verdict.check, time)?.holds === false)
   const { kind, text } = describeViolation(getVerdict(run, verdict.check, at) ?? verdict, at, comparison)
-  return { kind, at, text, detail: `“${verdict.title.split(':')[0]}” is violated without your faults too.` }
+  return { kind, at, text, detail: `“${getPropertyName(verdict)}” is violated without your faults too.` }
 }
 
 function describeViolation(verdict: Verdict, at: Micros, comparison: Comparison): ComparedResult {
-  const { check, title, why, evidence, isOverdue } = verdict
-  const isLiveness =
-    isOverdue || comparison.plan.protocol.invariants.some(({ id, findWaiting }) => id === check && findWaiting)
+  const { check, why, evidence } = verdict
+  const kind = getResultKind(verdict, comparison.plan.protocol) === 'blocked' ? 'blocked' : 'violation'
   const [sentence = ''] = why
     .replace(CAVEAT, '')
     .trim()
     .split(/(?<=\.) (?=[A-Z]|[nc]\d)/)
-  const [name] = title.split(':')
+  const name = getPropertyName(verdict)
   const fact = sentence.replace(/\.$/, '')
-  const result = createResult(
-    { kind: isLiveness ? 'blocked' : 'violation', at, fact, nodes: evidence.nodes ?? [] },
-    comparison,
-  )
+  const result = createResult({ kind, at, fact, nodes: evidence.nodes ?? [] }, comparison)
   const { detail = '' } = getCaveat(verdict)
   return {
     ...result,

@@ -1,0 +1,41 @@
+import type { Verdict } from '../../core/checkers/verdict.ts'
+import type { Protocol } from '../../core/engine/protocol.ts'
+import { resultLabels, type ResultKind } from '../../core/engine/protocol/results.ts'
+import { formatList } from '../scene/text/format.ts'
+
+/** Names violated properties with the results of faults. See `docs/results.md`. */
+
+export const DURABILITY_CHECK = 'acked-writes-survive'
+
+/** Only these checks may call a run a split brain. Two Raft leaders of different terms are none. */
+export const SPLIT_BRAIN_CHECKS: readonly string[] = ['one-writer-at-once', 'one-coordinator']
+
+type Violation = Pick<Verdict, 'check' | 'title' | 'isOverdue'>
+type Invariants = Pick<Protocol, 'invariants'>
+
+/** Returns the result that a violation of a check amounts to. */
+export function getResultKind({ check, isOverdue }: Omit<Violation, 'title'>, { invariants }: Invariants): ResultKind {
+  if (check === DURABILITY_CHECK) return 'lost-write'
+  if (SPLIT_BRAIN_CHECKS.includes(check)) return 'split-brain'
+
+  const isLiveness = isOverdue || invariants.some(({ id, findWaiting }) => id === check && findWaiting)
+  return isLiveness ? 'blocked' : 'violation'
+}
+
+/** Returns a property's name without its definition: `Single writer` for `Single writer: no split brain`. */
+export const getPropertyName = ({ title }: Pick<Verdict, 'title'>): string => title.split(':')[0] ?? title
+
+/** Formats a headline such as `What can go wrong: lost write and blocked`. `violations` must not be empty. */
+export function formatWhatCanGoWrong(violations: readonly Violation[], protocol: Invariants): string {
+  const results = Object.entries(resultLabels).flatMap(([kind, label]) => {
+    const ofKind = violations.filter((violation) => getResultKind(violation, protocol) === kind)
+    if (ofKind.length === 0) return []
+    return kind === 'violation' ? describeViolations(ofKind) : label.toLowerCase()
+  })
+  return `What can go wrong: ${formatList(results)}`
+}
+
+function describeViolations(violations: readonly Violation[]): string {
+  const names = [...new Set(violations.map(getPropertyName))]
+  return names.length === 1 ? `a violation of “${names[0]}”` : `violations of ${names.length} properties`
+}
