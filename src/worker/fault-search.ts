@@ -6,6 +6,8 @@ import {
   type FaultSearchProgress,
   type FaultSearchRequest,
 } from '../runtime/fault-search/search.ts'
+import type { FoundResult } from '../runtime/fault-search/found-results.ts'
+import { searchForResults } from '../runtime/fault-search/result-search.ts'
 import { findSimplestGoalSolution } from '../runtime/fault-search/goal-solver.ts'
 
 /** Receives progress updates from the worker that searches for faults that violate a guarantee. */
@@ -15,10 +17,10 @@ export type FaultSearchProgressListener = (progress: Partial<FaultSearchProgress
 const PROGRESS_INTERVAL_MS = 100
 
 function throttle(report: FaultSearchProgressListener): FaultSearchProgressListener {
-  let last: { readonly at: number; readonly stage?: FaultSearchProgress['stage'] | undefined } = { at: 0 }
+  let last: Partial<FaultSearchProgress> & { readonly at: number } = { at: 0 }
   return (progress) => {
-    const now = { at: performance.now(), stage: progress.stage }
-    if (now.at - last.at < PROGRESS_INTERVAL_MS && now.stage === last.stage) return
+    const now = { ...progress, at: performance.now() }
+    if (now.at - last.at < PROGRESS_INTERVAL_MS && now.stage === last.stage && now.results === last.results) return
     last = now
     report(progress)
   }
@@ -33,6 +35,15 @@ async function findViolation(
   return searchForViolation(request, protocol, { ...options, onProgress: throttle(report) })
 }
 
+async function findResults(
+  request: FaultSearchRequest,
+  options: { readonly library: readonly Scenario[]; readonly seed: number; readonly known: readonly FoundResult[] },
+  report: FaultSearchProgressListener,
+) {
+  const protocol = await loadProtocolFor(request.scenario)
+  return searchForResults(request, protocol, { ...options, onProgress: throttle(report) })
+}
+
 const SOLUTION_TIMEOUT_SECONDS = 2
 
 async function findSolution(exercise: ExerciseSpec, seed: number, report: FaultSearchProgressListener) {
@@ -44,4 +55,4 @@ async function findSolution(exercise: ExerciseSpec, seed: number, report: FaultS
   })
 }
 
-export const api = { findViolation, findSolution }
+export const api = { findViolation, findResults, findSolution }

@@ -6,11 +6,12 @@ import type { Counterexample, GuaranteeReport } from '../../runtime/explore/guar
 import type { OutcomeReport } from '../../runtime/explore/outcomes.ts'
 import { createOpening, describeRequest, getRequester, type Problem } from '../../runtime/explore/problem.ts'
 import type { WitnessStep } from '../../runtime/explore/witness.ts'
+import { isFailure } from '../../runtime/fault-search/found-results.ts'
 import { getHeadline } from '../../view-model/explore/answer.ts'
 import { withNodeDisplayNames } from '../../view-model/scene/text/event-sentences.ts'
 import { formatKnobValueWithUnit, getKnobName } from '../../view-model/scene/text/intervention-labels.ts'
 import { formatCountWithNoun, formatTableSection } from '../shared/output.ts'
-import { formatFoundFailure, type RandomSearch } from '../sim/fault-search.ts'
+import { formatRandomResults, type RandomSearch, type ReportedResult } from '../sim/fault-search.ts'
 
 const boundNouns: Readonly<Record<keyof Bounds, readonly [one: string, several: string]>> = {
   timeouts: ['timeout', 'timeouts'],
@@ -164,21 +165,31 @@ const listRandomAssumptions = ({ reason, unused }: RandomReport): readonly strin
   ...unused.map((name) => `--${name} does not apply to random runs.`),
 ]
 
+const toJsonResult = ({ result, title, remark, why, scenario }: ReportedResult) => ({
+  check: result.check,
+  title,
+  remark,
+  why,
+  counterexample: scenario,
+})
+
 export function toRandomJsonReport(search: RandomReport) {
-  const { found, runs, summary, states } = search
+  const { found, results, headline, conditions, runs, summary, states } = search
   return {
     outcome: found ? 'violated' : 'incomplete',
     search: 'random',
     states,
     bounds: { runs },
-    why: found?.why ?? summary,
-    assumptions: [...listRandomAssumptions(search), ...(found?.remarks ?? [])],
-    ...(found && { check: found.check, counterexample: found.scenario }),
+    why: found?.why ?? (headline ? `${headline}. ${summary}` : summary),
+    assumptions: [...listRandomAssumptions(search), ...conditions, ...(found?.remarks ?? [])],
+    ...(found && { check: found.result.check, counterexample: found.scenario }),
+    violations: results.filter(({ result }) => isFailure(result)).map(toJsonResult),
+    notGuaranteed: results.filter(({ result }) => !isFailure(result)).map(toJsonResult),
   }
 }
 
 export const formatRandomReport = (search: RandomReport): readonly string[] => [
-  ...(search.found ? formatFoundFailure(search.found) : [`? ${search.summary}`]),
+  ...formatRandomResults(search, search.results),
   '',
   ...listRandomAssumptions(search),
 ]

@@ -41,8 +41,8 @@ const usage = `Runs a scenario and prints the results.
   --seeds N      Run N times, with consecutive seeds starting at the scenario’s seed.
   --until MS     End the run at this virtual time in ms, however long it takes to simulate.
   --without RULE Turn off this safety rule. Can be repeated.
-  --find N       Try up to N runs with random faults (the same runs on every machine). Print the shortest scenario found that violates a
-                 guarantee because the last --without rule is off. With all rules on, search for a violation of any guarantee.
+  --find N       Try up to N runs with random faults (the same runs on every machine), and list what can go wrong, guaranteed or not.
+                 Print a short scenario: one that fails because the last --without rule is off, or else the most severe one.
   --trace        Print every event.
   --json         Print one JSON object instead of text.
   --history F    Print the clients’ requests and responses instead, as edn (for Knossos and Elle) or json (for check).

@@ -1,12 +1,15 @@
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { scenarioWithSetting } from '../../core/engine/scenario/setting-change.ts'
 import { disabledRuleUnderTest } from '../../runtime/fault-search/setting-under-test.ts'
-import { searchForViolation, type FaultSearchProgress } from '../../runtime/fault-search/search.ts'
+import { isFailure } from '../../runtime/fault-search/found-results.ts'
+import { searchForResults } from '../../runtime/fault-search/result-search.ts'
+import { SIM_STEPS_PER_CPU_SECOND } from '../../runtime/fault-search/trial-runner.ts'
 import {
   buildCounterexampleReport,
   describeFaultSearchProgress,
   type FaultSearchReport,
 } from '../../view-model/narration/counterexample-report.ts'
+import { describeRandomRuns, getRandomAnswer, type ResultRow } from '../../view-model/narration/random-answer.ts'
 import { parseEnumOption } from '../shared/arguments.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
 import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
@@ -24,31 +27,60 @@ export function disableSafetyRules(input: LoadedScenario, ruleIds: readonly stri
   return { ...rest, protocol, scenario: off.reduce(scenarioWithSetting, { ...input.scenario, script }), isEdited: true }
 }
 
+export type ReportedResult = ResultRow & FaultSearchReport
+
 export interface RandomSearch {
   readonly runs: number
-  readonly found?: FaultSearchReport & { readonly check: string }
+  /** Names what can go wrong. `undefined` if nothing was found. */
+  readonly headline: string | undefined
+  /** Each property that is violated, guaranteed or not, most severe first. */
+  readonly results: readonly ReportedResult[]
+  /** The violation that the rule under test causes, or else the most severe violation of a guarantee. */
+  readonly found: ReportedResult | undefined
   /** Says how many runs were tried, and that finding nothing proves nothing. */
   readonly summary: string
+  /** Sentences on what the runs keep, add and replace. */
+  readonly conditions: readonly string[]
   readonly undecided?: string | undefined
 }
 
-/** Tries runs with random faults. If rules are off, only a violation that the last one causes counts. */
+/** After a failure, the search ends once it has found nothing new for this many simulation steps. */
+const PATIENCE_STEPS = SIM_STEPS_PER_CPU_SECOND
+
+/** Tries runs with random faults. If rules are off, it also searches for a violation that the last one causes. */
 export async function searchRandomRuns({ scenario, protocol }: LoadedScenario, maxRuns: number): Promise<RandomSearch> {
   const rule = scenario.rulesOff?.at(-1)
-  const request = { scenario, underTest: rule === undefined ? undefined : disabledRuleUnderTest(rule) }
+  const request = { scenario, shown: scenario, underTest: rule === undefined ? undefined : disabledRuleUnderTest(rule) }
   const library = await Promise.all(scenarioIds.map((id) => loadScenario(id)))
-  let undecided: FaultSearchProgress['undecided']
-  const onProgress = (progress: FaultSearchProgress) => void (undecided = progress.undecided)
-  const { found, runs } = searchForViolation(request, protocol, { library, maxRuns, onProgress })
+  const progress = searchForResults(request, protocol, { library, maxRuns, patienceSteps: PATIENCE_STEPS })
+
+  const { headline, rows } = getRandomAnswer(progress.results ?? [], request, protocol)
+  const results = rows.map((row) => ({ ...row, ...buildCounterexampleReport(row.result, row.request, protocol) }))
   return {
-    runs,
-    ...(found && { found: { ...buildCounterexampleReport(found, request, protocol), check: found.check } }),
-    summary: describeFaultSearchProgress({ runs, undecided }, true),
-    undecided: undecided?.why,
+    runs: progress.runs,
+    headline,
+    results,
+    found: results.find(({ result }) => result.setting === 'cause') ?? results.find(({ result }) => isFailure(result)),
+    summary: describeFaultSearchProgress(progress, true),
+    conditions: describeRandomRuns(request, protocol),
+    undecided: progress.undecided?.why,
   }
 }
 
-export const formatFoundFailure = ({ headline, steps, why, remarks }: FaultSearchReport): readonly string[] => [
+/** Formats what can go wrong, what the runs assume, and the counterexample of each result in `detailed`. */
+export function formatRandomResults(search: RandomSearch, detailed: readonly ReportedResult[]): readonly string[] {
+  const { headline, results, conditions, summary } = search
+  return [
+    headline ?? `? ${summary}`,
+    ...results.map(({ title, remark }) => `  ${title}. ${remark}`.trimEnd()),
+    ...(headline ? [summary] : []),
+    conditions.join(' '),
+    ...detailed.flatMap(formatCounterexample),
+  ]
+}
+
+const formatCounterexample = ({ headline, steps, why, remarks }: FaultSearchReport): readonly string[] => [
+  '',
   headline,
   ...steps.map(({ time, summary }) => `  ${time.padStart(10)}  ${summary}`),
   why,
@@ -61,12 +93,15 @@ export async function runFaultSearchCommand(
   maxRuns: number,
   json: boolean,
 ): Promise<ExitStatus> {
-  const { found, runs, summary, undecided } = await searchRandomRuns(input, maxRuns)
-  if (!found) {
-    printEscapedLines([json ? JSON.stringify({ found: false, runs, undecided }) : summary])
+  const search = await searchRandomRuns(input, maxRuns)
+  const { runs, summary, conditions, undecided } = search
+  const chosen = search.found ?? search.results[0]
+  if (!chosen) {
+    printEscapedLines(json ? [JSON.stringify({ found: false, runs, undecided })] : [summary, conditions.join(' ')])
     return 3
   }
-  for (const line of formatFoundFailure(found)) printError(line)
-  printEscapedText(JSON.stringify(found.scenario, null, 2))
+
+  for (const line of formatRandomResults(search, [chosen])) printError(line)
+  printEscapedText(JSON.stringify(chosen.scenario, null, 2))
   return 0
 }

@@ -23,8 +23,10 @@ import { getAlgorithmSelectorKnobs, randomFaultFreeScenario, type LibraryEntry }
 
 /** Generates random runs in rounds. A round picks a configuration, runs it once, then reruns it with random faults. */
 
-/** The source of a run's configuration: the user's scenario, a library scenario, or random generation. */
-export type ScenarioSource = { readonly is: 'own' | 'random' } | { readonly is: 'library'; readonly id: string }
+/** The source of a run's configuration: the user's scenario, the run as shown, a library scenario, or random generation. */
+export type ScenarioSource =
+  | { readonly is: 'own' | 'shown' | 'random' }
+  | { readonly is: 'library'; readonly id: string }
 
 export interface SearchRound {
   readonly origin: ScenarioSource

@@ -14,6 +14,7 @@ import {
   BLAME_RERUNS_WHILE_SHRINKING,
   RERUNS_TO_BLAME_SETTING,
 } from './attribution.ts'
+import type { FoundResult } from './found-results.ts'
 import type { SettingUnderTest } from './setting-under-test.ts'
 import { listLibraryEntries } from './scenario-generator.ts'
 import { shrinkScenario } from './shrink.ts'
@@ -23,6 +24,8 @@ export interface FaultSearchRequest {
   readonly scenario: Scenario
   /** The setting that must cause the violation. If omitted, any violation under the current settings counts. */
   readonly underTest?: SettingUnderTest | undefined
+  /** The run on screen, with its setting changes and manual schedule. What it violates is a result too. */
+  readonly shown?: Scenario | undefined
 }
 
 /** A scenario that violates a guarantee, simplified as far as the search could manage. */
@@ -45,9 +48,11 @@ export interface FaultSearchProgress {
   readonly stage: 'own' | 'elsewhere' | 'shrinking'
   /** A check that could not read the program's data, so it may have missed violations. */
   readonly undecided?: Pick<Verdict, 'title' | 'why'> | undefined
+  /** What `searchForResults` has found so far. */
+  readonly results?: readonly FoundResult[] | undefined
 }
 
-interface SearchOptions {
+export interface SearchOptions {
   /** Library scenarios to take configurations from. Those of other protocols are ignored. */
   readonly library: readonly Scenario[]
   /** Searches with different seeds try different runs. */
@@ -57,6 +62,8 @@ interface SearchOptions {
   /** The search gives up if it has found no violation after this many simulation steps. */
   readonly maxSteps?: number
   readonly onProgress?: (progress: FaultSearchProgress) => void
+  /** Receives the violations of each run with the user's configuration, whatever causes them. */
+  readonly onOwnViolations?: (scenario: Scenario, violations: readonly Verdict[]) => void
   /** Return true to accept the best counterexample so far. Using this makes the search non-deterministic. */
   readonly shouldStop?: () => boolean
 }
@@ -67,7 +74,7 @@ const INVARIANT_PHASE_STEPS = 6 * SIM_STEPS_PER_CPU_SECOND
 const ISOLATION_STEPS = 0.15 * SIM_STEPS_PER_CPU_SECOND
 
 /** How many simulation steps may be spent on simplifying the first failing scenario. */
-const SHRINK_STEPS = 1.2 * SIM_STEPS_PER_CPU_SECOND
+export const SHRINK_STEPS = 1.2 * SIM_STEPS_PER_CPU_SECOND
 const improvementSteps = ({ scenario }: FaultSearchCounterexample): number =>
   (countFaultsAndCommands(scenario) > 1 ? 1.6 : 0.8) * SIM_STEPS_PER_CPU_SECOND
 
@@ -78,7 +85,15 @@ const improvementSteps = ({ scenario }: FaultSearchCounterexample): number =>
 export function searchForViolation(
   request: FaultSearchRequest,
   protocol: Protocol,
-  { library, seed = 0, maxRuns = Infinity, maxSteps = Infinity, onProgress, shouldStop }: SearchOptions,
+  {
+    library,
+    seed = 0,
+    maxRuns = Infinity,
+    maxSteps = Infinity,
+    onProgress,
+    onOwnViolations,
+    shouldStop,
+  }: SearchOptions,
 ): { readonly found?: FaultSearchCounterexample; readonly runs: number } {
   const runner = new TrialRunner(protocol)
   const input: SearchRoundInput = {
@@ -101,7 +116,10 @@ export function searchForViolation(
       // Full checking doubles the cost of a run, so use it for every third run until the invariant phase ends.
       const checksAll =
         index++ % 3 === 0 || protocol.invariants.length === 0 || runner.stepsUsed > INVARIANT_PHASE_STEPS
-      const violation = findCausedViolation(runner, scenario, checksAll ? 'all' : 'invariants', input, ruledOut)
+      const violations = runner.findViolations(scenario, checksAll ? 'all' : 'invariants') ?? []
+      const hasOwnRules = hasSameJsonText(scenario.rulesOff, input.original.rulesOff)
+      if (origin.is === 'own' && hasOwnRules) onOwnViolations?.(scenario, violations)
+      const violation = findCausedViolation(runner, scenario, violations, input, ruledOut)
       const stage = best || violation ? 'shrinking' : triedOtherConfigs ? 'elsewhere' : 'own'
       onProgress?.({ runs, stage, ...(runner.undecided && { undecided: runner.undecided }) })
       if (!violation) continue
@@ -131,12 +149,12 @@ type Violation = Pick<FaultSearchCounterexample, 'scenario' | 'check'>
 function findCausedViolation(
   runner: TrialRunner,
   scenario: Scenario,
-  selection: 'all' | 'invariants',
+  violations: readonly Verdict[],
   input: SearchRoundInput,
   ruledOut: Set<string>,
 ): Violation | undefined {
   const { underTest } = input
-  for (const { check, isNotGuaranteed } of runner.findViolations(scenario, selection) ?? []) {
+  for (const { check, isNotGuaranteed } of violations) {
     // A property that is not guaranteed counts only if the setting under test may be the reason.
     if (isNotGuaranteed && (!underTest || (underTest.current.rule !== undefined && runner.isInvariant(check)))) continue
     if (!underTest) return { scenario, check }
@@ -152,7 +170,7 @@ function findCausedViolation(
 }
 
 /** Returns a function that becomes true once `steps` more steps have been used. */
-function createStepDeadline(runner: TrialRunner, steps: number): () => boolean {
+export function createStepDeadline(runner: TrialRunner, steps: number): () => boolean {
   const stepLimit = runner.stepsUsed + steps
   return () => runner.stepsUsed >= stepLimit
 }
@@ -186,12 +204,16 @@ function buildCounterexample(
   const quick = shrink(BLAME_RERUNS_WHILE_SHRINKING)
   const isSound = !underTest || isCausedBySetting(runner, quick, check, underTest)
   const scenario = isSound ? quick : shrink(RERUNS_TO_BLAME_SETTING)
+  return { ...first, scenario, failingSeeds: countFailingSeeds(runner, scenario, check) }
+}
+
+/** Counts the other seeds, out of `COUNTEREXAMPLE_RERUN_COUNT`, with which a scenario violates `check`. */
+export function countFailingSeeds(runner: TrialRunner, scenario: Scenario, check: string): number {
   const others = Array.from({ length: COUNTEREXAMPLE_RERUN_COUNT }, (_, i) => ({
     ...scenario,
     seed: scenario.seed + i + 1,
   }))
-  const failingSeeds = others.filter((reseeded) => violatesCheck(runner, reseeded, check)).length
-  return { ...first, scenario, failingSeeds }
+  return others.filter((reseeded) => violatesCheck(runner, reseeded, check)).length
 }
 
 function hasTestedSetting({ rulesOff = [], knobs = {} }: Scenario, { current }: SettingUnderTest): boolean {

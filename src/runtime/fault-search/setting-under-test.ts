@@ -34,15 +34,17 @@ export function findChangedSetting(
   return knob && !hasSameJsonText(value, before) ? createKnobUnderTest(name, value, before) : undefined
 }
 
-/** The part of a sandbox in which a search looks for failures, in seconds of playback. */
+/** A search covers this much of a sandbox, and this much after its last fault or request, in seconds of playback. */
 const SANDBOX_SEARCH_SECONDS = 60
+const AFTERMATH_SECONDS = 30
 
 /** Returns the beginning of a sandbox as a scenario with an end, so that the final checks apply too. */
 function getStartOfSandbox({ scenario, pace }: RunPlan): Scenario {
-  const endMs = Math.ceil(pace * SANDBOX_SEARCH_SECONDS)
-  const isInTime = ({ atMs = 0 }: { readonly atMs?: number | undefined }) => atMs < endMs
   const { script, workload = [] } = scenario
-  return { ...omit(scenario, 'sandbox'), endMs, script: script.filter(isInTime), workload: workload.filter(isInTime) }
+  const entries = [...script.filter((entry) => entry.do !== 'set'), ...workload]
+  const lastMs = entries.reduce((latest, { atMs = 0 }) => Math.max(latest, atMs), 0)
+  const endMs = Math.ceil(Math.max(pace * SANDBOX_SEARCH_SECONDS, lastMs + pace * AFTERMATH_SECONDS))
+  return { ...omit(scenario, 'sandbox'), endMs, workload }
 }
 
 /** Applies `config` for the whole run and removes `set` interventions, so the search uses the settings shown. */

@@ -86,14 +86,21 @@ export function buildCounterexampleReport(
 
 /** Describes how many runs the search tried. It never claims that no counterexample exists. */
 export function describeFaultSearchProgress(
-  { runs, stage, undecided }: Pick<FaultSearchProgress, 'runs'> & Partial<FaultSearchProgress>,
+  { runs, stage, undecided, results = [] }: Pick<FaultSearchProgress, 'runs'> & Partial<FaultSearchProgress>,
   isOver: boolean,
 ): string {
-  if (isOver && stage === 'shrinking')
-    return 'The search found a failure but was stopped before it could show the counterexample.'
+  if (stage === 'shrinking' && results.length === 0)
+    return isOver
+      ? 'The search found a failure but was stopped before it could show the counterexample.'
+      : 'Found a failure. Minimizing the counterexample…'
+
   const tried = `${formatNumber(runs)} ${plural(runs, 'run', 'runs')}`
-  if (!isOver) return `${tried}, no failure found yet`
-  const result = `No failure was found in ${tried}. That does not prove that none exists.`
+  if (!isOver) return results.length > 0 ? `${tried}, searching for more` : `${tried}, no failure found yet`
+
+  const result =
+    results.length > 0
+      ? `The search tried ${tried}. That does not prove that nothing else can go wrong.`
+      : `No failure was found in ${tried}. That does not prove that none exists.`
   return undecided ? `${result} The search could not check “${undecided.title}”. ${undecided.why}` : result
 }
 
@@ -127,6 +134,12 @@ function describeKnobSetting({ knobs }: Protocol, { knob: name = '', value }: Se
   return knob && { knob: getKnobName(knob), value: formatKnobValueWithUnit(knob, value) }
 }
 
+/** Names the setting under test after it is reverted, to follow the word “with”. */
+export function describeRevertedSetting(protocol: Protocol, previous: SettingChange): string {
+  const set = describeKnobSetting(protocol, previous)
+  return set ? `“${set.knob}” set to ${set.value}` : 'the rule on'
+}
+
 function getTitle(protocol: Protocol, current: SettingChange | undefined): string {
   if (!current) return `${protocol.title}: counterexample`
   const set = describeKnobSetting(protocol, current)
@@ -138,28 +151,25 @@ function getTitle(protocol: Protocol, current: SettingChange | undefined): strin
 function describeCause({ scenario, protocol }: RunPlan, { underTest }: FaultSearchRequest): readonly string[] {
   const off = (scenario.rulesOff ?? []).filter((id) => id !== underTest?.current.rule)
   const rules = formatList(off.map((id) => `“${getRuleTitle(protocol, id)}”`))
-  const others =
-    off.length > 0 ? [`${plural(off.length, 'Another rule is', 'Other rules are')} also off: ${rules}.`] : []
+  const subject = underTest
+    ? plural(off.length, 'Another rule is also', 'Other rules are also')
+    : plural(off.length, 'This rule is', 'These rules are')
+  const others = off.length > 0 ? [`${subject} off: ${rules}.`] : []
   if (underTest) {
-    const set = describeKnobSetting(protocol, underTest.previous)
-    const fix = set ? `“${set.knob}” set to ${set.value}` : 'the rule on'
+    const fix = describeRevertedSetting(protocol, underTest.previous)
     return [`With ${fix}, the same scenario does not violate the guarantee.`, ...others]
   }
   const togglesRules = scenario.script.some((entry) => entry.do === 'set' && entry.rule !== undefined)
   return off.length > 0 || togglesRules || protocol.rules.length === 0 ? others : ['All safety rules are on.']
 }
 
-/** Describes how the counterexample's setup differs from the user's run. Empty if it does not. */
-function describeSetupDifferences(
-  { origin }: FaultSearchCounterexample,
-  plan: RunPlan,
-  userPlan: RunPlan,
-): readonly string[] {
+/** Lists how a counterexample's setup differs from the user's run. */
+export function listSetupDifferences(plan: RunPlan, userPlan: RunPlan): readonly string[] {
   const differs = (part: (side: RunPlan) => unknown) => !hasSameJsonText(part(plan), part(userPlan))
   const servers = ({ nodes }: RunPlan) => nodes.filter(({ client }) => !client)
   const countServers = (side: RunPlan) => servers(side).length
   const serverCount = countServers(plan)
-  const differences = [
+  return [
     ...(userPlan.scenario.rulesOff ?? [])
       .filter((id) => plan.config.rules[id])
       .map((id) => `“${getRuleTitle(plan.protocol, id)}” is on`),
@@ -173,7 +183,17 @@ function describeSetupDifferences(
         !hasRandomLoss(plan.scenario) &&
         'the network does not lose or duplicate messages at random',
   ].filter((text) => text !== false)
+}
+
+function describeSetupDifferences(
+  { origin }: FaultSearchCounterexample,
+  plan: RunPlan,
+  userPlan: RunPlan,
+): readonly string[] {
+  const differences = listSetupDifferences(plan, userPlan)
   if (differences.length === 0) return []
+  if (origin.is === 'shown') return [`This counterexample starts as your run did: ${differences.join('; ')}.`]
+
   const differsFromRun = `differs from your run: ${differences.join('; ')}`
   if (origin.is === 'own') return [`This counterexample ${differsFromRun}.`]
   const basis = origin.is === 'library' ? `scenario ${origin.id}` : 'a random configuration'

@@ -4,8 +4,8 @@ import type { Player } from '../../../runtime/player/player.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '../../../ui/state/usePlayer.ts'
 import { getKnobName } from '../../../view-model/scene/text/intervention-labels.ts'
-import { FaultSearchSection } from '../fault-search/FaultSearchSection.tsx'
 import { getSpoilerSafetyRules } from '../pseudocode/highlight.ts'
+import { RandomAnswer } from './RandomAnswer.tsx'
 
 /**
  * Returns the setting beside which the user opened Explore if it is still changed, or else the first rule that is off.
@@ -30,25 +30,23 @@ export function RandomRuns({ whyUnsupported }: { whyUnsupported?: string }) {
   const underTest = findSettingUnderTest(player, chosen)
   const rule = plan.protocol.rules.find(({ id }) => id === underTest?.current.rule)
   const knob = plan.protocol.knobs[underTest?.current.knob ?? '']
-  const cause = rule ? ` without the rule “${rule.title}”` : knob ? ` because you changed “${getKnobName(knob)}”` : ''
+  const cause = rule ? ` without the rule “${rule.title}”` : knob ? ` with your change to “${getKnobName(knob)}”` : ''
   return (
     <>
       <div className="explore-head">
         <h2>Explore</h2>
       </div>
       <div className="explore-body">
-        <h3 className="explore-headline">{`Can a guarantee be violated${cause}?`}</h3>
-        <p>
+        <RandomAnswer
+          key={JSON.stringify([scenario, underTest, plan.scenario])}
+          question={`What can go wrong${cause}?`}
+          request={{ scenario, underTest, shown: plan.scenario }}
+        >
           {whyUnsupported
-            ? `An exhaustive search cannot decide this, because ${whyUnsupported}. Faultline tries random runs with faults instead.`
-            : 'Faultline tries random runs with faults. It tries every execution only in the sandboxes that have a small case.'}{' '}
+            ? `An exhaustive search cannot decide this, because ${whyUnsupported}. Faultline tries random runs instead.`
+            : 'Faultline tries random runs. It tries every execution only in the sandboxes that have a small case.'}{' '}
           Finding nothing proves nothing.
-        </p>
-        <FaultSearchSection
-          key={JSON.stringify([scenario, underTest])}
-          startsAtOnce
-          request={{ scenario, underTest }}
-        />
+        </RandomAnswer>
       </div>
     </>
   )

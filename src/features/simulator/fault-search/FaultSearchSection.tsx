@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useMemo, useRef } from 'react'
 import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { scenariosProduceSameRun } from '../../../core/engine/scenario/user-edits.ts'
 import { usesManualDelivery } from '../../../core/engine/network/scheduler-moves.ts'
@@ -51,7 +51,7 @@ export function FaultSearchSection({ request, startsAtOnce }: FaultSearchSection
         </p>
       )}
       {state?.status === 'found' ? (
-        <CounterexampleCard found={state.found} request={request} />
+        <CounterexampleCard takesFocus found={state.found} request={request} />
       ) : (
         <FaultSearchButton search={search} label="Try random runs">
           {state && state.stage !== 'shrinking' && (
@@ -64,26 +64,27 @@ export function FaultSearchSection({ request, startsAtOnce }: FaultSearchSection
   )
 }
 
-export function CounterexampleCard({
-  found,
-  request,
-}: {
-  found: FaultSearchCounterexample
-  request: FaultSearchRequest
-}) {
+interface CounterexampleCardProps {
+  readonly found: FaultSearchCounterexample
+  readonly request: FaultSearchRequest
+  /** Set if the card replaces the search button. It then takes the focus, unless another control has it. */
+  readonly takesFocus?: boolean
+}
+
+export function CounterexampleCard({ found, request, takesFocus }: CounterexampleCardProps) {
   const current = useWorkspace()
   const { protocol, player } = current
   const opener = useWorkspaceOpener()
-  const [{ headline, steps, why, violation, remarks, scenario }] = useState(() =>
-    buildCounterexampleReport(found, request, protocol, player.run().plan.budget),
+  const { headline, steps, why, violation, remarks, scenario } = useMemo(
+    () => buildCounterexampleReport(found, request, protocol, player.run().plan.budget),
+    [found, request, protocol, player],
   )
   const box = useRef<HTMLElement>(null)
-  // This card replaces the search button, so it takes the focus unless another control has it.
   useEffect(() => {
-    if (!document.activeElement?.contains(box.current)) return
+    if (!takesFocus || !document.activeElement?.contains(box.current)) return
     box.current?.focus({ preventScroll: true })
     box.current?.scrollIntoView({ block: 'nearest' })
-  }, [])
+  }, [takesFocus])
   const open = (failing: Scenario, withFix: boolean) =>
     void opener.workspace(async () => {
       const workspace = await createUserWorkspace(failing, protocol)

@@ -1,10 +1,11 @@
 import { proxy } from 'comlink'
 import { useEffect, useRef, useState } from 'react'
+import { mergeResults, type FoundResult } from '../../../runtime/fault-search/found-results.ts'
 import type { FaultSearchProgress } from '../../../runtime/fault-search/search.ts'
 import { getWorkerCount, runInWorker, type WorkerApi } from '../../../ui/browser/workers.ts'
 import type { FaultSearchProgressListener } from '../../../worker/fault-search.ts'
 
-/** The state of a fault search. `runs` is the total over all workers, and is kept when a stopped search resumes. */
+/** The state of a fault search. `runs` and `results` cover all workers, and are kept when a stopped search resumes. */
 export type FaultSearchState<Result> = FaultSearchProgress &
   (
     | { readonly status: 'running' | 'stopped' }
@@ -17,6 +18,7 @@ type SearchFn<Result> = (
   api: WorkerApi<'faultSearch'>,
   seed: number,
   report: FaultSearchProgressListener,
+  known: readonly FoundResult[],
 ) => Promise<{ readonly found?: Result; readonly runs: number }>
 
 const MAX_WORKERS = 4
@@ -45,6 +47,7 @@ export function useFaultSearch<Result>(search: SearchFn<Result>) {
     const timer = setTimeout(stop, TIMEOUT_MS)
     const progressByWorker = Array.from({ length: size }, (): FaultSearchProgress => ({ runs: 0, stage: 'own' }))
     const previousRuns = state?.status === 'stopped' ? state.runs : 0
+    let results = state?.results ?? []
     let remaining = size
     const end = () => {
       controller.abort()
@@ -52,19 +55,21 @@ export function useFaultSearch<Result>(search: SearchFn<Result>) {
     }
     const update = (toState: (total: FaultSearchProgress) => FaultSearchState<Result>) => {
       if (signal.aborted) return
-      const next = toState(mergeProgress(progressByWorker, previousRuns))
+      const next = toState({ ...mergeProgress(progressByWorker, previousRuns), results })
       setState(next)
       if (next.status !== 'running') end()
     }
     const runWorker = async (i: number) => {
       const report: FaultSearchProgressListener = (progress) => {
         progressByWorker[i] = { runs: 0, stage: 'own', ...progressByWorker[i], ...progress }
+        const merged = mergeResults([...results, ...(progress.results ?? [])])
+        if (merged.some((result) => !results.includes(result))) results = merged
         update((total) => ({ ...total, status: 'running' }))
       }
       try {
         const { found, runs } = await runInWorker(
           'faultSearch',
-          (api) => search(api, nextSeed + i, proxy(report)),
+          (api) => search(api, nextSeed + i, proxy(report), results),
           signal,
         )
         report({ runs })

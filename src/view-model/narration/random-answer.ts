@@ -1,0 +1,132 @@
+import { interventionStartsFault } from '../../core/checkers/learner-edits.ts'
+import { usesManualDelivery } from '../../core/engine/network/scheduler-moves.ts'
+import { createRunPlan, type RunPlan } from '../../core/engine/plan.ts'
+import type { Protocol } from '../../core/engine/protocol.ts'
+import { resultLabels, type ResultKind } from '../../core/engine/protocol/results.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import { joinWithAnd } from '../../lib/format-text.ts'
+import { buildBaseline } from '../../runtime/fault-search/baseline.ts'
+import type { FoundResult } from '../../runtime/fault-search/found-results.ts'
+import { getFaultSearchScenario, type FaultSearchRequest } from '../../runtime/fault-search/search.ts'
+import { getOpSpecsToGenerate } from '../../runtime/fault-search/workload-generator.ts'
+import { formatTime } from '../scene/text/format.ts'
+import { describeRevertedSetting, listSetupDifferences } from './counterexample-report.ts'
+import { formatWhatCanGoWrong, getPropertyName, getResultKind } from './what-can-go-wrong.ts'
+
+/** Explore's answer where only random runs are possible. */
+
+export interface RandomAnswer {
+  /** `undefined` if nothing was found. */
+  readonly headline: string | undefined
+  /** Most severe first. */
+  readonly rows: readonly ResultRow[]
+}
+
+export interface ResultRow {
+  readonly result: FoundResult
+  readonly title: string
+  /** Sentences on whether the property is guaranteed, and on the setting under test. */
+  readonly remark: string
+  /** The request for the counterexample's report. It has the setting under test only if that is the cause. */
+  readonly request: FaultSearchRequest
+}
+
+export function getRandomAnswer(
+  results: readonly FoundResult[],
+  request: FaultSearchRequest,
+  protocol: Protocol,
+): RandomAnswer {
+  if (results.length === 0) return { headline: undefined, rows: [] }
+
+  const userPlan = createRunPlan(getFaultSearchScenario(request, protocol), protocol)
+  const isElsewhere = ({ origin, scenario }: FoundResult) =>
+    (origin.is === 'library' || origin.is === 'random') &&
+    listSetupDifferences(createRunPlan(scenario, protocol), userPlan).length > 0
+  const own = results.filter((result) => !isElsewhere(result))
+
+  // A second row for a property is of use only if it shows that the setting is not the only cause.
+  const isRepeated = ({ check, setting }: FoundResult) =>
+    setting === undefined && own.some((other) => other.check === check && other.setting === 'cause')
+  const getSeverity = ({ verdict }: FoundResult) => Object.keys(resultLabels).indexOf(getResultKind(verdict, protocol))
+  const rows = results
+    .filter((result) => !isRepeated(result))
+    .toSorted((a, b) => getSeverity(a) - getSeverity(b))
+    .map((result) => ({
+      result,
+      title: getRowTitle(result, protocol),
+      remark: getRemark(result, isElsewhere(result), request, protocol),
+      request: result.setting === 'cause' ? request : { scenario: userPlan.scenario },
+    }))
+
+  const verdicts = (own.length > 0 ? own : results).map(({ verdict }) => verdict)
+  const headline = formatWhatCanGoWrong(verdicts, protocol)
+  return { headline: own.length > 0 ? headline : `${headline}, in a different setup`, rows }
+}
+
+/** These results are too general to tell two rows apart. */
+const isNamedAfterProperty = (kind: ResultKind): boolean => kind === 'violation' || kind === 'blocked'
+
+function getRowTitle({ verdict }: FoundResult, protocol: Protocol): string {
+  const kind = getResultKind(verdict, protocol)
+  const name = getPropertyName(verdict)
+  return isNamedAfterProperty(kind) ? `${resultLabels[kind]}: ${name}` : resultLabels[kind]
+}
+
+const NOT_GUARANTEED = /The algorithm does not guarantee this property ([^]*?)\.(?= This run|$)/
+
+function getRemark(
+  { verdict, setting, origin }: FoundResult,
+  isElsewhere: boolean,
+  { underTest }: FaultSearchRequest,
+  protocol: Protocol,
+): string {
+  const [, reason] = NOT_GUARANTEED.exec(verdict.why) ?? []
+  const subject = isNamedAfterProperty(getResultKind(verdict, protocol))
+    ? 'Not'
+    : `“${getPropertyName(verdict)}” is not`
+  const reverted = underTest && describeRevertedSetting(protocol, underTest.previous)
+  return [
+    isElsewhere && 'Found in a different setup.',
+    origin.is === 'shown' && 'Found in your own run.',
+    verdict.isNotGuaranteed && `${subject} guaranteed${reason ? ` ${reason}` : ''}.`,
+    verdict.isOutsideModel && 'This run breaks an assumption of the algorithm.',
+    setting === 'cause' && `With ${reverted}, this run does not fail in this way.`,
+    setting === 'unrelated' && `It also happens with ${reverted}.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
+
+/** Says what the random runs take from the user's run, and what they add, replace or leave out. */
+export function describeRandomRuns(request: FaultSearchRequest, protocol: Protocol): readonly string[] {
+  const { shown = request.scenario, underTest } = request
+  const plan = createRunPlan(getFaultSearchScenario(request, protocol), protocol)
+  const { scenario } = plan
+  return [
+    `The runs have your settings, cluster, network and requests, and last ${formatTime(plan.endsAt, plan)}.`,
+    ...describeAdditions(plan),
+    scenario.script.some(interventionStartsFault) && 'Some runs keep your faults, and the others leave them out.',
+    countSettingChanges(shown) > countSettingChanges(scenario) && 'A setting that you changed applies from the start.',
+    usesManualDelivery(shown) && 'Random delays replace your manual schedule.',
+    underTest !== undefined && 'Your change is also tried in other setups.',
+  ].filter((sentence) => sentence !== false)
+}
+
+const countSettingChanges = ({ script }: Scenario): number => script.filter((entry) => entry.do === 'set').length
+
+function describeAdditions({ protocol, scenario }: RunPlan): readonly string[] {
+  const baseline = buildBaseline(protocol, scenario)
+  const { clients, model, operations, typicalCluster } = baseline
+  const addsRequests = typicalCluster
+    ? operations.length > 0
+    : clients.length > 0 && getOpSpecsToGenerate(baseline, 'client').length > 0
+  const additions = [
+    addsRequests && 'requests',
+    getOpSpecsToGenerate(baseline, 'operator').length > 0 && 'operator commands',
+    model.tolerates.length > 0 && 'faults within the algorithm’s system model',
+  ].filter((text) => text !== false)
+  if (additions.length === 0) return ['They vary only the random seed.']
+
+  const sparesDisks = operations.some(({ semantics }) => semantics) && !model.tolerates.includes('wipe')
+  return [`They add random ${joinWithAnd(additions)}${sparesDisks ? ', but no loss of a disk' : ''}.`]
+}
