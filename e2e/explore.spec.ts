@@ -3,8 +3,9 @@ import { heading, laptop, newIsolatedPage, openApp, phone, press, waitUntilReady
 import { inspector, showAllRules } from './pages/inspector.ts'
 import { findAxeViolations } from './pages/layout-checks.ts'
 import { narration } from './pages/narration.ts'
-import { playButton } from './pages/playback.ts'
+import { pause, playButton } from './pages/playback.ts'
 import { getShareLink } from './pages/share.ts'
+import { nodeCircle } from './pages/stage.ts'
 
 /** Explore in a sandbox: the exhaustive search, its state graph, and the random search where that does not apply. */
 
@@ -25,7 +26,7 @@ test.use(laptop)
 test('answers for Paxos, goes to a state, and plays a counterexample that can be shared', async ({ page, browser }) => {
   await explore(page, 'paxos')
   await expect(panel(page)).toContainText(HOLDS)
-  await expect(panel(page)).toContainText('Larger cases were not checked.')
+  await expect(panel(page)).toContainText(/Trying larger cases|further cases were tried/)
   await expect(panel(page)).toContainText('Holds: Agreement: only one value is ever chosen')
   await graph(page).getByRole('button', { name: 'Go to the point of no return' }).click()
   await expect(graph(page)).toContainText('Step 9 was the point of no return.')
@@ -66,6 +67,23 @@ test('a changed bound discards the answer, and a cancelled search gives none', a
   await expect(panel(page)).toContainText('No answer: the search was cancelled')
   await expect(panel(page)).not.toContainText(HOLDS)
   await expect.poll(() => page.workers().length).toBe(0)
+})
+
+test('after a partition, the answer is about the run on screen, and healing is a choice', async ({ page }) => {
+  await openApp(page, 'algorithms/chang-roberts/')
+  await pause(page)
+  await press(page, 'Home')
+  await page.getByRole('button', { name: /^Partition/ }).click()
+  await nodeCircle(page, 'A').click()
+  await page.getByRole('button', { name: 'Tools', exact: true }).click()
+  await page.getByRole('menuitem', { name: 'Explore what can happen' }).click()
+  await expect(panel(page)).toContainText('What can go wrong: blocked')
+  await expect(panel(page).getByText('The partition lasts.').first()).toBeVisible()
+  await expect(panel(page)).toContainText('The election never ends The outcome of this run')
+
+  await panel(page).getByLabel('Active faults').selectOption('healed')
+  await expect(panel(page)).toContainText('B is elected')
+  await expect(panel(page)).not.toContainText('What can go wrong')
 })
 
 test('a rule that the user has switched off carries over', async ({ page }) => {

@@ -34,7 +34,7 @@ export const slowTests = [
   'src/content/challenges/registry.test.ts',
   'src/grading/{challenge,practice}/grader.test.ts',
   'src/grading/*/{student-variants,round-trip}.test.ts',
-  'src/runtime/**/{search,bug-search,undecided,challenge-file}.test.ts',
+  'src/runtime/**/{search,bug-search,undecided,challenge-file,fit,further-cases}.test.ts',
   'src/view-model/narration/challenges/counterexamples.test.ts',
 
   // Runs that exhaust a limit

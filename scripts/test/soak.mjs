@@ -177,6 +177,11 @@ const soakSuites = [
       runUnitTests(['src/content/tests/exploration.test.ts'], { SEEDS: '1000', FIRST_SEED: `${firstSeed}` }),
   },
   {
+    name: 'exploration: the outcomes contain the end of 50 runs with random faults in each sandbox',
+    start: (firstSeed) =>
+      runUnitTests(['src/runtime/explore/fit.test.ts'], { SEEDS: '50', FIRST_SEED: `${firstSeed}` }),
+  },
+  {
     name: 'per-student variants of every goal',
     start: (firstSeed) =>
       runUnitTests(['src/grading/goal/student-variants.test.ts'], { VARIANTS: 'all', FIRST_SEED: `${firstSeed}` }),

@@ -1,8 +1,13 @@
+import type { Bounds } from '../core/engine/protocol/exploration.ts'
 import type { Scenario } from '../core/engine/scenario/schema.ts'
+import { fitToRun } from '../runtime/explore/fit.ts'
+import { checkFurtherCases, type CaseReport, type FurtherOptions } from '../runtime/explore/further-cases.ts'
+import type { GuaranteeReport } from '../runtime/explore/guarantee-report.ts'
 import { checkGuarantees } from '../runtime/explore/guarantees.ts'
 import { loadProblem, type ProblemRequest } from '../runtime/explore/loader.ts'
 import { StateGraph } from '../runtime/explore/outcomes.ts'
 import { createOpening, type Problem } from '../runtime/explore/problem.ts'
+import { findRunEnd } from '../runtime/explore/run-end.ts'
 
 /** The exhaustive searches. They do not yield, so the page reserves a worker, and ends it to cancel. */
 
@@ -19,9 +24,22 @@ async function loadSupported(request: ProblemRequest): Promise<Problem> {
 }
 
 export const api = {
-  listRequests: async (request: ProblemRequest) => createOpening(await loadSupported(request)).requests,
+  async describeOpening(request: ProblemRequest) {
+    const { requests, canHeal, isHealed } = createOpening(await loadSupported(request))
+    return { requests, canHeal, isHealed }
+  },
+  findRunEnd: async (request: ProblemRequest) => findRunEnd(await loadSupported(request)),
+  fitToRun: async (request: ProblemRequest, chosen: Partial<Bounds>) => fitToRun(await loadSupported(request), chosen),
   checkGuarantees: async (request: ProblemRequest, maxStates: number, onProgress?: ProgressListener) =>
     checkGuarantees(await loadSupported(request), { maxStates, onProgress }),
+  async checkFurtherCases(
+    main: ProblemRequest,
+    first: GuaranteeReport,
+    options: FurtherOptions,
+    onReport: (report: CaseReport) => Promise<void>,
+  ) {
+    for await (const report of checkFurtherCases(main, first, options)) await onReport(report)
+  },
   async buildGraph(request: ProblemRequest, maxStates: number, onProgress: ProgressListener) {
     graph = new StateGraph(await loadSupported(request), { maxStates, onProgress })
     return graph.report

@@ -32,9 +32,32 @@ afterEach(() => {
 
 test('explores the workload of a file, and names its bounds', async () => {
   const result = await explore(writeScenario(oneProposal), '--restarts', '1', '--outcomes')
-  expect(result).toMatchObject({ status: 0, outcome: 'holds', bounds: { timeouts: 0, restarts: 1, crashes: 0 } })
+  expect(result).toMatchObject({ status: 3, outcome: 'incomplete', bounds: { timeouts: 0, restarts: 1, crashes: 0 } })
   expect(result.outcomes.map(({ name }: { name: string }) => name)).toContain('red is chosen')
-  expect((await run(runExploreCommand, file)).stdout).toMatch(/Larger cases were not checked.*Ana: propose red/s)
+  const { stdout } = await run(runExploreCommand, file, '--timeouts', '0')
+  expect(stdout).toMatch(/Larger cases were not checked.*Ana: propose red.*nothing here puts it at risk: “Agreement”/s)
+})
+
+test('continues a run with its partition, or heals it, and says beside the headline what it leaves out', async () => {
+  const script = [{ atMs: 1, do: 'partition', sides: [['n1', 'c1'], ['n2'], ['n3']] }]
+  writeScenario({ ...oneProposal, script })
+  const { stdout } = await run(runExploreCommand, file, '--timeouts', '0')
+  expect(stdout).toMatch(/\n! 1 fault or repair of the run is left out.*add --from 1\./s)
+
+  const from = [file, '--from', '1', '--timeouts', '1', '--outcomes']
+  expect(await explore(...from)).toMatchObject({
+    results: 'What can go wrong: blocked',
+    outcomes: [{ name: 'No value is chosen' }],
+  })
+  expect((await explore(...from, '--heal')).outcomes).toContainEqual(expect.objectContaining({ name: 'red is chosen' }))
+})
+
+test('begins with what can go wrong, even if no guarantee excludes it', async () => {
+  const { status, stdout } = await run(runExploreCommand, 'maekawa')
+  expect([status, stdout]).toEqual([
+    0,
+    expect.stringMatching(/^What can go wrong: blocked\.\nThe checked guarantees hold/),
+  ])
 })
 
 test('prints a counterexample that sim replays', async () => {
@@ -51,7 +74,7 @@ test('names the settings and the start of a sandbox’s case', async () => {
 })
 
 test.each(['multi-paxos-1', 'token-ring-2', 'central-mutex-3'])('%s is smaller than its case', async (id) => {
-  expect(await explore(id)).toMatchObject({ outcome: 'holds' })
+  expect(await explore(id, '--max-states', '5000')).toMatchObject({ outcome: 'holds' })
 })
 
 test('a rule that is off gets the faults that it protects against, unless the user sets bounds', async () => {
@@ -75,6 +98,8 @@ test('tries random runs where time decides', async () => {
 test.each([
   [['paxos', '--without', 'adopt-acepted'], /--without: found 'adopt-acepted'.*Did you mean adopt-accepted/],
   [['paxos', '--timeouts', 'two'], /--timeouts: found 'two'/],
+  [['paxos', '--from', 'now'], /--from: found 'now'/],
+  [['paxos', '--heal'], /--heal needs --from/],
   [['paxos', '--rounds', '2'], /Paxos has no rounds/],
   [['paxos', '--check', 'agreement'], /--check: found 'agreement'/],
   [[], /Expected one sandbox/],

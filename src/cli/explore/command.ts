@@ -1,9 +1,18 @@
 import { budgetNames, type Bounds } from '../../core/engine/protocol/exploration.ts'
 import { listChecks } from '../../runtime/explore/checks.ts'
+import { fitToRun, type Fit } from '../../runtime/explore/fit.ts'
+import { checkFurtherCases } from '../../runtime/explore/further-cases.ts'
 import { checkGuarantees } from '../../runtime/explore/guarantees.ts'
-import { loadProblem, loadRuleCase, loadSandboxCase, type ProblemRequest } from '../../runtime/explore/loader.ts'
+import {
+  listVariants,
+  loadProblem,
+  loadRuleCase,
+  loadSandboxCase,
+  type ProblemRequest,
+} from '../../runtime/explore/loader.ts'
 import { StateGraph } from '../../runtime/explore/outcomes.ts'
-import { createOpening, type Problem } from '../../runtime/explore/problem.ts'
+import { createOpening, UnsupportedMomentError, type Problem } from '../../runtime/explore/problem.ts'
+import { findRunEnd } from '../../runtime/explore/run-end.ts'
 import { DEFAULT_MAX_STATES } from '../../runtime/explore/state-store.ts'
 import { getScenarioCase } from '../../runtime/program-tests/challenge-case.ts'
 import { assertKnownCheckIds } from '../../runtime/verdicts.ts'
@@ -12,14 +21,18 @@ import { UsageError, type ExitStatus } from '../shared/command.ts'
 import { loadScenarioArgument, type LoadedScenario } from '../shared/input.ts'
 import { printEscapedLines, printEscapedText } from '../shared/output.ts'
 import { disableSafetyRules, searchRandomRuns } from '../sim/fault-search.ts'
-import { formatRandomReport, formatReport, toJsonReport, toRandomJsonReport, type RandomReport } from './report.ts'
+import { formatRandomReport, toRandomJsonReport, type RandomReport } from './random-report.ts'
+import { createAnswer, formatReport, toJsonReport, type Searched } from './report.ts'
 
 const usage = `Tries every execution of a small cluster, and checks its guarantees.
 
   faultline explore <sandbox id | scenario id | file.json | link> [options]
 
-A sandbox has its own small case. For a scenario, the search takes its cluster, settings and requests, but not its faults.
+A sandbox has its own small case. For a scenario, the search takes its cluster, settings and requests, but its faults
+only with --from. Unless you set a bound or a limit, it goes on with larger cases for about twenty seconds.
 
+  --from MS       Continue the scenario's run from this time, with the faults that are active then.
+  --heal          With --from: first heal the network, and resume the paused nodes.
   --without RULE  Turn off this safety rule. Can be repeated.
   --timeouts N    Allow up to N timeouts in one execution.
   --crashes N     Allow up to N crashes.
@@ -39,6 +52,9 @@ Exit status: 0 the checked guarantees hold within the bounds, 1 one is violated,
 
 const exitStatuses = { holds: 0, violated: 1, incomplete: 3 } as const
 const boundNames = [...budgetNames, 'rounds'] as const
+/** With one of these options, the search keeps to the one case that they describe. */
+const limitOptions: readonly string[] = [...boundNames, 'check', 'max-states']
+const MAX_FROM_MS = 3_600_000
 const MAX_BOUND = 1000
 /** The store's offsets have 32 bits. */
 const MAX_STATES = 20_000_000
@@ -49,6 +65,8 @@ const RANDOM_RUNS_PER_RULE = 2500
 const number = { type: 'string' } as const
 const parseExploreArgs = (args: readonly string[]) =>
   parseArguments(usage, args, {
+    from: number,
+    heal: { type: 'boolean' },
     without: { type: 'string', multiple: true },
     timeouts: number,
     crashes: number,
@@ -79,28 +97,59 @@ export async function runExploreCommand(args: readonly string[]): Promise<ExitSt
   const limit = { maxStates: parseIntegerOption('max-states', maxStates, 1, MAX_STATES) }
   const input = disableSafetyRules(await loadScenarioArgument(name), values.without ?? [])
   assertKnownCheckIds(input.scenario, input.protocol)
-  const sandboxCase = await loadNamedCase(name, input)
-  const request = sandboxCase ?? (await loadScenarioCase(input, bounds))
-  const problem = await loadProblem({ ...request, bounds: { ...request.bounds, ...bounds } })
-  if ('whyUnsupported' in problem) {
-    const reason = `An exhaustive search cannot decide this, because ${problem.whyUnsupported}.`
+  const moment = parseMoment(values)
+  const sandboxCases = moment ? undefined : await loadNamedCases(name, input)
+  const [first, ...variants] = sandboxCases ?? [{ ...(await loadScenarioCase(input, bounds)), ...moment }]
+  const asked = { ...first, bounds: { ...first?.bounds, ...bounds } } as ProblemRequest
+  const loaded = await loadProblem(asked)
+  if ('whyUnsupported' in loaded) {
+    const reason = `An exhaustive search cannot decide this, because ${loaded.whyUnsupported}.`
     return printRandomReport({ ...(await searchRandomRuns(input, RANDOM_RUNS)), reason, states: 0 }, values)
   }
-  if (bounds.rounds !== undefined && !problem.spec.roundOf)
-    throw new UsageError(`--rounds: ${problem.protocol.title} has no rounds. Leave the option out.`)
+  if (bounds.rounds !== undefined && !loaded.spec.roundOf)
+    throw new UsageError(`--rounds: ${loaded.protocol.title} has no rounds. Leave the option out.`)
+
+  const request = moment ? { ...asked, ...fitMoment(loaded, bounds) } : asked
+  const problem = (await loadProblem(request)) as Problem
   const report = checkGuarantees(problem, { ...limit, checks: parseChecks(values, problem) })
+  const cases: [Searched, ...Searched[]] = [{ problem, report }]
+  if (!limitOptions.some((option) => option in values)) {
+    for await (const further of checkFurtherCases(request, report, { variants }))
+      cases.push({ problem: (await loadProblem(further.request)) as Problem, report: further.report })
+  }
+
   // Random runs keep to no limit of the user's, so they must not overrule the answer that it has led to.
-  const isLimited = report.outcome === 'holds' ? name !== input.scenario.sandbox : 'max-states' in values
+  const isLimited = report.isFinished ? name !== input.scenario.sandbox : 'max-states' in values
   const hasOwnQuestion = isLimited || listExhaustiveOptions(values).some((option) => option !== 'max-states')
-  if (sandboxCase && values.without && !report.counterexample && !hasOwnQuestion) {
+  if (sandboxCases && values.without && !cases.some((searched) => searched.report.counterexample) && !hasOwnQuestion) {
     const search = await searchRandomRuns(input, RANDOM_RUNS_PER_RULE)
-    const reason = 'The exhaustive search found no counterexample in the sandbox’s small case.'
+    const reason = 'The exhaustive search found no counterexample in the sandbox’s small cases.'
     if (search.found) return printRandomReport({ ...search, reason, states: report.states }, values)
   }
-  const outcomes = values.outcomes ? new StateGraph(problem, limit).report : undefined
-  if (values.json) printEscapedText(JSON.stringify(toJsonReport(problem, report, outcomes), null, 2))
-  else printEscapedLines(formatReport(problem, report, outcomes))
-  return exitStatuses[report.outcome]
+
+  // Some algorithms show that they can block only in their outcomes.
+  const outcomes = values.outcomes || problem.spec.blockedOutcome ? new StateGraph(problem, limit).report : undefined
+  const answer = createAnswer(cases, outcomes, moment && findRunEnd(problem))
+  if (values.json) printEscapedText(JSON.stringify(toJsonReport(answer, values.outcomes === true), null, 2))
+  else printEscapedLines(formatReport(answer, values.outcomes === true))
+  return exitStatuses[answer.outcome]
+}
+
+function parseMoment({ from, heal }: Options): Pick<ProblemRequest, 'fromMs' | 'isHealed'> | undefined {
+  if (from === undefined && heal) throw new UsageError('--heal needs --from, because no fault is active at the start.')
+  if (from === undefined) return undefined
+  const fromMs = Number(from)
+  if (from.trim() === '' || !(fromMs >= 0 && fromMs <= MAX_FROM_MS))
+    throw new UsageError(`--from: found '${from}'; expected a time from 0 to ${MAX_FROM_MS} ms.`)
+  return { fromMs, isHealed: heal }
+}
+
+function fitMoment(problem: Problem, chosen: Partial<Bounds>): Fit {
+  try {
+    return fitToRun(problem, chosen)
+  } catch (error) {
+    throw error instanceof UnsupportedMomentError ? new UsageError(`--from: ${error.message}`) : error
+  }
 }
 
 const parseBounds = (values: Options): Partial<Bounds> =>
@@ -116,13 +165,16 @@ function parseChecks({ check }: Options, problem: Problem): readonly string[] | 
   return known && check.map((id) => parseEnumOption('check', id, known))
 }
 
-/** `raft` stands for the sandbox's small case, and `raft-5` for that case with five servers. */
-async function loadNamedCase(name: string, { scenario, isPreset }: LoadedScenario) {
+/** `raft` stands for the sandbox's small cases, and `raft-5` for those cases with five servers. */
+async function loadNamedCases(name: string, { scenario, isPreset }: LoadedScenario) {
   const { sandbox, rulesOff } = scenario
   const match = isPreset && sandbox !== undefined && new RegExp(`^${sandbox}(?:-(\\d+))?$`).exec(name)
   if (!match) return undefined
   const size = match[1] === undefined ? undefined : Number(match[1])
-  return loadSandboxCase(sandbox, { size, ...(rulesOff && { rulesOff }) })
+  const changes = { size, ...(rulesOff && { rulesOff }) }
+  const variants = [undefined, ...(await listVariants(sandbox))]
+  const cases = await Promise.all(variants.map((variant) => loadSandboxCase(sandbox, { ...changes, variant })))
+  return cases[0] && cases.flatMap((request) => request ?? [])
 }
 
 /** Without bounds from the user, a rule that is off gets the faults that it protects against, such as a restart. */
@@ -132,7 +184,7 @@ async function loadScenarioCase({ scenario }: LoadedScenario, chosen: Partial<Bo
 }
 
 const listExhaustiveOptions = (values: Options): readonly string[] =>
-  [...boundNames, 'check', 'outcomes', 'max-states'].filter((name) => name in values)
+  [...limitOptions, 'outcomes', 'from', 'heal'].filter((name) => name in values)
 
 function printRandomReport(search: Omit<RandomReport, 'unused'>, values: Options): ExitStatus {
   const report = { ...search, unused: listExhaustiveOptions(values) }

@@ -1,17 +1,23 @@
+import { isFault } from '../../core/engine/faults/interventions.ts'
 import { getInitialServerIds, type RunPlan } from '../../core/engine/plan.ts'
 import { getApplicableKnobs } from '../../core/engine/protocol/applicable-settings.ts'
-import type { Bounds } from '../../core/engine/protocol/exploration.ts'
+import { ANY_SERVER, type Bounds } from '../../core/engine/protocol/exploration.ts'
 import { countWithNoun, joinWithAnd } from '../../lib/format-text.ts'
-import type { Counterexample, GuaranteeReport } from '../../runtime/explore/guarantees.ts'
-import type { OutcomeReport } from '../../runtime/explore/outcomes.ts'
+import { combineReports, type Violation } from '../../runtime/explore/findings.ts'
+import type { Counterexample, GuaranteeReport } from '../../runtime/explore/guarantee-report.ts'
+import type { Outcome, OutcomeReport } from '../../runtime/explore/outcomes.ts'
 import { createOpening, describeRequest, getRequester, type Problem } from '../../runtime/explore/problem.ts'
+import type { RunEnd } from '../../runtime/explore/run-end.ts'
 import type { WitnessStep } from '../../runtime/explore/witness.ts'
-import { isFailure } from '../../runtime/fault-search/found-results.ts'
-import { getHeadline } from '../../view-model/explore/answer.ts'
+import {
+  describeBlocking,
+  describeFurtherCases,
+  describeOtherProperties,
+  describeResults,
+} from '../../view-model/explore/answer.ts'
 import { withNodeDisplayNames } from '../../view-model/scene/text/event-sentences.ts'
 import { formatKnobValueWithUnit, getKnobName } from '../../view-model/scene/text/intervention-labels.ts'
 import { formatCountWithNoun, formatTableSection } from '../shared/output.ts'
-import { formatRandomResults, type RandomSearch, type ReportedResult } from '../sim/fault-search.ts'
 
 const boundNouns: Readonly<Record<keyof Bounds, readonly [one: string, several: string]>> = {
   timeouts: ['timeout', 'timeouts'],
@@ -49,78 +55,148 @@ function toJsonCase(problem: Problem) {
   }
 }
 
-export function toJsonReport(problem: Problem, report: GuaranteeReport, outcomes: OutcomeReport | undefined) {
-  const { outcome, states, whyIncomplete, checked, unchecked, assumptions, counterexample, notGuaranteed } = report
+/** A case, and the report of its search. */
+export interface Searched {
+  readonly problem: Problem
+  readonly report: GuaranteeReport
+}
+
+type Cases = readonly [Searched, ...Searched[]]
+
+/** Combines the searches. `run` is set if they continue a run of the user's. */
+export function createAnswer(cases: Cases, outcomes: OutcomeReport | undefined, run: RunEnd | undefined) {
+  const [first, ...further] = cases
+  const findings = combineReports([first.report, ...further.map(({ report }) => report)])
+  const violation = findings.violations.find(({ isGuaranteed }) => isGuaranteed)
+  const blocking = describeBlocking(first.problem, first.report, outcomes, run)
+  return {
+    outcome: violation ? 'violated' : findings.holding.length > 0 ? 'holds' : 'incomplete',
+    first,
+    further,
+    /** The case with the counterexample, or else the first. */
+    shown: cases[violation?.caseIndex ?? 0] as Searched,
+    counterexample: violation?.counterexample,
+    notGuaranteed: findings.violations.filter(({ isGuaranteed }) => !isGuaranteed),
+    results: describeResults(findings, blocking !== undefined, first.problem.protocol),
+    blocking,
+    findings,
+    outcomes,
+  } as const
+}
+
+type Answer = ReturnType<typeof createAnswer>
+
+export function toJsonReport(answer: Answer, listsOutcomes: boolean) {
+  const { outcome, shown, further, findings, counterexample, outcomes } = answer
+  const { problem, report } = shown
+  const isConclusive = outcome === 'holds'
   return {
     outcome,
     search: 'exhaustive',
-    states,
+    ...(answer.results && { results: answer.results }),
+    states: report.states,
     bounds: problem.bounds,
     case: toJsonCase(problem),
     warnings: report.warnings,
-    ...(whyIncomplete && { why: whyIncomplete }),
-    checked: checked.map(({ id }) => id),
-    unchecked: unchecked.map(({ id }) => id),
-    assumptions,
+    ...(outcome === 'incomplete' && { why: report.whyIncomplete }),
+    checked: (isConclusive ? findings.holding : report.checked).map(({ id }) => id),
+    unchecked: (isConclusive ? findings.unchecked : report.unchecked).map(({ id }) => id),
+    assumptions: report.assumptions,
     ...(counterexample && toJsonCounterexample(counterexample)),
-    notGuaranteed: notGuaranteed.map(toJsonCounterexample),
-    ...(outcomes && {
-      hasAllOutcomes: outcomes.isComplete,
-      outcomes: outcomes.outcomes.map(({ name, witness }) => ({ name, ...witness })),
-    }),
+    notGuaranteed: answer.notGuaranteed.map((violation) => toJsonCounterexample(violation.counterexample)),
+    furtherCases: further.map((searched) => ({
+      outcome: searched.report.outcome,
+      states: searched.report.states,
+      bounds: searched.problem.bounds,
+      case: toJsonCase(searched.problem),
+    })),
+    ...(listsOutcomes &&
+      outcomes && {
+        hasAllOutcomes: outcomes.isComplete,
+        outcomes: outcomes.outcomes.map(({ witness, ...rest }) => ({ ...rest, ...witness })),
+      }),
   }
 }
 
-export function formatReport(problem: Problem, report: GuaranteeReport, outcomes: OutcomeReport | undefined) {
-  const { counterexample, checked, unchecked, notGuaranteed, assumptions } = report
-  const { plan, requests } = createOpening(problem)
-  const listed = requests
-    .slice(0, MAX_LISTED_REQUESTS)
-    .map((request) => `${getRequester(request)}: ${describeRequest(request)}`)
-  const rulesOff = listRulesOff(plan)
-  const settings = listKnobs(plan).map(
-    ([name, knob]) => `${getKnobName(knob)}: ${formatKnobValueWithUnit(knob, plan.config[name])}`,
-  )
+export function formatReport(answer: Answer, listsOutcomes: boolean) {
+  const { shown, findings, counterexample, blocking } = answer
+  const { problem, report } = shown
+  const { plan } = createOpening(problem)
+  const outcomes = listsOutcomes ? answer.outcomes : undefined
   const lines = [
-    formatHeadline(report),
-    ...report.warnings.map((warning) => `! ${warning}`),
+    ...(answer.results ? [`${answer.results}.`] : []),
+    formatHeadline(answer),
+    ...[blocking ?? [], report.conditions, report.warnings, suggestMoment(problem)].flat().map((text) => `! ${text}`),
     ...(counterexample ? ['', ...formatCounterexample(counterexample, plan)] : []),
-    ...formatTableSection('Explored:', [
-      ['Cluster', `${plan.protocol.title} with ${countWithNoun(getInitialServerIds(plan.nodes).length, 'server')}`],
-      ...settings.map((setting, i) => [i === 0 ? 'Settings' : '', setting]),
-      ...(rulesOff.length > 0 ? [['Rules off', rulesOff.join(', ')]] : []),
-      ...(problem.fromMs === undefined
-        ? []
-        : [['Start', `after the first ${problem.fromMs} ms of a run without faults`]]),
-      [
-        'Requests',
-        [...listed, ...(requests.length > listed.length ? [`${requests.length} in all`] : [])].join('; ') || 'none',
-      ],
-      ['Bounds', formatBounds(problem.bounds)],
-    ]),
-    ...formatList('Assumptions:', assumptions),
-    ...formatList('Checked:', counterexample ? [] : checked.map(({ title }) => title)),
-    ...formatList('Not checked by this search:', counterexample ? [] : unchecked.map(({ title }) => title)),
+    ...formatTableSection('Explored:', describeCase(problem)),
+    ...formatList(
+      'Assumptions:',
+      report.assumptions.filter((text) => !report.conditions.includes(text)),
+    ),
+    ...formatList(
+      'Checked:',
+      findings.holding.map(({ title, isFurther }) => title + (isFurther ? ' (in a further case)' : '')),
+    ),
+    ...formatList('Other properties:', describeOtherProperties(findings, problem.guaranteeIds !== undefined)),
     ...formatList(
       'Not guaranteed with these settings, and violated in some execution (see --check):',
-      notGuaranteed.map(({ verdict }) => `${verdict.title} (${verdict.check})`),
+      answer.notGuaranteed.map(formatViolation),
     ),
-    ...formatList(
-      outcomes?.isComplete ? 'Possible outcomes:' : 'Possible outcomes (there may be more):',
-      outcomes?.outcomes.map(({ name, witness }) => `${name}, in ${countWithNoun(witness.steps.length, 'step')}`) ?? [],
-    ),
+    ...formatList(outcomes?.isComplete ? 'Possible outcomes:' : 'Possible outcomes (there may be more):', [
+      ...(outcomes?.outcomes.map(formatOutcome) ?? []),
+      ...(outcomes?.mayNotEnd ? ['Some executions never end'] : []),
+    ]),
   ]
   return lines.map((line) => withNodeDisplayNames(line, plan))
 }
 
-function formatHeadline(report: GuaranteeReport): string {
-  const { outcome, states, counterexample, whyIncomplete, unchecked } = report
-  const count = formatCountWithNoun(states, 'state')
-  const lead = unchecked.length > 0 ? `${getHeadline(report)}.` : '✓'
-  if (outcome === 'holds')
-    return `${lead} The checked guarantees hold in every execution within the bounds (${count}). Larger cases were not checked.`
+function formatViolation({ counterexample: { verdict, isHeldBack }, caseIndex }: Violation): string {
+  const remarks = [isHeldBack && ', while the faults last', caseIndex > 0 && ', in a further case']
+  return `${verdict.title} (${verdict.check})${remarks.filter(Boolean).join('')}`
+}
+
+const formatOutcome = ({ name, witness, isOutside }: Outcome): string =>
+  isOutside
+    ? `${name}, in the scenario’s own run, which these executions do not include`
+    : `${name}, in ${countWithNoun(witness.steps.length, 'step')}`
+
+function suggestMoment({ scenario, fromMs }: Problem): readonly string[] {
+  const fault = fromMs === undefined ? scenario.script.findLast(isFault) : undefined
+  return fault ? [`To continue the run after its last fault, add --from ${fault.atMs}.`] : []
+}
+
+function describeCase(problem: Problem): readonly (readonly string[])[] {
+  const { plan, requests } = createOpening(problem)
+  const listed = requests.slice(0, MAX_LISTED_REQUESTS).map((request) => {
+    const target = request.to === undefined ? '' : ` at ${request.to === ANY_SERVER ? 'any server' : request.to}`
+    return `${getRequester(request)}: ${describeRequest(request)}${target}`
+  })
+  const more = requests.length > listed.length ? [`${requests.length} in all`] : []
+  const rulesOff = listRulesOff(plan)
+  const settings = listKnobs(plan).map(
+    ([name, knob]) => `${getKnobName(knob)}: ${formatKnobValueWithUnit(knob, plan.config[name])}`,
+  )
+  const opening = problem.scenario.script.length === 0 ? 'a run without faults' : 'the scenario’s run'
+  return [
+    ['Cluster', `${plan.protocol.title} with ${countWithNoun(getInitialServerIds(plan.nodes).length, 'server')}`],
+    ...settings.map((setting, i) => [i === 0 ? 'Settings' : '', setting]),
+    ...(rulesOff.length > 0 ? [['Rules off', rulesOff.join(', ')]] : []),
+    ...(problem.fromMs === undefined ? [] : [['Start', `after the first ${problem.fromMs} ms of ${opening}`]]),
+    ['Requests', [...listed, ...more].join('; ') || 'none'],
+    ['Bounds', formatBounds(problem.bounds)],
+  ]
+}
+
+function formatHeadline({ outcome, first, further, shown, findings, counterexample, results }: Answer): string {
+  const count = formatCountWithNoun(shown.report.states, 'state')
   if (counterexample) return `✗ Violated: ${counterexample.verdict.title} (found among ${count})`
-  return `? Incomplete after ${count}, which proves nothing. ${whyIncomplete}`
+  const larger = describeFurtherCases(further.map(({ report }) => report))
+  if (outcome === 'incomplete' && first.report.isFinished) return `? ${first.report.whyIncomplete} (${count}) ${larger}`
+  if (outcome === 'incomplete')
+    return `? Incomplete after ${count}, which proves nothing. ${first.report.whyIncomplete}`
+
+  const lead = findings.unchecked.length > 0 ? 'Partial answer. ' : results ? '' : '✓ '
+  return `${lead}The checked guarantees hold in every execution within the bounds (${count}). ${larger}`
 }
 
 function formatCounterexample({ steps, isShortest, verdict }: Counterexample, plan: RunPlan): readonly string[] {
@@ -150,46 +226,3 @@ const formatList = (title: string, items: readonly string[]) =>
     title,
     items.map((item) => [item]),
   )
-
-/** A random search in place of the exhaustive one. */
-export interface RandomReport extends RandomSearch {
-  /** A sentence on why the exhaustive search has no answer, and the number of states that it has visited. */
-  readonly reason: string
-  readonly states: number
-  /** The options that mean nothing to a random search. */
-  readonly unused: readonly string[]
-}
-
-const listRandomAssumptions = ({ reason, unused }: RandomReport): readonly string[] => [
-  `${reason} Random runs were tried instead.`,
-  ...unused.map((name) => `--${name} does not apply to random runs.`),
-]
-
-const toJsonResult = ({ result, title, remark, why, scenario }: ReportedResult) => ({
-  check: result.check,
-  title,
-  remark,
-  why,
-  counterexample: scenario,
-})
-
-export function toRandomJsonReport(search: RandomReport) {
-  const { found, results, headline, conditions, runs, summary, states } = search
-  return {
-    outcome: found ? 'violated' : 'incomplete',
-    search: 'random',
-    states,
-    bounds: { runs },
-    why: found?.why ?? (headline ? `${headline}. ${summary}` : summary),
-    assumptions: [...listRandomAssumptions(search), ...conditions, ...(found?.remarks ?? [])],
-    ...(found && { check: found.result.check, counterexample: found.scenario }),
-    violations: results.filter(({ result }) => isFailure(result)).map(toJsonResult),
-    notGuaranteed: results.filter(({ result }) => !isFailure(result)).map(toJsonResult),
-  }
-}
-
-export const formatRandomReport = (search: RandomReport): readonly string[] => [
-  ...formatRandomResults(search, search.results),
-  '',
-  ...listRandomAssumptions(search),
-]

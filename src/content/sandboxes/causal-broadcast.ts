@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { broadcastsBy, createBroadcastSandbox } from './shared/broadcast.ts'
+import { broadcastsBy, createBroadcastSandbox, MORE_BROADCAST_CASES } from './shared/broadcast.ts'
 import { click, hold, note, repeat } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -38,6 +38,7 @@ export const sandbox: AlgorithmSandbox = {
   },
   exploration: {
     size: 3,
+    more: MORE_BROADCAST_CASES,
     // Two concurrent replies show that causal order is not total.
     workload: [
       ...broadcastsBy('n1', 'Lunch?'),

@@ -33,6 +33,7 @@ export const sandbox: AlgorithmSandbox = {
   exploration: {
     size: 4,
     workload: requestOnce(1, 2, 3),
+    more: [{ workload: requestOnce(1, 1, 2, 2, 3) }],
     without: { 'durable-coordinator': { bounds: { restarts: 1 } } },
   },
   tasks: [

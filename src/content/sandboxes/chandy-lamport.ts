@@ -19,6 +19,9 @@ export const algorithm: Algorithm = {
 const getRunningBanks = (world: WorldSnapshot, client: string): readonly string[] =>
   world.nodes.map((_, index) => pickRunningServer(world, index, client))
 
+const PAYMENT = { atMs: 0, client: 'c1', op: 'pay', key: 'n2', value: 20, to: 'n1' }
+const SNAPSHOT = { atMs: 50, client: 'c2', op: 'count', to: 'n2' }
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Chandy and Lamport, 1985',
   figure: { diagram: 'causal', colorsByType: true, clientLanes: false },
@@ -33,10 +36,7 @@ export const sandbox: AlgorithmSandbox = {
     network: { delayMs: [100, 140], clientDelayMs: [60, 80] },
     pace: 150,
     // The snapshot starts while the payment is in flight.
-    workload: [
-      { atMs: 0, client: 'c1', op: 'pay', key: 'n2', value: 20, to: 'n1' },
-      { atMs: 50, client: 'c2', op: 'count', to: 'n2' },
-    ],
+    workload: [PAYMENT, SNAPSHOT],
   }),
   requests: [
     {
@@ -72,5 +72,12 @@ export const sandbox: AlgorithmSandbox = {
       violates: 'counts-all-money',
     },
   ],
-  exploration: { size: 3 },
+  exploration: {
+    size: 3,
+    more: [
+      { workload: [PAYMENT, { ...PAYMENT, key: 'n1', value: 5, to: 'n2' }, SNAPSHOT] },
+      { workload: [PAYMENT, { ...PAYMENT, client: 'c3', value: 5 }, SNAPSHOT], clients: 3 },
+      { workload: [PAYMENT, SNAPSHOT, SNAPSHOT] },
+    ],
+  },
 }

@@ -66,6 +66,7 @@ export const sandbox: AlgorithmSandbox = {
   ],
   exploration: {
     size: 5,
+    more: [{ workload: ['n1', 'n2', 'n3', 'n4', 'n5'].map((node) => ({ atMs: 2, node, op: 'elect' })) }],
     without: {
       // The two nodes with the highest id start.
       'unique-ids': {

@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { broadcastsBy, createBroadcastSandbox } from './shared/broadcast.ts'
+import { broadcastsBy, createBroadcastSandbox, MORE_BROADCAST_CASES } from './shared/broadcast.ts'
 import { click, drop, hold, note, repeat } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -33,6 +33,7 @@ export const sandbox: AlgorithmSandbox = {
   },
   exploration: {
     size: 3,
+    more: MORE_BROADCAST_CASES,
     // The reply shows that FIFO order is neither causal nor total.
     workload: [...broadcastsBy('n1', '#1', '#2', '#3'), { node: 'n2', op: 'reply', key: '#3', value: 'OK' }],
   },

@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { createBroadcastSandbox } from './shared/broadcast.ts'
+import { createBroadcastSandbox, MORE_BROADCAST_CASES } from './shared/broadcast.ts'
 import { anyServer, click, crashDuring, hold, note, repeat } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -29,7 +29,7 @@ export const sandbox: AlgorithmSandbox = {
     diagram: 'causal',
     legend: '2.3 is priority 2, proposed by P3. A message gets the highest proposal. A color follows one message.',
   },
-  exploration: { size: 3 },
+  exploration: { size: 3, more: MORE_BROADCAST_CASES },
   tasks: [
     {
       text: 'Click Two senders. Predict each agreed priority.',

@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { createBroadcastSandbox } from './shared/broadcast.ts'
+import { createBroadcastSandbox, MORE_BROADCAST_CASES } from './shared/broadcast.ts'
 import { anyServer, click, crash, hold, note, repeat } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -26,7 +26,7 @@ export const sandbox: AlgorithmSandbox = {
     legend:
       '1.2 is time 1 at P2. A node holds a message until it has an equal or later timestamp from every other node. An ACK has its message’s color.',
   },
-  exploration: { size: 3 },
+  exploration: { size: 3, more: MORE_BROADCAST_CASES },
   tasks: [
     {
       text: 'Click Two senders. Which message goes first?',

@@ -1,5 +1,12 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { allNodesRequest, createContendedSetup, mutexTraffic, oneNodeRequest, requestOnce } from './shared/mutex.ts'
+import {
+  allNodesRequest,
+  createContendedSetup,
+  mutexTraffic,
+  oneNodeRequest,
+  requestOnce,
+  MORE_MUTEX_CASES,
+} from './shared/mutex.ts'
 import { atStart, click, hold, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -19,7 +26,7 @@ export const sandbox: AlgorithmSandbox = {
   setup: (size) => createContendedSetup('lamport', size, [2, 1, 3, 1, 2, 3, 1, 2], 11),
   requests: [oneNodeRequest, allNodesRequest],
   traffic: mutexTraffic,
-  exploration: { size: 3, workload: requestOnce(1, 2) },
+  exploration: { size: 3, workload: requestOnce(1, 2), more: MORE_MUTEX_CASES },
   tasks: [
     {
       text: 'When the nodes are idle, click All request. Predict the order from the timestamps.',

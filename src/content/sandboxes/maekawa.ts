@@ -1,5 +1,11 @@
 import type { Algorithm, AlgorithmSandbox, SandboxRequest } from './shared/definition.ts'
-import { createMutexSetup, getReleasedMutexNodes, mutexTraffic, oneNodeRequest } from './shared/mutex.ts'
+import {
+  createMutexSetup,
+  getReleasedMutexNodes,
+  mutexTraffic,
+  oneNodeRequest,
+  MORE_MUTEX_CASES,
+} from './shared/mutex.ts'
 import { anyServer, atTarget, click, crash, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -43,7 +49,7 @@ export const sandbox: AlgorithmSandbox = {
     ]),
   requests: [oneNodeRequest, conflictingRequests],
   traffic: mutexTraffic,
-  exploration: { size: 7 },
+  exploration: { size: 7, more: MORE_MUTEX_CASES },
   tasks: [
     {
       text: 'Click Request. Whose votes does the node need?',

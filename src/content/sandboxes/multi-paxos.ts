@@ -73,6 +73,10 @@ export const sandbox: AlgorithmSandbox = {
     fromMs: 29,
     workload: [...WRITES, { atMs: 60, op: 'elect', node: 'n2' }],
     bounds: { timeouts: 0 },
+    more: [
+      { workload: [...WRITES.slice(0, 1), { atMs: 45, client: 'c2', op: 'read', key: 'x' }], choosesServers: true },
+      { workload: WRITES, choosesServers: true },
+    ],
     without: { 'promise-is-durable': { bounds: { restarts: 1 }, workload: WRITES } },
   },
 }

@@ -88,6 +88,12 @@ export const sandbox: AlgorithmSandbox = {
   ],
   exploration: {
     size: 3,
+    more: [
+      {
+        clients: 3,
+        workload: ['X', 'Y', 'Z'].map((value, i) => ({ client: `c${i + 1}`, op: 'propose', value, to: `n${i + 1}` })),
+      },
+    ],
     without: {
       'promise-is-durable': { bounds: { restarts: 1 } },
       'accept-raises-promise': { bounds: { timeouts: 1 } },

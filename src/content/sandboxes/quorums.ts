@@ -90,6 +90,10 @@ export const sandbox: AlgorithmSandbox = {
     // Only Ana writes, so her own counter gives correct versions and saves a phase.
     knobs: { versionsFrom: 'own-count' },
     workload: [writeA, readA, readB],
+    more: [
+      { workload: [writeA, writeB, readB] },
+      { knobs: { versionsFrom: 'quorum' }, workload: [writeA, { ...writeB, client: 'c2' }, readB] },
+    ],
     without: {
       'newest-stays': { workload: [writeA, writeB] },
       'count-replicas-once': { workload: [writeA, readA], bounds: { duplicates: 1 } },

@@ -20,6 +20,8 @@ export const algorithm: Algorithm = {
   },
 }
 
+const WRITE = { atMs: 0, op: 'write', key: 'x', value: 1 }
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Ongaro and Ousterhout, 2014',
   figure: { table: 'open' },
@@ -35,7 +37,7 @@ export const sandbox: AlgorithmSandbox = {
     seed: size === 1 ? 49 : 1498,
     network: { delayMs: [10, 15], clientDelayMs: [10, 15] },
     pace: 25,
-    workload: [{ atMs: 0, op: 'write', key: 'x', value: 1 }],
+    workload: [WRITE],
   }),
   requests: [
     { label: 'Write', create: (count) => [{ op: 'write', key: 'x', value: count + 1 }] },
@@ -62,6 +64,10 @@ export const sandbox: AlgorithmSandbox = {
   ],
   exploration: {
     size: 3,
+    more: [
+      { workload: [WRITE, { atMs: 0, op: 'read', key: 'x' }], bounds: { timeouts: 1 }, choosesServers: true },
+      { workload: [WRITE, { ...WRITE, client: 'c2', value: 2, to: 'n2' }], clients: 2 },
+    ],
     without: {
       'vote-is-durable': { bounds: { restarts: 1 }, workload: [] },
       'log-is-durable': { bounds: { restarts: 1 }, workload: [] },

@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { createBroadcastSandbox, everyoneDelivers } from './shared/broadcast.ts'
+import { createBroadcastSandbox, everyoneDelivers, MORE_BROADCAST_CASES } from './shared/broadcast.ts'
 import { click, crashWhileSending, note, repeat } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -23,7 +23,7 @@ export const sandbox: AlgorithmSandbox = {
     workload: [{ atMs: 50, node: 'n1', op: 'broadcast', value: 'a' }],
   }),
   figure: { diagram: 'causal' },
-  exploration: { size: 4 },
+  exploration: { size: 4, more: MORE_BROADCAST_CASES },
   tasks: [
     {
       text: 'Click Broadcast. Find the relays.',

@@ -1,5 +1,12 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { allNodesRequest, createContendedSetup, mutexTraffic, oneNodeRequest, requestOnce } from './shared/mutex.ts'
+import {
+  allNodesRequest,
+  createContendedSetup,
+  mutexTraffic,
+  oneNodeRequest,
+  requestOnce,
+  MORE_MUTEX_CASES,
+} from './shared/mutex.ts'
 import { atTarget, click, crash, inState, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -22,6 +29,7 @@ export const sandbox: AlgorithmSandbox = {
   exploration: {
     size: 4,
     workload: requestOnce(1, 2),
+    more: MORE_MUTEX_CASES,
     without: { 'advance-clock': { size: 3, knobs: { initialClocks: '0 5 0' } } },
   },
   tasks: [

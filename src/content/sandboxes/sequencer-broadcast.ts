@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { broadcastsBy, createBroadcastSandbox } from './shared/broadcast.ts'
+import { broadcastsBy, createBroadcastSandbox, MORE_BROADCAST_CASES } from './shared/broadcast.ts'
 import { click, crash, hold, note, repeat } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -37,7 +37,11 @@ export const sandbox: AlgorithmSandbox = {
     legend: 'ORDER 1 gives number 1 to the message of its color. A bar is a wait in the hold-back queue.',
   },
   // A second message from P2 shows that the total order need not be FIFO.
-  exploration: { size: 3, workload: [...broadcastsBy('n2', 'a', 'c'), ...broadcastsBy('n3', 'b')] },
+  exploration: {
+    size: 3,
+    more: MORE_BROADCAST_CASES,
+    workload: [...broadcastsBy('n2', 'a', 'c'), ...broadcastsBy('n3', 'b')],
+  },
   tasks: [
     {
       text: 'Click Two senders. Who picks the order?',

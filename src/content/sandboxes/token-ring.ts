@@ -1,5 +1,12 @@
 import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
-import { allNodesRequest, createMutexSetup, mutexTraffic, oneNodeRequest, requestOnce } from './shared/mutex.ts'
+import {
+  allNodesRequest,
+  createMutexSetup,
+  mutexTraffic,
+  oneNodeRequest,
+  requestOnce,
+  MORE_MUTEX_CASES,
+} from './shared/mutex.ts'
 import { click, drop, hold, note } from './shared/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -36,7 +43,7 @@ export const sandbox: AlgorithmSandbox = {
   }),
   requests: [oneNodeRequest, allNodesRequest],
   traffic: mutexTraffic,
-  exploration: { size: 5, workload: requestOnce(2, 4, 5) },
+  exploration: { size: 5, workload: requestOnce(2, 4, 5), more: MORE_MUTEX_CASES },
   tasks: [
     {
       text: 'Click All request. In which order do the nodes enter?',

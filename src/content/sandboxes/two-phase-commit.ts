@@ -20,6 +20,8 @@ export const algorithm: Algorithm = {
 /** More money than all banks have together, so the payer votes no. */
 const EXCESSIVE_AMOUNT = 9000
 
+const TRANSFER = { atMs: 0, client: 'c1', op: 'transfer', key: 'n2>n3', value: 100, to: 'n1' }
+
 /** Returns the banks in turn. */
 function getBank(count: number, { nodes }: WorldSnapshot): string {
   const banks = nodes.filter(({ state, client }) => !client && state.role !== 'newcomer').slice(1)
@@ -54,7 +56,7 @@ export const sandbox: AlgorithmSandbox = {
     knobs: { voteTimeoutMs: 500, inDoubtMs: 700, resendMs: 600, clientTimeoutMs: 1500 },
     network: { delayMs: [100, 140], clientDelayMs: [80, 100], fifo: true },
     pace: 160,
-    workload: [{ atMs: 0, client: 'c1', op: 'transfer', key: 'n2>n3', value: 100, to: 'n1' }],
+    workload: [TRANSFER],
   }),
   requests: [
     { label: 'Transfer', create: createTransfer(100) },
@@ -97,6 +99,12 @@ export const sandbox: AlgorithmSandbox = {
   exploration: {
     size: 3,
     timers: ['votes', 'doubt', 'resend'],
+    more: [
+      // Each bank votes no once.
+      { workload: [{ ...TRANSFER, value: EXCESSIVE_AMOUNT }] },
+      { workload: [{ ...TRANSFER, key: 'n3>n2', value: EXCESSIVE_AMOUNT }] },
+      { workload: [TRANSFER, { ...TRANSFER, client: 'c2', key: 'n3>n2' }], bounds: { crashes: 0 } },
+    ],
     without: {
       'vote-is-durable': { bounds: { crashes: 0, restarts: 1 } },
       'verdict-is-durable': { bounds: { crashes: 0, restarts: 1, drops: 1 } },

@@ -82,6 +82,10 @@ export const sandbox: AlgorithmSandbox = {
   exploration: {
     size: 3,
     bounds: { timeouts: 1, crashes: 1 },
+    more: [
+      { workload: [WRITE, { atMs: 0, op: 'read', key: 'x' }], bounds: { crashes: 0 }, choosesServers: true },
+      { workload: [WRITE, { ...WRITE, client: 'c2', value: 2 }], clients: 2, bounds: { timeouts: 0, crashes: 0 } },
+    ],
     without: {
       // n1 has missed view 1, and has two operations that were never committed.
       'latest-normal-view-wins': {

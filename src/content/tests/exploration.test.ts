@@ -48,7 +48,7 @@ describe.each(cases)('%s', (slug, problem) => {
       `Bounds: ${describeBounds(problem)}`,
       ...report.assumptions,
       ...report.warnings.map((warning) => `Warning: ${warning}`),
-      ...report.unchecked.map(({ id }) => `Not checked: ${id}`),
+      ...report.unchecked.map(({ id, whyUnchecked }) => `Not checked (${whyUnchecked}): ${id}`),
       ...outcomes.map(({ name }) => `Outcome: ${name}`),
       ...report.notGuaranteed.map(({ verdict }) => `Not guaranteed: ${verdict.why}`),
     ]
@@ -69,10 +69,17 @@ describe.each(cases)('%s', (slug, problem) => {
     await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(`golden/exploration/${slug}.txt`)
   })
 
-  test('random runs end only in explored outcomes, along paths of the graph', () => {
-    for (const small of [problem, ...listSmallCases(problem)]) {
+  test('random runs end only in explored outcomes, along paths of the graph, and a higher bound keeps every outcome', () => {
+    const [base, ...others] = listSmallCases(problem)
+    const withoutTimeouts = { ...(base as Problem), bounds: { ...(base as Problem).bounds, timeouts: 0 } }
+    let kept: readonly string[] = []
+    for (const small of [problem, withoutTimeouts, base as Problem, ...others]) {
       const graph = new StateGraph(small, { maxStates: small === problem ? MAX_STATES : MAX_UNREDUCED_STATES })
       const names = graph.report.outcomes.map(({ name }) => name)
+      if (small.scenario.workload === base?.scenario.workload && graph.report.isComplete)
+        expect(names, describeBounds(small)).toEqual(expect.arrayContaining([...kept]))
+      if (small === withoutTimeouts || small === base) kept = names
+
       const seeds = small === problem ? SEEDS : graph.report.isComplete ? SEEDS / 5 : 0
       for (let seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {
         const { scenario: run, outcome } = runRandomExecution(small, seed)

@@ -1,50 +1,80 @@
+import { getApplicableRules } from '../../core/engine/protocol/applicable-settings.ts'
 import { getIdLabel } from '../../core/engine/protocol/labels.ts'
 import { countWithNoun, joinWithAnd, plural } from '../../lib/format-text.ts'
+import { DURABILITY_CHECK, type Check } from './checks.ts'
 import { hasFailed, type Model } from './model.ts'
 import { describeRequest, getRequester, type Request } from './problem.ts'
 
-/** Returns sentences on what a search has held fixed or left out, besides its bounds. Nodes appear by their ids. */
-export function listAssumptions({
-  problem: { protocol, spec, bounds },
-  opening,
-  first,
-  nodes,
-  maxRecovering,
-}: Model): string[] {
-  const started = new Set(nodes.states.values.flatMap(({ timers }) => timers))
-  const describeTimers = (isListed: (name: string) => boolean, one: string, several: string) => {
-    const labels = [...started].filter(isListed).map((name) => getIdLabel(protocol, 'timers', name))
-    return labels.length > 0 && `The ${joinWithAnd(labels)} ${plural(labels.length, one, several)}.`
-  }
-  const canTimeOut = (name: string) => bounds.timeouts > 0 && spec.timers.includes(name)
-  const neverFires = (name: string) => !canTimeOut(name) && !spec.freeTimers?.includes(name)
-  const crashed = bounds.restarts > 0 ? [] : first.nodes.flatMap(({ state }) => (state.up === 'down' ? state.id : []))
-  const failed = first.nodes.filter(({ state }) => hasFailed(protocol, state))
-  const ignored = first.ops.flat().flatMap(({ op, request }) => (request && nodes.ignored.has(op) ? request : []))
+/** Sentences on what a search has held fixed or left out, besides its bounds. Nodes appear by their ids. */
+
+const canTimeOut = ({ problem: { bounds, spec } }: Model, timer: string): boolean =>
+  bounds.timeouts > 0 && spec.timers.includes(timer)
+
+const listStartedTimers = ({ nodes }: Model): readonly string[] => [
+  ...new Set(nodes.states.values.flatMap(({ timers }) => timers)),
+]
+
+function describeTimers({ problem }: Model, timers: readonly string[], one: string, several: string): string | false {
+  const labels = timers.map((name) => getIdLabel(problem.protocol, 'timers', name))
+  return labels.length > 0 && `The ${joinWithAnd(labels)} ${plural(labels.length, one, several)}.`
+}
+
+const listCrashed = ({ problem, first }: Model): readonly string[] =>
+  problem.bounds.restarts > 0 ? [] : first.nodes.flatMap(({ state }) => (state.up === 'down' ? state.id : []))
+
+/** Returns the sentences that an answer must show: the faults that last, and how the executions differ from a run. */
+export function listConditions(model: Model): readonly string[] {
+  const { problem, opening, first, nodes } = model
+  const { protocol, spec } = problem
+  const crashed = listCrashed(model)
+  const idle = listStartedTimers(model).filter((name) => !canTimeOut(model, name) && !spec.freeTimers?.includes(name))
+  const orderRule = getApplicableRules(opening.plan, first.config).find(
+    ({ id, ordersMessages }) => ordersMessages && first.config.rules[id],
+  )
   const ordering = nodes.advancesClock ? ' and where the protocol compares times to order two events' : ''
   const effect = spec.stoppedClockEffect === undefined ? '' : ` ${spec.stoppedClockEffect}`
+  // A program is given the time and a random number in every event, whether or not it uses them.
+  const mayUse = (name: RegExp) => protocol.source === undefined || name.test(protocol.source.text)
   return [
+    ...first.faults.sentences,
+    crashed.length > 0 && `${joinWithAnd(crashed)} ${plural(crashed.length, 'stays', 'stay')} crashed.`,
     ...opening.changes,
+    nodes.usesFifo && 'A FIFO link delivers its messages in the order in which they were sent.',
+    orderRule !== undefined &&
+      `The rule “${orderRule.title.split(':')[0]}” restores the order in which the messages were sent.`,
+    describeTimers(model, idle, 'timer never fires', 'timers never fire'),
+    ((nodes.reads.has('clock') && mayUse(/\bDate\b/)) || effect !== '') &&
+      `The clocks do not advance, except during a restart${ordering}.${effect}`,
+    nodes.reads.has('random') &&
+      mayUse(/\brandom\b/) &&
+      (protocol.source ? 'Math.random() gives the same numbers in every event.' : 'Every random number is 0.5.'),
+  ].filter((sentence) => sentence !== false)
+}
+
+/** Returns the sentences on how the search works, which an answer may fold away. */
+export function listAssumptions(model: Model, checked: readonly Pick<Check, 'id'>[]): readonly string[] {
+  const { problem, opening, first, nodes, maxRecovering } = model
+  const { protocol, spec, bounds } = problem
+  const firing = listStartedTimers(model).filter((name) => canTimeOut(model, name))
+  const failed = first.nodes.filter(({ state }) => hasFailed(protocol, state))
+  const ignored = first.ops.flat().flatMap(({ op, request }) => (request && nodes.ignored.has(op.id) ? request : []))
+  const hasChecked = (check: string) => checked.some(({ id }) => id === check)
+  return [
     opening.requests.length > 1 && 'Each node makes its requests in order, but at any moment.',
     ignored.length > 0 &&
       `In some executions, the ${listRequests(ignored)} ${plural(ignored.length, 'has', 'have')} no effect.`,
-    crashed.length > 0 && `${joinWithAnd(crashed)} ${plural(crashed.length, 'stays', 'stay')} crashed.`,
-    nodes.usesFifo && 'A FIFO link delivers its messages in the order in which they were sent.',
-    (bounds.crashes > 0 || crashed.length > 0) && 'A crash can lose the messages that the server has sent.',
+    (bounds.crashes + bounds.restarts > 0 || listCrashed(model).length > 0) &&
+      'A crash can lose the messages that the server has sent.',
     bounds.crashes + bounds.restarts > Math.max(0, maxRecovering - failed.length) &&
       `No server crashes while ${countWithNoun(maxRecovering, 'other is', 'others are')} crashed or recovering.`,
-    describeTimers(canTimeOut, 'timer can fire at any moment', 'timers can fire at any moment'),
-    bounds.timeouts > 0 &&
-      ![...started].some(canTimeOut) &&
-      'There is no timer to which the bound on timeouts applies.',
+    describeTimers(model, firing, 'timer can fire at any moment', 'timers can fire at any moment'),
+    bounds.timeouts > 0 && firing.length === 0 && 'There is no timer to which the bound on timeouts applies.',
     spec.maxTicks !== undefined &&
       bounds.timeouts > 0 &&
       'If a server only counts a timeout, the timer fires again at once until the server acts.',
     spec.hasExactClientLinks === true && bounds.duplicates > 0 && 'Only messages between servers are duplicated.',
-    describeTimers(neverFires, 'timer never fires', 'timers never fire'),
-    (nodes.reads.has('clock') || effect !== '') &&
-      `The clocks do not advance, except during a restart${ordering}.${effect}`,
-    nodes.reads.has('random') && 'Every random number is 0.5.',
+    hasChecked(DURABILITY_CHECK) && 'A write counts as lost once no server stores it, or a write that replaces it.',
+    hasChecked('no-deadlock') && 'A deadlock is a wait while no message is in flight and no timer is running.',
   ].filter((sentence) => sentence !== false)
 }
 
@@ -58,9 +88,10 @@ function listRequests(requests: readonly Request[]): string {
 }
 
 /** Returns sentences on why “holds” says less than it seems to, after a search of all `states`. */
-export function listWarnings({ problem: { spec, bounds }, opening, first, nodes }: Model, states: number): string[] {
-  const ops = new Map(first.ops.flat().map(({ request, op }) => [request, op]))
-  const unserved = opening.requests.filter((request) => !nodes.succeeded.has(ops.get(request)))
+export function listWarnings({ problem: { spec, bounds }, first, nodes }: Model, states: number): string[] {
+  const unserved = first.ops
+    .flat()
+    .flatMap(({ request, op }) => (request && !nodes.succeeded.has(op.id) ? request : []))
   const finished = first.nodes.flatMap(({ state }) =>
     state.role !== 'client' && (spec.roundOf?.(state) ?? 0) > (bounds.rounds ?? Infinity) ? state.id : [],
   )
@@ -76,6 +107,3 @@ export function listWarnings({ problem: { spec, bounds }, opening, first, nodes 
       'A rule is off, so a violation may exist with more servers, requests, timeouts or faults.',
   ].filter((sentence) => sentence !== false)
 }
-
-/** Returns true for an assumption that fixes a clock or a random number, which an answer must not fold away. */
-export const isFixedReading = (assumption: string): boolean => /^(The clocks|Every random number) /.test(assumption)

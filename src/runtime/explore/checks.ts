@@ -11,6 +11,7 @@ import type { ClientOpOutcomeParams, Invariant, NodeId, Op, Protocol } from '../
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { OperationRecord } from '../../core/engine/world.ts'
 import { buildFinalCheckerInput } from '../check-input.ts'
+import { createDurabilityInvariant } from './durability.ts'
 import type { Opening } from './problem.ts'
 
 /** One of the properties that the Guarantees tab checks. */
@@ -22,6 +23,8 @@ export interface Check {
   /** Undefined if the property needs times, or a run that has settled. */
   readonly invariant: Invariant<unknown> | undefined
 }
+
+export const DURABILITY_CHECK = 'acked-writes-survive'
 
 /** The checkers that read only the order of the requests and responses. */
 const HISTORY_CHECKS = new Set([
@@ -61,7 +64,9 @@ export function listChecks({ plan, at, requests }: Opening, wanted?: readonly st
   const hasReads = withRequests.operations.some((record) => opKindObservesState(kindOf(record)))
   const findViolated = createHistoryChecker(suite, opening, isWanted)
   const toInvariant = (checker: Checker) => {
-    if (HISTORY_CHECKS.has(checker.id)) return createHistoryInvariant(checker, findViolated)
+    if (HISTORY_CHECKS.has(checker.id))
+      return hasReads ? createHistoryInvariant(checker, opening, findViolated) : createUntestedInvariant(checker)
+    if (checker.id === DURABILITY_CHECK) return createDurabilityInvariant(checker, plan.protocol)
     if (RESPONSE_CHECKS.has(checker.id)) return createResponseInvariant(checker, opening)
     if (checker.id === 'no-duplicate-effects') return createDuplicatesInvariant(checker, suite)
     if (checker.id === 'sure-entries-agree') return createCommitsInvariant(checker, plan.protocol)
@@ -69,7 +74,8 @@ export function listChecks({ plan, at, requests }: Opening, wanted?: readonly st
   }
   return createCheckersAndMetrics(suite)
     .checkers.filter(isWanted)
-    .filter(({ id, appliesTo }) => appliesTo?.(withRequests) !== false && (hasReads || !HISTORY_CHECKS.has(id)))
+    .filter(({ appliesTo }) => appliesTo?.(withRequests) !== false)
+    .filter(({ id }) => hasReads || id === 'linearizable' || !HISTORY_CHECKS.has(id))
     .map((checker) => ({
       id: checker.id,
       title: checker.title,
@@ -80,6 +86,16 @@ export function listChecks({ plan, at, requests }: Opening, wanted?: readonly st
 
 /** The search needs only to know that there is a violation. The simulator explains it. */
 const violation = { why: '', nodes: [] }
+
+/** Without a read, linearizability stands for all the checks of the history, to say that none of them is tested. */
+const createUntestedInvariant = ({ id, title }: Checker): Invariant<null> => ({
+  id,
+  title,
+  filter: () => false,
+  start: () => null,
+  step: (state) => ({ state }),
+  whyVacuous: () => 'No client reads.',
+})
 
 const createDuplicatesInvariant = ({ id, title }: Checker, { duplicates }: CheckerReducers): Invariant<null> => ({
   id,
@@ -106,7 +122,8 @@ const createCommitsInvariant = ({ id, title }: Checker, protocol: Protocol): Inv
 type History = readonly ({ readonly client: NodeId; readonly op: Op } | ClientOpOutcomeParams)[]
 
 const createHistoryInvariant = (
-  { id, title }: Checker,
+  { id, title, whyVacuous }: Checker,
+  opening: CheckerInput,
   findViolated: (history: History) => readonly string[],
 ): Invariant<History> => ({
   id,
@@ -119,11 +136,17 @@ const createHistoryInvariant = (
     const state = events.length === 0 ? history : [...history, ...events]
     return responses.length > 0 && findViolated(state).includes(id) ? { state, violation } : { state }
   },
+  whyVacuous(history) {
+    const operations = toOperations(history)
+    const successes = operations.filter(({ outcome }) => outcome === 'ok')
+    if (id === 'answers-differ' && successes.length < 2) return 'Fewer than two IDs are generated.'
+    return whyVacuous?.({ ...opening, operations })
+  },
 })
 
 /** Throws if the checker cannot decide, so that the search lists the guarantee as not checked. */
 const createResponseInvariant = (checker: Checker, opening: CheckerInput): Invariant<History> =>
-  createHistoryInvariant(checker, (history) => {
+  createHistoryInvariant(checker, opening, (history) => {
     const { holds, why } = checker.check({ ...opening, operations: toOperations(history) })
     if (holds === null) throw new Error(why)
     return holds ? [] : [checker.id]

@@ -5,6 +5,7 @@ import type { NodeRuntime } from '../../core/engine/run/simulation-state.ts'
 import { Simulation, type SimulationSnapshot } from '../../core/engine/simulation.ts'
 import type { MessageId } from '../../core/engine/trace.ts'
 import { omit } from '../../lib/omit.ts'
+import { getLastingFaults, type LastingFaults } from './lasting-faults.ts'
 import { VIOLATED } from './monitor.ts'
 import type { NodeData } from './nodes.ts'
 import { getRequester, UnsupportedMomentError, type Opening, type Request } from './problem.ts'
@@ -29,11 +30,14 @@ export interface FirstState {
     readonly to: number
     readonly message: Message
     readonly messageId: MessageId
+    readonly isHeld: boolean
   }[]
+  readonly faults: LastingFaults
 }
 
 /** Simulates the opening. Throws an `UnsupportedMomentError`. */
-export function getFirstState({ plan, at, requests }: Opening, invariants: readonly Invariant<unknown>[]): FirstState {
+export function getFirstState(opening: Opening, invariants: readonly Invariant<unknown>[]): FirstState {
+  const { plan, at, requests, isHealed } = opening
   const monitors = invariants.map(createInvariantMonitor)
   const simulation = new Simulation(plan, { reducers: monitors })
   simulation.runTo(at)
@@ -42,8 +46,10 @@ export function getFirstState({ plan, at, requests }: Opening, invariants: reado
   if (reason) throw new UnsupportedMomentError(reason)
   const isLost = new Set(snapshot.events.flatMap(({ envelope }) => (envelope?.loss ? envelope.sendId : [])))
   const indexOf = (id: string) => plan.nodes.findIndex((node) => node.id === id)
+  const faults = getLastingFaults(isHealed ? { ...snapshot, heldMessages: [] } : snapshot)
   return {
     config: snapshot.config,
+    faults,
     checksum: simulation.checksum(),
     nodes: snapshot.nodes.map(({ state, disk, timers, clock, openOpIndex }) => ({
       state,
@@ -53,6 +59,7 @@ export function getFirstState({ plan, at, requests }: Opening, invariants: reado
       wall: readWallClock(clock, at),
       requestsMade: openOpIndex < 0 ? 0 : 1,
       isBusy: openOpIndex >= 0,
+      isHalted: false,
     })),
     ops: snapshot.nodes.map((node) => listOps(node, snapshot, requests)),
     invariantStates: monitors.map((monitor) => {
@@ -62,11 +69,12 @@ export function getFirstState({ plan, at, requests }: Opening, invariants: reado
     inFlight: simulation
       .world()
       .inFlight.filter(({ sendId }) => !isLost.has(sendId))
-      .map(({ messageId, message }) => ({
+      .map(({ messageId, message, sendId }) => ({
         from: indexOf(messageId.from),
         to: indexOf(messageId.to),
         message,
         messageId,
+        isHeld: faults.held.has(sendId),
       })),
   }
 }

@@ -112,7 +112,7 @@ describe('guarantees', () => {
     }
     expect(checkGuarantees(await load(scenario)).assumptions).toEqual(
       expect.arrayContaining([
-        '1 scheduled fault or change is left out.',
+        '1 fault or repair of the run is left out.',
         expect.stringContaining('changes to “keep-promises”'),
         expect.stringContaining('Only the bounds decide'),
       ]),
@@ -145,15 +145,15 @@ describe('from a moment of a run', () => {
     }
   })
 
-  test('heals a partition, and keeps a crashed server down unless it may restart', async () => {
+  test('can heal a partition, and keeps a crashed server down unless it may restart', async () => {
     const script: Scenario['script'] = [
       { atMs: 1, do: 'partition', sides: [['n1'], ['n2', 'n3']] },
       { atMs: 2, do: 'crash', node: 'n1' },
     ]
-    const problem = await load({ ...paxos, script }, { fromMs: 5 })
+    const problem = await load({ ...paxos, script }, { fromMs: 5, isHealed: true })
     expect(listOutcomes(problem)).toEqual(['Y is chosen'])
     expect(checkGuarantees(problem).assumptions).toEqual(
-      expect.arrayContaining(['The network is healed first.', 'n1 stays crashed.']),
+      expect.arrayContaining([expect.stringMatching(/^The network is healed first/), 'n1 stays crashed.']),
     )
     expect(listOutcomes({ ...problem, bounds: { ...problem.bounds, restarts: 1 } })).toContain('X is chosen')
   })

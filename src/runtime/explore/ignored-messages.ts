@@ -1,5 +1,6 @@
 import type { StatechartLeaf } from '../../core/engine/statechart/compiler.ts'
-import type { Envelope, LocalState, Nodes } from './nodes.ts'
+import type { Envelope } from './moves.ts'
+import type { LocalState, Nodes } from './nodes.ts'
 
 /** A reduction has relied on a wrong guess, such as that a message will have no effect. The search must start again. */
 export class WrongGuessError extends Error {}

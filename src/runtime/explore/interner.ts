@@ -1,4 +1,7 @@
-/** Gives equal immutable values the same short key. A part that several values share is read only once. */
+/**
+ * Gives equal immutable values the same short key. A part that several values share is read only once. The order of an
+ * object's fields counts, because code can see it through `Object.values`.
+ */
 export class Interner {
   /** The approximate number of bytes that the distinct values and their keys take. */
   bytes = 0
@@ -7,7 +10,7 @@ export class Interner {
 
   keyOf(value: unknown): string {
     if (typeof value !== 'object' || value === null)
-      return typeof value === 'string' ? JSON.stringify(value) : String(value)
+      return typeof value === 'string' ? JSON.stringify(value) : Object.is(value, -0) ? '-0' : String(value)
     let key = this.keysByObject.get(value)
     if (key === undefined) this.keysByObject.set(value, (key = this.shorten(this.serialize(value))))
     return key
@@ -17,11 +20,11 @@ export class Interner {
     let text = ''
     if (Symbol.iterator in value) {
       for (const item of value as Iterable<unknown>) text += `${this.keyOf(item)},`
-      return `[${text}`
+      return Array.isArray(value) ? `[${text}` : `${value.constructor.name}[${text}`
     }
-    for (const name of Object.keys(value).sort()) {
+    for (const name of Object.keys(value)) {
       const field = (value as Readonly<Record<string, unknown>>)[name]
-      if (field !== undefined) text += `${this.shorten(name)}:${this.keyOf(field)},`
+      text += `${this.shorten(name)}:${this.keyOf(field)},`
     }
     return `{${text}`
   }

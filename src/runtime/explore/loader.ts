@@ -15,40 +15,45 @@ import { ignoreScenarioError, invalidValueError } from '../../core/engine/scenar
 import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { withSettingChange } from '../../core/engine/scenario/setting-change.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
+import { omit } from '../../lib/omit.ts'
 import type { Problem } from './problem.ts'
 import { createProgramExploration } from './program-spec.ts'
 
 /** A problem as plain data, which can be passed to a worker. What is omitted comes from the protocol's `exploration`. */
 export interface ProblemRequest
-  extends Pick<ExplorationCase, 'bounds' | 'timers'>, Pick<Problem, 'scenario' | 'fromMs' | 'guaranteeIds'> {}
+  extends Pick<ExplorationCase, 'bounds' | 'timers'>, Omit<Problem, 'protocol' | 'spec' | 'bounds'> {
+  /** The ways in which further cases may be larger. By default, those that the protocol's system model allows. */
+  readonly raises?: readonly Raise[]
+}
+
+/** One more step of some kind, or the freedom to send each request to any server. */
+export type Raise = keyof Bounds | 'servers'
 
 /** Only the random search applies. `whyUnsupported` completes “An exhaustive search cannot decide this, because …”. */
 export interface Unsupported {
   readonly whyUnsupported: string
 }
 
-export const NO_EXHAUSTIVE_SEARCH: Unsupported = {
-  whyUnsupported: 'the algorithm depends on time, on chance or on too many steps',
-}
+const NO_SPEC: Unsupported = { whyUnsupported: 'this algorithm has not been set up for one' }
+export const NO_CASE: Unsupported = { whyUnsupported: 'no small case has been set up for this sandbox' }
 
 const NO_BUDGETS: Bounds = { timeouts: 0, crashes: 0, restarts: 0, drops: 0, duplicates: 0 }
 
 /** Throws a `ScenarioError` if the scenario names an unknown protocol or setting. */
-export async function loadProblem({
-  scenario,
-  bounds,
-  timers,
-  fromMs,
-  guaranteeIds,
-}: ProblemRequest): Promise<Problem | Unsupported> {
+export async function loadProblem(request: ProblemRequest): Promise<Problem | Unsupported> {
+  const { scenario, bounds, timers, fromMs } = request
   const protocol = await loadProtocolFor(scenario)
   const spec = protocol.source ? createProgramExploration(protocol) : await loadExplorationSpec(protocol.id)
-  if (!spec) return NO_EXHAUSTIVE_SEARCH
+  if (!spec) return NO_SPEC
   const settings = scenario.script.flatMap((entry) => (entry.do === 'set' && entry.atMs <= (fromMs ?? 0) ? entry : []))
   const config = settings.reduce(withSettingChange, resolveInitialConfig(scenario, protocol))
   const whyUnsupported = spec.whyUnsupported?.(config)
   if (whyUnsupported) return { whyUnsupported }
-  const problem = { scenario, protocol, spec: { ...spec, ...(timers && { timers }) }, fromMs, guaranteeIds }
+  const problem = {
+    ...omit(request, 'bounds', 'timers', 'raises'),
+    protocol,
+    spec: { ...spec, ...(timers && { timers }) },
+  }
   const defaults = { ...NO_BUDGETS, ...(typeof spec.bounds === 'function' ? spec.bounds(config) : spec.bounds) }
   const rounds = defaults.rounds && Math.max(defaults.rounds, findLatestRound(problem))
   return { ...problem, bounds: { ...defaults, ...(rounds && { rounds }), ...bounds } }
@@ -78,6 +83,19 @@ export async function loadRuleCase({
 /** The user's changes to a sandbox. `size` replaces the size of the small case. */
 export interface SandboxChanges extends Pick<Scenario, 'knobs' | 'rulesOff'> {
   readonly size?: number | undefined
+  /** One of `listVariants`. It replaces the case for the rules that are off. */
+  readonly variant?: Partial<ExplorationCase> | undefined
+  /** True if the user's requests will replace the case's, so that the knobs which were chosen for those do not apply. */
+  readonly keepsRequests?: boolean
+}
+
+/** Returns the changes that lead to a sandbox's other small cases. Those for its rules count, unless only their bounds differ. */
+export async function listVariants(slug: string): Promise<readonly Partial<ExplorationCase>[]> {
+  const { more = [], without = {} } = (await loadAlgorithmSandbox(slug)).exploration ?? {}
+  const forRules = Object.values(without).filter(
+    ({ workload, knobs, timers, fromMs }) => workload ?? knobs ?? timers ?? fromMs,
+  )
+  return [...more, ...forRules]
 }
 
 /**
@@ -87,20 +105,21 @@ export interface SandboxChanges extends Pick<Scenario, 'knobs' | 'rulesOff'> {
 export async function loadSandboxCase(slug: string, changes: SandboxChanges = {}): Promise<ProblemRequest | undefined> {
   const { exploration, sizes } = await loadAlgorithmSandbox(slug)
   if (!exploration) return undefined
-  const { rulesOff = [] } = changes
-  const forRule = rulesOff.map((rule) => exploration.without?.[rule]).findLast(Boolean)
-  const { size, clients, workload, timers, fromMs } = { ...exploration, ...forRule }
+  const { rulesOff = [], keepsRequests } = changes
+  const variant = changes.variant ?? rulesOff.map((rule) => exploration.without?.[rule]).findLast(Boolean)
+  const { size, clients, workload, timers, fromMs, choosesServers } = { ...exploration, ...variant }
   const sandbox = await loadSandboxScenario(getSandboxScenarioId(slug, changes.size ?? size), loadScenario)
   if (!sandbox) throw invalidValueError('size', changes.size ?? size, sizes.map(String))
   const cluster: Scenario = {
     ...sandbox,
     ...(rulesOff.length > 0 && { rulesOff }),
-    knobs: { ...sandbox.knobs, ...exploration.knobs, ...forRule?.knobs, ...changes.knobs },
+    knobs: { ...sandbox.knobs, ...(!keepsRequests && { ...exploration.knobs, ...variant?.knobs }), ...changes.knobs },
     script: [],
   }
   const withRequests = { ...cluster, ...(clients !== undefined && { clients }), ...(workload && { workload }) }
   const protocol = await loadProtocolFor(sandbox)
   // The case's requests may name a node that a smaller cluster does not have.
   const scenario = ignoreScenarioError(() => createRunPlan(withRequests, protocol)) ? withRequests : cluster
-  return { scenario, bounds: { ...exploration.bounds, ...forRule?.bounds }, ...(timers && { timers }), fromMs }
+  const bounds = { ...exploration.bounds, ...variant?.bounds }
+  return { scenario, bounds, ...(timers && { timers }), fromMs, choosesServers }
 }

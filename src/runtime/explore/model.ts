@@ -1,11 +1,12 @@
 import { getInitialServerIds, getSystemAssumptions } from '../../core/engine/plan.ts'
 import type { Invariant, NodeState, Protocol } from '../../core/engine/protocol.ts'
-import { budgetNames } from '../../core/engine/protocol/exploration.ts'
+import { ANY_SERVER, budgetNames } from '../../core/engine/protocol/exploration.ts'
 import { getFirstState, type FirstState } from './first-state.ts'
 import { IgnoredMessages } from './ignored-messages.ts'
 import { Interner } from './interner.ts'
 import { Monitor, type MonitorState } from './monitor.ts'
-import { Nodes, type Envelope, type LocalState, type Move } from './nodes.ts'
+import { isOptional, type Envelope, type Move } from './moves.ts'
+import { Nodes, type LocalState } from './nodes.ts'
 import type { Opening, Problem } from './problem.ts'
 
 /**
@@ -21,9 +22,6 @@ interface NodeOptions {
   readonly urgent: Move | undefined
   readonly isPastLastRound: boolean
 }
-
-/** Returns true for a move that an execution need not ever make. */
-const isFault = ({ kind }: Move): boolean => ['crash', 'restart', 'drop', 'lose', 'duplicate'].includes(kind)
 
 export const hasFailed = ({ isRecovering }: Protocol, node: NodeState): boolean =>
   node.up === 'down' || isRecovering?.(node) === true
@@ -63,9 +61,8 @@ export class Model {
     this.problem = problem
     this.opening = opening
     this.first = getFirstState(opening, invariants)
-    const { config, ops, nodes } = this.first
-    const requests = ops.map((planned) => planned.map(({ op }) => op))
-    this.nodes = new Nodes(opening.plan, problem.spec, config, requests, this.interner)
+    const { config, nodes } = this.first
+    this.nodes = new Nodes(opening.plan, problem.spec, this.first, this.interner)
     this.monitor = new Monitor(invariants, config, this.interner)
     this.ignored = isReduced ? new IgnoredMessages(this.nodes) : undefined
     const { maxCrashes } = getSystemAssumptions(
@@ -93,13 +90,19 @@ export class Model {
       monitor.add(first.invariantStates).id,
       ...budgetNames.map((name) => problem.bounds[name]),
     ]
-    for (const { from, to, message } of first.inFlight) this.insert(state, nodes.getEnvelope(from, to, message))
+    for (const { from, to, message, isHeld } of first.inFlight)
+      this.insert(state, nodes.getEnvelope(from, to, message, isHeld))
     this.discardIgnored(state)
     return state
   }
 
   localsOf(state: State): readonly LocalState[] {
     return state.slice(0, this.monitorAt).map((id) => this.nodes.states.at(id))
+  }
+
+  serversOf(state: State): readonly NodeState[] {
+    const { nodes } = this.opening.plan
+    return this.localsOf(state).flatMap((local, node) => (nodes[node]?.client ? [] : local.state))
   }
 
   monitorOf(state: State): MonitorState {
@@ -115,51 +118,64 @@ export class Model {
     const mayRestart = state[this.restartsAt] !== 0
     return this.first.ops.some(({ length }, node) => {
       const local = this.nodes.states.at(state[node])
-      return local.requestsMade < length && (local.state.up === 'up' || mayRestart)
+      return local.requestsMade < length && (local.state.up === 'up' || local.isHalted || mayRestart)
     })
   }
 
-  /** Returns true if only faults are still possible. */
+  /** Returns true if only faults and timeouts are still possible, so that an execution can end. */
   isOver(moves: readonly Move[]): boolean {
-    return moves.every(isFault)
+    return moves.every(isOptional)
   }
 
-  /** Returns true if nothing would happen even without bounds, so that a wait never ends. */
+  /** Returns true if nothing would happen even without bounds, so that a wait lasts as long as the faults do. */
   isIdle(state: State): boolean {
-    if (state.length > this.messagesAt || this.hasRunningTimer(state)) return false
-    return !this.localsOf(state).some((local) => this.isPastLastRound(local)) && this.isOver(this.listMoves(state))
+    if (this.hasRunningTimer(state) || this.localsOf(state).some((local) => this.isPastLastRound(local))) return false
+    return this.isOver(this.listMoves(state))
   }
 
   hasRunningTimer(state: State): boolean {
-    return this.localsOf(state).some(({ timers }) => timers.length > 0)
+    return this.localsOf(state).some((local) => local.timers.length > 0 && local.state.up === 'up')
   }
 
   listMoves(state: State): readonly Move[] {
     const { nodes, messagesAt } = this
+    const halted = this.findHalted(state)
     const moves: Move[] = []
     for (let at = messagesAt; at < state.length; at++) {
       const envelope = nodes.envelopes.at(state[at])
       const { deliver, duplicate, drop, lose } = envelope.moves
       const isFirst = at === messagesAt || nodes.envelopes.at(state[at - 1]).rank !== envelope.rank
       const isLast = at === state.length - 1 || nodes.envelopes.at(state[at + 1]).rank !== envelope.rank
-      if (isLast && nodes.states.at(state[envelope.from]).state.up === 'down') moves.push(lose)
-      if (!isFirst || this.isFrozen[envelope.to] || this.isPastLastRound(nodes.states.at(state[envelope.to]))) continue
+      const isOrphan = halted < 0 ? nodes.states.at(state[envelope.from]).state.up === 'down' : envelope.from === halted
+      if (isLast && isOrphan) moves.push(lose)
+      if (!isFirst || halted >= 0 || !this.canArrive(state, envelope)) continue
       moves.push(deliver)
       if (this.isAffordable(state, duplicate) && this.mayDuplicate(envelope)) moves.push(duplicate)
       if (this.isAffordable(state, drop)) moves.push(drop)
     }
+    if (halted >= 0) return [...moves, nodes.getMove(halted, { kind: 'reboot' })]
+
     for (let node = 0; node < this.monitorAt; node++) {
       if (this.isFrozen[node]) continue
       const { urgent, possible } = this.optionsOf(nodes.states.at(state[node]))
       if (urgent) return [urgent]
-      for (const move of possible)
-        if (this.isAffordable(state, move) && !this.failsTooMany(state, move)) moves.push(move)
+      for (const move of possible) if (this.isAffordable(state, move) && this.isAllowed(state, move)) moves.push(move)
     }
     return moves
   }
 
+  private canArrive(state: State, { to, isStuck }: Envelope): boolean {
+    return !isStuck && !this.isFrozen[to] && !this.isPastLastRound(this.nodes.states.at(state[to]))
+  }
+
+  private isAllowed(state: State, move: Move): boolean {
+    // Without a message to lose, a halt and a reboot are only a restart.
+    if (move.kind === 'halt' && !this.messagesOf(state).some(({ from }) => from === move.node)) return false
+    return !this.failsTooMany(state, move)
+  }
+
   private failsTooMany(state: State, { kind, node }: Move): boolean {
-    if (this.maxRecovering === Infinity || (kind !== 'crash' && kind !== 'restart')) return false
+    if (this.maxRecovering === Infinity || (kind !== 'crash' && kind !== 'restart' && kind !== 'halt')) return false
     const failed = this.localsOf(state).map((local) => hasFailed(this.problem.protocol, local.state))
     return !failed[node] && failed.filter(Boolean).length >= this.maxRecovering
   }
@@ -178,12 +194,19 @@ export class Model {
     next[node] = step.next.id
     next[this.monitorAt] = this.monitor.step(this.monitorOf(state), step).id
     for (const sent of step.sends) this.insert(next, sent)
-    if (kind === 'restart') this.discardIgnored(next)
-    else if (next[this.restartsAt] === 0) {
+    if (kind === 'restart' || kind === 'reboot') this.discardIgnored(next)
+    else if (next[this.restartsAt] === 0 && this.findHalted(next) < 0) {
       this.ignored?.recordStep(local, step.next)
       this.discardIgnored(next, node)
     }
     return next
+  }
+
+  /** Returns the index of the server that is about to reboot, or -1. */
+  findHalted(state: State): number {
+    if (this.problem.bounds.restarts === 0) return -1
+    for (let node = 0; node < this.monitorAt; node++) if (this.nodes.states.at(state[node]).isHalted) return node
+    return -1
   }
 
   private mayDuplicate({ from, to }: Envelope): boolean {
@@ -214,7 +237,7 @@ export class Model {
     const monitor = this.monitorOf(state)
     for (let at = state.length - 1; at >= this.messagesAt; at--) {
       const envelope = nodes.envelopes.at(state[at])
-      if (node !== undefined && envelope.to !== node && envelope.from !== node) continue
+      if (envelope.isStuck || (node !== undefined && envelope.to !== node && envelope.from !== node)) continue
       if (this.isFrozen[envelope.to]) {
         removeAt(state, at)
         continue
@@ -241,14 +264,17 @@ export class Model {
     const isPastLastRound = isServer && (spec.roundOf?.(state) ?? 0) > (bounds.rounds ?? Infinity)
     const isRunning = state.up === 'up' && !isPastLastRound
     const op = isRunning && !isBusy ? this.first.ops[node]?.[requestsMade] : undefined
-    const request = op && this.nodes.getMove(node, { kind: 'request' })
-    const possible = request ? [request] : []
+    const servers = op?.op.to === ANY_SERVER ? getInitialServerIds(this.opening.plan.nodes) : [undefined]
+    const possible = op ? servers.map((server) => this.nodes.getMove(node, { kind: 'request', server })) : []
+    const urgent = op?.request ? undefined : possible[0]
     for (const timer of isRunning ? timers : []) {
       if (spec.freeTimers?.includes(timer)) possible.push(this.nodes.getMove(node, { kind: 'tick', timer }))
       else if (spec.timers.includes(timer)) possible.push(this.nodes.getMove(node, { kind: 'timeout', timer }))
     }
     if (isServer && isRunning) possible.push(this.nodes.getMove(node, { kind: 'crash' }))
-    if (isServer && !isPastLastRound) possible.push(this.nodes.getMove(node, { kind: 'restart' }))
-    return { isPastLastRound, possible, urgent: op?.request ? undefined : request }
+    if (isServer && !isPastLastRound && state.up !== 'paused')
+      possible.push(this.nodes.getMove(node, { kind: 'restart' }))
+    if (isServer && isRunning) possible.push(this.nodes.getMove(node, { kind: 'halt' }))
+    return { isPastLastRound, possible, urgent }
   }
 }

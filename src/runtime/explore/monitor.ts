@@ -11,6 +11,8 @@ export interface MonitorState {
   readonly states: readonly unknown[]
   readonly violated: readonly Invariant<unknown>[]
   readonly next: Map<LocalStep, MonitorState>
+  /** The result of `findWaiting`, once it has been computed. */
+  waiting?: readonly Invariant<unknown>[]
 }
 
 /** Steps the invariants. Each of their steps is computed once. */
@@ -47,10 +49,11 @@ export class Monitor {
   }
 
   /** Returns the liveness guarantees for which something is still waiting. */
-  findWaiting({ states }: MonitorState): readonly Invariant<unknown>[] {
-    return this.invariants.filter(
+  findWaiting(monitor: MonitorState): readonly Invariant<unknown>[] {
+    const { states } = monitor
+    return (monitor.waiting ??= this.invariants.filter(
       (invariant, i) => this.isActive(invariant, states[i]) && invariant.findWaiting?.(states[i]),
-    )
+    ))
   }
 
   private isActive(invariant: Invariant<unknown>, state: unknown): boolean {

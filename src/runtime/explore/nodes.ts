@@ -3,56 +3,11 @@ import type { RunPlan, RunPlanNode } from '../../core/engine/plan.ts'
 import { getNeighbors } from '../../core/engine/nodes/crashes.ts'
 import type { Config, EngineEffect, HandledNodeEvent, Message, Micros } from '../../core/engine/protocol.ts'
 import type { NodeBootInfo, NodeId, NodeKind, NodeState, Op } from '../../core/engine/protocol.ts'
-import { budgetNames, type BudgetName, type ExplorationSpec } from '../../core/engine/protocol/exploration.ts'
+import type { ExplorationSpec } from '../../core/engine/protocol/exploration.ts'
 import type { CompiledStatechart } from '../../core/engine/statechart/compiler.ts'
 import { Table, type Interner } from './interner.ts'
-
-/** One thing that can happen next. `node` is the index of the node to which it happens. Moves are compared by identity. */
-export type Move = MoveKind & {
-  readonly id: number
-  readonly node: number
-  /** The index in `budgetNames` of the budget that the move uses, or -1. */
-  readonly budget: number
-}
-
-type MoveKind =
-  /** `duplicate` delivers a message and leaves a copy in flight. `lose` is a drop that the sender's crash causes. */
-  | { readonly kind: 'deliver' | 'duplicate' | 'drop' | 'lose'; readonly envelope: Envelope }
-  /** A `timeout` counts against the bounds, and a `tick` does not. */
-  | { readonly kind: 'timeout' | 'tick'; readonly timer: string; readonly envelope?: undefined }
-  | { readonly kind: 'request' | 'crash' | 'restart'; readonly envelope?: undefined }
-
-const budgetOf: Partial<Record<Move['kind'], BudgetName>> = {
-  timeout: 'timeouts',
-  crash: 'crashes',
-  restart: 'restarts',
-  drop: 'drops',
-  duplicate: 'duplicates',
-}
-
-/** All moves have the same fields in the same order, which makes the search faster. */
-const createMove = (id: number, node: number, kind: MoveKind): Move =>
-  ({
-    id,
-    node,
-    budget: budgetNames.findIndex((name) => name === budgetOf[kind.kind]),
-    kind: kind.kind,
-    envelope: kind.envelope,
-    timer: 'timer' in kind ? kind.timer : undefined,
-  }) as Move
-
-/** A message on a link. Equal messages on one link share an envelope. */
-export interface Envelope {
-  readonly id: number
-  readonly from: number
-  readonly to: number
-  readonly message: Message
-  /** False if the topology has no such link, so that the message is lost. */
-  readonly arrives: boolean
-  /** Orders the messages in flight. Those on one FIFO link have the same rank, and stay in the order of sending. */
-  readonly rank: number
-  readonly moves: Record<'deliver' | 'duplicate' | 'drop' | 'lose', Move>
-}
+import type { LastingFaults } from './lasting-faults.ts'
+import { createMove, type Envelope, type Move, type MoveKind } from './moves.ts'
 
 /** Everything that determines the future steps of one node. */
 export interface NodeData {
@@ -66,6 +21,8 @@ export interface NodeData {
   readonly requestsMade: number
   /** True while a client waits for a response. */
   readonly isBusy: boolean
+  /** True between a `halt` and its `reboot`. */
+  readonly isHalted: boolean
 }
 
 /** A distinct state of one node, with the steps from it that have been computed. */
@@ -122,6 +79,13 @@ class ObservedEvent implements HandledNodeEvent {
   }
 }
 
+/** The parts of the first state that no step changes. `ops` has each node's requests in order. */
+interface Setting {
+  readonly config: Config
+  readonly ops: readonly (readonly { readonly op: Op }[])[]
+  readonly faults: LastingFaults
+}
+
 /** Protocols tell a node's incarnations apart by the time at which they started. */
 const RESTART_US = 1000
 
@@ -132,10 +96,10 @@ export class Nodes {
   readonly moves = new Table<Move>()
   /** The inputs that servers have read although the search holds them constant. */
   readonly reads = new Set<'clock' | 'random'>()
-  /** The requests that have succeeded in some step. An operator's request succeeds if it has any effect. */
-  readonly succeeded = new Set<Op | undefined>()
-  /** The operator's requests that have had no effect in some step. */
-  readonly ignored = new Set<Op | undefined>()
+  /** The ids of the requests that have succeeded in some step. An operator's request succeeds if it has any effect. */
+  readonly succeeded = new Set<string>()
+  /** The ids of the operator's requests that have had no effect in some step. */
+  readonly ignored = new Set<string>()
   /** True if a message has been sent on a FIFO link. */
   usesFifo = false
   /** True if the arrival of a message has advanced a clock. */
@@ -147,25 +111,21 @@ export class Nodes {
   private readonly spec: ExplorationSpec
   private readonly config: Config
   private readonly requests: readonly (readonly Op[])[]
+  private readonly faults: LastingFaults
   private readonly interner: Interner
 
-  /** `requests` has each node's requests in order. */
-  constructor(
-    plan: RunPlan,
-    spec: ExplorationSpec,
-    config: Config,
-    requests: readonly (readonly Op[])[],
-    interner: Interner,
-  ) {
+  constructor(plan: RunPlan, spec: ExplorationSpec, { config, ops, faults }: Setting, interner: Interner) {
     this.plan = plan
     this.spec = spec
     this.config = config
-    this.requests = requests
+    this.requests = ops.map((planned) => planned.map(({ op }) => op))
+    this.faults = faults
     this.interner = interner
   }
 
-  add({ state, disk, timers, mono, wall, requestsMade, isBusy }: NodeData): LocalState {
-    const key = `${this.interner.keyOf(state)} ${this.interner.keyOf(disk)} ${timers.join()} ${mono} ${wall} ${requestsMade} ${isBusy}`
+  add({ state, disk, timers, mono, wall, requestsMade, isBusy, isHalted }: NodeData): LocalState {
+    const data = `${this.interner.keyOf(state)} ${this.interner.keyOf(disk)}`
+    const key = `${data} ${timers.join()} ${mono} ${wall} ${requestsMade} ${isBusy} ${isHalted}`
     return this.states.add(key, (id) => ({
       id,
       state,
@@ -175,25 +135,37 @@ export class Nodes {
       wall,
       requestsMade,
       isBusy,
+      isHalted,
       steps: new Map(),
     }))
   }
 
   getMove(node: number, kind: Exclude<MoveKind, { envelope: Envelope }>): Move {
-    const key = `${node} ${kind.kind} ${'timer' in kind ? kind.timer : ''}`
-    return this.moves.add(key, (id) => createMove(id, node, kind))
+    const detail = 'timer' in kind ? kind.timer : 'server' in kind ? kind.server : undefined
+    return this.moves.add(`${node} ${kind.kind} ${detail}`, (id) => createMove(id, node, kind))
   }
 
-  getEnvelope(from: number, to: number, message: Message): Envelope {
-    return this.envelopes.add(`${from} ${to} ${this.interner.keyOf(message)}`, (id) => {
-      const { plan, config } = this
+  getEnvelope(from: number, to: number, message: Message, isHeld = false): Envelope {
+    return this.envelopes.add(`${from} ${to} ${isHeld} ${this.interner.keyOf(message)}`, (id) => {
+      const { plan, config, faults } = this
       const { length } = plan.nodes
       const link = getPlanLinkParams(plan, plan.nodes[from] as RunPlanNode, plan.nodes[to] as RunPlanNode)
-      const isFifo =
-        link.fifo ?? getSystemAssumptions(plan.protocol, config, getInitialServerIds(plan.nodes).length).fifo
-      this.usesFifo ||= isFifo === true
-      const rank = isFifo ? from * length + to : length * length + id
-      const envelope: Envelope = { id, from, to, message, arrives: link.exists, rank, moves: {} as Envelope['moves'] }
+      const assumed = getSystemAssumptions(plan.protocol, config, getInitialServerIds(plan.nodes).length)
+      const isFifo = (link.fifo ?? assumed.fifo) === true
+      const isReliable = (link.reliable ?? assumed.reliable) === true
+      const isCut = faults.isCut(from, to, message.type)
+      this.usesFifo ||= isFifo
+
+      const envelope: Envelope = {
+        id,
+        from,
+        to,
+        message,
+        arrives: link.exists && (isReliable || !isCut),
+        isStuck: isHeld || isCut || faults.isPaused(to),
+        rank: isFifo ? from * length + to : length * length + id,
+        moves: {} as Envelope['moves'],
+      }
       for (const kind of ['deliver', 'duplicate', 'drop', 'lose'] as const)
         envelope.moves[kind] = this.moves.add(`${id} ${kind}`, (moveId) => createMove(moveId, to, { kind, envelope }))
       return envelope
@@ -229,22 +201,28 @@ export class Nodes {
       case 'timeout':
       case 'tick':
         return this.fire(node, local, move.timer)
-      case 'request': {
-        const op = this.requests[node]?.[local.requestsMade]
-        const isBusy = this.plan.nodes[node]?.client === true
-        const requested = this.add({ ...local, requestsMade: local.requestsMade + 1, isBusy })
-        const step = this.handle(node, requested, { type: 'op', op })
-        if (!isBusy) (step.next === requested && step.sends.length === 0 ? this.ignored : this.succeeded).add(op)
-        return step
-      }
-      case 'crash': {
+      case 'request':
+        return this.request(node, local, move.server)
+      case 'crash':
+      case 'halt': {
         const state = this.boot(local, 'down')
-        const next = this.add({ ...local, state, timers: [] })
+        const next = this.add({ ...local, state, timers: [], isHalted: move.kind === 'halt' })
         return { next, sends: [], observations: [observe(local, { type: 'crash' }, state)] }
       }
       case 'restart':
+      case 'reboot':
         return this.restart(node, local)
     }
+  }
+
+  private request(node: number, local: LocalState, server: NodeId | undefined): LocalStep {
+    const planned = this.requests[node]?.[local.requestsMade] as Op
+    const op = server === undefined ? planned : { ...planned, to: server }
+    const isBusy = this.plan.nodes[node]?.client === true
+    const requested = this.add({ ...local, requestsMade: local.requestsMade + 1, isBusy })
+    const step = this.handle(node, requested, { type: 'op', op })
+    if (!isBusy) (step.next === requested && step.sends.length === 0 ? this.ignored : this.succeeded).add(op.id)
+    return step
   }
 
   /** Fires a timer. If the node only counts that, fires it until the node sends a message or changes its role. */
@@ -270,7 +248,7 @@ export class Nodes {
     const crash = local.state.up === 'down' ? undefined : this.step(local, this.getMove(node, { kind: 'crash' }))
     const down = advanceClocks(crash?.next ?? local, RESTART_US)
     const state = this.boot(down, 'up')
-    const start = this.handle(node, { ...down, state }, { type: 'start' })
+    const start = this.handle(node, { ...down, state, isHalted: false }, { type: 'start' })
     const observations = [
       ...(crash?.observations ?? []),
       observe(down, { type: 'restart' }, state),
@@ -319,10 +297,9 @@ export class Nodes {
       else if (type === 'stopTimer') timers.delete(params.name)
       else if (type === 'persist') disk = params.disk
       else if (type === 'reply') {
-        const op = this.requests[node]?.find(({ id }) => id === params.id)
-        if (params.outcome === 'ok') this.succeeded.add(op)
+        if (params.outcome === 'ok') this.succeeded.add(params.id)
         // A late response to an earlier request leaves the client busy.
-        isBusy &&= op !== this.requests[node]?.[local.requestsMade - 1]
+        isBusy &&= params.id !== this.requests[node]?.[local.requestsMade - 1]?.id
       } else if (type === 'send') {
         const to = plan.nodes.findIndex(({ id }) => id === params.to)
         if (to >= 0) sends.push(this.getEnvelope(node, to, params.message))

@@ -1,15 +1,14 @@
 import { createRunPlan } from '../../core/engine/plan.ts'
-import type { Invariant, NodeState } from '../../core/engine/protocol.ts'
+import type { NodeState } from '../../core/engine/protocol.ts'
 import type { OutcomeInput } from '../../core/engine/protocol/exploration.ts'
 import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { groupBy, isSameList } from '../../lib/lists.ts'
-import { memoizeWeak } from '../../lib/memoize.ts'
-import { listAssumptions } from './assumptions.ts'
-import { getFirstState } from './first-state.ts'
+import { listConditions } from './assumptions.ts'
 import { retryOnWrongGuess } from './ignored-messages.ts'
 import { Model, type State } from './model.ts'
 import { createOpening, type Problem, type Request } from './problem.ts'
+import { findRunEnd, toHistoryInvariant, toOutcomeInput } from './run-end.ts'
 import { followRun } from './run-follower.ts'
 import { IntList, StateStore, type SearchOptions } from './state-store.ts'
 import { findWitness, hasAllSteps, type Witness } from './witness.ts'
@@ -18,6 +17,8 @@ export interface Outcome {
   readonly name: string
   /** One of the shortest ways to it that the search has seen. */
   readonly witness: Witness
+  /** Set if only the run that the problem continues is known to have this outcome. Its witness is that run. */
+  readonly isOutside?: true
 }
 
 /** A state from which several outcomes are still possible. Outcomes are given by their index in the report. */
@@ -36,12 +37,15 @@ export interface OutcomeReport {
   /** If false, there may be more outcomes, and there is no graph. */
   readonly isComplete: boolean
   readonly states: number
-  /** Sorted by name. */
+  /** Sorted by name, except that one with `isOutside` is the last. */
   readonly outcomes: readonly Outcome[]
+  /** True if some execution goes on forever without an outcome. */
+  readonly mayNotEnd: boolean
   /** The first `MAX_LISTED_STATES` open states by depth, and the number of all of them. State 0 is the start. */
   readonly open: readonly OpenState[]
   readonly openCount: number
-  readonly assumptions: readonly string[]
+  /** See `GuaranteeReport`. */
+  readonly conditions: readonly string[]
 }
 
 /** A run as a path through the states. */
@@ -87,14 +91,16 @@ export class StateGraph {
           groups.map(([, ids]) => ids),
         )
       : []
-    const open = Array.from({ length: store.size }, (_, id) => id).filter((id) => this.outcomesOf(id).length > 1)
+    const counts = Array.from({ length: store.size }, (_, id) => this.outcomesOf(id).length)
+    const open = counts.flatMap((count, id) => (count > 1 ? id : []))
     this.report = {
       isComplete,
       states: store.size,
-      outcomes,
+      outcomes: [...outcomes, ...listMissingOutcome(problem, outcomes)],
+      mayNotEnd: isComplete && counts.includes(0),
       open: open.slice(0, MAX_LISTED_STATES).map((id) => this.describeState(id)),
       openCount: open.length,
-      assumptions: listAssumptions(model),
+      conditions: listConditions(model),
     }
   }
 
@@ -128,7 +134,13 @@ export class StateGraph {
       points.push({ atMs, state: id, outcomes: this.outcomesOf(id), requests: this.listRequests(id) })
       if (decided.has(id)) break
     }
-    return ends.size > 0 ? { points } : undefined
+    const last = points.at(-1)
+    if (ends.size === 0 || !last) return undefined
+
+    // A fault can hold a message back for good. No move shows that, but the run then ends in another way.
+    const { outcome } = findRunEnd(this.model.problem, scenario)
+    const isPossible = outcome === undefined || last.outcomes.some((i) => this.report.outcomes[i]?.name === outcome)
+    return isPossible || decided.has(last.state) ? { points } : { points, leavesAtMs: last.atMs }
   }
 
   private outcomesOf(id: number): readonly number[] {
@@ -139,10 +151,11 @@ export class StateGraph {
     const { model, search } = this
     const state = search.store.get(id)
     const locals = model.localsOf(state)
-    return model
-      .listMoves(state)
-      .filter(({ kind }) => kind === 'request')
-      .flatMap(({ node }) => model.first.ops[node]?.[locals[node]?.requestsMade ?? 0]?.request ?? [])
+    return model.listMoves(state).flatMap((move) => {
+      if (move.kind !== 'request') return []
+      const { request } = model.first.ops[move.node]?.[locals[move.node]?.requestsMade ?? 0] ?? {}
+      return request ? { ...request, ...(move.server !== undefined && { to: move.server }) } : []
+    })
   }
 
   private describeState(id: number): OpenState {
@@ -174,6 +187,13 @@ export class StateGraph {
   }
 }
 
+/** A list that continues a run includes the outcome of that run, even if the run does what the bounds do not allow. */
+function listMissingOutcome(problem: Problem, outcomes: readonly Outcome[]): readonly Outcome[] {
+  const name = problem.fromMs === undefined ? undefined : findRunEnd(problem).outcome
+  if (name === undefined || outcomes.some((outcome) => outcome.name === name)) return []
+  return [{ name, witness: { scenario: problem.scenario, steps: [] }, isOutside: true }]
+}
+
 /** Simulates a scenario to its end, with the history that its outcome needs. */
 function simulate({ protocol, spec }: Problem, scenario: Scenario): Simulation {
   const plan = createRunPlan(scenario, protocol)
@@ -181,32 +201,6 @@ function simulate({ protocol, spec }: Problem, scenario: Scenario): Simulation {
   simulation.runTo(plan.endsAt)
   return simulation
 }
-
-export function toOutcomeInput(problem: Problem, simulation: Simulation, hasRequestsLeft = false): OutcomeInput {
-  const { spec, bounds } = problem
-  const { nodes, inFlight, config } = simulation.world()
-  return {
-    servers: nodes.flatMap(({ state, client }) => (client ? [] : state)),
-    inFlight: inFlight.map(({ messageId: { from, to }, message }) => ({ from, to, message })),
-    hasRequestsLeft,
-    history: spec.history && simulation.getReducerState(spec.history),
-    initialHistory: getInitialHistory(problem),
-    config,
-    bounds,
-  }
-}
-
-const getInitialHistory = memoizeWeak(
-  (problem: Problem) => getFirstState(createOpening(problem), [toHistoryInvariant(problem)]).invariantStates[0],
-)
-
-const toHistoryInvariant = ({ spec: { history } }: Problem): Invariant<unknown> => ({
-  id: 'history',
-  title: '',
-  ...(history?.filter && { filter: history.filter }),
-  start: (nodes, config) => history?.start(nodes, config),
-  step: (state, ...step) => ({ state: history?.step(state, ...step) }),
-})
 
 interface OutcomeSearch {
   readonly store: StateStore
@@ -234,7 +228,7 @@ function searchOutcomes(model: Model, store: StateStore): OutcomeSearch {
   for (let id = 0; id < store.size; id++) {
     const state = store.get(id)
     const input = viewState(model, state)
-    const decision = spec.findDecision?.(input)
+    const decision = model.findHalted(state) < 0 ? spec.findDecision?.(input) : undefined
     const moves = decision === undefined ? model.listMoves(state) : []
     if (decision !== undefined) search.decided.add(id)
     if (model.isOver(moves)) {
@@ -257,13 +251,12 @@ function viewState(model: Model, state: State): OutcomeInput {
   const { nodes } = model.opening.plan
   const idOf = (node: number) => nodes[node]?.id ?? ''
   return {
-    servers: model.localsOf(state).flatMap((local, node) => (nodes[node]?.client ? [] : local.state)),
+    servers: model.serversOf(state),
     inFlight: model.messagesOf(state).map(({ from, to, message }) => ({ from: idOf(from), to: idOf(to), message })),
     hasRequestsLeft: model.hasRequestsLeft(state),
     history: model.monitorOf(state).states[0],
     initialHistory: model.first.invariantStates[0],
     config: model.first.config,
-    bounds: model.problem.bounds,
   }
 }
 

@@ -2,7 +2,7 @@ import type { Intervention, InterventionOf } from '../../core/engine/faults/inte
 import { withOpDefaults } from '../../core/engine/nodes/requests.ts'
 import { createRunPlan, type RunPlan } from '../../core/engine/plan.ts'
 import { msToMicros, type Micros, type NodeId, type Protocol } from '../../core/engine/protocol.ts'
-import type { Bounds, ExplorationSpec } from '../../core/engine/protocol/exploration.ts'
+import { ANY_SERVER, type Bounds, type ExplorationSpec } from '../../core/engine/protocol/exploration.ts'
 import { invalidValueError } from '../../core/engine/scenario/errors.ts'
 import type { NetworkSpec, Scenario, WorkloadOpSpec } from '../../core/engine/scenario/schema.ts'
 import { scenarioWithSetting } from '../../core/engine/scenario/setting-change.ts'
@@ -10,6 +10,7 @@ import { Simulation } from '../../core/engine/simulation.ts'
 import { countWithNoun, formatFlatValue, joinWithAnd, plural } from '../../lib/format-text.ts'
 import { omit } from '../../lib/omit.ts'
 import { stripNarration } from '../fault-search/trial-runner.ts'
+import { getLastingFaults, listRepairs } from './lasting-faults.ts'
 
 /** The executions to explore: those of a scenario's cluster and requests, within bounds. */
 export interface Problem {
@@ -19,6 +20,12 @@ export interface Problem {
   readonly bounds: Bounds
   /** The executions continue the scenario's run from this time. By default, they start when the nodes boot. */
   readonly fromMs?: number | undefined
+  /** True to end the partition, cuts, pauses and holds that are active at `fromMs`. By default, they last. */
+  readonly isHealed?: boolean | undefined
+  /** True if each of the clients' requests can go to any server. */
+  readonly choosesServers?: boolean | undefined
+  /** Only this many of the requests are made. */
+  readonly maxRequests?: number | undefined
   /** The ids of the guarantees, for a program whose challenge states them. */
   readonly guaranteeIds?: readonly string[] | undefined
   /** The nodes that take no step. Messages to them are delayed forever. */
@@ -35,6 +42,9 @@ export interface Opening {
   readonly at: Micros
   /** The requests that are still to be made, in the scenario's order. */
   readonly requests: readonly Request[]
+  /** True if the run has a fault at `at` that a repair can end, and true if the opening ends with those repairs. */
+  readonly canHeal: boolean
+  readonly isHealed: boolean
   /** Sentences on how the executions differ from the scenario. */
   readonly changes: readonly string[]
 }
@@ -55,10 +65,21 @@ export const describeRequest = ({ op, key, value }: Request): string =>
   [op, key, value].flatMap((part) => (part === undefined ? [] : formatFlatValue(part))).join(' ')
 
 /** Throws a `ScenarioError` if the scenario is invalid, or an `UnsupportedMomentError`. */
-export function createOpening({ scenario, protocol, fromMs, guaranteeIds }: Problem): Opening {
+export function createOpening(problem: Problem): Opening {
+  const { scenario, protocol, fromMs, guaranteeIds, choosesServers, maxRequests = Infinity } = problem
   const also = guaranteeIds?.filter((id) => protocol.optionalChecks?.some(({ check }) => check === id))
   const plan = createRunPlan({ ...stripNarration(scenario), ...(also && { checks: { also } }) }, protocol)
-  return fromMs === undefined ? openAtBoot(plan) : openAtMoment(plan, fromMs)
+  const opening = fromMs === undefined ? openAtBoot(plan) : openAtMoment(plan, fromMs, problem.isHealed === true)
+
+  // A role such as `@leader` differs between executions.
+  const isOpen = ({ client, to }: Request) => client !== undefined && (choosesServers || to?.startsWith('@'))
+  const requests = opening.requests
+    .slice(0, maxRequests)
+    .map((request) => (isOpen(request) ? { ...request, to: ANY_SERVER } : request))
+  const leftOut = opening.requests.length - requests.length
+  const subject = countWithNoun(leftOut, 'later request is', 'later requests are')
+  const changes = leftOut === 0 ? [] : [`${subject} left out, because the search would take too long.`]
+  return { ...opening, requests, changes: [...opening.changes, ...changes] }
 }
 
 function openAtBoot(plan: RunPlan): Opening {
@@ -75,6 +96,8 @@ function openAtBoot(plan: RunPlan): Opening {
   return {
     plan: createRunPlan(settings.reduce(scenarioWithSetting, start), protocol),
     at: 0,
+    canHeal: false,
+    isHealed: false,
     requests: toRequests(timed, protocol),
     changes: [
       ...describeLeftOut(script.filter((entry) => !settings.some((setting) => setting === entry))),
@@ -84,19 +107,25 @@ function openAtBoot(plan: RunPlan): Opening {
   }
 }
 
-function openAtMoment(plan: RunPlan, atMs: number): Opening {
+function openAtMoment(plan: RunPlan, atMs: number, shouldHeal: boolean): Opening {
   const { protocol, scenario, script, workload } = plan
   if (hasRandom(scenario, 'lossPct')) throw new UnsupportedMomentError('the network loses messages at random')
   const at = msToMicros(atMs)
   const isPast = (entry: { readonly atMs?: number | undefined }) => msToMicros(entry.atMs ?? 0) <= at
   const original = new Simulation(plan)
   original.runTo(at)
-  const { nodes, links, sides, isManual } = original.world()
-  const isHealed = sides.length > 0 || links.length > 0
-  const paused = nodes.flatMap(({ state }) => (state.up === 'paused' ? state.id : []))
-  const repairs: Intervention[] = paused.map((node) => ({ atMs, do: 'resume', node }))
-  if (isHealed) repairs.unshift({ atMs, do: 'heal' })
-  if (!isManual) repairs.unshift({ atMs, do: 'manual', on: true })
+  const world = original.world()
+  const canHeal = getLastingFaults(original.snapshot()).sentences.length > 0
+  const isHealed = canHeal && shouldHeal
+
+  // Random loss would keep the simulator from reproducing an execution.
+  const isLossy = world.links.some(({ lossPct }) => lossPct > 0)
+  const lossy = isLossy ? script.flatMap((entry) => (entry.do === 'lossy' && isPast(entry) ? entry : [])) : []
+  const repairs: readonly Intervention[] = [
+    ...(world.isManual ? [] : [{ atMs, do: 'manual', on: true } as const]),
+    ...lossy.map((entry) => ({ ...entry, atMs, pct: 0 })),
+    ...(isHealed ? listRepairs(world, atMs) : []),
+  ]
   const stopRepeating = (spec: WorkloadOpSpec) => ({
     ...spec,
     untilMs: Math.min(spec.untilMs ?? Infinity, atMs + 0.001),
@@ -110,14 +139,15 @@ function openAtMoment(plan: RunPlan, atMs: number): Opening {
   return {
     plan: createRunPlan(past, protocol),
     at,
+    canHeal,
+    isHealed,
     requests: toRequests(
       later.filter((entry) => !isPast(entry)),
       protocol,
     ),
     changes: [
-      ...describeRandomFaults(scenario),
-      ...(isHealed ? ['The network is healed first.'] : []),
-      ...paused.map((node) => `${node} is resumed first.`),
+      ...(isLossy ? [NO_RANDOM_FAULTS] : describeRandomFaults(scenario)),
+      ...(isHealed ? ['The network is healed first, paused nodes resume, and held messages can arrive.'] : []),
       ...(workload.some(isRepeated) ? ['The repeating requests stop.'] : []),
       ...describeLeftOut(script.filter((entry) => !isPast(entry))),
     ],
@@ -154,7 +184,7 @@ const toRequests = (timed: readonly WorkloadOpSpec[], protocol: Protocol): reado
     .toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0))
     .map((spec) => {
       const { client, node, op, key, value, to, txn } = withOpDefaults(spec, protocol)
-      const role = [client, node, to].find((id) => id?.startsWith('@'))
+      const role = [client, node, client ? undefined : to].find((id) => id?.startsWith('@'))
       if (role) throw invalidValueError('script', role, 'a server’s id, because roles differ between executions')
       const fields = Object.entries({ client, node, op, key, value, to, txn })
       return Object.fromEntries(fields.filter(([, field]) => field !== undefined)) as Request
@@ -162,7 +192,7 @@ const toRequests = (timed: readonly WorkloadOpSpec[], protocol: Protocol): reado
 
 function describeLeftOut(script: readonly Intervention[]): readonly string[] {
   const { length } = script.filter((entry) => !['op', 'manual', 'release', 'set'].includes(entry.do))
-  const subject = countWithNoun(length, 'scheduled fault or change', 'scheduled faults and changes')
+  const subject = countWithNoun(length, 'fault or repair of the run', 'faults and repairs of the run')
   const settings = new Set(script.flatMap((entry) => (entry.do === 'set' ? `“${entry.rule ?? entry.knob}”` : [])))
   return [
     ...(length === 0 ? [] : [`${subject} ${plural(length, 'is', 'are')} left out.`]),
@@ -170,13 +200,13 @@ function describeLeftOut(script: readonly Intervention[]): readonly string[] {
   ]
 }
 
-const hasRandom = ({ network = {} }: Scenario, fault: 'lossPct' | 'duplicatePct'): boolean =>
+export const hasRandom = ({ network = {} }: Scenario, fault: 'lossPct' | 'duplicatePct'): boolean =>
   [network, ...(network.links ?? [])].some((link) => (link[fault] ?? 0) > 0)
 
+const NO_RANDOM_FAULTS = 'Only the bounds decide how many messages are lost or duplicated.'
+
 const describeRandomFaults = (scenario: Scenario): readonly string[] =>
-  hasRandom(scenario, 'lossPct') || hasRandom(scenario, 'duplicatePct')
-    ? ['Only the bounds decide how many messages are lost or duplicated.']
-    : []
+  hasRandom(scenario, 'lossPct') || hasRandom(scenario, 'duplicatePct') ? [NO_RANDOM_FAULTS] : []
 
 const withoutRandomFaults = (network: NetworkSpec): NetworkSpec => ({
   ...omit(network, 'lossPct', 'duplicatePct'),

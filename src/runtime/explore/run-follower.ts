@@ -1,13 +1,15 @@
 import type { InterventionKind } from '../../core/engine/faults/interventions.ts'
 import { createRunPlan, type RunPlan } from '../../core/engine/plan.ts'
 import { microsToMs, type Op } from '../../core/engine/protocol.ts'
+import { ANY_SERVER } from '../../core/engine/protocol/exploration.ts'
 import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { MessageId, TraceEvent, TraceEventOf } from '../../core/engine/trace.ts'
 import { isSameJsonValue } from '../../lib/json-equality.ts'
 import { isSameList } from '../../lib/lists.ts'
 import type { Model, State } from './model.ts'
-import type { Envelope, LocalState, Move } from './nodes.ts'
+import type { Envelope, Move } from './moves.ts'
+import type { LocalState } from './nodes.ts'
 
 /** The state of the model after a move of a run. It is undefined if the model has no such move. */
 export interface FollowedMove {
@@ -64,8 +66,8 @@ class RunFollower {
     this.model = model
     this.plan = plan
     this.state = model.start()
-    for (const { from, to, message, messageId } of model.first.inFlight)
-      this.envelopes.set(toKey(messageId), model.nodes.getEnvelope(from, to, message))
+    for (const { from, to, message, messageId, isHeld } of model.first.inFlight)
+      this.envelopes.set(toKey(messageId), model.nodes.getEnvelope(from, to, message, isHeld))
   }
 
   *follow(simulation: Simulation, trace: readonly TraceEvent[]): Generator<FollowedMove> {
@@ -106,12 +108,13 @@ class RunFollower {
       case 'call': {
         const node = indexOf(event.node)
         const planned = first.ops[node]?.[this.localOf(node).requestsMade]
-        return planned && describeOp(planned.op) === describeOp(event.op)
-          ? [nodes.getMove(node, { kind: 'request' })]
+        const server = planned?.op.to === ANY_SERVER ? event.op.to : undefined
+        return planned && describeOp({ ...planned.op, ...(server && { to: server }) }) === describeOp(event.op)
+          ? [nodes.getMove(node, { kind: 'request', server })]
           : []
       }
       case 'start':
-        return [nodes.getMove(indexOf(event.node), { kind: 'restart' })]
+        return (['restart', 'reboot'] as const).map((kind) => nodes.getMove(indexOf(event.node), { kind }))
       case 'script': {
         const entry = event.applied ? this.plan.script[event.line] : undefined
         if (entry?.do !== 'crash') return !entry || FOLLOWED_KINDS.includes(entry.do) ? undefined : []
@@ -120,7 +123,8 @@ class RunFollower {
         const next = this.plan.script[event.line + 1]
         const isRestart = next?.do === 'restart' && next.node === entry.node
         const mayRestart = this.model.listMoves(this.state).includes(nodes.getMove(node, { kind: 'restart' }))
-        return isRestart && mayRestart ? undefined : [nodes.getMove(node, { kind: 'crash' })]
+        if (isRestart && mayRestart && !entry.reaching) return undefined
+        return (['crash', 'halt'] as const).map((kind) => nodes.getMove(node, { kind }))
       }
       default:
         return undefined

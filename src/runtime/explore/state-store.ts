@@ -1,5 +1,5 @@
 import type { Model, State } from './model.ts'
-import type { Move } from './nodes.ts'
+import type { Move } from './moves.ts'
 
 export interface SearchOptions {
   /** The search ends as incomplete at this number of states. The limit on memory and work is in proportion to it. */

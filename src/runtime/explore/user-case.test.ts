@@ -5,7 +5,10 @@ import { loadScenario } from '../../content/scenario-registry.ts'
 import { createRunPlan } from '../../core/engine/plan.ts'
 import { toNodeSpecs } from '../../core/engine/scenario/node-names.ts'
 import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import { loadUserCase } from './user-case.ts'
+import { checkGuarantees } from './guarantees.ts'
+import { loadProblem } from './loader.ts'
+import type { Problem } from './problem.ts'
+import { loadUserCase, loadUserVariants } from './user-case.ts'
 
 async function loadCase(id: string, { knobs, ...changes }: Partial<Scenario> = {}, choices = {}) {
   const sandbox = await loadScenario(id)
@@ -30,6 +33,28 @@ test('quorums that the user has chosen keep their number of replicas', async () 
   expect(await loadCase('quorums', { knobs })).toMatchObject({ nodes: 5, knobs })
 })
 
+test('a smaller case has the user’s network: without FIFO links, Lamport’s algorithm admits two nodes', async () => {
+  const { network } = await loadScenario('lamport-mutex-4')
+  const scenario = await loadCase('lamport-mutex-4', { network: { ...network, fifo: false } })
+  expect(scenario).toMatchObject({ nodes: 3, network: { fifo: false } })
+  const { counterexample } = checkGuarantees((await loadProblem({ scenario })) as Problem)
+  expect(counterexample).toBeDefined()
+})
+
+test('the user’s requests replace those of every case', async () => {
+  const workload = [{ node: 'n2', op: 'broadcast', value: 'Hi' }]
+  const scenario = await loadCase('causal-broadcast', { workload })
+  expect(scenario.workload).toEqual(workload)
+  expect(await loadUserVariants(createRunPlan(scenario, await loadProtocolFor(scenario)))).toEqual([])
+  const { unviolated } = checkGuarantees((await loadProblem({ scenario })) as Problem)
+  expect(unviolated).toContainEqual(expect.objectContaining({ id: 'total-order', whyUnchecked: 'no-risk' }))
+})
+
+test('a request at a server that the small case lacks keeps the user’s cluster', async () => {
+  const script = [{ atMs: 9, do: 'op', op: 'write', key: 'x', value: 2, to: 'n5' }] as const
+  expect(await loadCase('raft', { script })).toMatchObject({ nodes: 5, script })
+})
+
 test('the case for a rule has no other rule off', async () => {
   const scenario = await loadCase('paxos', { rulesOff: ['adopt-accepted'] }, { without: 'promise-is-durable' })
   expect(scenario.rulesOff).toEqual(['promise-is-durable'])
@@ -40,6 +65,10 @@ test('every size of every sandbox has a valid case, as the user’s cluster and 
     const { exploration, sizes, setup } = await loadAlgorithmSandbox(slug)
     for (const size of exploration ? sizes.filter((count) => count <= 9) : []) {
       await loadCase(`${slug}-${size}`)
+      const user = await loadScenario(`${slug}-${size}`)
+      const protocol = await loadProtocolFor(user)
+      for (const { scenario } of await loadUserVariants(createRunPlan(user, protocol)))
+        createRunPlan(scenario, protocol)
       const servers = toNodeSpecs('n', setup(size).nodes).length
       expect(toNodeSpecs('n', (await loadCase(slug, {}, { servers })).nodes), slug).toHaveLength(servers)
     }

@@ -1,24 +1,40 @@
 import { loadAlgorithmSandbox } from '../../content/sandbox-registry.ts'
+import type { ExplorationCase } from '../../content/sandboxes/shared/definition.ts'
 import { createRunPlan, resolveInitialConfig, type RunPlan } from '../../core/engine/plan.ts'
 import { ignoreScenarioError } from '../../core/engine/scenario/errors.ts'
 import { toNodeSpecs } from '../../core/engine/scenario/node-names.ts'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import type { NetworkSpec, Scenario } from '../../core/engine/scenario/schema.ts'
 import { isSameJsonValue } from '../../lib/json-equality.ts'
-import { loadSandboxCase, type ProblemRequest } from './loader.ts'
+import { omit } from '../../lib/omit.ts'
+import { listVariants, loadSandboxCase, type ProblemRequest } from './loader.ts'
+import { hasRandom } from './problem.ts'
 
 interface CaseChoices {
   /** Selects the sandbox's size with this many servers. */
   readonly servers?: number | undefined
   /** Selects the case for this safety rule, in which no other rule is off. */
   readonly without?: string | undefined
+  /** Selects one of the sandbox's other cases. */
+  readonly variant?: Partial<ExplorationCase>
 }
 
 const countServers = ({ nodes }: Pick<Scenario, 'nodes'>): number => toNodeSpecs('n', nodes).length
 
+/** Returns what a network says about single links, except for their delays, which do not exist in the search. */
+export const describeLinks = ({ topology, links = [] }: NetworkSpec = {}): string =>
+  JSON.stringify([topology, links.filter(({ fifo, reliable }) => (fifo ?? reliable) !== undefined)])
+
+/** Returns true if the user has added, removed or changed a request of the sandbox. */
+export async function hasOwnRequests(own: Scenario): Promise<boolean> {
+  const { sizes, setup } = await loadAlgorithmSandbox(own.sandbox ?? '')
+  const isChanged = sizes.every((size) => !isSameJsonValue(own.workload ?? [], setup(size).workload ?? []))
+  return isChanged || own.script.some((entry) => entry.do === 'op')
+}
+
 /**
- * Returns the small case of the sandbox that `user` runs, with the knobs and rules that the user has changed. It has
- * the user's own cluster if that is no larger, or if the user's settings were chosen for its size, as quorums are.
- * Returns undefined if the sandbox declares no case.
+ * Returns the small case of the sandbox that `user` runs, with the knobs, rules, network and requests that the user has
+ * changed. It has the user's own cluster if that is no larger, or if those changes were made for its size, as quorums
+ * are. Returns undefined if the sandbox declares no case.
  */
 export async function loadUserCase(user: RunPlan, choices: CaseChoices = {}): Promise<ProblemRequest | undefined> {
   const { scenario: own, config, protocol } = user
@@ -31,14 +47,23 @@ export async function loadUserCase(user: RunPlan, choices: CaseChoices = {}): Pr
     resolveInitialConfig(setup(size), protocol),
   )
   const changed = Object.keys(protocol.knobs).filter((name) => !isSameJsonValue(config[name], standard?.[name]))
+  const keepsRequests = choices.without === undefined && (await hasOwnRequests(own))
   const changes = {
     knobs: Object.fromEntries(changed.map((name) => [name, config[name]])),
     rulesOff: choices.without === undefined ? (own.rulesOff ?? []) : [choices.without],
+    variant: choices.variant,
+    keepsRequests,
   }
   const declared = (await loadSandboxCase(slug, changes)) as ProblemRequest
+  const requests = keepsRequests && { clients: own.clients ?? 1, workload: own.workload ?? [], script: own.script }
+  const fits = (scenario: Scenario) => ignoreScenarioError(() => createRunPlan({ ...scenario, ...requests }, protocol))
+
+  const standardNetwork = setup(ownSize ?? defaultSize).network
   const isTiedToSize =
     changed.some((name) => !isSameJsonValue(standard?.[name], small?.[name])) ||
-    (sizeLabel !== undefined && ownSize !== defaultSize)
+    (sizeLabel !== undefined && ownSize !== defaultSize) ||
+    describeLinks(own.network) !== describeLinks(standardNetwork) ||
+    !fits(declared.scenario)
   const isSmall = choices.without === undefined && countServers(own) <= countServers(declared.scenario)
   const { servers = countServers(isTiedToSize || isSmall ? own : declared.scenario) } = choices
   const size = findSize(servers)
@@ -46,10 +71,37 @@ export async function loadUserCase(user: RunPlan, choices: CaseChoices = {}): Pr
 
   // A case that begins in mid-run relies on its own timing.
   const isOwn = servers === countServers(own) && (sized.fromMs === undefined || size === undefined)
-  const cluster = isOwn ? { nodes: own.nodes, network: own.network ?? {}, seed: own.seed } : {}
+  const cluster = isOwn
+    ? { nodes: own.nodes, network: own.network ?? {}, seed: own.seed }
+    : { network: withLinkGuarantees(sized.scenario.network, own.network) }
   const scenario = { ...sized.scenario, ...cluster }
-  if (ignoreScenarioError(() => createRunPlan(scenario, protocol))) return { ...sized, scenario }
+  const request = { ...sized, bounds: { ...sized.bounds, ...getRandomFaults(own) } }
+  if (fits(scenario)) return { ...request, scenario: { ...scenario, ...requests } }
+  if (keepsRequests) return { ...request, scenario }
+
   // The case's requests name a node that the user's cluster does not have.
   const { clients = 1, workload = [] } = own
-  return { ...sized, scenario: { ...scenario, clients, workload } }
+  return { ...request, scenario: { ...scenario, clients, workload } }
 }
+
+/** Returns the sandbox's other cases with the user's changes. There are none if the user has chosen the requests. */
+export async function loadUserVariants(user: RunPlan, servers?: number): Promise<readonly ProblemRequest[]> {
+  if (await hasOwnRequests(user.scenario)) return []
+  const variants = await listVariants(user.scenario.sandbox ?? '')
+  const cases = await Promise.all(variants.map((variant) => loadUserCase(user, { servers, variant })))
+  return cases.flatMap((request) => request ?? [])
+}
+
+function withLinkGuarantees(network: NetworkSpec = {}, { fifo, reliable }: NetworkSpec = {}): NetworkSpec {
+  return {
+    ...omit(network, 'fifo', 'reliable'),
+    ...(fifo !== undefined && { fifo }),
+    ...(reliable !== undefined && { reliable }),
+  }
+}
+
+/** A network that loses or duplicates messages at random may do that once in the search. */
+const getRandomFaults = (scenario: Scenario) => ({
+  ...(hasRandom(scenario, 'lossPct') && { drops: 1 }),
+  ...(hasRandom(scenario, 'duplicatePct') && { duplicates: 1 }),
+})

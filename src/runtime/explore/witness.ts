@@ -6,7 +6,8 @@ import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import type { MessageId } from '../../core/engine/trace.ts'
 import type { WorldSnapshot } from '../../core/engine/world.ts'
 import type { Model } from './model.ts'
-import type { Envelope, LocalState, Move } from './nodes.ts'
+import type { Envelope, Move } from './moves.ts'
+import type { LocalState } from './nodes.ts'
 import { describeRequest } from './problem.ts'
 
 /** An execution that the search has found and the simulator has reproduced. */
@@ -78,8 +79,8 @@ class ScriptWriter {
     this.stepUs = stepUs
     this.at = opening.at
     this.locals = first.nodes.map((node) => nodes.add(node))
-    this.sent = first.inFlight.map(({ from, to, message, messageId }) => ({
-      envelope: nodes.getEnvelope(from, to, message),
+    this.sent = first.inFlight.map(({ from, to, message, messageId, isHeld }) => ({
+      envelope: nodes.getEnvelope(from, to, message, isHeld),
       messageId,
     }))
   }
@@ -98,7 +99,7 @@ class ScriptWriter {
     for (const message of this.inFlight()) {
       const local = this.locals[message.envelope.to] as LocalState
       const { next, sends } = this.model.nodes.step(local, message.envelope.moves.deliver)
-      const isIgnored = next === local && sends.length === 0
+      const isIgnored = next === local && sends.length === 0 && !message.envelope.isStuck
       if (isIgnored && this.inFlight().find(isOnSameQueue(message)) === message) this.release(message)
     }
   }
@@ -157,12 +158,14 @@ class ScriptWriter {
     } else if (move.kind === 'request') {
       const request = model.first.ops[move.node]?.[requestsMade]?.request
       if (!request) return
+      const target = move.server === undefined ? '' : ` at ${move.server}`
       script.push({
-        atMs: this.addStep({ kind: 'request', node, text: describeRequest(request) }),
+        atMs: this.addStep({ kind: 'request', node, text: describeRequest(request) + target }),
         do: 'op',
         ...request,
+        ...(move.server !== undefined && { to: move.server }),
       })
-    } else if (move.kind === 'crash') {
+    } else if (move.kind === 'crash' || move.kind === 'halt') {
       script.push({ atMs: this.addStep({ kind: 'crash', node, text: 'crashes' }), do: 'crash', node })
     } else {
       const isUp = state.up === 'up'

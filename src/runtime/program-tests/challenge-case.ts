@@ -1,7 +1,8 @@
 import { NO_PROGRAM_ERRORS_CHECK_ID } from '../../core/engine/program/user-program.ts'
+import type { Bounds } from '../../core/engine/protocol/exploration.ts'
 import type { Scenario, WorkloadOpSpec } from '../../core/engine/scenario/schema.ts'
 import type { CodingChallenge } from '../../content/challenges/challenge.ts'
-import type { ProblemRequest } from '../explore/loader.ts'
+import type { ProblemRequest, Raise } from '../explore/loader.ts'
 import { findChallengeForScenario } from './base-scenario.ts'
 import { getFaultModel } from './search/fault-model.ts'
 
@@ -13,31 +14,60 @@ export const listExploredGuarantees = ({ guarantees }: CodingChallenge): readonl
 /** Returns the case for a scenario. If it is a run of a challenge, the guarantees are those of the challenge. */
 export function getScenarioCase(scenario: Scenario): ProblemRequest {
   const challenge = findChallengeForScenario(scenario)
-  return { scenario, guaranteeIds: challenge && listExploredGuarantees(challenge) }
+  return challenge
+    ? { scenario, guaranteeIds: listExploredGuarantees(challenge), raises: listRaises(challenge) }
+    : { scenario }
 }
 
-/** Returns a small case for the program of a scenario: in a challenge, up to three servers and two requests. */
-export function getSmallProgramCase(scenario: Scenario): ProblemRequest {
+/**
+ * Returns the small cases for the program of a scenario. In a challenge, the first has up to three servers and two
+ * requests, and the others have three requests.
+ */
+export function listProgramCases(scenario: Scenario): readonly [ProblemRequest, ...ProblemRequest[]] {
   const challenge = findChallengeForScenario(scenario)
-  if (!challenge) return { scenario }
+  if (!challenge) return [{ scenario }]
   const { crashes, hasElections, earlyTimers } = getFaultModel(challenge)
   const nodes = Math.min(3, challenge.servers)
-  const workload = listRequests(challenge, nodes)
   const network = { delayMs: challenge.links.delayMs ?? ([10, 10] as const) }
-  const isRaft = hasElections && workload.length > 0
-  return {
-    ...getScenarioCase({ ...scenario, nodes, clients: workload.length, network, workload, script: [] }),
-    bounds: { timeouts: earlyTimers && !isRaft ? 2 : 1, restarts: Number(crashes && !isRaft) },
+  const isRaft = hasElections && challenge.requests !== 'nothing'
+  const bounds = { timeouts: earlyTimers && !isRaft ? 2 : 1, restarts: Number(crashes && !isRaft) }
+
+  const createCase = (pattern: string, choosesServers: boolean, faults: Partial<Bounds> = {}): ProblemRequest => {
+    const workload = listRequests(challenge, nodes, pattern)
+    const clients = new Set(workload.map(({ client }) => client)).size
+    const request = getScenarioCase({ ...scenario, nodes, clients, network, workload, script: [] })
+    return { ...request, bounds: { ...bounds, ...faults }, choosesServers }
   }
+
+  const isAnyServer = challenge.quorum !== 'primary'
+  if (!hasReads(challenge)) return [createCase('w1 w2', isAnyServer), createCase('w1 w1 w2', isAnyServer)]
+  const noFaults = hasElections ? {} : { timeouts: 0, restarts: 0 }
+  const others = ['w1 r2 r2', 'w1 w2 r2', 'w1 r2 r3', 'w1 w1 r2']
+  return [createCase('w1 r2', false), ...others.map((pattern) => createCase(pattern, isAnyServer, noFaults))]
 }
 
-function listRequests({ requests: op, quorum }: CodingChallenge, servers: number): readonly WorkloadOpSpec[] {
+/** Further cases have only the faults that the challenge allows. */
+function listRaises(challenge: CodingChallenge): readonly Raise[] {
+  const { crashes, duplicates, earlyTimers } = getFaultModel(challenge)
+  const raises = [
+    challenge.quorum !== 'primary' && 'servers',
+    earlyTimers && 'timeouts',
+    crashes && 'restarts',
+    duplicates && 'duplicates',
+  ] as const
+  return raises.filter((raise) => raise !== false)
+}
+
+const hasReads = ({ requests }: CodingChallenge): boolean => !['nothing', 'echo', 'generate'].includes(requests)
+
+/** `pattern` lists the requests: `w1` is the challenge's request by the first client, and `r2` a read by the second. */
+function listRequests({ requests: op, quorum }: CodingChallenge, servers: number, pattern: string): WorkloadOpSpec[] {
   if (op === 'nothing') return []
   const key = op === 'write' || op === 'append' ? { key: 'x' } : {}
-  const first = { op, ...key, ...(op !== 'generate' && { value: 1 }) }
-  const second = op === 'echo' || op === 'generate' ? first : { op: 'read', ...key }
-  return [
-    { ...first, client: 'c1', to: 'n1' },
-    { ...second, client: 'c2', to: quorum === 'primary' || servers === 1 ? 'n1' : 'n2' },
-  ]
+  return pattern.split(' ').map(([kind, client], i) => ({
+    ...(kind === 'r' ? { op: 'read' } : { op, ...(op !== 'generate' && { value: i + 1 }) }),
+    ...key,
+    client: `c${client}`,
+    to: quorum === 'primary' ? 'n1' : `n${Math.min(Number(client), servers)}`,
+  }))
 }

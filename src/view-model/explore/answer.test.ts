@@ -1,30 +1,54 @@
 import { expect, test } from 'vitest'
-import type { GuaranteeReport } from '../../runtime/explore/guarantees.ts'
-import { describeUnchecked, getHeadline, getPointOfNoReturn, getRunPosition } from './answer.ts'
+import { combineReports } from '../../runtime/explore/findings.ts'
+import type { Counterexample, GuaranteeReport } from '../../runtime/explore/guarantee-report.ts'
+import { describeGuarantees, describeOtherProperties, getPointOfNoReturn, getRunPosition } from './answer.ts'
 
-const check = { id: 'agreement', title: 'Agreement' }
-const report = {
+const agreement = { id: 'agreement', title: 'Agreement: one value' }
+const validity = { id: 'validity', title: 'Validity' }
+const untested = { ...validity, whyUnchecked: 'no-risk' } as const
+
+const createReport = (changes: Partial<GuaranteeReport>): GuaranteeReport => ({
+  outcome: 'holds',
+  isFinished: true,
   states: 9,
   nodeSteps: 9,
-  checked: [check],
+  checked: [agreement],
   unchecked: [],
   notGuaranteed: [],
+  unviolated: [],
+  servesClients: true,
   assumptions: [],
+  conditions: [],
   warnings: [],
-}
-
-test.each<[Partial<GuaranteeReport>, string]>([
-  [{}, 'No execution violates a guarantee'],
-  [{ unchecked: [check] }, 'Partial answer: 1 of 2 guarantees checked'],
-  [{ outcome: 'incomplete' }, 'No answer: the search is incomplete'],
-])('the headline claims no more than the search has shown: %j', (changes, headline) => {
-  expect(getHeadline({ ...report, outcome: 'holds', ...changes })).toBe(headline)
+  ...changes,
 })
 
-test('the unchecked guarantees are named, and a challenge points to its tests', () => {
-  const partial = { ...report, outcome: 'holds', unchecked: [check] } as const
-  expect(describeUnchecked(partial, false)).toBe('Not checked: “Agreement”.')
-  expect(describeUnchecked(partial, true)).toBe('Not checked: “Agreement”. The challenge’s tests check it.')
+const violation = { counterexample: { verdict: { check: 'agreement' } } as Counterexample }
+
+test.each<[Partial<GuaranteeReport>, Partial<GuaranteeReport>, string]>([
+  [{}, {}, 'No execution violates a guarantee'],
+  [{ unchecked: [untested] }, {}, 'Partial answer: no execution violates the 1 checked guarantee'],
+  [{ unchecked: [untested] }, { checked: [validity] }, 'No execution violates a guarantee'],
+  [
+    { unchecked: [untested] },
+    { checked: [validity], isFinished: false },
+    'Partial answer: no execution violates the 1 checked guarantee',
+  ],
+  [{ checked: [], unchecked: [untested] }, {}, 'These executions put no guarantee at risk'],
+  [{ isFinished: false }, {}, 'No answer: the search is incomplete'],
+  [{}, violation, 'An execution violates a guarantee'],
+])('the answer claims no more than the first case %j and a further case %j have shown', (changes, further, text) => {
+  const first = createReport(changes)
+  expect(describeGuarantees(combineReports([first, createReport(further)]), first)).toBe(text)
+})
+
+test('every property without a tick is named with its reason, and a challenge points to its tests', () => {
+  const findings = combineReports([createReport({ unchecked: [untested], unviolated: [agreement] })])
+  expect(describeOtherProperties(findings, true)).toEqual([
+    'Not guaranteed, but holds within these bounds: “Agreement”.',
+    'Not checked, because nothing here puts it at risk: “Validity”.',
+    'The challenge’s tests check it.',
+  ])
 })
 
 const names = ['A wins', 'B wins', 'C wins']

@@ -1,12 +1,17 @@
 import type { RunPlan } from '../../core/engine/plan.ts'
-import type { Bounds } from '../../core/engine/protocol/exploration.ts'
+import type { Protocol } from '../../core/engine/protocol.ts'
+import { ANY_SERVER, type Bounds } from '../../core/engine/protocol/exploration.ts'
 import { countWithNoun, joinWithAnd, plural } from '../../lib/format-text.ts'
 import { groupBy } from '../../lib/lists.ts'
-import type { Counterexample, GuaranteeReport } from '../../runtime/explore/guarantees.ts'
+import { omit } from '../../lib/omit.ts'
+import type { Findings, Violation } from '../../runtime/explore/findings.ts'
+import type { CheckName, Counterexample, GuaranteeReport, Unviolated } from '../../runtime/explore/guarantee-report.ts'
 import type { OutcomeReport, RunPath } from '../../runtime/explore/outcomes.ts'
-import type { Request } from '../../runtime/explore/problem.ts'
+import type { Problem, Request } from '../../runtime/explore/problem.ts'
+import type { RunEnd } from '../../runtime/explore/run-end.ts'
 import { compareKnobValues } from '../narration/compare/setup-differences.ts'
 import { formatNumber } from '../narration/metrics.ts'
+import { formatWhatCanGoWrong, getPropertyName } from '../narration/what-can-go-wrong.ts'
 import { getNodeName } from '../scene/text/format.ts'
 import { formatRequest } from '../scene/text/requests.ts'
 
@@ -44,38 +49,98 @@ export const describeOtherKnobs = (plan: RunPlan, shown: RunPlan): readonly stri
 
 /** A write is shown as `x = 1` elsewhere, which needs its verb here. */
 function formatWithVerb(request: Request, plan: RunPlan): string {
-  const text = formatRequest(request, plan)
+  const text = formatRequest(request.to === ANY_SERVER ? omit(request, 'to') : request, plan)
   return /^\S+ = /.test(text) ? `${request.op} ${text}` : text
 }
 
 const getRequesterName = ({ client, node }: Request, plan: RunPlan): string => getNodeName(plan, client ?? node ?? '')
 
 export const describeNextRequest = (request: Request, plan: RunPlan): string =>
-  `${getRequesterName(request, plan)}: ${formatWithVerb(request, plan)}`
+  `${getRequesterName(request, plan)}: ${formatWithVerb(request, plan)}${request.to ? ` at ${getNodeName(plan, request.to)}` : ''}`
 
-/** Returns a sentence such as `Requests: write x = 1, read x (Ana); read x (Ben).`, or '' if there are none. */
+/** Returns a sentence such as `Requests: write x = 1, read x (Ana); read x (Ben, at any server).`, or ''. */
 export function describeRequests(requests: readonly Request[], plan: RunPlan): string {
-  const lists = [...groupBy(requests, (request) => getRequesterName(request, plan))].map(
-    ([name, own]) => `${own.map((request) => formatWithVerb(request, plan)).join(', ')} (${name})`,
-  )
+  const lists = [...groupBy(requests, (request) => getRequesterName(request, plan))].map(([name, own]) => {
+    const targets = new Set(own.map(({ to }) => (to === ANY_SERVER ? 'any server' : to && getNodeName(plan, to))))
+    const [target] = targets.size === 1 ? targets : []
+    return `${own.map((request) => formatWithVerb(request, plan)).join(', ')} (${name}${target ? `, at ${target}` : ''})`
+  })
   return lists.length === 0 ? '' : `Requests: ${lists.join('; ')}.`
 }
 
 /** Only a finished search that has checked every guarantee says that none is violated. */
-export function getHeadline({ outcome, counterexample, checked, unchecked }: GuaranteeReport): string {
-  if (counterexample)
-    return counterexample.verdict.isOutsideModel
-      ? 'A guarantee is violated outside the system model'
-      : 'An execution violates a guarantee'
-  if (outcome === 'incomplete') return 'No answer: the search is incomplete'
+export function describeGuarantees({ violations, holding, unchecked }: Findings, first: GuaranteeReport): string {
+  const violation = violations.find(({ isGuaranteed }) => isGuaranteed)
+  if (violation?.counterexample.verdict.isOutsideModel) return 'A guarantee is violated outside the system model'
+  if (violation) return 'An execution violates a guarantee'
+  if (!first.isFinished) return 'No answer: the search is incomplete'
+  if (holding.length === 0) return 'These executions put no guarantee at risk'
   if (unchecked.length === 0) return 'No execution violates a guarantee'
-  return `Partial answer: ${checked.length} of ${checked.length + unchecked.length} guarantees checked`
+  return `Partial answer: no execution violates the ${countWithNoun(holding.length, 'checked guarantee')}`
 }
 
-/** Names the guarantees that the search cannot check. `hasTests` is true in a challenge. */
-export function describeUnchecked({ unchecked }: GuaranteeReport, hasTests: boolean): string {
-  const names = joinWithAnd(unchecked.map(({ title }) => `“${title}”`))
-  return `Not checked: ${names}.${hasTests ? ` The challenge’s tests check ${plural(unchecked.length, 'it', 'them')}.` : ''}`
+const BLOCKED = { check: '', title: '', isOverdue: true } as const
+
+/** Returns a headline such as `What can go wrong: lost write`, or undefined if the searches have found nothing. */
+export function describeResults({ violations }: Findings, isBlocked: boolean, protocol: Protocol): string | undefined {
+  const verdicts = violations.map(({ counterexample }) =>
+    counterexample.isHeldBack ? BLOCKED : counterexample.verdict,
+  )
+  const all = isBlocked ? [...verdicts, BLOCKED] : verdicts
+  return all.length === 0 ? undefined : formatWhatCanGoWrong(all, protocol)
+}
+
+/** Returns a sentence if the outcomes or the run on screen show that the algorithm is blocked. */
+export function describeBlocking(
+  { spec }: Pick<Problem, 'spec'>,
+  first: GuaranteeReport,
+  outcomes: OutcomeReport | undefined,
+  run: RunEnd | undefined,
+): string | undefined {
+  const blocked = outcomes?.outcomes.find(({ name }) => name === spec.blockedOutcome)
+  if (blocked) return `One outcome is “${blocked.name}”.`
+  const isBlocked = run?.isBlocked === true && first.isFinished && !first.servesClients
+  return isBlocked ? 'No request succeeds in these executions, or in the rest of the run.' : undefined
+}
+
+export function describeViolation({ isGuaranteed, counterexample }: Violation): string | undefined {
+  if (counterexample.isHeldBack) return 'Blocked while the faults last'
+  return isGuaranteed ? undefined : 'Not guaranteed, and can be violated'
+}
+
+const listNames = (checks: readonly CheckName[]): string =>
+  joinWithAnd(checks.map((check) => `“${getPropertyName(check)}”`))
+
+/** Returns sentences on the properties that have neither a tick nor a violation. `hasTests` is true in a challenge. */
+export function describeOtherProperties({ unchecked, unviolated }: Findings, hasTests: boolean): readonly string[] {
+  const describe = (checks: readonly Unviolated[], why: Unviolated['whyUnchecked'], lead: string) => {
+    const group = checks.filter(({ whyUnchecked }) => whyUnchecked === why)
+    return group.length === 0 ? [] : `${lead}: ${listNames(group)}.`
+  }
+  return [
+    describe(unviolated, undefined, 'Not guaranteed, but holds within these bounds'),
+    describe(unviolated, 'no-risk', 'Not guaranteed, and holds within these bounds only because it is not at risk'),
+    describe(unchecked, 'no-risk', 'Not checked, because nothing here puts it at risk'),
+    describe(unchecked, 'endless', 'Not checked, because a wait can outlast the bounds'),
+    describe(unchecked, 'unsupported', 'Not checked by this search'),
+    hasTests && unchecked.length > 0 ? `The challenge’s tests check ${plural(unchecked.length, 'it', 'them')}.` : [],
+  ].flat()
+}
+
+/** Says how many further cases were tried, and how far. */
+export function describeFurtherCases(reports: readonly GuaranteeReport[]): string {
+  if (reports.length === 0) return 'Larger cases were not checked.'
+  const { length: partial } = reports.filter(({ isFinished, counterexample }) => !isFinished && !counterexample)
+  const extent = partial === 0 ? '' : `, ${partial === reports.length ? 'but' : `${partial} of them`} only in part`
+  return `${countWithNoun(reports.length, 'further case was', 'further cases were')} tried${extent}.`
+}
+
+/** Returns a sentence on what the list of outcomes leaves open, or on why it has no graph. */
+export function describeOutcomes({ isComplete, mayNotEnd, states, outcomes }: OutcomeReport): string | undefined {
+  if (!isComplete)
+    return `This search is incomplete after ${formatStates(states)}, so there may be more outcomes, and there is no graph.`
+  if (mayNotEnd) return 'Some executions go on forever, and have no outcome.'
+  return outcomes.length === 1 ? 'Every execution within the bounds has this outcome, so there is no graph.' : undefined
 }
 
 export const describeLength = ({ steps, isShortest }: Counterexample): string =>

@@ -10,6 +10,9 @@ export const DURABILITY_CHECK = 'acked-writes-survive'
 /** Only these checks may call a run a split brain. Two Raft leaders of different terms are none. */
 export const SPLIT_BRAIN_CHECKS: readonly string[] = ['one-writer-at-once', 'one-coordinator']
 
+/** These are liveness properties, but nobody waits if they fail: the nodes end with different messages. */
+const AGREEMENT_CHECKS: readonly string[] = ['agreement', 'uniform-agreement']
+
 type Violation = Pick<Verdict, 'check' | 'title' | 'isOverdue'>
 type Invariants = Pick<Protocol, 'invariants'>
 
@@ -18,8 +21,8 @@ export function getResultKind({ check, isOverdue }: Omit<Violation, 'title'>, { 
   if (check === DURABILITY_CHECK) return 'lost-write'
   if (SPLIT_BRAIN_CHECKS.includes(check)) return 'split-brain'
 
-  const isLiveness = isOverdue || invariants.some(({ id, findWaiting }) => id === check && findWaiting)
-  return isLiveness ? 'blocked' : 'violation'
+  const isLiveness = invariants.some(({ id, findWaiting }) => id === check && findWaiting)
+  return isOverdue || (isLiveness && !AGREEMENT_CHECKS.includes(check)) ? 'blocked' : 'violation'
 }
 
 /** Returns a property's name without its definition: `Single writer` for `Single writer: no split brain`. */

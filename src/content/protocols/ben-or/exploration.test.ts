@@ -21,7 +21,7 @@ const getValues = (outcome = ''): readonly number[] =>
 test('the exhaustive search and the hints agree on the valency of a configuration', () => {
   const graph = new StateGraph({ ...problem, spec: untilDecided as Problem['spec'] })
   const names = graph.report.outcomes.map(({ name }) => name)
-  expect(names).toEqual(expect.arrayContaining(['0 is decided', '1 is decided', 'Still bivalent after round 2']))
+  expect(names).toEqual(expect.arrayContaining(['0 is decided', '1 is decided', 'Still bivalent after the last round']))
   const found = new Set<string>()
   for (let id = 0; id < graph.report.states; id += 1 + Math.floor(id / 30)) {
     const { scenario } = graph.witnessTo(id) as Witness

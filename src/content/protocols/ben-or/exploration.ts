@@ -40,6 +40,7 @@ export const exploration: ExplorationSpec<State, History, Config> = {
   bounds: { rounds: 2 },
   roundOf: ({ context }) => context.round,
   simplify,
+  blockedOutcome: 'The nodes are blocked',
   history: {
     id: 'decisions',
     start: () => ({ decided: [], isSafe: true }),
@@ -56,11 +57,11 @@ export const exploration: ExplorationSpec<State, History, Config> = {
     return decided.length === 1 && getValency(input) ? describeUnivalent(decided[0] as Bit) : undefined
   },
   describeEnd(input) {
-    const { history, bounds } = input
+    const { history } = input
     const valency = getValency(input)
     const decided = history.decided.length > 0 ? `Only ${history.decided[0]}` : 'No value'
-    if (!valency) return `${decided} is decided by round ${bounds.rounds}`
-    if (valency.length === 2) return `Still bivalent after round ${bounds.rounds}`
+    if (!valency) return `${decided} is decided by the last round`
+    if (valency.length === 2) return 'Still bivalent after the last round'
     return valency.length === 1 ? describeUnivalent(valency[0] as Bit) : 'The nodes are blocked'
   },
   nameOpenStates: (outcomes) =>

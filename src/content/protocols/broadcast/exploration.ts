@@ -19,7 +19,7 @@ const formatSequence = ({ texts }: Log): string => texts.map(quote).join(', ')
 const hasDeliveredAll = (texts: readonly string[]) => (log: Log) => texts.every((text) => log.texts.includes(text))
 
 /** Names a violation of agreement or of uniform agreement if there is one, and otherwise every node's delivery order. */
-function describeEnd({ history: logs, bounds }: OutcomeInput<State, readonly Log[], Config>): string {
+function describeEnd({ history: logs }: OutcomeInput<State, readonly Log[], Config>): string {
   const texts = [...new Set(logs.flatMap((log) => log.texts))].sort()
   if (texts.length === 0) return 'No node delivers a message'
   const correct = logs.filter(({ isCorrect }) => isCorrect)
@@ -31,10 +31,10 @@ function describeEnd({ history: logs, bounds }: OutcomeInput<State, readonly Log
 
   // A node that crashes after its last delivery still counts, so that the crash does not change the outcome.
   const orders = [...groupBy(logs.filter(hasDeliveredAll(texts)), formatSequence)]
-  const mayHaveCrashed = bounds.crashes + bounds.restarts > 0 || correct.length < logs.length
+  const isEveryNode = logs.every(hasDeliveredAll(texts))
   const describeGroup = (group: readonly Log[]) =>
     orders.length === 1
-      ? `Every ${mayHaveCrashed ? 'correct node' : 'node'} delivers`
+      ? `Every ${isEveryNode ? 'node' : 'correct node'} delivers`
       : `${joinWithAnd(group.map(({ node }) => node))} ${plural(group.length, 'delivers', 'deliver')}`
   return orders.map(([sequence, group]) => `${describeGroup(group)} ${sequence}`).join('; ')
 }
@@ -60,4 +60,8 @@ export const exploration: ExplorationSpec<State, readonly Log[], Config> = {
     },
   },
   describeEnd,
+  risk: {
+    checks: ['fifo-order', 'causal-order', 'total-order'],
+    isPresent: (nodes) => nodes.some(({ context }) => context.disk.delivered.length > 1),
+  },
 }

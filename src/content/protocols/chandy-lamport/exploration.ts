@@ -12,6 +12,10 @@ function describeRecord({ id: bank, context: { disk } }: NodeState<State>, snaps
 export const exploration: ExplorationSpec<State, string | null> = {
   timers: ['request'],
   bounds: {},
+  risk: {
+    checks: ['counts-all-money'],
+    isPresent: (banks) => banks.some(({ leaf }) => leaf.path !== 'notRecorded'),
+  },
   history: {
     id: 'last-snapshot',
     start: () => null,

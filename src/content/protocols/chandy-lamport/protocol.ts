@@ -61,6 +61,7 @@ const spec = defineSpec({
     'in-order': {
       title: 'FIFO channels: messages between two banks are delivered in the order they were sent',
       why: 'A marker can overtake a payment, so the receiver stops recording the channel too early.',
+      ordersMessages: true,
       source: paper('§2'),
     },
   },

@@ -20,6 +20,10 @@ export const exploration: ExplorationSpec<ReplicaState, AcceptanceHistory> = {
     algorithm === 'two-phase-commit' && 'a transaction over several Paxos groups takes too many steps',
   timers: ['election'],
   bounds: { timeouts: 1 },
+  risk: {
+    checks: ['one-value-per-slot', 'executed-prefixes-agree', 'one-leader-per-ballot'],
+    isPresent: (servers) => servers.some(({ leaf }) => leaf.path === 'candidate'),
+  },
   stoppedClockEffect: 'So a follower sends at most one CATCH-UP.',
   history: {
     id: 'acceptances',

@@ -25,6 +25,10 @@ export const exploration: ExplorationSpec<State, Entries, Config> = {
   // Without regeneration, the token timer fires only once, to create the token.
   freeTimers: ['exit', 'token'],
   bounds: {},
+  risk: {
+    checks: ['mutual-exclusion', 'happened-before-order', 'timestamp-order'],
+    isPresent: (nodes) => nodes.filter((node) => getPhase(node) !== 'released').length > 1,
+  },
   history: {
     id: 'entry-order',
     start: () => ({ order: [], inside: 0, haveOverlapped: false }),

@@ -12,6 +12,16 @@ function withoutWrongChoice(state: AgreementState): AgreementState {
 export const exploration: ExplorationSpec<State, AgreementState> = {
   timers: ['retry'],
   bounds: {},
+  // One value has been accepted, and a server would like another.
+  risk: {
+    checks: ['one-value'],
+    isPresent: (servers) =>
+      servers.some(({ context: { disk } }) =>
+        servers.some(
+          ({ context: { preferredValue } }) => disk.accepted && ![null, disk.accepted.value].includes(preferredValue),
+        ),
+      ),
+  },
   history: {
     id: 'agreement',
     filter: (_event, { role }) => role !== 'client',

@@ -1,7 +1,13 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import type { ExplorationSpec } from '../../../core/engine/protocol/exploration.ts'
 import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { State } from './server.ts'
+
+/** Returns true if a candidate has a rival, or follows an earlier election. */
+function hasSecondCandidate(servers: readonly NodeState<State>[]): boolean {
+  const candidates = servers.filter(({ leaf }) => leaf.path === 'candidate')
+  return candidates.length > 1 || candidates.some(({ context }) => context.currentTerm > 1)
+}
 
 /** The outcome is the next server that wins an election. The history lists the winners. */
 export const exploration: ExplorationSpec<State, readonly NodeId[]> = {
@@ -11,6 +17,10 @@ export const exploration: ExplorationSpec<State, readonly NodeId[]> = {
       : compaction !== 'none' && 'the search does not model snapshots',
   timers: ['election'],
   bounds: { timeouts: 2 },
+  risk: {
+    checks: ['one-leader-per-term', 'log-matching', 'leader-completeness', 'state-machine-safety'],
+    isPresent: hasSecondCandidate,
+  },
   // ReadIndex compares times to tell whether an AppendEntries was sent after a read arrived.
   advancesClock: (message, { readMode }) =>
     readMode === 'readIndex' && message.type === 'request' && (message as ClientRequestMessage).op === 'read',

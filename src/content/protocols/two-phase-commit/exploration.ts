@@ -10,6 +10,8 @@ import { getVoting, type State } from './two-phase.ts'
 type Settings = Config & ConfigOf<typeof defaultClientSpec>
 type Input = OutcomeInput<State, Transfers, Settings>
 
+const BLOCKED = 'A bank is blocked'
+
 const isCommitted = ({ ackedBy }: TransferState): boolean => ackedBy !== undefined
 
 const isAborted = ({ aborted }: TransferState): boolean => aborted.length > 0
@@ -37,7 +39,7 @@ function describeDecisions(transfers: readonly TransferState[]): string {
 
 function describeEnd({ servers, history, config }: Input): string {
   const running = servers.flatMap(({ up, context }) => (up === 'down' ? [] : context))
-  if (running.some((server) => isBlocked(server, running, config))) return 'A bank is blocked'
+  if (running.some((server) => isBlocked(server, running, config))) return BLOCKED
   if (running.some(isUndecided)) return 'A server still waits for its timeout'
   return describeDecisions(chunkedListSlice(history))
 }
@@ -65,6 +67,11 @@ export const exploration: ExplorationSpec<State, Transfers, Settings> = {
     start: emptyChunkedList,
     step: (transfers, _event, before, after) =>
       after.role === 'client' ? transfers : trackTransfers(transfers, before.context, after.context, false).transfers,
+  },
+  blockedOutcome: BLOCKED,
+  risk: {
+    checks: ['all-or-nothing', 'acked-transfers-survive'],
+    isPresent: (servers) => servers.some(({ context }) => isUndecided(context)),
   },
   findDecision,
   describeEnd,

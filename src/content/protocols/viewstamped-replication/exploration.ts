@@ -14,6 +14,10 @@ function describeNewView({ self, viewNumber, log }: State): string {
 export const exploration: ExplorationSpec<State, readonly string[]> = {
   timers: ['viewChange'],
   bounds: { timeouts: 1 },
+  risk: {
+    checks: ['committed-operations-survive', 'state-machine-safety'],
+    isPresent: (replicas) => replicas.some(({ up, leaf }) => up === 'up' && !leaf.path.startsWith('normal')),
+  },
   history: {
     id: 'views',
     start: () => [],

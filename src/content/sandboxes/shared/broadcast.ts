@@ -1,5 +1,5 @@
 import type { WorkloadOpSpec } from '../../../core/engine/scenario/schema.ts'
-import type { AlgorithmSandbox, SandboxRequest, SandboxSetup, TrafficRound } from './definition.ts'
+import type { AlgorithmSandbox, SandboxRequest, SandboxSetup, TrafficRound, ExplorationCase } from './definition.ts'
 import { pickRunningServer } from './running-server.ts'
 import { click, note, repeat } from './tasks.ts'
 
@@ -66,6 +66,13 @@ export const createBroadcastSandbox = ({
 /** Returns a workload to explore, in which a node broadcasts these texts in order. */
 export const broadcastsBy = (node: string, ...texts: readonly string[]): WorkloadOpSpec[] =>
   texts.map((value) => ({ node, op: 'broadcast', value }))
+
+/** Small cases in which one node broadcasts twice, in which a node replies, and in which all nodes broadcast. */
+export const MORE_BROADCAST_CASES: readonly Partial<ExplorationCase>[] = [
+  { size: 3, workload: [...broadcastsBy('n1', 'a', 'b'), ...broadcastsBy('n2', 'c')] },
+  { size: 3, workload: [...broadcastsBy('n1', 'a'), { node: 'n2', op: 'reply', key: 'a', value: 'b' }] },
+  { size: 3, workload: [...broadcastsBy('n1', 'a'), ...broadcastsBy('n2', 'b'), ...broadcastsBy('n3', 'c')] },
+]
 
 /** The steps of a broadcast that this many nodes deliver. */
 export const everyoneDelivers = (nodes: number) => [click('Broadcast'), ...repeat(nodes, note('delivers'))]

@@ -66,6 +66,8 @@ export interface AlgorithmSandbox {
   readonly exploration?: ExplorationCase & {
     /** The toolbar's button for Explore, in a sandbox that has no requests and is about its state graph. */
     readonly label?: string
+    /** The changes that lead to other small cases, which are tried after it. They test what the first one does not. */
+    readonly more?: readonly Partial<ExplorationCase>[]
     /** The changes to the case with which a disabled safety rule shows its effect, by rule. */
     readonly without?: Readonly<Record<string, Partial<ExplorationCase>>>
   }
@@ -80,6 +82,8 @@ export interface ExplorationCase extends Pick<SandboxSetup, 'clients' | 'knobs' 
   readonly timers?: readonly string[]
   /** The executions begin at this time of the run without faults, for example after its first election. */
   readonly fromMs?: number
+  /** True if each of the clients' requests can go to any server. */
+  readonly choosesServers?: true
 }
 
 export interface FeaturedKnob {

@@ -1,7 +1,7 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { WorkloadOpSpec } from '../../../core/engine/scenario/schema.ts'
 import type { WorldSnapshot } from '../../../core/engine/world.ts'
-import type { SandboxRequest, SandboxSetup, TrafficRound } from './definition.ts'
+import type { SandboxRequest, SandboxSetup, TrafficRound, ExplorationCase } from './definition.ts'
 import { pickRunningServer } from './running-server.ts'
 
 /** The parts that the sandboxes of the mutual exclusion algorithms share. */
@@ -51,6 +51,12 @@ export function createContendedSetup(
 /** Returns a workload to explore, in which each of these nodes makes one request. */
 export const requestOnce = (...nodes: readonly number[]): WorkloadOpSpec[] =>
   nodes.map((node) => ({ node: `n${node}`, op: 'request' }))
+
+/** Small cases in which every node requests, and in which nodes request again. */
+export const MORE_MUTEX_CASES: readonly Partial<ExplorationCase>[] = [
+  { size: 3, workload: requestOnce(1, 2, 3) },
+  { size: 3, workload: requestOnce(1, 1, 2, 2) },
+]
 
 /** If no node can make a request, returns a running node, which then explains why it refuses. */
 export function getReleasedMutexNodes(world: WorldSnapshot): readonly string[] {

@@ -6,9 +6,12 @@ export type BudgetName = (typeof budgetNames)[number]
 
 /**
  * The most steps of each kind in one execution. A crash can lose the messages that the server has sent. A restart is a
- * crash and an immediate reboot, or the reboot of a crashed server. `rounds` applies only with `roundOf`.
+ * crash and an immediate reboot, which can lose them too, or the reboot of a crashed server. `rounds` applies only with `roundOf`.
  */
 export type Bounds = Readonly<Record<BudgetName, number>> & { readonly rounds?: number }
+
+/** The `to` of a request whose server the search chooses. */
+export const ANY_SERVER = '@any'
 
 /** The state of an execution, from which its outcome is read. */
 export interface OutcomeInput<State = unknown, History = unknown, C = Config> {
@@ -21,12 +24,12 @@ export interface OutcomeInput<State = unknown, History = unknown, C = Config> {
   /** The history at the moment from which the executions are explored, for an outcome such as the next leader. */
   readonly initialHistory: History
   readonly config: C
-  readonly bounds: Bounds
 }
 
 /**
  * How to explore a protocol's executions. `protocols/<name>/exploration.ts` exports it as `exploration`. An outcome is
- * a short sentence without a full stop, such as `X is chosen`, in which nodes appear by their ids.
+ * a short sentence without a full stop, such as `X is chosen`, in which nodes appear by their ids. It does not depend on
+ * the bounds, so that raising one removes no outcome.
  */
 export interface ExplorationSpec<State = unknown, History = unknown, C = Config> {
   /** Completes “An exhaustive search cannot decide this, because …”, or returns false if it can. */
@@ -56,8 +59,15 @@ export interface ExplorationSpec<State = unknown, History = unknown, C = Config>
   readonly history?: RunStepReducer<History, State>
   /** Returns the outcome as soon as no later step can change it. The search for outcomes goes no further there. */
   findDecision?(input: OutcomeInput<State, History, C>): string | undefined
-  /** Returns the outcome of an execution without a decision, in which only faults are still possible. */
+  /** Returns the outcome of an execution without a decision, in which only faults and timeouts are still possible. */
   describeEnd(input: OutcomeInput<State, History, C>): string
+  /** The outcome that means that a running server waits for as long as a fault lasts. */
+  readonly blockedOutcome?: string
+  /**
+   * The guarantees that only some cases test. Returns true if the servers are in a state that puts them at risk, such as
+   * two nodes that want the lock. If no execution has such a state, the guarantees are “not checked”.
+   */
+  readonly risk?: { readonly checks: readonly string[]; isPresent(servers: readonly NodeState<State>[]): boolean }
   /** Returns the field's term for a state that can still reach several of these outcomes, if it has one. */
   nameOpenStates?(outcomes: readonly string[]): string | undefined
 }

@@ -43,6 +43,8 @@ export interface SafetyRule extends SettingDependent {
   /** One sentence on what goes wrong without the rule, and another if that needs more than this switch. */
   readonly why: string
   readonly source: string
+  /** Set if the rule makes the nodes restore the order of sending, so that the network's FIFO links change nothing. */
+  readonly ordersMessages?: true
   /** Returns true if the rule concerns a node with this initial disk. The rule is shown only if there is such a node. */
   isUsedBy?(this: void, disk: unknown): boolean
 }

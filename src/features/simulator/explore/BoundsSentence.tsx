@@ -44,6 +44,7 @@ export function BoundsSentence({ question, explored, punctuation }: BoundsProps 
   }
   const parts: (readonly [string, ReactNode])[] = [
     ['start', <StartMenu key="start" {...{ question, explored }} />],
+    ...(explored.canHeal ? [['heal', <HealMenu key="heal" {...{ question, explored }} />] as const] : []),
     ['servers', <ServerMenu key="servers" {...{ question, explored }} />],
     ...names.map((name) => [name, <BoundMenu key={name} {...{ name, question, explored }} />] as const),
   ]
@@ -51,7 +52,7 @@ export function BoundsSentence({ question, explored, punctuation }: BoundsProps 
     parts.push([
       'faults',
       <button key="faults" type="button" className="explore-menu" title="Allow faults" onClick={showAllFaults}>
-        {faults.length > 0 ? 'no other faults' : 'no faults'}
+        {faults.length > 0 ? 'no other faults' : question.moment ? 'no new faults' : 'no faults'}
       </button>,
     ])
   const last = parts.length - 1
@@ -81,6 +82,18 @@ function StartMenu({ question: { moment }, explored: { plan, problem } }: Bounds
       values={moment ? ['start', 'moment', 'here'] : ['start', 'here']}
       format={(value) => labels[value]}
       onChange={(value) => (value === 'start' ? changeQuestion({ moment: undefined }) : exploreFromHere(player))}
+    />
+  )
+}
+
+function HealMenu({ question, explored }: BoundsProps) {
+  return (
+    <InlineMenu
+      label="Active faults"
+      value={(question.isHealed ?? explored.isHealed) ? 'healed' : 'kept'}
+      values={['kept', 'healed']}
+      format={(value) => `the faults ${value}`}
+      onChange={(value) => changeQuestion({ isHealed: value === 'healed' })}
     />
   )
 }

@@ -38,7 +38,7 @@ function NextRequests() {
   })
   return requests.map((request) => (
     <Button
-      key={request.client ?? request.node}
+      key={`${request.client ?? request.node} ${request.to}`}
       variant="outline"
       className="explore-request"
       onClick={() => player.intervene({ do: 'op', ...request })}

@@ -1,14 +1,9 @@
-import { msToMicros } from '../../../core/engine/protocol.ts'
 import { getApplicableRules } from '../../../core/engine/protocol/applicable-settings.ts'
-import { countServers } from '../../../runtime/tasks/steps.ts'
-import { usePlayerSelector } from '../../../ui/state/usePlayer.ts'
-import { describeCase, describeOtherKnobs, describeRequests } from '../../../view-model/explore/answer.ts'
 import { describeFaultSearchProgress } from '../../../view-model/narration/counterexample-report.ts'
-import { formatTime } from '../../../view-model/scene/text/format.ts'
 import { CounterexampleCard, FaultSearchSection } from '../fault-search/FaultSearchSection.tsx'
+import { CaseSummary } from './CaseSummary.tsx'
 import { isViolatedWithAllRules } from './search.ts'
-import { useExploration, type Case, type RuleResult } from './store.ts'
-import { useClusterSizes } from './useClusterSizes.ts'
+import { useExploration, type RuleResult } from './store.ts'
 import { CounterexampleRow, WitnessRow } from './WitnessRow.tsx'
 
 /** Each safety rule with a counterexample in which only that rule is off. */
@@ -29,22 +24,6 @@ export function RuleList() {
       </ul>
     </details>
   )
-}
-
-/** Says with which cluster, bounds, requests and settings a counterexample was found. */
-function CaseSummary({ plan, problem: { bounds, fromMs }, requests }: Case) {
-  const { formatSize } = useClusterSizes()
-  const knobs = usePlayerSelector((player) =>
-    describeOtherKnobs(plan, { ...player.run().plan, config: player.world().config }),
-  )
-  return [
-    describeCase(formatSize(countServers(plan)), bounds),
-    fromMs !== undefined && `The steps begin at ${formatTime(msToMicros(fromMs), plan)} of a run without faults.`,
-    requests && describeRequests(requests, plan),
-    ...knobs,
-  ]
-    .filter(Boolean)
-    .join(' ')
 }
 
 function RuleRow({ title, result }: { title: string; result: RuleResult }) {

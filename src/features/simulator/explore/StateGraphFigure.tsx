@@ -48,7 +48,11 @@ const arrowKeys: Readonly<Record<string, readonly [number, number]>> = {
 /** All executions as one picture, and the shown run as a path through it. */
 export function StateGraphFigure() {
   const hasGraph = useExploration((state) => state.hasGraph)
-  const report = useExploration((state) => state.outcomes.report)
+  const listed = useExploration((state) => state.outcomes.report)
+  const report = useMemo(
+    () => listed && { ...listed, outcomes: listed.outcomes.filter((outcome) => !outcome.isOutside) },
+    [listed],
+  )
   const explored = useExploration((state) => state.case)
   const isWitness = usePlayerSelector((player) => getWitnessOrigin(player) !== undefined)
   const isOutside = useExploration((state) => state.path === null)

@@ -1,5 +1,5 @@
 import { useEffect, useId, useRef, type ReactNode } from 'react'
-import type { Counterexample } from '../../../runtime/explore/guarantees.ts'
+import type { Counterexample } from '../../../runtime/explore/guarantee-report.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { Prose } from '../../../ui/components/Prose.tsx'
 import { usePlayer } from '../../../ui/state/usePlayer.ts'
@@ -61,29 +61,27 @@ export function WitnessRow({ title, remark, color, onPlay, isAlwaysOpen = false,
   )
 }
 
-interface CounterexampleRowProps extends Pick<WitnessRowProps, 'isAlwaysOpen' | 'children'> {
+interface CounterexampleRowProps extends Pick<WitnessRowProps, 'remark' | 'isAlwaysOpen' | 'children'> {
   /** By default, the name of the violated property. */
   readonly title?: string
   readonly explored: Case
   readonly counterexample: Counterexample
-  /** The violation is then no failure, and is not red. */
-  readonly isNotGuaranteed?: boolean
 }
 
-/** A row that unfolds to the steps of a counterexample. `children` follow them. */
+/** A row that unfolds to the steps of a counterexample. `children` follow them. With a `remark`, it is no failure. */
 export function CounterexampleRow(props: CounterexampleRowProps) {
-  const { title, explored, counterexample, isNotGuaranteed = false, isAlwaysOpen, children } = props
+  const { title, explored, counterexample, remark, isAlwaysOpen, children } = props
   const player = usePlayer()
   const { plan } = explored
   const { steps, verdict } = counterexample
   return (
     <WitnessRow
       title={title ?? verdict.title}
-      remark={isNotGuaranteed ? 'Not guaranteed, and can be violated' : undefined}
+      remark={remark}
       isAlwaysOpen={isAlwaysOpen}
       onPlay={() => playWitness(player, counterexample, explored)}
     >
-      <p className={`font-semibold ${isNotGuaranteed ? '' : 'text-lost'}`}>
+      <p className={`font-semibold ${remark ? '' : 'text-lost'}`}>
         <Prose text={humanizeIdsAndTimes(omitDisclaimer(verdict.why), plan)} />
       </p>
       <ol className="explore-steps">

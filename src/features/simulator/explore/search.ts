@@ -2,15 +2,16 @@ import { proxy } from 'comlink'
 import { createRunPlan, type RunPlan } from '../../../core/engine/plan.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import { getApplicableRules } from '../../../core/engine/protocol/applicable-settings.ts'
-import { loadProblem, NO_EXHAUSTIVE_SEARCH, type ProblemRequest } from '../../../runtime/explore/loader.ts'
+import type { CaseReport } from '../../../runtime/explore/further-cases.ts'
+import { loadProblem, NO_CASE, type ProblemRequest } from '../../../runtime/explore/loader.ts'
 import type { Problem } from '../../../runtime/explore/problem.ts'
-import { loadUserCase } from '../../../runtime/explore/user-case.ts'
+import { hasOwnRequests, loadUserCase, loadUserVariants } from '../../../runtime/explore/user-case.ts'
 import { disabledRuleUnderTest, withFixedSettings } from '../../../runtime/fault-search/setting-under-test.ts'
 import { SIM_STEPS_PER_CPU_SECOND } from '../../../runtime/fault-search/trial-runner.ts'
-import { getSmallProgramCase } from '../../../runtime/program-tests/challenge-case.ts'
+import { listProgramCases } from '../../../runtime/program-tests/challenge-case.ts'
 import { reserveWorker, runInWorker, type ReservedWorker } from '../../../ui/browser/workers.ts'
 import { loadLibraryScenarios } from '../fault-search/library.ts'
-import { useExploration, type Exploration, type Question, type RuleResult } from './store.ts'
+import { changeQuestion, useExploration, type Case, type Exploration, type Question, type RuleResult } from './store.ts'
 
 /** About 125 MB for each of the two searches. */
 const MAX_STATES = 500_000
@@ -19,67 +20,113 @@ const RANDOM_STEPS_PER_RULE = 10 * SIM_STEPS_PER_CPU_SECOND
 
 const toMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
+/** Returns the case that a question is about, and then the other small cases. Empty if the sandbox declares none. */
+async function listCases(question: Question, user: RunPlan): Promise<readonly ProblemRequest[]> {
+  const { sandbox, moment, servers, bounds, isHealed } = question
+  const [small, ...variants] = sandbox.program
+    ? listProgramCases(sandbox)
+    : [await loadUserCase(user, { servers }), ...(await loadUserVariants(user, servers))]
+  if (!small) return []
+  if (!moment) return [{ ...small, bounds: { ...small.bounds, ...bounds } }, ...variants]
+
+  // A rule that is off gets the faults that it protects against.
+  const defaults = sandbox.program || sandbox.rulesOff?.length ? small.bounds : {}
+  const { scenario, fromMs } = moment
+  return [{ ...small, scenario, fromMs, isHealed, choosesServers: false, bounds: { ...defaults, ...bounds } }]
+}
+
 /** Answers one question in workers, and writes the progress and the results to `useExploration`. */
 export class ExplorationSearch {
   private readonly question: Question
   private readonly protocol: Protocol
   private readonly cancelled = new AbortController()
-  private checker: ReservedWorker<'explore'> | undefined
+  private readonly workers: ReservedWorker<'explore'>[] = []
   private grapher: ReservedWorker<'explore'> | undefined
 
   constructor(question: Question, protocol: Protocol) {
     this.question = question
     this.protocol = protocol
-    const { status, guarantees, outcomes, rules } = useExploration.getInitialState()
-    this.update({ status, guarantees, outcomes, rules, graph: undefined, path: undefined })
+    const { status, guarantees, further, isGrowing, outcomes, rules } = useExploration.getInitialState()
+    this.update({ status, guarantees, further, isGrowing, outcomes, rules, graph: undefined, path: undefined })
     void this.run()
-      .catch((error: unknown) => {
-        this.update({ guarantees: { states: 0, error: toMessage(error) }, whyUnsupported: undefined, hasGraph: false })
-      })
+      .catch((error: unknown) => this.fail(error))
       .then(() => this.stop('done'))
   }
 
   /** Keeps the results so far, and the graph if it is complete. */
   stop(status: 'cancelled' | 'done'): void {
     const hasGraph = useExploration.getState().graph !== undefined
-    this.update({ status, ...(!hasGraph && { hasGraph }) })
+    this.update({ status, isGrowing: false, ...(!hasGraph && { hasGraph }) })
     this.cancelled.abort()
-    this.checker?.terminate()
-    if (!hasGraph) this.grapher?.terminate()
+    for (const worker of this.workers) if (!hasGraph || worker !== this.grapher) worker.terminate()
   }
 
   dispose(): void {
     this.cancelled.abort()
-    this.checker?.terminate()
-    this.grapher?.terminate()
+    for (const worker of this.workers) worker.terminate()
   }
 
   private update(changes: Partial<Exploration>): void {
     if (!this.cancelled.signal.aborted) useExploration.setState(changes)
   }
 
-  private async run(): Promise<void> {
-    const { sandbox, moment, servers, bounds } = this.question
-    const user = createRunPlan(sandbox, this.protocol)
-    const small = sandbox.program ? getSmallProgramCase(sandbox) : await loadUserCase(user, { servers })
-    const request = small && { ...small, ...moment, bounds: { ...small.bounds, ...bounds } }
-    const problem = request ? await loadProblem(request) : NO_EXHAUSTIVE_SEARCH
-    if ('whyUnsupported' in problem || !request) return this.update({ ...problem, hasGraph: false })
-    const plan = createRunPlan(problem.scenario, this.protocol)
-    const explored = { problem, plan: moment ? { ...plan, config: user.config } : plan }
-    this.update({ case: explored, whyUnsupported: undefined })
-
+  private reserveWorker(): ReservedWorker<'explore'> {
     this.cancelled.signal.throwIfAborted()
-    const { api } = (this.checker = reserveWorker('explore'))
-    this.grapher = reserveWorker('explore')
-    this.update({ case: { ...explored, requests: await api.listRequests(request) } })
+    const worker = reserveWorker('explore')
+    this.workers.push(worker)
+    return worker
+  }
+
+  private async run(): Promise<void> {
+    const { sandbox, moment, bounds } = this.question
+    const user = createRunPlan(sandbox, this.protocol)
+    const [asked, ...variants] = await listCases(this.question, user)
+    const loaded = await loadProblem(asked ?? { scenario: sandbox })
+    if ('whyUnsupported' in loaded) return this.update({ ...loaded, hasGraph: false })
+    if (!asked) return this.update({ ...NO_CASE, hasGraph: false })
+    this.update({ case: await this.loadCase(asked, user), whyUnsupported: undefined })
+
+    const checker = this.reserveWorker()
+    const { api } = checker
+    this.grapher = this.reserveWorker()
+    const isOwn = moment !== undefined || (!sandbox.program && (await hasOwnRequests(sandbox)))
+    const request = isOwn ? { ...asked, ...(await api.fitToRun(asked, bounds)) } : asked
+    const run = moment && (await api.findRunEnd(request))
+    const explored = { ...(await this.loadCase(request, user)), ...(await api.describeOpening(request)), run }
+    this.update({ case: explored })
+
     const onProgress = proxy((states: number) => this.showProgress('guarantees', states))
-    const checking = api
-      .checkGuarantees(request, MAX_STATES, onProgress)
-      .then((report) => this.update({ guarantees: { states: report.states, report } }))
-    await Promise.all([checking, this.findOutcomes(this.grapher, request)])
-    if (moment || isViolatedWithAllRules(useExploration.getState())) return
-    await this.checkRules(this.checker, user, explored.plan)
+    const checking = api.checkGuarantees(request, MAX_STATES, onProgress).then((report) => {
+      this.update({ guarantees: { states: report.states, report }, isGrowing: true })
+      return report
+    })
+    const [report] = await Promise.all([checking, this.findOutcomes(this.grapher, request)])
+
+    const onReport = proxy((further: CaseReport) => this.addFurtherCase(further, user))
+    const growing = this.reserveWorker()
+      .api.checkFurtherCases(request, report, { variants, chosen: bounds }, onReport)
+      .finally(() => this.update({ isGrowing: false }))
+    const hasRuleList = !moment && !isViolatedWithAllRules(useExploration.getState())
+    await Promise.all([growing, hasRuleList && this.checkRules(checker, user, explored.plan)])
+  }
+
+  private async loadCase(request: ProblemRequest, user: RunPlan): Promise<Case> {
+    const problem = (await loadProblem(request)) as Problem
+    const plan = createRunPlan(problem.scenario, this.protocol)
+    return { problem, plan: this.question.moment ? { ...plan, config: user.config } : plan }
+  }
+
+  private async addFurtherCase({ request, requests, report }: CaseReport, user: RunPlan): Promise<void> {
+    const explored = { ...(await this.loadCase(request, user)), requests }
+    this.update({ further: [...useExploration.getState().further, { case: explored, report }] })
+  }
+
+  /** A moment that the user has not chosen gives way to the start. */
+  private fail(error: unknown): void {
+    const isUnsupported = error instanceof Error && error.name === 'UnsupportedMomentError'
+    if (isUnsupported && this.question.moment?.isDefault && !this.cancelled.signal.aborted)
+      return changeQuestion({ moment: undefined, whyNotFromHere: error.message.replace(/(?<=\.) .*/, '') })
+    this.update({ guarantees: { states: 0, error: toMessage(error) }, whyUnsupported: undefined, hasGraph: false })
   }
 
   /** A message about progress can arrive after the report. */
@@ -114,9 +161,7 @@ export class ExplorationSearch {
   private async exploreWithout({ api }: ReservedWorker<'explore'>, user: RunPlan, rule: string) {
     const request = (await loadUserCase(user, { without: rule })) as ProblemRequest
     const { counterexample } = await api.checkGuarantees(request, MAX_STATES_PER_RULE)
-    const problem = (await loadProblem(request)) as Problem
-    const plan = createRunPlan(problem.scenario, this.protocol)
-    const explored = { problem, plan, requests: await api.listRequests(request) }
+    const explored = { ...(await this.loadCase(request, user)), ...(await api.describeOpening(request)) }
     return counterexample && ({ kind: 'explored', case: explored, counterexample } satisfies RuleResult)
   }
 

@@ -2,9 +2,10 @@ import { create } from 'zustand'
 import type { RunPlan } from '../../../core/engine/plan.ts'
 import type { Bounds } from '../../../core/engine/protocol/exploration.ts'
 import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import type { Counterexample, GuaranteeReport } from '../../../runtime/explore/guarantees.ts'
+import type { Counterexample, GuaranteeReport } from '../../../runtime/explore/guarantee-report.ts'
 import type { OutcomeReport, RunPath } from '../../../runtime/explore/outcomes.ts'
 import type { Problem, Request } from '../../../runtime/explore/problem.ts'
+import type { RunEnd } from '../../../runtime/explore/run-end.ts'
 import type { FaultSearchCounterexample, FaultSearchRequest } from '../../../runtime/fault-search/search.ts'
 import type { WorkerApi } from '../../../ui/browser/workers.ts'
 
@@ -12,13 +13,19 @@ import type { WorkerApi } from '../../../ui/browser/workers.ts'
 export interface Moment {
   readonly scenario: Scenario
   readonly fromMs: number
+  /** Set if the user has not chosen the moment, but has opened Explore after a fault. */
+  readonly isDefault?: true
 }
 
 /** The user's choices. Everything else comes from the sandbox's small case. */
 export interface Question {
-  /** The user's sandbox with its current settings. It stays the same while witnesses are shown. */
+  /** The user's sandbox with its current settings and its requests, but without faults. It stays the same while witnesses are shown. */
   readonly sandbox: Scenario
   readonly moment?: Moment | undefined
+  /** Whether to end the faults that are active at the moment. By default, they last unless the run repairs them. */
+  readonly isHealed?: boolean | undefined
+  /** A sentence on why the search starts at the beginning, although the user's run has a fault. */
+  readonly whyNotFromHere?: string | undefined
   readonly servers?: number | undefined
   readonly bounds: Partial<Bounds>
 }
@@ -30,6 +37,11 @@ export interface Case {
   readonly plan: RunPlan
   /** Undefined until a worker has listed them. */
   readonly requests?: readonly Request[]
+  /** See `Opening`. */
+  readonly canHeal?: boolean
+  readonly isHealed?: boolean
+  /** Set if the executions continue a run of the user's. */
+  readonly run?: RunEnd | undefined
 }
 
 /** A search has a report when it has ended, and an error if it could not run. */
@@ -57,6 +69,9 @@ export interface Exploration {
   /** The last case stays until the next has loaded, so that its menus keep the focus. */
   readonly case?: Case | undefined
   readonly guarantees: Search<GuaranteeReport>
+  /** The cases that were tried after the first, and whether more are to come. */
+  readonly further: readonly { readonly case: Case; readonly report: GuaranteeReport }[]
+  readonly isGrowing: boolean
   readonly outcomes: Search<OutcomeReport>
   readonly rules: Readonly<Record<string, RuleResult>>
   /** The worker that keeps the state graph of a complete search for outcomes. */
@@ -74,6 +89,8 @@ export interface Exploration {
 export const useExploration = create<Exploration>()(() => ({
   status: 'searching',
   guarantees: { states: 0 },
+  further: [],
+  isGrowing: false,
   outcomes: { states: 0 },
   rules: {},
   hasGraph: false,

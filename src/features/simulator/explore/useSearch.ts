@@ -1,17 +1,21 @@
 import { useEffect, useLayoutEffect, useRef } from 'react'
-import { microsToMs, type Config } from '../../../core/engine/protocol.ts'
+import { isFault, type Intervention } from '../../../core/engine/faults/interventions.ts'
+import { isSchedulerMove } from '../../../core/engine/network/scheduler-moves.ts'
+import { createRunPlan } from '../../../core/engine/plan.ts'
+import { microsToMs, msToMicros, type Config } from '../../../core/engine/protocol.ts'
+import { ignoreScenarioError } from '../../../core/engine/scenario/errors.ts'
 import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { hasSameJsonText } from '../../../core/engine/scenario/user-edits.ts'
+import { getAddedInterventions, hasSameJsonText } from '../../../core/engine/scenario/user-edits.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '../../../ui/state/usePlayer.ts'
 import { getScenarioWithCurrentSettings } from '../../algorithms/sandbox/current-settings.ts'
 import { ExplorationSearch } from './search.ts'
-import { changeQuestion, useExploration, type Moment } from './store.ts'
+import { changeQuestion, useExploration, type Moment, type Question } from './store.ts'
 import { getWitnessOrigin } from './witness-runs.ts'
 
 /** Returns a text that changes with everything that an answer depends on. */
 const describeSettings = ({ id, nodes, clients, network, workload, program }: Scenario, config: Config): string =>
-  JSON.stringify([id, nodes, clients, network?.topology, network?.fifo, workload, program, config])
+  JSON.stringify([id, nodes, clients, network, workload, program, config])
 
 /** Pauses after the events at the playhead, and returns that moment. */
 function takeMoment(player: Player): Moment {
@@ -20,6 +24,21 @@ function takeMoment(player: Player): Moment {
   return { scenario: player.run().plan.scenario, fromMs: microsToMs(at) }
 }
 
+/** Returns true if the shown run is the user's own, and has a fault of theirs up to the playhead. */
+export function isAfterFault(player: Player): boolean {
+  const { plan } = player.run()
+  const isPast = (entry: Intervention) => msToMicros(entry.atMs) <= player.getState().at
+  const faults = getAddedInterventions(plan).filter((entry) => isFault(entry) && !isSchedulerMove(plan, entry))
+  return !getWitnessOrigin(player) && faults.some(isPast)
+}
+
+const listScriptedRequests = ({ script }: Scenario): readonly Intervention[] =>
+  script.filter((entry) => entry.do === 'op')
+
+/** Returns true if the user has made or undone a request since the question was asked. */
+export const hasOtherRequests = (player: Player, { sandbox }: Question): boolean =>
+  !getWitnessOrigin(player) && listScriptedRequests(player.run().plan.scenario).length !== sandbox.script.length
+
 /** Asks about the executions from the playhead. A bound on rounds grows to include the run's next round. */
 export function exploreFromHere(player: Player): void {
   const { question, case: explored } = useExploration.getState()
@@ -27,7 +46,21 @@ export function exploreFromHere(player: Player): void {
   const moment = takeMoment(player)
   const reached = player.world().nodes.map(({ client, state }) => (client ? 0 : (spec?.roundOf?.(state) ?? 0)))
   const rounds = Math.max(...reached) + 1
-  changeQuestion({ moment, bounds: { ...question?.bounds, ...(rounds > (bounds?.rounds ?? Infinity) && { rounds }) } })
+  changeQuestion({
+    moment,
+    whyNotFromHere: undefined,
+    bounds: { ...question?.bounds, ...(rounds > (bounds?.rounds ?? Infinity) && { rounds }) },
+  })
+}
+
+/** Returns the shown sandbox with its current settings, and the requests that the user has made at its first nodes. */
+function getAskedSandbox(player: Player): Scenario {
+  const { plan } = player.run()
+  const sandbox = getScenarioWithCurrentSettings(plan, player.world())
+  const script = listScriptedRequests(plan.scenario).filter((request) =>
+    ignoreScenarioError(() => createRunPlan({ ...sandbox, script: [request] }, plan.protocol)),
+  )
+  return { ...sandbox, script }
 }
 
 /** Asks about the shown sandbox, and again whenever its settings change. A witness does not count as a change. */
@@ -45,9 +78,12 @@ function useQuestion(): void {
     const isWitness = question && origin?.sandbox === question.sandbox
     if (question && (settings === asked.current?.settings || (isWitness && isUnchanged))) return
     asked.current = { settings, config }
-    const sandbox = getScenarioWithCurrentSettings(plan, player.world())
-    const moment = question?.moment && takeMoment(player)
-    useExploration.setState({ question: { sandbox, moment, bounds: question?.bounds ?? {} } })
+    const isChosen = question?.moment !== undefined && !question.moment.isDefault
+    const moment =
+      isChosen || isAfterFault(player)
+        ? { ...takeMoment(player), ...(!isChosen && { isDefault: true as const }) }
+        : undefined
+    useExploration.setState({ question: { sandbox: getAskedSandbox(player), moment, bounds: question?.bounds ?? {} } })
   }, [player, settings, origin])
   useLayoutEffect(() => () => useExploration.setState(useExploration.getInitialState(), true), [])
 }

@@ -1,7 +1,7 @@
 import { msToMicros, type Config, type Micros } from '../../../core/engine/protocol.ts'
 import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { scenariosProduceSameRun } from '../../../core/engine/scenario/user-edits.ts'
-import type { Counterexample } from '../../../runtime/explore/guarantees.ts'
+import type { Counterexample } from '../../../runtime/explore/guarantee-report.ts'
 import type { Witness } from '../../../runtime/explore/witness.ts'
 import { addRunToSession, showRunWithNewSetup } from '../../../runtime/player/edits.ts'
 import type { Player } from '../../../runtime/player/player.ts'

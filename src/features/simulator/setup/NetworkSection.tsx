@@ -45,6 +45,7 @@ export function NetworkSection() {
   const model = getSystemAssumptions(plan.protocol, plan.config, getInitialServerIds(plan.nodes).length)
   const regions = getScenarioRegions(scenario)
   const pairs = regions.flatMap((a, i) => regions.slice(i + 1).map((b) => [a, b] as const))
+  const orderRule = plan.protocol.rules.find(({ ordersMessages }) => ordersMessages)
   const slug = scenario.sandbox ?? ''
   return (
     <>
@@ -84,6 +85,13 @@ export function NetworkSection() {
         onChange={(lossPct) => change((current) => setNetworkDefaults(current, { lossPct }))}
       />
       {(['fifo', 'reliable', 'manual'] as const).map((guarantee) => {
+        if (guarantee === 'fifo' && orderRule && scenario.network?.fifo === undefined) {
+          return (
+            <p key={guarantee} className="my-2 text-13 text-muted">
+              {`The safety rule “${orderRule.title.split(':')[0]}” decides whether messages arrive in order.`}
+            </p>
+          )
+        }
         const isAssumed = guarantee !== 'manual' && model[guarantee] === true
         return (
           <KnobRow

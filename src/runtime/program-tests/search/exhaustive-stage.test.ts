@@ -10,7 +10,7 @@ import { checkGuarantees } from '../../explore/guarantees.ts'
 import { loadProblem } from '../../explore/loader.ts'
 import type { Problem } from '../../explore/problem.ts'
 import { buildChallengeScenario } from '../base-scenario.ts'
-import { getSmallProgramCase } from '../challenge-case.ts'
+import { listProgramCases } from '../challenge-case.ts'
 import { gradeChallengeScenario, gradeGeneratedRun } from '../grade.ts'
 import { exploreRun } from './exhaustive-stage.ts'
 import { duplicateEachMessageType } from './late-duplicates.ts'
@@ -28,7 +28,7 @@ const forgetful = buildMutantSource(election, mutants.find(({ name }) => name ==
 
 describe('exploring a program', () => {
   async function explore(challenge: number, text: string) {
-    const request = getSmallProgramCase(buildChallengeScenario(getChallenge(challenge), text))
+    const [request] = listProgramCases(buildChallengeScenario(getChallenge(challenge), text))
     return checkGuarantees((await loadProblem(request)) as Problem, { maxStates: 100_000 })
   }
   const declarations = "state = { role: 'follower', term: 1, ticks: 0 }\n"

@@ -5,7 +5,7 @@ import { ScenarioError } from '../../../core/engine/scenario/errors.ts'
 import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { Simulation } from '../../../core/engine/simulation.ts'
 import type { CodingChallenge } from '../../../content/challenges/challenge.ts'
-import { RESPONSE_CHECKS } from '../../explore/checks.ts'
+import { DURABILITY_CHECK, RESPONSE_CHECKS } from '../../explore/checks.ts'
 import { checkGuarantees } from '../../explore/guarantees.ts'
 import { UnsupportedMomentError, type Problem } from '../../explore/problem.ts'
 import { createProgramExploration } from '../../explore/program-spec.ts'
@@ -77,7 +77,7 @@ function createProblem(run: BugSearchRun, scenario: Scenario, fromMs: number | u
   return {
     scenario: { ...scenario, script, endMs: scenario.endMs + 2 },
     // Checking the responses would add the clients' history to every state. The other stages check them.
-    guaranteeIds: listExploredGuarantees(challenge).filter((id) => !RESPONSE_CHECKS.has(id)),
+    guaranteeIds: listExploredGuarantees(challenge).filter((id) => !RESPONSE_CHECKS.has(id) && id !== DURABILITY_CHECK),
     protocol,
     spec: { ...spec, timers: model.earlyTimers ? spec.timers : [] },
     bounds: {

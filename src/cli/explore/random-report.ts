@@ -1,0 +1,45 @@
+import { isFailure } from '../../runtime/fault-search/found-results.ts'
+import { formatRandomResults, type RandomSearch, type ReportedResult } from '../sim/fault-search.ts'
+
+/** A random search in place of the exhaustive one. */
+export interface RandomReport extends RandomSearch {
+  /** A sentence on why the exhaustive search has no answer, and the number of states that it has visited. */
+  readonly reason: string
+  readonly states: number
+  /** The options that mean nothing to a random search. */
+  readonly unused: readonly string[]
+}
+
+const listRandomAssumptions = ({ reason, unused }: RandomReport): readonly string[] => [
+  `${reason} Random runs were tried instead.`,
+  ...unused.map((name) => `--${name} does not apply to random runs.`),
+]
+
+const toJsonResult = ({ result, title, remark, why, scenario }: ReportedResult) => ({
+  check: result.check,
+  title,
+  remark,
+  why,
+  counterexample: scenario,
+})
+
+export function toRandomJsonReport(search: RandomReport) {
+  const { found, results, headline, conditions, runs, summary, states } = search
+  return {
+    outcome: found ? 'violated' : 'incomplete',
+    search: 'random',
+    states,
+    bounds: { runs },
+    why: found?.why ?? (headline ? `${headline}. ${summary}` : summary),
+    assumptions: [...listRandomAssumptions(search), ...conditions, ...(found?.remarks ?? [])],
+    ...(found && { check: found.result.check, counterexample: found.scenario }),
+    violations: results.filter(({ result }) => isFailure(result)).map(toJsonResult),
+    notGuaranteed: results.filter(({ result }) => !isFailure(result)).map(toJsonResult),
+  }
+}
+
+export const formatRandomReport = (search: RandomReport): readonly string[] => [
+  ...formatRandomResults(search, search.results),
+  '',
+  ...listRandomAssumptions(search),
+]

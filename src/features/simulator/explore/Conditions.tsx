@@ -1,0 +1,127 @@
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import { getApplicableRules } from '../../../core/engine/protocol/applicable-settings.ts'
+import { hasSameJsonText } from '../../../core/engine/scenario/user-edits.ts'
+import { joinWithAnd, plural } from '../../../lib/format-text.ts'
+import type { Findings } from '../../../runtime/explore/findings.ts'
+import type { GuaranteeReport } from '../../../runtime/explore/guarantee-report.ts'
+import { describeLinks } from '../../../runtime/explore/user-case.ts'
+import { countServers } from '../../../runtime/tasks/steps.ts'
+import { Prose } from '../../../ui/components/Prose.tsx'
+import { usePlayerSelector } from '../../../ui/state/usePlayer.ts'
+import { describeOtherKnobs, describeRequests, formatStates } from '../../../view-model/explore/answer.ts'
+import { withNodeDisplayNames } from '../../../view-model/scene/text/event-sentences.ts'
+import { CaseSummary } from './CaseSummary.tsx'
+import { useExploration, type Case } from './store.ts'
+import { useClusterSizes } from './useClusterSizes.ts'
+
+const listRulesOff = (plan: RunPlan): readonly string[] =>
+  getApplicableRules(plan).flatMap(({ id, title }) => (plan.config.rules[id] ? [] : `“${title}”`))
+
+const listServers = ({ nodes }: RunPlan) => nodes.filter(({ client }) => !client)
+
+/** Says how the cluster and the settings of a case differ from those of the run on screen. */
+function useDifferences(plan: RunPlan) {
+  const { formatSize } = useClusterSizes()
+  return usePlayerSelector((player) => {
+    const { config, nodes } = player.world()
+    const shown = player.run().plan
+    const servers = nodes.filter(({ client }) => !client).length
+    const size = servers > countServers(plan) ? 'smaller' : 'larger'
+    const differences = [
+      servers === countServers(plan)
+        ? !hasSameJsonText(listServers(plan), listServers(shown)) && 'The servers on screen are set up differently.'
+        : `This case is ${size} than the run on screen, which has ${formatSize(servers)}.`,
+      describeLinks(plan.scenario.network) !== describeLinks(shown.scenario.network) &&
+        'The links on screen are set up differently.',
+      ...describeOtherKnobs(plan, { ...shown, config }),
+    ]
+    return {
+      hasOtherRules: !hasSameJsonText(config.rules, plan.config.rules),
+      differences: differences.filter(Boolean).join(' '),
+    }
+  })
+}
+
+/** What the search has kept, changed or left out. It stands beside the headline, because the answer depends on it. */
+export function Conditions({ explored, report }: { explored: Case; report: GuaranteeReport | undefined }) {
+  const { plan, requests, problem } = explored
+  const { hasOtherRules, differences } = useDifferences(plan)
+  const outcomes = useExploration((state) => state.outcomes.report)
+  // A search that stopped early may not have read a clock yet.
+  const conditions = (report?.counterexample && outcomes?.conditions) ?? report?.conditions ?? []
+  const off = listRulesOff(plan)
+  const sentences = [
+    differences,
+    off.length > 0 &&
+      `${plural(off.length, 'The rule', 'The rules')} ${joinWithAnd(off)} ${plural(off.length, 'is', 'are')} off.`,
+    ...conditions.map((text) => withNodeDisplayNames(text, plan)),
+    requests && (describeRequests(requests, plan) || (problem.fromMs !== undefined && 'No new request is made.')),
+    ...(report?.warnings ?? []).map((text) => withNodeDisplayNames(text, plan)),
+  ]
+  return (
+    <>
+      {hasOtherRules && (
+        <p className="explore-notice">
+          {off.length === 0
+            ? 'This answer is for all rules on. The run on screen has a rule off.'
+            : 'The run on screen has other rules off than this answer.'}
+        </p>
+      )}
+      <p className="explore-conditions">
+        <Prose text={sentences.filter(Boolean).join(' ')} />
+      </p>
+    </>
+  )
+}
+
+/** The full lists, and how the search works. */
+export function Details({ findings: { holding, unchecked } }: { findings: Findings }) {
+  const { case: explored, guarantees, further } = useExploration()
+  const { assumptions = [], conditions = [] } = guarantees.report ?? {}
+  const folded = assumptions.filter((text) => !conditions.includes(text))
+  if (!explored) return null
+  return (
+    <details className="explore-details">
+      <summary>Guarantees, assumptions and cases</summary>
+      <TitledList
+        title="Checked"
+        items={holding.map(({ title, isFurther }) => (isFurther ? `${title} (in a further case)` : title))}
+      />
+      <TitledList title="Not checked" items={unchecked.map(({ title }) => title)} />
+      <TitledList title="Assumptions" items={folded.map((text) => withNodeDisplayNames(text, explored.plan))} />
+      {further.length > 0 && <h4>Further cases</h4>}
+      <ul>
+        {further.map(({ case: larger, report: { states, isFinished, counterexample } }) => (
+          <li
+            key={JSON.stringify([
+              larger.problem.bounds,
+              larger.problem.spec.timers,
+              larger.plan.config,
+              larger.requests,
+              larger.problem.fromMs,
+            ])}
+          >
+            <CaseSummary {...larger} /> {isFinished ? 'All' : counterexample ? 'A violation among' : 'Only the first'}{' '}
+            {formatStates(states)}.
+          </li>
+        ))}
+      </ul>
+    </details>
+  )
+}
+
+function TitledList({ title, items }: { title: string; items: readonly string[] }) {
+  if (items.length === 0) return null
+  return (
+    <>
+      <h4>{title}</h4>
+      <ul>
+        {items.map((item) => (
+          <li key={item}>
+            <Prose text={item} />
+          </li>
+        ))}
+      </ul>
+    </>
+  )
+}

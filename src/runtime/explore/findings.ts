@@ -1,0 +1,54 @@
+import type { CheckName, Counterexample, GuaranteeReport, Unviolated } from './guarantee-report.ts'
+
+/** What the searches of all cases have shown together. */
+export interface Findings {
+  /** Those of guarantees come first. */
+  readonly violations: readonly Violation[]
+  /** True if a guarantee is violated. Nothing is then said to hold. */
+  readonly isViolated: boolean
+  /** The guarantees that hold in a case which puts them at risk. `isFurther` is set if that is not the first case. */
+  readonly holding: readonly (CheckName & { readonly isFurther: boolean })[]
+  readonly unchecked: readonly Unviolated[]
+  /** The properties that are not guaranteed, and that no execution of the first case violates. */
+  readonly unviolated: readonly Unviolated[]
+}
+
+export interface Violation {
+  readonly counterexample: Counterexample
+  readonly isGuaranteed: boolean
+  /** The index of the report that has it. */
+  readonly caseIndex: number
+}
+
+/** The first report is that of the case which the user asked about. */
+export function combineReports(reports: readonly [GuaranteeReport, ...GuaranteeReport[]]): Findings {
+  const [first, ...further] = reports
+  const all = [
+    ...reports.flatMap(({ counterexample }, caseIndex) =>
+      counterexample ? { counterexample, isGuaranteed: true, caseIndex } : [],
+    ),
+    ...reports.flatMap(({ notGuaranteed }, caseIndex) =>
+      notGuaranteed.map((counterexample) => ({ counterexample, isGuaranteed: false, caseIndex })),
+    ),
+  ]
+  // One wait for a fault to end stands for all.
+  const firstWait = all.find(({ counterexample }) => counterexample.isHeldBack)
+  const violations = all.filter((violation) => violation === firstWait || !violation.counterexample.isHeldBack)
+  const isViolated = violations.some(({ isGuaranteed }) => isGuaranteed)
+  if (isViolated || !first.isFinished) return { violations, isViolated, holding: [], unchecked: [], unviolated: [] }
+
+  const isOpen = ({ id }: CheckName) => !all.some(({ counterexample }) => counterexample.verdict.check === id)
+  const holdsFurther = ({ id }: CheckName) =>
+    further.some((report) => report.isFinished && report.checked.some((check) => check.id === id))
+  const holding = [
+    ...first.checked.map((check) => ({ ...check, isFurther: false })),
+    ...first.unchecked.filter(holdsFurther).map(({ id, title }) => ({ id, title, isFurther: true })),
+  ]
+  return {
+    violations,
+    isViolated,
+    holding: holding.filter(isOpen),
+    unchecked: first.unchecked.filter((check) => isOpen(check) && !holdsFurther(check)),
+    unviolated: first.unviolated.filter((check) => isOpen(check) && check.whyUnchecked !== 'unsupported'),
+  }
+}

@@ -1,0 +1,119 @@
+import { describe, expect, test } from 'vitest'
+import { loadAlgorithmSandbox, sandboxSlugs } from '../../content/sandbox-registry.ts'
+import { loadScenario } from '../../content/scenario-registry.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import { createRunPlan } from '../../core/engine/plan.ts'
+import { createKeyedRng } from '../../core/engine/primitives/keyed-rng.ts'
+import { toNodeSpecs } from '../../core/engine/scenario/node-names.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import { Simulation } from '../../core/engine/simulation.ts'
+import { fitToRun } from './fit.ts'
+import { checkGuarantees } from './guarantees.ts'
+import { loadProblem, type ProblemRequest } from './loader.ts'
+import { StateGraph } from './outcomes.ts'
+import type { Problem } from './problem.ts'
+import { toOutcomeInput } from './run-end.ts'
+
+const SEEDS = Number(process.env['SEEDS'] ?? 2)
+const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
+
+const load = async (request: ProblemRequest) => (await loadProblem(request)) as Problem
+
+/** Returns the problem that the page explores from a moment of a sandbox's run. */
+async function continueRun(id: string, script: readonly Intervention[], fromMs: number, isHealed?: boolean) {
+  const request = { scenario: { ...(await loadScenario(id)), script }, fromMs, isHealed }
+  return load({ ...request, ...fitToRun(await load(request)) })
+}
+
+const listOutcomes = (problem: Problem): readonly string[] =>
+  new StateGraph(problem).report.outcomes.map(({ name, isOutside }) => (isOutside ? `outside: ${name}` : name))
+
+describe('the faults on screen last', () => {
+  test('isolated Paxos servers choose no value, unless the network is healed', async () => {
+    const script: Intervention[] = [{ atMs: 1, do: 'partition', sides: [['n1', 'c1'], ['n2'], ['n3', 'c2']] }]
+    const problem = await continueRun('paxos-3', script, 12)
+    expect(listOutcomes(problem)).toEqual(['No value is chosen'])
+    expect(checkGuarantees(problem)).toMatchObject({ servesClients: false, checked: [] })
+    expect(checkGuarantees(problem).conditions).toContain('The partition lasts.')
+    expect(listOutcomes(await continueRun('paxos-3', script, 12, true))).toContain('Y is chosen')
+  })
+
+  test.each<Intervention>([
+    { atMs: 23, do: 'partition', sides: [['n1'], ['n2', 'n3', 'n4', 'n5']] },
+    { atMs: 23, do: 'cut', from: 'n5', to: 'n1' },
+    { atMs: 23, do: 'pause', node: 'n1' },
+  ])('a ring elects nobody after %j, and liveness gets no tick', async (fault) => {
+    const problem = await continueRun('chang-roberts-5', [fault], 23)
+    expect(listOutcomes(problem)).toEqual(['The election never ends'])
+    const { checked, notGuaranteed } = checkGuarantees(problem)
+    expect(checked.map(({ id }) => id)).not.toContain('election-terminates')
+    expect(notGuaranteed).toMatchObject([{ isHeldBack: true, verdict: { check: 'election-terminates' } }])
+  })
+
+  test('a run whose fault comes later is not said to have the outcome of the executions', async () => {
+    const scenario = await loadScenario('chang-roberts-5')
+    const script: Intervention[] = [{ atMs: 23, do: 'cut', from: 'n5', to: 'n1' }]
+    expect(new StateGraph(await load({ scenario })).follow({ ...scenario, script })?.leavesAtMs).toBeDefined()
+    expect(listOutcomes(await continueRun('chang-roberts-5', script, 5))).toEqual([
+      'n2 is elected',
+      'outside: The election never ends',
+    ])
+  })
+})
+
+describe('the default bounds include what the run does next', () => {
+  test('a healthy Raft keeps its leader', async () => {
+    const problem = await continueRun('raft-3', [], 140)
+    expect(problem.bounds.timeouts).toBe(2)
+    expect(listOutcomes(problem)).toContain('No new leader is elected')
+  })
+
+  test('Multi-Paxos chooses a value after its leader has crashed', async () => {
+    const problem = await continueRun('multi-paxos-3', [{ atMs: 21, do: 'crash', node: 'n1' }], 21)
+    expect(listOutcomes(problem)).toContain('x=1 is chosen for slot 1')
+  })
+})
+
+function createFaults({ nodes, pace = 1 }: Scenario, seed: number): readonly Intervention[] {
+  const rng = createKeyedRng(seed)
+  const ids = toNodeSpecs('n', nodes).map(({ id }) => id)
+  const faults = [0, 1].slice(0, rng.integer('count', 1, 2)).map((i): Intervention => {
+    const atMs = Math.round(rng.integer(`time ${i}`, 1, 60) * (pace / 10))
+    const node = rng.pick(`node ${i}`, ids)
+    const others = ids.filter((id) => id !== node)
+    return rng.pick<Intervention>(`kind ${i}`, [
+      { atMs, do: 'crash', node },
+      { atMs, do: 'pause', node },
+      { atMs, do: 'partition', sides: [[node], others] },
+      { atMs, do: 'cut', from: node, to: rng.pick(`other ${i}`, others) },
+    ])
+  })
+  return faults.toSorted((a, b) => a.atMs - b.atMs)
+}
+
+const sandboxes = await Promise.all(sandboxSlugs.map(loadAlgorithmSandbox))
+const smallIds = sandboxes.flatMap(({ exploration }, i) =>
+  exploration ? `${sandboxSlugs[i]}-${exploration.size}` : [],
+)
+
+test.each(smallIds)('%s: after random faults, the outcomes contain the end of the run', async (id) => {
+  const sandbox = await loadScenario(id)
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+    const script = createFaults(sandbox, seed)
+    const fromMs = (script.at(-1)?.atMs ?? 0) + createKeyedRng(seed).integer('moment', 0, 2) * (sandbox.pace ?? 1)
+    const problem = await load({ scenario: { ...sandbox, script }, fromMs })
+    const { spec, protocol, scenario } = problem
+    const plan = createRunPlan(scenario, protocol)
+    const simulation = new Simulation(plan, { reducers: spec.history ? [spec.history] : [] })
+    simulation.runTo(plan.endsAt)
+    const input = toOutcomeInput(problem, simulation)
+    const end = spec.findDecision?.(input) ?? spec.describeEnd(input)
+
+    const { isComplete, outcomes } = new StateGraph(problem, { maxStates: 5000 }).report
+    const own = outcomes.find(({ name }) => name === end)
+    if (simulation.world().isManual) continue
+    expect(own, `seed ${seed}`).toBeDefined()
+    // If no timeout can matter, the search itself must reach the end of the run.
+    if (isComplete && spec.timers.length === 0) expect(own?.isOutside, `seed ${seed}`).toBeUndefined()
+  }
+})

@@ -1,0 +1,144 @@
+import { describe, expect, test } from 'vitest'
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
+import { codingChallenges } from '../../content/challenges/registry.ts'
+import { loadScenario } from '../../content/scenario-registry.ts'
+import { toProgramFields } from '../../core/engine/program/user-program.ts'
+import type { Invariant } from '../../core/engine/protocol.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import { buildChallengeScenario } from '../program-tests/base-scenario.ts'
+import { listProgramCases } from '../program-tests/challenge-case.ts'
+import { combineReports } from './findings.ts'
+import { checkFurtherCases } from './further-cases.ts'
+import type { GuaranteeReport } from './guarantee-report.ts'
+import { checkGuarantees } from './guarantees.ts'
+import { loadProblem, loadSandboxCase, type ProblemRequest } from './loader.ts'
+import type { Problem } from './problem.ts'
+
+const load = async (request: ProblemRequest | undefined) => (await loadProblem(request as ProblemRequest)) as Problem
+
+const listIds = (checks: readonly { readonly id: string }[]) => checks.map(({ id }) => id)
+
+/** Tries further cases until `check` is violated, and returns the ids of the violated properties. */
+async function findViolations([main, ...variants]: readonly ProblemRequest[], check: string) {
+  const first = checkGuarantees(await load(main))
+  const reports: [GuaranteeReport, ...GuaranteeReport[]] = [first]
+  const listViolated = () =>
+    combineReports(reports).violations.map(({ counterexample }) => counterexample.verdict.check)
+  if (listViolated().includes(check)) return listViolated()
+  for await (const { report } of checkFurtherCases(main as ProblemRequest, first, { variants })) {
+    reports.push(report)
+    if (listViolated().includes(check)) break
+  }
+  return listViolated()
+}
+
+const listChallengeCases = (number: number, text: string) =>
+  listProgramCases(buildChallengeScenario(codingChallenges[number - 1] as CodingChallenge, text))
+
+describe('further cases', () => {
+  test('the search chooses a request’s server: a server’s name is no unique ID', async () => {
+    const cases = listChallengeCases(3, "serve('generate', (request) => reply(request, me))")
+    expect(checkGuarantees(await load(cases[0])).counterexample?.verdict.check).toBe('answers-differ')
+  })
+
+  test('a second read shows that a register needs the write-back', async () => {
+    const text = `disk = { cell: null }
+      state = { jobs: {} }
+      const keep = (cell) => { if (cell && cell.n > (disk.cell?.n ?? 0)) disk.cell = cell }
+      serve('write', (request) => {
+        state.jobs[request.id] = request
+        keep({ n: (disk.cell?.n ?? 0) + 1, value: request.value })
+        send(peers, 'sync', { id: request.id, cell: disk.cell })
+      })
+      serve('read', (request) => { state.jobs[request.id] = request; send(peers, 'sync', { id: request.id }) })
+      on('sync', ({ id, cell }, from) => { keep(cell); send(from, 'synced', { id, cell: disk.cell }) })
+      on('synced', ({ id, cell }) => {
+        const request = state.jobs[id]
+        if (!request) return
+        delete state.jobs[id]
+        reply(request, request.op === 'read' ? ((cell ?? disk.cell)?.value ?? null) : undefined)
+      })
+      track('cell')`
+    const cases = listChallengeCases(7, text)
+    expect(checkGuarantees(await load(cases[0])).outcome).toBe('holds')
+    expect(await findViolations(cases, 'linearizable')).toEqual(['linearizable'])
+  })
+
+  test('after the first violation, the search goes on to find a lost write', async () => {
+    const request = await loadSandboxCase('quorums', { rulesOff: ['stored-before-ack'] })
+    expect(await findViolations([request as ProblemRequest], 'acked-writes-survive')).toContain('acked-writes-survive')
+  })
+
+  test('no case has a fault that the algorithm does not tolerate, or exceeds a bound that the user has chosen', async () => {
+    const main = (await loadSandboxCase('causal-broadcast')) as ProblemRequest
+    const first = checkGuarantees(await load(main))
+    const listBounds = async (chosen: { duplicates?: number }) => {
+      const bounds = []
+      for await (const { request } of checkFurtherCases(main, first, { chosen })) bounds.push(request.bounds)
+      return bounds
+    }
+    expect(await listBounds({})).toMatchObject([1, 2, 3].map((duplicates) => ({ duplicates, crashes: 0, restarts: 0 })))
+    expect(await listBounds({ duplicates: 0 })).toEqual([])
+  })
+})
+
+describe('a tick is earned', () => {
+  test('linearizability is not checked without a read, nor durability without a fault or timeout', async () => {
+    const scenario = await loadScenario('multi-paxos-3')
+    const workload = scenario.workload?.slice(0, 1) ?? []
+    const { unchecked } = checkGuarantees(
+      await load({ scenario: { ...scenario, workload }, fromMs: 29, bounds: { timeouts: 0 } }),
+    )
+    const untested = unchecked.filter(({ whyUnchecked }) => whyUnchecked === 'no-risk')
+    expect(listIds(untested)).toEqual(expect.arrayContaining(['linearizable', 'acked-writes-survive']))
+  })
+
+  test('mutual exclusion is not checked with one request', async () => {
+    const scenario = { ...(await loadScenario('ricart-agrawala-3')), workload: [{ node: 'n1', op: 'request' }] }
+    const { checked } = checkGuarantees(await load({ scenario }))
+    expect(listIds(checked)).toEqual(['every-request-granted'])
+  })
+
+  test('a wait in a cycle of states leaves only “no deadlock”', async () => {
+    const problem = await load(await loadSandboxCase('token-ring'))
+    const waitsForever: Invariant<null> = {
+      id: 'extra',
+      title: 'Extra',
+      start: () => null,
+      step: (state) => ({ state }),
+      findWaiting: () => ({ why: '', nodes: [] }),
+    }
+    const { checked, unchecked } = checkGuarantees({
+      ...problem,
+      protocol: { ...problem.protocol, invariants: [waitsForever] },
+    })
+    expect([listIds(checked), unchecked]).toMatchObject([['no-deadlock'], [{ id: 'extra', whyUnchecked: 'endless' }]])
+    expect(listIds(checkGuarantees(problem).checked)).toContain('every-request-granted')
+  })
+
+  test('two states that differ only in the order of their fields are not merged', async () => {
+    const text = `state = { parts: {} }
+      serve('echo', (request) => {
+        state.request = request
+        peers.forEach((peer, i) => send(peer, 'part', { text: request.value[i] }))
+      })
+      on('part', ({ text }, from) => send(from, 'back', { text }))
+      on('back', ({ text }, from) => {
+        state.parts[from] = text
+        if (Object.keys(state.parts).length === 2) send(me, 'join')
+      })
+      on('join', () => reply(state.request, Object.values(state.parts).join('')))`
+    const workload = [{ op: 'echo', value: 'ab', to: 'n1' }]
+    const base = { v: 1, id: 'parts', question: '', sources: [], seed: 1, endMs: 1000, script: [], expect: [] } as const
+    const scenario: Scenario = { ...base, ...toProgramFields(text), nodes: 3, workload }
+    const report = checkGuarantees(await load({ scenario, guaranteeIds: ['answers-say-what-was-asked'] }))
+    expect(report.counterexample?.verdict.why).toMatch(/received “ba”/)
+    expect(report.conditions.join()).not.toMatch(/clock|random/)
+  })
+
+  test('a restart can lose the messages that the server has sent', async () => {
+    const scenario = { ...(await loadScenario('two-phase-commit-3')), rulesOff: ['verdict-is-durable'] }
+    const report = checkGuarantees(await load({ scenario, bounds: { timeouts: 1, crashes: 0, restarts: 1 } }))
+    expect(report.counterexample?.steps.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['drop', 'restart']))
+  })
+})

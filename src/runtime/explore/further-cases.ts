@@ -1,0 +1,131 @@
+import { createRunPlan, getInitialServerIds, getSystemAssumptions } from '../../core/engine/plan.ts'
+import { budgetNames, type Bounds } from '../../core/engine/protocol/exploration.ts'
+import { DURABILITY_CHECK, type Check } from './checks.ts'
+import type { GuaranteeReport } from './guarantee-report.ts'
+import { checkGuarantees } from './guarantees.ts'
+import { loadProblem, type ProblemRequest, type Raise } from './loader.ts'
+import { createOpening, type Problem, type Request } from './problem.ts'
+
+/** One small case misses many bugs. After it, the search tries other requests and higher bounds while its budget lasts. */
+
+export interface CaseReport {
+  /** It has all bounds. */
+  readonly request: ProblemRequest
+  readonly requests: readonly Request[]
+  readonly report: GuaranteeReport
+}
+
+export interface FurtherOptions {
+  /** The cases with other requests or settings. Each is tried with higher bounds too. */
+  readonly variants?: readonly ProblemRequest[]
+  /** The bounds that the user has chosen. Every case keeps them. */
+  readonly chosen?: Partial<Bounds>
+  /** The number of states for all cases together. */
+  readonly maxStates?: number
+}
+
+/** About twenty seconds on a laptop. */
+const DEFAULT_MAX_STATES = 1_200_000
+const MAX_STATES_PER_CASE = 60_000
+/** Preparing a case, and computing one step of a node, take about as long as this many states. */
+const STATES_PER_START = 2000
+const STATES_PER_NODE_STEP = 5
+/** The most increases of one case. */
+const MAX_RAISES = 3
+
+/**
+ * Checks further cases, smallest first, and yields the report of each. `first` is the report of the `main` case. Each
+ * case stays within the algorithm's system model. Deterministic.
+ */
+export async function* checkFurtherCases(
+  main: ProblemRequest,
+  first: GuaranteeReport,
+  options: FurtherOptions = {},
+): AsyncGenerator<CaseReport> {
+  const reports = [first]
+  let statesLeft = options.maxStates ?? DEFAULT_MAX_STATES
+  for (const request of await listCases(main, options)) {
+    const skipped = getKnownChecks(reports)
+    const isAnswered = reports.some(({ counterexample }) => counterexample) && !mayLoseWrite(first, skipped)
+    if (statesLeft <= 0 || isAnswered) return
+
+    const problem = (await loadProblem(request)) as Problem
+    const maxStates = Math.min(statesLeft, MAX_STATES_PER_CASE)
+    const report = checkGuarantees(problem, { maxStates, isDeep: true, skipped })
+    statesLeft -= STATES_PER_START + report.states + STATES_PER_NODE_STEP * report.nodeSteps
+    if (report.counterexample?.verdict.isOutsideModel) continue
+
+    reports.push(report)
+    yield { request, requests: createOpening(problem).requests, report }
+  }
+}
+
+/** Many violations follow from the first. After it, the only question left is whether a write can be lost. */
+function getKnownChecks(reports: readonly GuaranteeReport[]): (check: Pick<Check, 'id'>) => boolean {
+  const found = reports.flatMap(({ counterexample, notGuaranteed }) => [counterexample ?? [], notGuaranteed].flat())
+  const isViolated = reports.some(({ counterexample }) => counterexample)
+  return ({ id }) => found.some(({ verdict }) => verdict.check === id) || (isViolated && id !== DURABILITY_CHECK)
+}
+
+const mayLoseWrite = (
+  { checked, unchecked, unviolated }: GuaranteeReport,
+  isKnown: (check: { id: string }) => boolean,
+) => [...checked, ...unchecked, ...unviolated].some((check) => check.id === DURABILITY_CHECK && !isKnown(check))
+
+/** Returns the variants, then every case with one increase, then with two, and so on. None appears twice. */
+async function listCases(main: ProblemRequest, { variants = [], chosen = {} }: FurtherOptions) {
+  const bases: { readonly request: ProblemRequest; readonly raises: readonly Raise[] }[] = []
+  for (const request of [main, ...variants]) {
+    const problem = await loadProblem({ ...request, bounds: { ...request.bounds, ...chosen } })
+    if ('whyUnsupported' in problem) continue
+    const raises = (request.raises ?? listRaises(problem)).filter((raise) => !(raise in chosen))
+    bases.push({ request: { ...request, bounds: problem.bounds }, raises })
+  }
+
+  const cases = new Map<string, ProblemRequest>()
+  for (let count = 0; count <= MAX_RAISES; count++) {
+    for (const { request, raises } of bases) {
+      for (const raised of listMultisets(raises, count).map((some) => some.reduce(withRaise, request))) {
+        const { scenario, bounds, timers, fromMs, choosesServers = false } = raised
+        const key = JSON.stringify([
+          scenario,
+          budgetNames.map((name) => bounds?.[name]),
+          bounds?.rounds,
+          timers,
+          fromMs,
+          choosesServers,
+        ])
+        if (!cases.has(key)) cases.set(key, raised)
+      }
+    }
+  }
+  return [...cases.values()].slice(1)
+}
+
+/** A crash for good, or a lost message on an unordered link, shows nothing that a restart or a delay does not. */
+function listRaises(problem: Problem): readonly Raise[] {
+  const { scenario, protocol, spec, bounds } = problem
+  const { config, nodes } = createRunPlan(scenario, protocol)
+  const { tolerates, fifo } = getSystemAssumptions(protocol, config, getInitialServerIds(nodes).length)
+  const hasClients = createOpening(problem).requests.some(({ client }) => client !== undefined)
+  const raises = [
+    spec.timers.length > 0 && 'timeouts',
+    tolerates.includes('restart') ? 'restarts' : tolerates.includes('crash') && 'crashes',
+    tolerates.includes('duplicate') && 'duplicates',
+    tolerates.includes('drop') && (scenario.network?.fifo ?? fifo) === true && 'drops',
+    hasClients && 'servers',
+    bounds.rounds !== undefined && 'rounds',
+  ] as const
+  return raises.filter((raise) => raise !== false)
+}
+
+function withRaise(request: ProblemRequest, raise: Raise): ProblemRequest {
+  if (raise === 'servers') return { ...request, choosesServers: true }
+  return { ...request, bounds: { ...request.bounds, [raise]: (request.bounds?.[raise] ?? 0) + 1 } }
+}
+
+/** Returns the ways to pick `count` items, with repetition and without order. */
+function listMultisets<Item>(items: readonly Item[], count: number): readonly (readonly Item[])[] {
+  if (count === 0) return [[]]
+  return items.flatMap((item, i) => listMultisets(items.slice(i), count - 1).map((rest) => [item, ...rest]))
+}

@@ -1,0 +1,173 @@
+import type { Verdict } from '../../core/checkers/verdict.ts'
+import { getInitialServerIds, getPlanLinkParams, getSystemAssumptions } from '../../core/engine/plan.ts'
+import type { Invariant } from '../../core/engine/protocol.ts'
+import { runScenarioHeadless } from '../verdicts.ts'
+import { DURABILITY_CHECK, type Check } from './checks.ts'
+import { createNoveltyCounter, Frontier } from './frontier.ts'
+import { createReport, type Counterexample, type GuaranteeReport, type SearchFacts } from './guarantee-report.ts'
+import { WrongGuessError } from './ignored-messages.ts'
+import type { Model, State } from './model.ts'
+import type { Move } from './moves.ts'
+import { StateStore, type SearchOptions } from './state-store.ts'
+import { Waits } from './waits.ts'
+import { findWitness, hasAllSteps } from './witness.ts'
+
+export interface GuaranteeOptions extends SearchOptions {
+  /** The only properties to check, whether or not the settings guarantee them. */
+  readonly checks?: readonly string[] | undefined
+  /** Returns true for a property that needs no check, for example because a violation of it is known. */
+  readonly skipped?: (check: Check) => boolean
+  /** True to look for deep violations even if every rule is on. */
+  readonly isDeep?: boolean
+  /** The number of violations of one property that may fail to replay before the search stops trying. */
+  readonly maxReplays?: number
+}
+
+/**
+ * `breadth` finds a shortest counterexample. `novelty` first expands the states whose roles and disks have been seen
+ * least often, which finds deep ones. Both visit every state in the end.
+ */
+export type Order = 'breadth' | 'novelty'
+
+const DEFAULT_MAX_REPLAYS = 20
+const NONE: readonly never[] = []
+
+/** One pass over the states of a model. It ends at the first violation of a guarantee. */
+export class GuaranteeSearch implements SearchFacts {
+  readonly model: Model
+  readonly checks: readonly Check[]
+  readonly store: StateStore
+  readonly mayCover: boolean
+  readonly found = new Map<Check, Counterexample>()
+  readonly failedReplays = new Map<Check, number>()
+  readonly waits = new Waits()
+  hasSeenNoTimers = false
+  hasSeenRisk = false
+  private readonly order: Order
+  private readonly frontier: Frontier
+  private readonly hasLiveness: boolean
+  private readonly maxReplays: number
+
+  constructor(model: Model, checks: readonly Check[], order: Order, options: GuaranteeOptions) {
+    this.maxReplays = options.maxReplays ?? DEFAULT_MAX_REPLAYS
+    this.model = model
+    this.checks = checks
+    this.order = order
+    this.hasLiveness = checks.some(({ invariant }) => invariant?.findWaiting)
+    this.mayCover = options.isReduced !== false && !model.mayWaitForever && !hasFifoLink(model)
+    this.store = new StateStore(model, options, this.mayCover)
+    this.frontier = new Frontier(order === 'novelty' ? createNoveltyCounter(model) : () => 0)
+  }
+
+  run(): GuaranteeReport {
+    if (this.visit(this.model.start())) return createReport(this, false)
+    for (let id; (id = this.frontier.take()) !== undefined;) if (!this.expand(id)) return createReport(this, false)
+    return createReport(this, true)
+  }
+
+  /** Visits the successors of a state. Returns false if the search has to end. */
+  private expand(id: number): boolean {
+    const { model, store, waits } = this
+    const state = store.get(id)
+    const moves = model.listMoves(state)
+    const waiting = this.listWaiting(state)
+    if (waiting.length > 0 && model.isOver(moves)) for (const invariant of waiting) waits.unfinished.add(invariant)
+
+    for (const move of moves) {
+      // The state after a restart covers those with fewer messages.
+      if (move.kind === 'halt' && this.mayCover) continue
+      const next = model.apply(state, move)
+      if (store.isFull) return false
+      const known = store.find(next)
+      if (known === undefined && this.visit(next, id, move)) return false
+      if (!this.mayCover && waiting.length > 0 && move.budget < 0) waits.addMove(id, known ?? store.size - 1)
+    }
+    return true
+  }
+
+  /** Stores and checks a new state. Returns true if it violates a guarantee, in the simulator too. */
+  private visit(state: State, parent?: number, move?: Move): boolean {
+    const id = this.store.add(state, parent, move)
+    this.hasSeenRisk ||= this.model.problem.spec.risk?.isPresent(this.model.serversOf(state)) ?? true
+
+    const violated = this.listViolated(state)
+    const checks =
+      violated.length === 0 ? NONE : this.checks.filter(({ invariant }) => invariant && violated.includes(invariant))
+    for (const check of checks) {
+      const failures = this.failedReplays.get(check) ?? 0
+      if (this.found.has(check) || failures === this.maxReplays) continue
+      const isHeldBack = check.invariant?.findWaiting !== undefined && this.model.first.faults.sentences.length > 0
+      const isShortest = this.order === 'breadth' && failures === 0
+      const counterexample = this.replay(check, this.store.pathTo(id), isShortest, isHeldBack)
+      if (!counterexample) this.failedReplays.set(check, failures + 1)
+      else this.found.set(check, counterexample)
+      if (counterexample && check.isGuaranteed && !isHeldBack) return true
+    }
+
+    // A write that only seems lost must not hide what follows.
+    const isDeadEnd = ({ id: check, isGuaranteed, invariant }: Check) =>
+      isGuaranteed && check !== DURABILITY_CHECK && !invariant?.findWaiting
+    if (!checks.some(isDeadEnd)) this.frontier.add(id, state)
+    return false
+  }
+
+  private listWaiting(state: State): readonly Invariant<unknown>[] {
+    return this.hasLiveness ? this.model.monitor.findWaiting(this.model.monitorOf(state)) : NONE
+  }
+
+  private listViolated(state: State): readonly Invariant<unknown>[] {
+    const { model } = this
+    const { violated } = model.monitorOf(state)
+    const waiting = this.listWaiting(state)
+    for (const invariant of waiting) this.waits.seen.add(invariant)
+    if (!this.hasLiveness || model.hasRunningTimer(state)) return violated
+
+    this.hasSeenNoTimers = true
+    if (waiting.length === 0) return violated
+    model.mayWaitForever = true
+    // The state may cover an idle one, which has no messages.
+    if (this.mayCover) throw new WrongGuessError()
+    return model.isIdle(state) ? [...violated, ...waiting] : violated
+  }
+
+  /** With `isHeldBack`, the wait lasts only as long as a fault does, so the simulator leaves its verdict open. */
+  private replay(check: Check, found: readonly Move[], isShortest: boolean, isHeldBack: boolean) {
+    const { model } = this
+    const path = isShortest ? found : this.shrink(check, found)
+    let verdict: Verdict | undefined
+    const witness = findWitness(model, path, check.invariant?.findWaiting !== undefined, (scenario) => {
+      const { verdicts, world } = runScenarioHeadless(scenario, model.problem.protocol)
+      verdict = verdicts.find(({ check: id, holds }) => id === check.id && (isHeldBack ? !holds : holds === false))
+      return verdict !== undefined && hasAllSteps(world, model)
+    })
+    if (!witness || !verdict) return undefined
+    // The search has not counted the messages that it discarded.
+    return { ...witness, verdict, isHeldBack, isShortest: isShortest && witness.steps.length <= path.length }
+  }
+
+  /** Removes every move that the violation does not need. */
+  private shrink(check: Check, found: readonly Move[]): readonly Move[] {
+    let path = found
+    for (let i = path.length - 1; i >= 0; i--) path = this.findViolatingPart(check, path.toSpliced(i, 1)) ?? path
+    return path
+  }
+
+  /** Makes those moves that are possible, and returns them as soon as they violate the property. */
+  private findViolatingPart({ invariant }: Check, path: readonly Move[]): readonly Move[] | undefined {
+    const { model } = this
+    const made: Move[] = []
+    let state = model.start()
+    for (const move of path) {
+      if (!model.listMoves(state).includes(move)) continue
+      made.push(move)
+      state = model.apply(state, move)
+      if (this.listViolated(state).some((violated) => violated === invariant)) return made
+    }
+    return undefined
+  }
+}
+
+function hasFifoLink({ opening: { plan }, first }: Model): boolean {
+  const { fifo } = getSystemAssumptions(plan.protocol, first.config, getInitialServerIds(plan.nodes).length)
+  return plan.nodes.some((from) => plan.nodes.some((to) => getPlanLinkParams(plan, from, to).fifo ?? fifo))
+}

@@ -1,0 +1,49 @@
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import { isLinkCut } from '../../core/engine/network/links.ts'
+import type { SimulationSnapshot } from '../../core/engine/simulation.ts'
+import type { WorldSnapshot } from '../../core/engine/world.ts'
+import { joinWithAnd, plural } from '../../lib/format-text.ts'
+
+/** The faults that are active at a moment and that a repair can end: a partition, cut links, pauses and held messages. */
+export interface LastingFaults {
+  /** Returns true if a partition or a cut stops a message. `from` and `to` are indexes of nodes. */
+  isCut(from: number, to: number, type: string): boolean
+  isPaused(node: number): boolean
+  /** The `sendId` of each message that is held without a time limit. */
+  readonly held: ReadonlySet<number>
+  /** A sentence for each kind of fault, such as `The partition lasts.` Empty if there is none. */
+  readonly sentences: readonly string[]
+}
+
+export function getLastingFaults({ partition, links, nodes, heldMessages, events }: SimulationSnapshot): LastingFaults {
+  const isReleased = (sendId: number) => events.some(({ kind, cause }) => kind === 'release' && cause === sendId)
+  const held = heldMessages.flatMap(({ event, waitsFor }) => (waitsFor || isReleased(event.cause) ? [] : event.cause))
+  const cuts = links.filter(({ fault }) => fault !== null && fault.cut.length > 0)
+  const paused = nodes.flatMap(({ state }) => (state.up === 'paused' ? state.id : []))
+
+  function isCut(from: number, to: number, type: string): boolean {
+    const sides = [from, to].map((node) => partition?.sideOf.get(node))
+    if (!sides.includes(undefined) && sides[0] !== sides[1]) return true
+    return cuts.some((link) => link.from === from && link.to === to && isLinkCut(link.fault, type))
+  }
+
+  const sentences = [
+    partition !== null && 'The partition lasts.',
+    cuts.length > 0 && 'The cut links stay cut.',
+    paused.length > 0 && `${joinWithAnd(paused)} ${plural(paused.length, 'stays', 'stay')} paused.`,
+    held.length > 0 && `The held ${plural(held.length, 'message never arrives', 'messages never arrive')}.`,
+  ]
+  return {
+    isCut,
+    isPaused: (node) => nodes[node]?.state.up === 'paused',
+    held: new Set(held),
+    sentences: sentences.filter((sentence) => sentence !== false),
+  }
+}
+
+/** Returns the interventions that end the lasting faults at `atMs`. Manual delivery can release a held message anyway. */
+export function listRepairs({ nodes, links, sides }: WorldSnapshot, atMs: number): readonly Intervention[] {
+  const paused = nodes.filter(({ state }) => state.up === 'paused')
+  const resumes = paused.map(({ state }): Intervention => ({ atMs, do: 'resume', node: state.id }))
+  return sides.length > 0 || links.length > 0 ? [{ atMs, do: 'heal' }, ...resumes] : resumes
+}

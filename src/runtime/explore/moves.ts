@@ -1,0 +1,59 @@
+import type { Message, NodeId } from '../../core/engine/protocol.ts'
+import { budgetNames, type BudgetName } from '../../core/engine/protocol/exploration.ts'
+
+/** One thing that can happen next. `node` is the index of the node to which it happens. Moves are compared by identity. */
+export type Move = MoveKind & {
+  readonly id: number
+  readonly node: number
+  /** The index in `budgetNames` of the budget that the move uses, or -1. */
+  readonly budget: number
+}
+
+export type MoveKind =
+  /** `duplicate` delivers a message and leaves a copy in flight. `lose` is a drop that the sender's crash causes. */
+  | { readonly kind: 'deliver' | 'duplicate' | 'drop' | 'lose'; readonly envelope: Envelope }
+  /** A `timeout` counts against the bounds, and a `tick` does not. */
+  | { readonly kind: 'timeout' | 'tick'; readonly timer: string; readonly envelope?: undefined }
+  /** `server` is set if the search chooses the request's server. */
+  | { readonly kind: 'request'; readonly server?: NodeId | undefined; readonly envelope?: undefined }
+  /** `halt` and `reboot` are the two halves of a `restart`. Between them, the server's messages can be lost. */
+  | { readonly kind: 'crash' | 'restart' | 'halt' | 'reboot'; readonly envelope?: undefined }
+
+/** A message on a link. Equal messages on one link share an envelope. */
+export interface Envelope {
+  readonly id: number
+  readonly from: number
+  readonly to: number
+  readonly message: Message
+  /** False if the link is missing or cut, so that the message is lost. */
+  readonly arrives: boolean
+  /** True if a lasting fault holds the message back, so that it stays in flight. */
+  readonly isStuck: boolean
+  /** Orders the messages in flight. Those on one FIFO link have the same rank, and stay in the order of sending. */
+  readonly rank: number
+  readonly moves: Record<'deliver' | 'duplicate' | 'drop' | 'lose', Move>
+}
+
+const budgetOf: Partial<Record<Move['kind'], BudgetName>> = {
+  timeout: 'timeouts',
+  crash: 'crashes',
+  restart: 'restarts',
+  halt: 'restarts',
+  drop: 'drops',
+  duplicate: 'duplicates',
+}
+
+/** All moves have the same fields in the same order, which makes the search faster. */
+export const createMove = (id: number, node: number, kind: MoveKind): Move =>
+  ({
+    id,
+    node,
+    budget: budgetNames.findIndex((name) => name === budgetOf[kind.kind]),
+    kind: kind.kind,
+    envelope: kind.envelope,
+    timer: 'timer' in kind ? kind.timer : undefined,
+    server: 'server' in kind ? kind.server : undefined,
+  }) as Move
+
+/** Returns true for a fault or a timeout. An execution need not make such a move, so a bound means “up to”. */
+export const isOptional = ({ kind, budget }: Move): boolean => budget >= 0 || kind === 'lose'

@@ -1,0 +1,78 @@
+import { isFaultOrRepair, type Intervention } from '../../core/engine/faults/interventions.ts'
+import { createRunPlan } from '../../core/engine/plan.ts'
+import { msToMicros, type Invariant } from '../../core/engine/protocol.ts'
+import type { OutcomeInput } from '../../core/engine/protocol/exploration.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import { Simulation } from '../../core/engine/simulation.ts'
+import type { TraceEvent } from '../../core/engine/trace.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import { getFirstState } from './first-state.ts'
+import { createOpening, type Problem } from './problem.ts'
+
+/** What an ordinary run does after the moment from which a problem's executions start. */
+export interface RunEnd {
+  /** The name of the run's outcome. Undefined if it has none, because it waits for the user to deliver a message. */
+  readonly outcome: string | undefined
+  /** The names of the timers that fire. */
+  readonly timers: readonly string[]
+  /** The faults and repairs of the script that take effect. */
+  readonly changes: readonly Intervention[]
+  /** True if a client waits for a response, and no request gets one. */
+  readonly isBlocked: boolean
+}
+
+/** A sandbox goes on after its `endMs`, so a late fault is followed for this much playback. */
+const SETTLE_SECONDS = 20
+
+/** Simulates a run to its end. By default, that is the run which the problem continues. */
+export function findRunEnd(problem: Problem, scenario: Scenario = problem.scenario): RunEnd {
+  const { protocol, spec, fromMs = 0 } = problem
+  const { pace } = createRunPlan(scenario, protocol)
+  const lastMs = Math.max(fromMs, ...scenario.script.map(({ atMs }) => atMs))
+  const endMs = scenario.sandbox ? Math.max(scenario.endMs, lastMs + SETTLE_SECONDS * pace) : scenario.endMs
+  const plan = createRunPlan({ ...scenario, endMs }, protocol)
+  const trace: TraceEvent[] = []
+  const simulation = new Simulation(plan, { reducers: spec.history ? [spec.history] : [], trace })
+  simulation.runTo(plan.endsAt)
+
+  const from = msToMicros(fromMs)
+  const later = trace.filter(({ at }) => at > from)
+  const { isManual, operations } = simulation.world()
+  const awaited = operations.filter(({ returnedAt = Infinity }) => returnedAt > from)
+  const input = toOutcomeInput(problem, simulation, isManual === true)
+  const applied = later.flatMap((event) =>
+    event.kind === 'script' && event.applied ? (plan.script[event.line] ?? []) : [],
+  )
+  return {
+    outcome: spec.findDecision?.(input) ?? (isManual ? undefined : spec.describeEnd(input)),
+    timers: [...new Set(later.flatMap((event) => (event.kind === 'timer' ? event.name : [])))],
+    changes: applied.filter(isFaultOrRepair),
+    isBlocked:
+      !isManual && awaited.length > 0 && awaited.every(({ outcome }) => outcome === 'open' || outcome === 'unknown'),
+  }
+}
+
+export function toOutcomeInput(problem: Problem, simulation: Simulation, hasRequestsLeft = false): OutcomeInput {
+  const { history } = problem.spec
+  const { nodes, inFlight, config } = simulation.world()
+  return {
+    servers: nodes.flatMap(({ state, client }) => (client ? [] : state)),
+    inFlight: inFlight.map(({ messageId: { from, to }, message }) => ({ from, to, message })),
+    hasRequestsLeft,
+    history: history && simulation.getReducerState(history),
+    initialHistory: getInitialHistory(problem),
+    config,
+  }
+}
+
+const getInitialHistory = memoizeWeak(
+  (problem: Problem) => getFirstState(createOpening(problem), [toHistoryInvariant(problem)]).invariantStates[0],
+)
+
+export const toHistoryInvariant = ({ spec: { history } }: Problem): Invariant<unknown> => ({
+  id: 'history',
+  title: '',
+  ...(history?.filter && { filter: history.filter }),
+  start: (nodes, config) => history?.start(nodes, config),
+  step: (state, ...step) => ({ state: history?.step(state, ...step) }),
+})
