@@ -48,11 +48,11 @@ test('every page, setting, rule and check keeps its name', async () => {
   expect(readLines('names.txt').filter((name) => !names.has(name))).toEqual([])
 })
 
-describe('a link to a run replays the same, unless its protocol has a new version', () => {
+// A new version of a protocol changes only the runs that met the corrected bug. None of these runs did.
+describe('a link to a run replays the same', () => {
   test.each(readLinks('runs.txt'))('%s', async (_, link) => {
-    const { player, protocol, shared } = await openLinkedWorkspace(link)
-    const hasNewVersion = protocol.version > shared!.protocolVersion
-    expect(player.run().timeline.checksum()).toMatch(hasNewVersion ? /^.{4}$/ : shared!.checksum)
+    const { player, shared } = await openLinkedWorkspace(link)
+    expect(player.run().timeline.checksum()).toBe(shared!.checksum)
   })
 })
 

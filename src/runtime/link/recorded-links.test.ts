@@ -9,13 +9,16 @@ import { openShareLink } from './share-link.ts'
 
 const loader = { ids: scenarioIds, loadScenario, loadProtocolFor }
 
+/** The oldest version of a protocol whose runs in the corpus are unchanged. They never met a bug that was fixed later. */
+const unchangedSince: Readonly<Record<string, number>> = { raft: 2 }
+
 /** Published links must always open the same. Add entries to the corpus, but never change or remove them. */
 describe.each(corpus)('$name', ({ link, document }) => {
   test('decodes to the recorded document', () => {
     expect(decodeRunLink(link)).toEqual(document)
   })
 
-  test('opens and runs, with the same checksum if self-contained and the version matches', async () => {
+  test('opens and runs, with the same checksum if self-contained and not changed by a new version', async () => {
     const { base, protocolVersion, checksum } = decodeRunLink(link)
     const { origin, scenario } = await openShareLink(link, loader)
     expect(origin.id).toBe('preset' in base ? base.preset : base.scenario.id)
@@ -24,7 +27,7 @@ describe.each(corpus)('$name', ({ link, document }) => {
     const simulation = new Simulation(plan)
     simulation.runTo(plan.endsAt)
     expect(simulation.steps).toBeGreaterThan(0)
-    const isReproducible = 'scenario' in base && protocolVersion === protocol.version
+    const isReproducible = 'scenario' in base && protocolVersion >= (unchangedSince[protocol.id] ?? protocol.version)
     expect(simulation.checksum()).toMatch(isReproducible ? checksum : /^\w{4}$/)
   })
 })

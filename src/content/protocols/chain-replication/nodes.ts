@@ -238,6 +238,13 @@ class Server extends ChainNode {
     return after > lastIndex(this.disk.hist)
   }
 
+  /** A head that has lost its disk numbers its updates from 1 again. Such an update is not a repetition. */
+  hasConflictingUpdate({ message: { updates } }: On<'append'>) {
+    const { hist } = this.disk
+    const repeated = updates.filter(({ index }) => index <= lastIndex(hist))
+    return repeated.some(({ index, id }) => hist.some((own) => own.index === index && own.id !== id))
+  }
+
   onForwardedUpdates({ message: { updates } }: On<'append'>) {
     const { hist, ackedIndex } = this.disk
     const newUpdates = updatesAfter(lastIndex(hist), updates)
@@ -295,6 +302,9 @@ class Server extends ChainNode {
   }
 
   onAck({ message: { index } }: On<'stored'>) {
+    // A head that has lost its disk must not apply the ack of a lost update to a later update with that index.
+    if (this.isHead() && index > lastIndex(this.disk.hist)) return
+
     this.sent = updatesAfter(index, this.sent)
     if (index <= this.disk.ackedIndex) return
     this.disk = { ...this.disk, ackedIndex: index }
@@ -427,6 +437,7 @@ export const server = setup(spec, Server).createMachine({
       { guard: 'isFromOtherChain' },
       { guard: 'wouldLeaveGap' },
       { guard: 'isJoining', actions: 'onStateTransfer' },
+      { guard: 'hasConflictingUpdate' },
       { actions: 'onForwardedUpdates' },
     ],
     stored: { guard: 'isFromSuccessor', actions: 'onAck' },

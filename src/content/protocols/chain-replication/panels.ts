@@ -68,7 +68,7 @@ periodically check for missing acks            @ on:resendTimeout routine
 on a repeated update, do not store it again    @ line:repeated
   if it was acknowledged, repeat that          @ send:response | send:stored
   otherwise resend Sent                        @ send:append only:repairedBy=client
-ignore an update that would leave a gap or is from another chain   @ if:isFromOtherChain | if:wouldLeaveGap show:ignored
+ignore an update that would leave a gap, conflicts with Hist or is from another chain   @ if:isFromOtherChain | if:wouldLeaveGap | if:hasConflictingUpdate show:ignored
 `
 
 type Step<Type = string> = PseudocodeHandledEvent<ServerState, On<Type>>
@@ -95,6 +95,7 @@ const values = {
   ignored({ before, event: { from, message }, has }: Step<'append'>) {
     const { epoch } = before.disk.membership
     if (has('if:wouldLeaveGap')) return `r${message.after} is missing`
+    if (has('if:hasConflictingUpdate')) return 'Hist has another update with that number'
     if (message.epoch === epoch) return `${from} is not the predecessor`
     return `sent in configuration ${message.epoch}, received in ${epoch}`
   },

@@ -169,7 +169,7 @@ export const protocol = defineProtocol(
   { machines: [master, server], select: ({ self, members }) => (self === members[0] ? master : server) },
   {
     id: 'chain-replication',
-    version: 2,
+    version: 3,
     title: 'Chain replication',
     idLabels: {
       timers: { beat: 'heartbeat', silence: 'failure detection' },

@@ -141,3 +141,17 @@ test('the master is not a replica, even while it is down', () => {
   const isReplica = (id: string) => protocol.isReplica?.(run.node(id).state)
   expect(['n1', ...servers].filter(isReplica)).toEqual(servers)
 })
+
+test.each([
+  ['after the ack has arrived', 1200],
+  ['while the ack is in flight', 1055],
+])('a head that loses its disk %s does not acknowledge an update that the tail lacks', (_, atMs) => {
+  const run = runChain({
+    knobs: { clientTimeoutMs: 300, clientRetries: 3 },
+    workload: [firstWrite, workloadWriteOp(1500, 8, { to: 'n2' })],
+    script: [{ atMs, do: 'wipe', node: 'n2' }],
+    endMs: 4000,
+  })
+  expect(run.items('n5', 'log')).toEqual([expect.stringContaining('x = 7')])
+  expect(run.outcomes()[1]).not.toMatch(/^ok/)
+})

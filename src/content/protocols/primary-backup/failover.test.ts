@@ -246,3 +246,30 @@ test('a primary that steps down for a candidate with a shorter log is re-elected
   expect(run.role('n1', 300)).toBe('backup E2')
   expect(['n1', 'n2'].map((id) => run.role(id))).toEqual(['primary E3', 'backup E3'])
 })
+
+describe('a primary that is promoted with an empty disk', () => {
+  const workload = [1, 2, 3].map((value) => workloadWriteOp(100 * value, value))
+
+  // At 415 ms, the acks of a heartbeat for the lost log are in flight.
+  test.each([415, 600])('at %i ms replicates a new write before it acknowledges it', (atMs) => {
+    const run = runPrimaryBackupTest({
+      knobs: { ack: 'sync' },
+      workload: [...workload, workloadWriteOp(1000, 7)],
+      script: [{ atMs, do: 'wipe', node: 'n1' }, promoteToPrimaryAt(atMs, 'n1')],
+    })
+    expect(run.outcomes().at(-1)).toBe('ok@24')
+    for (const id of ['n1', 'n2', 'n3']) expect(run.log(id)).toEqual(['–·1', '7·1'])
+  })
+})
+
+test('a backup does not acknowledge a heartbeat for entries beyond its log', () => {
+  const patch = { length: 3, lastEpoch: 0 }
+  const run = runPrimaryBackupTest({
+    script: [{ atMs: 0, do: 'tamper', from: 'n1', to: 'n2', type: 'heartbeat', nth: 1, patch }],
+    endMs: 300,
+  })
+  const acks = run.timeline.trace.flatMap((event) =>
+    event.kind === 'send' && event.node === 'n2' ? event.message : [],
+  )
+  expect(acks[0]).toMatchObject({ answer: 'differs', length: 0 })
+})

@@ -225,7 +225,7 @@ const replicaAccessors = {
  */
 export const protocol = defineProtocol(spec, machine, {
   id: 'primary-backup',
-  version: 3,
+  version: 4,
   title: 'Primary-backup replication',
   idLabels: {
     timers: {

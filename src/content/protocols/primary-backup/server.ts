@@ -216,6 +216,9 @@ class Server extends ProtocolNode<typeof spec> {
     const { from, message } = event
     const known = this.backups[from]
     if (!known || message.epoch !== this.disk.epoch) return
+    // A primary that has lost its disk may reuse an epoch, and then get an ack for the log that it lost.
+    if (message.answer === 'has' && message.length > this.disk.log.length) return
+
     const progress = message.answer === 'has' ? this.advanceProgress(known, event) : this.rewindProgress(known, event)
     this.backups = { ...this.backups, [from]: { ...progress, lastAckAt: this.now } }
     this.commit()
@@ -331,7 +334,7 @@ class Server extends ProtocolNode<typeof spec> {
     this.knownPrimary = from
     this.lastHeardAt = this.now
 
-    if (getEpochAt(this.disk.log, length) === lastEpoch) {
+    if (length <= this.disk.log.length && getEpochAt(this.disk.log, length) === lastEpoch) {
       const entries = message.type === 'ship' ? message.entries : []
       const matchLength = length + entries.length
       this.store(length, entries)

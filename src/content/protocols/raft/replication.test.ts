@@ -228,3 +228,10 @@ test('once the log is durable again, a new commit index makes a follower write t
   expect(server.receive('n2', server.appendEntries(1, 1, [])).context.disk.log.length).toBe(0)
   expect(server.receive('n2', server.appendEntries(1, 1, [], 1)).context.disk.log.length).toBe(1)
 })
+
+test('a leader ignores a reply that acknowledges entries beyond its log', () => {
+  const leader = new ServerHarness().winElection()
+  leader.receive('n2', leader.successReply(3))
+  leader.request('c1', 'w1', 'write', 'x', 1, 1)
+  expect(leader.context).toMatchObject({ commitIndex: 0, matchIndex: [2, 0, 0] })
+})

@@ -39,7 +39,18 @@ const withLostUpdate: Partial<Scenario> = {
   script: [{ atMs: 0, do: 'drop', from: 'n2', to: 'n3', type: 'append', nth: 1 }],
 }
 
+/** The head loses its disk, and gives the second update the number of the first. */
+const withEmptyHead: Partial<Scenario> = {
+  nodes: 4,
+  endMs: 300,
+  workload: [
+    { atMs: 30, op: 'write', key: 'x', value: 1, to: 'n2' },
+    { atMs: 200, op: 'write', key: 'x', value: 2, to: 'n2' },
+  ],
+  script: [{ atMs: 150, do: 'wipe', node: 'n2' }],
+}
+
 export const pseudocodeRuns: PseudocodeTestRuns = {
   golden: { scenario: withCrash('neighbour'), untilMs: 900 },
-  extraRuns: [withCrash('neighbour'), withCrash('client'), withLostUpdate],
+  extraRuns: [withCrash('neighbour'), withCrash('client'), withLostUpdate, withEmptyHead],
 }
