@@ -65,16 +65,11 @@ async function recordUntilSignal(options: RealRunOptions): Promise<[RecordedReal
 
 const printLog = (node: string, text: string): void => printError(`${node}: ${text}`)
 
-export async function runProgramCommand(args: readonly string[]): Promise<ExitStatus> {
-  const options = await parseRunOptions(args)
-  if (!options) {
-    console.log(usage)
-    return 0
-  }
+type RunOptions = NonNullable<Awaited<ReturnType<typeof parseRunOptions>>>
+
+async function runTest(options: RunOptions): Promise<ExitStatus> {
   const { settings, initTimeoutMs, maxLagMs, out, printsJson, printsLogs } = options
-  assertWritable(out)
   const plan = { ...planMaelstromRun(settings), initTimeoutMs, maxLagMs, ...(printsLogs && { onLog: printLog }) }
-  for (const warning of options.warnings) printError(`Warning: ${warning}`)
   if (process.stderr.isTTY) printError(`Sending requests for ${settings.durationMs / 1000} s…`)
   const [run, signal] = await recordUntilSignal(plan)
   if (run.failure || signal) {
@@ -104,4 +99,25 @@ export async function runProgramCommand(args: readonly string[]): Promise<ExitSt
   for (const warning of report.warnings) printError(`Warning: ${warning}`)
   if (saveError) printError(saveError)
   return saveError ? 2 : report.holds === null ? 3 : report.holds ? 0 : 1
+}
+
+export async function runProgramCommand(args: readonly string[]): Promise<ExitStatus> {
+  const options = await parseRunOptions(args)
+  if (!options) {
+    console.log(usage)
+    return 0
+  }
+
+  const { settings, testCount, printsJson } = options
+  assertWritable(options.out)
+  for (const warning of options.warnings) printError(`Warning: ${warning}`)
+
+  // As in Maelstrom, the first test that does not pass is the last, so its recording is the one that stays.
+  for (let i = 0; i < testCount; i++) {
+    if (testCount > 1 && !printsJson) console.log(`${i > 0 ? '\n' : ''}Test ${i + 1} of ${testCount}`)
+    const seed = (settings.seed + i) % 2 ** 53
+    const status = await runTest({ ...options, settings: { ...settings, seed } })
+    if (status !== 0) return status
+  }
+  return 0
 }

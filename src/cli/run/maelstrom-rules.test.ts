@@ -135,3 +135,40 @@ test.concurrent('the report warns of a request that never succeeded, and of a fa
     warnings: [expect.stringContaining('“prepare”'), expect.stringContaining('No cas request succeeded')],
   })
 })
+
+describe.concurrent('a program that stores nothing', () => {
+  const respond = (read: string) =>
+    `ok({ txn: body.txn.map(([f, key, value]) => [f, key, f === 'r' ? ${read} : (own[key] = value)]) })`
+
+  test.each([
+    ['txn-rw-register', 'read-uncommitted', '987654', false, 'Garbage read'],
+    ['txn-list-append', 'read-uncommitted', '[987654]', false, 'Garbage read'],
+    // Only a read of the transaction's own write is invented.
+    ['txn-rw-register', 'read-committed', '(key in own ? 987654 : null)', false, 'Garbage read'],
+    ['txn-rw-register', 'read-committed', 'own[key] ?? null', null, 'another transaction wrote'],
+    ['txn-rw-register', 'read-uncommitted', '0', null, 'another transaction wrote'],
+    ['txn-list-append', 'read-committed', 'null', null, 'another transaction wrote'],
+  ] as const)('in %s under %s, with reads of %s, gives %s', async (workload, isolation, read, holds, why) => {
+    const knobs = { clientTimeoutMs: 50_000, isolation }
+    const report = await runHandler(`const own = {}; ${respond(read)}`, { workload, knobs })
+    expect(report).toMatchObject({ holds, why: expect.stringContaining(why) })
+  })
+
+  test.each([
+    ['g-counter', 'ok({ value: 0 })', { op: 'add', value: 0 }, 'Every read has returned 0'],
+    ['unique-ids', 'ok({ id: 1 })', { op: 'generate' }, 'Only one ID'],
+  ] as const)('is undecided if a run of %s cannot show that', async (workload, code, request, why) => {
+    const script = [{ atMs: 0, do: 'op', client: 'c1', ...request }] as const
+    const report = await runHandler(code, { workload, script, requestsPerSecond: 0 })
+    expect(report).toMatchObject({ holds: null, why: expect.stringContaining(why) })
+  })
+})
+
+test.concurrent.each([
+  ['g-set', 'state.value = [...(state.value ?? []), body.element]', '[987654]', 'no client had submitted'],
+  ['pn-counter', 'state.value = (state.value ?? 0) + body.delta', '987654', 'allow only a count from'],
+] as const)('in %s, an invented value in an early read is a violation', async (workload, update, invented, why) => {
+  const code = `if (body.type !== 'read') { ${update}; return ok() }
+    ok({ value: state.hasRead ? state.value : ${invented} }); state.hasRead = true`
+  expect(await runHandler(code, { workload })).toMatchObject({ holds: false, why: expect.stringContaining(why) })
+})

@@ -16,6 +16,7 @@ test.each([
   ['test --bin ./node --nemesis partition', { faultKinds: ['partition'], faultMs: 10_000, isStaggered: true }],
   ['test --bin ./node --latency 200 --availability 0.9', { knobs: { clientTimeoutMs: 2000, availability: 0.9 } }],
   ['test --bin python3 node.py --rate 9 -- --rate 1', { command: ['python3', 'node.py', '--rate', '1'] }],
+  ['test --bin ./node --nodes n1,n2', { nodes: 2, clients: 2, serverNames: ['n1', 'n2'] }],
   ['test --bin package.json', { command: [expect.stringMatching(/.package\.json$/)] }],
   [
     'test -w txn-list-append --bin ./node --consistency-models read-committed,serializable',
@@ -33,6 +34,7 @@ test.each([
 test.each([
   ['–-nemesis partition', 'typographic dash', ['partition']],
   ['--nemesis partition --node-count 1', 'cannot be partitioned', []],
+  ['--nodes n1 --node-count 3', 'overrides --nodes', []],
   ['--topology line', 'no effect on lin-kv', []],
 ])('%s gets a warning', async (options, warning, faultKinds) => {
   const expected = { settings: { faultKinds, command: ['./node'] }, warnings: [expect.stringContaining(warning)] }
@@ -45,6 +47,9 @@ test.each([
   ['--concurrency n2', 'or 2n for two per server'],
   ['--availability 99', 'expected total, or a number from 0 to 1'],
   ['--nodes 2 --node-count 3', 'either --node-count or --nodes'],
+  ['--nodes n1,c1', "found 'c1'; expected a name"],
+  ['--nodes n1,n1', 'a different name for each server'],
+  ['--test-count 0', 'expected a whole number from 1'],
   ['--max-latency 600', 'Only broadcast and g-set'],
   ['--consistency-models repeatable-read,snapshot-isolation', 'Run one test for each'],
 ])('%s is rejected', async (options, message) => {

@@ -1,10 +1,13 @@
 import { existsSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
+import * as v from 'valibot'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { impliesIsolationLevel, isolationLevels } from '../../core/checkers/isolation/levels.ts'
 import { untrustedInputLimits } from '../../core/engine/scenario/input-limits.ts'
+import { idSchema } from '../../core/engine/scenario/schema-primitives.ts'
 import { maelstromWorkloadNames, type MaelstromWorkloadName } from '../../core/recording/maelstrom-workloads.ts'
 import type { RecordingConfig } from '../../core/recording/spec.ts'
+import { omit } from '../../lib/omit.ts'
 import { parseArguments, parseEnumOption, parseIntegerOption } from '../shared/arguments.ts'
 import { UsageError } from '../shared/command.ts'
 import { readJsonFile } from '../shared/input.ts'
@@ -31,6 +34,7 @@ const cliOptions = {
   topology: text,
   availability: text,
   'consistency-models': text,
+  'test-count': text,
   'log-stderr': flag,
   'max-msgs-per-op': text,
   'max-median-latency': text,
@@ -58,8 +62,7 @@ type TextOption = { [Name in keyof CliValues]-?: CliValues[Name] extends boolean
 const unsupportedOptions = [
   [['--key-count', '--max-txn-length', '--max-writes-per-key'], 'Faultline chooses the keys and transactions itself.'],
   [['--log-net-send', '--log-net-recv'], 'The recording has every message.'],
-  [['--test-count'], 'To repeat a test, run the command again with another --seed.'],
-  [['-n', '--node', '--nodes-file'], 'The servers are named n0, n1, … and --node-count sets their number.'],
+  [['-n', '--node', '--nodes-file'], 'Name the servers with --nodes n1,n2, or set their number with --node-count.'],
   [['--logging-json'], '--json prints the result as JSON.'],
   [
     ['--username', '--password', '--no-ssh', '--ssh-private-key', '--strict-host-key-checking', '--leave-db-running'],
@@ -103,6 +106,33 @@ const parseSecondsAsMs = (option: string, input: string): number =>
 const parseList = <Name extends string>(option: string, input: string | undefined, names: readonly Name[]) =>
   [...new Set(input?.split(/\s*,\s*/))].map((name) => parseEnumOption(option, name, names))
 
+const isNameList = (input: string | undefined): input is string => /^[a-z]/i.test(input ?? '')
+
+/** Returns the servers' names if `--nodes` is a list, as in Maelstrom, and not a number. */
+function parseServerNames({ nodes, 'node-count': count }: CliValues, warnings: string[]) {
+  if (!isNameList(nodes)) return undefined
+  if (count !== undefined) {
+    warnings.push('--node-count overrides --nodes, so the servers are named n0, n1, …')
+    return undefined
+  }
+
+  const names = nodes.split(/\s*,\s*/)
+  const isReserved = (name: string) => /^c\d+$/i.test(name) || serviceIds.some((id) => id === name.toLowerCase())
+  const invalid = names.find((name) => !v.is(idSchema, name) || isReserved(name))
+  if (invalid !== undefined)
+    throw new UsageError(`--nodes: found '${invalid}'; expected a name such as n1 that no client or service has`)
+  if (new Set(names.map((name) => name.toLowerCase())).size < names.length)
+    throw new UsageError(`--nodes: found '${nodes}'; expected a different name for each server`)
+  return names
+}
+
+function parseServerCount(values: CliValues, names: readonly string[] | undefined, defaultCount: number): number {
+  if (names) return parseIntegerOption('nodes', `${names.length}`, 1, MAX_SERVERS)
+  const counts = isNameList(values.nodes) ? omit(values, 'nodes') : values
+  const [option, input = `${defaultCount}`] = pickOption(counts, 'node-count', 'nodes')
+  return parseIntegerOption(option, input, 1, MAX_SERVERS)
+}
+
 function parseClientCount(values: CliValues, nodes: number): number {
   const [option, input = '1n'] = pickOption(values, 'concurrency', 'clients')
   const [, count, unit] = /^(\d+)(n?)$/.exec(input) ?? []
@@ -144,10 +174,13 @@ function parseLimits(values: CliValues, defaultAvailability: string | undefined)
   }
 }
 
-async function loadScript(name: string | undefined): Promise<ReturnType<typeof parseFaultScript>> {
+async function loadScript(
+  name: string | undefined,
+  serverNames?: readonly string[],
+): Promise<ReturnType<typeof parseFaultScript>> {
   if (name === undefined) return { script: [] }
-  if (scenarioIds.includes(name) && !existsSync(name)) return parseFaultScript(await loadScenario(name))
-  return parseFaultScript(readJsonFile(name, 'a scenario or a script', untrustedInputLimits.workFileBytes))
+  if (scenarioIds.includes(name) && !existsSync(name)) return parseFaultScript(await loadScenario(name), serverNames)
+  return parseFaultScript(readJsonFile(name, 'a scenario or a script', untrustedInputLimits.workFileBytes), serverNames)
 }
 
 /** As in Maelstrom, `--bin node.py` is a file in the current folder. Any other name is looked up in the PATH. */
@@ -199,20 +232,20 @@ async function parseSettings(
     throw new UsageError(`Pass a workload and a program, as in -w echo --bin ./my-node.\n\n${usage}`)
   const workload = parseEnumOption('workload', values.workload ?? 'lin-kv', maelstromWorkloadNames)
   checkCombination(values, workload, warnings)
-  const { script, nodes: scriptNodes } = await loadScript(values.script)
+  const serverNames = parseServerNames(values, warnings)
+  const { script, nodes: scriptNodes } = await loadScript(values.script, serverNames)
   if (values.script && script.length === 0)
     throw new UsageError(`--script: '${values.script}' has no faults. Pass another, or use --nemesis.`)
   const scriptSeconds = Math.ceil(Math.max(0, ...script.map(({ atMs }) => atMs)) / 1000) + 4
   const defaults = isMaelstrom
     ? { nodes: 5, seconds: 60, rate: 5, latencyMs: 0, distribution: 'constant' }
     : { nodes: 3, seconds: (values.faults ?? values.nemesis) ? 30 : 10, rate: 20, latencyMs: 10 }
-  const [nodesOption, nodesText = `${scriptNodes ?? defaults.nodes}`] = pickOption(values, 'node-count', 'nodes')
   const [timeOption, seconds = `${Math.max(defaults.seconds, scriptSeconds)}`] = pickOption(
     values,
     'time-limit',
     'seconds',
   )
-  const nodes = parseIntegerOption(nodesOption, nodesText, 1, MAX_SERVERS)
+  const nodes = parseServerCount(values, serverNames, scriptNodes ?? defaults.nodes)
   const faults = parseFaults(values, nodes, warnings)
   if (process.platform === 'win32' && [...faults.faultKinds, ...script.map((entry) => entry.do)].includes('pause'))
     throw new UsageError('Windows cannot pause a process. Use another fault, or use WSL.')
@@ -223,6 +256,7 @@ async function parseSettings(
     workload,
     command,
     nodes,
+    serverNames,
     clients: parseClientCount(values, nodes),
     seed: parseIntegerOption('seed', values.seed ?? '1', 0, Number.MAX_SAFE_INTEGER),
     durationMs: parseSecondsAsMs(timeOption, seconds),
@@ -261,6 +295,7 @@ export async function parseRunOptions(args: readonly string[]) {
   const command = parseCommand(values.bin, positionals)
   return {
     settings: await parseSettings(values, command, isTest || values.bin !== undefined, warnings),
+    testCount: parseIntegerOption('test-count', values['test-count'] ?? '1', 1, 1_000_000),
     initTimeoutMs: parseSecondsAsMs('init-timeout', values['init-timeout'] ?? '10'),
     maxLagMs: parseIntegerOption('max-lag', values['max-lag'] ?? `${DEFAULT_MAX_LAG_MS}`, 0, 3_600_000),
     out: values.out ?? 'run.json',

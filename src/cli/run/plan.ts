@@ -23,6 +23,8 @@ export interface MaelstromRunSettings {
   readonly workload: MaelstromWorkloadName
   readonly command: readonly string[]
   readonly nodes: number
+  /** The names of the `nodes` servers. Default: n0, n1, … */
+  readonly serverNames?: readonly string[] | undefined
   readonly clients: number
   readonly seed: number
   readonly durationMs: number
@@ -65,7 +67,10 @@ const supportedInterventions = [
  * Returns the script of a scenario, or of a list of interventions. A scenario with its own `nodes` is mapped by position,
  * so its first server becomes `n0`, and its first key `k0`. Throws a `ScenarioError`.
  */
-export function parseFaultScript(input: unknown): {
+export function parseFaultScript(
+  input: unknown,
+  serverNames: readonly string[] = [],
+): {
   readonly script: readonly Intervention[]
   readonly nodes?: number
 } {
@@ -82,7 +87,7 @@ export function parseFaultScript(input: unknown): {
   if (fields['nodes'] === undefined) return { script: scenario.script }
   const servers = toNodeSpecs('n', scenario.nodes)
   const ids = new Map([
-    ...servers.map(({ id }, i) => [id.toLowerCase(), `n${i}`] as const),
+    ...servers.map(({ id }, i) => [id.toLowerCase(), serverNames[i] ?? `n${i}`] as const),
     ...toNodeSpecs('c', scenario.clients ?? 1).map(({ id }, i) => [id.toLowerCase(), `c${i + 1}`] as const),
   ])
   const rename = (ref: unknown): unknown =>
@@ -100,9 +105,14 @@ export function parseFaultScript(input: unknown): {
 }
 
 /** Spells out a scripted request, so that the checkers see what the program gets. Throws a `ScenarioError`. */
-function completeRequest(entry: Intervention, index: number, { operations }: MaelstromWorkload): Intervention {
+function completeRequest(
+  entry: Intervention,
+  index: number,
+  { operations }: MaelstromWorkload,
+  firstServer: string,
+): Intervention {
   if (entry.do !== 'op') return entry
-  const { op, key, value, to = 'n0' } = entry
+  const { op, key, value, to = firstServer } = entry
   const spec = operations.find((operation) => operation.op === op)
   if (value === undefined && spec?.takes.includes('value'))
     throw invalidValueError(`script[${index}].value`, value, `a value, because "${op}" takes one`)
@@ -127,10 +137,10 @@ function placeOnEllipse(turns: number, width: number, height: number): readonly 
 /** Builds the scenario of `faultline run`: Maelstrom's node names, and each client behind the server that it uses. */
 export function planMaelstromRun(settings: MaelstromRunSettings): RealRunOptions {
   const { workload, command, seed, durationMs, latencyMs, recoveryMs, knobs } = settings
-  const servers = Array.from({ length: settings.nodes }, (_, i) => `n${i}`)
+  const servers = settings.serverNames ?? Array.from({ length: settings.nodes }, (_, i) => `n${i}`)
   const routes = Array.from({ length: settings.clients }, (_, i) => ({
     client: `c${i + 1}`,
-    to: `n${i % servers.length}`,
+    to: servers[i % servers.length] as string,
   }))
   // With fewer clients than servers, a client reads from several servers at the end.
   const finalRoutes = [...routes, ...servers.slice(routes.length).map((to) => ({ client: 'c1', to }))]
@@ -172,7 +182,9 @@ export function planMaelstromRun(settings: MaelstromRunSettings): RealRunOptions
     // Only a limit: the run ends when its last request does.
     endMs: quietFromMs + recoveryMs + MAX_OVERTIME_MS,
     script: [
-      ...settings.script.map((entry, i) => completeRequest(entry, i, maelstromWorkloads[workload])),
+      ...settings.script.map((entry, i) =>
+        completeRequest(entry, i, maelstromWorkloads[workload], servers[0] as string),
+      ),
       ...finalHeal,
     ],
     ...(optionalCheck && { checks: { also: [optionalCheck.check], patienceMs: recoveryMs } }),

@@ -14,6 +14,7 @@ Maelstrom’s options:
                              ${maelstromWorkloadNames.join(', ')}
   --bin PROGRAM              The program that runs as each server.
   --node-count N             The number of servers, named n0, n1, … Default: 5.
+  --nodes NAMES              The servers’ names instead, separated by commas.
   --concurrency N            The number of clients. 2n means two per server. Default: 1n.
   --time-limit S             How long the clients send requests. Default: 60.
   --rate N                   Requests per second, from all clients together. A client sends one at a time. Default: 5.
@@ -26,6 +27,7 @@ Maelstrom’s options:
   --consistency-models NAME  The isolation level that transactions must satisfy. Default: strict-serializable.
                              ${commonIsolationLevels.join(', ')},
                              or another of Elle’s levels, such as read-atomic
+  --test-count N             Runs up to N tests, each with the next seed, until one does not pass. Default: 1.
   --log-stderr               Prints what the servers write to stderr. The recording always has it.
 
 Limits:
@@ -47,9 +49,9 @@ Other options:
   faultline run --workload NAME [options] -- <program> [arguments]
 
 This form has the same options, and other defaults: 3 servers, 20 requests per second, a random latency around 10 ms,
-and 10 s (30 with faults, or until after --script). --nodes, --clients, --seconds and --isolation are other names for
---node-count, --concurrency, --time-limit and --consistency-models. --faults KINDS is like --nemesis, but each fault
-lasts exactly --fault-seconds (default: 6).
+and 10 s (30 with faults, or until after --script). --nodes N, --clients, --seconds and --isolation are other names
+for --node-count, --concurrency, --time-limit and --consistency-models. --faults KINDS is like --nemesis, but each
+fault lasts exactly --fault-seconds (default: 6).
 
 Exit status: 0 the check holds, 1 it is violated, 3 it is undecided, 2 invalid input, a program that fails to run,
 or a recording that cannot be written.`

@@ -1,4 +1,4 @@
-import { groupBy } from '../../lib/lists.ts'
+import { groupBy, partitionPoint } from '../../lib/lists.ts'
 import type { Checker, CheckerFinding, CheckerInput } from '../checkers/checker.ts'
 import { getOpResultAsList } from '../checkers/guarantees/eventual-consistency.ts'
 import { checkLinearizability } from '../checkers/linearizability/check.ts'
@@ -12,6 +12,7 @@ import {
   getFullyConnectedIntervals,
   getLivenessIntervals,
 } from '../checkers/applicability/stable-intervals.ts'
+import { toComparablePrimitive } from '../checkers/sessions/collection-reads.ts'
 import { formatMicrosAsMs } from '../checkers/verdict-text.ts'
 import type { Config, Micros, OpOutcome } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world.ts'
@@ -64,7 +65,7 @@ function whyNoFinalRead(input: CheckerInput, gracePeriod: Micros): string | unde
   )
 }
 
-/** Finds a violation that involves updates with an unknown outcome, which the checkers of simulated runs allow. */
+/** Finds a violation that the check of the final reads allows: in an earlier read, or of an unacknowledged update. */
 type FinalReadRule = (input: CheckerInput, finalReads: readonly OperationRecord[]) => CheckerFinding | undefined
 
 /** As in Maelstrom, a value that an earlier read returned must be in the final reads, even if it was not acknowledged. */
@@ -94,12 +95,60 @@ const findRepeatedValue: FinalReadRule = ({ operations }) => {
   return undefined
 }
 
+/** A read before the final reads may be stale, but it must not return a value that no client had sent. */
+const findUnsentValue: FinalReadRule = ({ operations }) => {
+  const updates = operations.filter(({ op }) => op.op !== 'read')
+  const sentAt = new Map(
+    updates.toReversed().map(({ op, callId }) => [toComparablePrimitive(op.value ?? null), callId]),
+  )
+
+  for (const read of getOkOperations({ operations }, 'read')) {
+    const { returnId = Infinity } = read
+    const unsent = getOpResultAsList(read).find(
+      (value) => (sentAt.get(toComparablePrimitive(value)) ?? Infinity) > returnId,
+    )
+    if (unsent === undefined) continue
+    const why = `${read.op.to} returned ${quoteValue(unsent)} to ${read.client}, but no client had submitted that value.`
+    return blameResponse(why, read)
+  }
+  return undefined
+}
+
+const getDelta = ({ op }: OperationRecord): number => Number(op.value) * (op.op === 'subtract' ? -1 : 1)
+
+/** A read before the final reads may miss any updates, but it must stay within the range of their sums. */
+const findCountOutOfRange: FinalReadRule = ({ operations }) => {
+  const ranges = [{ callId: -Infinity, min: 0, max: 0 }]
+  for (const update of operations.filter(({ op }) => op.op !== 'read')) {
+    const { min = 0, max = 0 } = ranges.at(-1) ?? {}
+    const delta = getDelta(update)
+    ranges.push({ callId: update.callId, min: min + Math.min(0, delta), max: max + Math.max(0, delta) })
+  }
+
+  for (const read of getOkOperations({ operations }, 'read')) {
+    const { returnId = Infinity, value } = read
+    const { min = 0, max = 0 } = ranges[partitionPoint(ranges, ({ callId }) => callId < returnId) - 1] ?? {}
+    if (min <= Number(value) && Number(value) <= max) continue
+    const why = `${read.op.to} returned ${quoteValue(value)} to ${read.client}, but the updates that had been sent allow only a count from ${min} to ${max}.`
+    return blameResponse(why, read)
+  }
+  return undefined
+}
+
+function whyCountUnchanged(input: CheckerInput): string | undefined {
+  const hasChanged = getOkOperations(input, 'read').some(({ value }) => value !== 0)
+  return hasChanged ? undefined : 'Every read has returned 0, so the run does not show that the counter counts.'
+}
+
+const whyNoSecondId = (input: CheckerInput): string | undefined =>
+  getOkOperations(input, 'generate').length < 2
+    ? 'Only one ID has been generated, so there is nothing to compare.'
+    : undefined
+
 /** As in Maelstrom, an update with an unknown outcome must count either fully or not at all. */
 const findImpossibleCount: FinalReadRule = ({ operations }, finalReads) => {
   const getDeltas = (outcome: OpOutcome) =>
-    operations
-      .filter((record) => record.op.op !== 'read' && record.outcome === outcome)
-      .map(({ op }) => Number(op.value) * (op.op === 'subtract' ? -1 : 1))
+    operations.filter((record) => record.op.op !== 'read' && record.outcome === outcome).map(getDelta)
   const sum = getDeltas('ok').reduce((total, delta) => total + delta, 0)
   const ranges = finalReads.length > 0 && listPossibleCounterSums(sum, getDeltas('unknown'))
   const wrong =
@@ -133,8 +182,8 @@ const explainRejectedUpdates = (checker: Checker): Checker => ({
   },
 })
 
-/** As in Maelstrom, only the final reads must be correct. An earlier read may be stale for any length of time. */
-const withFinalReads = (checker: Checker, rule: FinalReadRule, gracePeriod: Micros): Checker =>
+/** As in Maelstrom, only the final reads must be up to date. An earlier read may be stale for any length of time. */
+const withFinalReads = (checker: Checker, rules: readonly FinalReadRule[], gracePeriod: Micros): Checker =>
   explainRejectedUpdates({
     ...withVacuity(checker, (input) => whyNoFinalRead(input, gracePeriod)),
     check(input) {
@@ -142,8 +191,14 @@ const withFinalReads = (checker: Checker, rule: FinalReadRule, gracePeriod: Micr
       const operations = input.operations.filter((record) => record.op.op !== 'read' || finalReads.includes(record))
       const finding = checker.check({ ...input, operations })
       if (!finding.holds) return withUpdateTime(finding, input)
+
+      for (const rule of rules) {
+        const violation = rule(input, finalReads)
+        if (violation) return violation
+      }
+
       const why = `Every final read included all acknowledged updates. The final reads started after ${formatMicrosAsMs(gracePeriod)} without updates and faults.`
-      return rule(input, finalReads) ?? { holds: true, why }
+      return { holds: true, why }
     },
   })
 
@@ -209,10 +264,15 @@ export const adaptCheckersToRecording = (
       if (id === 'sequential') return withVacuity(checker, vacuousIfNoAckedWrites)
       // A broadcast read returns a list, in which Maelstrom accepts a value twice.
       if (id === 'all-know-in-the-end' && workload === 'broadcast')
-        return withFinalReads(checker, findLostValue, gracePeriod)
+        return withFinalReads(checker, [findUnsentValue, findLostValue], gracePeriod)
       if (id === 'all-know-in-the-end')
-        return withFinalReads(checker, (...args) => findLostValue(...args) ?? findRepeatedValue(...args), gracePeriod)
-      if (id === 'counts-add-up') return withFinalReads(checker, findImpossibleCount, gracePeriod)
+        return withFinalReads(checker, [findUnsentValue, findLostValue, findRepeatedValue], gracePeriod)
+      if (id === 'counts-add-up')
+        return withVacuity(
+          withFinalReads(checker, [findImpossibleCount, findCountOutOfRange], gracePeriod),
+          whyCountUnchanged,
+        )
+      if (id === 'answers-differ') return withVacuity(checker, whyNoSecondId)
       return checker
     })
     .map(withResponsesRequired)

@@ -1,10 +1,12 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
-import type { Checker, CheckerInput } from '../checkers/checker.ts'
+import type { Checker, CheckerFinding, CheckerInput } from '../checkers/checker.ts'
 import { commonIsolationLevels, createIsolationChecker } from '../checkers/guarantees/isolation.ts'
-import { quoteValue } from '../checkers/guarantees/responses.ts'
+import { blameResponse, quoteValue } from '../checkers/guarantees/responses.ts'
 import { runToOperationHistory } from '../checkers/history/run-history.ts'
 import { checkIsolation } from '../checkers/isolation/check.ts'
 import { impliesIsolationLevel, type IsolationLevel } from '../checkers/isolation/levels.ts'
+import { valueAsList } from '../checkers/linearizability/problem.ts'
+import { toComparablePrimitive } from '../checkers/sessions/collection-reads.ts'
 import type { Value } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world.ts'
 
@@ -34,16 +36,58 @@ function replacePlaceholders(operations: readonly OperationRecord[]) {
   }
 }
 
-const analyze = memoizeWeak((input: CheckerInput) => {
-  const { operations, remark } = replacePlaceholders(input.operations)
-  return { isolation: checkIsolation(runToOperationHistory(operations, input.protocol)), remark }
-})
+/** Returns the values that the reads returned, each with the first transaction that writes it to that key, if any. */
+function listReadValues(operations: readonly OperationRecord[], isListAppend: boolean) {
+  const writersByKey = new Map<Value, Map<Value, OperationRecord>>()
+  for (const record of operations.toReversed()) {
+    for (const [kind, key, value] of toSteps(record.op.value)) {
+      if (kind === 'r') continue
+      const writers = writersByKey.get(key) ?? new Map<Value, OperationRecord>()
+      writersByKey.set(key, writers.set(toComparablePrimitive(value), record))
+    }
+  }
 
-function whyNoTransactionPair({ operations }: CheckerInput): string | undefined {
+  return operations.flatMap((reader) =>
+    toSteps(reader.value).flatMap(([kind, key, output]) => {
+      if (kind !== 'r' || output === null) return []
+      const values = isListAppend ? valueAsList(output) : [output]
+      const writers = writersByKey.get(key)
+      return values.map((value) => ({ reader, key, value, writer: writers?.get(toComparablePrimitive(value)) }))
+    }),
+  )
+}
+
+type ReadValue = ReturnType<typeof listReadValues>[number]
+
+/** A recording has every write that was requested, so an unwritten value violates even read uncommitted. */
+function findGarbageRead(values: readonly ReadValue[]): CheckerFinding | undefined {
+  const garbage = values.find(({ reader, writer }) => !writer || writer.callId > (reader.returnId ?? Infinity))
+  if (!garbage) return undefined
+  const { reader, key, value } = garbage
+  const why = `Garbage read: ${reader.op.id} read ${quoteValue(value)} from ${String(key)}, but no transaction had written that value.`
+  return blameResponse(why, reader)
+}
+
+/** A program that stores nothing shows no anomaly at the weak levels, so it must not pass. */
+function whyUntested(operations: readonly OperationRecord[], values: readonly ReadValue[]): string | undefined {
   const kinds = operations.flatMap(({ value }) => toSteps(value).map(([kind]) => kind))
   if (kinds.every((kind) => kind === 'r')) return 'No transaction with a write has been committed.'
-  return kinds.includes('r') ? undefined : 'No transaction with a read has been committed.'
+  if (!kinds.includes('r')) return 'No transaction with a read has been committed.'
+  if (values.some(({ reader, writer }) => writer !== reader)) return undefined
+  return 'No read has returned a value that another transaction wrote, so the run does not test isolation. A program that stores nothing gets this result.'
 }
+
+const analyze = memoizeWeak((input: CheckerInput) => {
+  const { operations, remark } = replacePlaceholders(input.operations)
+  const history = runToOperationHistory(operations, input.protocol)
+  const values = listReadValues(operations, history.model === 'list-append')
+  return {
+    isolation: checkIsolation(history),
+    garbageRead: findGarbageRead(values),
+    whyVacuous: whyUntested(operations, values),
+    remark,
+  }
+})
 
 /** Creates a checker for the required level and for each common one. Only the levels that it implies are guaranteed. */
 export const createRecordedIsolationCheckers = (required: IsolationLevel): readonly Checker[] =>
@@ -51,9 +95,10 @@ export const createRecordedIsolationCheckers = (required: IsolationLevel): reado
     const checker = createIsolationChecker(level, (input) => analyze(input).isolation)
     return {
       ...checker,
-      whyVacuous: whyNoTransactionPair,
+      whyVacuous: (input) => analyze(input).whyVacuous,
       check(input) {
-        const finding = checker.check(input)
+        const anomaly = checker.check(input)
+        const finding = anomaly.holds === false ? anomaly : (analyze(input).garbageRead ?? anomaly)
         if (!impliesIsolationLevel(required, level))
           return { ...finding, isNotGuaranteed: true, why: `${finding.why} This run requires only ${required}.` }
         // A violation needs the remark only if it quotes a replaced value.
