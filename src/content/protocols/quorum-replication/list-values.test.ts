@@ -1,4 +1,12 @@
 import { describe, expect, test } from 'vitest'
+import { formatHistoryAsEdn } from '../../../core/history/edn/writer.ts'
+import { formatHistoryAsJson } from '../../../core/history/json/writer.ts'
+import { checkHistoryText } from '../../../core/history/testing/history-helpers.ts'
+import { Run } from '../../../runtime/run.ts'
+import { simulateTestRunToEnd } from '../../../runtime/testing/finished-run.ts'
+import { getHistoryForExport, runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { protocol } from './protocol.ts'
 import { healAt, cutLinkAt } from '../testing/intervention-builders.ts'
 import type { State } from './coordinator.ts'
 import { runQuorumScenario } from './testing/harness.ts'
@@ -30,5 +38,38 @@ describe('list values', () => {
   test('sequential adds lose no entries', () => {
     const sequential = adds.map((op, i) => ({ ...op, atMs: 100 * (i + 1) }))
     expect(guests('replace', sequential)).toEqual([expect.stringContaining('6 entries')])
+  })
+})
+
+describe('an item that is added twice', () => {
+  const add = (atMs: number, value: string) => ({ atMs, op: 'add', key: 'cart', value, to: 'n1' })
+  const read = { atMs: 1500, op: 'read', key: 'cart', to: 'n3' }
+  // A merged list is sorted by request id, so the add at 1,000 ms comes before the one at 300 ms.
+  const workload = [add(0, 'milk'), add(300, 'tea'), add(1000, 'milk'), read]
+  const createScenario = (lists: string) =>
+    clusterTestScenario(protocol, { knobs: { lists, readQuorum: 2, writeQuorum: 2 }, workload, endMs: 2000 })
+
+  test.each(['join', 'replace'])('violates nothing if a read returns it twice (%s)', (lists) => {
+    const { verdicts } = runScenarioHeadless(createScenario(lists), protocol)
+    const holding = verdicts.filter(({ holds }) => holds).map(({ check }) => check)
+    expect(holding).toEqual(expect.arrayContaining(['linearizable', 'sequential', 'read-your-writes']))
+  })
+
+  test('is missed by a read that returns it once', () => {
+    const scenario = clusterTestScenario(protocol, {
+      knobs: { lists: 'join', readQuorum: 1, writeQuorum: 1 },
+      workload: [add(0, 'milk'), add(1000, 'milk'), read],
+      script: ['n1', 'n2'].map((node) => cutLinkAt(500, node, 'n3')),
+      endMs: 2000,
+    })
+    const violations = runScenarioHeadless(scenario, protocol).verdicts.filter(({ holds }) => holds === false)
+    expect(violations.map(({ check }) => check)).toEqual(expect.arrayContaining(['sequential', 'read-your-writes']))
+    expect(violations.find(({ check }) => check === 'linearizable')?.why).toContain('milk had been added 2 times')
+  })
+
+  test('is no violation in the exported history', () => {
+    const history = getHistoryForExport(simulateTestRunToEnd(Run.create(createScenario('join'), protocol)), [])
+    expect(checkHistoryText(formatHistoryAsJson(history, 'cart'))).toMatchObject({ holds: true })
+    expect(checkHistoryText(formatHistoryAsEdn(history))).toMatchObject({ holds: null, holdsAs: 'multiset' })
   })
 })

@@ -290,6 +290,7 @@ export const protocol = defineProtocol(spec, machine, {
       takes: ['key', 'value'],
       defaults: { key: DEFAULT_KEY, value: null },
       semantics: 'add',
+      addModel: 'multiset',
     },
     { op: 'read', label: 'Read', by: 'client', takes: ['key'], defaults: { key: DEFAULT_KEY }, semantics: 'read' },
     {

@@ -1,7 +1,7 @@
 import { isSameList } from '../../../lib/lists.ts'
 import type { ReplicaEntry, RunStepReducer, Protocol } from '../../engine/protocol.ts'
 import type { OperationRecord } from '../../engine/world.ts'
-import { groupCallsByKey } from '../history/history.ts'
+import { isSetOrMultiset, groupCallsByKey } from '../history/history.ts'
 import type { Checker, CheckerInput } from '../checker.ts'
 import type { HistoryCall, HistoryOpKind, HistoryInitialValue, HistoryModelName } from '../history/history.ts'
 import { runToOperationHistory, inferHistoryModel } from '../history/run-history.ts'
@@ -84,7 +84,9 @@ function checkKey(
       why: `The ${key ? `key ${key}` : 'empty key'} is used as ${[...kinds].join(' and ')} in the same run. No model supports that combination.`,
     }
   }
-  const initial: HistoryInitialValue = isOnDisk ? 'any' : { value: model === 'list' || model === 'set' ? [] : null }
+  const initial: HistoryInitialValue = isOnDisk
+    ? 'any'
+    : { value: model === 'list' || isSetOrMultiset(model) ? [] : null }
   if (isOnDisk && model !== 'register' && model !== 'cas-register') {
     return {
       holds: null,

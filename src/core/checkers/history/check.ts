@@ -1,7 +1,7 @@
 import { countWithNoun } from '../../../lib/format-text.ts'
 import { lazy } from '../../../lib/memoize.ts'
 import type { Value } from '../../engine/protocol.ts'
-import type { HistoryCall, OperationHistory } from './history.ts'
+import { hasRepeatedAdd, type HistoryCall, type OperationHistory } from './history.ts'
 import { describeAmbiguousIncrement, describeInitialValueCaveats } from '../isolation/caveats.ts'
 import { checkIsolation } from '../isolation/check.ts'
 import type { IsolationResult } from '../isolation/result.ts'
@@ -132,6 +132,11 @@ function reviewViolation(history: OperationHistory, result: LazyViolation, optio
     const why = `${result.describe()} The history is linearizable if the queue does not have to be FIFO.`
     return { holds: null, why, holdsAs: 'unordered-queue' }
   }
+  // A file need not say whether an element that is added twice is kept twice.
+  if (isModelAssumed && history.model === 'set' && hasRepeatedAdd(history.calls)) {
+    const why = `${result.describe()} The history is linearizable if the object is a multiset, which keeps every copy.`
+    if (checkObjects({ ...history, model: 'multiset' }, options).holds) return { holds: null, why, holdsAs: 'multiset' }
+  }
   const blame = lazy(() => explainByMisrecordedFailure(history, result))
   const refuted = { ...result, describe: () => blame() ?? result.describe() }
   const reviewed = isInitialAssumed ? recheckGuessedInitialValue(history, refuted) : refuted
@@ -153,6 +158,7 @@ const eventualModels: Partial<Record<OperationHistory['model'], OperationHistory
 /** The data types in which only a read can reveal whether a write took effect. */
 const accumulatingModels: readonly OperationHistory['model'][] = [
   'set',
+  'multiset',
   'list',
   'counter',
   'fifo-queue',

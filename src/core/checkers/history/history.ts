@@ -12,7 +12,7 @@ export interface OperationHistory {
 }
 
 /**
- * The data types ("models") that a history can have, with the operations of each. The first ten are checked for
+ * The data types ("models") that a history can have, with the operations of each. The first eleven are checked for
  * linearizability, the next two for isolation, and the rest like the Maelstrom workload of that name.
  */
 export const opKindsByModel = {
@@ -23,6 +23,7 @@ export const opKindsByModel = {
   mutex: ['acquire', 'release'],
   list: ['read', 'append'],
   set: ['read', 'add'],
+  multiset: ['read', 'add'],
   counter: ['read', 'add'],
   'fifo-queue': ['enqueue', 'dequeue'],
   'unordered-queue': ['enqueue', 'dequeue'],
@@ -41,6 +42,9 @@ export const historyModelNames = Object.keys(opKindsByModel) as readonly History
 
 export const isLinearizabilityModel = (model: HistoryModelName): boolean =>
   historyModelNames.indexOf(model) < historyModelNames.indexOf('list-append')
+
+/** Returns true for a set, and for a multiset, which keeps every copy of an element that is added again. */
+export const isSetOrMultiset = (model: string | null): boolean => model === 'set' || model === 'multiset'
 
 export const modelIgnoresInitialValue = (model: HistoryModelName): boolean =>
   ['mutex', 'echo', 'unique-ids', 'kafka'].includes(model)
@@ -108,3 +112,9 @@ export interface FaultBand {
 
 export const groupCallsByKey = (calls: readonly HistoryCall[]): ReadonlyMap<string, readonly HistoryCall[]> =>
   groupBy(calls, ({ key }) => key)
+
+/** Returns true if a value is added to the same key twice. Only then does a multiset differ from a set. */
+export function hasRepeatedAdd(calls: readonly HistoryCall[]): boolean {
+  const adds = calls.filter(({ kind }) => kind === 'add').map(({ key, input }) => JSON.stringify([key, input]))
+  return new Set(adds).size < adds.length
+}

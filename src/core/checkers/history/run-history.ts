@@ -1,7 +1,13 @@
 import type { Protocol, Value } from '../../engine/protocol.ts'
 import type { OpSemantics } from '../../engine/protocol/op-semantics.ts'
 import type { OperationRecord } from '../../engine/world.ts'
-import type { HistoryCall, FaultBand, OperationHistory, HistoryModelName } from './history.ts'
+import {
+  hasRepeatedAdd,
+  type HistoryCall,
+  type FaultBand,
+  type OperationHistory,
+  type HistoryModelName,
+} from './history.ts'
 import { createOpKindLookup } from '../operation-predicates.ts'
 
 /**
@@ -17,7 +23,12 @@ export function runToOperationHistory(
   const checked = operations.filter((record) => kindOf(record) !== undefined)
   const calls = requestsToHistoryCalls(checked, protocol)
   const model = inferHistoryModel(calls, protocol)
-  return { model, initial: { value: ['list', 'set', 'list-append'].includes(model) ? [] : null }, calls, faults }
+  return {
+    model,
+    initial: { value: ['list', 'set', 'multiset', 'list-append'].includes(model) ? [] : null },
+    calls,
+    faults,
+  }
 }
 
 /** Converts all of a run's requests to history calls for display. Those that checkers ignore become reads. */
@@ -106,10 +117,7 @@ function createProcessNamer(): (record: OperationRecord) => string {
  * Infers a history's data type (register, list, set, …) from the operations that the protocol supports. If it supports
  * several types, the calls that were made decide.
  */
-export function inferHistoryModel(
-  calls: readonly Pick<HistoryCall, 'kind'>[],
-  { operations }: Protocol,
-): HistoryModelName {
+export function inferHistoryModel(calls: readonly HistoryCall[], { operations }: Protocol): HistoryModelName {
   const used = new Set(calls.map(({ kind }) => kind))
   const supported = new Set(
     operations.flatMap(({ semantics, of }) => (semantics && of === undefined ? [semantics] : [])),
@@ -119,6 +127,8 @@ export function inferHistoryModel(
     (kinds.some((kind) => supported.has(kind)) && !supported.has('write') && !supported.has('cas'))
   if (isModelFor('txn')) return operations.find(({ txnModel }) => txnModel)?.txnModel ?? 'rw-register'
   if (isModelFor('acquire', 'release')) return 'mutex'
+  // Without a repeated add, a multiset behaves like a set, which is faster to check.
+  if (operations.some(({ addModel }) => addModel) && hasRepeatedAdd(calls)) return 'multiset'
   if (isModelFor('add')) return 'set'
   if (isModelFor('append')) return 'list'
   return used.has('cas') ? 'cas-register' : 'register'

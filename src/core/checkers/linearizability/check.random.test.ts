@@ -162,6 +162,12 @@ const cases: readonly Case[] = [
     () => fc.oneof(readOf([null, [], [1], [2], [2, 1], [1, 3], [1, 2, 3]]), callOf('add', [1, 2, 3])),
   ],
   [
+    'multisets',
+    'multiset',
+    fc.constantFrom({ value: null }, { value: [1] }),
+    () => fc.oneof(readOf([null, [1], [2], [1, 1], [2, 1], [1, 2, 1], [1, 1, 1]]), callOf('add', [1, 1, 2])),
+  ],
+  [
     'grow-only counters',
     'counter',
     initials(0, 2),

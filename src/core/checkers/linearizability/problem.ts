@@ -1,5 +1,6 @@
 import type { Value } from '../../engine/protocol.ts'
 import {
+  isSetOrMultiset,
   isLinearizabilityModel,
   modelSupportsOpKind,
   type HistoryCall,
@@ -91,7 +92,7 @@ export function doesReadRevealState(
 ): boolean {
   if (value !== null) return true
   if (initial === 'any') return false
-  if (model === 'list' || model === 'set') return true
+  if (model === 'list' || isSetOrMultiset(model)) return true
   const initialValue = model === 'multi-register' ? (pairsToMap(initial.value).get(key) ?? null) : initial.value
   return !canNullReadMatchAny({ value: initialValue }, keysWithNullWrites.has(key))
 }

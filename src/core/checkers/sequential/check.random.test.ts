@@ -56,6 +56,7 @@ const kinds = {
   'compare and set': ['cas-register', null, [reads([null, 1, 2]), updates('write', [1, 2]), cas]],
   lists: ['list', [], [reads(lists), updates('append', [1, 2, 3])]],
   sets: ['set', [], [reads(sets), updates('add', [1, 2, 3])]],
+  multisets: ['multiset', [], [reads([[], [1], [1, 1], [2, 1], [1, 2, 1]]), updates('add', [1, 2])]],
 } as const
 
 describe.each(Object.entries(kinds))('%s', (_, [model, initial, templates]) => {

@@ -1,3 +1,4 @@
+import { isSetOrMultiset } from '../history/history.ts'
 import { getReadElements, isCollectionRead } from '../sessions/collection-reads.ts'
 import type { PrecedenceGraph } from './precedence-graph.ts'
 import type { ReadsFromRelation } from './reads-from.ts'
@@ -16,7 +17,7 @@ export function addReadsFromEdges(readsFrom: ReadsFromRelation, precedence: Prec
   const { writes, object, reads: all, writerOf } = readsFrom
   const reads: (readonly [SequentialCall, SequentialCall])[] = []
   const readersOf = new Map<SequentialCall, Map<number, SequentialCall>>()
-  for (const read of object.kind === 'set' ? [] : all) {
+  for (const read of isSetOrMultiset(object.kind) ? [] : all) {
     const isList = object.kind === 'list' && isCollectionRead(read.call)
     const value = isList ? getReadElements(read.call).at(-1) : read.call.output
     if (value === undefined || readsFrom.isInitialOnly(value))

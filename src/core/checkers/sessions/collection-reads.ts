@@ -12,18 +12,21 @@ export const isCollectionRead = ({ output }: HistoryCall): boolean => output ===
 export const getReadElements = ({ output }: HistoryCall): readonly Value[] =>
   Array.isArray(output) ? (output as readonly Value[]) : []
 
+export const countCopies = (elements: readonly Value[], value: Value): number =>
+  elements.filter((element) => isSameScalarOrList(element, value)).length
+
 /**
  * An index of the reads of one list or set. Most reads are a prefix of the longest read, so positions are computed once
  * for that read, and two prefixes are compared by length.
  */
 export class CollectionReadIndex {
-  readonly #isList: boolean
+  readonly #kind: PerKeyHistory['kind']
   readonly #longest: readonly Value[]
   readonly #indexes = new Map<Value, number>()
   readonly #prefixLengths = new Map<HistoryCall, number>()
 
   constructor({ kind, reads }: PerKeyHistory) {
-    this.#isList = kind === 'list'
+    this.#kind = kind
     this.#longest = reads
       .map(getReadElements)
       .reduce((longest, elements) => (elements.length > longest.length ? elements : longest), [])
@@ -57,8 +60,10 @@ export class CollectionReadIndex {
     const elements = getReadElements(earlier)
     if (elements.length === this.prefixLength(earlier) && elements.length <= this.prefixLength(later)) return true
     const laterElements = getReadElements(later)
+    if (this.#kind === 'multiset')
+      return elements.every((value) => countCopies(elements, value) <= countCopies(laterElements, value))
     return elements.every((value, index) =>
-      this.#isList ? isSameScalarOrList(laterElements[index], value) : this.indexOf(value, later) >= 0,
+      this.#kind === 'list' ? isSameScalarOrList(laterElements[index], value) : this.indexOf(value, later) >= 0,
     )
   }
 }

@@ -1,13 +1,13 @@
 import type { Value } from '../../engine/protocol.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import { groupCallsByKey } from '../history/history.ts'
+import { isSetOrMultiset, groupCallsByKey } from '../history/history.ts'
 import type { HistoryCall, OperationHistory, HistoryInitialValue, HistoryModelName } from '../history/history.ts'
 import { getCasArgs, canNullReadMatchAny, isReadCall, isRejectedCasOrLockCall } from '../linearizability/problem.ts'
 
 export interface PerKeyHistory {
   readonly key: string
   /** The data type of the key, or null if its operations mix types. */
-  readonly kind: 'register' | 'list' | 'set' | 'text' | null
+  readonly kind: 'register' | 'list' | 'set' | 'multiset' | 'text' | null
   readonly initial: HistoryInitialValue
   /** The updates that may have taken effect, in invocation order. */
   readonly updates: readonly HistoryCall[]
@@ -31,7 +31,7 @@ export function buildPerKeyHistory(
   const kind = inferKind(calls, history.model)
   const initial = initialOf(kind, history.initial)
   const updates = calls.filter((call) => !isReadCall(call) && !callHadNoEffect(call))
-  const isCollection = kind === 'list' || kind === 'set'
+  const isCollection = kind === 'list' || isSetOrMultiset(kind)
   const writesNull = () => updates.some((call) => getWrittenValue(call) === null)
   const isNullWildcard = isCollection ? initial === 'any' : canNullReadMatchAny(initial, writesNull())
   const isInformative = ({ outcome, output }: HistoryCall): boolean =>
@@ -57,13 +57,15 @@ function inferKind(calls: readonly HistoryCall[], model: HistoryModelName): PerK
   if (only()) return kindOfModel[model] ?? 'register'
   if (only('write', 'cas')) return 'register'
   if (only('append')) return model === 'kv' ? 'text' : 'list'
-  return only('add') ? 'set' : null
+  if (!only('add')) return null
+  return model === 'multiset' ? model : 'set'
 }
 
 const kindOfModel: Readonly<Partial<Record<HistoryModelName, PerKeyHistory['kind']>>> = {
   kv: 'text',
   list: 'list',
   set: 'set',
+  multiset: 'multiset',
 }
 
 export const getWrittenValue = (call: HistoryCall): Value => (call.kind === 'cas' ? getCasArgs(call)[1] : call.input)

@@ -2,7 +2,7 @@ import type { HistoryCall } from '../history/history.ts'
 import { valueAsText } from '../linearizability/problem.ts'
 import { getWrittenValue, type PerKeyHistory } from './per-key-history.ts'
 import { findSessionStaleReads, type StaleReadEvidence } from './stale-reads.ts'
-import { isCollectionRead, getCollectionReadIndex } from './collection-reads.ts'
+import { countCopies, getReadElements, isCollectionRead, getCollectionReadIndex } from './collection-reads.ts'
 
 /** Remembers one client's calls on one key, to detect a later read that misses one of them. */
 interface SessionTracker {
@@ -47,6 +47,7 @@ function createCollectionTrackers(object: PerKeyHistory, singleValue: SessionTra
         },
         findMissed(read) {
           if (!isCollectionRead(read)) return last.findMissed(read)
+          if (object.kind === 'multiset') return findMissingCopy(writes, read)
           if (maxIndex < reads.prefixLength(read)) return undefined
           return writes.find((write) => reads.indexOf(getWrittenValue(write), read) < 0)
         },
@@ -61,6 +62,12 @@ function createCollectionTrackers(object: PerKeyHistory, singleValue: SessionTra
       }
     },
   }
+}
+
+/** Returns the latest add of a value that `read` has fewer copies of than `adds` added. */
+function findMissingCopy(adds: readonly HistoryCall[], read: HistoryCall): HistoryCall | undefined {
+  const added = adds.map(getWrittenValue)
+  return adds.findLast(({ input }) => countCopies(getReadElements(read), input) < countCopies(added, input))
 }
 
 /** Creates a tracker that detects when a read lacks data that the same client's previous read returned. */

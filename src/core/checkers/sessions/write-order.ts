@@ -1,5 +1,5 @@
 import type { Value } from '../../engine/protocol.ts'
-import type { HistoryCall } from '../history/history.ts'
+import { isSetOrMultiset, type HistoryCall } from '../history/history.ts'
 import type { ConsistencyViolation } from '../history/result.ts'
 import { getWrittenValue, type PerKeyHistory } from './per-key-history.ts'
 import { getReadElements, isCollectionRead, toComparablePrimitive, getCollectionReadIndex } from './collection-reads.ts'
@@ -33,7 +33,7 @@ export function findWriteOrderViolation(
   { required, check }: OrderingRule,
 ): ConsistencyViolation | undefined {
   const isList = object.kind === 'list'
-  if (!isList && object.kind !== 'set') return undefined
+  if (!isList && !isSetOrMultiset(object.kind)) return undefined
   const writers = mapValuesToUniqueWriter(object)
   const reads = getCollectionReadIndex(object)
   const predecessors = required(object, reads)

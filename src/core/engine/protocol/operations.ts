@@ -15,6 +15,8 @@ export interface ProtocolOperationSpec extends SettingDependent {
   readonly semantics?: OpSemantics
   /** Set if the steps of a `txn` append to lists. By default they write registers. */
   readonly txnModel?: 'list-append'
+  /** Set if `add` keeps every copy of a value, in any order. By default it adds to a set. */
+  readonly addModel?: 'multiset'
   /** The data type acted on, if a key can name several (set x, register x). Omit for the type that `read` uses. */
   readonly of?: string
   /** The operation removes a value that was added under the same key, so that value does not count as lost. */

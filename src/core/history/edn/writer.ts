@@ -167,6 +167,7 @@ function getInitialWrites({ model, initial, calls }: OperationHistory): readonly
       case 'list':
         return inputs('append', valueAsList(initial.value))
       case 'set':
+      case 'multiset':
         return inputs('add', valueAsList(initial.value))
       case 'fifo-queue':
       case 'unordered-queue':

@@ -1,4 +1,5 @@
 import {
+  isSetOrMultiset,
   opKindsByModel,
   type HistoryOpKind,
   type HistoryInitialValue,
@@ -32,6 +33,7 @@ export const modelTraits: Readonly<Record<HistoryModelName, ModelTraits>> = {
   mutex: { initial: { value: null }, evidence: 'the history has acquire and release operations' },
   list: { initial: { value: [] }, evidence: 'the history has append operations' },
   set: { initial: { value: [] }, evidence: 'reads return lists of the added elements' },
+  multiset: { initial: { value: [] }, evidence: 'a read returns an element as often as it was added' },
   counter: { initial: { value: 0 }, evidence: 'the history has numeric add operations, and reads return a number' },
   'fifo-queue': { initial: { value: [] }, evidence: 'the history has enqueue and dequeue operations' },
   'unordered-queue': { initial: { value: [] }, evidence: 'the history has enqueue and dequeue operations' },
@@ -128,7 +130,7 @@ export function getOpKindInModel({ kind }: ClassifiedHistoryOp, model: HistoryMo
 }
 
 export const isSetModel = (model: HistoryModelName): boolean =>
-  model === 'set' || model === 'g-set' || model === 'broadcast'
+  isSetOrMultiset(model) || model === 'g-set' || model === 'broadcast'
 
 /** Returns error text if an operation's value does not fit the data type, such as a string in a counter. */
 export function findValueTypeError(

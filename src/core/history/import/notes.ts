@@ -64,7 +64,7 @@ const hasReadStep = (steps: Value): boolean =>
   Array.isArray(steps) && steps.some((step: readonly Value[]) => step[0] === 'read' || step[0] === 'select')
 
 function uncheckedNilReads({ model, initial, calls }: OperationHistory): readonly HistoryCall[] {
-  const hasWildcards = initial === 'any' ? ['kv', 'list', 'set'] : []
+  const hasWildcards = initial === 'any' ? ['kv', 'list', 'set', 'multiset'] : []
   if (!['register', 'cas-register', 'multi-register', 'counter', ...hasWildcards].includes(model)) return []
   if (model !== 'multi-register' && !canNullReadMatchAny(initial, false)) return []
   const objects = groupBy(calls, ({ key }) => (model === 'multi-register' ? '' : key))

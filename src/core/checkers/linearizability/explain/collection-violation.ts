@@ -1,5 +1,5 @@
 import type { Value } from '../../../engine/protocol.ts'
-import type { HistoryCall } from '../../history/history.ts'
+import { isSetOrMultiset, type HistoryCall } from '../../history/history.ts'
 import {
   findDuplicateElement,
   valueAsList,
@@ -35,6 +35,7 @@ export function explainCollectionViolation(context: NonLinearizableContext): str
   return (
     explainOverwritten(context, seen) ??
     explainMissing(prefix, culprit, seen) ??
+    explainMissingCopy(prefix, culprit, seen) ??
     explainReordered(prefix, seen) ??
     explainIncompatibleRead(context, seen)
   )
@@ -92,8 +93,21 @@ function explainMissing(prefix: LinearizabilityProblem, culprit: HistoryCall, se
   return `the result is missing ${describeCallWithoutKey(lost)}, which had completed ${describeCompletionTime(lost)}, ${since}`
 }
 
+function explainMissingCopy(
+  prefix: LinearizabilityProblem,
+  culprit: HistoryCall,
+  seen: readonly Value[],
+): string | null {
+  if (prefix.model !== 'multiset') return null
+
+  const countAdds = (piece: Value) => findWriters(prefix, piece).filter(({ end }) => end < culprit.start).length
+  const missing = seen.find((piece) => countOf(seen, piece) < countAdds(piece))
+  if (missing === undefined) return null
+  return `${abbreviateValue(missing)} had been added ${formatTimes(countAdds(missing))} before that read started`
+}
+
 function explainReordered(prefix: LinearizabilityProblem, seen: readonly Value[]): string | null {
-  if (prefix.model === 'set') return null
+  if (isSetOrMultiset(prefix.model)) return null
   for (const [i, piece] of seen.entries()) {
     const [writer, ...more] = findWriters(prefix, piece)
     if (writer === undefined || more.length > 0) continue
@@ -119,10 +133,9 @@ function explainIncompatibleRead(
     if (bases.length + otherBases.length > 2 || bases[0] !== otherBases[0]) continue
     const response = `${describeCallWithoutKey(other)} returned ${abbreviateValue(other.output)} ${describeCompletionTime(other)}`
     const [shorter, longer] = otherSeen.length < seen.length ? [otherSeen, seen] : [seen, otherSeen]
-    const isCompatible =
-      prefix.model === 'set'
-        ? shorter.every((piece) => longer.some((item) => isSameCallValue(item, piece)))
-        : shorter.every((piece, i) => isSameCallValue(piece, longer[i] as Value))
+    const isCompatible = isSetOrMultiset(prefix.model)
+      ? shorter.every((piece) => countOf(shorter, piece) <= countOf(longer, piece))
+      : shorter.every((piece, i) => isSameCallValue(piece, longer[i] as Value))
     if (!isCompatible) return `${response}, and neither result is an extension of the other`
     if (otherSeen.length > seen.length && other.end < culprit.start)
       return `${response}, before that read started, and elements are never removed`
@@ -164,6 +177,6 @@ const findBaseWrites = (problem: LinearizabilityProblem, pieces: readonly Value[
 const countOf = (pieces: readonly Value[], piece: Value): number =>
   pieces.filter((item) => isSameCallValue(item, piece)).length
 
-const pastVerb = ({ model }: LinearizabilityProblem): string => (model === 'set' ? 'added' : 'appended')
+const pastVerb = ({ model }: LinearizabilityProblem): string => (isSetOrMultiset(model) ? 'added' : 'appended')
 
 const formatTimes = (count: number): string => (count === 1 ? 'once' : `${count} times`)

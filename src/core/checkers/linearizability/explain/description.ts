@@ -23,6 +23,7 @@ const explainers: Partial<Record<HistoryModelName, (context: NonLinearizableCont
   kv: explainCollectionViolation,
   list: explainCollectionViolation,
   set: explainCollectionViolation,
+  multiset: explainCollectionViolation,
   counter: explainCounterViolation,
   mutex: explainMutexViolation,
   'fifo-queue': explainQueueViolation,

@@ -40,6 +40,7 @@ export function applyCallToState(model: LinearizabilityProblem['model'], state: 
       return model === 'kv' ? `${valueAsText(state)}${valueAsText(call.input)}` : [...valueAsList(state), call.input]
     case 'add':
       if (model === 'counter') return state === null ? null : valueAsNumber(state) + valueAsNumber(call.input)
+      if (model === 'multiset') return [...valueAsList(state), call.input]
       return [...valueAsList(state).filter((item) => item !== call.input), call.input]
     case 'acquire':
     case 'release':
@@ -117,6 +118,7 @@ function matchesState(model: LinearizabilityProblem['model'], state: Value, outp
     case 'kv':
       return valueAsText(state) === valueAsText(output)
     case 'set':
+    case 'multiset':
       return toJson(valueAsList(state).map(toJson).sort()) === toJson(valueAsList(output).map(toJson).sort())
     case 'list':
       if (output !== null && !Array.isArray(output)) return toJson(valueAsList(state).at(-1) ?? null) === toJson(output)

@@ -17,6 +17,7 @@ const factories: Partial<Record<HistoryModelName, (problem: LinearizabilityProbl
   mutex: createMutexModel,
   list: createListModel,
   set: createSetModel,
+  multiset: createSetModel,
   counter: createCounterModel,
   'fifo-queue': createQueueModel,
   'unordered-queue': createQueueModel,

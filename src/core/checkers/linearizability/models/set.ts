@@ -11,11 +11,26 @@ const ADD = 2
 /** The state of a set that is not a subset of any read's result. Sets only grow, so the state never changes again. */
 const UNOBSERVED = 0
 
+/** Creates the model of a set or a multiset. A multiset is a set in which the copies of an element are numbered. */
 export function createSetModel(problem: LinearizabilityProblem): SequentialModel {
-  const { initial, calls } = problem
+  const { model, initial, calls } = problem
   const values = new ValueInterner()
-  const toIds = (value: Value): ReadonlySet<number> =>
-    new Set(valueAsList(value).map((element) => values.idOf(element)))
+  const copies = new ValueInterner()
+
+  /** Returns the id that `element` gets when it is added to `set`. */
+  function getCopyId(set: ReadonlySet<number>, element: number): number {
+    if (model === 'set') return element
+    let copy = 0
+    while (set.has(copies.idOf([element, copy]))) copy++
+    return copies.idOf([element, copy])
+  }
+
+  function toIds(value: Value): ReadonlySet<number> {
+    const ids = new Set<number>()
+    for (const element of valueAsList(value)) ids.add(getCopyId(ids, values.idOf(element)))
+    return ids
+  }
+
   const seen = calls
     .filter((call) => isReadCall(call) && doesReadRevealState(problem, call.output))
     .map(({ output }) => toIds(output))
@@ -35,18 +50,20 @@ export function createSetModel(problem: LinearizabilityProblem): SequentialModel
       if (!isReadCall(call)) return ops.idOf(ADD, values.idOf(call.input))
       if (!doesReadRevealState(problem, call.output)) return ops.idOf(READ_ANY)
       const ids = toIds(call.output)
-      // No state explains a read that returns an element twice.
+      // No state of a set explains a read that returns an element twice.
       return ops.idOf(READ, ids.size < valueAsList(call.output).length ? UNOBSERVED : stateOf(ids))
     },
     pendingOp(call) {
       const id = values.idOf(call.input)
-      return isReadCall(call) || !seen.some((read) => read.has(id)) ? NO_EFFECT_MODEL_OP_ID : ops.idOf(ADD, id)
+      const firstCopy = getCopyId(new Set(), id)
+      return isReadCall(call) || !seen.some((read) => read.has(firstCopy)) ? NO_EFFECT_MODEL_OP_ID : ops.idOf(ADD, id)
     },
     step: memoizeModelStep((state, op) => {
       const operand = ops.arg1[op] as number
       if (ops.kinds[op] === READ) return state === operand && state !== UNOBSERVED ? state : ILLEGAL_MODEL_STATE
-      if (ops.kinds[op] === READ_ANY || state === UNOBSERVED || setAt(state).has(operand)) return state
-      return stateOf(new Set([...setAt(state), operand]))
+      if (ops.kinds[op] === READ_ANY || state === UNOBSERVED) return state
+      const id = getCopyId(setAt(state), operand)
+      return setAt(state).has(id) ? state : stateOf(new Set([...setAt(state), id]))
     }),
     isReadOnly: (op) => ops.kinds[op] !== ADD,
     mayEnable: (state, op) =>

@@ -102,6 +102,7 @@ function getInitialStates({ model, initial }: BruteForceModelSpec): readonly Val
     case 'unordered-queue':
     case 'list':
     case 'set':
+    case 'multiset':
       return isAny ? lists : [initialValue ?? []]
     case 'counter':
       return isAny ? Array.from({ length: 30 }, (_, i) => i - 15) : [initialValue ?? 0]
@@ -159,6 +160,13 @@ export function applyCallIfLegal(
       if (initial === 'any' && output === null) return state
       if (Array.isArray(output) && new Set(output).size < output.length) return undefined
       return isEqual(toSortedSet(list), toSortedSet((output ?? []) as readonly Value[])) ? state : undefined
+    case 'multiset add':
+      return [...list, input]
+    case 'multiset read':
+      if (initial === 'any' && output === null) return state
+      return isEqual(list.map(String).sort(), ((output ?? []) as readonly Value[]).map(String).sort())
+        ? state
+        : undefined
     case 'counter add':
       return Number(state) + Number(input)
     case 'counter read':
