@@ -1,6 +1,6 @@
 import { groupBy } from '../../../lib/lists.ts'
 import { findShortestPath } from '../order-search.ts'
-import type { TxnScheduleOperation } from './notation.ts'
+import { getVersionNumber, type TxnScheduleOperation } from './notation.ts'
 
 /** An operation of the schedule, or a commit that the schedule implies. */
 export interface TxnScheduleStep extends TxnScheduleOperation {
@@ -43,8 +43,10 @@ export function findReadsFrom(
   steps: TxnScheduleSteps,
 ): { read: TxnScheduleStep; write: TxnScheduleStep | undefined }[] {
   const ends = getCommitOrAbortByTxn(steps)
-  const isVisible = (write: TxnScheduleStep, { item, time }: TxnScheduleStep) => {
+  const isVisible = (write: TxnScheduleStep, read: TxnScheduleStep) => {
+    const { item, time } = read
     if (write.action !== 'w' || write.item !== item || write.time > time) return false
+    if (read.version !== undefined) return getVersionNumber(write) === getVersionNumber(read)
     const end = ends.get(write.txn)
     return end?.action !== 'a' || end.time > time
   }

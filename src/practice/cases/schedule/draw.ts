@@ -141,6 +141,15 @@ function drawPrecedenceGraph({ steps, edges, cycle }: TxnScheduleAnalysis, left:
   return { shapes, right: left + 2 * (radius + nodeRadius) + 2, bottom }
 }
 
+const getMultiversionVerdicts = ({ fields }: TxnScheduleSolution) =>
+  [
+    ['Conflict-serializable', fields.conflictSerializable],
+    ['One-copy serializable', fields.viewSerializable],
+    ['Recoverable', fields.recoverable],
+    ['Cascadeless', fields.cascadeless],
+    ['Snapshot isolation', fields.snapshotIsolation?.allowed ?? null],
+  ] as const
+
 const getVerdicts = ({ fields }: TxnScheduleSolution) =>
   [
     ['Conflict-serializable', fields.conflictSerializable],
@@ -205,7 +214,8 @@ export function drawTxnSchedule(
   if (!solution) return { width: isScreen ? fullWidth : width, height, shapes }
   const graph = solution.evidence && drawPrecedenceGraph(solution.evidence, left, top)
   const verdictsTop = (graph?.bottom ?? top) + 10
-  const verdicts = drawVerdictLines(display.hidesVerdicts ? [] : getVerdicts(solution), left, verdictsTop)
+  const properties = solution.fields.multiversion ? getMultiversionVerdicts(solution) : getVerdicts(solution)
+  const verdicts = drawVerdictLines(display.hidesVerdicts ? [] : properties, left, verdictsTop)
   return {
     width: Math.max(fullWidth, graph?.right ?? 0),
     height: Math.max(height, verdictsTop + verdicts.length * VERDICT_LINE_HEIGHT_PT + 4),

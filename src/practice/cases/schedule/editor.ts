@@ -17,6 +17,7 @@ import {
   formatOperationWithValue,
   formatScheduleTimestamps,
   getScheduleTxns,
+  isMultiversionSchedule,
   lockConventions,
   type TxnScheduleCase,
   type TxnScheduleOperation,
@@ -151,6 +152,7 @@ function applyAction(
   if (!change) return {}
   if (schedule.asksInterleavings) return { message: 'Edit the transactions as text.' }
   if (schedule.withLocks) return { message: 'The figure does not show your locks, so edit this schedule as text.' }
+  if (isMultiversionSchedule(schedule.operations)) return { message: 'Edit a schedule with versions as text.' }
   const { operations, selected = -1 } = change
   const after = formatLines({ operations, timestamps: updateTimestamps(schedule, operations) })
   const { name = '', labeledLines = [] } = schedule
@@ -172,11 +174,15 @@ function getControls(
   const items = new Set([...operations.map(({ item }) => item).filter((item) => item !== ''), 'x', 'y', 'z'])
   const options = [...items].map((value) => ({ value, label: value }))
   const names = schedules?.map((schedule) => ({ value: schedule.name, label: schedule.name }))
+  const showControls = names ? [{ id: 'show', label: 'Schedule', options: names, value: name }] : []
+  const runControl = { id: 'run', label: 'Protocol for the run', options: RUN_MODES, value: getRunMode(view) }
+  if (isMultiversionSchedule(operations)) return [...showControls, runControl]
+
   return [
-    ...(names ? [{ id: 'show', label: 'Schedule', options: names, value: name }] : []),
+    ...showControls,
     { id: 'add-txn', label: 'Add transaction' },
     lockControl,
-    { id: 'run', label: 'Protocol for the run', options: RUN_MODES, value: getRunMode(view) },
+    runControl,
     ...(selected ? [{ id: 'action', label: 'Operation', options: ACTIONS, value: selected.action }] : []),
     ...(selected?.item ? [{ id: 'item', label: 'Item', options, value: selected.item }] : []),
   ]
@@ -201,6 +207,7 @@ export const caseEditor: WorksheetEditor<TxnScheduleCase> = {
     ['T1: read(x)', 'the same as r1(x)'],
     ['U: read(x)', 'a read by the transaction U, also rU(x)'],
     ['sl1(x) xl1(x) u1(x)', 'a shared lock, an exclusive lock and an unlock'],
+    ['w1(x1) r2(x0)', 'versions: T1 writes its version of x, then T2 reads the initial one'],
     ['S1: r1(x) c1', 'names one of several schedules'],
     ['interleavings', 'asks for all interleavings of lines such as T1: r(x) w(y)'],
     ['timestamps T1=20 T2=10', 'for timestamp ordering (default: by first operation)'],
@@ -211,7 +218,7 @@ export const caseEditor: WorksheetEditor<TxnScheduleCase> = {
     'Drag an operation to reorder it',
     'Select an operation to change it',
   ],
-  isTextOnly: ({ asksInterleavings = false }) => asksInterleavings,
+  isTextOnly: ({ asksInterleavings = false, operations }) => asksInterleavings || isMultiversionSchedule(operations),
   getControls,
   applyAction,
   toScenario({ operations, asksInterleavings, locks = 'upgrade' }, _solution, view) {

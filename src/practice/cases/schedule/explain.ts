@@ -3,7 +3,9 @@ import { MAX_LISTED_SOLUTIONS } from '../case-kind.ts'
 import { toVerdictAnswer } from '../verdicts.ts'
 import { getScheduleOperationIds } from './draw.ts'
 import { explainTwoPhaseLocking } from './explain-locking.ts'
-import { formatScheduleOperation, formatTxnName, type TxnScheduleCase } from './notation.ts'
+import { explainMultiversionSerializability } from './explain-versions.ts'
+import { explainVersionNotation } from './versions.ts'
+import { formatScheduleOperation, formatTxnName, isMultiversionSchedule, type TxnScheduleCase } from './notation.ts'
 import { describeScheduleConflict, describeScheduleStep, formatTxnOrder, formatTxnPath } from './descriptions.ts'
 import { SCHEDULE_SOLVER_LIMITS, type TxnScheduleAnalysis, type TxnScheduleSolution } from './solve.ts'
 import {
@@ -136,7 +138,9 @@ function explainRecovery(evidence: TxnScheduleAnalysis): WorksheetAnswerSection 
     answers: [
       toVerdictAnswer('recoverable', unrecoverableReads.length === 0, explainRecoverable),
       toVerdictAnswer('cascadeless', dirtyReads.length === 0, explainCascadeless),
-      toVerdictAnswer('a strict schedule', earlyAccesses.length === 0, explainStrict),
+      ...(isMultiversionSchedule(steps)
+        ? []
+        : [toVerdictAnswer('a strict schedule', earlyAccesses.length === 0, explainStrict)]),
     ],
   }
 }
@@ -144,7 +148,7 @@ function explainRecovery(evidence: TxnScheduleAnalysis): WorksheetAnswerSection 
 function explainAssumptions({ operations }: TxnScheduleCase, { steps }: TxnScheduleAnalysis): WorksheetAnswerSection[] {
   const ends = getCommitOrAbortByTxn(steps)
   const active = [...new Set(steps.map(({ txn }) => txn))].filter((txn) => !ends.has(txn))
-  const answers: WorksheetAnswer[] = []
+  const answers = explainVersionNotation(operations)
   if (hasImplicitTxnCommits(operations))
     answers.push({
       statement: 'Each transaction commits right after its last operation',
@@ -160,7 +164,7 @@ function explainAssumptions({ operations }: TxnScheduleCase, { steps }: TxnSched
   if (operations.some(({ value }) => value))
     answers.push({
       statement: 'The values in the schedule are not checked',
-      reason: 'The answers assume that each read sees the latest earlier write of its item that has not been aborted.',
+      reason: `The answers assume that each read sees ${isMultiversionSchedule(operations) ? 'the version that it names' : 'the latest earlier write of its item that has not been aborted'}.`,
     })
   return answers.length > 0 ? [{ title: 'Assumptions', answers }] : []
 }
@@ -248,9 +252,21 @@ export function explainTxnSchedule(
     const reason = `The solver gave up, because the schedule has more than ${SCHEDULE_SOLVER_LIMITS.operations} operations or ${SCHEDULE_SOLVER_LIMITS.txns} transactions.`
     return [{ title: 'Serializability', answers: [{ statement: 'Undecided', verdict: 'undecided', reason }] }]
   }
-  return [
+
+  const introduction = [
     ...explainOperation(evidence, getScheduleOperationIds(schedule.operations).indexOf(view['selected'] ?? '') + 1),
     ...explainAssumptions(schedule, evidence),
+  ]
+  if (solution.fields.multiversion)
+    return [
+      ...introduction,
+      explainMultiversionSerializability(solution, evidence),
+      explainRecovery(evidence),
+      { title: 'Snapshot isolation', answers: [explainSnapshotIsolation(evidence)] },
+    ]
+
+  return [
+    ...introduction,
     explainSerializability(solution, evidence),
     explainRecovery(evidence),
     { title: 'Two-phase locking (2PL)', answers: explainTwoPhaseLocking(schedule, evidence) },

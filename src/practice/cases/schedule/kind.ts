@@ -6,6 +6,7 @@ import { solveInterleavings, type InterleavingSolution } from './interleavings.t
 import { serializeTxnSchedule, toSingleSchedule, type NamedSchedule, type TxnScheduleCase } from './notation.ts'
 import { parseTxnSchedule } from './parse.ts'
 import { solveTxnSchedule, type TxnScheduleSolution } from './solve.ts'
+import { explainVersionNotation } from './versions.ts'
 import { explainWrittenLocks, judgeWrittenLocks, type WrittenLockFields } from './written-locks.ts'
 
 type ScheduleFields = TxnScheduleSolution['fields'] & { readonly writtenLocks?: WrittenLockFields }
@@ -57,8 +58,11 @@ const compareSchedules = (schedules: readonly NamedFields[], shown = ''): Worksh
     },
   ],
   table: [
-    ['', ...schedules.map(({ name }) => name)],
-    ...COMPARED_PROPERTIES.map(([label, field]) => [label, ...schedules.map((one) => formatVerdict(one[field]))]),
+    ['', ...schedules.map(({ name, multiversion }) => (multiversion ? `${name} (multiversion)` : name))],
+    ...COMPARED_PROPERTIES.map(([label, field]) => [
+      label,
+      ...schedules.map((one) => (one.multiversion && field === 'strict' ? '–' : formatVerdict(one[field]))),
+    ]),
   ],
 })
 
@@ -70,7 +74,14 @@ export const caseKind: WorksheetCaseKind<TxnScheduleCase, Solution | Interleavin
   print: serializeTxnSchedule,
   solve: (parsed) => (parsed.asksInterleavings ? solveInterleavings(parsed) : solve(parsed)),
   explain(parsed, solution, view) {
-    if (isAboutInterleavings(solution)) return explainInterleavings(parsed, solution)
+    if (isAboutInterleavings(solution)) {
+      const answers = explainVersionNotation(parsed.operations)
+      return [
+        ...(answers.length > 0 ? [{ title: 'Notation', answers }] : []),
+        ...explainInterleavings(parsed, solution),
+      ]
+    }
+
     const sections = explainTxnSchedule(getShown(parsed), solution, view)
     const { schedules } = solution.fields
     const added = [

@@ -14,6 +14,8 @@ export interface TxnScheduleOperation {
   readonly txn: number
   /** Empty for a commit or an abort. */
   readonly item: string
+  /** In multiversion notation, the text after the item, such as `0` or `_1`. A write may leave it empty. */
+  readonly version?: string
   /** A value that was written after the item. It has no effect on the answers. */
   readonly value?: string
   readonly line: number
@@ -64,12 +66,23 @@ export const formatTxnSubscript = (txn: number): string => (txn < 0 ? (LETTERS.a
 
 export const formatTxnName = (txn: number): string => (txn < 0 ? formatTxnSubscript(txn) : `T${txn}`)
 
-export const formatScheduleOperation = ({ action, txn, item }: WrittenOperation): string =>
-  action + formatTxnSubscript(txn) + (item === '' ? '' : `(${item})`)
+export const formatScheduleOperation = ({ action, txn, item, version = '' }: WrittenOperation): string =>
+  action + formatTxnSubscript(txn) + (item === '' ? '' : `(${item}${version})`)
 
 /** Formats an operation with its value, if it has one: `w1(x,5)`. */
 export const formatOperationWithValue = (operation: WrittenOperation): string =>
-  formatScheduleOperation(operation.value ? { ...operation, item: `${operation.item},${operation.value}` } : operation)
+  operation.value
+    ? `${formatScheduleOperation(operation).slice(0, -1)},${operation.value})`
+    : formatScheduleOperation(operation)
+
+export const isMultiversionSchedule = (operations: readonly TxnScheduleOperation[]): boolean =>
+  operations.some(({ version }) => version !== undefined)
+
+/** Returns the number of the version that an operation reads or writes. By default, a write has its transaction's. */
+export function getVersionNumber({ txn, version }: TxnScheduleOperation): number | undefined {
+  if (version === undefined) return undefined
+  return version === '' ? txn : Number(version.replace('_', ''))
+}
 
 export const getScheduleTxns = (operations: readonly TxnScheduleOperation[]): number[] =>
   [...new Set(operations.map(({ txn }) => txn))].toSorted((a, b) => a - b)

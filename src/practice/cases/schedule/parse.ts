@@ -20,6 +20,7 @@ import {
   type WrittenOperation,
 } from './notation.ts'
 import { readOperationLine, type OperationLine } from './operation-line.ts'
+import { readVersions } from './versions.ts'
 
 const MAX_SCHEDULES = 12
 const MAX_OPERATIONS_WITH_LOCKS = 300
@@ -150,6 +151,9 @@ function findShownSchedule<Schedule extends NamedSchedule>(
   throw new NotationError(setting.line.number, 'unknown-name', `There is no schedule ${setting.item}.`, remedy)
 }
 
+/** Locks name their items as they are written, so a schedule with locks has no versions. */
+const readAccesses = ({ operations, withLocks }: NamedSchedule) => (withLocks ? operations : readVersions(operations))
+
 export function parseTxnSchedule({ kindLine, lines }: NotationSource): TxnScheduleCase {
   const settings: (readonly [NotationLine, string])[] = []
   const isQuestion = ({ text }: NotationLine) => /^(?:all )?interleavings$/i.test(text)
@@ -194,11 +198,11 @@ export function parseTxnSchedule({ kindLine, lines }: NotationSource): TxnSchedu
   const ownLines = [...shown.lines, ...definitions]
   const isLabeled = ownLines.some(({ name, hasTxnLabel }) => name !== undefined || hasTxnLabel)
   return {
-    operations: shown.operations,
+    operations: readAccesses(shown),
     ...(shown.withLocks && { withLocks: shown.withLocks }),
     ...(shown.name !== '' && { name: shown.name }),
     ...(schedules.length > 1 && {
-      schedules: schedules.map(({ name, operations, withLocks }) => ({ name, operations, withLocks })),
+      schedules: schedules.map((one) => ({ name: one.name, operations: readAccesses(one), withLocks: one.withLocks })),
     }),
     ...(isLabeled && { labeledLines: ownLines.map(({ number }) => number) }),
     timestamps: readTimestamps(settings, getScheduleTxns(schedules.flatMap(({ operations }) => operations))),

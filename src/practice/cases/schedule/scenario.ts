@@ -1,4 +1,5 @@
 import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { omit } from '../../../lib/omit.ts'
 import { formatScheduleOperation, formatTxnName, getScheduleTxns, type TxnScheduleOperation } from './notation.ts'
 import { getCommitOrAbortByTxn, toTxnScheduleSteps, type TxnScheduleSteps } from './conflicts.ts'
 
@@ -9,9 +10,9 @@ const MAX_RUN_STEPS = 60
 const MAX_RUN_TXNS = 8
 const STATEMENTS = { r: 'read', w: 'write', c: 'commit', a: 'abort' } as const
 
-/** Returns the steps, with a commit at the end for each transaction that is still active. */
+/** Returns the steps, with a commit at the end for each active transaction. The protocol chooses the versions. */
 function toCompleteSteps(operations: readonly TxnScheduleOperation[]): TxnScheduleSteps {
-  const steps = toTxnScheduleSteps(operations)
+  const steps = toTxnScheduleSteps(operations.map((operation) => omit(operation, 'version')))
   const ends = getCommitOrAbortByTxn(steps)
   const commits = getScheduleTxns(operations)
     .filter((txn) => !ends.has(txn))

@@ -7,7 +7,7 @@ import {
   runLockManager,
   type TwoPhaseLockingVariant,
 } from './two-phase-locking.ts'
-import { formatTxnName, getScheduleTxns, type TxnScheduleCase } from './notation.ts'
+import { formatTxnName, getScheduleTxns, isMultiversionSchedule, type TxnScheduleCase } from './notation.ts'
 import {
   findReadsFrom,
   findScheduleConflicts,
@@ -21,6 +21,7 @@ import {
   type TxnScheduleStep,
   type TxnScheduleSteps,
 } from './conflicts.ts'
+import { findUnserializableRead, findVersionDependencies } from './version-dependencies.ts'
 
 const ALWAYS_DECIDED_TXNS = 6
 export const SCHEDULE_SOLVER_LIMITS = { operations: 300, txns: 40 }
@@ -33,6 +34,8 @@ interface TimestampOrderingResult {
 
 interface ScheduleFields {
   readonly transactions: readonly string[]
+  /** Set if the items have versions. `strict`, `twoPhaseLocking` and `timestampOrdering` are then null. */
+  readonly multiversion?: true
   readonly edges: readonly (readonly string[])[] | null
   readonly conflictSerializable: boolean | null
   readonly serialOrders: TruncatedList<readonly string[]> | null
@@ -72,7 +75,9 @@ function searchSerialOrders(
     ).values(),
   ]
   const beforeFinalWrites = writes.flatMap((group) => group.map(({ txn }) => ({ from: txn, to: group.at(-1)?.txn })))
-  const constraints = (isView ? beforeFinalWrites : edges).filter(({ from, to }) => from !== to)
+  // With versions, no write is final, because every version stays readable.
+  const viewConstraints = isMultiversionSchedule(steps) ? [] : beforeFinalWrites
+  const constraints = (isView ? viewConstraints : edges).filter(({ from, to }) => from !== to)
   const found = searchValidOrders(
     {
       items: [...txns.keys()],
@@ -162,21 +167,31 @@ function runSnapshotIsolation(steps: TxnScheduleSteps) {
   return { failedCommits: failedCommits.toSorted((a, b) => a.txn - b.txn), differentReads }
 }
 
+function analyzeSerializability(steps: TxnScheduleSteps) {
+  const kept = withoutAbortedTxns(steps)
+  const isMultiversion = isMultiversionSchedule(steps)
+  const edges = toPrecedenceEdges(isMultiversion ? findVersionDependencies(steps) : findScheduleConflicts(kept))
+  const { order, cycle } = sortTxnsTopologically(getScheduleTxns(kept), edges)
+  const unserializableRead = isMultiversion ? findUnserializableRead(steps) : undefined
+
+  const graph = { edges, order, cycle, unserializableRead }
+  const none: TruncatedList<readonly number[]> = { count: 0, list: [] }
+  if (unserializableRead) return { ...graph, serialOrders: none, viewOrders: none }
+  if (cycle.length > 0) return { ...graph, serialOrders: none, viewOrders: searchSerialOrders(kept, edges, 'view') }
+  return {
+    ...graph,
+    serialOrders: searchSerialOrders(kept, edges, 'conflict'),
+    viewOrders: { count: 1, list: [order] },
+  }
+}
+
 export function analyzeSchedule(schedule: TxnScheduleCase) {
   const steps = toTxnScheduleSteps(schedule.operations)
-  const kept = withoutAbortedTxns(steps)
   const conflicts = findScheduleConflicts(steps)
-  const edges = toPrecedenceEdges(findScheduleConflicts(kept))
-  const { order, cycle } = sortTxnsTopologically(getScheduleTxns(kept), edges)
   const lockSteps = markReadsForUpdate(steps, schedule.locks)
-  const isAcyclic = cycle.length === 0
   return {
     steps,
-    edges,
-    order,
-    cycle,
-    serialOrders: isAcyclic ? searchSerialOrders(kept, edges, 'conflict') : { count: 0, list: [] },
-    viewOrders: isAcyclic ? { count: 1, list: [order] } : searchSerialOrders(kept, edges, 'view'),
+    ...analyzeSerializability(steps),
     ...findRecoveryViolations(steps, conflicts),
     locks: {
       basic: placeTwoPhaseLocks(lockSteps, 'basic'),
@@ -204,7 +219,7 @@ export function solveTxnSchedule(schedule: TxnScheduleCase): TxnScheduleSolution
   const fields: ScheduleFields = {
     transactions: txns.map(formatTxnName),
     edges: decide(({ edges }) => edges.map(({ from, to }) => [from, to].map(formatTxnName))),
-    conflictSerializable: decide(({ cycle }) => cycle.length === 0),
+    conflictSerializable: decide(({ cycle, unserializableRead }) => cycle.length === 0 && !unserializableRead),
     serialOrders: decide(
       ({ serialOrders: found }) => found && { ...found, list: found.list.map((order) => order.map(formatTxnName)) },
     ),
@@ -227,5 +242,9 @@ export function solveTxnSchedule(schedule: TxnScheduleCase): TxnScheduleSolution
       differentReads: differentReads.map(({ read }) => read.position ?? 0),
     })),
   }
-  return { fields, evidence, hasGivenUp: Object.values(fields).includes(null) }
+  const hasGivenUp = Object.values(fields).includes(null)
+  if (!isMultiversionSchedule(schedule.operations)) return { fields, evidence, hasGivenUp }
+
+  const unchecked = { strict: null, twoPhaseLocking: null, timestampOrdering: null }
+  return { fields: { ...fields, multiversion: true, ...unchecked }, evidence, hasGivenUp }
 }
