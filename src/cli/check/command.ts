@@ -38,8 +38,8 @@ and the isolation levels that they rule out.
   as written by Go, including etcd robustness reports; and JSON with whole histories. Maelstrom workloads are checked
   against Maelstrom’s rules. If you pass several files, any file that is not a history is reported and skipped.
 
-  --model NAME     ${historyModelNames.slice(0, 8).join(', ')},
-                   ${historyModelNames.slice(8).join(', ')},
+  --model NAME     ${historyModelNames.slice(0, 9).join(', ')},
+                   ${historyModelNames.slice(9).join(', ')},
                    ${Object.keys(workloadAliases).join(', ')}. Default: read from the file or inferred.
   --initial VALUE  The initial value of every key, as EDN, JSON or text. Use any if it is unknown; reads of nil are then not checked.
   --json           Print one line of JSON per history.
