@@ -92,7 +92,7 @@ export const sandbox: AlgorithmSandbox = {
     workload: [writeA, readA, readB],
     more: [
       { workload: [writeA, writeB, readB] },
-      { knobs: { versionsFrom: 'quorum' }, workload: [writeA, { ...writeB, client: 'c2' }, readB] },
+      { knobs: { versionsFrom: 'quorum' }, workload: [writeA, { ...writeB, client: 'c2' }, readB, readB] },
     ],
     without: {
       'newest-stays': { workload: [writeA, writeB] },

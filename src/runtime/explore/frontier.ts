@@ -8,8 +8,8 @@ export function createNoveltyCounter(model: Model): (state: State) => number {
   const looks = new Map<string, number>()
   const counts = new Map<string, number>()
   const getLook = memoizeWeak(({ state, disk, requestsMade, isBusy }: LocalState) => {
-    // Most bugs in a user's program show only in a response.
-    if (state.role === 'client') return protocol.source ? 2 * requestsMade - Number(isBusy) : 0
+    // Many bugs show only in a response.
+    if (state.role === 'client') return 2 * requestsMade - Number(isBusy)
     const { kind, epoch, label } = protocol.view(state)
     const look = JSON.stringify([state.up, kind, epoch ?? label, protocol.replica(state), disk])
     if (!looks.has(look)) looks.set(look, looks.size)
