@@ -22,6 +22,8 @@ async function explain(check: string, id: string, setup: Partial<Scenario>): Pro
   return verdict?.why ?? ''
 }
 
+const durable = expect.objectContaining({ check: 'acked-writes-survive', holds: true })
+
 const write = (atMs: number, value: number, to?: string) => ({ atMs, op: 'write', key: 'x', value, ...(to && { to }) })
 const read = (atMs: number, to: string) => ({ atMs, op: 'read', key: 'x', to })
 
@@ -47,6 +49,33 @@ describe('an acknowledged log entry that is erased is lost', () => {
     'in %s, which declares its log',
     async (id) => expect((await loadProtocolById(id)).keepsLog).toBe(true),
   )
+})
+
+describe.each([
+  ['record-append', { op: 'append' }],
+  ['services', { op: 'put', key: 'x' }],
+  ['services', { op: 'pay', key: 'x' }],
+])('durability in %s, for %j', (id, request) => {
+  const workload = [100, 2000].map((atMs) => ({ ...request, atMs, value: atMs }))
+
+  test('is violated if every disk is wiped, although a later request succeeds', async () => {
+    const script = ['n1', 'n2', 'n3'].flatMap((node) => [
+      { atMs: 1000, do: 'wipe', node } as const,
+      { atMs: 1100, do: 'restart', node } as const,
+    ])
+    expect(await explain('acked-writes-survive', id, { workload, script })).toMatch(/of 100 .*is lost/)
+  })
+
+  test('holds without faults', async () => {
+    const run = await runToEnd(id, { workload })
+    expect(verdictsAt(run, run.timeline.frontier)).toContainEqual(durable)
+  })
+})
+
+test.each(['put', 'pay'])('a %s that takes several calls is not reported as lost', async (op) => {
+  const workload = [{ atMs: 100, client: 'c1', op, key: 'shop', value: 5 }]
+  const run = await runToEnd('services', { ...(await loadScenario('K11')), workload, script: [] })
+  expect(verdictsAt(run, run.timeline.frontier)).toContainEqual(durable)
 })
 
 describe('the reason for a violation in a multi-writer register', () => {

@@ -7,6 +7,9 @@ import { formatList } from '../scene/text/format.ts'
 
 export const DURABILITY_CHECK = 'acked-writes-survive'
 
+/** Protocols with transactions check durability with an invariant of their own. */
+const LOST_WRITE_CHECKS: readonly string[] = [DURABILITY_CHECK, 'acked-transfers-survive', 'commits-stay']
+
 /** Only these checks may call a run a split brain. Two Raft leaders of different terms are none. */
 export const SPLIT_BRAIN_CHECKS: readonly string[] = ['one-writer-at-once', 'one-coordinator']
 
@@ -15,7 +18,7 @@ type Invariants = Pick<Protocol, 'invariants'>
 
 /** Returns the result that a violation of a check amounts to. */
 export function getResultKind({ check, isOverdue }: Omit<Violation, 'title'>, { invariants }: Invariants): ResultKind {
-  if (check === DURABILITY_CHECK) return 'lost-write'
+  if (LOST_WRITE_CHECKS.includes(check)) return 'lost-write'
   if (SPLIT_BRAIN_CHECKS.includes(check)) return 'split-brain'
 
   const isLiveness = isOverdue || invariants.some(({ id, findWaiting }) => id === check && findWaiting)

@@ -1,5 +1,5 @@
 import type { HandledNodeEvent, Invariant, InvariantViolation, Metric } from '../../../core/engine/protocol.ts'
-import type { NodeId, NodeRoleDisplay, NodeState, Value } from '../../../core/engine/protocol.ts'
+import type { NodeId, NodeRoleDisplay, NodeState, ReplicaEntry, Value } from '../../../core/engine/protocol.ts'
 import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
 import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
@@ -375,6 +375,11 @@ const metrics = [
   serverOnlyMetric(maxOccurrences),
 ]
 
+const replica = ({ context: { disk } }: NodeState<State>): readonly ReplicaEntry[] =>
+  disk.file.flatMap((record, i) =>
+    record ? { key: `offset ${i + 1}`, value: record.value, op: record.id, state: 'committed' } : [],
+  )
+
 // Views
 
 const visuals = ({ context: { disk } }: NodeState<State>): readonly ProtocolVisual[] => [
@@ -422,6 +427,7 @@ export const protocol = defineProtocol(
         by: 'client',
         takes: ['value'],
         defaults: { value: null },
+        semantics: 'append',
         template: 'append {value}',
       },
       {
@@ -445,7 +451,10 @@ export const protocol = defineProtocol(
         ? { text: `append ${String(sent.value)}`, routine: false, carries: [sent.id] }
         : undefined,
     visuals,
+    keepsLog: true,
+    replica,
     replicates: false,
+    disclaimers: () => ({ 'no-duplicate-effects': 'because the primary appends a repeated request again' }),
     whenDiskIsFull: 'refuse',
   },
 )

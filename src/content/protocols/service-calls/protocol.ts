@@ -1,6 +1,7 @@
 import { chunkedListLast, chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, NodeId, NodeRoleDisplay, NodeState, Value } from '../../../core/engine/protocol.ts'
+import type { ReplicaChange, ReplicaEntry } from '../../../core/engine/protocol.ts'
 import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol/visuals.ts'
 import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica.ts'
@@ -183,10 +184,34 @@ const toRequestItem = ({ id, key, from }: Request): CollectionItem => ({
   op: id,
 })
 
+/** Returns the id of the client's request. Each of several calls for one request adds a suffix to it. */
+const getRequestId = (callId: string): string => callId.split('/')[0] ?? callId
+
 const paymentReplicaAccessors = createLogReplicaAccessors({
   getLog: ({ disk }: State) => disk.payments,
-  toEntry: ({ id, account, amount }, state, i) => ({ key: `${account}[${i + 1}]`, value: amount, op: id, state }),
+  toEntry: ({ id, account, amount }, state, i) => ({
+    key: `${account}[${i + 1}]`,
+    value: amount,
+    op: getRequestId(id),
+    state,
+  }),
 })
+
+const getStoredValues = ({ context: { disk } }: Node): readonly ReplicaEntry[] =>
+  Object.entries(disk.writeIds ?? {}).map(([key, id]) => ({
+    key,
+    value: disk.store[key] ?? null,
+    op: getRequestId(id),
+    state: 'committed',
+  }))
+
+function getReplicaChange(before: Node, after: Node): ReplicaChange | undefined {
+  const change = paymentReplicaAccessors.replicaChange(before, after)
+  if (before.context.disk.writeIds === after.context.disk.writeIds) return change
+
+  const [removed, added] = change ?? [[], []]
+  return [removed.concat(getStoredValues(before)), added.concat(getStoredValues(after))]
+}
 
 /** Services that call each other. Each processes one request at a time and responds once its dependencies have. */
 export const protocol = defineProtocol(spec, machine, {
@@ -212,6 +237,7 @@ export const protocol = defineProtocol(spec, machine, {
       by: 'client',
       takes: ['key', 'value'],
       valueMayBeServer: true,
+      semantics: 'write',
       template: 'set {key} to {value}',
     },
     { op: 'look', label: 'Read a stored value', by: 'client', takes: ['key'], changes: false, template: 'get {key}' },
@@ -234,7 +260,12 @@ export const protocol = defineProtocol(spec, machine, {
     return message.type === 'redirect' ? { text: 'queue full', routine: false } : undefined
   },
   visuals,
-  ...paymentReplicaAccessors,
+  replica: (node: Node) => paymentReplicaAccessors.replica(node).concat(getStoredValues(node)),
+  replicaChange: getReplicaChange,
+  disclaimers: (_config, { getRequesters }) => ({
+    'acked-writes-survive':
+      getRequesters('put').length > 0 && 'for stored values, which have no versions and no replicas',
+  }),
   replicates: false,
   diskSchema,
   whenDiskIsFull: 'refuse',

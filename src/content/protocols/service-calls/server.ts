@@ -115,10 +115,11 @@ class Server extends Caller {
   }
 
   private execute(request: Request) {
-    const { op, key, value } = request
+    const { id, op, key, value } = request
     if (op === 'pay') this.charge(request)
     else if (op === 'put') {
-      this.disk = { ...this.disk, store: { ...this.disk.store, [key]: value } }
+      const { store, writeIds } = this.disk
+      this.disk = { ...this.disk, store: { ...store, [key]: value }, writeIds: { ...writeIds, [key]: id } }
       this.respond(request, null)
     } else this.respond(request, this.disk.store[key] ?? (op === 'look' ? NOT_FOUND : null))
   }

@@ -236,6 +236,8 @@ interface Disk {
   readonly moved: readonly string[]
   /** The service's key-value store, written by `put` requests and read by `look` requests. */
   readonly store: Readonly<Record<string, Value>>
+  /** The id of the request that wrote each value in `store`. Initial values have none. */
+  readonly writeIds?: Readonly<Record<string, string>>
 }
 
 /** Returns the disk that a server has stored, or else creates one from the scenario's configuration. */

@@ -21,10 +21,14 @@ const someOperation = (
   return operations.some((record) => predicate(record, kindOf(record)))
 }
 
-export const vacuousIfNoReads: WhyVacuous = (input) =>
-  someOperation(input, ({ outcome }, kind) => outcome === 'ok' && opKindObservesState(kind))
-    ? undefined
+export function vacuousIfNoReads(input: CheckerInput): string | undefined {
+  if (someOperation(input, ({ outcome }, kind) => outcome === 'ok' && opKindObservesState(kind))) return undefined
+
+  const otherReads = input.protocol.operations.filter(({ changes }) => changes === false).map(({ op }) => op)
+  return someOperation(input, ({ outcome, op }) => outcome === 'ok' && otherReads.includes(op.op))
+    ? 'This check does not cover the kind of read that this run has.'
     : 'No read has succeeded, so there is nothing to check.'
+}
 
 export function vacuousIfNoAckedWrites(input: CheckerInput): string | undefined {
   if (someOperation(input, isAcknowledgedWrite)) return undefined
