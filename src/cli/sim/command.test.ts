@@ -316,6 +316,14 @@ describe('sim --find', () => {
     expect(await sim(found, '--variant', 'fixed')).toBe(0)
   })
 
+  test('lists the scenario’s own lost write, and does not blame the rule that is off', async () => {
+    expect(await sim('E3', '--without', 'fencing', '--find', '1')).toBe(0)
+    expect(err).toContain('What can go wrong: lost write and split brain')
+    expect(err).toMatch(/Lost write.*not guaranteed across a failover.*It also happens with the rule on/)
+    expect(JSON.parse(out)).not.toHaveProperty('variants')
+    expect(await sim(toFile(out))).toBe(0)
+  })
+
   test('reports the number of runs if nothing is found', async () => {
     expect(await sim(toFile(tiny), '--find', '5')).toBe(3)
     expect(out).toContain('No failure was found in 5 runs.')

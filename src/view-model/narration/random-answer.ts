@@ -73,6 +73,7 @@ function getRowTitle({ verdict }: FoundResult, protocol: Protocol): string {
 }
 
 const NOT_GUARANTEED = /The algorithm does not guarantee this property ([^]*?)\.(?= This run|$)/
+const BROKEN_ASSUMPTION = /This run is outside the algorithm’s system model|This guarantee assumes that [^,]*/
 
 function getRemark(
   { verdict, setting, origin }: FoundResult,
@@ -81,6 +82,7 @@ function getRemark(
   protocol: Protocol,
 ): string {
   const [, reason] = NOT_GUARANTEED.exec(verdict.why) ?? []
+  const [assumption] = BROKEN_ASSUMPTION.exec(verdict.why) ?? []
   const subject = isNamedAfterProperty(getResultKind(verdict, protocol))
     ? 'Not'
     : `“${getPropertyName(verdict)}” is not`
@@ -89,7 +91,7 @@ function getRemark(
     isElsewhere && 'Found in a different setup.',
     origin.is === 'shown' && 'Found in your own run.',
     verdict.isNotGuaranteed && `${subject} guaranteed${reason ? ` ${reason}` : ''}.`,
-    verdict.isOutsideModel && 'This run breaks an assumption of the algorithm.',
+    assumption && `${assumption}.`,
     setting === 'cause' && `With ${reverted}, this run does not fail in this way.`,
     setting === 'unrelated' && `It also happens with ${reverted}.`,
   ]
@@ -123,7 +125,7 @@ function describeAdditions({ protocol, scenario }: RunPlan): readonly string[] {
   const additions = [
     addsRequests && 'requests',
     getOpSpecsToGenerate(baseline, 'operator').length > 0 && 'operator commands',
-    model.tolerates.length > 0 && 'faults within the algorithm’s system model',
+    model.tolerates.length > 0 && 'faults of the kinds that the algorithm tolerates',
   ].filter((text) => text !== false)
   if (additions.length === 0) return ['They vary only the random seed.']
 
