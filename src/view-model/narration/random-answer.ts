@@ -105,7 +105,7 @@ export function describeRandomRuns(request: FaultSearchRequest, protocol: Protoc
   const plan = createRunPlan(getFaultSearchScenario(request, protocol), protocol)
   const { scenario } = plan
   return [
-    `The runs have your settings, cluster, network and requests, and last ${formatTime(plan.endsAt, plan)}.`,
+    `Random runs of ${formatTime(plan.endsAt, plan)} use your settings, cluster, network and requests.`,
     ...describeAdditions(plan),
     scenario.script.some(interventionStartsFault) && 'Some runs keep your faults, and the others leave them out.',
     countSettingChanges(shown) > countSettingChanges(scenario) && 'A setting that you changed applies from the start.',
@@ -123,12 +123,12 @@ function describeAdditions({ protocol, scenario }: RunPlan): readonly string[] {
     ? operations.length > 0
     : clients.length > 0 && getOpSpecsToGenerate(baseline, 'client').length > 0
   const additions = [
-    addsRequests && 'requests',
+    addsRequests && 'more requests',
     getOpSpecsToGenerate(baseline, 'operator').length > 0 && 'operator commands',
-    model.tolerates.length > 0 && 'faults of the kinds that the algorithm tolerates',
+    model.tolerates.length > 0 && 'the kinds of fault that the algorithm tolerates',
   ].filter((text) => text !== false)
   if (additions.length === 0) return ['They vary only the random seed.']
 
   const sparesDisks = operations.some(({ semantics }) => semantics) && !model.tolerates.includes('wipe')
-  return [`They add random ${joinWithAnd(additions)}${sparesDisks ? ', but no loss of a disk' : ''}.`]
+  return [`They add ${joinWithAnd(additions)}${sparesDisks ? ', but no loss of a disk' : ''}.`]
 }

@@ -42,9 +42,7 @@ export function RandomAnswer(props: RandomAnswerProps) {
       <div aria-live="polite">
         <h3 className="explore-headline">{headline ?? question}</h3>
       </div>
-      <p className="explore-note">
-        {children} {conditions.join(' ')}
-      </p>
+      <p className="explore-note">{conditions.join(' ')}</p>
       <ul aria-label="What can go wrong" className="explore-list mt-2 empty:hidden">
         {rows.map(({ result, title, remark, request: reported }) => (
           <WitnessRow key={`${result.check}/${result.setting === 'cause'}`} {...{ title, remark }}>
@@ -57,6 +55,7 @@ export function RandomAnswer(props: RandomAnswerProps) {
           {state && <p>{describeFaultSearchProgress(state, false)}</p>}
         </FaultSearchButton>
       </div>
+      {children && <p className="explore-note">{children}</p>}
     </>
   )
 }
