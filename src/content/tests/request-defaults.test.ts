@@ -82,7 +82,7 @@ describe.each(protocols.filter((protocol) => getClientOps(protocol).length > 0))
 
 const twoWrites = [1, 2].map((value) => ({ op: 'write', value }))
 
-test.each(protocols.filter(({ operations }) => operations.some(({ semantics }) => semantics === 'write')))(
+test.each(protocols.filter(({ operations }) => operations.some(({ op, semantics }) => op === 'write' && semantics)))(
   '$id: a read without a key returns the last write without a key',
   (protocol) => {
     const { verdicts, history } = observe(protocol, [...twoWrites, { op: 'read' }])

@@ -1,6 +1,18 @@
 import type { Verdict } from '../../core/checkers/verdict.ts'
-import type { FaultSearchCounterexample } from './search.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import type { ScenarioSource } from './round-generator.ts'
 import { isLexicographicallyLess } from './trial-runner.ts'
+
+/** A scenario that violates a guarantee, simplified as far as the search could manage. */
+export interface FaultSearchCounterexample {
+  /** The failing scenario, without narration. */
+  readonly scenario: Scenario
+  readonly check: string
+  /** Where the configuration came from. Its settings are reset to the user's unless the violation needs them. */
+  readonly origin: ScenarioSource
+  /** The number of other seeds, out of `COUNTEREXAMPLE_RERUN_COUNT`, with which the same violation occurs. */
+  readonly failingSeeds: number
+}
 
 /** A property that can be violated, with a shrunk run that violates it. */
 export interface FoundResult extends FaultSearchCounterexample {

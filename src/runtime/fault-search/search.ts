@@ -14,11 +14,13 @@ import {
   BLAME_RERUNS_WHILE_SHRINKING,
   RERUNS_TO_BLAME_SETTING,
 } from './attribution.ts'
-import type { FoundResult } from './found-results.ts'
+import type { FaultSearchCounterexample, FoundResult } from './found-results.ts'
 import type { SettingUnderTest } from './setting-under-test.ts'
 import { listLibraryEntries } from './scenario-generator.ts'
 import { shrinkScenario } from './shrink.ts'
-import { generateRounds, type ScenarioSource, type SearchRoundInput } from './round-generator.ts'
+import { generateRounds, type SearchRoundInput } from './round-generator.ts'
+
+export type { FaultSearchCounterexample }
 
 export interface FaultSearchRequest {
   readonly scenario: Scenario
@@ -26,17 +28,6 @@ export interface FaultSearchRequest {
   readonly underTest?: SettingUnderTest | undefined
   /** The run on screen, with its setting changes and manual schedule. What it violates is a result too. */
   readonly shown?: Scenario | undefined
-}
-
-/** A scenario that violates a guarantee, simplified as far as the search could manage. */
-export interface FaultSearchCounterexample {
-  /** The failing scenario, without narration. */
-  readonly scenario: Scenario
-  readonly check: string
-  /** Where the configuration came from. Its settings are reset to the user's unless the violation needs them. */
-  readonly origin: ScenarioSource
-  /** The number of other seeds, out of `COUNTEREXAMPLE_RERUN_COUNT`, with which the same violation occurs. */
-  readonly failingSeeds: number
 }
 
 export const COUNTEREXAMPLE_RERUN_COUNT = 10
@@ -48,7 +39,7 @@ export interface FaultSearchProgress {
   readonly stage: 'own' | 'elsewhere' | 'shrinking'
   /** A check that could not read the program's data, so it may have missed violations. */
   readonly undecided?: Pick<Verdict, 'title' | 'why'> | undefined
-  /** What `searchForResults` has found so far. */
+  /** The results of `searchForResults` so far. */
   readonly results?: readonly FoundResult[] | undefined
 }
 

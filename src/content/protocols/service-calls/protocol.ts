@@ -236,6 +236,7 @@ export const protocol = defineProtocol(spec, machine, {
       label: 'Store a value',
       by: 'client',
       takes: ['key', 'value'],
+      defaults: { key: '', value: null },
       valueMayBeServer: true,
       semantics: 'write',
       template: 'set {key} to {value}',
