@@ -82,14 +82,13 @@ describe.each(protocols.filter((protocol) => getClientOps(protocol).length > 0))
 
 const twoWrites = [1, 2].map((value) => ({ op: 'write', value }))
 
-test.each(protocols.filter(({ operations }) => operations.some(({ op, semantics }) => op === 'write' && semantics)))(
-  '$id: a read without a key returns the last write without a key',
-  (protocol) => {
-    const { verdicts, history } = observe(protocol, [...twoWrites, { op: 'read' }])
-    expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
-    expect(history.calls.at(-1)?.output).toBe(2)
-  },
-)
+test.each(
+  protocols.filter(({ operations }) => operations.some(({ op, semantics }) => op === 'write' && semantics === op)),
+)('$id: a read without a key returns the last write without a key', (protocol) => {
+  const { verdicts, history } = observe(protocol, [...twoWrites, { op: 'read' }])
+  expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
+  expect(history.calls.at(-1)?.output).toBe(2)
+})
 
 test('a program gets the key x if a write or read names none', async () => {
   const program = {

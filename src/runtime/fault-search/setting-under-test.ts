@@ -37,14 +37,19 @@ export function findChangedSetting(
 /** A search covers this much of a sandbox, and this much after its last fault or request, in seconds of playback. */
 const SANDBOX_SEARCH_SECONDS = 60
 const AFTERMATH_SECONDS = 30
+/** A search leaves out the faults and requests after this many seconds of playback, so that its runs stay short. */
+const MAX_SANDBOX_SECONDS = 600
 
 /** Returns the beginning of a sandbox as a scenario with an end, so that the final checks apply too. */
 function getStartOfSandbox({ scenario, pace }: RunPlan): Scenario {
-  const { script, workload = [] } = scenario
+  const isInTime = ({ atMs = 0 }: { readonly atMs?: number | undefined }) => atMs < pace * MAX_SANDBOX_SECONDS
+  const script = scenario.script.filter(isInTime)
+  const workload = (scenario.workload ?? []).filter(isInTime)
+
   const entries = [...script.filter((entry) => entry.do !== 'set'), ...workload]
   const lastMs = entries.reduce((latest, { atMs = 0 }) => Math.max(latest, atMs), 0)
   const endMs = Math.ceil(Math.max(pace * SANDBOX_SEARCH_SECONDS, lastMs + pace * AFTERMATH_SECONDS))
-  return { ...omit(scenario, 'sandbox'), endMs, workload }
+  return { ...omit(scenario, 'sandbox'), endMs, script, workload }
 }
 
 /** Applies `config` for the whole run and removes `set` interventions, so the search uses the settings shown. */

@@ -14,7 +14,7 @@ const sandbox = await loadScenario('primary-backup')
 
 /** Returns the page's request for the sandbox with this script, and with these settings at the playhead. */
 function createRequest(script: Scenario['script'], settings = {}): FaultSearchRequest {
-  const plan = createRunPlan({ ...sandbox, script, endMs: 3000 }, protocol)
+  const plan = createRunPlan({ ...sandbox, script, endMs: 1000 + (script.at(-1)?.atMs ?? 0) }, protocol)
   return { scenario: withFixedSettings(plan, { ...plan.config, ...settings }), shown: plan.scenario }
 }
 
@@ -50,6 +50,11 @@ test('finds a lost write and a split brain in primary-backup, each with a run th
 test('uses the faults that follow the first minute of playback', () => {
   const { scenario } = createRequest(loseWriteAt(2000))
   expect(answer({ scenario }, 0).headline).toContain('lost write')
+})
+
+test('says that it leaves out the faults of a very long run', () => {
+  const sentences = describeRandomRuns(createRequest(loseWriteAt(20_000)), protocol)
+  expect(sentences).toContain('Your later faults and requests are checked only in your own run.')
 })
 
 test('lists what the run on screen shows under its earlier settings, and says what the other runs change', () => {

@@ -104,10 +104,13 @@ export function describeRandomRuns(request: FaultSearchRequest, protocol: Protoc
   const { shown = request.scenario, underTest } = request
   const plan = createRunPlan(getFaultSearchScenario(request, protocol), protocol)
   const { scenario } = plan
+  const entries = [...shown.script.filter((entry) => entry.do !== 'set'), ...(shown.workload ?? [])]
+  const hasLaterEntries = entries.some(({ atMs = 0 }) => atMs > scenario.endMs)
   return [
     `Random runs of ${formatTime(plan.endsAt, plan)} use your settings, cluster, network and requests.`,
     ...describeAdditions(plan),
     scenario.script.some(interventionStartsFault) && 'Some runs keep your faults, and the others leave them out.',
+    hasLaterEntries && 'Your later faults and requests are checked only in your own run.',
     countSettingChanges(shown) > countSettingChanges(scenario) && 'A setting that you changed applies from the start.',
     usesManualDelivery(shown) && 'Random delays replace your manual schedule.',
     underTest !== undefined && 'Your change is also tried in other setups.',
