@@ -73,6 +73,7 @@ function getRowTitle({ verdict }: FoundResult, protocol: Protocol): string {
 }
 
 const NOT_GUARANTEED = /The algorithm does not guarantee this property ([^]*?)\.(?= This run|$)/
+const BROKEN_ASSUMPTION = /This run is outside the algorithm’s system model|This guarantee assumes that [^,]*/
 
 function getRemark(
   { verdict, setting, origin }: FoundResult,
@@ -81,6 +82,7 @@ function getRemark(
   protocol: Protocol,
 ): string {
   const [, reason] = NOT_GUARANTEED.exec(verdict.why) ?? []
+  const [assumption] = BROKEN_ASSUMPTION.exec(verdict.why) ?? []
   const subject = isNamedAfterProperty(getResultKind(verdict, protocol))
     ? 'Not'
     : `“${getPropertyName(verdict)}” is not`
@@ -89,7 +91,7 @@ function getRemark(
     isElsewhere && 'Found in a different setup.',
     origin.is === 'shown' && 'Found in your own run.',
     verdict.isNotGuaranteed && `${subject} guaranteed${reason ? ` ${reason}` : ''}.`,
-    verdict.isOutsideModel && 'This run breaks an assumption of the algorithm.',
+    assumption && `${assumption}.`,
     setting === 'cause' && `With ${reverted}, this run does not fail in this way.`,
     setting === 'unrelated' && `It also happens with ${reverted}.`,
   ]
@@ -102,10 +104,13 @@ export function describeRandomRuns(request: FaultSearchRequest, protocol: Protoc
   const { shown = request.scenario, underTest } = request
   const plan = createRunPlan(getFaultSearchScenario(request, protocol), protocol)
   const { scenario } = plan
+  const entries = [...shown.script.filter((entry) => entry.do !== 'set'), ...(shown.workload ?? [])]
+  const hasLaterEntries = entries.some(({ atMs = 0 }) => atMs > scenario.endMs)
   return [
-    `The runs have your settings, cluster, network and requests, and last ${formatTime(plan.endsAt, plan)}.`,
+    `Random runs of ${formatTime(plan.endsAt, plan)} use your settings, cluster, network and requests.`,
     ...describeAdditions(plan),
     scenario.script.some(interventionStartsFault) && 'Some runs keep your faults, and the others leave them out.',
+    hasLaterEntries && 'Your later faults and requests are checked only in your own run.',
     countSettingChanges(shown) > countSettingChanges(scenario) && 'A setting that you changed applies from the start.',
     usesManualDelivery(shown) && 'Random delays replace your manual schedule.',
     underTest !== undefined && 'Your change is also tried in other setups.',
@@ -121,12 +126,12 @@ function describeAdditions({ protocol, scenario }: RunPlan): readonly string[] {
     ? operations.length > 0
     : clients.length > 0 && getOpSpecsToGenerate(baseline, 'client').length > 0
   const additions = [
-    addsRequests && 'requests',
+    addsRequests && 'more requests',
     getOpSpecsToGenerate(baseline, 'operator').length > 0 && 'operator commands',
-    model.tolerates.length > 0 && 'faults within the algorithm’s system model',
+    model.tolerates.length > 0 && 'the kinds of fault that the algorithm tolerates',
   ].filter((text) => text !== false)
   if (additions.length === 0) return ['They vary only the random seed.']
 
   const sparesDisks = operations.some(({ semantics }) => semantics) && !model.tolerates.includes('wipe')
-  return [`They add random ${joinWithAnd(additions)}${sparesDisks ? ', but no loss of a disk' : ''}.`]
+  return [`They add ${joinWithAnd(additions)}${sparesDisks ? ', but no loss of a disk' : ''}.`]
 }
