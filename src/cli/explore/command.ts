@@ -29,7 +29,7 @@ const usage = `Tries every execution of a small cluster, and checks its guarante
   faultline explore <sandbox id | scenario id | file.json | link> [options]
 
 A sandbox has its own small case. For a scenario, the search takes its cluster, settings and requests, but its faults
-only with --from. Unless you set a bound or a limit, it goes on with larger cases for about twenty seconds.
+only with --from. Unless you set a bound or a limit, it goes on with larger cases for up to half a minute.
 
   --from MS       Continue the scenario's run from this time, with the faults that are active then.
   --heal          With --from: first heal the network, and resume the paused nodes.
@@ -112,19 +112,20 @@ export async function runExploreCommand(args: readonly string[]): Promise<ExitSt
   const request = moment ? { ...asked, ...fitMoment(loaded, bounds) } : asked
   const problem = (await loadProblem(request)) as Problem
   const report = checkGuarantees(problem, { ...limit, checks: parseChecks(values, problem) })
-  const cases: [Searched, ...Searched[]] = [{ problem, report }]
-  if (!limitOptions.some((option) => option in values)) {
-    for await (const further of checkFurtherCases(request, report, { variants }))
-      cases.push({ problem: (await loadProblem(further.request)) as Problem, report: further.report })
-  }
 
   // Random runs keep to no limit of the user's, so they must not overrule the answer that it has led to.
   const isLimited = report.isFinished ? name !== input.scenario.sandbox : 'max-states' in values
   const hasOwnQuestion = isLimited || listExhaustiveOptions(values).some((option) => option !== 'max-states')
-  if (sandboxCases && values.without && !cases.some((searched) => searched.report.counterexample) && !hasOwnQuestion) {
+  if (sandboxCases && values.without && !report.counterexample && !hasOwnQuestion) {
     const search = await searchRandomRuns(input, RANDOM_RUNS_PER_RULE)
-    const reason = 'The exhaustive search found no counterexample in the sandbox’s small cases.'
+    const reason = 'The exhaustive search found no counterexample in the sandbox’s small case.'
     if (search.found) return printRandomReport({ ...search, reason, states: report.states }, values)
+  }
+
+  const cases: [Searched, ...Searched[]] = [{ problem, report }]
+  if (!limitOptions.some((option) => option in values)) {
+    for await (const further of checkFurtherCases(request, report, { variants }))
+      cases.push({ problem: (await loadProblem(further.request)) as Problem, report: further.report })
   }
 
   // Some algorithms show that they can block only in their outcomes.

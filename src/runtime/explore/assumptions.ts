@@ -73,7 +73,8 @@ export function listAssumptions(model: Model, checked: readonly Pick<Check, 'id'
       bounds.timeouts > 0 &&
       'If a server only counts a timeout, the timer fires again at once until the server acts.',
     spec.hasExactClientLinks === true && bounds.duplicates > 0 && 'Only messages between servers are duplicated.',
-    hasChecked(DURABILITY_CHECK) && 'A write counts as lost once no server stores it, or a write that replaces it.',
+    hasChecked(DURABILITY_CHECK) &&
+      'A write counts as lost once no server stores it, or a write that replaces it. A message in flight does not count.',
     hasChecked('no-deadlock') && 'A deadlock is a wait while no message is in flight and no timer is running.',
   ].filter((sentence) => sentence !== false)
 }

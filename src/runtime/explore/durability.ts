@@ -32,8 +32,8 @@ function hasLostWrite({ writes, stored }: Durability): boolean {
 }
 
 /**
- * An acknowledged write is lost once no server stores it, or a write that may replace it. A message may still bring it
- * back, so only the simulator's verdict on the execution counts.
+ * An acknowledged write is lost once no server stores it, or a write that may replace it. A program may keep it
+ * where no check can see it, so only the simulator's verdict on the execution counts.
  */
 export function createDurabilityInvariant({ id, title }: Checker, protocol: Protocol): Invariant<Durability> {
   const kindOf = createOpKindLookup(protocol)

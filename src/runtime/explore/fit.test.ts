@@ -14,7 +14,7 @@ import { StateGraph } from './outcomes.ts'
 import type { Problem } from './problem.ts'
 import { toOutcomeInput } from './run-end.ts'
 
-const SEEDS = Number(process.env['SEEDS'] ?? 2)
+const SEEDS = Number(process.env['SEEDS'] ?? 8)
 const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
 
 const load = async (request: ProblemRequest) => (await loadProblem(request)) as Problem

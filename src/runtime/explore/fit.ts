@@ -31,11 +31,13 @@ const budgetOf: Partial<Record<InterventionKind, BudgetName>> = {
  * It keeps the `chosen` bounds. It has as many of the requests as it can, and then as many of the default timeouts.
  */
 export function fitToRun(problem: Problem, chosen: Partial<Bounds> = {}): Fit {
-  const run = problem.fromMs === undefined ? undefined : findRunEnd(problem)
-  const first = getFirstFit(problem, run, chosen)
+  const end = problem.fromMs === undefined ? undefined : findRunEnd(problem)
+  const first = getFirstFit(problem, end, chosen)
+  // The executions are not meant to include the run if the user has decided otherwise about healing.
+  const run = end && first.isHealed === repairs(end) ? end : undefined
   const hasTimeouts = problem.spec.timers.length > 0 && chosen.timeouts === undefined
   // From the start, an algorithm that needs a timeout does nothing without one.
-  const fewestTimeouts = hasTimeouts ? Math.min(problem.bounds.timeouts, run ? 0 : 1) : first.bounds.timeouts
+  const fewestTimeouts = hasTimeouts ? Math.min(problem.bounds.timeouts, end ? 0 : 1) : first.bounds.timeouts
 
   let fit: Fit | undefined = withTimeouts(first, fewestTimeouts)
   let best: Fit | undefined
@@ -61,9 +63,11 @@ function getFirstFit({ bounds, spec, isHealed }: Problem, run: RunEnd | undefine
     const { length } = kinds.filter((other) => other === kind)
     allowed[budget] = Math.max(allowed[budget], Math.min(length, MAX_FAULTS))
   }
-  const isRepaired = kinds.some((kind) => kind === 'heal' || kind === 'resume' || kind === 'release')
-  return { bounds: { ...allowed, ...chosen }, timers: spec.timers, isHealed: isHealed ?? isRepaired }
+  return { bounds: { ...allowed, ...chosen }, timers: spec.timers, isHealed: isHealed ?? repairs(run) }
 }
+
+const repairs = (run: RunEnd | undefined): boolean =>
+  run?.changes.some((entry) => ['heal', 'resume', 'release'].includes(entry.do)) ?? false
 
 const withTimeouts = (fit: Fit, timeouts: number): Fit => ({ ...fit, bounds: { ...fit.bounds, timeouts } })
 

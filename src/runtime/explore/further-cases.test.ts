@@ -129,7 +129,17 @@ describe('a tick is earned', () => {
       })
       on('join', () => reply(state.request, Object.values(state.parts).join('')))`
     const workload = [{ op: 'echo', value: 'ab', to: 'n1' }]
-    const base = { v: 1, id: 'parts', question: '', sources: [], seed: 1, endMs: 1000, script: [], expect: [] } as const
+    const base = {
+      v: 1,
+      id: 'parts',
+      title: 'Parts',
+      question: '',
+      sources: [],
+      seed: 1,
+      endMs: 1000,
+      script: [],
+      expect: [],
+    } as const
     const scenario: Scenario = { ...base, ...toProgramFields(text), nodes: 3, workload }
     const report = checkGuarantees(await load({ scenario, guaranteeIds: ['answers-say-what-was-asked'] }))
     expect(report.counterexample?.verdict.why).toMatch(/received “ba”/)

@@ -1,10 +1,11 @@
 import { createRunPlan, getInitialServerIds, getSystemAssumptions } from '../../core/engine/plan.ts'
 import { budgetNames, type Bounds } from '../../core/engine/protocol/exploration.ts'
+import { ScenarioError } from '../../core/engine/scenario/errors.ts'
 import { DURABILITY_CHECK, type Check } from './checks.ts'
 import type { GuaranteeReport } from './guarantee-report.ts'
 import { checkGuarantees } from './guarantees.ts'
 import { loadProblem, type ProblemRequest, type Raise } from './loader.ts'
-import { createOpening, type Problem, type Request } from './problem.ts'
+import { createOpening, UnsupportedMomentError, type Problem, type Request } from './problem.ts'
 
 /** One small case misses many bugs. After it, the search tries other requests and higher bounds while its budget lasts. */
 
@@ -24,8 +25,10 @@ export interface FurtherOptions {
   readonly maxStates?: number
 }
 
-/** About twenty seconds on a laptop. */
+/** Up to half a minute on a laptop. */
 const DEFAULT_MAX_STATES = 1_200_000
+/** The most that is spent on looking for a lost write once a guarantee is known to be violated. */
+const MAX_STATES_AFTER_VIOLATION = 300_000
 const MAX_STATES_PER_CASE = 60_000
 /** Preparing a case, and computing one step of a node, take about as long as this many states. */
 const STATES_PER_START = 2000
@@ -46,8 +49,9 @@ export async function* checkFurtherCases(
   let statesLeft = options.maxStates ?? DEFAULT_MAX_STATES
   for (const request of await listCases(main, options)) {
     const skipped = getKnownChecks(reports)
-    const isAnswered = reports.some(({ counterexample }) => counterexample) && !mayLoseWrite(first, skipped)
-    if (statesLeft <= 0 || isAnswered) return
+    if (reports.some(({ counterexample }) => counterexample))
+      statesLeft = Math.min(statesLeft, mayLoseWrite(first, skipped) ? MAX_STATES_AFTER_VIOLATION : 0)
+    if (statesLeft <= 0) return
 
     const problem = (await loadProblem(request)) as Problem
     const maxStates = Math.min(statesLeft, MAX_STATES_PER_CASE)
@@ -76,8 +80,8 @@ const mayLoseWrite = (
 async function listCases(main: ProblemRequest, { variants = [], chosen = {} }: FurtherOptions) {
   const bases: { readonly request: ProblemRequest; readonly raises: readonly Raise[] }[] = []
   for (const request of [main, ...variants]) {
-    const problem = await loadProblem({ ...request, bounds: { ...request.bounds, ...chosen } })
-    if ('whyUnsupported' in problem) continue
+    const problem = await loadIfValid({ ...request, bounds: { ...request.bounds, ...chosen } })
+    if (!problem) continue
     const raises = (request.raises ?? listRaises(problem)).filter((raise) => !(raise in chosen))
     bases.push({ request: { ...request, bounds: problem.bounds }, raises })
   }
@@ -100,6 +104,17 @@ async function listCases(main: ProblemRequest, { variants = [], chosen = {} }: F
     }
   }
   return [...cases.values()].slice(1)
+}
+
+/** A variant may not fit the user's cluster or settings. */
+async function loadIfValid(request: ProblemRequest): Promise<Problem | undefined> {
+  try {
+    const problem = await loadProblem(request)
+    return 'protocol' in problem && createOpening(problem) ? problem : undefined
+  } catch (error) {
+    if (error instanceof ScenarioError || error instanceof UnsupportedMomentError) return undefined
+    throw error
+  }
 }
 
 /** A crash for good, or a lost message on an unordered link, shows nothing that a restart or a delay does not. */

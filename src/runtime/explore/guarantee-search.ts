@@ -10,7 +10,7 @@ import type { Model, State } from './model.ts'
 import type { Move } from './moves.ts'
 import { StateStore, type SearchOptions } from './state-store.ts'
 import { Waits } from './waits.ts'
-import { findWitness, hasAllSteps } from './witness.ts'
+import { findWitness, hasAllSteps, type Ending } from './witness.ts'
 
 export interface GuaranteeOptions extends SearchOptions {
   /** The only properties to check, whether or not the settings guarantee them. */
@@ -135,7 +135,7 @@ export class GuaranteeSearch implements SearchFacts {
     const { model } = this
     const path = isShortest ? found : this.shrink(check, found)
     let verdict: Verdict | undefined
-    const witness = findWitness(model, path, check.invariant?.findWaiting !== undefined, (scenario) => {
+    const witness = findWitness(model, path, getEnding(check, model), (scenario) => {
       const { verdicts, world } = runScenarioHeadless(scenario, model.problem.protocol)
       verdict = verdicts.find(({ check: id, holds }) => id === check.id && (isHeldBack ? !holds : holds === false))
       return verdict !== undefined && hasAllSteps(world, model)
@@ -165,6 +165,12 @@ export class GuaranteeSearch implements SearchFacts {
     }
     return undefined
   }
+}
+
+/** A write that only a message still carries is lost with that message, if the network may lose one. */
+function getEnding({ id, invariant }: Check, { problem }: Model): Ending {
+  if (invariant?.findWaiting) return 'deliver-ignored'
+  return id === DURABILITY_CHECK && problem.protocol.tolerates.includes('drop') ? 'lose-requests' : 'none'
 }
 
 function hasFifoLink({ opening: { plan }, first }: Model): boolean {

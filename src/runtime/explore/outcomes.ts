@@ -109,7 +109,7 @@ export class StateGraph {
     const { model, search } = this
     const expected = model.localsOf(search.store.get(id)).map(({ state }) => state)
     const isSameState = (a: NodeState, b: NodeState) => a.leaf === b.leaf && a.up === b.up
-    return findWitness(model, search.store.pathTo(id), false, (scenario) => {
+    return findWitness(model, search.store.pathTo(id), 'none', (scenario) => {
       const world = simulate(model.problem, scenario).world()
       return (
         hasAllSteps(world, model) &&
@@ -174,7 +174,8 @@ export class StateGraph {
     const { model, search } = this
     const { spec } = model.problem
     for (const id of ids.slice(0, MAX_REPLAYS)) {
-      const witness = findWitness(model, search.store.pathTo(id), !search.decided.has(id), (scenario) => {
+      const ending = search.decided.has(id) ? 'none' : 'deliver-ignored'
+      const witness = findWitness(model, search.store.pathTo(id), ending, (scenario) => {
         const simulation = simulate(model.problem, scenario)
         const input = toOutcomeInput(model.problem, simulation)
         return (

@@ -6,7 +6,7 @@ import { createRunPlan } from '../../core/engine/plan.ts'
 import { toNodeSpecs } from '../../core/engine/scenario/node-names.ts'
 import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { checkGuarantees } from './guarantees.ts'
-import { loadProblem } from './loader.ts'
+import { listVariants, loadProblem, loadSandboxCase } from './loader.ts'
 import type { Problem } from './problem.ts'
 import { loadUserCase, loadUserVariants } from './user-case.ts'
 
@@ -65,12 +65,18 @@ test('every size of every sandbox has a valid case, as the user’s cluster and 
     const { exploration, sizes, setup } = await loadAlgorithmSandbox(slug)
     for (const size of exploration ? sizes.filter((count) => count <= 9) : []) {
       await loadCase(`${slug}-${size}`)
-      const user = await loadScenario(`${slug}-${size}`)
-      const protocol = await loadProtocolFor(user)
-      for (const { scenario } of await loadUserVariants(createRunPlan(user, protocol)))
-        createRunPlan(scenario, protocol)
       const servers = toNodeSpecs('n', setup(size).nodes).length
       expect(toNodeSpecs('n', (await loadCase(slug, {}, { servers })).nodes), slug).toHaveLength(servers)
+    }
+  }
+})
+
+test('every variant of a sandbox’s case is valid, and keeps its requests', async () => {
+  for (const slug of sandboxSlugs) {
+    for (const variant of await listVariants(slug)) {
+      const { scenario } = (await loadSandboxCase(slug, { variant }))!
+      const { workload } = createRunPlan(scenario, await loadProtocolFor(scenario)).scenario
+      expect(workload, slug).toEqual(variant.workload ?? workload)
     }
   }
 })

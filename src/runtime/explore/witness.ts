@@ -33,20 +33,24 @@ const STEP_PLAYBACK_SECONDS = 0.9
 const SHORTEST_STEP_US = 2
 
 /**
- * Converts moves to a scenario, and returns it if `reproduces` accepts it. With `deliversRest`, the messages that were
- * discarded arrive at the end.
+ * What happens to the messages that are left in flight: nothing, those that were discarded arrive, or those that carry a
+ * client's request to a server are lost.
  */
+export type Ending = 'none' | 'deliver-ignored' | 'lose-requests'
+
+/** Converts moves to a scenario, and returns it if `reproduces` accepts it. */
 export function findWitness(
   model: Model,
   path: readonly Move[],
-  deliversRest: boolean,
+  ending: Ending,
   reproduces: (scenario: Scenario) => boolean,
 ): Witness | undefined {
   const watchableUs = msToMicros(Math.ceil(model.opening.plan.pace * STEP_PLAYBACK_SECONDS))
   for (const stepUs of [watchableUs, SHORTEST_STEP_US]) {
     const writer = new ScriptWriter(model, stepUs)
     for (const move of path) writer.add(move)
-    if (deliversRest) writer.deliverRest()
+    if (ending === 'deliver-ignored') writer.deliverRest()
+    if (ending === 'lose-requests') writer.loseRequests()
     const witness = writer.finish()
     if (reproduces(witness.scenario)) return witness
   }
@@ -101,6 +105,17 @@ class ScriptWriter {
       const { next, sends } = this.model.nodes.step(local, message.envelope.moves.deliver)
       const isIgnored = next === local && sends.length === 0 && !message.envelope.isStuck
       if (isIgnored && this.inFlight().find(isOnSameQueue(message)) === message) this.release(message)
+    }
+  }
+
+  /** A request's id begins with that of its client. */
+  loseRequests(): void {
+    const { nodes } = this.model.opening.plan
+    const prefixes = nodes.flatMap(({ id, client }) => (client ? `"${id}@` : []))
+    for (const message of this.inFlight()) {
+      const text = JSON.stringify(message.envelope.message)
+      const hasRequest = !nodes[message.envelope.to]?.client && prefixes.some((prefix) => text.includes(prefix))
+      if (hasRequest) this.finishMessage(message, 'drop', ' is lost')
     }
   }
 

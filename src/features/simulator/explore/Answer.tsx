@@ -18,10 +18,10 @@ import {
   describeViolation,
   formatStates,
 } from '../../../view-model/explore/answer.ts'
-import { FaultSearchSection } from '../fault-search/FaultSearchSection.tsx'
 import { BoundsSentence } from './BoundsSentence.tsx'
 import { CaseSummary } from './CaseSummary.tsx'
 import { Conditions, Details } from './Conditions.tsx'
+import { RandomAnswer } from './RandomAnswer.tsx'
 import { CounterexampleRow } from './WitnessRow.tsx'
 import { changeQuestion, useExploration, type Case, type Moment, type Question } from './store.ts'
 import { exploreFromHere, hasOtherRequests, isAfterFault } from './useSearch.ts'
@@ -147,11 +147,13 @@ function Properties({ explored, findings }: { explored: Case; findings: Findings
 }
 
 function RandomFallback({ plan }: { plan: RunPlan }) {
+  const scenario = withFixedSettings(plan, plan.config)
   return (
-    <>
-      <p className="mt-3">Faultline now tries random runs with faults. Finding nothing proves nothing.</p>
-      <FaultSearchSection startsAtOnce request={{ scenario: withFixedSettings(plan, plan.config) }} />
-    </>
+    <div className="mt-4">
+      <RandomAnswer key={JSON.stringify(scenario)} question="What can go wrong in random runs?" request={{ scenario }}>
+        Finding nothing proves nothing.
+      </RandomAnswer>
+    </div>
   )
 }
 

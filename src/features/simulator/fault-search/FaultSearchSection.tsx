@@ -9,7 +9,6 @@ import {
 } from '../../../view-model/narration/counterexample-report.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Prose } from '../../../ui/components/Prose.tsx'
-import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
 import { navigate } from '../../../ui/state/navigation.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { useWorkspaceOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
@@ -27,22 +26,14 @@ const stageDescriptions = {
   shrinking: 'Found a failure. Minimizing the counterexample…',
 }
 
-interface FaultSearchSectionProps {
-  readonly request: FaultSearchRequest
-  /** Starts the search at once, without a click on its button. */
-  readonly startsAtOnce?: boolean
-}
-
 /** Searches random runs for a minimal counterexample. */
-export function FaultSearchSection({ request, startsAtOnce }: FaultSearchSectionProps) {
+export function FaultSearchSection({ request }: { request: FaultSearchRequest }) {
   const { scenario, underTest } = request
   const search = useFaultSearch<FaultSearchCounterexample>(async (api, seed, report) => {
     const library = underTest ? await loadLibraryScenarios(scenario.protocol) : []
     return api.findViolation(request, { library, seed }, report)
   })
   const { state } = search
-  const start = useStableCallback(search.start)
-  useEffect(() => (startsAtOnce ? start() : undefined), [startsAtOnce, start])
   return (
     <div className="mt-2">
       {usesManualDelivery(scenario) && (
