@@ -63,9 +63,10 @@ export function listChecks({ plan, at, requests }: Opening, wanted?: readonly st
   const kindOf = createOpKindLookup(plan.protocol)
   const hasReads = withRequests.operations.some((record) => opKindObservesState(kindOf(record)))
   const findViolated = createHistoryChecker(suite, opening, isWanted)
+  const isUntested = ({ id }: Checker) => !hasReads && HISTORY_CHECKS.has(id)
   const toInvariant = (checker: Checker) => {
-    if (HISTORY_CHECKS.has(checker.id))
-      return hasReads ? createHistoryInvariant(checker, opening, findViolated) : createUntestedInvariant(checker)
+    if (isUntested(checker)) return createUntestedInvariant(checker)
+    if (HISTORY_CHECKS.has(checker.id)) return createHistoryInvariant(checker, opening, findViolated)
     if (checker.id === DURABILITY_CHECK) return createDurabilityInvariant(checker, plan.protocol)
     if (RESPONSE_CHECKS.has(checker.id)) return createResponseInvariant(checker, opening)
     if (checker.id === 'no-duplicate-effects') return createDuplicatesInvariant(checker, suite)
@@ -75,11 +76,12 @@ export function listChecks({ plan, at, requests }: Opening, wanted?: readonly st
   return createCheckersAndMetrics(suite)
     .checkers.filter(isWanted)
     .filter(({ appliesTo }) => appliesTo?.(withRequests) !== false)
-    .filter(({ id }) => hasReads || id === 'linearizable' || !HISTORY_CHECKS.has(id))
+    .filter((checker) => checker.id === 'linearizable' || !isUntested(checker))
     .map((checker) => ({
       id: checker.id,
       title: checker.title,
-      isGuaranteed: wanted !== undefined || findDisclaimer(checker.id, withRequests) === undefined,
+      isGuaranteed:
+        wanted !== undefined || isUntested(checker) || findDisclaimer(checker.id, withRequests) === undefined,
       invariant: toInvariant(checker) as Check['invariant'],
     }))
 }

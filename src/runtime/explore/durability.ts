@@ -19,10 +19,6 @@ interface Durability {
   readonly stored: Readonly<Record<NodeId, readonly string[]>>
 }
 
-/** Keeps the fields in one order, so that equal states have equal keys. */
-const sortById = (writes: Durability['writes']): Durability['writes'] =>
-  Object.fromEntries(Object.entries(writes).sort(([a], [b]) => (a < b ? -1 : 1)))
-
 function hasLostWrite({ writes, stored }: Durability): boolean {
   const copies = Object.values(stored).flat()
   return Object.entries(writes).some(([id, { key, isAcknowledged }]) => {
@@ -51,7 +47,7 @@ export function createDurabilityInvariant({ id, title }: Checker, protocol: Prot
     })
     const canReplace = !protocol.keepsLog && isOverwritingOpKind(kind)
     const write = { key: op.key, isAcknowledged: false, ...(canReplace && { cannotReplace: [] }) }
-    return sortById({ ...Object.fromEntries(earlier), [op.id]: write })
+    return { ...Object.fromEntries(earlier), [op.id]: write }
   }
 
   function acknowledge(writes: Durability['writes'], { type, params }: EngineEffect): Durability['writes'] {

@@ -79,7 +79,8 @@ const mayLoseWrite = (
 /** Returns the variants, then every case with one increase, then with two, and so on. None appears twice. */
 async function listCases(main: ProblemRequest, { variants = [], chosen = {} }: FurtherOptions) {
   const bases: { readonly request: ProblemRequest; readonly raises: readonly Raise[] }[] = []
-  for (const request of [main, ...variants]) {
+  const withAllRequests = { ...main, maxRequests: undefined }
+  for (const request of [main, withAllRequests, ...variants]) {
     const problem = await loadIfValid({ ...request, bounds: { ...request.bounds, ...chosen } })
     if (!problem) continue
     const raises = (request.raises ?? listRaises(problem)).filter((raise) => !(raise in chosen))
@@ -90,13 +91,14 @@ async function listCases(main: ProblemRequest, { variants = [], chosen = {} }: F
   for (let count = 0; count <= MAX_RAISES; count++) {
     for (const { request, raises } of bases) {
       for (const raised of listMultisets(raises, count).map((some) => some.reduce(withRaise, request))) {
-        const { scenario, bounds, timers, fromMs, choosesServers = false } = raised
+        const { scenario, bounds, timers, fromMs, maxRequests, choosesServers = false } = raised
         const key = JSON.stringify([
           scenario,
           budgetNames.map((name) => bounds?.[name]),
           bounds?.rounds,
           timers,
           fromMs,
+          maxRequests,
           choosesServers,
         ])
         if (!cases.has(key)) cases.set(key, raised)

@@ -141,8 +141,9 @@ function isAtRisk(invariant: Invariant<unknown>, { model, waits, hasSeenRisk }: 
   const { timeouts, crashes, restarts, duplicates } = problem.bounds
   if (invariant.findWaiting && !waits.seen.has(invariant)) return false
   if (!hasSeenRisk && problem.spec.risk?.checks.includes(invariant.id)) return false
-  // A write is lost only if a server fails or is taken for failed, and is repeated only if it arrives twice.
-  if (invariant.id === DURABILITY_CHECK && timeouts + crashes + restarts === 0) return false
+  // A write is lost only if a server fails or is replaced, and is repeated only if it arrives twice.
+  const mayFail = crashes + restarts > 0 || (problem.spec.risk ? hasSeenRisk : timeouts > 0)
+  if (invariant.id === DURABILITY_CHECK && !mayFail) return false
   if (invariant.id === 'no-duplicate-effects' && duplicates === 0 && !mayRetry(model)) return false
 
   const index = monitor.invariants.indexOf(invariant)

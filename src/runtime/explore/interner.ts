@@ -1,12 +1,15 @@
-/**
- * Gives equal immutable values the same short key. A part that several values share is read only once. The order of an
- * object's fields counts, because code can see it through `Object.values`.
- */
+/** Gives equal immutable values the same short key. A part that several values share is read only once. */
 export class Interner {
   /** The approximate number of bytes that the distinct values and their keys take. */
   bytes = 0
   private readonly keysByText = new Map<string, string>()
   private readonly keysByObject = new WeakMap<object, string>()
+  private readonly ignoresOrder: boolean
+
+  /** By default, the order of an object's fields counts, because code can see it through `Object.values`. */
+  constructor({ ignoresOrder = false } = {}) {
+    this.ignoresOrder = ignoresOrder
+  }
 
   keyOf(value: unknown): string {
     if (typeof value !== 'object' || value === null)
@@ -22,7 +25,8 @@ export class Interner {
       for (const item of value as Iterable<unknown>) text += `${this.keyOf(item)},`
       return Array.isArray(value) ? `[${text}` : `${value.constructor.name}[${text}`
     }
-    for (const name of Object.keys(value)) {
+    const names = Object.keys(value)
+    for (const name of this.ignoresOrder ? names.sort() : names) {
       const field = (value as Readonly<Record<string, unknown>>)[name]
       text += `${this.shorten(name)}:${this.keyOf(field)},`
     }

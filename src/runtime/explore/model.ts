@@ -63,7 +63,7 @@ export class Model {
     this.first = getFirstState(opening, invariants)
     const { config, nodes } = this.first
     this.nodes = new Nodes(opening.plan, problem.spec, this.first, this.interner)
-    this.monitor = new Monitor(invariants, config, this.interner)
+    this.monitor = new Monitor(invariants, config)
     this.ignored = isReduced ? new IgnoredMessages(this.nodes) : undefined
     const { maxCrashes } = getSystemAssumptions(
       problem.protocol,
@@ -80,7 +80,8 @@ export class Model {
 
   /** The approximate memory that the computed steps take. */
   get bytes(): number {
-    return this.interner.bytes + 600 * this.nodes.stepCount + 60 * this.monitor.stepCount
+    const { interner, nodes, monitor } = this
+    return interner.bytes + monitor.interner.bytes + 600 * nodes.stepCount + 60 * monitor.stepCount
   }
 
   start(): State {

@@ -1,5 +1,5 @@
 import type { Config, Invariant } from '../../core/engine/protocol.ts'
-import { Table, type Interner } from './interner.ts'
+import { Interner, Table } from './interner.ts'
 import type { LocalStep, Observation } from './nodes.ts'
 
 /** Replaces the state of an invariant once it has been violated. */
@@ -22,13 +22,13 @@ export class Monitor {
   /** The invariants that have thrown, as those do that read a step's number. */
   readonly undecided = new Set<Invariant<unknown>>()
   stepCount = 0
+  /** The order of an invariant's fields decides at most which violation it names, and the simulator names that. */
+  readonly interner = new Interner({ ignoresOrder: true })
   private readonly config: Config
-  private readonly interner: Interner
 
-  constructor(invariants: readonly Invariant<unknown>[], config: Config, interner: Interner) {
+  constructor(invariants: readonly Invariant<unknown>[], config: Config) {
     this.invariants = invariants
     this.config = config
-    this.interner = interner
   }
 
   add(states: readonly unknown[]): MonitorState {

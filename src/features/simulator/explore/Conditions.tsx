@@ -13,6 +13,7 @@ import { withNodeDisplayNames } from '../../../view-model/scene/text/event-sente
 import { CaseSummary } from './CaseSummary.tsx'
 import { useExploration, type Case } from './store.ts'
 import { useClusterSizes } from './useClusterSizes.ts'
+import { listOwnFaults } from './useSearch.ts'
 
 const listRulesOff = (plan: RunPlan): readonly string[] =>
   getApplicableRules(plan).flatMap(({ id, title }) => (plan.config.rules[id] ? [] : `“${title}”`))
@@ -22,12 +23,15 @@ const listServers = ({ nodes }: RunPlan) => nodes.filter(({ client }) => !client
 /** Says how the cluster and the settings of a case differ from those of the run on screen. */
 function useDifferences(plan: RunPlan) {
   const { formatSize } = useClusterSizes()
+  const isFromHere = useExploration(({ question }) => question?.moment !== undefined)
   return usePlayerSelector((player) => {
+    const { length: faults } = isFromHere ? [] : listOwnFaults(player)
     const { config, nodes } = player.world()
     const shown = player.run().plan
     const servers = nodes.filter(({ client }) => !client).length
     const size = servers > countServers(plan) ? 'smaller' : 'larger'
     const differences = [
+      faults > 0 && `The ${plural(faults, 'fault of your run is', `${faults} faults of your run are`)} left out.`,
       servers === countServers(plan)
         ? !hasSameJsonText(listServers(plan), listServers(shown)) && 'The servers on screen are set up differently.'
         : `This case is ${size} than the run on screen, which has ${formatSize(servers)}.`,

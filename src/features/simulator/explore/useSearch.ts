@@ -24,13 +24,17 @@ function takeMoment(player: Player): Moment {
   return { scenario: player.run().plan.scenario, fromMs: microsToMs(at) }
 }
 
-/** Returns true if the shown run is the user's own, and has a fault of theirs up to the playhead. */
-export function isAfterFault(player: Player): boolean {
+/** Returns the faults of the shown run, unless it is a witness. A sandbox's own opening may delay a message. */
+export function listOwnFaults(player: Player): readonly Intervention[] {
   const { plan } = player.run()
-  const isPast = (entry: Intervention) => msToMicros(entry.atMs) <= player.getState().at
-  const faults = getAddedInterventions(plan).filter((entry) => isFault(entry) && !isSchedulerMove(plan, entry))
-  return !getWitnessOrigin(player) && faults.some(isPast)
+  const added = getAddedInterventions(plan)
+  const isOwn = (entry: Intervention) => entry.do !== 'hold' || entry.forMs === undefined || added.includes(entry)
+  const faults = plan.script.filter((entry) => isFault(entry) && isOwn(entry) && !isSchedulerMove(plan, entry))
+  return getWitnessOrigin(player) ? [] : faults
 }
+
+export const isAfterFault = (player: Player): boolean =>
+  listOwnFaults(player).some(({ atMs }) => msToMicros(atMs) <= player.getState().at)
 
 const listScriptedRequests = ({ script }: Scenario): readonly Intervention[] =>
   script.filter((entry) => entry.do === 'op')
