@@ -16,6 +16,7 @@ export interface Fit extends Pick<Problem, 'bounds' | 'isHealed' | 'maxRequests'
 const PROBE_STATES = 60_000
 const MAX_PROBES = 8
 const MAX_TIMEOUTS = 5
+const RETRIES = 2
 /** The most faults of one kind that are allowed because the run has them. */
 const MAX_FAULTS = 2
 
@@ -38,6 +39,8 @@ export function fitToRun(problem: Problem, chosen: Partial<Bounds> = {}): Fit {
   const hasTimeouts = problem.spec.timers.length > 0 && chosen.timeouts === undefined
   // From the start, an algorithm that needs a timeout does nothing without one.
   const fewestTimeouts = hasTimeouts ? Math.min(problem.bounds.timeouts, end ? 0 : 1) : first.bounds.timeouts
+  // A wait says little unless the nodes have had a chance to try again.
+  const wantedTimeouts = Math.max(problem.bounds.timeouts, end?.isBlocked ? RETRIES : 0)
 
   let fit: Fit | undefined = withTimeouts(first, fewestTimeouts)
   let best: Fit | undefined
@@ -50,7 +53,7 @@ export function fitToRun(problem: Problem, chosen: Partial<Bounds> = {}): Fit {
     if (!isSmall) fit = best ? undefined : withFewerRequests(problem, fit)
     else if (!hasTimeouts) fit = undefined
     else if (!includesRun) fit = withMoreTimers(problem, fit, run)
-    else fit = fit.bounds.timeouts < problem.bounds.timeouts ? withTimeouts(fit, fit.bounds.timeouts + 1) : undefined
+    else fit = fit.bounds.timeouts < wantedTimeouts ? withTimeouts(fit, fit.bounds.timeouts + 1) : undefined
   }
   return best ?? tooLarge ?? withTimeouts(first, fewestTimeouts)
 }

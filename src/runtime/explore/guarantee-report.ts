@@ -136,9 +136,10 @@ function findWhyUnchecked(check: Check, facts: SearchFacts, hasCycle: boolean): 
   return undefined
 }
 
-function isAtRisk(invariant: Invariant<unknown>, { model, waits, hasSeenRisk }: SearchFacts): boolean {
+function isAtRisk(invariant: Invariant<unknown>, { model, store, waits, hasSeenRisk }: SearchFacts): boolean {
   const { monitor, problem } = model
   const { timeouts, crashes, restarts, duplicates } = problem.bounds
+  if (store.size === 1) return false
   if (invariant.findWaiting && !waits.seen.has(invariant)) return false
   if (!hasSeenRisk && problem.spec.risk?.checks.includes(invariant.id)) return false
   // A write is lost only if a server fails or is replaced, and is repeated only if it arrives twice.

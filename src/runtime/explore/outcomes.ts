@@ -29,7 +29,7 @@ export interface OpenState {
   readonly outcomes: readonly number[]
   /** The ids of the open states that one move leads to. They need not be in the report. */
   readonly next: readonly number[]
-  /** The outcomes that one move makes the only possible one. */
+  /** The outcomes that one move makes the only possible one, and that of an execution which ends here. */
   readonly decides: readonly number[]
 }
 
@@ -98,7 +98,7 @@ export class StateGraph {
       states: store.size,
       outcomes: [...outcomes, ...listMissingOutcome(problem, outcomes)],
       mayNotEnd: isComplete && counts.includes(0),
-      open: open.slice(0, MAX_LISTED_STATES).map((id) => this.describeState(id)),
+      open: open.slice(0, MAX_LISTED_STATES).map((id) => this.describeState(id, outcomes)),
       openCount: open.length,
       conditions: listConditions(model),
     }
@@ -158,15 +158,16 @@ export class StateGraph {
     })
   }
 
-  private describeState(id: number): OpenState {
+  private describeState(id: number, listed: readonly Outcome[]): OpenState {
     const targets = [...new Set(listTargets(this.search, id))].filter((target) => target !== id)
     const outcomes = targets.map((target) => this.outcomesOf(target))
+    const end = listed.flatMap(({ name }, outcome) => (name === this.search.ends.get(id) ? outcome : []))
     return {
       id,
       depth: this.search.store.pathTo(id).length,
       outcomes: this.outcomesOf(id),
       next: targets.filter((_, i) => outcomes[i]?.[1] !== undefined),
-      decides: [...new Set(outcomes.filter(({ length }) => length === 1).flat())],
+      decides: [...new Set([...outcomes.filter(({ length }) => length === 1).flat(), ...end])],
     }
   }
 

@@ -27,12 +27,12 @@ const violation = { counterexample: { verdict: { check: 'agreement' } } as Count
 
 test.each<[Partial<GuaranteeReport>, Partial<GuaranteeReport>, string]>([
   [{}, {}, 'No execution violates a guarantee'],
-  [{ unchecked: [untested] }, {}, 'Partial answer: no execution violates the 1 checked guarantee'],
+  [{ unchecked: [untested] }, {}, 'Partial answer: no execution violates the checked guarantee'],
   [{ unchecked: [untested] }, { checked: [validity] }, 'No execution violates a guarantee'],
   [
     { unchecked: [untested] },
     { checked: [validity], isFinished: false },
-    'Partial answer: no execution violates the 1 checked guarantee',
+    'Partial answer: no execution violates the checked guarantee',
   ],
   [{ checked: [], unchecked: [untested] }, {}, 'These executions put no guarantee at risk'],
   [{ isFinished: false }, {}, 'No answer: the search is incomplete'],

@@ -76,7 +76,8 @@ export function describeGuarantees({ violations, holding, unchecked }: Findings,
   if (!first.isFinished) return 'No answer: the search is incomplete'
   if (holding.length === 0) return 'These executions put no guarantee at risk'
   if (unchecked.length === 0) return 'No execution violates a guarantee'
-  return `Partial answer: no execution violates the ${countWithNoun(holding.length, 'checked guarantee')}`
+  const checked = plural(holding.length, 'checked guarantee', `${holding.length} checked guarantees`)
+  return `Partial answer: no execution violates the ${checked}`
 }
 
 const BLOCKED = { check: '', title: '', isOverdue: true } as const

@@ -18,6 +18,7 @@ import {
   describeViolation,
   formatStates,
 } from '../../../view-model/explore/answer.ts'
+import { DURABILITY_CHECK } from '../../../view-model/narration/what-can-go-wrong.ts'
 import { BoundsSentence } from './BoundsSentence.tsx'
 import { CaseSummary } from './CaseSummary.tsx'
 import { Conditions, Details } from './Conditions.tsx'
@@ -27,6 +28,8 @@ import { changeQuestion, useExploration, type Case, type Moment, type Question }
 import { exploreFromHere, hasOtherRequests, isAfterFault } from './useSearch.ts'
 
 const MAX_NAMED_GUARANTEES = 4
+
+const isDurability = ({ id }: { readonly id: string }): boolean => id === DURABILITY_CHECK
 
 /** Says what can go wrong, whether the guarantees hold in every execution, and within which bounds. */
 export function Answer() {
@@ -100,7 +103,9 @@ function Headline({ findings }: { findings: Findings | undefined }) {
 /** Names what holds and what can be violated, because “a guarantee” alone answers no exam question. */
 function Properties({ explored, findings }: { explored: Case; findings: Findings }) {
   const { further, isGrowing } = useExploration()
-  const { violations, holding, isViolated } = findings
+  const { violations, isViolated } = findings
+  // Whether a write can be lost is never folded into the count.
+  const holding = findings.holding.toSorted((a, b) => Number(isDurability(b)) - Number(isDurability(a)))
   const named = holding.length > MAX_NAMED_GUARANTEES ? holding.slice(0, MAX_NAMED_GUARANTEES - 1) : holding
   const others = holding.slice(named.length)
   const ticks = [
@@ -139,9 +144,9 @@ function Properties({ explored, findings }: { explored: Case; findings: Findings
         ))}
       </ul>
       <p className="explore-note">
-        <Prose text={describeOtherProperties(findings, explored.problem.guaranteeIds !== undefined).join(' ')} />{' '}
-        {extent}
+        <Prose text={describeOtherProperties(findings, explored.problem.guaranteeIds !== undefined).join(' ')} />
       </p>
+      <p className="explore-note">{extent}</p>
     </>
   )
 }
