@@ -35,6 +35,7 @@ export const slowTests = [
   'src/grading/{challenge,practice}/grader.test.ts',
   'src/grading/*/{student-variants,round-trip}.test.ts',
   'src/runtime/**/{search,bug-search,undecided,challenge-file}.test.ts',
+  'src/runtime/program-tests/search/directed/*.test.ts',
   'src/view-model/narration/challenges/counterexamples.test.ts',
 
   // Runs that exhaust a limit

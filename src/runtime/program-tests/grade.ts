@@ -157,8 +157,13 @@ function checkRequestsServed({ operations }: Protocol, { requests }: CodingChall
   }
 }
 
+const UNFINISHED_CHECK_ID = 'played-to-the-end'
+
+export const isStoppedEarly = ({ verdicts }: GradedRun): boolean =>
+  verdicts.some(({ check }) => check === UNFINISHED_CHECK_ID)
+
 const unfinishedVerdict = (reason: string): Verdict => ({
-  check: 'played-to-the-end',
+  check: UNFINISHED_CHECK_ID,
   title: 'The run finishes',
   holds: null,
   why: `The run was stopped early (${reason}). Check for timers that fire very often and for servers that reply to each other forever.`,

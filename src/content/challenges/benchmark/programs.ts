@@ -25,6 +25,14 @@ import {
   raftPrefixMutantSetE,
   raftTickMutantSetE,
 } from './raft-mutants-e.ts'
+import {
+  raftLabExplicitSaves,
+  raftLabMutantSetF,
+  raftPipelineMutantSetF,
+  raftPrefixMutantSetF,
+  raftTickExplicitSaves,
+  raftTickMutantSetF,
+} from './raft-mutants-f.ts'
 import { raftPipelineMutants } from './raft-pipeline-mutants.ts'
 import raftPipeline from './raft-pipeline.js?raw'
 import { raftPrefixMutants } from './raft-prefix-mutants.ts'
@@ -43,6 +51,8 @@ import status from './status.js?raw'
 
 /** Correct and wrong programs that measure the bug search. The app does not import them. */
 
+type MutantSet = 'a' | 'b' | 'c' | 'd' | 'e' | 'f'
+
 interface BenchmarkProgram {
   readonly id: string
   readonly challenge: number
@@ -50,16 +60,11 @@ interface BenchmarkProgram {
   readonly isCorrect: boolean
   readonly description: string
   readonly text: string
-  /** Each set was first measured unseen. The search was then tuned on `a` to `d`, and on one program of `e`. */
-  readonly set?: 'a' | 'b' | 'c' | 'd' | 'e'
+  /** Each set was first measured unseen. The search was then tuned on `a` to `d`, and on some of `e` and `f`. */
+  readonly set?: MutantSet
 }
 
-function buildWrongProgram(
-  style: string,
-  text: string,
-  mutant: BenchmarkMutant,
-  set: 'a' | 'b' | 'c' | 'd' | 'e',
-): BenchmarkProgram {
+function buildWrongProgram(style: string, text: string, mutant: BenchmarkMutant, set: MutantSet): BenchmarkProgram {
   return {
     id: `${style}/${mutant.id}`,
     challenge: mutant.challenge,
@@ -121,4 +126,20 @@ export const benchmarkPrograms: readonly BenchmarkProgram[] = [
   ...raftLabMutantSetE.map((mutant) => buildWrongProgram('raft-lab', raftLab, mutant, 'e')),
   ...raftPrefixMutantSetE.map((mutant) => buildWrongProgram('raft-prefix', raftPrefix, mutant, 'e')),
   ...raftPipelineMutantSetE.map((mutant) => buildWrongProgram('raft-pipeline', raftPipeline, mutant, 'e')),
+  ...buildPrograms(
+    'raft-lab-saves',
+    [11],
+    buildMutantSource(raftLab, { name: 'saves', changes: raftLabExplicitSaves }),
+    'Raft that saves each change explicitly.',
+  ),
+  ...buildPrograms(
+    'raft-tick-saves',
+    [11],
+    buildMutantSource(raftTick, { name: 'saves', changes: raftTickExplicitSaves }),
+    'Raft that saves each change explicitly, and tracks its log in memory.',
+  ),
+  ...raftLabMutantSetF.map((mutant) => buildWrongProgram('raft-lab-saves', raftLab, mutant, 'f')),
+  ...raftTickMutantSetF.map((mutant) => buildWrongProgram('raft-tick-saves', raftTick, mutant, 'f')),
+  ...raftPrefixMutantSetF.map((mutant) => buildWrongProgram('raft-prefix', raftPrefix, mutant, 'f')),
+  ...raftPipelineMutantSetF.map((mutant) => buildWrongProgram('raft-pipeline', raftPipeline, mutant, 'f')),
 ]

@@ -140,6 +140,28 @@ export const fastReadRegisterMutants: readonly BenchmarkMutant[] = [
     description: 'A write chooses its version without checking the versions that its server has used since the query.',
     changes: [['Math.max(newest.counter, cellOf(request.key).counter) + 1', 'newest.counter + 1']],
   },
+  // The results for a read on S1 are delayed. S2 and S3 complete the write X. A second read on S1 joins the first one,
+  // and returns the value from before X.
+  {
+    id: 'read-joins-running-read',
+    challenge: 7,
+    description: 'A read shares the result of a read of the same key that is still in its query phase.',
+    changes: [
+      [
+        "serve('read', (request) => startPhase(request, null))",
+        `serve('read', (request) => {
+  const isTwin = (phase) => phase.retries > 0 && !phase.offer && phase.request.op === 'read' && phase.request.key === request.key
+  const twin = Object.values(state.phases).find(isTwin)
+  if (twin) twin.request.joined.push(request)
+  else startPhase({ ...request, joined: [] }, null)
+})`,
+      ],
+      [
+        'reply(request, cell.write?.value)',
+        '[request, ...request.joined].forEach((each) => reply(each, cell.write?.value))',
+      ],
+    ],
+  },
 ]
 
 export const statusElectionMutants: readonly BenchmarkMutant[] = [

@@ -6,7 +6,8 @@ import { MessageFloodError } from '../adaptive-nemesis.ts'
 import { testCasesById } from '../cases/registry.ts'
 import { awaitStableLeader } from '../cases/elections.ts'
 import { awaitLogConvergence, readUntilOk, writeUntilOk } from '../cases/helpers.ts'
-import { gradeGeneratedRun, type GradedRun } from '../grade.ts'
+import { gradeGeneratedRun, isStoppedEarly, type GradedRun } from '../grade.ts'
+import { listDirectedCases } from './directed/registry.ts'
 import { canExplore, exploreRun } from './exhaustive-stage.ts'
 import { getFaultModel } from './fault-model.ts'
 import { findElectionMethod, type ElectionMethod } from './forced-election.ts'
@@ -28,6 +29,8 @@ const EVENTS_BEFORE_EXPLORING = 5000
 export interface BugSearchState {
   readonly seed: number
   readonly runs: number
+  /** The part of `runs` that played a directed case. Their events are not part of the budget. */
+  readonly directedRuns: number
   /** The number of runs in which no guarantee was violated but a check was undecided. */
   readonly undecidedRuns: number
   readonly events: number
@@ -45,6 +48,7 @@ export const canSearchForBugs = ({ servers }: CodingChallenge): boolean => serve
 export const startBugSearch = (seed: number): BugSearchState => ({
   seed,
   runs: 0,
+  directedRuns: 0,
   undecidedRuns: 0,
   events: 0,
   exploredEvents: 0,
@@ -60,25 +64,32 @@ export function continueBugSearch(
   search: BugSearchState,
   untilEvents: number,
 ): BugSearchState {
-  let { runs, undecidedRuns, events, exploredEvents, failure } = search
+  let { runs, directedRuns, undecidedRuns, events, exploredEvents, failure } = search
   const method = search.electionMethod ?? findElectionMethodSafely(challenge, protocol)
   const situations = { ...search.situations }
+  const directedCases = listDirectedCases(challenge)
   while (!failure && events < untilEvents) {
-    const run = new BugSearchRun(
-      challenge,
-      protocol,
-      createSequentialRng(search.seed, `run ${runs}`).integer(1, MAX_RUN_SEED),
-    )
-    const graded = gradeGeneratedRun(run, () =>
-      playRun({ run, method, situations, considered: new Set(), swarm: randomSwarmConfig(run) }),
-    )
+    // The directed cases alternate with the first random runs.
+    const randomRuns = runs - directedRuns
+    const directedCase = directedRuns < randomRuns ? directedCases[directedRuns] : undefined
+    const name = directedCase ? `directed run ${directedRuns}` : `run ${randomRuns}`
+    const run = new BugSearchRun(challenge, protocol, createSequentialRng(search.seed, name).integer(1, MAX_RUN_SEED))
+    const graded = playUntilViolation(run, () => {
+      if (directedCase) directedCase(run, method)
+      else playRandomRun({ run, method, situations, considered: new Set(), swarm: randomSwarmConfig(run) })
+    })
     runs++
-    events += Math.max(1, run.events)
     if (graded.holds === null) undecidedRuns++
     if (graded.violation) failure = graded
+    if (directedCase) {
+      directedRuns++
+      continue
+    }
+
+    events += Math.max(1, run.events)
     const rarest = countMoments(run, situations)
     const isDue = exploredEvents < EXPLORED_SHARE * (events - EVENTS_BEFORE_EXPLORING)
-    if (!graded.holds || !isDue || !canExplore(challenge)) continue
+    if (failure || isStoppedEarly(graded) || !isDue || !canExplore(challenge)) continue
     // A run with random loss cannot be continued with manual delivery, and a small cluster has short counterexamples.
     const isFromBoot = Boolean(challenge.links.lossPct) || (challenge.servers <= 3 && run.rng.chance(0.4))
     const explored = exploreRun(run, graded, isFromBoot ? undefined : rarest)
@@ -89,6 +100,7 @@ export function continueBugSearch(
   return {
     seed: search.seed,
     runs,
+    directedRuns,
     undecidedRuns,
     events,
     exploredEvents,
@@ -118,16 +130,23 @@ function findElectionMethodSafely(challenge: CodingChallenge, protocol: Protocol
   return { ticks: 1 }
 }
 
-function playRun(context: MoveContext): void {
-  const { run } = context
-  run.nemesis.wait(1)
-  try {
-    for (let left = context.swarm.length; left > 0; left--) playRandomMove(context)
-    // The probes have already checked the safety of a series of leaders.
-    if (context.swarm.divergence < 1 || run.rng.chance(0.4)) recover(context)
-  } catch (error) {
-    if (!(error instanceof ViolationFoundError)) throw error
-  }
+/** Starts the servers, calls `play` and grades the run. */
+export function playUntilViolation(run: BugSearchRun, play: () => void): GradedRun {
+  return gradeGeneratedRun(run, () => {
+    run.nemesis.wait(1)
+    try {
+      play()
+    } catch (error) {
+      if (!(error instanceof ViolationFoundError)) throw error
+    }
+  })
+}
+
+function playRandomRun(context: MoveContext): void {
+  const { run, swarm } = context
+  for (let left = swarm.length; left > 0; left--) playRandomMove(context)
+  // The probes have already checked the safety of a series of leaders.
+  if (swarm.divergence < 1 || run.rng.chance(0.4)) recover(context)
 }
 
 /** Picks a bare majority. With elections, it often has no leader and only one server whose log is up to date. */

@@ -18,6 +18,8 @@ export interface Observations {
   readonly deliveries: number
   readonly changes: number
   readonly lastChanged?: NodeId
+  /** The servers whose data a message has changed since they last started. */
+  readonly changedSinceStart: readonly NodeId[]
   /** The servers that have been elected, with the latest last. A server can appear several times. */
   readonly elected: readonly NodeId[]
   readonly termsWithLeader: readonly number[]
@@ -47,6 +49,7 @@ export interface Observations {
 export const NO_OBSERVATIONS: Observations = {
   deliveries: 0,
   changes: 0,
+  changedSinceStart: [],
   elected: [],
   termsWithLeader: [],
   electedAt: 0,
@@ -127,10 +130,12 @@ function observeServer(
   if (message) seen.deliveries++
   if (message ?? sent.length > 0)
     seen.timedOut = [...seen.timedOut.filter((id) => id !== after.id), ...(message ? [] : [after.id])]
+  if (event.type === 'start') seen.changedSinceStart = seen.changedSinceStart.filter((id) => id !== after.id)
   if (!hasDataChanged(before, after)) return
   if (message) {
     seen.changes++
     seen.lastChanged = after.id
+    if (!seen.changedSinceStart.includes(after.id)) seen.changedSinceStart = [...seen.changedSinceStart, after.id]
   }
   const role = before.leaf === after.leaf ? undefined : protocol.view(after)
   if (role?.kind === 'leader') {

@@ -21,7 +21,7 @@ import {
 import type { BugSearchRun } from './search-run.ts'
 
 /** Tries to elect a server that lacks a committed write, which would break Leader Completeness (Raft §5.4). */
-function probeIncompleteCandidates(context: ProbeContext): void {
+export function probeIncompleteCandidates(context: ProbeContext): void {
   const { run, method } = context
   const { settledWrites, electionsBefore, elected } = run.seen
   const latestLeader = elected.at(-1) ?? ''
@@ -103,7 +103,7 @@ function probeForgottenTerms(context: ProbeContext): void {
  * Reads twice from a server that has just restarted, and repeats the messages of the first read during the second. A
  * server that numbers its requests from 1 after each restart takes them for replies.
  */
-function probeReusedRequestIds(context: ProbeContext): void {
+export function probeReusedRequestIds(context: ProbeContext): void {
   const { run, method } = context
   const { model, nemesis, rng } = run
   const leader = run.leaders.at(-1)

@@ -36,6 +36,8 @@ export class BugSearchRun implements GradingTestContext {
   private readonly clientIds: readonly NodeId[]
   /** The events that are not among the steps of the run: those that were undone, and repeated timeouts. */
   private extraEvents = 0
+  /** The servers that `settle` restarts as soon as a message has changed their data. */
+  private restarting: readonly NodeId[] = []
 
   constructor(challenge: CodingChallenge, protocol: Protocol, seed: number) {
     const base = { ...buildChallengeScenario(challenge, protocol.source?.text ?? ''), seed }
@@ -117,8 +119,22 @@ export class BugSearchRun implements GradingTestContext {
   /** Simulates until `condition` holds or no message is in flight. Returns whether the condition holds. */
   settle(condition: () => boolean = () => false): boolean {
     const isOver = () => condition() || !this.nemesis.expectsMessage(this.hopMs)
-    if (!isOver()) this.nemesis.waitUntil(isOver, MAX_SETTLE_HOPS * this.hopMs, 1)
+    const listChanged = () => this.restarting.filter((id) => this.seen.changedSinceStart.includes(id))
+    const endMs = this.nemesis.nowMs + MAX_SETTLE_HOPS * this.hopMs
+    while (!isOver() && this.nemesis.nowMs < endMs) {
+      this.nemesis.waitUntil(() => isOver() || listChanged().length > 0, endMs - this.nemesis.nowMs, 1)
+      this.restart(listChanged())
+    }
     return condition()
+  }
+
+  /** Runs `play`, in which each of `servers` restarts directly after every message that changes its data. */
+  withRestartsAfterChanges<T>(servers: readonly NodeId[], play: () => T): T {
+    this.seen = { ...this.seen, changedSinceStart: [] }
+    this.restarting = this.model.crashes ? servers : []
+    const result = play()
+    this.restarting = []
+    return result
   }
 
   /** Connects the servers within each group and separates them from all others. The rest form one more group. */

@@ -1,0 +1,140 @@
+import type { NodeId } from '../../../../core/engine/protocol.ts'
+import { forceHeartbeat, type ElectionMethod } from '../forced-election.ts'
+import { sendRequestAndAwait, throwIfViolated } from '../probe-helpers.ts'
+import type { BugSearchRun } from '../search-run.ts'
+import {
+  elect,
+  forgetLeader,
+  KEY,
+  read,
+  startCluster,
+  tryToLoseWrite,
+  write,
+  writeToMinority,
+  type DirectedCase,
+} from './helpers.ts'
+
+/** Cases for five servers, in which a deposed leader keeps one follower (Raft §5.3, §5.4 and §8). */
+
+type FiveServers = readonly [NodeId, NodeId, NodeId, NodeId, NodeId]
+
+/** More entries than most programs send in one message. */
+const BATCH_LIMIT = 8
+/** More entries than the next two leaders append, including their no-ops. */
+const LONG_TAIL = 5
+
+function changeLeader(
+  run: BugSearchRun,
+  method: ElectionMethod,
+  candidate: NodeId,
+  voters: readonly NodeId[],
+): boolean {
+  forgetLeader(run, method, voters)
+  return elect(run, method, candidate, voters)
+}
+
+/**
+ * Elects a leader again after its uncommitted writes were truncated. It must not rely on anything from its first term:
+ * neither on the reads that it has accepted, nor on the acknowledgements of its follower.
+ */
+export const reelectTruncatedLeader: DirectedCase = (run, method) => {
+  const [old, follower, next, a, b] = startCluster(run, method) as FiveServers
+  writeToMinority(run, old, [follower], LONG_TAIL)
+  const acks = run.oldMessages.filter(({ from, to }) => from === follower && to === old).slice(-LONG_TAIL)
+  if (!changeLeader(run, method, next, [a, b]) || !write(run, next)) return
+  for (const server of [old, follower]) read(run, server)
+
+  run.connect([next, old, a, b])
+  forceHeartbeat(run, method, next)
+  run.settle()
+  if (!changeLeader(run, method, old, [a, b])) return
+  run.withRollback(() => {
+    run.connect()
+    run.settle()
+    throwIfViolated(run)
+  })
+
+  const { settledWrites } = run.seen
+  run.connect([old, a])
+  sendRequestAndAwait(run, old, KEY, false, () => {
+    run.settle()
+    run.replay(acks)
+  })
+  if (run.seen.settledWrites !== settledWrites) tryToLoseWrite(run, method)
+}
+
+/** Lets a later leader repair a log whose conflict comes after more common entries than fit in one message. */
+export const repairLongLog: DirectedCase = (run, method) => {
+  const [old, follower, next, a, b] = startCluster(run, method) as FiveServers
+  for (let left = BATCH_LIMIT; left > 0; left--) write(run, old)
+  writeToMinority(run, old, [follower], LONG_TAIL)
+  if (!changeLeader(run, method, next, [a, b]) || !write(run, next)) return
+  forceHeartbeat(run, method, next)
+  run.settle()
+  if (!changeLeader(run, method, a, [next, b])) return
+  run.settle()
+
+  run.connect([a, b, old])
+  write(run, a)
+  throwIfViolated(run)
+  tryToLoseWrite(run, method)
+}
+
+/** Plays Raft's Figure 8 with so many old entries that some reach a majority without an entry of the current term. */
+export const replicateOldEntries: DirectedCase = (run, method) => {
+  const [old, follower, rival, a, b] = startCluster(run, method) as FiveServers
+  writeToMinority(run, old, [follower], BATCH_LIMIT)
+  if (!changeLeader(run, method, rival, [a, b])) return
+  writeToMinority(run, rival, [], 1)
+  if (!changeLeader(run, method, old, [follower, a, b])) return
+  writeToMinority(run, old, [follower], 1)
+
+  const { settledWrites } = run.seen
+  run.connect([old, follower, a])
+  forceHeartbeat(run, method, old)
+  if (run.settle(() => run.seen.settledWrites !== settledWrites)) tryToLoseWrite(run, method)
+}
+
+/**
+ * Delivers the messages of a leader's earlier term after it has restarted and been elected again, and then deposes it.
+ * The replies to those messages must not confirm a read.
+ */
+export const answerEarlierTerm: DirectedCase = (run, method) => {
+  const [leader, follower, next, a, b] = startCluster(run, method) as FiveServers
+  run.isolateAll()
+  for (let left = 2; left > 0; left--) read(run, leader)
+  run.nemesis.wait(run.hopMs)
+  const lost = [a, b].flatMap((id) => run.oldMessages.findLast(({ from, to }) => from === leader && to === id) ?? [])
+
+  run.restart([leader])
+  if (!changeLeader(run, method, leader, [follower, next, a, b])) return
+  run.settle()
+  run.replay(lost)
+  run.settle()
+
+  if (changeLeader(run, method, next, [a, b]) && write(run, next)) read(run, leader)
+}
+
+/**
+ * Sends writes to a deposed leader, the last one just before it steps down. It must acknowledge none of them, not even
+ * one that repeats its current value.
+ */
+export const stepDownWithOpenWrites: DirectedCase = (run, method) => {
+  const [old, follower, next, a, b] = startCluster(run, method) as FiveServers
+  const current = run.nemesis.operations.at(-1)?.op.value ?? null
+  if (!changeLeader(run, method, next, [a, b]) || !write(run, next)) return
+  writeToMinority(run, old, [follower], 1)
+  run.send([{ to: old, ...run.clients.makeWrite(KEY), value: current }])
+
+  const { deliveries } = run.seen
+  const news = run.oldMessages.filter(({ from, to }) => from === next && to === old)
+  run.isolateAll()
+  run.send([{ to: old, ...run.clients.makeWrite(KEY) }])
+  run.settle(() => run.seen.deliveries >= deliveries + 2)
+  run.replay(news.slice(-1))
+
+  run.connect()
+  forceHeartbeat(run, method, next)
+  run.settle()
+  read(run, next)
+}
