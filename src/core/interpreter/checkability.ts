@@ -47,11 +47,16 @@ const NON_LEADER_ROLE = /follower|candidate|backup|replica|secondary|learner/i
 const requirements = {
   writes:
     'This check needs access to the stored requests. Pass track() the name of the field that holds them, and store each request with its id, as in { ...request, term } or { term, command: request }.',
+  allWrites: 'This check needs every acknowledged write to be stored with the id of its request.',
   log: 'This check needs track() to name a single list that contains the id, key and value of each write.',
-  commits: `This check needs a single log, stored as a list, and a count of its committed entries, as in track('log', 'commitIndex'). The count must include each write within ${COMMIT_LAG_MS} ms of its acknowledgement.`,
+  commits: `This check needs a single log, stored as a list, and a count of its committed entries, as in track('log', 'commitIndex').`,
+  allCommits: `This check needs the count of committed entries to include each write within ${COMMIT_LAG_MS} ms of its acknowledgement.`,
   roles: "This check needs state.role to be exactly 'leader' on a leader.",
   terms: 'This check needs each leader’s term to be a number in disk.term or state.term.',
 }
+
+const NEVER_STORED = 'The program may have acknowledged a write that it never stored.'
+const NEVER_COMMITTED = 'The program may have acknowledged a write that it never committed, or its count may be wrong.'
 
 function describeType(value: unknown): string {
   if (value === undefined) return 'missing'
@@ -165,26 +170,37 @@ function mentions({ words }: OtherEntry, { op: { id, key, value } }: OperationRe
 
 const noSuchField = (name: string): string => `Neither disk nor state has a value in the field “${name}”`
 
-function findUnreadableWrites(
+const explain = (found: string | undefined, requirement: string) => found && `${found}. ${requirement}`
+
+function whyWritesUnreadable(
   seen: Observations,
   run: NodesAndClientHistory,
   tracked: readonly Declaration[],
   needsAll: boolean,
 ) {
-  if (tracked.length === 0) return 'The program does not call track()'
+  if (tracked.length === 0) return explain('The program does not call track()', requirements.writes)
   const writes = seen.otherEntries.length > 0 ? run.operations.filter(isWrite) : []
   const unrecognized = seen.otherEntries.find((entry) => writes.some((write) => mentions(entry, write)))
-  if (unrecognized) return `${unrecognized.description}, which is not a request with its id`
+  if (unrecognized)
+    return explain(`${unrecognized.description}, which is not a request with its id`, requirements.writes)
+
   const unseen = getAcknowledgedWrites(run).find(({ op }) => !seen.stored.has(op.id))
   if (!unseen) return undefined
   const missing = tracked.find(({ name }) => !seen.fields.has(name))
-  if (missing) return noSuchField(missing.name)
+  if (missing) return explain(noSuchField(missing.name), requirements.writes)
+
   const other = seen.otherEntries.at(-1)
+  const hasReadableWrites = run.operations.some(({ op }) => seen.stored.has(op.id))
   // If every entry is readable, the write really was never stored, so let the durability checker report it.
-  if (!other && !needsAll && run.operations.some(({ op }) => seen.stored.has(op.id))) return undefined
+  if (!other && !needsAll && hasReadableWrites) return undefined
   const names = tracked.map(({ name }) => `“${name}”`).join(' or ')
   const never = `${describeWrite(unseen)} was never found in ${names} on any server`
-  return other ? `${other.description}, and ${never}` : never
+  if (!hasReadableWrites)
+    return explain(
+      other ? `${other.description}, and ${never}` : never,
+      `${NEVER_STORED} If it did store the write, the check could not read it. ${requirements.writes}`,
+    )
+  return explain(`${never}, although other writes were`, `${NEVER_STORED} ${requirements.allWrites}`)
 }
 
 /** Describes the first stored write that checkers cannot compare, because it lacks a log index, key or value. */
@@ -210,21 +226,20 @@ function findIncompleteEntry({ nodes, operations }: NodesAndClientHistory, track
   return undefined
 }
 
-function findUnreadableCommits(
-  seen: Observations,
-  run: NodesAndClientHistory,
-  tracked: readonly Declaration[],
-  needsAll: boolean,
-) {
+function findUnreadableCommits(seen: Observations, run: NodesAndClientHistory, tracked: readonly Declaration[]) {
   const [name, ...rest] = tracked.flatMap(({ commitCountField }) => commitCountField ?? [])
   if (name === undefined) return 'The program does not pass a commit count to track()'
   if (rest.length > 0) return `The program declares ${rest.length + 1} logs with a commit count`
   const problem = seen.badCount ?? seen.badLog
   if (problem !== undefined) return problem
-  const acknowledged = getAcknowledgedWrites(run)
-  if (acknowledged.length > 0 && !seen.fields.has(name)) return noSuchField(name)
-  if (!needsAll) return undefined
-  const due = acknowledged.filter(({ returnedAt = run.at }) => run.at - returnedAt > msToMicros(COMMIT_LAG_MS))
+  return getAcknowledgedWrites(run).length > 0 && !seen.fields.has(name) ? noSuchField(name) : undefined
+}
+
+function findUncountedWrite(seen: Observations, run: NodesAndClientHistory, tracked: readonly Declaration[]) {
+  const [name] = tracked.flatMap(({ commitCountField }) => commitCountField ?? [])
+  const due = getAcknowledgedWrites(run).filter(
+    ({ returnedAt = run.at }) => run.at - returnedAt > msToMicros(COMMIT_LAG_MS),
+  )
   // Only the last entry may be missing: an index that starts at 0 is one less than the count.
   const missing = due.find(
     ({ op, returnedAt = run.at }) => !seen.committed.has(op.id) && due.some(({ calledAt }) => calledAt > returnedAt),
@@ -244,18 +259,18 @@ function findUnreadableRoles(seen: Observations, run: NodesAndClientHistory, man
 /** Creates a reducer that detects when checkers cannot interpret a program's log, roles or terms. */
 export function createCheckabilityReducer(manifest: ProgramManifest): CheckabilityReducer<Observations> {
   const tracked = getDeclarations(manifest, 'track')
-  const explain = (found: string | undefined, requirement: string) => found && `${found}. ${requirement}`
   const problems: Readonly<
     Record<DataRequirement, (seen: Observations, run: NodesAndClientHistory) => string | undefined>
   > = {
-    writes: (seen, run) => explain(findUnreadableWrites(seen, run, tracked, false), requirements.writes),
+    writes: (seen, run) => whyWritesUnreadable(seen, run, tracked, false),
     oneLog: () =>
       explain(tracked.length > 1 ? 'The program calls track() more than once' : undefined, requirements.log),
     wholeLog: (seen, run) =>
-      explain(findUnreadableWrites(seen, run, tracked, true), requirements.writes) ??
-      explain(findIncompleteEntry(run, tracked), requirements.log),
-    commits: (seen, run) => explain(findUnreadableCommits(seen, run, tracked, false), requirements.commits),
-    allCommits: (seen, run) => explain(findUnreadableCommits(seen, run, tracked, true), requirements.commits),
+      whyWritesUnreadable(seen, run, tracked, true) ?? explain(findIncompleteEntry(run, tracked), requirements.log),
+    commits: (seen, run) => explain(findUnreadableCommits(seen, run, tracked), requirements.commits),
+    allCommits: (seen, run) =>
+      explain(findUnreadableCommits(seen, run, tracked), requirements.commits) ??
+      explain(findUncountedWrite(seen, run, tracked), `${NEVER_COMMITTED} ${requirements.allCommits}`),
     roles: (seen, run) => explain(findUnreadableRoles(seen, run, manifest), requirements.roles),
     terms: (seen) => explain(seen.badTerm, requirements.terms),
   }

@@ -102,6 +102,19 @@ describe('partial credit', () => {
     const program = "state = { role: me === 'n1' ? 'leader' : 'follower', term: 'first' }"
     expect(await grade(getChallenge(8), program, { runs: 1 })).toMatchObject({ status: 'not-graded', score: null })
   })
+
+  test('an undecided run does not end the search, and a program with a violation is graded', async () => {
+    const challenge: CodingChallenge = { ...getChallenge(11), testCases: ['edgeValues'], newTestCases: ['edgeValues'] }
+    const skipsUnchangedValue = `const last = disk.log.slice(0, state.commitIndex).findLast((e) => e.op === 'write' && e.key === request.key)
+      if (request.op === 'write' && last?.value === request.value) return reply(request)
+      disk.log.push(`
+    const program = readSolution('11-crash-recovery').replace('disk.log.push(', skipsUnchangedValue)
+    const { status, score, summary } = await grade(challenge, program, { runs: 4, searchEvents: 5000 })
+    expect(status).toBe('graded')
+    expect(score).toBeLessThanOrEqual(0.5)
+    expect(summary).toMatch(/1 undecided.*may have acknowledged a write that it never stored.*search found a failure/)
+    expect(summary).not.toContain('track()')
+  })
 })
 
 describe('the work limit', () => {

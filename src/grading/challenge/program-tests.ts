@@ -57,7 +57,9 @@ export function runProgramTests(plan: ProgramTestPlan, meter: ProgramWorkMeter):
     ? results.failures
     : meter.attempt(limit, () => runTestCasesSeparately(challenge, meter, firstRun))
   if (!failures) return undefined
-  const tested = { ...results, failures, ...(hasPassed && searchEvents > 0 && { search: searchForBugs(plan, meter) }) }
+  // An undecided run does not end the grading, because the search may still find a violation.
+  const hasSearch = searchEvents > 0 && !results.combined.some(({ violation }) => violation)
+  const tested = { ...results, failures, ...(hasSearch && { search: searchForBugs(plan, meter) }) }
   const runsSoFar = listRuns(tested)
   if (!runsSoFar.some(({ violation }) => violation) || findSafetyViolation(challenge, runsSoFar)) return tested
   // A liveness bug must not earn points by hiding a safety bug.

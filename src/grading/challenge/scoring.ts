@@ -9,7 +9,7 @@ import {
   type ChallengeRun,
   type TestCaseGroup,
 } from './test-case-groups.ts'
-import type { ProgramTestPlan, ProgramTestResults } from './program-tests.ts'
+import { listRuns, type ProgramTestPlan, type ProgramTestResults } from './program-tests.ts'
 import type { ScoredTest } from './weights.ts'
 import type { ProgramWorkMeter } from './work-meter.ts'
 
@@ -38,11 +38,16 @@ const toOutcome = (score: number | null, summary: string): Outcome => ({ score, 
 /** Turns the test results into scores and feedback. The first `counterexamples` failures are shrunk. */
 export function scoreRequirements(
   { challenge, searchEvents }: ProgramTestPlan,
-  { withoutFaults, combined, failures, search }: ProgramTestResults,
+  results: ProgramTestResults,
   weights: ReadonlyMap<ScoredTest, number>,
   meter: ProgramWorkMeter,
   counterexamples: number,
 ): { readonly requirements: readonly RequirementResult[]; readonly summary: string } {
+  const { withoutFaults, combined, failures, search } = results
+  // A program is known to be wrong if it has a violation. If the checks could also read its data without faults, an
+  // undecided run needs no decision by a person: it is a run that did not pass.
+  const isKnownWrong = withoutFaults.holds === true && listRuns(results).some(({ violation }) => violation)
+  const undecidedScore = isKnownWrong ? 0 : null
   const getWeight = (tests: readonly ScoredTest[]) => tests.reduce((sum, id) => sum + (weights.get(id) ?? 0), 0)
   let explained = 0
 
@@ -62,11 +67,11 @@ export function scoreRequirements(
     const undecided = count(null)
     const passed = `${count(true)} of ${countWithNoun(combined.length, 'run')} passed`
     const lead = undecided > 0 ? `${passed}, ${undecided} undecided.` : `${passed}.`
-    return explain(count(false) > 0 ? 0 : undecided > 0 ? null : 1, lead, combined)
+    return explain(count(false) > 0 ? 0 : undecided > 0 ? undecidedScore : 1, lead, combined)
   }
 
   function scoreSearch(): Outcome {
-    if (!search)
+    if (!search || (!search.failure && all.score !== 1))
       return toOutcome(
         all.score === null ? null : 0,
         'No points, because the program did not pass every run of the test cases.',
@@ -90,14 +95,11 @@ export function scoreRequirements(
     const ids = getTestCasesInGroup(challenge, group)
     const passed = ids.filter((id) => !failures.has(id))
     const runs = ids.flatMap((id) => failures.get(id) ?? [])
-    const score = runs.some(({ holds }) => holds === null)
-      ? null
-      : getWeight(ids) > 0
-        ? getWeight(passed) / getWeight(ids)
-        : passed.length / ids.length
+    const undecided = runs.filter(({ holds }) => holds === null)
+    const share = getWeight(ids) > 0 ? getWeight(passed) / getWeight(ids) : passed.length / ids.length
+    const score = undecided.length > 0 && !isKnownWrong ? null : share
     const tally = `${passed.length} of ${countWithNoun(ids.length, 'test case')} passed`
     const lead = all.score === 1 ? `${tally}.` : `${tally} when run ${plural(ids.length, 'on its own', 'separately')}.`
-    const undecided = runs.filter(({ holds }) => holds === null)
     const isMixed = undecided.length > 0 && undecided.length < runs.length
     return explain(score, isMixed ? `${lead} ${explainUndecidedRun(meter, undecided).text}` : lead, runs)
   }
@@ -135,7 +137,10 @@ export function scoreRequirements(
         ]
       : []
   })
-  const reported = holds === false || (holds === null && all.score === 1) ? [basics] : [all, search && searched]
+  const reported =
+    holds === false || (holds === null && all.score === 1)
+      ? [basics]
+      : [all, all.score === 1 || search?.failure ? searched : undefined]
   return {
     requirements: [
       toRequirement('no-faults', ['no-faults'], basics),

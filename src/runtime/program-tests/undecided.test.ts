@@ -74,7 +74,7 @@ describe('a correct program whose data cannot be read is undecided', () => {
       'only some readable entries',
       11,
       LOG_CHECK,
-      /is a number, and .* never found/,
+      /never found in “shown” on any server, although other writes were/,
       mapLog('(entry, i) => (i % 2 ? entry : 0)'),
     ],
     [

@@ -66,7 +66,7 @@ export function GradingVerdict({ challenge, grading, isStale, onShow, onTest }: 
         <ShownRunVerdict challenge={challenge} grading={grading} />
         {hasSearchFailure && <p className="mt-1 leading-snug">But the bug search found a run that fails.</p>}
         {failure && <FailureSummary failure={failure} />}
-        {status === 'held' && searchKey !== undefined && <BugSearchStatusView searchKey={searchKey} />}
+        {status !== 'broken' && searchKey !== undefined && <BugSearchStatusView searchKey={searchKey} />}
         {status === 'held' && <NextStep hasSearch={searchKey !== undefined} />}
       </div>
     </VerdictLayout>

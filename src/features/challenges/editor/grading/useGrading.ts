@@ -29,9 +29,9 @@ export interface GradingState {
   readonly failure?: Counterexample
   readonly undecided?: readonly string[]
   readonly error?: string
-  /** Identifies the bug search. Set once all test runs have passed, if the challenge has a search. */
+  /** Identifies the bug search. Set once all test runs have ended without a violation, if the challenge has a search. */
   readonly searchKey?: string
-  /** True if the test runs passed, but the search found a violation. */
+  /** True if the test runs had no violation, but the search found one. */
   readonly hasSearchFailure?: boolean
 }
 
@@ -45,7 +45,9 @@ const getErrorMessage = (error: unknown) => (error instanceof Error ? error.mess
 export function useGrading(challenge: CodingChallenge | undefined, text: string, isEditing: boolean): GradingState {
   const tests = useTestRuns(challenge, text)
   const searchKey = useMemo(() => getBugSearchKey(challenge, text), [challenge, text])
-  const hasSearch = challenge !== undefined && canSearchForBugs(challenge) && hasProgramPassedSoFar(tests)
+  // An undecided run does not prevent the search, which may still find a violation.
+  const hasNoViolation = tests.results.every((graded) => graded && !graded.violation)
+  const hasSearch = challenge !== undefined && canSearchForBugs(challenge) && hasNoViolation
   const found = useBugSearch(challenge, text, searchKey, hasSearch && !isEditing)
   const [explained, setExplained] = useState<Pick<GradingState, 'failure' | 'error'> & { readonly found: GradedRun }>()
   useEffect(() => {
