@@ -1,7 +1,18 @@
 import { awaitLogConvergence, writeUntilOk } from '../../cases/helpers.ts'
 import { expireElectionTimeouts, forceHeartbeat } from '../forced-election.ts'
 import { throwIfViolated } from '../probe-helpers.ts'
-import { forgetLeader, KEY, nominate, startCluster, tryToLoseWrite, write, type DirectedCase } from './helpers.ts'
+import { deliverLostMessagesFrom } from '../stale-messages.ts'
+import {
+  forgetLeader,
+  KEY,
+  nominate,
+  read,
+  startCluster,
+  tryToLoseWrite,
+  write,
+  writeToMinority,
+  type DirectedCase,
+} from './helpers.ts'
 
 /** Lets a server miss a write. It must catch up without another write, also if it has started an election meanwhile. */
 export const rejoinAfterWrite =
@@ -14,6 +25,16 @@ export const rejoinAfterWrite =
     }
     run.connect([lagging])
     write(run, leader)
+    if (isCandidate)
+      run.withRollback(() => {
+        // The vote requests arrive only now, when the candidate's log is no longer up to date.
+        forgetLeader(run, method, others)
+        run.connect([lagging, ...others])
+        deliverLostMessagesFrom(run, lagging)
+        if (!run.settle(() => run.leaders.includes(lagging))) return
+        read(run, lagging)
+        throwIfViolated(run)
+      })
 
     run.connect()
     awaitLogConvergence(run)
@@ -55,4 +76,16 @@ export const duplicateOldAppends: DirectedCase = (run, method) => {
   throwIfViolated(run)
   if (run.model.hasElections) tryToLoseWrite(run, method)
   else if (run.challenge.finalCase === 'overboard') run.apply([{ do: 'remove', node: first }])
+}
+
+/** Sends a write to a minority at each length of the log up to two digits, while one server stays far behind. */
+export const writeToMinorityAtEachLength: DirectedCase = (run, method) => {
+  const [leader, behind, ...others] = startCluster(run, method)
+  run.connect([behind])
+  for (let left = 10; left > 0 && write(run, leader); left--)
+    run.withRollback(() => {
+      const { settledWrites } = run.seen
+      writeToMinority(run, leader, others.slice(0, run.majority - 2), 1)
+      if (run.seen.settledWrites !== settledWrites) tryToLoseWrite(run, method)
+    })
 }

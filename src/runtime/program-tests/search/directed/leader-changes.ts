@@ -138,3 +138,23 @@ export const stepDownWithOpenWrites: DirectedCase = (run, method) => {
   run.settle()
   read(run, next)
 }
+
+/** Deposes a leader that has just accepted a write. It must not append that write in the term of the new leader. */
+export const stepDownBeforeAppend: DirectedCase = (run, method) => {
+  const [old, , next, a, b] = startCluster(run, method) as FiveServers
+  if (!changeLeader(run, method, next, [a, b])) return
+  run.settle()
+
+  const { deliveries } = run.seen
+  const news = run.oldMessages.filter(({ from, to }) => from === next && to === old)
+  run.isolateAll()
+  run.send([{ to: old, ...run.clients.makeWrite(KEY) }])
+  run.settle(() => run.seen.deliveries > deliveries)
+  run.replay(news.slice(-1))
+  run.nemesis.wait(2 * run.hopMs)
+
+  run.connect()
+  write(run, next)
+  forceHeartbeat(run, method, next)
+  run.settle()
+}

@@ -84,3 +84,16 @@ export const readWhileBehind: DirectedCase = (run, method) => {
   run.cut([...types].map((type) => ({ from: leader, to: follower, type })))
   read(run, follower)
 }
+
+/** Writes through a follower, and duplicates the next message that the leader gets, so that both copies overlap. */
+export const duplicateForwardedWrite: DirectedCase = (run, method) => {
+  const [leader, follower] = startCluster(run, method)
+  const since = msToMicros(run.nemesis.nowMs)
+  const listArrived = () => run.oldMessages.filter(({ to, sentAt }) => to === leader && sentAt > since)
+  sendRequestAndAwait(run, follower, KEY, false, () => {
+    run.settle(() => listArrived().length > 0)
+    run.replay(listArrived())
+    run.nemesis.wait(2 * run.hopMs)
+  })
+  read(run, leader)
+}

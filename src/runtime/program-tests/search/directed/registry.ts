@@ -5,11 +5,23 @@ import {
   reelectTruncatedLeader,
   repairLongLog,
   replicateOldEntries,
+  stepDownBeforeAppend,
   stepDownWithOpenWrites,
 } from './leader-changes.ts'
 import type { DirectedCase } from './helpers.ts'
-import { deposeOnlyEligibleServer, duplicateOldAppends, rejoinAfterWrite } from './lagging-servers.ts'
-import { overlapReadsAcrossRestart, overlapRequests, readWhileBehind, type Overlap } from './overlapping-requests.ts'
+import {
+  deposeOnlyEligibleServer,
+  duplicateOldAppends,
+  rejoinAfterWrite,
+  writeToMinorityAtEachLength,
+} from './lagging-servers.ts'
+import {
+  duplicateForwardedWrite,
+  overlapReadsAcrossRestart,
+  overlapRequests,
+  readWhileBehind,
+  type Overlap,
+} from './overlapping-requests.ts'
 import { restartAfterAppend, restartAfterLeaderChange, restartAfterStore, restartAfterVote } from './restarts.ts'
 import { delayRivalCandidate } from './rival-candidates.ts'
 
@@ -52,6 +64,8 @@ export function listDirectedCases(challenge: CodingChallenge): readonly Directed
     [hasLog && challenge.servers === 5, reelectTruncatedLeader, repairLongLog, replicateOldEntries, answerEarlierTerm],
     [hasLog, rejoinAfterWrite(false), rejoinAfterWrite(true), deposeOnlyEligibleServer],
     [hasWrites && duplicates, duplicateOldAppends],
+    [hasLog && duplicates, duplicateForwardedWrite],
+    [hasLog && challenge.servers === 5, stepDownBeforeAppend, writeToMinorityAtEachLength],
   ]
   const cases = groups.flatMap(([applies, ...group]) => (applies ? group : []))
   return Array.from({ length: REPETITIONS }, () => cases).flat()
