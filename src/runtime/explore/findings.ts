@@ -1,8 +1,8 @@
 import type { CheckName, Counterexample, GuaranteeReport, Unviolated } from './guarantee-report.ts'
 
-/** What the searches of all cases have shown together. */
+/** The combined results of all cases. */
 export interface Findings {
-  /** Those of guarantees come first. */
+  /** The violations of guarantees come first. */
   readonly violations: readonly Violation[]
   /** True if a guarantee is violated. Nothing is then said to hold. */
   readonly isViolated: boolean

@@ -7,7 +7,7 @@ import { findRunEnd, type RunEnd } from './run-end.ts'
 
 /** Chooses the bounds for a run of the user's, whose size nobody has tried in advance. */
 
-/** What `fitToRun` decides. It can be added to a `ProblemRequest`. */
+/** The choices of `fitToRun`. They can be added to a `ProblemRequest`. */
 export interface Fit extends Pick<Problem, 'bounds' | 'isHealed' | 'maxRequests'> {
   readonly timers: readonly string[]
 }

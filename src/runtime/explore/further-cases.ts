@@ -10,7 +10,7 @@ import { createOpening, UnsupportedMomentError, type Problem, type Request } fro
 /** One small case misses many bugs. After it, the search tries other requests and higher bounds while its budget lasts. */
 
 export interface CaseReport {
-  /** It has all bounds. */
+  /** The case, with all its bounds. */
   readonly request: ProblemRequest
   readonly requests: readonly Request[]
   readonly report: GuaranteeReport

@@ -57,7 +57,7 @@ export interface GuaranteeReport {
   readonly warnings: readonly string[]
 }
 
-/** What a search has seen. */
+/** The observations of a search. */
 export interface SearchFacts {
   readonly model: Model
   readonly checks: readonly Check[]
@@ -73,7 +73,7 @@ export interface SearchFacts {
   readonly hasSeenRisk: boolean
 }
 
-/** What is left of a liveness guarantee if the search cannot show that every wait ends. */
+/** The claim that replaces a liveness guarantee if the search cannot show that every wait ends. */
 export const NO_DEADLOCK: CheckName = { id: 'no-deadlock', title: 'No deadlock' }
 
 export function createReport(facts: SearchFacts, isExhausted: boolean): GuaranteeReport {

@@ -9,7 +9,7 @@ import { memoizeWeak } from '../../lib/memoize.ts'
 import { getFirstState } from './first-state.ts'
 import { createOpening, type Problem } from './problem.ts'
 
-/** What an ordinary run does after the moment from which a problem's executions start. */
+/** The rest of an ordinary run, after the moment from which a problem's executions start. */
 export interface RunEnd {
   /** The name of the run's outcome. Undefined if it has none, because it waits for the user to deliver a message. */
   readonly outcome: string | undefined

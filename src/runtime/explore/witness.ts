@@ -33,7 +33,7 @@ const STEP_PLAYBACK_SECONDS = 0.9
 const SHORTEST_STEP_US = 2
 
 /**
- * What happens to the messages that are left in flight: nothing, those that were discarded arrive, or those that carry a
+ * The fate of the messages that are left in flight: they stay, those that were discarded arrive, or those that carry a
  * client's request to a server are lost.
  */
 export type Ending = 'none' | 'deliver-ignored' | 'lose-requests'

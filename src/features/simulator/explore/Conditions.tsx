@@ -46,7 +46,7 @@ function useDifferences(plan: RunPlan) {
   })
 }
 
-/** What the search has kept, changed or left out. It stands beside the headline, because the answer depends on it. */
+/** Says what the search has kept, changed or left out. It is not folded, because the answer depends on it. */
 export function Conditions({ explored, report }: { explored: Case; report: GuaranteeReport | undefined }) {
   const { plan, requests, problem } = explored
   const { hasOtherRules, differences } = useDifferences(plan)
