@@ -81,7 +81,7 @@ test('after a partition, the answer is about the run on screen, and healing is a
   await expect(panel(page).getByText('The partition lasts.').first()).toBeVisible()
   await expect(panel(page)).toContainText('The election never ends The outcome of this run')
 
-  await panel(page).getByLabel('Active faults').selectOption('healed')
+  await panel(page).getByLabel('Active faults').selectOption('all')
   await expect(panel(page)).toContainText('B is elected')
   await expect(panel(page)).not.toContainText('What can go wrong')
 })

@@ -1,4 +1,3 @@
-import type { Bounds } from '../core/engine/protocol/exploration.ts'
 import type { Scenario } from '../core/engine/scenario/schema.ts'
 import { fitToRun } from '../runtime/explore/fit.ts'
 import { checkFurtherCases, type CaseReport, type FurtherOptions } from '../runtime/explore/further-cases.ts'
@@ -7,7 +6,7 @@ import { checkGuarantees } from '../runtime/explore/guarantees.ts'
 import { loadProblem, type ProblemRequest } from '../runtime/explore/loader.ts'
 import { StateGraph } from '../runtime/explore/outcomes.ts'
 import { createOpening, type Problem } from '../runtime/explore/problem.ts'
-import { findRunEnd } from '../runtime/explore/run-end.ts'
+import { findContinuedRun } from '../runtime/explore/run-end.ts'
 
 /** The exhaustive searches. They do not yield, so the page reserves a worker, and ends it to cancel. */
 
@@ -25,11 +24,11 @@ async function loadSupported(request: ProblemRequest): Promise<Problem> {
 
 export const api = {
   async describeOpening(request: ProblemRequest) {
-    const { requests, canHeal, isHealed } = createOpening(await loadSupported(request))
-    return { requests, canHeal, isHealed }
+    const { requests, healing } = createOpening(await loadSupported(request))
+    return { requests, healing }
   },
-  findRunEnd: async (request: ProblemRequest) => findRunEnd(await loadSupported(request)),
-  fitToRun: async (request: ProblemRequest, chosen: Partial<Bounds>) => fitToRun(await loadSupported(request), chosen),
+  findContinuedRun: async (request: ProblemRequest) => findContinuedRun(await loadSupported(request)),
+  fitToRun: async (request: ProblemRequest) => fitToRun(await loadSupported(request)),
   checkGuarantees: async (request: ProblemRequest, maxStates: number, onProgress?: ProgressListener) =>
     checkGuarantees(await loadSupported(request), { maxStates, onProgress }),
   async checkFurtherCases(

@@ -12,7 +12,7 @@ import {
 } from '../../runtime/explore/loader.ts'
 import { StateGraph } from '../../runtime/explore/outcomes.ts'
 import { createOpening, UnsupportedMomentError, type Problem } from '../../runtime/explore/problem.ts'
-import { findRunEnd } from '../../runtime/explore/run-end.ts'
+import { findContinuedRun } from '../../runtime/explore/run-end.ts'
 import { DEFAULT_MAX_STATES } from '../../runtime/explore/state-store.ts'
 import { getScenarioCase } from '../../runtime/program-tests/challenge-case.ts'
 import { assertKnownCheckIds } from '../../runtime/verdicts.ts'
@@ -100,8 +100,7 @@ export async function runExploreCommand(args: readonly string[]): Promise<ExitSt
   const moment = parseMoment(values)
   const sandboxCases = moment ? undefined : await loadNamedCases(name, input)
   const [first, ...variants] = sandboxCases ?? [{ ...(await loadScenarioCase(input, bounds)), ...moment }]
-  const asked = { ...first, bounds: { ...first?.bounds, ...bounds } } as ProblemRequest
-  const loaded = await loadProblem(asked)
+  const loaded = await loadProblem(first as ProblemRequest)
   if ('whyUnsupported' in loaded) {
     const reason = `An exhaustive search cannot decide this, because ${loaded.whyUnsupported}.`
     return printRandomReport({ ...(await searchRandomRuns(input, RANDOM_RUNS)), reason, states: 0 }, values)
@@ -109,7 +108,8 @@ export async function runExploreCommand(args: readonly string[]): Promise<ExitSt
   if (bounds.rounds !== undefined && !loaded.spec.roundOf)
     throw new UsageError(`--rounds: ${loaded.protocol.title} has no rounds. Leave the option out.`)
 
-  const request = moment ? { ...asked, ...fitMoment(loaded, bounds) } : asked
+  const fitted = { ...(first as ProblemRequest), ...(moment && fitMoment(loaded)) }
+  const request = { ...fitted, bounds: { ...fitted.bounds, ...bounds } }
   const problem = (await loadProblem(request)) as Problem
   const report = checkGuarantees(problem, { ...limit, checks: parseChecks(values, problem) })
 
@@ -130,7 +130,7 @@ export async function runExploreCommand(args: readonly string[]): Promise<ExitSt
 
   // Some algorithms show that they can block only in their outcomes.
   const outcomes = values.outcomes || problem.spec.blockedOutcome ? new StateGraph(problem, limit).report : undefined
-  const answer = createAnswer(cases, outcomes, moment && findRunEnd(problem))
+  const answer = createAnswer(cases, outcomes, moment && findContinuedRun(problem))
   if (values.json) printEscapedText(JSON.stringify(toJsonReport(answer, values.outcomes === true), null, 2))
   else printEscapedLines(formatReport(answer, values.outcomes === true))
   return exitStatuses[answer.outcome]
@@ -145,9 +145,9 @@ function parseMoment({ from, heal }: Options): Pick<ProblemRequest, 'fromMs' | '
   return { fromMs, isHealed: heal }
 }
 
-function fitMoment(problem: Problem, chosen: Partial<Bounds>): Fit {
+function fitMoment(problem: Problem): Fit {
   try {
-    return fitToRun(problem, chosen)
+    return fitToRun(problem)
   } catch (error) {
     throw error instanceof UnsupportedMomentError ? new UsageError(`--from: ${error.message}`) : error
   }

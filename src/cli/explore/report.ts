@@ -7,7 +7,7 @@ import { combineReports, type Violation } from '../../runtime/explore/findings.t
 import type { Counterexample, GuaranteeReport } from '../../runtime/explore/guarantee-report.ts'
 import type { Outcome, OutcomeReport } from '../../runtime/explore/outcomes.ts'
 import { createOpening, describeRequest, getRequester, type Problem } from '../../runtime/explore/problem.ts'
-import type { RunEnd } from '../../runtime/explore/run-end.ts'
+import type { ContinuedRun } from '../../runtime/explore/run-end.ts'
 import type { WitnessStep } from '../../runtime/explore/witness.ts'
 import {
   describeBlocking,
@@ -64,9 +64,9 @@ export interface Searched {
 type Cases = readonly [Searched, ...Searched[]]
 
 /** Combines the searches. `run` is set if they continue a run of the user's. */
-export function createAnswer(cases: Cases, outcomes: OutcomeReport | undefined, run: RunEnd | undefined) {
+export function createAnswer(cases: Cases, outcomes: OutcomeReport | undefined, run: ContinuedRun | undefined) {
   const [first, ...further] = cases
-  const findings = combineReports([first.report, ...further.map(({ report }) => report)])
+  const findings = combineReports([first.report, ...further.map(({ report }) => report)], run)
   const violation = findings.violations.find(({ isGuaranteed }) => isGuaranteed)
   const blocking = describeBlocking(first.problem, first.report, outcomes, run)
   return {
@@ -150,14 +150,18 @@ export function formatReport(answer: Answer, listsOutcomes: boolean) {
   return lines.map((line) => withNodeDisplayNames(line, plan))
 }
 
-function formatViolation({ counterexample: { verdict, isHeldBack }, caseIndex }: Violation): string {
-  const remarks = [isHeldBack && ', while the faults last', caseIndex > 0 && ', in a further case']
+function formatViolation({ counterexample: { verdict, isHeldBack, isOwnRun }, caseIndex }: Violation): string {
+  const remarks = [
+    isHeldBack && ', while the faults last',
+    caseIndex > 0 && ', in a further case',
+    isOwnRun && ', in the scenario’s own run',
+  ]
   return `${verdict.title} (${verdict.check})${remarks.filter(Boolean).join('')}`
 }
 
 const formatOutcome = ({ name, witness, isOutside }: Outcome): string =>
   isOutside
-    ? `${name}, in the scenario’s own run, which these executions do not include`
+    ? `${name}, in the scenario’s own run, which the search has not reached`
     : `${name}, in ${countWithNoun(witness.steps.length, 'step')}`
 
 function suggestMoment({ scenario, fromMs }: Problem): readonly string[] {
@@ -189,6 +193,7 @@ function describeCase(problem: Problem): readonly (readonly string[])[] {
 
 function formatHeadline({ outcome, first, further, shown, findings, counterexample, results }: Answer): string {
   const count = formatCountWithNoun(shown.report.states, 'state')
+  if (counterexample?.isOwnRun) return `✗ Violated in the scenario’s own run: ${counterexample.verdict.title}`
   if (counterexample) return `✗ Violated: ${counterexample.verdict.title} (found among ${count})`
   const larger = describeFurtherCases(further.map(({ report }) => report))
   if (outcome === 'incomplete' && first.report.isFinished) return `? ${first.report.whyIncomplete} (${count}) ${larger}`
@@ -199,7 +204,9 @@ function formatHeadline({ outcome, first, further, shown, findings, counterexamp
   return `${lead}The checked guarantees hold in every execution within the bounds (${count}). ${larger}`
 }
 
-function formatCounterexample({ steps, isShortest, verdict }: Counterexample, plan: RunPlan): readonly string[] {
+function formatCounterexample(counterexample: Counterexample, plan: RunPlan): readonly string[] {
+  const { steps, isShortest, isOwnRun, verdict } = counterexample
+  if (isOwnRun) return [verdict.why]
   const title = `${isShortest ? 'A shortest counterexample within the bounds' : 'A counterexample'}:`
   const toRow = ({ from, node, text }: WitnessStep, i: number) => [
     `${i + 1}.`,

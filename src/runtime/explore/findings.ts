@@ -1,4 +1,5 @@
 import type { CheckName, Counterexample, GuaranteeReport, Unviolated } from './guarantee-report.ts'
+import type { ContinuedRun } from './run-end.ts'
 
 /** The combined results of all cases. */
 export interface Findings {
@@ -20,17 +21,25 @@ export interface Violation {
   readonly caseIndex: number
 }
 
-/** The first report is that of the case which the user asked about. */
-export function combineReports(reports: readonly [GuaranteeReport, ...GuaranteeReport[]]): Findings {
+/**
+ * The first report is that of the case which the user asked about. The `run` that its executions continue counts as
+ * evidence too, because it may do what the bounds do not allow.
+ */
+export function combineReports(
+  reports: readonly [GuaranteeReport, ...GuaranteeReport[]],
+  run?: ContinuedRun,
+): Findings {
   const [first, ...further] = reports
-  const all = [
-    ...reports.flatMap(({ counterexample }, caseIndex) =>
-      counterexample ? { counterexample, isGuaranteed: true, caseIndex } : [],
-    ),
-    ...reports.flatMap(({ notGuaranteed }, caseIndex) =>
-      notGuaranteed.map((counterexample) => ({ counterexample, isGuaranteed: false, caseIndex })),
-    ),
-  ]
+  const found = reports.flatMap(({ counterexample, notGuaranteed }, caseIndex) => [
+    ...(counterexample ? [{ counterexample, isGuaranteed: true, caseIndex }] : []),
+    ...notGuaranteed.map((other) => ({ counterexample: other, isGuaranteed: false, caseIndex })),
+  ])
+  const isNew = ({ counterexample: { verdict } }: Violation) =>
+    !found.some(({ counterexample }) => counterexample.verdict.check === verdict.check)
+  const all = [...found, ...listOwnViolations(run).filter(isNew)].toSorted(
+    (a, b) => Number(b.isGuaranteed) - Number(a.isGuaranteed),
+  )
+
   // One wait for a fault to end stands for all.
   const firstWait = all.find(({ counterexample }) => counterexample.isHeldBack)
   const violations = all.filter((violation) => violation === firstWait || !violation.counterexample.isHeldBack)
@@ -52,3 +61,17 @@ export function combineReports(reports: readonly [GuaranteeReport, ...GuaranteeR
     unviolated: first.unviolated.filter((check) => isOpen(check) && check.whyUnchecked !== 'unsupported'),
   }
 }
+
+const listOwnViolations = (run: ContinuedRun | undefined): readonly Violation[] =>
+  run?.violated.map((verdict) => ({
+    counterexample: {
+      scenario: run.scenario,
+      steps: [],
+      verdict,
+      isOwnRun: true,
+      isHeldBack: false,
+      isShortest: false,
+    },
+    isGuaranteed: !verdict.isNotGuaranteed,
+    caseIndex: 0,
+  })) ?? []

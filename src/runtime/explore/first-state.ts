@@ -1,14 +1,15 @@
 import { createInvariantMonitor } from '../../core/checkers/reducers/invariant-monitor.ts'
 import { readMonotonicClock, readWallClock } from '../../core/engine/nodes/clock.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
 import { microsToMs, type Config, type Invariant, type Message, type Op } from '../../core/engine/protocol.ts'
-import type { NodeRuntime } from '../../core/engine/run/simulation-state.ts'
+import type { NodeRuntime, ScheduledEvent } from '../../core/engine/run/simulation-state.ts'
 import { Simulation, type SimulationSnapshot } from '../../core/engine/simulation.ts'
 import type { MessageId } from '../../core/engine/trace.ts'
 import { omit } from '../../lib/omit.ts'
 import { getLastingFaults, type LastingFaults } from './lasting-faults.ts'
 import { VIOLATED } from './monitor.ts'
 import type { NodeData } from './nodes.ts'
-import { getRequester, UnsupportedMomentError, type Opening, type Request } from './problem.ts'
+import { getRequester, UnsupportedMomentError, type Healing, type Opening, type Request } from './problem.ts'
 
 /** A node's request. One without `request` was made during the opening, and starts as soon as the client is idle. */
 interface PlannedOp {
@@ -37,7 +38,7 @@ export interface FirstState {
 
 /** Simulates the opening. Throws an `UnsupportedMomentError`. */
 export function getFirstState(opening: Opening, invariants: readonly Invariant<unknown>[]): FirstState {
-  const { plan, at, requests, isHealed } = opening
+  const { plan, at, requests, healing } = opening
   const monitors = invariants.map(createInvariantMonitor)
   const simulation = new Simulation(plan, { reducers: monitors })
   simulation.runTo(at)
@@ -46,7 +47,8 @@ export function getFirstState(opening: Opening, invariants: readonly Invariant<u
   if (reason) throw new UnsupportedMomentError(reason)
   const isLost = new Set(snapshot.events.flatMap(({ envelope }) => (envelope?.loss ? envelope.sendId : [])))
   const indexOf = (id: string) => plan.nodes.findIndex((node) => node.id === id)
-  const faults = getLastingFaults(isHealed ? { ...snapshot, heldMessages: [] } : snapshot)
+  const heldMessages = snapshot.heldMessages.filter(({ event }) => !isReleased(event, healing, plan))
+  const faults = getLastingFaults({ ...snapshot, heldMessages })
   return {
     config: snapshot.config,
     faults,
@@ -77,6 +79,12 @@ export function getFirstState(opening: Opening, invariants: readonly Invariant<u
         isHeld: faults.held.has(sendId),
       })),
   }
+}
+
+function isReleased({ envelope }: ScheduledEvent, healing: Healing | undefined, { nodes }: RunPlan): boolean {
+  if (healing?.kind !== 'scripted' || !envelope) return healing?.kind === 'all'
+  const [from, to] = [nodes[envelope.from]?.id, nodes[envelope.to]?.id]
+  return healing.scripted.some((entry) => entry.do === 'release' && entry.from === from && entry.to === to)
 }
 
 function listOps(node: NodeRuntime, { operations, at }: SimulationSnapshot, requests: readonly Request[]): PlannedOp[] {

@@ -7,12 +7,13 @@ import { createKeyedRng } from '../../core/engine/primitives/keyed-rng.ts'
 import { toNodeSpecs } from '../../core/engine/scenario/node-names.ts'
 import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
+import { combineReports } from './findings.ts'
 import { fitToRun } from './fit.ts'
 import { checkGuarantees } from './guarantees.ts'
 import { loadProblem, type ProblemRequest } from './loader.ts'
 import { StateGraph } from './outcomes.ts'
 import type { Problem } from './problem.ts'
-import { toOutcomeInput } from './run-end.ts'
+import { findContinuedRun, toOutcomeInput } from './run-end.ts'
 
 const SEEDS = Number(process.env['SEEDS'] ?? 8)
 const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
@@ -48,6 +49,32 @@ describe('the faults on screen last', () => {
     const { checked, notGuaranteed } = checkGuarantees(problem)
     expect(checked.map(({ id }) => id)).not.toContain('election-terminates')
     expect(notGuaranteed).toMatchObject([{ isHeldBack: true, verdict: { check: 'election-terminates' } }])
+  })
+
+  test('only what the run repairs later is repaired', async () => {
+    const script: Intervention[] = [
+      { atMs: 5, do: 'cut', from: 'n5', to: 'n1' },
+      { atMs: 5, do: 'pause', node: 'n2' },
+      { atMs: 50, do: 'resume', node: 'n2' },
+    ]
+    const problem = await continueRun('chang-roberts-5', script, 6)
+    expect(listOutcomes(problem)).toEqual(['The election never ends'])
+    expect(checkGuarantees(problem).conditions.join(' ')).toMatch(/^The cut links stay cut\. The later repairs/)
+  })
+
+  test('a deadlock is not blamed on a cut that holds nothing back', async () => {
+    const script: Intervention[] = [
+      { atMs: 5, do: 'crash', node: 'n5' },
+      { atMs: 5, do: 'cut', from: 'n1', to: 'n3' },
+    ]
+    const { counterexample } = checkGuarantees(await continueRun('chang-roberts-5', script, 6))
+    expect(counterexample).toMatchObject({ isHeldBack: false, verdict: { check: 'election-terminates' } })
+  })
+
+  test('a property that the run violates gets no tick, even if no bound allows its fault', async () => {
+    const problem = await continueRun('ricart-agrawala-3', [{ atMs: 5, do: 'wipe', node: 'n1' }], 3)
+    const { holding, violations } = combineReports([checkGuarantees(problem)], findContinuedRun(problem))
+    expect([holding, violations[0]?.counterexample.isOwnRun]).toEqual([[], true])
   })
 
   test('a run whose fault comes later is not said to have the outcome of the executions', async () => {

@@ -13,6 +13,8 @@ export interface Counterexample extends Witness {
   readonly verdict: Verdict
   /** True if something waits while a partition, a pause or a hold lasts. No guarantee excludes that. */
   readonly isHeldBack: boolean
+  /** Set if it is the run which the executions continue. It then has no steps. */
+  readonly isOwnRun?: true
   /** True if the search has shown that no execution within the bounds violates this property in fewer steps. */
   readonly isShortest: boolean
 }
@@ -145,12 +147,17 @@ function isAtRisk(invariant: Invariant<unknown>, { model, store, waits, hasSeenR
   // A write is lost only if a server fails or is replaced, and is repeated only if it arrives twice.
   const mayFail = crashes + restarts > 0 || (problem.spec.risk ? hasSeenRisk : timeouts > 0)
   if (invariant.id === DURABILITY_CHECK && !mayFail) return false
-  if (invariant.id === 'no-duplicate-effects' && duplicates === 0 && !mayRetry(model)) return false
+  if (invariant.id === 'no-duplicate-effects' && duplicates === 0 && !mayRepeat(model)) return false
 
   const index = monitor.invariants.indexOf(invariant)
   const states = new Set(monitor.states.values.map((all) => all.states[index]))
   return [...states].some((state) => state !== VIOLATED && invariant.whyVacuous?.(state) === undefined)
 }
 
-const mayRetry = ({ problem: { spec, bounds } }: Model): boolean =>
-  bounds.timeouts > 0 && spec.timers.includes('request')
+/** Returns true if a client can retry, or if a retry or a duplicate is already in flight. */
+function mayRepeat({ problem: { spec, bounds }, first }: Model): boolean {
+  if (bounds.timeouts > 0 && spec.timers.includes('request')) return true
+  return first.inFlight.some(
+    ({ message, messageId }) => messageId.copy > 0 || ('attempt' in message && message.attempt !== 1),
+  )
+}

@@ -96,12 +96,10 @@ export class GuaranteeSearch implements SearchFacts {
     for (const check of checks) {
       const failures = this.failedReplays.get(check) ?? 0
       if (this.found.has(check) || failures === this.maxReplays) continue
-      const isHeldBack = check.invariant?.findWaiting !== undefined && this.model.first.faults.sentences.length > 0
-      const isShortest = this.order === 'breadth' && failures === 0
-      const counterexample = this.replay(check, this.store.pathTo(id), isShortest, isHeldBack)
+      const counterexample = this.replay(check, this.store.pathTo(id), this.order === 'breadth' && failures === 0)
       if (!counterexample) this.failedReplays.set(check, failures + 1)
       else this.found.set(check, counterexample)
-      if (counterexample && check.isGuaranteed && !isHeldBack) return true
+      if (counterexample && check.isGuaranteed && !counterexample.isHeldBack) return true
     }
 
     // A write that only seems lost must not hide what follows.
@@ -130,17 +128,20 @@ export class GuaranteeSearch implements SearchFacts {
     return model.isIdle(state) ? [...violated, ...waiting] : violated
   }
 
-  /** With `isHeldBack`, the wait lasts only as long as a fault does, so the simulator leaves its verdict open. */
-  private replay(check: Check, found: readonly Move[], isShortest: boolean, isHeldBack: boolean) {
+  private replay(check: Check, found: readonly Move[], isShortest: boolean): Counterexample | undefined {
     const { model } = this
+    // The simulator leaves its verdict open if a repair could end the wait.
+    const mayBeHeldBack = check.invariant?.findWaiting !== undefined && model.first.faults.sentences.length > 0
     const path = isShortest ? found : this.shrink(check, found)
     let verdict: Verdict | undefined
     const witness = findWitness(model, path, getEnding(check, model), (scenario) => {
       const { verdicts, world } = runScenarioHeadless(scenario, model.problem.protocol)
-      verdict = verdicts.find(({ check: id, holds }) => id === check.id && (isHeldBack ? !holds : holds === false))
+      verdict = verdicts.find(({ check: id, holds }) => id === check.id && (mayBeHeldBack ? !holds : holds === false))
       return verdict !== undefined && hasAllSteps(world, model)
     })
     if (!witness || !verdict) return undefined
+
+    const isHeldBack = verdict.holds === null
     // The search has not counted the messages that it discarded.
     return { ...witness, verdict, isHeldBack, isShortest: isShortest && witness.steps.length <= path.length }
   }

@@ -311,7 +311,10 @@ export class Nodes {
   }
 
   private simplify(state: NodeState): NodeState {
-    return this.spec.simplify ? { ...state, context: this.spec.simplify(state.context, this.config) } : state
+    const hasRequests = this.requests.some(({ length }) => length > 0)
+    return this.spec.simplify
+      ? { ...state, context: this.spec.simplify(state.context, this.config, hasRequests) }
+      : state
   }
 
   /** Adds the clocks and the random number to an event. A client reads its clock only to name its session. */

@@ -20,7 +20,10 @@ export interface Problem {
   readonly bounds: Bounds
   /** The executions continue the scenario's run from this time. By default, they start when the nodes boot. */
   readonly fromMs?: number | undefined
-  /** True to end the partition, cuts, pauses and holds that are active at `fromMs`. By default, they last. */
+  /**
+   * Whether the partition, cuts, pauses and holds that are active at `fromMs` end first, or last. By default, only those
+   * end that the run repairs later.
+   */
   readonly isHealed?: boolean | undefined
   /** True if each of the clients' requests can go to any server. */
   readonly choosesServers?: boolean | undefined
@@ -42,11 +45,17 @@ export interface Opening {
   readonly at: Micros
   /** The requests that are still to be made, in the scenario's order. */
   readonly requests: readonly Request[]
-  /** True if the run has a fault at `at` that a repair can end, and true if the opening ends with those repairs. */
-  readonly canHeal: boolean
-  readonly isHealed: boolean
+  /** Set if the run has a fault at `at` that a repair can end. */
+  readonly healing?: Healing
   /** Sentences on how the executions differ from the scenario. */
   readonly changes: readonly string[]
+}
+
+export interface Healing {
+  /** The faults that end first. `scripted` are those that the run repairs later. */
+  readonly kind: 'none' | 'scripted' | 'all'
+  /** The later repairs of the run. */
+  readonly scripted: readonly Intervention[]
 }
 
 /** The run is in a state that the model of the search does not have. The message is a sentence for the user. */
@@ -69,7 +78,7 @@ export function createOpening(problem: Problem): Opening {
   const { scenario, protocol, fromMs, guaranteeIds, choosesServers, maxRequests = Infinity } = problem
   const also = guaranteeIds?.filter((id) => protocol.optionalChecks?.some(({ check }) => check === id))
   const plan = createRunPlan({ ...stripNarration(scenario), ...(also && { checks: { also } }) }, protocol)
-  const opening = fromMs === undefined ? openAtBoot(plan) : openAtMoment(plan, fromMs, problem.isHealed === true)
+  const opening = fromMs === undefined ? openAtBoot(plan) : openAtMoment(plan, fromMs, problem.isHealed)
 
   // A role such as `@leader` differs between executions.
   const isOpen = ({ client, to }: Request) => client !== undefined && (choosesServers || to?.startsWith('@'))
@@ -96,8 +105,6 @@ function openAtBoot(plan: RunPlan): Opening {
   return {
     plan: createRunPlan(settings.reduce(scenarioWithSetting, start), protocol),
     at: 0,
-    canHeal: false,
-    isHealed: false,
     requests: toRequests(timed, protocol),
     changes: [
       ...describeLeftOut(script.filter((entry) => !settings.some((setting) => setting === entry))),
@@ -107,7 +114,7 @@ function openAtBoot(plan: RunPlan): Opening {
   }
 }
 
-function openAtMoment(plan: RunPlan, atMs: number, shouldHeal: boolean): Opening {
+function openAtMoment(plan: RunPlan, atMs: number, isHealed: boolean | undefined): Opening {
   const { protocol, scenario, script, workload } = plan
   if (hasRandom(scenario, 'lossPct')) throw new UnsupportedMomentError('the network loses messages at random')
   const at = msToMicros(atMs)
@@ -116,7 +123,10 @@ function openAtMoment(plan: RunPlan, atMs: number, shouldHeal: boolean): Opening
   original.runTo(at)
   const world = original.world()
   const canHeal = getLastingFaults(original.snapshot()).sentences.length > 0
-  const isHealed = canHeal && shouldHeal
+  const future = script.filter((entry) => !isPast(entry))
+  const scripted = canHeal ? future.filter((entry) => ['heal', 'resume', 'release'].includes(entry.do)) : []
+  const kind = canHeal && isHealed ? 'all' : isHealed === undefined && scripted.length > 0 ? 'scripted' : 'none'
+  const early = kind === 'scripted' ? scripted : []
 
   // Random loss would keep the simulator from reproducing an execution.
   const isLossy = world.links.some(({ lossPct }) => lossPct > 0)
@@ -124,7 +134,9 @@ function openAtMoment(plan: RunPlan, atMs: number, shouldHeal: boolean): Opening
   const repairs: readonly Intervention[] = [
     ...(world.isManual ? [] : [{ atMs, do: 'manual', on: true } as const]),
     ...lossy.map((entry) => ({ ...entry, atMs, pct: 0 })),
-    ...(isHealed ? listRepairs(world, atMs) : []),
+    ...(kind === 'all' ? listRepairs(world, atMs) : []),
+    // A held message need not be released, because manual delivery can do that at any moment.
+    ...early.flatMap((entry) => (entry.do === 'release' ? [] : { ...entry, atMs })),
   ]
   const stopRepeating = (spec: WorkloadOpSpec) => ({
     ...spec,
@@ -139,17 +151,17 @@ function openAtMoment(plan: RunPlan, atMs: number, shouldHeal: boolean): Opening
   return {
     plan: createRunPlan(past, protocol),
     at,
-    canHeal,
-    isHealed,
+    ...(canHeal && { healing: { kind, scripted } }),
     requests: toRequests(
       later.filter((entry) => !isPast(entry)),
       protocol,
     ),
     changes: [
       ...(isLossy ? [NO_RANDOM_FAULTS] : describeRandomFaults(scenario)),
-      ...(isHealed ? ['The network is healed first, paused nodes resume, and held messages can arrive.'] : []),
+      ...(kind === 'scripted' ? ['The later repairs of the run happen first.'] : []),
+      ...(kind === 'all' ? ['The network is healed first, paused nodes resume, and held messages can arrive.'] : []),
       ...(workload.some(isRepeated) ? ['The repeating requests stop.'] : []),
-      ...describeLeftOut(script.filter((entry) => !isPast(entry))),
+      ...describeLeftOut(future.filter((entry) => !early.includes(entry))),
     ],
   }
 }

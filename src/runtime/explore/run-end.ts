@@ -1,24 +1,48 @@
-import { isFaultOrRepair, type Intervention } from '../../core/engine/faults/interventions.ts'
+import type { Verdict } from '../../core/checkers/verdict.ts'
+import type { InterventionKind } from '../../core/engine/faults/interventions.ts'
 import { createRunPlan } from '../../core/engine/plan.ts'
 import { msToMicros, type Invariant } from '../../core/engine/protocol.ts'
-import type { OutcomeInput } from '../../core/engine/protocol/exploration.ts'
+import type { Bounds, OutcomeInput } from '../../core/engine/protocol/exploration.ts'
 import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
+import { runScenarioHeadless } from '../verdicts.ts'
 import { getFirstState } from './first-state.ts'
 import { createOpening, type Problem } from './problem.ts'
 
 /** The rest of an ordinary run, after the moment from which a problem's executions start. */
-export interface RunEnd {
+interface RunEnd {
   /** The name of the run's outcome. Undefined if it has none, because it waits for the user to deliver a message. */
   readonly outcome: string | undefined
   /** The names of the timers that fire. */
   readonly timers: readonly string[]
-  /** The faults and repairs of the script that take effect. */
-  readonly changes: readonly Intervention[]
-  /** True if a client waits for a response, and no request gets one. */
+  /** The number of faults of each kind. */
+  readonly faults: Omit<Bounds, 'timeouts'>
+  /** True if a client has a request, and none succeeds. */
   readonly isBlocked: boolean
+  /** The run, extended until its last fault has had its effect. */
+  readonly scenario: Scenario
+}
+
+export interface ContinuedRun extends RunEnd {
+  /** The verdicts on the properties that the run violates. */
+  readonly violated: readonly Verdict[]
+}
+
+/** Returns the end of the run that a problem continues, unless the problem heals other faults than the run does. */
+export function findContinuedRun(problem: Problem): ContinuedRun | undefined {
+  if (problem.fromMs === undefined) return undefined
+  const { plan, healing } = createOpening(problem)
+  if (healing && healing.kind !== (healing.scripted.length > 0 ? 'scripted' : 'none')) return undefined
+
+  const end = findRunEnd(problem, {
+    ...problem.scenario,
+    ...(plan.scenario.checks && { checks: plan.scenario.checks }),
+  })
+  const { verdicts } = runScenarioHeadless(end.scenario, problem.protocol)
+  const isAsked = ({ check }: Verdict) => problem.guaranteeIds?.includes(check) ?? true
+  return { ...end, violated: verdicts.filter((verdict) => verdict.holds === false && isAsked(verdict)) }
 }
 
 /** A sandbox goes on after its `endMs`, so a late fault is followed for this much playback. */
@@ -41,14 +65,21 @@ export function findRunEnd(problem: Problem, scenario: Scenario = problem.scenar
   const awaited = operations.filter(({ returnedAt = Infinity }) => returnedAt > from)
   const input = toOutcomeInput(problem, simulation, isManual === true)
   const applied = later.flatMap((event) =>
-    event.kind === 'script' && event.applied ? (plan.script[event.line] ?? []) : [],
+    event.kind === 'script' && event.applied ? plan.script[event.line]?.do : [],
   )
+  const count = (kind: InterventionKind) => applied.filter((other) => other === kind).length
+  const lost = later.filter((event) => event.kind === 'undelivered' && event.why === 'lost')
   return {
     outcome: spec.findDecision?.(input) ?? (isManual ? undefined : spec.describeEnd(input)),
     timers: [...new Set(later.flatMap((event) => (event.kind === 'timer' ? event.name : [])))],
-    changes: applied.filter(isFaultOrRepair),
-    isBlocked:
-      !isManual && awaited.length > 0 && awaited.every(({ outcome }) => outcome === 'open' || outcome === 'unknown'),
+    faults: {
+      crashes: count('crash'),
+      restarts: count('restart'),
+      drops: count('drop') + lost.length,
+      duplicates: count('duplicate'),
+    },
+    isBlocked: !isManual && awaited.length > 0 && awaited.every(({ outcome }) => outcome !== 'ok'),
+    scenario: { ...scenario, endMs },
   }
 }
 

@@ -8,7 +8,7 @@ import type { Findings, Violation } from '../../runtime/explore/findings.ts'
 import type { CheckName, Counterexample, GuaranteeReport, Unviolated } from '../../runtime/explore/guarantee-report.ts'
 import type { OutcomeReport, RunPath } from '../../runtime/explore/outcomes.ts'
 import type { Problem, Request } from '../../runtime/explore/problem.ts'
-import type { RunEnd } from '../../runtime/explore/run-end.ts'
+import type { ContinuedRun } from '../../runtime/explore/run-end.ts'
 import { compareKnobValues } from '../narration/compare/setup-differences.ts'
 import { formatNumber } from '../narration/metrics.ts'
 import { formatWhatCanGoWrong, getPropertyName } from '../narration/what-can-go-wrong.ts'
@@ -72,6 +72,7 @@ export function describeRequests(requests: readonly Request[], plan: RunPlan): s
 export function describeGuarantees({ violations, holding, unchecked }: Findings, first: GuaranteeReport): string {
   const violation = violations.find(({ isGuaranteed }) => isGuaranteed)
   if (violation?.counterexample.verdict.isOutsideModel) return 'A guarantee is violated outside the system model'
+  if (violation?.counterexample.isOwnRun) return 'Your run violates a guarantee'
   if (violation) return 'An execution violates a guarantee'
   if (!first.isFinished) return 'No answer: the search is incomplete'
   if (holding.length === 0) return 'These executions put no guarantee at risk'
@@ -96,7 +97,7 @@ export function describeBlocking(
   { spec }: Pick<Problem, 'spec'>,
   first: GuaranteeReport,
   outcomes: OutcomeReport | undefined,
-  run: RunEnd | undefined,
+  run: ContinuedRun | undefined,
 ): string | undefined {
   const blocked = outcomes?.outcomes.find(({ name }) => name === spec.blockedOutcome)
   if (blocked) return `One outcome is “${blocked.name}”.`
@@ -144,8 +145,13 @@ export function describeOutcomes({ isComplete, mayNotEnd, states, outcomes }: Ou
   return outcomes.length === 1 ? 'Every execution within the bounds has this outcome, so there is no graph.' : undefined
 }
 
-export const describeLength = ({ steps, isShortest }: Counterexample): string =>
-  `${isShortest ? 'The shortest counterexample has' : 'This counterexample has'} ${countWithNoun(steps.length, 'step')}${isShortest ? '.' : '. A shorter one may exist.'}`
+export function describeLength({ steps, isShortest, isOwnRun }: Counterexample): string {
+  if (isOwnRun) return 'This happens in your own run. The search has not found it within its bounds.'
+  const length = countWithNoun(steps.length, 'step')
+  return isShortest
+    ? `The shortest counterexample has ${length}.`
+    : `This counterexample has ${length}. A shorter one may exist.`
+}
 
 /** Returns the step after which only one outcome is left. Undefined if there is none, or the run leaves the bounds. */
 export function getPointOfNoReturn({ points, leavesAtMs }: RunPath) {

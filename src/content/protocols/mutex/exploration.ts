@@ -17,6 +17,12 @@ function describeOrder({ order }: Entries): string {
   return order.length === 1 ? `Only ${order[0]} enters` : `The order of entry is ${order.join(', ')}`
 }
 
+/** In Ricart–Agrawala, the order of the replies does not matter, and a clock matters only for later requests. */
+function simplify(node: State, _config: Config, hasRequests: boolean): State {
+  if (node.kind !== 'ricart-agrawala') return node
+  return { ...node, permissions: node.permissions.toSorted(), clock: hasRequests ? node.clock : 0 }
+}
+
 /** The outcome is the order of entry, unless two nodes are inside at once or a request is never granted. */
 export const exploration: ExplorationSpec<State, Entries, Config> = {
   whyUnsupported: ({ algorithm, regenerate }) =>
@@ -25,6 +31,7 @@ export const exploration: ExplorationSpec<State, Entries, Config> = {
   // Without regeneration, the token timer fires only once, to create the token.
   freeTimers: ['exit', 'token'],
   bounds: {},
+  simplify,
   risk: {
     checks: ['mutual-exclusion', 'happened-before-order', 'timestamp-order'],
     isPresent: (nodes) => nodes.filter((node) => getPhase(node) !== 'released').length > 1,

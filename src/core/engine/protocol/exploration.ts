@@ -52,9 +52,9 @@ export interface ExplorationSpec<State = unknown, History = unknown, C = Config>
   roundOf?(server: NodeState<State>): number
   /**
    * Returns a node's context without the details that only the page shows, so that more states are equal. No later
-   * step, guarantee or outcome may depend on them.
+   * step, guarantee or outcome may depend on them. `hasRequests` is false if no execution makes a request.
    */
-  simplify?(context: State, config: C): State
+  simplify?(context: State, config: C, hasRequests: boolean): State
   /** Records what the outcome needs and the servers forget. It must not read times or step numbers. */
   readonly history?: RunStepReducer<History, State>
   /** Returns the outcome as soon as no later step can change it. The search for outcomes goes no further there. */

@@ -35,7 +35,7 @@ const isDurability = ({ id }: { readonly id: string }): boolean => id === DURABI
 export function Answer() {
   const { question, case: explored, guarantees, further, status } = useExploration()
   const { report, error, states } = guarantees
-  const findings = report && combineReports([report, ...further.map((other) => other.report)])
+  const findings = report && combineReports([report, ...further.map((other) => other.report)], explored?.run)
   const isSearching = status === 'searching' && !report
   const lead = report?.isFinished
     ? 'tried every order of'

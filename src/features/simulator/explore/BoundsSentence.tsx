@@ -44,7 +44,7 @@ export function BoundsSentence({ question, explored, punctuation }: BoundsProps 
   }
   const parts: (readonly [string, ReactNode])[] = [
     ['start', <StartMenu key="start" {...{ question, explored }} />],
-    ...(explored.canHeal ? [['heal', <HealMenu key="heal" {...{ question, explored }} />] as const] : []),
+    ...(explored.healing ? [['heal', <HealMenu key="heal" {...{ question, explored }} />] as const] : []),
     ['servers', <ServerMenu key="servers" {...{ question, explored }} />],
     ...names.map((name) => [name, <BoundMenu key={name} {...{ name, question, explored }} />] as const),
   ]
@@ -86,14 +86,17 @@ function StartMenu({ question: { moment }, explored: { plan, problem } }: Bounds
   )
 }
 
-function HealMenu({ question, explored }: BoundsProps) {
+const healingLabels = { none: 'the faults kept', scripted: 'the repairs of your run', all: 'the faults healed' }
+
+function HealMenu({ question: { isHealed }, explored: { healing } }: BoundsProps) {
+  const hasRepairs = (healing?.scripted.length ?? 0) > 0
   return (
-    <InlineMenu
+    <InlineMenu<keyof typeof healingLabels>
       label="Active faults"
-      value={(question.isHealed ?? explored.isHealed) ? 'healed' : 'kept'}
-      values={['kept', 'healed']}
-      format={(value) => `the faults ${value}`}
-      onChange={(value) => changeQuestion({ isHealed: value === 'healed' })}
+      value={isHealed ? 'all' : isHealed === undefined && hasRepairs ? 'scripted' : 'none'}
+      values={hasRepairs ? ['none', 'scripted', 'all'] : ['none', 'all']}
+      format={(value) => healingLabels[value]}
+      onChange={(value) => changeQuestion({ isHealed: value === 'scripted' ? undefined : value === 'all' })}
     />
   )
 }

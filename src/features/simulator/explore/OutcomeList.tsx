@@ -29,7 +29,7 @@ export function OutcomeList() {
             <WitnessRow
               key={name}
               title={withNodeDisplayNames(name, explored.plan)}
-              remark="The outcome of your run, which is not one of these executions"
+              remark={`The outcome of your run${report.isComplete ? ', which is not one of these executions' : ''}`}
             />
           ) : (
             <WitnessRow

@@ -22,17 +22,17 @@ const toMessage = (error: unknown): string => (error instanceof Error ? error.me
 
 /** Returns the case that a question is about, and then the other small cases. Empty if the sandbox declares none. */
 async function listCases(question: Question, user: RunPlan): Promise<readonly ProblemRequest[]> {
-  const { sandbox, moment, servers, bounds, isHealed } = question
+  const { sandbox, moment, servers, isHealed } = question
   const [small, ...variants] = sandbox.program
     ? listProgramCases(sandbox)
     : [await loadUserCase(user, { servers }), ...(await loadUserVariants(user, servers))]
   if (!small) return []
-  if (!moment) return [{ ...small, bounds: { ...small.bounds, ...bounds } }, ...variants]
+  if (!moment) return [small, ...variants]
 
   // A rule that is off gets the faults that it protects against.
   const defaults = sandbox.program || sandbox.rulesOff?.length ? small.bounds : {}
   const { scenario, fromMs } = moment
-  return [{ ...small, scenario, fromMs, isHealed, choosesServers: false, bounds: { ...defaults, ...bounds } }]
+  return [{ ...small, scenario, fromMs, isHealed, choosesServers: false, bounds: { ...defaults } }]
 }
 
 /** Answers one question in workers, and writes the progress and the results to `useExploration`. */
@@ -84,14 +84,15 @@ export class ExplorationSearch {
     const loaded = await loadProblem(asked ?? { scenario: sandbox })
     if ('whyUnsupported' in loaded) return this.update({ ...loaded, hasGraph: false })
     if (!asked) return this.update({ ...NO_CASE, hasGraph: false })
-    this.update({ case: await this.loadCase(asked, user), whyUnsupported: undefined })
+    const withChosenBounds = (request: ProblemRequest) => ({ ...request, bounds: { ...request.bounds, ...bounds } })
+    this.update({ case: await this.loadCase(withChosenBounds(asked), user), whyUnsupported: undefined })
 
     const checker = this.reserveWorker()
     const { api } = checker
     this.grapher = this.reserveWorker()
     const isOwn = moment !== undefined || (!sandbox.program && (await hasOwnRequests(sandbox)))
-    const request = isOwn ? { ...asked, ...(await api.fitToRun(asked, bounds)) } : asked
-    const run = moment && (await api.findRunEnd(request))
+    const request = withChosenBounds(isOwn ? { ...asked, ...(await api.fitToRun(asked)) } : asked)
+    const run = moment && (await api.findContinuedRun(request))
     const explored = { ...(await this.loadCase(request, user)), ...(await api.describeOpening(request)), run }
     this.update({ case: explored })
 

@@ -4,8 +4,8 @@ import type { Bounds } from '../../../core/engine/protocol/exploration.ts'
 import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import type { Counterexample, GuaranteeReport } from '../../../runtime/explore/guarantee-report.ts'
 import type { OutcomeReport, RunPath } from '../../../runtime/explore/outcomes.ts'
-import type { Problem, Request } from '../../../runtime/explore/problem.ts'
-import type { RunEnd } from '../../../runtime/explore/run-end.ts'
+import type { Healing, Problem, Request } from '../../../runtime/explore/problem.ts'
+import type { ContinuedRun } from '../../../runtime/explore/run-end.ts'
 import type { FaultSearchCounterexample, FaultSearchRequest } from '../../../runtime/fault-search/search.ts'
 import type { WorkerApi } from '../../../ui/browser/workers.ts'
 
@@ -22,7 +22,7 @@ export interface Question {
   /** The user's sandbox with its current settings and its requests, but without faults. It stays the same while witnesses are shown. */
   readonly sandbox: Scenario
   readonly moment?: Moment | undefined
-  /** Whether to end the faults that are active at the moment. By default, they last unless the run repairs them. */
+  /** Whether to end the faults that are active at the moment. See `Problem`. */
   readonly isHealed?: boolean | undefined
   /** A sentence on why the search starts at the beginning, although the user's run has a fault. */
   readonly whyNotFromHere?: string | undefined
@@ -37,11 +37,9 @@ export interface Case {
   readonly plan: RunPlan
   /** Undefined until a worker has listed them. */
   readonly requests?: readonly Request[]
-  /** See `Opening`. */
-  readonly canHeal?: boolean
-  readonly isHealed?: boolean
-  /** Set if the executions continue a run of the user's. */
-  readonly run?: RunEnd | undefined
+  readonly healing?: Healing | undefined
+  /** Set if the executions continue a run of the user's, with its faults and repairs. */
+  readonly run?: ContinuedRun | undefined
 }
 
 /** A search has a report when it has ended, and an error if it could not run. */
