@@ -12,6 +12,8 @@ import type { BugSearchRun } from '../search-run.ts'
  */
 export type DirectedCase = (run: BugSearchRun, method: ElectionMethod) => void
 
+export type FiveServers = readonly [NodeId, NodeId, NodeId, NodeId, NodeId]
+
 export const [KEY] = GRADING_WORKLOAD_KEYS
 
 /** Writes through a server and returns whether the write was acknowledged. */
@@ -46,6 +48,17 @@ export function elect(
 ): boolean {
   const methods = method.voterTimeouts && run.model.crashes ? [withoutVoterTimeouts(method), method] : [method]
   return methods.some((each) => forceElection(run, each, candidate, voters)) && run.leaders.at(-1) === candidate
+}
+
+/** Like `elect`, for voters that may still follow a leader. */
+export function changeLeader(
+  run: BugSearchRun,
+  method: ElectionMethod,
+  candidate: NodeId,
+  voters: readonly NodeId[],
+): boolean {
+  forgetLeader(run, method, voters)
+  return elect(run, method, candidate, voters)
 }
 
 /** Gives a new cluster a leader, if it has elections, and one write. Returns the servers, leader first. */

@@ -1,10 +1,8 @@
-import type { NodeId } from '../../../../core/engine/protocol.ts'
-import { forceHeartbeat, type ElectionMethod } from '../forced-election.ts'
+import { forceHeartbeat } from '../forced-election.ts'
 import { sendRequestAndAwait, throwIfViolated } from '../probe-helpers.ts'
-import type { BugSearchRun } from '../search-run.ts'
 import {
-  elect,
-  forgetLeader,
+  changeLeader,
+  connectOnly,
   KEY,
   read,
   startCluster,
@@ -12,26 +10,17 @@ import {
   write,
   writeToMinority,
   type DirectedCase,
+  type FiveServers,
 } from './helpers.ts'
 
 /** Cases for five servers, in which a deposed leader keeps one follower (Raft §5.3, §5.4 and §8). */
-
-type FiveServers = readonly [NodeId, NodeId, NodeId, NodeId, NodeId]
 
 /** More entries than most programs send in one message. */
 const BATCH_LIMIT = 8
 /** More entries than the next two leaders append, including their no-ops. */
 const LONG_TAIL = 5
-
-function changeLeader(
-  run: BugSearchRun,
-  method: ElectionMethod,
-  candidate: NodeId,
-  voters: readonly NodeId[],
-): boolean {
-  forgetLeader(run, method, voters)
-  return elect(run, method, candidate, voters)
-}
+/** As many entries as the next leader's no-op and first write. */
+const SHORT_TAIL = 2
 
 /**
  * Elects a leader again after its uncommitted writes were truncated. It must not rely on anything from its first term:
@@ -155,6 +144,52 @@ export const stepDownBeforeAppend: DirectedCase = (run, method) => {
 
   run.connect()
   write(run, next)
+  forceHeartbeat(run, method, next)
+  run.settle()
+}
+
+/** Lets a follower with a conflicting log reject a leader's entries once. The rejection must not count as a copy. */
+export const rejectWithoutRepair: DirectedCase = (run, method) => {
+  const [old, follower, next, a, b] = startCluster(run, method) as FiveServers
+  writeToMinority(run, old, [follower], SHORT_TAIL)
+  if (!changeLeader(run, method, next, [a, b])) return
+  writeToMinority(run, next, [a], SHORT_TAIL + 1)
+
+  const { sends, settledWrites } = run.seen
+  connectOnly(run, [next, a, follower])
+  forceHeartbeat(run, method, next)
+  run.settle(() => run.seen.sends[follower] !== sends[follower])
+  run.cut([{ from: next, to: follower }])
+  run.settle()
+
+  // Some programs count the copies only when an acknowledgement arrives.
+  forceHeartbeat(run, method, next)
+  if (run.settle(() => run.seen.settledWrites !== settledWrites)) tryToLoseWrite(run, method)
+}
+
+/**
+ * Reads from a new leader and its follower before either knows that the last write is committed. The leader then
+ * reaches a majority, but can send the follower no more entries.
+ */
+export const readBeforeFirstCommit: DirectedCase = (run, method) => {
+  const [old, follower, next, a, b] = startCluster(run, method) as FiveServers
+  const { settledWrites } = run.seen
+  run.connect([old, next, a])
+  sendRequestAndAwait(run, old, KEY, false, () => {
+    run.settle(() => run.seen.settledWrites !== settledWrites)
+    run.isolateAll()
+  })
+  if (!changeLeader(run, method, next, [follower, b])) return
+
+  connectOnly(run, [next, follower])
+  run.settle()
+  const sent = run.oldMessages.filter(({ from, sentAt }) => from === next && sentAt >= run.seen.electedAt)
+  const types = new Set(sent.map(({ message }) => message.type))
+  run.send([next, follower].map((to) => ({ to, ...run.clients.makeRead(KEY) })))
+  run.settle()
+
+  connectOnly(run, [next, follower, b])
+  run.cut([...types].map((type) => ({ from: next, to: follower, type })))
   forceHeartbeat(run, method, next)
   run.settle()
 }

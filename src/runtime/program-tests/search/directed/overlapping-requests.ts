@@ -97,3 +97,16 @@ export const duplicateForwardedWrite: DirectedCase = (run, method) => {
   })
   read(run, leader)
 }
+
+/** Sends two writes at once, to one server or to two, and then reads from each server. They must agree on the order. */
+export const writeAtOnce =
+  (at: 'one server' | 'two servers'): DirectedCase =>
+  (run, method) => {
+    const [first, second] = startCluster(run, method)
+    const writers = at === 'one server' ? [first, first] : [first, second]
+    for (let left = 3; left > 0; left--) {
+      run.send(writers.map((to) => ({ to, ...run.clients.makeWrite(KEY) })))
+      run.settle()
+      for (const server of run.servers.ids) read(run, server)
+    }
+  }

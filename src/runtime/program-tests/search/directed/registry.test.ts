@@ -39,6 +39,8 @@ test.each([
   'raft-pipeline/batch-acknowledged-on-step-down',
   'fast-read/ticket-reused-after-restart',
   'fetch/old-response-truncates',
+  'fast-read/no-tie-break',
+  'raft-lab/candidate-never-retries',
 ])('a directed case finds %s, and its run replays', async (id) => {
   const [challenge, protocol] = await load(id)
   const last = playDirectedCases(challenge, protocol).at(-1) as GradedRun

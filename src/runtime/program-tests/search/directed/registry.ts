@@ -2,7 +2,9 @@ import type { CodingChallenge } from '../../../../content/challenges/challenge.t
 import { getFaultModel } from '../fault-model.ts'
 import {
   answerEarlierTerm,
+  readBeforeFirstCommit,
   reelectTruncatedLeader,
+  rejectWithoutRepair,
   repairLongLog,
   replicateOldEntries,
   stepDownBeforeAppend,
@@ -20,10 +22,12 @@ import {
   overlapReadsAcrossRestart,
   overlapRequests,
   readWhileBehind,
+  writeAtOnce,
   type Overlap,
 } from './overlapping-requests.ts'
+import { repeatAtNewLeader, repeatAtOnce, repeatTruncatedWrite } from './repeated-requests.ts'
 import { restartAfterAppend, restartAfterLeaderChange, restartAfterStore, restartAfterVote } from './restarts.ts'
-import { delayRivalCandidate } from './rival-candidates.ts'
+import { delayRivalCandidate, delayVotesToNextTerm, delayVoteToNextAttempt, splitVote } from './rival-candidates.ts'
 
 /** Each case is played this often, because a timer of the program can expire at the wrong moment and spoil it. */
 const REPETITIONS = 3
@@ -41,7 +45,7 @@ const leaderChanges = [
 
 /** Lists the directed runs of a bug search, in order. They inject only the faults of the challenge. */
 export function listDirectedCases(challenge: CodingChallenge): readonly DirectedCase[] {
-  const { partitions, crashes, delays, duplicates, hasElections } = getFaultModel(challenge)
+  const { partitions, crashes, delays, duplicates, repeatedRequests, hasElections } = getFaultModel(challenge)
   if (!partitions || challenge.servers < 3) return []
   const hasWrites = challenge.guarantees.includes('linearizable') && challenge.clients > 0
   const hasLog = hasWrites && hasElections
@@ -66,6 +70,11 @@ export function listDirectedCases(challenge: CodingChallenge): readonly Directed
     [hasWrites && duplicates, duplicateOldAppends],
     [hasLog && duplicates, duplicateForwardedWrite],
     [hasLog && challenge.servers === 5, stepDownBeforeAppend, writeToMinorityAtEachLength],
+    [hasLog && challenge.servers === 5, rejectWithoutRepair, readBeforeFirstCommit],
+    [hasElections && delays && challenge.servers === 5, delayVotesToNextTerm, delayVoteToNextAttempt],
+    [hasLog, splitVote],
+    [hasLog && repeatedRequests, repeatAtOnce, repeatAtNewLeader, repeatTruncatedWrite],
+    [isRegister && canOverlap, writeAtOnce('one server'), writeAtOnce('two servers')],
   ]
   const cases = groups.flatMap(([applies, ...group]) => (applies ? group : []))
   return Array.from({ length: REPETITIONS }, () => cases).flat()
