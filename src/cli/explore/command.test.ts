@@ -35,7 +35,7 @@ test('explores the workload of a file, and names its bounds', async () => {
   expect(result).toMatchObject({ status: 3, outcome: 'incomplete', bounds: { timeouts: 0, restarts: 1, crashes: 0 } })
   expect(result.outcomes.map(({ name }: { name: string }) => name)).toContain('red is chosen')
   const { stdout } = await run(runExploreCommand, file, '--timeouts', '0')
-  expect(stdout).toMatch(/Larger cases were not checked.*Ana: propose red.*nothing here puts it at risk: “Agreement”/s)
+  expect(stdout).toMatch(/Larger cases were not checked.*Ana: propose red.*nothing here puts it at risk: “Agreement/s)
 })
 
 test('continues a run with its partition, or heals it, and says beside the headline what it leaves out', async () => {

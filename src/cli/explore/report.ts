@@ -159,10 +159,10 @@ function formatViolation({ counterexample: { verdict, isHeldBack, isOwnRun }, ca
   return `${verdict.title} (${verdict.check})${remarks.filter(Boolean).join('')}`
 }
 
-const formatOutcome = ({ name, witness, isOutside }: Outcome): string =>
+const formatOutcome = ({ name, witness, isOutside, awaitsTimeout }: Outcome): string =>
   isOutside
     ? `${name}, in the scenario’s own run, which the search has not reached`
-    : `${name}, in ${countWithNoun(witness.steps.length, 'step')}`
+    : `${name}, in ${countWithNoun(witness.steps.length, 'step')}${awaitsTimeout ? ', if no further timer fires' : ''}`
 
 function suggestMoment({ scenario, fromMs }: Problem): readonly string[] {
   const fault = fromMs === undefined ? scenario.script.findLast(isFault) : undefined

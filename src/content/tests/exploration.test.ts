@@ -76,8 +76,8 @@ describe.each(cases)('%s', (slug, problem) => {
     for (const small of [problem, withoutTimeouts, base as Problem, ...others]) {
       const graph = new StateGraph(small, { maxStates: small === problem ? MAX_STATES : MAX_UNREDUCED_STATES })
       const names = graph.report.outcomes.map(({ name }) => name)
-      if (small.scenario.workload === base?.scenario.workload && graph.report.isComplete)
-        expect(names, describeBounds(small)).toEqual(expect.arrayContaining([...kept]))
+      const isComparable = small.scenario.workload === base?.scenario.workload && graph.report.isComplete
+      expect(names, describeBounds(small)).toEqual(expect.arrayContaining(isComparable ? [...kept] : []))
       if (small === withoutTimeouts || small === base) kept = names
 
       const seeds = small === problem ? SEEDS : graph.report.isComplete ? SEEDS / 5 : 0

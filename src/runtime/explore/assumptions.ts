@@ -1,3 +1,4 @@
+import { getInitialServerIds, getSystemAssumptions } from '../../core/engine/plan.ts'
 import { getApplicableRules } from '../../core/engine/protocol/applicable-settings.ts'
 import { getIdLabel } from '../../core/engine/protocol/labels.ts'
 import { countWithNoun, joinWithAnd, plural } from '../../lib/format-text.ts'
@@ -31,6 +32,8 @@ export function listConditions(model: Model): readonly string[] {
   const orderRule = getApplicableRules(opening.plan, first.config).find(
     ({ id, ordersMessages }) => ordersMessages && first.config.rules[id],
   )
+  const needsFifo =
+    getSystemAssumptions(protocol, first.config, getInitialServerIds(opening.plan.nodes).length).fifo === true
   const ordering = nodes.advancesClock ? ' and where the protocol compares times to order two events' : ''
   const effect = spec.stoppedClockEffect === undefined ? '' : ` ${spec.stoppedClockEffect}`
   // A program is given the time and a random number in every event, whether or not it uses them.
@@ -39,6 +42,9 @@ export function listConditions(model: Model): readonly string[] {
     ...first.faults.sentences,
     crashed.length > 0 && `${joinWithAnd(crashed)} ${plural(crashed.length, 'stays', 'stay')} crashed.`,
     ...opening.changes,
+    needsFifo &&
+      opening.plan.scenario.network?.fifo === false &&
+      'The links are not FIFO, although the algorithm assumes that.',
     nodes.usesFifo && 'A FIFO link delivers its messages in the order in which they were sent.',
     orderRule !== undefined &&
       `The rule “${orderRule.title.split(':')[0]}” restores the order in which the messages were sent.`,

@@ -71,8 +71,15 @@ describe('the faults on screen last', () => {
     expect(counterexample).toMatchObject({ isHeldBack: false, verdict: { check: 'election-terminates' } })
   })
 
-  test('a property that the run violates gets no tick, even if no bound allows its fault', async () => {
-    const problem = await continueRun('ricart-agrawala-3', [{ atMs: 5, do: 'wipe', node: 'n1' }], 3)
+  test('a property that the run violates is reported, even if the bounds do not include that', async () => {
+    const script: Intervention[] = [
+      { atMs: 48, do: 'crash', node: 'n3' },
+      { atMs: 56, do: 'crash', node: 'n1' },
+      { atMs: 145, do: 'restart', node: 'n1' },
+      { atMs: 157, do: 'restart', node: 'n3' },
+    ]
+    const scenario = { ...(await loadScenario('paxos-3')), rulesOff: ['adopt-accepted'], script }
+    const problem = await load({ scenario, fromMs: 157 })
     const { holding, violations } = combineReports([checkGuarantees(problem)], findContinuedRun(problem))
     expect([holding, violations[0]?.counterexample.isOwnRun]).toEqual([[], true])
   })
@@ -141,6 +148,6 @@ test.each(smallIds)('%s: after random faults, the outcomes contain the end of th
     if (simulation.world().isManual) continue
     expect(own, `seed ${seed}`).toBeDefined()
     // If no timeout can matter, the search itself must reach the end of the run.
-    if (isComplete && spec.timers.length === 0) expect(own?.isOutside, `seed ${seed}`).toBeUndefined()
+    expect(isComplete && spec.timers.length === 0 && own?.isOutside === true, `seed ${seed}`).toBe(false)
   }
 })

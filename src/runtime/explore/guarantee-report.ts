@@ -76,7 +76,7 @@ export interface SearchFacts {
 }
 
 /** The claim that replaces a liveness guarantee if the search cannot show that every wait ends. */
-export const NO_DEADLOCK: CheckName = { id: 'no-deadlock', title: 'No deadlock' }
+const NO_DEADLOCK: CheckName = { id: 'no-deadlock', title: 'No deadlock' }
 
 export function createReport(facts: SearchFacts, isExhausted: boolean): GuaranteeReport {
   const { model, checks, found, store } = facts

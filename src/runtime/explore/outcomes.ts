@@ -17,6 +17,8 @@ export interface Outcome {
   readonly name: string
   /** One of the shortest ways to it that the search has seen. */
   readonly witness: Witness
+  /** Set if the witness ends only because no further timer fires. */
+  readonly awaitsTimeout?: true
   /** Set if only the run that the problem continues is known to have this outcome. Its witness is that run. */
   readonly isOutside?: true
 }
@@ -183,7 +185,15 @@ export class StateGraph {
           hasAllSteps(simulation.world(), model) && (spec.findDecision?.(input) ?? spec.describeEnd(input)) === name
         )
       })
-      if (witness) return { name, witness }
+      if (!witness) continue
+
+      const timers = model
+        .localsOf(search.store.get(id))
+        .flatMap((local) => (local.state.up === 'up' ? local.timers : []))
+      const isOpen = !search.decided.has(id) && name !== spec.blockedOutcome
+      return isOpen && timers.some((timer) => spec.timers.includes(timer))
+        ? { name, witness, awaitsTimeout: true }
+        : { name, witness }
     }
     return undefined
   }

@@ -78,43 +78,42 @@ export function createOpening(problem: Problem): Opening {
   const { scenario, protocol, fromMs, guaranteeIds, choosesServers, maxRequests = Infinity } = problem
   const also = guaranteeIds?.filter((id) => protocol.optionalChecks?.some(({ check }) => check === id))
   const plan = createRunPlan({ ...stripNarration(scenario), ...(also && { checks: { also } }) }, protocol)
-  const opening = fromMs === undefined ? openAtBoot(plan) : openAtMoment(plan, fromMs, problem.isHealed)
+  const opening =
+    fromMs === undefined ? openAtBoot(plan, maxRequests) : openAtMoment(plan, fromMs, problem.isHealed, maxRequests)
 
   // A role such as `@leader` differs between executions.
   const isOpen = ({ client, to }: Request) => client !== undefined && (choosesServers || to?.startsWith('@'))
-  const requests = opening.requests
-    .slice(0, maxRequests)
-    .map((request) => (isOpen(request) ? { ...request, to: ANY_SERVER } : request))
-  const leftOut = opening.requests.length - requests.length
-  const subject = countWithNoun(leftOut, 'later request is', 'later requests are')
-  const changes = leftOut === 0 ? [] : [`${subject} left out, because the search would take too long.`]
-  return { ...opening, requests, changes: [...opening.changes, ...changes] }
+  const requests = opening.requests.map((request) => (isOpen(request) ? { ...request, to: ANY_SERVER } : request))
+  return { ...opening, requests }
 }
 
-function openAtBoot(plan: RunPlan): Opening {
+/** If not all requests can be made, those of the script come first, because the user has made them. */
+function openAtBoot(plan: RunPlan, maxRequests: number): Opening {
   const { protocol, scenario, script, workload } = plan
   const settings = script.flatMap((entry) => (entry.do === 'set' && entry.atMs === 0 ? entry : []))
   const network = { ...withoutRandomFaults(scenario.network ?? {}), manual: true }
   const start: Scenario = { ...scenario, network, workload: [], script: [] }
   const repeats = workload.filter(isRepeated).map((spec) => ({ spec, count: countRepetitions(spec, scenario) }))
-  const timed = [
+  const scheduled = [
     ...workload.filter((spec) => !isRepeated(spec)),
     ...repeats.flatMap(({ spec, count }) => listRepetitions(spec, count, protocol)),
-    ...script.filter(isRequest),
   ]
+  const scripted = script.filter(isRequest)
+  const kept = [...scheduled.slice(0, Math.max(0, maxRequests - scripted.length)), ...scripted.slice(0, maxRequests)]
   return {
     plan: createRunPlan(settings.reduce(scenarioWithSetting, start), protocol),
     at: 0,
-    requests: toRequests(timed, protocol),
+    requests: toRequests(kept, protocol),
     changes: [
       ...describeLeftOut(script.filter((entry) => !settings.some((setting) => setting === entry))),
+      ...describeDropped(scheduled.length + scripted.length - kept.length),
       ...describeRandomFaults(scenario),
       ...repeats.map(({ spec, count }) => `The repeating ${spec.op} is requested ${countWithNoun(count, 'time')}.`),
     ],
   }
 }
 
-function openAtMoment(plan: RunPlan, atMs: number, isHealed: boolean | undefined): Opening {
+function openAtMoment(plan: RunPlan, atMs: number, isHealed: boolean | undefined, maxRequests: number): Opening {
   const { protocol, scenario, script, workload } = plan
   if (hasRandom(scenario, 'lossPct')) throw new UnsupportedMomentError('the network loses messages at random')
   const at = msToMicros(atMs)
@@ -147,19 +146,21 @@ function openAtMoment(plan: RunPlan, atMs: number, isHealed: boolean | undefined
     workload: workload.filter(isPast).map((spec) => (isRepeated(spec) ? stopRepeating(spec) : spec)),
     script: [...script.filter(isPast), ...repairs],
   }
-  const later = [...workload.filter((spec) => !isRepeated(spec)), ...script.filter(isRequest)]
+  const timed = [...workload.filter((spec) => !isRepeated(spec)), ...script.filter(isRequest)]
+  const later = toRequests(
+    timed.filter((entry) => !isPast(entry)),
+    protocol,
+  )
   return {
     plan: createRunPlan(past, protocol),
     at,
     ...(canHeal && { healing: { kind, scripted } }),
-    requests: toRequests(
-      later.filter((entry) => !isPast(entry)),
-      protocol,
-    ),
+    requests: later.slice(0, maxRequests),
     changes: [
       ...(isLossy ? [NO_RANDOM_FAULTS] : describeRandomFaults(scenario)),
       ...(kind === 'scripted' ? ['The later repairs of the run happen first.'] : []),
       ...(kind === 'all' ? ['The network is healed first, paused nodes resume, and held messages can arrive.'] : []),
+      ...describeDropped(later.length - maxRequests),
       ...(workload.some(isRepeated) ? ['The repeating requests stop.'] : []),
       ...describeLeftOut(future.filter((entry) => !early.includes(entry))),
     ],
@@ -168,7 +169,8 @@ function openAtMoment(plan: RunPlan, atMs: number, isHealed: boolean | undefined
 
 const isRequest = (entry: Intervention): entry is InterventionOf<'op'> => entry.do === 'op'
 
-const isRepeated = ({ every, poissonPerSecond }: WorkloadOpSpec): boolean => (every ?? poissonPerSecond) !== undefined
+export const isRepeated = ({ every, poissonPerSecond }: WorkloadOpSpec): boolean =>
+  (every ?? poissonPerSecond) !== undefined
 
 /** Far more than a search can finish with, unless there is only one possible execution. */
 const MAX_REPETITIONS = 100
@@ -201,6 +203,11 @@ const toRequests = (timed: readonly WorkloadOpSpec[], protocol: Protocol): reado
       const fields = Object.entries({ client, node, op, key, value, to, txn })
       return Object.fromEntries(fields.filter(([, field]) => field !== undefined)) as Request
     })
+
+const describeDropped = (count: number): readonly string[] =>
+  count > 0
+    ? [`${countWithNoun(count, 'request is', 'requests are')} left out, because the search would take too long.`]
+    : []
 
 function describeLeftOut(script: readonly Intervention[]): readonly string[] {
   const { length } = script.filter((entry) => !['op', 'manual', 'release', 'set'].includes(entry.do))

@@ -9,11 +9,11 @@ import type { TraceEvent } from '../../core/engine/trace.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { runScenarioHeadless } from '../verdicts.ts'
 import { getFirstState } from './first-state.ts'
-import { createOpening, type Problem } from './problem.ts'
+import { createOpening, isRepeated, type Problem } from './problem.ts'
 
 /** The rest of an ordinary run, after the moment from which a problem's executions start. */
 interface RunEnd {
-  /** The name of the run's outcome. Undefined if it has none, because it waits for the user to deliver a message. */
+  /** The name of the run's outcome. Undefined if it has none, because its requests repeat or it waits for the user. */
   readonly outcome: string | undefined
   /** The names of the timers that fire. */
   readonly timers: readonly string[]
@@ -51,8 +51,8 @@ const SETTLE_SECONDS = 20
 /** Simulates a run to its end. By default, that is the run which the problem continues. */
 export function findRunEnd(problem: Problem, scenario: Scenario = problem.scenario): RunEnd {
   const { protocol, spec, fromMs = 0 } = problem
-  const { pace } = createRunPlan(scenario, protocol)
-  const lastMs = Math.max(fromMs, ...scenario.script.map(({ atMs }) => atMs))
+  const { pace, script, workload } = createRunPlan(scenario, protocol)
+  const lastMs = [...script, ...workload].reduce((latest, { atMs = 0 }) => Math.max(latest, atMs), fromMs)
   const endMs = scenario.sandbox ? Math.max(scenario.endMs, lastMs + SETTLE_SECONDS * pace) : scenario.endMs
   const plan = createRunPlan({ ...scenario, endMs }, protocol)
   const trace: TraceEvent[] = []
@@ -63,14 +63,15 @@ export function findRunEnd(problem: Problem, scenario: Scenario = problem.scenar
   const later = trace.filter(({ at }) => at > from)
   const { isManual, operations } = simulation.world()
   const awaited = operations.filter(({ returnedAt = Infinity }) => returnedAt > from)
-  const input = toOutcomeInput(problem, simulation, isManual === true)
+  const goesOn = isManual === true || workload.some((op) => isRepeated(op) && (op.untilMs ?? endMs) >= endMs)
+  const input = toOutcomeInput(problem, simulation, goesOn)
   const applied = later.flatMap((event) =>
     event.kind === 'script' && event.applied ? plan.script[event.line]?.do : [],
   )
   const count = (kind: InterventionKind) => applied.filter((other) => other === kind).length
   const lost = later.filter((event) => event.kind === 'undelivered' && event.why === 'lost')
   return {
-    outcome: spec.findDecision?.(input) ?? (isManual ? undefined : spec.describeEnd(input)),
+    outcome: spec.findDecision?.(input) ?? (goesOn ? undefined : spec.describeEnd(input)),
     timers: [...new Set(later.flatMap((event) => (event.kind === 'timer' ? event.name : [])))],
     faults: {
       crashes: count('crash'),

@@ -45,7 +45,7 @@ test.each<[Partial<GuaranteeReport>, Partial<GuaranteeReport>, string]>([
 test('every property without a tick is named with its reason, and a challenge points to its tests', () => {
   const findings = combineReports([createReport({ unchecked: [untested], unviolated: [agreement] })])
   expect(describeOtherProperties(findings, true)).toEqual([
-    'Not guaranteed, but holds within these bounds: “Agreement”.',
+    'Not guaranteed, but holds within these bounds: “Agreement: one value”.',
     'Not checked, because nothing here puts it at risk: “Validity”.',
     'The challenge’s tests check it.',
   ])

@@ -28,9 +28,9 @@ const boundNouns: Readonly<Record<keyof Bounds, readonly [string, string]>> = {
   duplicates: ['duplicated message', 'duplicated messages'],
 }
 
-/** Returns `no crashes` or `up to 2 crashes`. */
-export function formatBound(name: keyof Bounds, count: number): string {
-  const [one, several] = boundNouns[name]
+/** Returns `no crashes` or `up to 2 crashes`. With `isNew`, it is `up to 2 new crashes`. */
+export function formatBound(name: keyof Bounds, count: number, isNew = false): string {
+  const [one = '', several = ''] = boundNouns[name].map((noun) => (isNew ? `new ${noun}` : noun))
   return count === 0 ? `no ${several}` : `up to ${countWithNoun(count, one, several)}`
 }
 
@@ -71,7 +71,8 @@ export function describeRequests(requests: readonly Request[], plan: RunPlan): s
 /** Only a finished search that has checked every guarantee says that none is violated. */
 export function describeGuarantees({ violations, holding, unchecked }: Findings, first: GuaranteeReport): string {
   const violation = violations.find(({ isGuaranteed }) => isGuaranteed)
-  if (violation?.counterexample.verdict.isOutsideModel) return 'A guarantee is violated outside the system model'
+  if (violation?.counterexample.verdict.isOutsideModel)
+    return 'A guarantee is violated, because an assumption of the algorithm does not hold'
   if (violation?.counterexample.isOwnRun) return 'Your run violates a guarantee'
   if (violation) return 'An execution violates a guarantee'
   if (!first.isFinished) return 'No answer: the search is incomplete'
@@ -100,7 +101,8 @@ export function describeBlocking(
   run: ContinuedRun | undefined,
 ): string | undefined {
   const blocked = outcomes?.outcomes.find(({ name }) => name === spec.blockedOutcome)
-  if (blocked) return `One outcome is “${blocked.name}”.`
+  const isOnly = outcomes?.isComplete === true && outcomes.outcomes.length === 1
+  if (blocked) return `${isOnly ? 'The only' : 'One'} outcome is “${blocked.name}”.`
   const isBlocked = run?.isBlocked === true && first.isFinished && !first.servesClients
   return isBlocked ? 'No request succeeds in these executions, or in the rest of the run.' : undefined
 }
@@ -111,7 +113,7 @@ export function describeViolation({ isGuaranteed, counterexample }: Violation): 
 }
 
 const listNames = (checks: readonly CheckName[]): string =>
-  joinWithAnd(checks.map((check) => `“${getPropertyName(check)}”`))
+  joinWithAnd(checks.map((check) => `“${checks.length === 1 ? check.title : getPropertyName(check)}”`))
 
 /** Returns sentences on the properties that have neither a tick nor a violation. `hasTests` is true in a challenge. */
 export function describeOtherProperties({ unchecked, unviolated }: Findings, hasTests: boolean): readonly string[] {
@@ -187,6 +189,10 @@ export function getRunPosition(path: RunPath | undefined, atMs: number, names: r
   if (atMs >= (path.leavesAtMs ?? Infinity)) {
     const text = `After step ${points.length - 1}, this run does something that no explored execution does.`
     return { step, isExplored: false, text }
+  }
+  if (outcomes.length === 1 && path.leavesAtMs !== undefined) {
+    const text = `Within the bounds, one outcome is left: ${names[outcomes[0] ?? 0]}. But this run leaves them later.`
+    return { step, isExplored: true, text }
   }
   const decidedAt = points.findIndex((point) => point.outcomes.length === 1)
   const text =

@@ -26,6 +26,7 @@ import { RandomAnswer } from './RandomAnswer.tsx'
 import { CounterexampleRow } from './WitnessRow.tsx'
 import { changeQuestion, useExploration, type Case, type Moment, type Question } from './store.ts'
 import { exploreFromHere, hasOtherRequests, isAfterFault } from './useSearch.ts'
+import { showsWitnessOf } from './witness-runs.ts'
 
 const MAX_NAMED_GUARANTEES = 4
 
@@ -87,6 +88,9 @@ function Headline({ findings }: { findings: Findings | undefined }) {
   const blocking = describeBlocking(explored.problem, report, outcomes.report, explored.run)
   const results = describeResults(findings, blocking !== undefined, explored.plan.protocol)
   const verdict = describeGuarantees(findings, report)
+  const isAllowed =
+    !blocking &&
+    findings.violations.every(({ isGuaranteed, counterexample }) => !isGuaranteed && !counterexample.isHeldBack)
   const holds = !results && findings.holding.length > 0 && findings.unchecked.length === 0
   const outcome = findings.isViolated ? 'violated' : holds ? 'holds' : undefined
   return (
@@ -95,7 +99,11 @@ function Headline({ findings }: { findings: Findings | undefined }) {
         {outcome && <Icon name={holds ? 'check' : 'octagon'} size={20} />}
         {results ?? verdict}
       </h3>
-      {results && <p className="explore-verdict">{[blocking, `${verdict}.`].filter(Boolean).join(' ')}</p>}
+      {results && (
+        <p className="explore-verdict">
+          {[blocking, isAllowed && 'The algorithm does not rule that out.', `${verdict}.`].filter(Boolean).join(' ')}
+        </p>
+      )}
     </>
   )
 }
@@ -179,7 +187,9 @@ function MomentNotice({ question }: { question: Question }) {
   const player = usePlayer()
   const { moment, whyNotFromHere } = question
   const isCurrent = usePlayerSelector(() =>
-    moment ? isShown(moment, player) : !isAfterFault(player) && !hasOtherRequests(player, question),
+    moment
+      ? isShown(moment, player) || showsWitnessOf(moment, player)
+      : !isAfterFault(player) && !hasOtherRequests(player, question),
   )
   if (isCurrent) return null
   return (

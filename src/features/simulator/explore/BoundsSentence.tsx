@@ -122,7 +122,7 @@ function BoundMenu({ name, question, explored }: BoundsProps & { name: keyof Bou
       label={boundLabels[name]}
       value={question.bounds[name] ?? explored.problem.bounds[name] ?? 0}
       values={Array.from({ length: MAX_BOUND + 1 }, (_, count) => count).slice(name === 'rounds' ? 1 : 0)}
-      format={(count) => formatBound(name, count)}
+      format={(count) => formatBound(name, count, question.moment !== undefined && name === 'crashes')}
       onChange={(count) => changeQuestion({ bounds: { ...question.bounds, [name]: count } })}
     />
   )

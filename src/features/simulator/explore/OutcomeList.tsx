@@ -24,7 +24,7 @@ export function OutcomeList() {
     <>
       <h3>What can happen</h3>
       <ul aria-label="Outcomes" className="explore-list">
-        {report?.outcomes.map(({ name, witness, isOutside }, outcome) =>
+        {report?.outcomes.map(({ name, witness, isOutside, awaitsTimeout }, outcome) =>
           isOutside ? (
             <WitnessRow
               key={name}
@@ -35,9 +35,9 @@ export function OutcomeList() {
             <WitnessRow
               key={name}
               title={withNodeDisplayNames(name, explored.plan)}
-              remark={name === ownOutcome ? 'The outcome of this run' : undefined}
+              remark={name === ownOutcome ? 'The outcome of this run' : awaitsTimeout && 'If no further timer fires'}
               color={getOutcomeColor(outcome)}
-              onPlay={() => playWitness(player, witness, explored)}
+              onPlay={witness.steps.length > 0 ? () => playWitness(player, witness, explored) : undefined}
             />
           ),
         )}

@@ -100,6 +100,9 @@ function Executions({ report, explored }: { report: OutcomeReport; explored: Cas
   }
   const pointedText = pointed && capitalize(describeOpenState(pointed.state.depth, pointed.state.outcomes, names))
   const noReturn = path && getPointOfNoReturn(path)
+  // A run that leaves the bounds need not have the one outcome that was left within them.
+  const drawn =
+    path && (noReturn ? path : { ...path, points: path.points.filter(({ outcomes }) => outcomes.length > 1) })
   const openName = explored.problem.spec.nameOpenStates?.(report.outcomes.map(({ name }) => name))
   return (
     <>
@@ -123,12 +126,8 @@ function Executions({ report, explored }: { report: OutcomeReport; explored: Cas
       >
         {layout && <Background {...{ layout, names }} hiddenCount={report.openCount - report.open.length} />}
         <svg aria-hidden="true">
-          {layout && path && (
-            <RunLine
-              places={placeRunPath(layout, path)}
-              band={layout.bands[path.points.find(({ outcomes }) => outcomes.length === 1)?.outcomes[0] ?? -1]}
-              {...position}
-            />
+          {layout && drawn && (
+            <RunLine places={placeRunPath(layout, drawn)} band={layout.bands[noReturn?.outcome ?? -1]} {...position} />
           )}
           {pointed && <circle className="executions-pointed" cx={pointed.x} cy={pointed.y} r={8} />}
         </svg>

@@ -14,7 +14,7 @@ interface WitnessRowProps {
   readonly remark?: string | undefined
   /** The colour of the outcome's band. */
   readonly color?: string | undefined
-  readonly onPlay?: () => void
+  readonly onPlay?: (() => void) | undefined
   readonly isAlwaysOpen?: boolean | undefined
   /** The details. Only the row that was selected last shows them. */
   readonly children?: ReactNode
@@ -88,7 +88,9 @@ export function CounterexampleRow(props: CounterexampleRowProps) {
         {steps.map(({ atMs, kind, from, node, text }) => (
           <li key={atMs}>
             <span translate="no">{withNodeDisplayNames(from ? `${from} → ${node}` : node, plan)}</span>
-            <span translate="no">{withNodeDisplayNames(kind === 'request' ? `requests: ${text}` : text, plan)}</span>
+            <span translate="no">
+              {withNodeDisplayNames(kind === 'request' && text !== 'request' ? `requests: ${text}` : text, plan)}
+            </span>
           </li>
         ))}
       </ol>

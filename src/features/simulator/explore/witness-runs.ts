@@ -10,13 +10,14 @@ import { seekToTime } from '../../../runtime/player/session.ts'
 import { WIDE_SCREEN_QUERY } from '../../../ui/state/actions/inspector.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { pauseOnceAt } from '../fault-search/FaultSearchSection.tsx'
-import { useExploration, type Case } from './store.ts'
+import { useExploration, type Case, type Moment } from './store.ts'
 
 /** A witness is shown as another run of the open sandbox, so the user's own runs stay. */
 
 interface WitnessOrigin {
-  /** The `sandbox` of the question that the witness answers. */
+  /** The `sandbox` and the `moment` of the question that the witness answers. */
   readonly sandbox: Scenario | undefined
+  readonly moment: Moment | undefined
   readonly scenario: Scenario
 }
 
@@ -25,6 +26,12 @@ const origins = new WeakMap<Config, WitnessOrigin>()
 
 /** Returns the origin of the shown run if it is a witness, or continues one. */
 export const getWitnessOrigin = (player: Player): WitnessOrigin | undefined => origins.get(player.run().plan.config)
+
+/** Returns true if the shown run is one of the executions from `moment`, and the user has not changed it. */
+export function showsWitnessOf(moment: Moment, player: Player): boolean {
+  const origin = getWitnessOrigin(player)
+  return origin?.moment === moment && scenariosProduceSameRun(origin.scenario, player.run().plan.scenario)
+}
 
 /** Returns the newest of the user's own runs if a witness is shown instead. */
 export function findOwnRun(player: Player): RunListEntry | undefined {
@@ -37,7 +44,8 @@ function showWitness(player: Player, { scenario }: Witness, at: Micros): void {
   const before = player.run()
   const run = before.derive(scenario, before.plan.authored)
   const shown = getWitnessOrigin(player)?.scenario
-  origins.set(run.plan.config, { sandbox: useExploration.getState().question?.sandbox, scenario: run.plan.scenario })
+  const { sandbox, moment } = useExploration.getState().question ?? {}
+  origins.set(run.plan.config, { sandbox, moment, scenario: run.plan.scenario })
   const session =
     shown && scenariosProduceSameRun(shown, before.plan.scenario)
       ? showRunWithNewSetup(player.session(), run)
