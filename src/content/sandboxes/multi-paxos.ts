@@ -74,6 +74,8 @@ export const sandbox: AlgorithmSandbox = {
     workload: [...WRITES, { atMs: 60, op: 'elect', node: 'n2' }],
     bounds: { timeouts: 0 },
     more: [
+      // Both servers that store an acknowledged write can restart.
+      { workload: WRITES.slice(0, 1), bounds: { restarts: 2 } },
       { workload: [...WRITES.slice(0, 1), { atMs: 45, client: 'c2', op: 'read', key: 'x' }], choosesServers: true },
       { workload: WRITES, choosesServers: true },
     ],

@@ -65,6 +65,8 @@ export const sandbox: AlgorithmSandbox = {
   exploration: {
     size: 3,
     more: [
+      // Both servers that store an acknowledged write can restart.
+      { bounds: { timeouts: 1, restarts: 2 } },
       { workload: [WRITE, { atMs: 0, op: 'read', key: 'x' }], bounds: { timeouts: 1 }, choosesServers: true },
       { workload: [WRITE, { ...WRITE, client: 'c2', value: 2, to: 'n2' }], clients: 2 },
     ],
