@@ -1,3 +1,4 @@
+import { createOpKindLookup } from '../../core/checkers/operation-predicates.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Model, State } from './model.ts'
 import type { LocalState } from './nodes.ts'
@@ -5,11 +6,13 @@ import type { LocalState } from './nodes.ts'
 /** Returns a function that counts how often it has seen servers with the same roles, data and disks. */
 export function createNoveltyCounter(model: Model): (state: State) => number {
   const { protocol } = model.problem
+  const kindOf = createOpKindLookup(protocol)
+  // A wrong read, like most bugs in a user's program, shows only in a response.
+  const watchesClients = protocol.source !== undefined || model.first.ops.flat().some((op) => kindOf(op) === 'read')
   const looks = new Map<string, number>()
   const counts = new Map<string, number>()
   const getLook = memoizeWeak(({ state, disk, requestsMade, isBusy }: LocalState) => {
-    // Many bugs show only in a response.
-    if (state.role === 'client') return 2 * requestsMade - Number(isBusy)
+    if (state.role === 'client') return watchesClients ? 2 * requestsMade - Number(isBusy) : 0
     const { kind, epoch, label } = protocol.view(state)
     const look = JSON.stringify([state.up, kind, epoch ?? label, protocol.replica(state), disk])
     if (!looks.has(look)) looks.set(look, looks.size)
