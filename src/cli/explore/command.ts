@@ -140,8 +140,10 @@ function parseMoment({ from, heal }: Options): Pick<ProblemRequest, 'fromMs' | '
   if (from === undefined && heal) throw new UsageError('--heal needs --from, because no fault is active at the start.')
   if (from === undefined) return undefined
   const fromMs = Number(from)
-  if (from.trim() === '' || !(fromMs >= 0 && fromMs <= MAX_FROM_MS))
-    throw new UsageError(`--from: found '${from}'; expected a time from 0 to ${MAX_FROM_MS} ms.`)
+  if (!/^\d+(\.\d{1,3})?$/.test(from) || fromMs > MAX_FROM_MS)
+    throw new UsageError(
+      `--from: found '${from}'; expected a time from 0 to ${MAX_FROM_MS} ms, with at most three decimals.`,
+    )
   return { fromMs, isHealed: heal }
 }
 

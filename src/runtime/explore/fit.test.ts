@@ -4,6 +4,7 @@ import { loadScenario } from '../../content/scenario-registry.ts'
 import type { Intervention } from '../../core/engine/faults/interventions.ts'
 import { createRunPlan } from '../../core/engine/plan.ts'
 import { createKeyedRng } from '../../core/engine/primitives/keyed-rng.ts'
+import { microsToMs, msToMicros } from '../../core/engine/protocol.ts'
 import { toNodeSpecs } from '../../core/engine/scenario/node-names.ts'
 import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
@@ -134,10 +135,13 @@ test.each(smallIds)('%s: after random faults, the outcomes contain the end of th
   const sandbox = await loadScenario(id)
   for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
     const script = createFaults(sandbox, seed)
-    const fromMs = (script.at(-1)?.atMs ?? 0) + createKeyedRng(seed).integer('moment', 0, 2) * (sandbox.pace ?? 1)
+    // A playhead stops at any microsecond.
+    const delayUs = createKeyedRng(seed).integer('moment', 0, msToMicros(2 * (sandbox.pace ?? 1)))
+    const fromMs = microsToMs(msToMicros(script.at(-1)?.atMs ?? 0) + delayUs)
     const problem = await load({ scenario: { ...sandbox, script }, fromMs })
     const { spec, protocol, scenario } = problem
-    const plan = createRunPlan(scenario, protocol)
+    // A sandbox goes on after its `endMs`, and may still have requests then.
+    const plan = createRunPlan({ ...scenario, endMs: 4 * scenario.endMs }, protocol)
     const simulation = new Simulation(plan, { reducers: spec.history ? [spec.history] : [] })
     simulation.runTo(plan.endsAt)
     const input = toOutcomeInput(problem, simulation)

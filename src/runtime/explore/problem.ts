@@ -1,7 +1,7 @@
 import type { Intervention, InterventionOf } from '../../core/engine/faults/interventions.ts'
 import { withOpDefaults } from '../../core/engine/nodes/requests.ts'
 import { createRunPlan, type RunPlan } from '../../core/engine/plan.ts'
-import { msToMicros, type Micros, type NodeId, type Protocol } from '../../core/engine/protocol.ts'
+import { microsToMs, msToMicros, type Micros, type NodeId, type Protocol } from '../../core/engine/protocol.ts'
 import { ANY_SERVER, type Bounds, type ExplorationSpec } from '../../core/engine/protocol/exploration.ts'
 import { invalidValueError } from '../../core/engine/scenario/errors.ts'
 import type { NetworkSpec, Scenario, WorkloadOpSpec } from '../../core/engine/scenario/schema.ts'
@@ -139,7 +139,7 @@ function openAtMoment(plan: RunPlan, atMs: number, isHealed: boolean | undefined
   ]
   const stopRepeating = (spec: WorkloadOpSpec) => ({
     ...spec,
-    untilMs: Math.min(spec.untilMs ?? Infinity, atMs + 0.001),
+    untilMs: Math.min(spec.untilMs ?? Infinity, microsToMs(at + 1)),
   })
   const past: Scenario = {
     ...scenario,

@@ -53,7 +53,7 @@ export function findRunEnd(problem: Problem, scenario: Scenario = problem.scenar
   const { protocol, spec, fromMs = 0 } = problem
   const { pace, script, workload } = createRunPlan(scenario, protocol)
   const lastMs = [...script, ...workload].reduce((latest, { atMs = 0 }) => Math.max(latest, atMs), fromMs)
-  const endMs = scenario.sandbox ? Math.max(scenario.endMs, lastMs + SETTLE_SECONDS * pace) : scenario.endMs
+  const endMs = scenario.sandbox ? Math.max(scenario.endMs, Math.ceil(lastMs + SETTLE_SECONDS * pace)) : scenario.endMs
   const plan = createRunPlan({ ...scenario, endMs }, protocol)
   const trace: TraceEvent[] = []
   const simulation = new Simulation(plan, { reducers: spec.history ? [spec.history] : [], trace })

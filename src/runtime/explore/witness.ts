@@ -121,7 +121,7 @@ class ScriptWriter {
 
   finish(): Witness {
     const { scenario } = this.model.opening.plan
-    const endMs = microsToMs(this.at) + Math.ceil(this.model.opening.plan.pace)
+    const endMs = microsToMs(this.at + msToMicros(Math.ceil(this.model.opening.plan.pace)))
     return { scenario: { ...scenario, endMs, script: [...scenario.script, ...this.script] }, steps: this.steps }
   }
 
