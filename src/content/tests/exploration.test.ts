@@ -142,7 +142,7 @@ function listSmallCases(whole: Problem): readonly Problem[] {
   return base.timeouts > 0 ? [...withRequest, onlyTimeout] : withRequest
 }
 
-const interner = new Interner()
+const interner = new Interner({ ignoresOrder: true })
 
 /** Returns what both searches find, or undefined if one is too large. */
 function summarize(problem: Problem, isReduced: boolean) {
