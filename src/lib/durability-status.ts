@@ -1,3 +1,6 @@
+/** The id of the check “Durability of acknowledged writes”. */
+export const DURABILITY_CHECK = 'acked-writes-survive'
+
 export const durabilityLabels = {
   /** The write cannot be recovered, even if every server restarts and the network heals. */
   lost: 'lost',

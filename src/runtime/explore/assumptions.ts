@@ -1,8 +1,9 @@
 import { getInitialServerIds, getSystemAssumptions } from '../../core/engine/plan.ts'
 import { getApplicableRules } from '../../core/engine/protocol/applicable-settings.ts'
 import { getIdLabel } from '../../core/engine/protocol/labels.ts'
+import { DURABILITY_CHECK } from '../../lib/durability-status.ts'
 import { countWithNoun, joinWithAnd, plural } from '../../lib/format-text.ts'
-import { DURABILITY_CHECK, type Check } from './checks.ts'
+import type { Check } from './checks.ts'
 import { hasFailed, type Model } from './model.ts'
 import { describeRequest, getRequester, type Request } from './problem.ts'
 

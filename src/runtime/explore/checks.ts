@@ -10,6 +10,7 @@ import { createCheckersAndMetrics } from '../../core/checkers/registry.ts'
 import type { ClientOpOutcomeParams, Invariant, NodeId, Op, Protocol } from '../../core/engine/protocol.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { OperationRecord } from '../../core/engine/world.ts'
+import { DURABILITY_CHECK } from '../../lib/durability-status.ts'
 import { buildFinalCheckerInput } from '../check-input.ts'
 import { createDurabilityInvariant } from './durability.ts'
 import type { Opening } from './problem.ts'
@@ -23,8 +24,6 @@ export interface Check {
   /** Undefined if the property needs times, or a run that has settled. */
   readonly invariant: Invariant<unknown> | undefined
 }
-
-export const DURABILITY_CHECK = 'acked-writes-survive'
 
 /** The checkers that read only the order of the requests and responses. */
 const HISTORY_CHECKS = new Set([

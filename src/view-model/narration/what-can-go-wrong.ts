@@ -1,11 +1,10 @@
 import type { Verdict } from '../../core/checkers/verdict.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { resultLabels, type ResultKind } from '../../core/engine/protocol/results.ts'
+import { DURABILITY_CHECK } from '../../lib/durability-status.ts'
 import { formatList } from '../scene/text/format.ts'
 
 /** Names violated properties with the results of faults. See `docs/results.md`. */
-
-export const DURABILITY_CHECK = 'acked-writes-survive'
 
 /** Protocols with transactions check durability with an invariant of their own. */
 const LOST_WRITE_CHECKS: readonly string[] = [DURABILITY_CHECK, 'acked-transfers-survive', 'commits-stay']

@@ -2,6 +2,7 @@ import type { RunPlan } from '../../../core/engine/plan.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { hasSameJsonText } from '../../../core/engine/scenario/user-edits.ts'
+import { DURABILITY_CHECK } from '../../../lib/durability-status.ts'
 import { combineReports, type Findings } from '../../../runtime/explore/findings.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { withFixedSettings } from '../../../runtime/fault-search/setting-under-test.ts'
@@ -18,7 +19,6 @@ import {
   describeViolation,
   formatStates,
 } from '../../../view-model/explore/answer.ts'
-import { DURABILITY_CHECK } from '../../../view-model/narration/what-can-go-wrong.ts'
 import { BoundsSentence } from './BoundsSentence.tsx'
 import { CaseSummary } from './CaseSummary.tsx'
 import { Conditions, Details } from './Conditions.tsx'
