@@ -93,6 +93,12 @@ describe('a tick is earned', () => {
     expect(listIds(untested)).toEqual(expect.arrayContaining(['linearizable', 'acked-writes-survive']))
   })
 
+  test('a restart puts a transaction at risk that has already committed', async () => {
+    const scenario = await loadScenario('two-phase-commit-3')
+    const { checked } = checkGuarantees(await load({ scenario, fromMs: 2000, bounds: { restarts: 1 } }))
+    expect(listIds(checked)).toContain('acked-transfers-survive')
+  })
+
   test('mutual exclusion is not checked with one request', async () => {
     const scenario = { ...(await loadScenario('ricart-agrawala-3')), workload: [{ node: 'n1', op: 'request' }] }
     const { checked } = checkGuarantees(await load({ scenario }))

@@ -18,6 +18,8 @@ const isAborted = ({ aborted }: TransferState): boolean => aborted.length > 0
 
 const isUndecided = (server: State): boolean => server.disk.prepared !== null || getVoting(server) !== null
 
+const hasDecided = ({ disk }: State): boolean => disk.outcomes.length > 0
+
 /** Returns true if a bank is in doubt, and no number of timeouts can change that while the crashed servers are down. */
 function isBlocked({ disk: { prepared } }: State, running: readonly State[], { askOthers, rules }: Config): boolean {
   if (!prepared || !rules['yes-is-binding']) return false
@@ -71,7 +73,7 @@ export const exploration: ExplorationSpec<State, Transfers, Settings> = {
   blockedOutcome: BLOCKED,
   risk: {
     checks: ['all-or-nothing', 'acked-transfers-survive'],
-    isPresent: (servers) => servers.some(({ context }) => isUndecided(context)),
+    isPresent: (servers) => servers.some(({ context }) => isUndecided(context) || hasDecided(context)),
   },
   findDecision,
   describeEnd,
