@@ -131,7 +131,10 @@ const smallIds = sandboxes.flatMap(({ exploration }, i) =>
   exploration ? `${sandboxSlugs[i]}-${exploration.size}` : [],
 )
 
-test.each(smallIds)('%s: after random faults, the outcomes contain the end of the run', async (id) => {
+/** The run of FLP waits for the user to deliver each message, so it has no end. */
+const automaticIds = smallIds.filter((id) => !id.startsWith('flp'))
+
+test.each(automaticIds)('%s: after random faults, the outcomes contain the end of the run', async (id) => {
   const sandbox = await loadScenario(id)
   for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
     const script = createFaults(sandbox, seed)
@@ -149,7 +152,6 @@ test.each(smallIds)('%s: after random faults, the outcomes contain the end of th
 
     const { isComplete, outcomes } = new StateGraph(problem, { maxStates: 5000 }).report
     const own = outcomes.find(({ name }) => name === end)
-    if (simulation.world().isManual) continue
     expect(own, `seed ${seed}`).toBeDefined()
     // If no timeout can matter, the search itself must reach the end of the run.
     expect(isComplete && spec.timers.length === 0 && own?.isOutside === true, `seed ${seed}`).toBe(false)
