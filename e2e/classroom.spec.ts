@@ -104,11 +104,9 @@ test('a three-phone lecture survives reloads, a broker crash and a forged messag
   await waitUntilReady(page)
   const code = await openRoom(page)
   const { text: joinUrl } = await scanQrCode(page)
-  const [ana, ben, cem] = [
-    await newIsolatedPage(browser, phone),
-    await newIsolatedPage(browser, phone),
-    await newIsolatedPage(browser, phone),
-  ]
+  const ana = await newIsolatedPage(browser, phone)
+  const ben = await newIsolatedPage(browser, phone)
+  const cem = await newIsolatedPage(browser, phone)
   /** Cem's WebSocket, used to inject a message that an unprotected broker would deliver. */
   let cemSocket: WebSocketRoute | undefined
   await cem.routeWebSocket(/room$/, (socket) => {

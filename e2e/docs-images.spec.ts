@@ -38,7 +38,8 @@ test.describe('takes a picture of @soak', () => {
   test.use({ viewport: { width: 1280, height: 760 } })
 
   test('the first screen, as an animation', async ({ page }) => {
-    const [size, frameMs] = [{ width: 960, height: 640 }, 125]
+    const size = { width: 960, height: 640 }
+    const frameMs = 125
     const frames: { data: Uint8ClampedArray<ArrayBuffer>; delay: number }[] = []
     const record = async (delay = frameMs) => {
       await page.clock.runFor(frameMs)

@@ -41,7 +41,8 @@ export async function getKeyTimesMs(id: string): Promise<{ stops: number[]; busi
   timeline.advanceTo(plan.endsAt)
   let busiest = { at: 0, count: 0 }
   for (let step = 1; step < timeline.frontier.step; step++) {
-    const [now, next] = [timeline.momentOfStep(step), timeline.momentOfStep(step + 1)]
+    const now = timeline.momentOfStep(step)
+    const next = timeline.momentOfStep(step + 1)
     if (now.at === next.at) continue
     const { inFlight } = timeline.worldAt(now)
     const count = inFlight.filter(({ message }) => !protocol.label(message).routine).length

@@ -36,7 +36,8 @@ const compare = (cells: Cells, other: Cells) =>
 
 /** Describes a gross difference between two PNG files, or returns undefined if there is none. */
 export function findGrossDifference(first: Buffer, second: Buffer): string | undefined {
-  const [a, b] = [scaleDown(first), scaleDown(second)]
+  const a = scaleDown(first)
+  const b = scaleDown(second)
   for (const cells of [compare(a, b), compare(b, a)]) {
     const strong = cells.find(({ difference }) => difference > STRONG_DIFFERENCE)
     if (strong) return `The pictures differ strongly at x = ${strong.x * CELL_PX}, y = ${strong.y * CELL_PX}.`

@@ -130,11 +130,13 @@ async function checkPresentationFits(driver: BrowserDriver): Promise<void> {
   await clickHeaderAction(driver, 'Present')
   await waitInPage(driver, () => {
     const isWithin = (part: Element, container: Element | null) => {
-      const [a, b] = [part.getBoundingClientRect(), (container ?? part).getBoundingClientRect()]
+      const a = part.getBoundingClientRect()
+      const b = (container ?? part).getBoundingClientRect()
       return a.top >= b.top && a.bottom <= b.bottom && a.left >= b.left && a.right <= b.right
     }
     const band = document.querySelector('.caption-box')
-    const [stage, nodes] = [document.querySelector('.stage'), [...document.querySelectorAll('.stage .node')]]
+    const stage = document.querySelector('.stage')
+    const nodes = [...document.querySelectorAll('.stage .node')]
     const parts = [...(band?.querySelectorAll('.caption-text, .caption-action button') ?? [])]
     return (
       document.querySelector('.presentation-menu') !== null &&

@@ -70,7 +70,10 @@ async function runJob({ target: name, seed = 0, input: givenInput, isDryRun }: J
   let before = process.cpuUsage()
   const sampleStall = () => {
     const { user, system } = process.cpuUsage(before)
-    if ((user + system) / 1000 > longestMs) [longestMs, where] = [(user + system) / 1000, taskCount]
+    if ((user + system) / 1000 > longestMs) {
+      longestMs = (user + system) / 1000
+      where = taskCount
+    }
     before = process.cpuUsage()
   }
   const timer = setInterval(sampleStall, 5)

@@ -36,7 +36,8 @@ export const findUnreadableLabels = (page: Page, stageSelector = 'svg.stage'): P
     const overlaps = (text: Item, { part, left, right, top, bottom }: Item): boolean => {
       if (text.right <= left || right <= text.left || text.bottom <= top || bottom <= text.top) return false
       if (part.tagName !== 'circle') return true
-      const [x, y] = [(left + right) / 2, (top + bottom) / 2]
+      const x = (left + right) / 2
+      const y = (top + bottom) / 2
       const distance = [Math.max(text.left - x, x - text.right, 0), Math.max(text.top - y, y - text.bottom, 0)]
       return Math.hypot(...distance) < (right - left) / 2
     }

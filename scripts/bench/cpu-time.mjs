@@ -2,11 +2,18 @@
 
 /** Makes each frame advance the page's clock by 1/60 s, so that a frame has the same work on a busy machine. */
 export function fixFrameRate() {
-  const [request, now] = [requestAnimationFrame.bind(window), performance.now.bind(performance)]
-  let [pageTime, frameTime, startedAt] = [now(), 0, now()]
+  const request = requestAnimationFrame.bind(window)
+  const now = performance.now.bind(performance)
+  let pageTime = now()
+  let frameTime = 0
+  let startedAt = now()
   window.requestAnimationFrame = (callback) =>
     request((time) => {
-      if (time !== frameTime) [pageTime, frameTime, startedAt] = [pageTime + 1000 / 60, time, now()]
+      if (time !== frameTime) {
+        pageTime = pageTime + 1000 / 60
+        frameTime = time
+        startedAt = now()
+      }
       callback(pageTime)
     })
   performance.now = () => pageTime + Math.min(1000 / 60, now() - startedAt)

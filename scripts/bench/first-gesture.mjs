@@ -45,7 +45,8 @@ async function observeVisit(gesture) {
   /** @type {string | undefined} */
   let previousFrame
   const hasAdvanced = () => {
-    const [before, now] = [previousFrame, findOnScreen('svg.stage:not([data-resting])')?.innerHTML]
+    const before = previousFrame
+    const now = findOnScreen('svg.stage:not([data-resting])')?.innerHTML
     previousFrame = now
     return before && now && before !== now
   }

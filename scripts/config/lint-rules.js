@@ -32,6 +32,25 @@ const noGlob = {
   },
 }
 
+/** Rejects `const [a, b] = [x, y]`. A swap is an assignment, so it is not affected. */
+const oneVariable = {
+  /** @param {Context} context */
+  create(context) {
+    return {
+      /** @param {Node} node */
+      VariableDeclarator(node) {
+        const value = node['init']?.type === 'TSAsExpression' ? node['init'].expression : node['init']
+        if (node['id'].type !== 'ArrayPattern' || value?.type !== 'ArrayExpression') return
+
+        const isSpread = value.elements.some(
+          (/** @type {Node | null} */ element) => element?.['type'] === 'SpreadElement',
+        )
+        if (!isSpread) context.report({ node, message: 'Declare one variable per statement.' })
+      },
+    }
+  },
+}
+
 /** The `Math` functions that ECMAScript specifies exactly. The others, and `**`, may differ between engines. */
 const exactMathFunctions = new Set([
   'abs',
@@ -83,6 +102,7 @@ export default {
     'no-dynamic-cycle': noDynamicCycle,
     'no-reexport': noReexport,
     'no-glob': noGlob,
+    'one-variable': oneVariable,
     'exact-arithmetic': exactArithmetic,
   },
 }

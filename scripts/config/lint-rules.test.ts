@@ -156,6 +156,11 @@ const cases: readonly Case[] = [
   ['src/ui/state/i.ts', `import { b } from './j.ts'; export const a = () => b()`, 'import(no-cycle)'],
   ['src/ui/state/j.ts', `import { a } from './i.ts'; export const b = () => a()`, 'import(no-cycle)'],
   ['src/ui/components/k.ts', 'export const a = [\n' + '1,\n'.repeat(400) + ']', 'eslint(max-lines)'],
+  ['src/ui/components/l.ts', 'export const a = [\n' + '// One.\n1,\n\n'.repeat(200) + ']', 'fine'],
+
+  // Statements.
+  ['src/lib/pair.ts', `export const [a, b] = [1, 2]`, 'faultline(one-variable)'],
+  ['src/lib/swap.ts', `export const swap = (a: number[]) => ([a[0], a[1]] = [a[1], a[0]])`, 'fine'],
 ]
 
 describe('each lint rule reports exactly the expected files', () => {

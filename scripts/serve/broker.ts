@@ -21,7 +21,8 @@ const NOT_AUTHORIZED = 5
 
 /** Returns a function that takes `amount` tokens and reports whether that stayed within the limit. */
 function createTokenBucket({ burst, perSecond }: typeof rateLimits.bytes): (amount: number) => boolean {
-  let [tokens, atMs] = [burst, performance.now()]
+  let tokens = burst
+  let atMs = performance.now()
   return (amount) => {
     const nowMs = performance.now()
     tokens = Math.min(burst, tokens + ((nowMs - atMs) / 1000) * perSecond) - amount

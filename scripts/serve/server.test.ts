@@ -209,7 +209,8 @@ test('a request for a file that is still being built waits for it', async () => 
 })
 
 test('listen() tries the next port only up to lastPort', async () => {
-  const [first, second] = [createSiteServer({ folder }), createSiteServer({ folder })]
+  const first = createSiteServer({ folder })
+  const second = createSiteServer({ folder })
   const port = await listen(first, { port: 0, host })
   await expect(listen(second, { port, host })).rejects.toThrow(`Port ${port} is not available`)
   expect(await listen(second, { port, host, lastPort: port + 50 })).toBeGreaterThan(port)

@@ -111,7 +111,10 @@ export class PageFuzzer {
       }
       if (!response) return false
       const now = 1000 * (response.metrics.find(({ name }) => name === 'TaskDuration')?.value ?? 0)
-      if (now - busyMs > longestMs) [longestMs, slowestPhase] = [now - busyMs, phase]
+      if (now - busyMs > longestMs) {
+        longestMs = now - busyMs
+        slowestPhase = phase
+      }
       // A page paused by the debugger responds in mid-task, so its stall is not over yet.
       if (!isLate) busyMs = now
       return now - busyMs < HANG_MS

@@ -66,7 +66,8 @@ const sumKB = (files) => files.reduce((sum, file) => sum + getGzipKB(file), 0)
  */
 function checkBudget(label, downloads, { requests = Infinity, kB }) {
   if (downloads.length === 0) throw new Error(`The build has no files for: ${label}`)
-  const [mostKB, mostRequests] = [Math.max(...downloads.map(sumKB)), Math.max(...downloads.map(({ length }) => length))]
+  const mostKB = Math.max(...downloads.map(sumKB))
+  const mostRequests = Math.max(...downloads.map(({ length }) => length))
   const requestText = requests === Infinity ? '' : `, ${mostRequests} of ${requests} requests`
   console.log(`${label}: ${mostKB.toFixed(1)} of ${kB} kB${requestText}`)
   const excessive = downloads.find((files) => files.length > requests || sumKB(files) > kB)

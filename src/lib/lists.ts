@@ -12,7 +12,8 @@ export function groupBy<Key, Item>(items: Iterable<Item>, keyOf: (item: Item) =>
 
 /** Counts the leading items that satisfy `predicate`, by binary search. All matching items must come first. */
 export function partitionPoint<T>(list: readonly T[], predicate: (item: T) => boolean): number {
-  let [low, high] = [0, list.length]
+  let low = 0
+  let high = list.length
   while (low < high) {
     const middle = (low + high) >>> 1
     if (predicate(list[middle] as T)) low = middle + 1

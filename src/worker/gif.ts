@@ -15,6 +15,7 @@ export const api = {
 }
 
 const isSame = (a: ImageDataArray, b: ImageDataArray): boolean => {
-  const [pixelsA, pixelsB] = [new Uint32Array(a.buffer), new Uint32Array(b.buffer)]
+  const pixelsA = new Uint32Array(a.buffer)
+  const pixelsB = new Uint32Array(b.buffer)
   return pixelsA.every((pixel, index) => pixel === pixelsB[index])
 }

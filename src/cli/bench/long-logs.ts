@@ -9,7 +9,8 @@ import { measureBestSeconds } from './measurement.ts'
 import type { BenchResult } from './result.ts'
 import { raftBenchScenario } from './raft-scenario.ts'
 
-const [SHORT_LOG, LONG_LOG] = [200, 4000]
+const SHORT_LOG = 200
+const LONG_LOG = 4000
 /** Every cluster below adds one log entry, block or transaction in this time. */
 const ENTRY_MS = 200
 

@@ -109,7 +109,8 @@ export function* benchStepperOverhead(): Generator<BenchResult> {
   })
 
   if (effectCount > 0) throw new Error(`no-op rules produced ${effectCount} effects`)
-  const [stepperRate, reducerRate] = [events.length / stepped, events.length / reduced]
+  const stepperRate = events.length / stepped
+  const reducerRate = events.length / reduced
   const xstateRate = sample.length / transitioned
   yield { label: 'stepper', value: stepperRate, unit: 'events/s' }
   yield { label: "XState's transition()", value: xstateRate, unit: 'events/s' }

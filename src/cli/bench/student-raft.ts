@@ -37,7 +37,8 @@ function measureEventRate(workload: Scenario, protocol: Protocol): number {
 
 /** Times Raft as a student program and as a built-in. Each round alters the source to avoid the cache. */
 async function* compareWithBuiltIn(load: string, workload: Scenario): AsyncGenerator<BenchResult> {
-  let [builtIn, programRate] = [0, 0]
+  let builtIn = 0
+  let programRate = 0
   for (let round = 0; round < rounds; round++) {
     const asProgram = { ...workload, knobs: {}, ...toProgramFields(`${solution}// ${load} ${round}`) }
     programRate = Math.max(programRate, measureEventRate(asProgram, await loadProtocolFor(asProgram)))

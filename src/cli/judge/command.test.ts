@@ -59,7 +59,8 @@ test('joined shards give the same results and table as one run', async () => {
     await judge(...classArgs, ...args)
     return write(name, out)
   }
-  const [first, second] = [await writeShard('1.json', '--shard', '1/2'), await writeShard('2.json', '--shard', '2/2')]
+  const first = await writeShard('1.json', '--shard', '1/2')
+  const second = await writeShard('2.json', '--shard', '2/2')
   write('out.csv', '')
   await judge('join', second, first, '--json', '--out', table)
   expect([out, readFileSync(table, 'utf8')]).toEqual(whole)

@@ -27,7 +27,8 @@ let self = ''
 let members = []
 /** @type {import('node:http').OutgoingHttpHeaders} The headers by which etcd recognizes a member of its cluster. */
 const clusterHeaders = {}
-const [clientPort, peerPort] = [await findFreePort(), await findFreePort()]
+const clientPort = await findFreePort()
+const peerPort = await findFreePort()
 
 /** @param {string} dest @param {object} body */
 const send = (dest, body) => console.log(JSON.stringify({ src: self, dest, body }))
@@ -77,7 +78,8 @@ function decodeRaftMessage(bytes) {
   /** @type {number[]} A number's value, or else how often the field occurs, by field number. */
   const fields = []
   while (offset < bytes.length) {
-    const [tag, value] = [readVarint(), readVarint()]
+    const tag = readVarint()
+    const value = readVarint()
     const isNumber = (tag & 7) === 0
     fields[tag >> 3] = isNumber ? value : (fields[tag >> 3] ?? 0) + 1
     if (!isNumber) offset += value

@@ -166,7 +166,9 @@ function describeCrash(summary: RunSummary, end: Micros) {
 
 function describePartition(summary: RunSummary, end: Micros, isSerializable: boolean) {
   const { name, term, captions } = describeFailover(summary, end)
-  const [write, benRead, anaRead] = [summary.request(1), summary.request(2), summary.request(3)]
+  const write = summary.request(1)
+  const benRead = summary.request(2)
+  const anaRead = summary.request(3)
   const steppedDown = claim(
     summary.reports.find(({ node, at, role }) => node === 'n1' && at > FAULT_AT && role === 'follower'),
     'S1 steps down',

@@ -45,7 +45,8 @@ export class FinalPolls {
   observe(event: TraceEvent): void {
     if (event.kind === 'call') this.pending.set(event.node, event.op)
     if (event.kind !== 'return') return
-    const [op, reader] = [this.pending.get(event.node), this.readers.get(event.node)]
+    const op = this.pending.get(event.node)
+    const reader = this.readers.get(event.node)
     if (reader && op?.op === 'poll') this.advance(reader, (event.value ?? []) as PolledMessages, event.at)
     else if (op?.op === 'send' && event.outcome === 'ok')
       for (const key of listKeys(op.key))

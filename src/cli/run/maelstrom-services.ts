@@ -64,7 +64,8 @@ function createLastWriteWinsStore(rng: SequentialRng): Handler {
     unsent: new Set<string>(),
   }))
   return (request) => {
-    const [source, target] = [rng.pick(replicas), rng.pick(replicas)]
+    const source = rng.pick(replicas)
+    const target = rng.pick(replicas)
     if (source !== target) {
       target.clock = Math.max(source.clock, target.clock)
       for (const key of source.unsent) {

@@ -192,7 +192,8 @@ function parseCommand(bin: string | undefined, positionals: readonly string[]): 
 
 /** Throws for one of our own options that does not fit the run. Maelstrom accepts its options anyway, so those warn. */
 function checkCombination(values: CliValues, workload: MaelstromWorkloadName, warnings: string[]): void {
-  const [isTxn, isSet] = [workload.startsWith('txn-'), workload === 'broadcast' || workload === 'g-set']
+  const isTxn = workload.startsWith('txn-')
+  const isSet = workload === 'broadcast' || workload === 'g-set'
   const conflict = [
     (values.faults ?? values.nemesis) && values.script && 'Pass either random faults or --script, not both.',
     values.isolation && !isTxn && '--isolation applies only to the txn workloads. Remove it.',

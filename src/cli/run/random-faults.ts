@@ -73,9 +73,11 @@ export function planRandomFaults(schedule: FaultSchedule): readonly PlannedFault
   const { kinds, servers, seed } = schedule
   if (kinds.length === 0) return []
   const rng = createSequentialRng(seed, 'faults')
-  const [kindOrder, serverOrder] = [rng.shuffle(kinds), rng.shuffle(servers)]
+  const kindOrder = rng.shuffle(kinds)
+  const serverOrder = rng.shuffle(servers)
   return listFaultPeriods(schedule).map(([atMs, endMs], i) => {
-    const [kind, round] = [kindOrder[i % kinds.length], Math.floor(i / kinds.length)]
+    const kind = kindOrder[i % kinds.length]
+    const round = Math.floor(i / kinds.length)
     const choose = (leader: NodeId | undefined): readonly Intervention[] => {
       const node = (round % 3 === 2 ? undefined : leader) ?? serverOrder[i % servers.length] ?? ''
       if (kind === 'kill')

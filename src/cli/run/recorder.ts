@@ -227,7 +227,8 @@ class Recorder {
   }
 
   private deliver(from: NodeId, to: NodeId, message: MaelstromBody): void {
-    const [node, service] = [this.nodes.get(to), this.services.get(to)]
+    const node = this.nodes.get(to)
+    const service = this.services.get(to)
     if (!node && !service) return
     const line = message[RAW_STDOUT_LINE_KEY] ?? serializeMessage(from, to, message)
     const isResponse = this.services.has(from) || typeof message['in_reply_to'] === 'number'
@@ -326,7 +327,8 @@ class Recorder {
     const { command, topology, initTimeoutMs = 10_000 } = this.options
     const init = { type: 'init', node_id: id, node_ids: this.servers }
     const setupRequests = topology ? [init, { type: 'topology', topology }] : [init]
-    const [now, onOutput] = [() => this.simulation.at, () => this.wake()]
+    const now = () => this.simulation.at
+    const onOutput = () => this.wake()
     this.killNode(id)
     this.nodes.set(id, new MaelstromNode({ id, command, setupRequests, initTimeoutMs, now, onOutput }))
   }

@@ -65,7 +65,9 @@ function listRequests(trace: readonly TraceEvent[]) {
 function mergePeriods(moments: readonly Micros[], margin: Micros, endsAt: Micros): readonly Period[] {
   const periods: [Micros, Micros][] = []
   for (const moment of moments.toSorted((a, b) => a - b)) {
-    const [from, to, last] = [Math.max(0, moment - margin), Math.min(endsAt, moment + margin), periods.at(-1)]
+    const from = Math.max(0, moment - margin)
+    const to = Math.min(endsAt, moment + margin)
+    const last = periods.at(-1)
     if (last && from <= last[1]) last[1] = to
     else periods.push([from, to])
   }

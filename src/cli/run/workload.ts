@@ -34,7 +34,8 @@ const keyValueRequests: RequestGenerator = (rng) => {
     const read = plannedReads.shift() ?? (n > 0 && rng.chance(0.5) && { op: 'read', key })
     if (read) return read
     const values = written.get(key) ?? []
-    const [last, value] = [values.at(-1), values.length === 1 ? 0 : n + 1]
+    const last = values.at(-1)
+    const value = values.length === 1 ? 0 : n + 1
     written.set(key, [...values, value])
     if (value === 0) plannedReads.push({ op: 'read', key }, { op: 'read', key })
     return last !== undefined && rng.chance(0.35)

@@ -48,7 +48,8 @@ describe('G8', () => {
         key: 'likes',
         value,
       }))
-      const [max, sum] = [Math.max(...amounts), amounts.reduce((a, b) => a + b, 0)]
+      const max = Math.max(...amounts)
+      const sum = amounts.reduce((a, b) => a + b, 0)
       expect(countRange({ ...g8, workload }, seed), `seed ${seed}`).toEqual([max, max])
       expect(countRange({ ...fixed, workload }, seed), `seed ${seed}`).toEqual([sum, sum])
     }

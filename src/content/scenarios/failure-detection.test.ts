@@ -66,7 +66,8 @@ describe('C1', () => {
   })
 
   test('a crashed worker’s task has no owner for the rest of the lease plus the margin', () => {
-    const [broken, withLeases] = [simulate(faultsOnlyFor('w1')), simulate(faultsOnlyFor('w1', fixed))]
+    const broken = simulate(faultsOnlyFor('w1'))
+    const withLeases = simulate(faultsOnlyFor('w1', fixed))
     const takeoverMs = 30
     expect(broken.measures['ownerlessMs']).toBe(5010 + 2000 - 5100 + takeoverMs)
     expect(withLeases.measures['ownerlessMs']).toBe(5010 + 5000 * 1.01 - 5100 + takeoverMs)

@@ -192,7 +192,8 @@ describe('E5', () => {
 
   test('the fix leaves no primary while S1 and S2 are down, so Ben’s inserts fail', () => {
     expect(fixCost(e5)).toMatchObject({ name: 'leaderlessMs', unit: 'ms' })
-    const [broken, repaired] = [simulate(e5), simulate(fixed)]
+    const broken = simulate(e5)
+    const repaired = simulate(fixed)
     expect(broken.measures['leaderlessMs']).toBeLessThan(2500)
     expect(repaired.measures['leaderlessMs']).toBeGreaterThan(13_505 - 4505)
     const bensOperations = ({ world }: typeof broken) =>

@@ -30,7 +30,8 @@ describe('B1', () => {
   })
 
   test('the fix delays m3 by 80 ms and sends 7 messages instead of 3', () => {
-    const [broken, fixed] = [simulate(b1).measures, simulate(applyScenarioVariant(b1, 'fixed')).measures]
+    const broken = simulate(b1).measures
+    const fixed = simulate(applyScenarioVariant(b1, 'fixed')).measures
     expect([broken['lastDeliveredAtMs'], fixed['lastDeliveredAtMs']]).toEqual([50, 130])
     expect([broken['messages'], fixed['messages']]).toEqual([3, 7])
   })

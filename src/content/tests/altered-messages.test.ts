@@ -17,7 +17,8 @@ import { clusterTestScenario, getViolatedCheckIds } from '../protocols/testing/s
 
 /** Returns the violated checks, and the caption and the lit lines of each discarded message. */
 async function run(id: string, ...fields: readonly Partial<Scenario>[]) {
-  const [protocol, pseudocode] = [await loadProtocolById(id), (await loadPseudocode(id))!]
+  const protocol = await loadProtocolById(id)
+  const pseudocode = (await loadPseudocode(id))!
   const scenario = clusterTestScenario(protocol, ...fields)
   const plan = createRunPlan(scenario, protocol)
   const trace: TraceEvent[] = []

@@ -55,7 +55,8 @@ describe('acknowledged writes on diverged replicas', () => {
   const healed = splitBrain([partition, healAt(7000)], 9000)
 
   test('the verdict is undecided, and exactly the writes that healing loses are at risk', async () => {
-    const [undecided, lost] = [await getDurabilityVerdict(splitBrain([partition])), await getDurabilityVerdict(healed)]
+    const undecided = await getDurabilityVerdict(splitBrain([partition]))
+    const lost = await getDurabilityVerdict(healed)
     expect([undecided.holds, lost.holds]).toEqual([null, false])
     expect(undecided.why).toMatch(/^39 of 98 acknowledged writes are at risk\./)
     expect(undecided.evidence.operations).toEqual(lost.evidence.operations)

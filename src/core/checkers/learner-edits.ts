@@ -37,7 +37,8 @@ function omitSchedulerMoves(scenario: LearnerEditableFields): Script {
 }
 
 export function countLearnerEdits(run: LearnerEditableFields, authored: LearnerEditableFields): LearnerEditCounts {
-  const [script, authoredScript] = [omitSchedulerMoves(run), omitSchedulerMoves(authored)]
+  const script = omitSchedulerMoves(run)
+  const authoredScript = omitSchedulerMoves(authored)
   const added = faultsAdded(script, authoredScript)
   return {
     faults: added.length,
@@ -63,7 +64,8 @@ export function getChangedSettings(run: LearnerEditableFields, authored: Learner
   const knobs = Object.keys({ ...authored.knobs, ...run.knobs }).filter(
     (knob) => !hasSameJsonText(run.knobs?.[knob], authored.knobs?.[knob]),
   )
-  const [off = [], authoredOff = []] = [run.rulesOff, authored.rulesOff]
+  const off = run.rulesOff ?? []
+  const authoredOff = authored.rulesOff ?? []
   const rules = [...off, ...authoredOff].filter((rule) => off.includes(rule) !== authoredOff.includes(rule))
   const set = subtractInterventions(run.script, authored.script).flatMap((entry) =>
     entry.do === 'set' ? [settingName(entry)] : [],
@@ -114,7 +116,8 @@ export function getNonFaultScriptEdits(
   authored: LearnerEditableFields & Pick<Scenario, 'endMs'>,
 ): readonly NonFaultScriptEdit[] {
   const isSetting = ({ do: kind }: Intervention) => kind === 'set'
-  const [script, authoredScript] = [omitSchedulerMoves(run), omitSchedulerMoves(authored)]
+  const script = omitSchedulerMoves(run)
+  const authoredScript = omitSchedulerMoves(authored)
   const extra = subtractInterventions(script, authoredScript).filter((entry) => !isSetting(entry))
   // A learner who takes over as the scheduler also removes the author's later switch to automatic delivery.
   const missing = subtractInterventions(authoredScript, script).filter(

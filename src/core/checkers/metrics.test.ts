@@ -78,7 +78,8 @@ describe('random outcomes', () => {
       fc.property(outcomes, (ends) => {
         const run = runWithOutcomes(...ends)
         const input = run.inputAt(5000)
-        const [fraction, restoreMs] = [run.metric('availability', input), run.metric('timeToRestoreMs', input)]
+        const fraction = run.metric('availability', input)
+        const restoreMs = run.metric('timeToRestoreMs', input)
         fc.pre(ends.length > 0)
         expect(fraction).toBeGreaterThanOrEqual(0)
         expect(fraction).toBeLessThanOrEqual(1)

@@ -83,7 +83,8 @@ export interface CheckersAndMetrics {
 const withCensoring = (metric: RunMetric): RunMetric => ({
   ...metric,
   lowerBound(input) {
-    const [now, later] = [metric.read(input), metric.read({ ...input, at: input.at + 1 })]
+    const now = metric.read(input)
+    const later = metric.read({ ...input, at: input.at + 1 })
     return now !== null && later !== null && later > now ? now : null
   },
 })

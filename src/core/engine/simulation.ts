@@ -275,7 +275,8 @@ export class Simulation {
   /** Copies the state for a checkpoint. Call it only when no event is left at the current time. */
   snapshot(): SimulationSnapshot {
     const { sim } = this
-    const [events, nodes] = [sim.eventQueue.items.slice(), sim.nodes.map(cloneNodeRuntime)]
+    const events = sim.eventQueue.items.slice()
+    const nodes = sim.nodes.map(cloneNodeRuntime)
     return Object.assign(copyProgress(sim), { events, nodes, links: sim.links.snapshot() })
   }
 

@@ -131,7 +131,8 @@ function observeField(
   const { name, commitCountField: countName } = declaration
   const countOf = (server: Pick<ProgramServerState, 'state' | 'disk'>) =>
     countName === undefined ? undefined : getDiskOrStateField(server, countName)
-  const [field, count] = [getDiskOrStateField(after, name), countOf(after)]
+  const field = getDiskOrStateField(after, name)
+  const count = countOf(after)
   const isSameField = field === getDiskOrStateField(before, name)
   if (isSameField && count === countOf(before)) return seen
   const copies = getReplicaEntries(after, [declaration]).flat()
@@ -279,7 +280,8 @@ export function createCheckabilityReducer(manifest: ProgramManifest): Checkabili
     hasCommitCount: tracked.some(({ commitCountField }) => commitCountField !== undefined),
     start: () => ({ stored: new Set(), committed: new Set(), otherEntries: [], fields: new Set() }),
     step(seen, event, before: NodeState, after: NodeState) {
-      const [previous, current] = [before.context as ProgramServerState, after.context as ProgramServerState]
+      const previous = before.context as ProgramServerState
+      const current = after.context as ProgramServerState
       if (after.role !== 'server' || previous === current || current.state === undefined || current.died) return seen
       return tracked.reduce(
         (observed: Observations, declaration) =>

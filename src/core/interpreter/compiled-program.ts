@@ -171,7 +171,8 @@ export class CompiledProgram {
     const { kind, name, from, message } = input
     const event = JSON.stringify({ kind, name, from, message })
     const fuel = Math.min(programResourceLimits.eventFuel, fuelLeft - prepared.fuel)
-    const [state, disk] = [getSerializedData(input.state), getSerializedData(input.disk)]
+    const state = getSerializedData(input.state)
+    const disk = getSerializedData(input.disk)
     // The key includes the fuel, because a smaller budget can stop the handler earlier.
     const key = `${prepared.serial} ${fuel} ${state.summaryId} ${disk.summaryId}${event}`
     const fingerprint = (inputId: number) => getGuestInputCacheKey(input, inputId)

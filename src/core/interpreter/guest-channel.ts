@@ -18,7 +18,8 @@ export interface GuestInputs extends ProgramData {
 }
 
 /** Input ids that a program uses to fetch its identity and clock. Ids >= 0 refer to large data fields. */
-export const [IDENTITY_INPUT, CLOCK_INPUT] = [-2, -1]
+export const IDENTITY_INPUT = -2
+export const CLOCK_INPUT = -1
 
 /** The clock and seed for running top-level code outside an event. */
 const DEFAULT_CLOCK: VmClockAndSeed = { seed: 1, wallMs: 0 }
@@ -81,7 +82,8 @@ export class GuestChannel implements QuickJsVmHost {
 
   /** Parses the result. `length` is the size of its effects and changed fields. Throws `GuestError`. */
   read(returned: string): { readonly result: HandlerResult; readonly length: number } {
-    const [state, disk] = [getSerializedData(this.#inputs.state), getSerializedData(this.#inputs.disk)]
+    const state = getSerializedData(this.#inputs.state)
+    const disk = getSerializedData(this.#inputs.disk)
     const result = parseHandlerResult(returned, this.#outputs, state, disk)
     // A write without a read still depends on the old value, which decides whether the field has changed.
     this.#dependOn(state, 0, result.state.unread)
@@ -92,7 +94,8 @@ export class GuestChannel implements QuickJsVmHost {
 
   /** Marks the result as depending on every input, so that it is reused only if all inputs are the same. */
   dependOnAll(): void {
-    const [state, disk] = [getSerializedData(this.#inputs.state), getSerializedData(this.#inputs.disk)]
+    const state = getSerializedData(this.#inputs.state)
+    const disk = getSerializedData(this.#inputs.disk)
     for (let inputId = IDENTITY_INPUT; inputId < state.large.length + disk.large.length; inputId++)
       this.dependencies.add(inputId)
   }

@@ -17,7 +17,9 @@ import { sanitizeProgramOutput } from './error-messages.ts'
 /** Generic views of a program's servers, whose fields are not known in advance. */
 
 /** Limits that fit the stage: characters per item, rows per server, and latest items per row. */
-const [MAX_CHARS, MAX_ROWS, MAX_ITEMS] = [60, 12, 200]
+const MAX_CHARS = 60
+const MAX_ROWS = 12
+const MAX_ITEMS = 200
 
 const formatShort = (data: unknown, max = MAX_CHARS): string => sanitizeProgramOutput(stringifyProgramData(data), max)
 
@@ -92,7 +94,8 @@ const toReplicaEntry = memoizeWeak(
   (request: StoredRequest): Readonly<Record<'stored' | 'committed', ReplicaEntry>> | undefined => {
     const key = sanitizeProgramOutput(stringifyProgramData(request.key))
     if (request.op === 'read' || key in {}) return undefined
-    const [value, op] = [programDataToValue(request.value), request.id]
+    const value = programDataToValue(request.value)
+    const op = request.id
     return { stored: { key, value, op, state: 'stored' }, committed: { key, value, op, state: 'committed' } }
   },
 )

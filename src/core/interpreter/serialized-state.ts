@@ -31,7 +31,8 @@ const cache = new WeakMap<ProgramStateFields, SerializedData>()
 function serialize(data: ProgramStateFields, texts: ReadonlyMap<string, string>): SerializedData {
   const large: string[] = []
   const largeIds: number[] = []
-  let [small, length] = ['', 1]
+  let small = ''
+  let length = 1
   for (const [name, text] of texts) {
     const quoted = JSON.stringify(name)
     small += `${small && ','}${quoted}:${isLazyField(text) ? 0 : text}`
@@ -94,7 +95,8 @@ export function applyDataChanges(
   before: ProgramData,
   changed: Readonly<Record<keyof ProgramData, ProgramFieldChanges>>,
 ) {
-  const [state, disk] = [applyChanges(before.state, changed.state), applyChanges(before.disk, changed.disk)]
+  const state = applyChanges(before.state, changed.state)
+  const disk = applyChanges(before.disk, changed.disk)
   if (getSerializedData(state).length + getSerializedData(disk).length > programResourceLimits.dataLength)
     throw new GuestError(programLimitMessages.data)
   return { state, disk }

@@ -16,7 +16,8 @@ export function createLogReplicaAccessors<State, Item>({
   toEntry,
 }: LogReplicaOptions<State, Item>) {
   function getEntriesFrom(server: State, from: number): readonly ReplicaEntry[] {
-    const [log, committed] = [getLog(server), countCommitted(server)]
+    const log = getLog(server)
+    const committed = countCommitted(server)
     const entries: ReplicaEntry[] = []
     for (let index = from; index < log.length; index++) {
       const entry = toEntry(chunkedListAt(log, index) as Item, index < committed ? 'committed' : 'stored', index)

@@ -65,7 +65,8 @@ let tally = { votes: [] as readonly QuorumVote[], granted: 0, denied: 0 }
 
 export function countQuorumVotes(votes: readonly QuorumVote[], isGranted: boolean): number {
   if (votes !== tally.votes) {
-    let [granted, denied] = [0, 0]
+    let granted = 0
+    let denied = 0
     for (let i = 0; i < votes.length; i++) {
       if (votes[i] === true) granted++
       else if (votes[i] === false) denied++

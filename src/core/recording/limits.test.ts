@@ -94,7 +94,8 @@ test('a final read of a broadcast may list a value twice', () => {
 })
 
 test('only the final reads must be complete', () => {
-  const [early, late] = [[broadcast(10, 0), read(300, 'n2', [])], broadcast(310, 1)]
+  const early = [broadcast(10, 0), read(300, 'n2', [])]
+  const late = broadcast(310, 1)
   const withFinalRead = (values: number[]) =>
     check([...early, late, read(500, 'n1', values), read(510, 'n2', [0, 1])], {})
   expect([...withFinalRead([0, 1]), ...withFinalRead([0])]).toMatchObject([{ holds: true }, { holds: false }])

@@ -61,7 +61,8 @@ export function measureStableLatency(history: History): Record<'median' | 'max',
       return { ms, update, lastMiss }
     })
     .toSorted((a, b) => a.ms - b.ms)
-  const [median, max] = [latencies[Math.floor(latencies.length / 2)], latencies.at(-1)]
+  const median = latencies[Math.floor(latencies.length / 2)]
+  const max = latencies.at(-1)
   return median && max && { median, max }
 }
 
@@ -109,7 +110,8 @@ const createMessageCountChecker = (limit: number): Checker => ({
   title: 'Messages per operation',
   check(input) {
     if (input.at < input.endsAt) return notMeasuredYet
-    const [types, requests] = [listServerMessageTypes(input), input.operations.length]
+    const types = listServerMessageTypes(input)
+    const requests = input.operations.length
     if (requests === 0) return { holds: null, why: 'No request was sent.' }
     const perOperation = types.length / requests
     const why = `The servers sent each other ${types.length} messages for ${requests} requests. That is ${perOperation.toFixed(2)} per operation, and the limit is ${limit}.`
@@ -124,7 +126,8 @@ const createMessageCountChecker = (limit: number): Checker => ({
 })
 
 /** A read waits for the server's process and then for the runner. A hop first waits for the runner's timer too. */
-const [WAITS_PER_READ, WAITS_PER_HOP] = [2, 3]
+const WAITS_PER_READ = 2
+const WAITS_PER_HOP = 3
 
 /**
  * Estimates how much of a stable latency is due to a busy machine. A server answers a read at once, so the time by which

@@ -19,7 +19,8 @@ const getBody = ({ message }: ClientEvent) => message as MaelstromBody | undefin
 
 /** The error codes that guarantee that the request had no effect. All others leave the outcome unknown. */
 const DEFINITE_ERRORS: readonly unknown[] = [1, 10, 11, 12, 14, 20, 21, 22, 30]
-const [KEY_DOES_NOT_EXIST, PRECONDITION_FAILED] = [20, 22]
+const KEY_DOES_NOT_EXIST = 20
+const PRECONDITION_FAILED = 22
 
 /** Returns the outcome and result of a request, or the reason why the response is invalid. */
 function parseResponse(

@@ -32,7 +32,10 @@ function grade(challenge: CodingChallenge, files: string | Record<string, string
   return gradeChallengeSubmission(assignment, { studentIds: [], texts }, { ...defaults, ...options })
 }
 
-const [echo, store, uniqueIds, register] = [getChallenge(1), getChallenge(2), getChallenge(3), getChallenge(7)]
+const echo = getChallenge(1)
+const store = getChallenge(2)
+const uniqueIds = getChallenge(3)
+const register = getChallenge(7)
 const echoProgram = "serve('echo', (r) => reply(r, r.value))"
 const custom = parseCustomChallenge({ challenge: 1, title: 'Mine', task: 'Store.', requests: 'write', servers: 1 })
 const serveAll = (body: string) =>

@@ -57,10 +57,8 @@ describe('gradeGoalSubmission', () => {
   })
 
   test('gives partial credit only for conditions that the untouched run misses', async () => {
-    const [leaderless, oneWriter] = [
-      { measure: 'leaderlessMs', min: 2000 },
-      { check: 'one-writer-at-once', holds: true },
-    ]
+    const leaderless = { measure: 'leaderlessMs', min: 2000 }
+    const oneWriter = { check: 'one-writer-at-once', holds: true }
     const open = { settingsMax: 1, faultsMax: 0 }
     expect(await grade(withFaults(), { ...open, expect: [leaderless, oneWriter] })).toMatchObject({ score: 0.5 })
     expect(await grade(withFaults(), { ...open, expect: [leaderless, { measure: 'ok', min: 1 }] })).toMatchObject({

@@ -125,7 +125,8 @@ function gradeRun(run: SubmittedRun, exercise: GoalExercise): SubmissionResult {
       `The run could not be graded, because it has more than ${MAX_ADDED_SCRIPT_ENTRIES} added script entries.`,
     )
   }
-  const [solution, untouched] = [toExerciseSolution(scenario), toExerciseSolution(authored)]
+  const solution = toExerciseSolution(scenario)
+  const untouched = toExerciseSolution(authored)
   if (isSameJsonValue(solution, untouched)) return reject('The run has no changes, so it earns no points.')
   try {
     const { checksum, summary, ...scored } = scoreGoalSolution(solution, exercise)

@@ -38,7 +38,8 @@ async function setExercise(scenario: string, changes: Partial<ExerciseGoal> = {}
 const describeTransform = ({ transform: { renamed, shiftMs } }: StudentVariant) =>
   [...renamed.map(({ from, to }) => `${from.name}→${to.name}`), `+${shiftMs}`].join(' ')
 
-const [ana, ben] = ['ana@example.edu', 'ben@example.edu']
+const ana = 'ana@example.edu'
+const ben = 'ben@example.edu'
 
 describe('a student’s variant', () => {
   // A change here means that submissions that are already handed in no longer match their variants.

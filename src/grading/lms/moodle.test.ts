@@ -98,7 +98,8 @@ describe('work that may have been damaged on the way', () => {
   })
 
   test('an archive that is older than the worksheet gives no grade', () => {
-    const [before, after] = [createStudent(1), createStudent(1, { onlineText: `<p>${SITE}#Canother-link</p>` })]
+    const before = createStudent(1)
+    const after = createStudent(1, { onlineText: `<p>${SITE}#Canother-link</p>` })
     const { rows } = grade([exportWorksheet([after], 20), exportArchive([before])], [createResult(0)])
     expect(rows).toMatchObject([{ points: null, result: { summary: expect.stringContaining('Download both again') } }])
   })
@@ -245,7 +246,8 @@ test('the members of a group are not flagged for each other’s answer, name or 
   const table = exportWorksheet(students, 20)
   const archive = exportArchive([createStudent(3, { name: 'A' }), createStudent(1, { name: 'B' })])
   const answerOf = (typedName: string) => ({ ...createResult(1), fingerprint: typedName, typedName })
-  const [a, b] = [answerOf('Student 1'), answerOf('Student 3')]
+  const a = answerOf('Student 1')
+  const b = answerOf('Student 3')
   for (const files of [[table], [table, archive]]) {
     const { flags, rows } = grade(files, [a, a, b, b])
     expect(flags).toEqual(['', '', '', ''])

@@ -48,7 +48,8 @@ test.each(['moodle', 'moodle-flat', 'canvas'] as const)(
       expect(feedback).not.toContain(students.at(index - 1)?.name)
     }
 
-    const [before, after] = [toRecords(strFromU8(table.bytes)), toRecords(formatLmsTable(gradebook))]
+    const before = toRecords(strFromU8(table.bytes))
+    const after = toRecords(formatLmsTable(gradebook))
     const [gradeAt, feedbackAt] = lms === 'canvas' ? [6, -1] : [4, 10]
     const others = (records: typeof before) =>
       records.map((cells) => cells.filter((_, at) => at !== gradeAt && at !== feedbackAt))

@@ -160,7 +160,8 @@ function recognizeWorksheet({ header, rows, where, titled, emails, readTexts }: 
   })
   const [groupIndex] = titled(HEADERS.group)
   // The grade is followed by the maximum or the scale, unless the assignment's grade type is "None".
-  const [schemeTitle = '', scheme] = [header[gradeIndex + 1], rows[0]?.at(gradeIndex + 1)]
+  const schemeTitle = header[gradeIndex + 1] ?? ''
+  const scheme = rows[0]?.at(gradeIndex + 1)
   const hasScale = scales.includes(gradeIndex + 1) || HEADERS.scale.test(schemeTitle)
   const [canChangeIndex = (times[0] ?? 0) - 1] = titled(HEADERS.canChange)
   const isYesOrNo = canChangeIndex === gradeIndex + 1 && /^\p{L}\D*$/u.test(scheme ?? '')

@@ -56,7 +56,9 @@ export function listZipEntries(bytes: Uint8Array, maxEntries: number): LazyFile[
     let next = field + 4
     const widen = (value: number): number =>
       value === IN_ZIP64_FIELD && field < extraEnd ? u64((next += 8) - 8) : value
-    const [size, storedSize, header] = [widen(u32(at + 24)), widen(u32(at + 20)), widen(u32(at + 42))]
+    const size = widen(u32(at + 24))
+    const storedSize = widen(u32(at + 20))
+    const header = widen(u32(at + 42))
     const isEncrypted = (u16(at + 8) & 1) === 1
     return {
       path: decodeUtf8(bytes.subarray(at + 46, extraStart), CP437),

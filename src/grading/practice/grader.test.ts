@@ -38,7 +38,8 @@ describe.each(questionCatalog)('$id', ({ id: typeId, isEasyToGuess }) => {
   test(
     'the key scores 1, no answer scores 0, and a classmate’s answer scores low',
     async () => {
-      let [classmateKeys, copiedSum] = [await getKeys(assignment, 'classmate@example.org'), 0]
+      let classmateKeys = await getKeys(assignment, 'classmate@example.org')
+      let copiedSum = 0
       for (const id of Array.from({ length: idCount }, (_, i) => `student${i}@example.org`)) {
         const keys = await getKeys(assignment, id)
         const getScore = async (answers: readonly QuestionAnswer[]) =>
@@ -56,7 +57,8 @@ describe.each(questionCatalog)('$id', ({ id: typeId, isEasyToGuess }) => {
     'gestures give only valid answers, and no answer in a link makes grading or drawing fail',
     async () => {
       for (const { type, given, address } of await derive(assignment, 'ana')) {
-        const [fields, random] = [type.getFields(given), createSequentialRng(1, 'gestures')]
+        const fields = type.getFields(given)
+        const random = createSequentialRng(1, 'gestures')
         let answer: QuestionAnswer = {}
         for (let step = 0; step < 2 * idCount; step++) {
           const { shapes, width, height } = type.draw(given, answer, { layout: 'wide', isChecked: false })
@@ -99,7 +101,8 @@ describe.each(questionCatalog)('$id', ({ id: typeId, isEasyToGuess }) => {
 
 describe('a submission', async () => {
   const assignment = createAssignment(['lamport', 'cut', 'ntp-offset'])
-  const [ana, ben] = ['ana@example.org', 'ben@example.org']
+  const ana = 'ana@example.org'
+  const ben = 'ben@example.org'
   const keys = await getKeys(assignment, ana)
   const link = handIn(assignment, ana, keys)
 

@@ -134,7 +134,8 @@ describe.each(cases)('$id, $size', async ({ id: typeId, size }) => {
   const questions = [...generateAssignedQuestions(request)]
   const { categories, parsed } = exportAndParse('Quiz', questions)
   const exported = questions.map((question, index) => {
-    const [fields, cloze] = [type.getFields(question.given), parsed[index]?.fields ?? []]
+    const fields = type.getFields(question.given)
+    const cloze = parsed[index]?.fields ?? []
     const grade = (answer: QuestionAnswer, style: number) =>
       gradeClozeFields(cloze, toResponses(fields, cloze, answer, style))
     return { question, fields, cloze, grade, keys: getAllCorrectAnswers(type, question.given) }
@@ -186,7 +187,8 @@ describe.each(cases)('$id, $size', async ({ id: typeId, size }) => {
       )
       const property = fc.property(anyChange, fc.nat(), ({ field, at, value }, style) => {
         const answer = { ...key, [field.id]: value }
-        const [expected, actual] = [type.grade(question.given, answer).score, grade(answer, style)]
+        const expected = type.grade(question.given, answer).score
+        const actual = grade(answer, style)
         if (expected === 1 || (fields.length === 1 && cloze[0]?.control !== 'MULTIRESPONSE_H'))
           return actual === expected
         // Moodle cannot both accept an empty field and take marks for filling it in.

@@ -59,7 +59,9 @@ const toTextElement = (text: string): string => `<text>${escapeXmlText(text)}</t
 
 export function formatMoodleQuestion(question: AssignedQuestion): string {
   const { entry, type, given, address } = question
-  const [prompt, fields, key] = [type.getPrompt(given), type.getFields(given), type.getKey(given)]
+  const prompt = type.getPrompt(given)
+  const fields = type.getFields(given)
+  const key = type.getKey(given)
   const mistakes = Object.values(type.misconceptions)
     .map((misconception) => ({ title: misconception.title, answer: misconception.answer(given) }))
     .filter(({ answer }) => type.grade(given, answer).score < 1)

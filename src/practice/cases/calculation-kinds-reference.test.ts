@@ -49,7 +49,8 @@ describe('chord', () => {
       return [node, ...route(next ?? NaN, key)]
     }
     const lookups = range(3).map(() => {
-      const [key, from] = [random.integer(0, size - 1), random.pick(nodes)]
+      const key = random.integer(0, size - 1)
+      const from = random.pick(nodes)
       return { key, from, owner: getOwner(key), path: route(from, key) }
     })
     const lines = lookups.map(({ key, from }) => `Lookup: ${key} FROM ${from}`)
@@ -102,7 +103,8 @@ describe('quorum', () => {
     for (const seed of seeds) {
       const random = createSequentialRng(seed, 'quorum')
       const n = random.integer(1, 7)
-      const [r, w] = [random.integer(1, n), random.integer(1, n)]
+      const r = random.integer(1, n)
+      const w = random.integer(1, n)
       const getSets = (size: number) => range(2 ** n).filter((set) => countMembers(set) === size)
       const getOverlaps = (a: number, b: number) =>
         getSets(a).flatMap((x) => getSets(b).map((y) => countMembers(x & y)))
@@ -143,13 +145,16 @@ describe('clock-sync', () => {
       const { integer } = createSequentialRng(seed, 'clock-sync')
       const minDelay = integer(0, 5)
       const exchanges = range(integer(1, 3)).map(() => {
-        const [t1, processing, delay] = [integer(-99, 999), integer(0, 2), integer(10, 14)]
+        const t1 = integer(-99, 999)
+        const processing = integer(0, 2)
+        const delay = integer(10, 14)
         const t2 = t1 + integer(-5, 10)
         const t4 = t1 + delay + processing
         const offsets = range(delay + 1).flatMap((there) =>
           Math.min(there, delay - there) >= minDelay ? t2 - there - t1 : [],
         )
-        const [low, high] = [Math.min(...offsets), Math.max(...offsets)]
+        const low = Math.min(...offsets)
+        const high = Math.max(...offsets)
         return {
           times: [t1, t2, ...(processing > 0 ? [t2 + processing] : []), t4].map((time) => time / 10),
           offsets,
@@ -173,7 +178,8 @@ describe('clock-sync', () => {
       const common = range(99)
         .map((i) => i - 49)
         .filter((offset) => exchanges.every(({ offsets }) => offsets.includes(offset)))
-      const [least, most] = [Math.min(...common), Math.max(...common)]
+      const least = Math.min(...common)
+      const most = Math.max(...common)
       const delays = exchanges.map(({ delay }) => delay)
       expect(await solve(text), text).toEqual({
         exchanges: exchanges.map(({ times: _times, offsets: _offsets, ...fields }) => fields),

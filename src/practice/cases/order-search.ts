@@ -42,7 +42,8 @@ export function searchValidOrders(
 ): OrderSearchResult | undefined {
   const required = toBitMask(problem.items) & ~(problem.optional ?? 0n)
   const moves = problem.items.map((item) => {
-    const [bit, before] = [toBitMask([item]), problem.predecessors[item] ?? 0n]
+    const bit = toBitMask([item])
+    const before = problem.predecessors[item] ?? 0n
     // Placing an item rules out its optional predecessors that are not placed yet.
     return { item, needs: before & required, tested: (before & required) | bit, covers: before | bit }
   })

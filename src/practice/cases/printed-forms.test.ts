@@ -196,7 +196,8 @@ it('says which item a queue would return, and which models do not apply', () => 
 })
 
 it('finds that two sequentially consistent queues need not be so together (Herlihy and Wing)', () => {
-  const [a, b] = ['p.enq(x) q.enq(x) p.deq(y)', 'q.enq(y) p.enq(y) q.deq(x)']
+  const a = 'p.enq(x) q.enq(x) p.deq(y)'
+  const b = 'q.enq(y) p.enq(y) q.deq(x)'
   expect(solve(`history / A: ${a} / B: ${b}`)).toMatchObject({ sequential: false })
   expect(solve('history / A: p.enq(x) p.deq(y) / B: p.enq(y)')).toMatchObject({ sequential: true })
 })

@@ -125,10 +125,12 @@ it.each<[string, WorksheetCaseKind, WorksheetEditor]>([
 ])('keeps a valid %s and its comments after any action', (id, kind, editor) => {
   for (const [seed, example] of editor.examples.entries()) {
     const random = createSequentialRng(seed, id)
-    let [text, view]: [string, WorksheetViewState] = [example.text.replaceAll('\n', ' # note\n'), {}]
+    let text: string = example.text.replaceAll('\n', ' # note\n')
+    let view: WorksheetViewState = {}
     const commentCount = text.split('#').length
     for (let step = 0; step < 30; step++) {
-      const [parsed, layout] = [kind.parse(splitNotationLines(text)), random.pick(['wide', 'narrow'] as const)]
+      const parsed = kind.parse(splitNotationLines(text))
+      const layout = random.pick(['wide', 'narrow'] as const)
       const { width, height, shapes } = kind.draw(parsed, undefined, { layout, view })
       const targets = shapes.flatMap((shape) => ('target' in shape && shape.target ? [shape.target.id] : []))
       // A figure without targets can still get a selection that is left from the previous text.
@@ -146,7 +148,8 @@ it.each<[string, WorksheetCaseKind, WorksheetEditor]>([
         { type: 'control', id: control, value: random.pick(options).value },
       ])
       const result = editor.applyAction(text, parsed, action, { layout, view })
-      ;[text, view] = [result.text ?? text, result.view ?? view]
+      text = result.text ?? text
+      view = result.view ?? view
       expect(result.message ?? '').not.toContain('is not an operation')
       expect(text.split('#')).toHaveLength(commentCount)
     }

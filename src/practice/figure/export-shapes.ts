@@ -24,7 +24,8 @@ function splitArrow(line: LineShape): PrintShape[] {
   const [from, tip] = line.points.slice(-2)
   if (!from || !tip) return [line]
   const length = Math.hypot(tip[0] - from[0], tip[1] - from[1]) || 1
-  const [dx, dy] = [(tip[0] - from[0]) / length, (tip[1] - from[1]) / length]
+  const dx = (tip[0] - from[0]) / length
+  const dy = (tip[1] - from[1]) / length
   const offset = (back: number, side: number): FigurePoint => [
     tip[0] - back * dx - side * dy,
     tip[1] - back * dy + side * dx,

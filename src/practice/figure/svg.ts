@@ -38,7 +38,8 @@ export function figureToSvgElements(figure: Figure, colors: Colors): string[] {
 
 /** Returns a black-and-white SVG document whose user unit is the point. It has no styles, scripts or fonts. */
 export function figureToSvg(figure: Figure): string {
-  const [width, height] = [format(figure.width), format(figure.height)]
+  const width = format(figure.width)
+  const height = format(figure.height)
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}pt" height="${height}pt" viewBox="0 0 ${width} ${height}" font-family="Helvetica, Arial, sans-serif">`,
     `<rect width="${width}" height="${height}" fill="#fff"/>`,

@@ -101,7 +101,8 @@ test('a review changes the type if it can, and ends when nothing is due', () => 
 })
 
 test('logs merge by union, and only the first attempt at a seed counts', () => {
-  const [first, second] = [createLog([[0, 0]]), createLog(rightOn(0, 1))]
+  const first = createLog([[0, 0]])
+  const second = createLog(rightOn(0, 1))
   expect(mergeAttemptLogs(first, second)).toEqual([first[0], second[1]])
 })
 

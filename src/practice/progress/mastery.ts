@@ -38,11 +38,15 @@ function getTrapProgress(log: Log, loaded: LoadedQuestionType): TrapProgress[] {
   const required = getMasteryStreakLength(loaded.entry)
   const attemptsByTrap = groupBy(getAttempts(log, loaded), ({ seed }) => getTrapForSeed(traps, seed))
   return [...new Set(traps)].map((trap) => {
-    let [streak, reviews, dueDay] = [0, 0, Infinity]
+    let streak = 0
+    let reviews = 0
+    let dueDay = Infinity
     for (const { score, day } of attemptsByTrap.get(trap) ?? []) {
       if (score < 1) {
         // The trap is due from the next day until it is mastered.
-        ;[streak, reviews, dueDay] = [0, 0, day + 1]
+        streak = 0
+        reviews = 0
+        dueDay = day + 1
       } else if (streak < required ? ++streak === required : day >= dueDay) {
         dueDay = day + (REVIEW_INTERVALS_DAYS[reviews++] ?? Infinity)
       }

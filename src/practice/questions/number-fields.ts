@@ -25,7 +25,8 @@ export function gradeEachField<Given>(
   diagnoses: Readonly<Record<string, string>>,
   explanation: readonly string[],
 ): QuestionFeedback {
-  const [fields, key] = [type.getFields(given), type.getKey(given)]
+  const fields = type.getFields(given)
+  const key = type.getKey(given)
   const wrong = fields.filter((field) => !isSameFieldValue(field, answer, key))
   const candidates = Object.entries(type.misconceptions).flatMap(([id, misconception]) => {
     const other = misconception.answer(given)
@@ -54,7 +55,8 @@ export function addNumberInputs(
   const height = INPUT_HEIGHT_PT[layout]
   const pitch = Math.max(INPUT_PITCH_PT, measureWidestLabelPt(fields.map(({ label }) => label)))
   const rows = Math.ceil(fields.length / Math.max(1, Math.floor(width / pitch)))
-  const [columns, rowHeight] = [Math.ceil(fields.length / rows), 38 + height]
+  const columns = Math.ceil(fields.length / rows)
+  const rowHeight = 38 + height
   const inputs = fields.flatMap((field, i): FigureShape[] => {
     const x = width / 2 + ((i % columns) - (columns - 1) / 2) * pitch
     const top = figureHeight + Math.floor(i / columns) * rowHeight

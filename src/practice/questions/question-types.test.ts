@@ -75,7 +75,8 @@ describe.each(types)('%s', (name, size, type) => {
 
   it('reads every key and every typical mistake, also in another notation', () => {
     for (const given of getQuestions()) {
-      const [fields, key] = [type.getFields(given), type.getKey(given)]
+      const fields = type.getFields(given)
+      const key = type.getKey(given)
       for (const { answer } of getWrongAnswers(given)) expect(describeUnreadableField(fields, answer)).toBeUndefined()
       for (const { id } of fields.filter((field) => !('options' in field))) {
         const text = String(key[id]).replaceAll(/\d/g, (digit) => String.fromCodePoint(0xff_10 + Number(digit)))

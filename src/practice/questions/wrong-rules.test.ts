@@ -86,7 +86,8 @@ function listClockStrategies(isVector: boolean): [string, Strategy][] {
       const entries = isVector ? [...rows.keys()] : [0]
       const stamp = (event: Event | undefined): number[] => {
         if (!event) return entries.map(() => 0)
-        const [own, sent] = [stamp(event.previous), stamp(readsMessages ? event.incoming?.send : undefined)]
+        const own = stamp(event.previous)
+        const sent = stamp(readsMessages ? event.incoming?.send : undefined)
         return entries.map(
           (at) => Math.max(own[at] ?? 0, sent[at] ?? 0) + (!isVector || at === event.process ? getTick(event) : 0),
         )

@@ -19,7 +19,8 @@ export function getPlottableMetricIds(
   outcomes: readonly BatchRunOutcome[],
   { checks, measures }: BatchChecksAndMetrics,
 ): PlottableMetricIds {
-  const [varying, constant]: [string[], string[]] = [[], []]
+  const varying: string[] = []
+  const constant: string[] = []
   for (const [index, { id }] of measures.entries()) {
     if (outcomes.every((run) => run.inapplicable?.includes(index) || getOutcomeMetricValue(run, index) === null))
       continue

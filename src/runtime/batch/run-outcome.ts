@@ -93,9 +93,11 @@ export function mergeOutcomesBySeed(
   b: readonly BatchRunOutcome[],
 ): readonly BatchRunOutcome[] {
   const merged: BatchRunOutcome[] = []
-  let [i, k] = [0, 0]
+  let i = 0
+  let k = 0
   for (;;) {
-    const [left, right] = [a[i], b[k]]
+    const left = a[i]
+    const right = b[k]
     const next = left && (!right || left.seed <= right.seed) ? left : right
     if (!next) return merged
     if (left?.seed === next.seed) i++

@@ -17,7 +17,8 @@ export interface SampleSummaryStats {
 }
 
 export function summarizeSample(sample: MetricSample): SampleSummaryStats | null {
-  const [mean, median] = [sampleMean(sample), sampleMedian(sample)]
+  const mean = sampleMean(sample)
+  const median = sampleMedian(sample)
   if (mean === null || median === null) return null
   const at = (percent: number) => samplePercentile(sample, percent) ?? median
   const counts = { runs: sample.entries.length, notYet: sample.censoredCount, silent: sample.missingCount }

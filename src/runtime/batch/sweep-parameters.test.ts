@@ -116,7 +116,8 @@ describe('sweep values', () => {
   it('ascend within the limits and include the current value', () => {
     fc.assert(
       fc.property(fc.nat(50), fc.nat(500), fc.nat(500), fc.constantFrom(1, 2, 5, 20, 60), (min, below, above, gap) => {
-        const [current, max] = [min + below, min + below + above]
+        const current = min + below
+        const max = min + below + above
         const scale = { min, max, resolution: 1, defaults: { gap } }
         const values = getSweepRangeValues(getSweepRangeAround(current, scale), scale)
         expect(values).toContain(current)

@@ -48,7 +48,8 @@ export function getSweepRangeValues(
   { from, to, steps }: SweepRange,
   { resolution }: SweepParameterScale,
 ): readonly number[] {
-  const [low, high] = [Math.min(from, to), Math.max(from, to)]
+  const low = Math.min(from, to)
+  const high = Math.max(from, to)
   const gap = (high - low) / Math.max(steps - 1, 1)
   const precision = Math.max(resolution, niceNumbers.findLast((nice, i) => i % 3 === 0 && nice <= gap / 10) ?? 0)
   const roundTo = (value: number, unit: number) => roundToSixDecimals(Math.round(value / unit) * unit)

@@ -25,10 +25,8 @@ test.each([true, false])('hides speaker notes, and the answer until voting close
   const part = toStudentRunLink(
     createShareLink({ origin, isPreset, scenario: withStop, protocolVersion: 1, checksum: 'AAAA' }, protocol),
   )
-  const [open, closed] = [
-    createPollQuestionLink(part, customStop, false),
-    createPollQuestionLink(part, customStop, true),
-  ]
+  const open = createPollQuestionLink(part, customStop, false)
+  const closed = createPollQuestionLink(part, customStop, true)
   expect(JSON.stringify([part, open].map(decodeRunLink))).not.toMatch(/crown|back row|"right":true/)
   expect(JSON.stringify(decodeRunLink(closed))).not.toMatch(/back row/)
   expect(decodePollQuestionLink(open)).toMatchObject({ ask: customStop.ask, options: [{ say: 'S1' }, { say: 'S2' }] })

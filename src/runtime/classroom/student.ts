@@ -65,7 +65,8 @@ export const isSubmissionReceived = ({ id, broadcast }: StudentPhoneState, { lin
 
 /** Returns true if voting is closed and the lecturer's broadcast confirms this phone's last choice. */
 export function isStudentVoteCounted(phone: StudentPhoneState): boolean {
-  const [question, choice] = [phone.broadcast?.question, getCurrentVoteChoice(phone)]
+  const question = phone.broadcast?.question
+  const choice = getCurrentVoteChoice(phone)
   if (!question?.receipts || choice === undefined) return false
   return question.receipts.includes(createVoteReceipt(phone.id, question.id, choice))
 }

@@ -55,7 +55,9 @@ const CANDIDATE_KINDS = [
 ]
 
 /** The number of candidates is limited by their total simulation steps, within these bounds. */
-const [MIN_CANDIDATES, MAX_CANDIDATES, MAX_TOTAL_STEPS] = [6, 36, 150_000]
+const MIN_CANDIDATES = 6
+const MAX_CANDIDATES = 36
+const MAX_TOTAL_STEPS = 150_000
 /** The search for a candidate on which the original solution fails ends after this many valid candidates. */
 const MAX_VALID_CANDIDATES = 4
 
@@ -144,7 +146,8 @@ const analyzeOriginal = memoizeWeak((exercise: ExerciseTemplate, protocol: Proto
   if (!solution || !solved?.isReached || untouched.isReached) return undefined
   const feedback = goal.expect.flatMap((condition) => [condition.missed, 'nothing' in condition && condition.nothing])
   const text = [authored.title, say, ...feedback].filter(Boolean).join('\n')
-  const [mayShift, mayRename] = [!mayMentionTime(text), !mayMentionServerNumber(text)]
+  const mayShift = !mayMentionTime(text)
+  const mayRename = !mayMentionServerNumber(text)
   // A hint does not restrict the variants. If it could become untrue, no student gets it.
   const isHintUnsafe = (hint: string) =>
     (mayShift && mayMentionTime(hint)) || (mayRename && mayMentionServerNumber(hint))

@@ -83,7 +83,8 @@ export function getFirstState(opening: Opening, invariants: readonly Invariant<u
 
 function isReleased({ envelope }: ScheduledEvent, healing: Healing | undefined, { nodes }: RunPlan): boolean {
   if (healing?.kind !== 'scripted' || !envelope) return healing?.kind === 'all'
-  const [from, to] = [nodes[envelope.from]?.id, nodes[envelope.to]?.id]
+  const from = nodes[envelope.from]?.id
+  const to = nodes[envelope.to]?.id
   return healing.scripted.some((entry) => entry.do === 'release' && entry.from === from && entry.to === to)
 }
 

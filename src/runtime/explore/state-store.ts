@@ -22,7 +22,12 @@ const MIN_BYTES = 50e6
 const PROGRESS_INTERVAL = 4096
 
 /** The fields that precede a state's numbers in the store. */
-const [ID, PARENT, MOVE, SAME_HASH, LENGTH, HEADER] = [0, 1, 2, 3, 4, 5]
+const ID = 0
+const PARENT = 1
+const MOVE = 2
+const SAME_HASH = 3
+const LENGTH = 4
+const HEADER = 5
 const NONE = -1
 
 /** A list of integers that takes four bytes for each, outside the garbage-collected heap. */

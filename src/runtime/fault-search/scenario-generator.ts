@@ -27,7 +27,8 @@ export const listLibraryEntries = (library: readonly Scenario[]): readonly Libra
 
 /** Two years, for protocols in which one second represents a day. */
 const TWO_YEARS_MS = 730_000
-const [MIN_RUN_MS, MAX_RUN_MS] = [3000, 20_000]
+const MIN_RUN_MS = 3000
+const MAX_RUN_MS = 20_000
 
 /** Returns the values of the choices that are fixed for a run. They select the algorithm, so a search keeps them. */
 export const getAlgorithmSelectorKnobs = ({ knobs }: Protocol, scenario: Scenario): Readonly<Record<string, unknown>> =>

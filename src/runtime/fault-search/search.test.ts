@@ -122,7 +122,8 @@ describe('isCausedBySetting', () => {
     const script = [startElection(10, 'n1'), ...wiped, startElection(110, 'n2')]
     const scenario = clusterTestScenario(raft, { endMs: 500, rulesOff: ['apply-once'], script })
     expect(findViolatedChecks(scenario, raft, 'apply-once')).toContain('one-leader-per-term')
-    const [raftRunner, rule] = [new TrialRunner(raft), disabledRuleUnderTest('apply-once')]
+    const raftRunner = new TrialRunner(raft)
+    const rule = disabledRuleUnderTest('apply-once')
     expect(isCausedBySetting(raftRunner, scenario, 'one-leader-per-term', rule)).toBe(false)
   })
 

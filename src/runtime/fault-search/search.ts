@@ -94,7 +94,9 @@ export function searchForViolation(
     seed,
   }
   let best: FaultSearchCounterexample | undefined
-  let [runs, stepLimit, triedOtherConfigs] = [0, maxSteps, false]
+  let runs = 0
+  let stepLimit = maxSteps
+  let triedOtherConfigs = false
   const isOver = () => runner.stepsUsed > stepLimit || (best !== undefined && shouldStop?.() === true)
   for (const { origin, runs: round } of generateRounds(runner, input)) {
     triedOtherConfigs ||= origin.is !== 'own'
@@ -116,8 +118,10 @@ export function searchForViolation(
       if (!violation) continue
       const startSteps = runner.stepsUsed
       const found = buildCounterexample(runner, { ...violation, origin }, input, best && isOver)
-      if (!best) [best, stepLimit] = [found, startSteps + improvementSteps(found)]
-      else if (isLexicographicallyLess(costsOf(found, runner), costsOf(best, runner))) best = found
+      if (!best) {
+        best = found
+        stepLimit = startSteps + improvementSteps(found)
+      } else if (isLexicographicallyLess(costsOf(found, runner), costsOf(best, runner))) best = found
     }
   }
   return { runs }

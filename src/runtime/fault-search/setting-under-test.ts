@@ -30,7 +30,8 @@ export function findChangedSetting(
 ): SettingUnderTest | undefined {
   if (config.rules[name] === false) return disabledRuleUnderTest(name)
   const knob = protocol.knobs[name]
-  const [value, before] = [config[name], authored.knobs?.[name] ?? knob?.default]
+  const value = config[name]
+  const before = authored.knobs?.[name] ?? knob?.default
   return knob && !hasSameJsonText(value, before) ? createKnobUnderTest(name, value, before) : undefined
 }
 

@@ -168,7 +168,8 @@ function randomTxnSteps({ keys }: Baseline, fromMs: number, value: number, rng: 
     const itemRng = rng.scope(`step${i}`)
     const waits = itemRng.chance('waits', 0.3)
     if (waits) atMs += itemRng.pick('ms', [20, 50, 100, 200])
-    const [key, when] = [itemRng.pick('key', keys), waits && { atMs }]
+    const key = itemRng.pick('key', keys)
+    const when = waits && { atMs }
     const action = itemRng.pick('does', ['read', 'read', 'select', 'write', 'write', 'write'] as const)
     if (action === 'select') return { do: action, value: true, ...when }
     return { do: action, key, ...(action === 'write' && { value: value + i }), ...when }

@@ -38,7 +38,8 @@ const anyLink = fc.uint8Array({ minLength: 20, maxLength: 300 }).map((body) => w
 
 test('repairs a link with gaps, other hyphens, an escaped # and text after its end', () => {
   const anyGaps = fc.array(fc.tuple(fc.nat(), fc.constantFrom(' ', '\n\r\n', '\u00A0')), { maxLength: 4 })
-  const [anyMark, anyHyphen] = [fc.constantFrom('#', '&#35;'), fc.constantFrom('-', '\u2011')]
+  const anyMark = fc.constantFrom('#', '&#35;')
+  const anyHyphen = fc.constantFrom('-', '\u2011')
   fc.assert(
     fc.property(
       anyLink,
@@ -62,7 +63,8 @@ test('tells a link that was changed from one that was cut off', () => {
     'D',
     Uint8Array.from({ length: 200 }, (_, at) => at * at),
   )
-  const [start, end] = [link.slice(0, 100), link.slice(102)]
+  const start = link.slice(0, 100)
+  const end = link.slice(102)
   for (const text of [start + end, `${start}**${end}`, `${start}AA${end}`, link.replace('#', '*')])
     expect(hasAlteredLink(site + text), text).toBe(true)
   for (const text of [link.slice(0, -15), `${start}\nThanks`, 'No link']) expect(hasAlteredLink(text), text).toBe(false)

@@ -14,7 +14,8 @@ function countSharedEvents(a: Timeline, b: Timeline): number {
   let shared = cache.get(b) ?? 0
   const count = Math.min(a.trace.length, b.trace.length)
   while (shared < count) {
-    const [eventA, eventB] = [a.trace[shared], b.trace[shared]]
+    const eventA = a.trace[shared]
+    const eventB = b.trace[shared]
     // A fork shares its event objects with its parent, so identity is a fast path.
     if (eventA !== eventB && serializeEvent(eventA, a) !== serializeEvent(eventB, b)) break
     shared++
@@ -26,7 +27,8 @@ function countSharedEvents(a: Timeline, b: Timeline): number {
 /** Returns the trace index of the first event at which two runs differ, or `undefined` if none does. */
 export function findFirstDifferingEvent(a: Timeline, b: Timeline): number | undefined {
   const shared = countSharedEvents(a, b)
-  const [eventA, eventB] = [a.trace[shared], b.trace[shared]]
+  const eventA = a.trace[shared]
+  const eventB = b.trace[shared]
   // If one trace ends here, the runs differ only if it was simulated past the other's next event.
   const hasDiverged = eventA && eventB ? true : isSimulatedPast(eventA, b) || isSimulatedPast(eventB, a)
   return hasDiverged ? shared : undefined

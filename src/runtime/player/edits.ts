@@ -232,7 +232,8 @@ function restoreUndoEntry(
   history: Pick<PlayerSession, 'past' | 'future'>,
 ): PlayerSession {
   const restored = { ...session, ...to, ...history, placed: null }
-  const [before, now] = [getShownRunEntry(session).run, getShownRunEntry(restored).run]
+  const before = getShownRunEntry(session).run
+  const now = getShownRunEntry(restored).run
   const isAnnotationChange = before !== now && before.plan.script === now.plan.script
   if (isAnnotationChange) return { ...restored, stop: null }
   return to.stop?.answer === undefined ? updatePausePointAfterSeek(restored) : restored

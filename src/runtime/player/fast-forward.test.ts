@@ -69,7 +69,8 @@ describe('a wait', () => {
 })
 
 test('looking ahead for a timeout does not change the checksum of a sandbox', async () => {
-  const [played, fresh] = [await play('raft-5', 20), await play('raft-5')]
+  const played = await play('raft-5', 20)
+  const fresh = await play('raft-5')
   expect(played.run().timeline.checksum()).toBe(fresh.run().timeline.checksum())
 })
 

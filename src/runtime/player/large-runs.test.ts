@@ -88,7 +88,8 @@ describe('a large sandbox', () => {
   }
 
   test('continues past the ordinary limit, and keeps the checksum that links have stored', () => {
-    const [run, ordinary] = [record(raft), record(unscalableRaft)]
+    const run = record(raft)
+    const ordinary = record(unscalableRaft)
     expect(run.timeline.limitAt).toBeGreaterThan(2 * ordinary.timeline.limitAt)
     expect(run.timeline.limitAt).toBeLessThan(run.plan.endsAt)
     expect(run.timeline.checksum()).toBe(ordinary.timeline.checksum())

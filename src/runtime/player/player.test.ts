@@ -261,7 +261,8 @@ describe('stops and questions', () => {
       player.stepStop(direction as 1 | -1)
       return `${getTestPlayheadMs(player)} ${player.getState().status}`
     })
-    const [question, answer] = ['300 asking', '300 paused']
+    const question = '300 asking'
+    const answer = '300 paused'
     expect(seen).toEqual([question, answer, '500 asking', answer, question, '0 paused'])
   })
 

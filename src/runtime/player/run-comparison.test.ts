@@ -25,7 +25,8 @@ describe('findFirstDifferingEvent', () => {
   })
 
   test('returns undefined for runs that are identical so far', () => {
-    const [first, second] = [createTestPlayer(), createTestPlayer()]
+    const first = createTestPlayer()
+    const second = createTestPlayer()
     first.seek(200_000)
     second.seek(400_000)
     expect(findFirstDifferingEvent(first.run().timeline, second.run().timeline)).toBeUndefined()
@@ -34,10 +35,12 @@ describe('findFirstDifferingEvent', () => {
 
   test('finds the first differing event of two independent runs', () => {
     const script = [{ atMs: 200, do: 'pause', node: 'n2' }] as const
-    const [first, second] = [createTestPlayer(), createTestPlayer({ script })]
+    const first = createTestPlayer()
+    const second = createTestPlayer({ script })
     first.seekToEnd()
     second.seekToEnd()
-    const [a, b] = [first.run().timeline, second.run().timeline]
+    const a = first.run().timeline
+    const b = second.run().timeline
     const index = findFirstDifferingEvent(a, b)!
     expect(b.trace[index]).toMatchObject({ kind: 'script', at: 200_000 })
     expect(a.trace.slice(0, index)).toEqual(b.trace.slice(0, index))

@@ -126,7 +126,8 @@ export class AdaptiveNemesis {
   /** Returns a function that undoes everything after this call, and can be called several times. */
   checkpoint(): () => void {
     const { nowMs, lastDisruptionMs, plan } = this
-    const [snapshot, pending] = [this.simulation.snapshot(), [...this.pending]]
+    const snapshot = this.simulation.snapshot()
+    const pending = [...this.pending]
     return () => {
       const simulation = new Simulation(plan, this.options, snapshot)
       Object.assign(this, { nowMs, lastDisruptionMs, plan, simulation, pending: [...pending], cachedWorld: undefined })

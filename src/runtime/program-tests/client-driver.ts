@@ -30,7 +30,8 @@ export const getEdgeValues = ({ requests }: Pick<CodingChallenge, 'requests'>): 
   edgeValues[requests] ?? []
 
 /** The probabilities of an edge value and of a repeated value, in a run that mixes them in. */
-const [EDGE_VALUE_RATE, REPEAT_RATE] = [0.3, 0.2]
+const EDGE_VALUE_RATE = 0.3
+const REPEAT_RATE = 0.2
 
 const RETRY_DELAY_MS = 150
 

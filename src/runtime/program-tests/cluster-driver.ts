@@ -67,7 +67,8 @@ export class ClusterDriver {
 
   /** Returns all servers in random order, leader first. Despite the type, there may be fewer than three. */
   shuffleLeaderFirst(): readonly [NodeId, NodeId, NodeId, ...NodeId[]] {
-    const [first, rng] = [this.pickTarget(), this.nextRng()]
+    const first = this.pickTarget()
+    const rng = this.nextRng()
     const others = this.except(first).toSorted((a, b) => rng.fraction(a) - rng.fraction(b))
     return [first, ...others] as [NodeId, NodeId, NodeId]
   }

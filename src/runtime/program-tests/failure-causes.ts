@@ -90,7 +90,8 @@ const getStoredWrites = ({ plan }: RunWithServerSteps, state: NodeState) =>
 /** Finds the steps in which a server loses one of `writes` from the data that its program passed to `track()`. */
 function findLostWrites(run: RunWithServerSteps, writes: readonly OperationRecord[]): readonly FailureCause[] {
   return run.steps.flatMap((step) => {
-    const [before, after] = [getStoredWrites(run, step.before), getStoredWrites(run, step.after)]
+    const before = getStoredWrites(run, step.before)
+    const after = getStoredWrites(run, step.after)
     return writes
       .filter(({ op }) => before.includes(op.id) && !after.includes(op.id))
       .map((write) => {
@@ -123,7 +124,8 @@ function findForgottenVariables(
     const crash =
       type === 'start' && steps.findLast(({ event }, j) => j < i && event.node === node && event.type === 'crash')
     if (!crash) return []
-    const [old, now] = [getStudentProgramState(crash.before), getStudentProgramState(step.after)]
+    const old = getStudentProgramState(crash.before)
+    const now = getStudentProgramState(step.after)
     return STORES.flatMap((store) =>
       Object.entries(old[store] ?? {})
         // A leader that stays the leader would only undo the crash.

@@ -37,13 +37,15 @@ export interface RunWithServerSteps {
 /** Simulates a scenario and keeps each server's state before and after each of its steps. */
 export function recordServerSteps(scenario: Scenario, protocol: Protocol): RunWithServerSteps {
   const plan = createRunPlan(scenario, protocol)
-  const [trace, steps]: [TraceEvent[], RecordedServerStep[]] = [[], []]
+  const trace: TraceEvent[] = []
+  const steps: RecordedServerStep[] = []
   const recorder: RunStepReducer<null> = {
     id: 'server-steps',
     start: () => null,
     step(_state, event, before, after, _config, effects = []) {
       if (after.role === 'client') return null
-      const [old, now] = [getStudentProgramState(before), getStudentProgramState(after)]
+      const old = getStudentProgramState(before)
+      const now = getStudentProgramState(after)
       const hasEffect = effects.length > 0 || old.state !== now.state || old.disk !== now.disk
       const responds = effects.some((effect) => effect.type === 'send' && effect.params.message.type === 'response')
       steps.push({ event, before, after, hasEffect, ...(responds && { world: simulation.world() }) })

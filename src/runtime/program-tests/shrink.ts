@@ -128,7 +128,8 @@ class Shrinker {
   private simulate(scenario: Scenario): CheckpointedRun & { readonly graded: GradedRun } {
     const { plan, snapshots: shared } = reuseCheckpoints(createRunPlan(scenario, this.protocol), this.checkpoints)
     const simulation = new Simulation(plan, { reducers: getGradingCheckerSuite(this.protocol).reducers }, shared.at(-1))
-    const [snapshots, stepsBefore] = [[...shared], simulation.steps]
+    const snapshots = [...shared]
+    const stepsBefore = simulation.steps
     try {
       for (const { atMs } of plan.script) {
         const at = msToMicros(atMs) - 1
@@ -151,7 +152,8 @@ const hasForbiddenLoss = ({ faults, links }: CodingChallenge, { script }: Scenar
 function reuseCheckpoints(plan: RunPlan, earlier: CheckpointedRun | undefined): CheckpointedRun {
   const getSetup = ({ scenario }: RunPlan) => ({ ...scenario, program: undefined, script: [], endMs: 0 })
   if (!earlier || !hasSameJsonText(getSetup(plan), getSetup(earlier.plan))) return { plan, snapshots: [] }
-  const [script, old] = [plan.script, earlier.plan.script]
+  const script = plan.script
+  const old = earlier.plan.script
   const found = script.findIndex((line, i) => !hasSameJsonText(line, old[i]))
   const same = found < 0 ? script.length : found
   const differsAt = msToMicros(

@@ -228,7 +228,8 @@ test('a Raft with wrapped entries fails like the same Raft with flat entries', a
     ['value } = entry', 'value } = entry.command'],
     [push, 'disk.log.push({ term: disk.term, command: request })'],
   ])
-  const [flatRun, wrappedRun] = [await grade(11, flat, ['staleTail']), await grade(11, wrapped, ['staleTail'])]
+  const flatRun = await grade(11, flat, ['staleTail'])
+  const wrappedRun = await grade(11, wrapped, ['staleTail'])
   expect(flatRun.violation?.check).toBe(LOG_CHECK)
   expect(wrappedRun.violation).toEqual(flatRun.violation)
 })

@@ -54,7 +54,9 @@ afterEach(async () => {
 })
 
 test('runs at most one job per core and reuses a freed worker', async () => {
-  const [first, second, third] = [submitJob(), submitJob(), submitJob()]
+  const first = submitJob()
+  const second = submitJob()
+  const third = submitJob()
   await flush()
   expect([first.hasStarted, second.hasStarted, third.hasStarted]).toEqual([true, true, false])
   await end(second)
@@ -64,7 +66,10 @@ test('runs at most one job per core and reuses a freed worker', async () => {
 
 test('skips a job that is cancelled while queued', async () => {
   const abort = new AbortController()
-  const [first, second, stale, fresh] = [submitJob(), submitJob(), submitJob(abort.signal), submitJob()]
+  const first = submitJob()
+  const second = submitJob()
+  const stale = submitJob(abort.signal)
+  const fresh = submitJob()
   await flush()
   abort.abort()
   await end(first)
@@ -74,7 +79,8 @@ test('skips a job that is cancelled while queued', async () => {
 
 test("terminates a cancelled job's worker only if the job outlasts the grace period", async () => {
   const abort = new AbortController()
-  const [short, endless] = [submitJob(abort.signal), submitJob(abort.signal)]
+  const short = submitJob(abort.signal)
+  const endless = submitJob(abort.signal)
   await flush()
   abort.abort()
   await flush()

@@ -40,7 +40,8 @@ export function isFigureLoading(plan: RunPlan): boolean {
 }
 
 export async function loadFigure(plan: RunSetup): Promise<void> {
-  const [id, kind] = [getFigureId(plan), getFigureKind(plan)]
+  const id = getFigureId(plan)
+  const kind = getFigureKind(plan)
   if (!id || !kind || loaded.has(id)) return
   const file = Object.keys(protocolIds).find((path) => protocolIds[path] === plan.protocol.id) ?? ''
   const [figures, createFigure] = await Promise.all([

@@ -48,11 +48,13 @@ export function claimSaveWarning(kind: WorkKind): () => void {
 
 /** Records the result of writing one item. The first failure of a kind shows a notice, until all its items are saved. */
 export function reportSave(kind: WorkKind, key: string, error?: unknown): void {
-  const [before, failures] = [getSaveWarning(kind), new Map(useFailures.getState()[kind])]
+  const before = getSaveWarning(kind)
+  const failures = new Map(useFailures.getState()[kind])
   if (error !== undefined) failures.set(key, describeStorageError(kind, error))
   else if (!failures.delete(key)) return
   useFailures.setState({ [kind]: failures })
-  const [text, { notice, setNotice }] = [getSaveWarning(kind), useUiStore.getState()]
+  const text = getSaveWarning(kind)
+  const { notice, setNotice } = useUiStore.getState()
   if (text === before) return
   if (text !== undefined && [...inlineWarnings].every((claim) => claim.kind !== kind)) setNotice({ text, actions: [] })
   else if (notice?.text === before) setNotice(null)

@@ -140,7 +140,8 @@ function classify(parts: readonly Interval[], getKindAt: (at: Micros) => ResultK
   const middle = Math.ceil(parts.length / 2)
   const before = classify(parts.slice(0, middle), getKindAt)
   const after = classify(parts.slice(middle), getKindAt)
-  const [left, right] = [before.at(-1), after[0]]
+  const left = before.at(-1)
+  const right = after[0]
   const areAdjacent = left?.to === parts[middle - 1]?.to && right?.from === parts[middle]?.from
   if (!left || !right || left.kind !== right.kind || !areAdjacent) return [...before, ...after]
   return [...before.slice(0, -1), { ...left, to: right.to }, ...after.slice(1)]

@@ -26,10 +26,13 @@ const testChapterNumbers = (chapter: string, getPhrases: PhraseBuilder) =>
 
 testChapterNumbers('why-distribute', async (figure) => {
   const year = await figure('year')
-  const [weeks, day, pair] = [year(), year({ rebuild: 24 }), year({ servers: 'two' })]
+  const weeks = year()
+  const day = year({ rebuild: 24 })
+  const pair = year({ servers: 'two' })
   const yearsPerFailure = 100 / weeks.scenarioNumber('knobs.afrPct')
   const boss = await figure('boss')
-  const [obeying, electing] = [boss().wait(100), boss({ rule: 'elect' }).wait(100)]
+  const obeying = boss().wait(100)
+  const electing = boss({ rule: 'elect' }).wait(100)
   const destroy = (driver: FigureTestDriver) => driver.perform('destroy').wait(1000)
   const destroyed = (times: number): FigureTestDriver => (times === 0 ? electing : destroy(destroyed(times - 1)))
   const price = await figure('price')
@@ -73,12 +76,14 @@ testChapterNumbers('why-distribute', async (figure) => {
 
 testChapterNumbers('messages-and-retries', async (figure) => {
   const letters = await figure('letters')
-  const [plain, confirmed] = [letters(), letters({ rule: 'confirmed' })]
+  const plain = letters()
+  const confirmed = letters({ rule: 'confirmed' })
   const gapsIf = (lost: string): number => letters({ rule: 'numbered', lost }).count('gapsSeen')
   const silence = (await figure('silence'))()
   const memory = await figure('memory')
   const bill = await figure('bill')
-  const [orders, signed] = [bill(), bill({ orders: 'signed' })]
+  const orders = bill()
+  const signed = bill({ orders: 'signed' })
   const { calledAt = 0, returnedAt = 0 } = orders.requests[1] ?? {}
   return [
     phraseIf(gapsIf('second') === 1, 'Ben gets 1 and 3, and knows that there was a 2'),
@@ -115,7 +120,8 @@ testChapterNumbers('failure-detection', async (figure) => {
   const probesPerSecond = (probing.wait(6000).count('probeMsgs') - probing.count('probeMsgs')) / 6
   const hours = await figure('hours')
   const collidingHours = hours.where('hour', (driver) => driver.count('unknown') > 0).length
-  const [day, servers] = [hours().scenarioNumber('workload.0.untilMs') / 1000, 7]
+  const day = hours().scenarioNumber('workload.0.untilMs') / 1000
+  const servers = 7
   return [
     `is now idle for ${spellOutNumber(idleMs('leased') / 1000)} seconds instead of ${spellOutNumber(idleMs('given') / 1000)}`,
     `pauses for ${spellOutNumber((shortTimeout.scenarioNumber('script.1.atMs') - shortTimeout.scenarioNumber('script.0.atMs')) / 1000)} seconds`,
@@ -220,7 +226,8 @@ function describeLogRepair(start: FigureTestDriver): readonly string[] {
 
 /** Returns the statements about the figure `commit`, in which S1 crashes at 665 ms. */
 function describeCommitRule(figure: (setting: { commits: string }) => FigureTestDriver): readonly string[] {
-  const [unsafe, safe] = [figure({ commits: 'any' }), figure({ commits: 'current' })]
+  const unsafe = figure({ commits: 'any' })
+  const safe = figure({ commits: 'current' })
   const [s1, s2, s3] = ['n1', 'n2', 'n3'].map((id) => raftServerAt(unsafe, id, 664))
   const isOverwritten = (driver: FigureTestDriver): boolean =>
     raftServerAt(driver, 'n2', 664).log === 'w@1 x@2' && raftServerAt(driver, 'n2', 900).log === 'w@1 y@3'

@@ -11,7 +11,8 @@ const getPhrases: PhraseBuilder = async (figure) => {
   const coin = await figure('coin')
   const { knobs } = coin().snapshot.run.plan.scenario
   const attackerPct = Number(knobs?.['shares'])
-  const [q, p] = [attackerPct / 100, 1 - attackerPct / 100]
+  const q = attackerPct / 100
+  const p = 1 - attackerPct / 100
   // Rosenfeld's formula for two confirmations. The scenario Q8 compares the simulator with it.
   const successPct = Math.round(100 * (1 - (p ** 2 - q ** 2) - 2 * (p ** 2 * q - p * q ** 2)))
   return [

@@ -53,7 +53,8 @@ testChapterNumbers('consistency-and-cap', async (figure) => {
   const patience = await figure('patience')
   const [tooLong] = patience.where('down', (driver) => driver.metric('c3.heard') === 'failed')
   const fifty = await figure('fifty')
-  const [asked, answered] = [fifty().requests.length, fifty().count('ok')]
+  const asked = fifty().requests.length
+  const answered = fifty().count('ok')
   const promise = await figure('promise')
   const money = promise({ what: 'money' })
   const amounts = money.requests.flatMap(({ op }) => (typeof op.value === 'number' ? [op] : []))
@@ -116,7 +117,8 @@ testChapterNumbers('transactions', async (figure) => {
 
 testChapterNumbers('case-study-voltdb', async (figure) => {
   const prices = await figure('prices')
-  const [asked, baseline] = [prices(), prices({ list: 'copied' })]
+  const asked = prices()
+  const baseline = prices({ list: 'copied' })
   const { workload = [] } = asked.snapshot.run.plan.scenario
   const singleServer = {
     knobs: { partitions: 1 },
@@ -162,7 +164,9 @@ function queueingMs(servers: number, load: number): number {
 testChapterNumbers('sharding-and-scaling', async (figure) => {
   const lines = await figure('lines')
   const orderMs = (jobs: number, line = 'own'): number => lines({ jobs, line }).count('answeredAfterMs')
-  const [baseline, busy, busier] = [orderMs(2), orderMs(8), orderMs(9)]
+  const baseline = orderMs(2)
+  const busy = orderMs(8)
+  const busier = orderMs(9)
   const shelves = await figure('shelves')
   const moved = (count: number, rule: string): string =>
     formatRoundedInteger(shelves({ shelves: count, rule }).count('movedShare'))
@@ -214,7 +218,8 @@ testChapterNumbers('debugging', async (figure) => {
   const tries = flaky({ asks: 'same' }).count('c1.ok.read')
   const [lying] = (await figure('logs')).where('fast', (driver) => Number(driver.metric('overlapByClocksMs')) > 0)
   const operator = await figure('operator')
-  const [weekMin, careMin] = [40 * 60, operator().scenarioNumber('nodes.0.disk.workMs')]
+  const weekMin = 40 * 60
+  const careMin = operator().scenarioNumber('nodes.0.disk.workMs')
   const servers = (5 * weekMin) / operator().scenarioNumber('workload.0.every')
   const weeks = operator().scenarioNumber('workload.5.atMs') / weekMin
   return [

@@ -59,7 +59,8 @@ export function layOutStateGraph(graph: Graph, size: GraphSize): GraphLayout {
   const { open, openCount } = graph
   const bands = placeBands(graph, size)
   const stripHeight = bands.find(({ side }) => side === 'top')?.height ?? 0
-  const [top, bottom] = [stripHeight + MARGIN, size.height - stripHeight - MARGIN]
+  const top = stripHeight + MARGIN
+  const bottom = size.height - stripHeight - MARGIN
   const right = bands.find(({ side }) => side === 'right')?.x ?? size.width - MARGIN
   const columns = [...groupBy(open, ({ depth }) => depth)]
   // The last moves need a column of their own, and so do the states that are not drawn.

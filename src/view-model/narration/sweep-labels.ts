@@ -34,7 +34,8 @@ const getUnit = ({ target }: SweepParameter): string | undefined =>
   target.kind === 'knob' ? target.knob.unit : units[target.kind]
 
 export function getSweepAxisLabel(parameter: SweepParameter, plan: RunPlan): string {
-  const [name, unit] = [getSettingName(parameter, plan), getUnit(parameter)]
+  const name = getSettingName(parameter, plan)
+  const unit = getUnit(parameter)
   return unit === undefined ? name : `${name} (${unit})`
 }
 

@@ -86,7 +86,8 @@ export const countLineBreaks = (text: string): number => text.split('\n').length
 /** Checks the structure, but not the links, formulas and runs. Throws `NotesError`. */
 export function parseNotes(topicId: string, markdown: string): Notes {
   const [start, ...sections] = splitSections(topicId, markdown)
-  const [opening, figure] = [start.blocks.slice(0, -1), start.blocks.at(-1)]
+  const opening = start.blocks.slice(0, -1)
+  const figure = start.blocks.at(-1)
   if (opening[0]?.kind !== 'text' || (figure?.kind !== 'figure' && figure?.kind !== 'case'))
     throw new NotesError(topicId, 1, 'Start with a paragraph, followed by a “figure” or “case” block.')
   for (const [i, rule] of sectionRules.entries()) {

@@ -74,10 +74,12 @@ describe('buildStageScene on scenario E3', () => {
   test('moves packets between events, except with reduced motion', () => {
     const moments = Array.from({ length: 60 }, (_, i) => 4000 + i)
     const busy = moments.find((at) => sceneAt(at).packets.length > 0)!
-    const [before, after] = [sceneAt(busy).packets[0]!, sceneAt(busy, 0.5).packets[0]!]
+    const before = sceneAt(busy).packets[0]!
+    const after = sceneAt(busy, 0.5).packets[0]!
     expect(after.model).toBe(before.model)
     expect([after.x, after.y]).not.toEqual([before.x, before.y])
-    const [still, stillAfter] = [sceneAt(busy, 0, false).packets[0]!, sceneAt(busy, 0.01, false).packets[0]!]
+    const still = sceneAt(busy, 0, false).packets[0]!
+    const stillAfter = sceneAt(busy, 0.01, false).packets[0]!
     expect([stillAfter.x, stillAfter.y]).toEqual([still.x, still.y])
   })
 
@@ -103,7 +105,8 @@ describe('buildStageScene on scenario E3', () => {
   })
 
   test('reuses link and node models between frames of the same step', () => {
-    const [one, two] = [sceneAt(5000), sceneAt(5000, 0.2)]
+    const one = sceneAt(5000)
+    const two = sceneAt(5000, 0.2)
     expect(two.links).toBe(one.links)
     expect(two.nodes).toHaveLength(one.nodes.length)
     for (const [i, node] of two.nodes.entries()) expect(node.model).toBe(one.nodes[i]?.model)

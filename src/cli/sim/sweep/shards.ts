@@ -142,7 +142,8 @@ const MAX_LISTED_SHARDS = 10
 /** Throws `UsageError` if a shard belongs to another sweep, is duplicated, or is missing. */
 function assertAllShardsPresent(shards: readonly ShardFile[], first: ShardFile): void {
   const getSweepKey = ({ job, shard }: ShardFile) => JSON.stringify([job, shard.of])
-  const [sweep, { of }] = [getSweepKey(first), first.shard]
+  const sweep = getSweepKey(first)
+  const { of } = first.shard
   const names = new Map<number, string>()
   for (const file of shards) {
     const { name } = file

@@ -63,7 +63,8 @@ function getDecisionsCard(servers: readonly NodeState<State>[]): Card {
 
 /** Shows the valency of the current configuration or, where that is not computed, the progress of the nodes. */
 function getCardsFigure(input: FigureInput): CardsFigure {
-  const [servers, config] = [input.servers as readonly NodeState<State>[], input.world.config as Config]
+  const servers = input.servers as readonly NodeState<State>[]
+  const config = input.world.config as Config
   const graph = { shape: 'graph', servers: getServerIds(input) } as const
   const cluster = { ...input.world, servers, config }
   const { decisions } = summarizeValency(cluster)

@@ -335,7 +335,8 @@ export const describeMessage = ({ from, message: { type, round, value } }: Messa
 
 // The vote-splitting scheduler
 
-const [FAST_MS, SLOW_MS] = [10, 15]
+const FAST_MS = 10
+const SLOW_MS = 15
 
 /**
  * Returns the delay that the splitting scheduler gives a message to each receiver. The fast reports alternate between
@@ -351,7 +352,8 @@ function getVoteSplittingDelays(
     round === 1 ? getInputs(config, members.length) : members.map((id) => getCoin(seed, id, round - 1, config))
   const holdersOf = (bit: number | undefined) => members.filter((_, i) => estimates[i] === bit)
   const own = estimates[members.indexOf(self)]
-  const [same, different] = [holdersOf(own), holdersOf(1 - (own ?? 0))]
+  const same = holdersOf(own)
+  const different = holdersOf(1 - (own ?? 0))
   return (to) => {
     // The receiver counts its own report first, and then one with the other value.
     const isSame = same.includes(to)

@@ -111,7 +111,8 @@ describe('valency', () => {
     const outcomes = Array.from({ length: 64 }, (_, choices) => {
       let cluster = startCluster('0 1 1')
       for (let i = 0; i < 6; i++) {
-        const [type, to] = [i < 3 ? 'report' : 'propose', `n${(i % 3) + 1}`]
+        const type = i < 3 ? 'report' : 'propose'
+        const to = `n${(i % 3) + 1}`
         const candidates = cluster.messages.filter((one) => one.type === type && one.to === to && one.round === 1)
         cluster = deliver(cluster, candidates[(choices >> i) & 1] as UndeliveredMessage)
       }

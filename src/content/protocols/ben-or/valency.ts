@@ -57,7 +57,8 @@ function findReachableDecisions(configuration: Configuration, config: Config): r
     const next: Broadcasts[] = []
     for (const sent of possible) {
       const choices = nodes.map(({ members }, i) => {
-        const [own = null, { counted = [], available = [] } = {}] = [sent[i], inboxes[i]]
+        const own = sent[i] ?? null
+        const { counted = [], available = [] } = inboxes[i] ?? {}
         if (own === null && phases[i] !== phase) return [null]
         const others = sent.filter((value, k): value is Value => value !== null && k !== i)
         const quorum = getQuorumSize(members.length, config)
@@ -107,7 +108,8 @@ function listTallies(counted: readonly Value[], available: readonly Value[], quo
   for (let moreZeros = 0; moreZeros <= countOf(available, 0); moreZeros++) {
     for (let moreOnes = 0; moreOnes <= countOf(available, 1) && moreZeros + moreOnes <= missing; moreOnes++) {
       if (missing - moreZeros - moreOnes > countOf(available, '?')) continue
-      const [zeros, ones] = [countOf(counted, 0) + moreZeros, countOf(counted, 1) + moreOnes]
+      const zeros = countOf(counted, 0) + moreZeros
+      const ones = countOf(counted, 1) + moreOnes
       tallies.push({ value: ones > zeros ? 1 : 0, count: Math.max(zeros, ones) })
     }
   }
@@ -169,7 +171,8 @@ const stepCount: RunStepReducer<BivalentRoundCount>['step'] = (
   effects = [],
 ) => {
   if (count.endedBy !== null && count.complete === count.finished) return count
-  const [config, message] = [settings as Config, event.message as Message | undefined]
+  const config = settings as Config
+  const message = event.message as Message | undefined
   const servers = count.servers.map((server) => (server.id === after.id ? (after as typeof server) : server))
   const end = (endedBy: BivalentRoundCount['endedBy']) => ({ ...count, finished: count.complete, endedBy })
   if (event.type === 'crash') return end('crash')

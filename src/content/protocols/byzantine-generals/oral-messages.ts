@@ -136,7 +136,8 @@ class OralLieutenant extends Lieutenant {
 
   decide() {
     const votes = this.rule('majority-at-every-level') ? this.voteAtEveryLevel() : this.voteOnce()
-    const [value, counts] = [getMajority(votes), countPlans(votes)]
+    const value = getMajority(votes)
+    const counts = countPlans(votes)
     this.decision = value
     if (votes.length === 1) this.note('usesOnlyValue', { value })
     else if (counts.attack === counts.retreat) this.note('findsNoMajority', counts, 'surprising')

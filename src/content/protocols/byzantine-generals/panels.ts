@@ -140,7 +140,8 @@ function getVectorTable({ servers, config }: Input<Oral>): StateTable {
   ): StateTableCell | null => {
     const vertex = j === id ? tree : tree.relays[j]
     if (byzantine || vertex?.value === undefined) return null
-    const [value, sender] = [getVoteOfLieutenant(tree, j), j === id ? commander : j]
+    const value = getVoteOfLieutenant(tree, j)
+    const sender = j === id ? commander : j
     const isMajority = j !== id && vertex.majority !== undefined
     const isDefault = vertex.isMissing && !isMajority
     const received = vertex.isMissing ? 'nothing' : `“${vertex.value}”`

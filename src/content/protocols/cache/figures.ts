@@ -101,7 +101,8 @@ function getServerCards(node: NodeSnapshot, input: FigureInput): readonly FlowCa
 /** Returns the arrows between a cache and the server. An invalidation stays until the cache has a copy again. */
 function connectCache(cache: NodeId, server: NodeSnapshot, input: FigureInput): readonly FlowArrow[] {
   const { mode } = input.world.config as Config
-  const [origin, { id, up }] = [getContext(server), server.state]
+  const origin = getContext(server)
+  const { id, up } = server.state
   const held = origin.role === 'server' && up !== 'down' ? origin.holders.filter((one) => one.cache === cache) : []
   const invalidation = { from: id, to: cache, label: 'invalidate', status: 'waiting' } as const
   if (held.some(({ invalidatedAt }) => invalidatedAt !== null)) return [invalidation]
@@ -118,7 +119,8 @@ function flow(input: FigureInput): NodeFlow {
   const config = world.config as Config
   const members = world.nodes.filter(({ state }) => servers.includes(state))
   const isFront = (node: NodeSnapshot) => ['cache', 'webServer'].includes(getContext(node).role)
-  const [fronts, backs] = [members.filter(isFront), members.filter((node) => !isFront(node))]
+  const fronts = members.filter(isFront)
+  const backs = members.filter((node) => !isFront(node))
   const clients = world.nodes.filter(({ client }) => client)
   const origin = backs[0] && getContext(backs[0])
   const toNode = (node: NodeSnapshot) => ({
@@ -126,7 +128,8 @@ function flow(input: FigureInput): NodeFlow {
     cards: [...getCacheCards(node, origin, input), ...(isFront(node) ? [] : getServerCards(node, input))],
   })
   const isLookAside = config.mode === 'look-aside'
-  const [frontNodes, backNodes] = [fronts.map(toNode), backs.map(toNode)]
+  const frontNodes = fronts.map(toNode)
+  const backNodes = backs.map(toNode)
   const described = [...frontNodes, ...backNodes].filter(({ cards }) => cards.length > 0)
   return {
     description: described

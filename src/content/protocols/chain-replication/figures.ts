@@ -7,7 +7,8 @@ import type { State } from './nodes.ts'
 function flow({ servers, world, nameOf }: FigureInput): NodeFlow {
   const [master, ...others] = servers
   const { chain = [], full = 0 } = (master?.context as State | undefined)?.disk.membership ?? {}
-  const [head, tail] = [chain[0], chain.at(-1)]
+  const head = chain[0]
+  const tail = chain.at(-1)
   const isJoining = (id: NodeId) => chain.indexOf(id) >= full
   // A removed server keeps its place, so that the chain visibly passes it by.
   const unplaced = chain.filter((id) => others.some((server) => server.id === id))

@@ -29,7 +29,8 @@ const isExtended = (before: Disk, after: Disk): boolean => after.hist[before.his
  * Returns -1 if there is none, or if the two servers are not neighbours in the same epoch.
  */
 function findMismatch(disks: Disks, i: NodeId, j: NodeId, from = 0): number {
-  const [earlier, later] = [disks[i], disks[j]]
+  const earlier = disks[i]
+  const later = disks[j]
   if (!earlier || !later || earlier.membership.epoch !== later.membership.epoch) return -1
   const { chain } = later.membership
   if (!chain.includes(i) || chain.indexOf(j) !== chain.indexOf(i) + 1) return -1
@@ -43,7 +44,8 @@ const updatePropagation: Invariant<Disks, State> = {
   start: (nodes) => Object.fromEntries(nodes.map(({ id, context }) => [id, context.disk])),
   step(state, _event, before, { id, context, byzantine }) {
     if (byzantine) return { state: omit(state, id) }
-    const [oldDisk, disk] = [before.context.disk, context.disk]
+    const oldDisk = before.context.disk
+    const disk = context.disk
     if (disk === oldDisk) return { state }
     const compared = disk.membership === oldDisk.membership && isExtended(oldDisk, disk) ? oldDisk.hist.length : 0
     const next = { ...state, [id]: disk }

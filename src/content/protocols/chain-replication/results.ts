@@ -73,7 +73,8 @@ function explainFailover({ fact, at, nodes }: ComparedResult, context: Context):
 function explainBlocked({ fact, request, at }: ComparedResult, context: Context): string | undefined {
   const { run, names } = context
   const { master, chain } = getChain(at, context)
-  const [head = '', tail = ''] = [chain[0], chain.at(-1)]
+  const head = chain[0] ?? ''
+  const tail = chain.at(-1) ?? ''
   if (!request) return undefined
 
   const [masterEpoch = 0, ...epochs] = run.serversAt(at).map((server) => server.context.disk.membership.epoch)

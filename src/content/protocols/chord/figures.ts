@@ -33,7 +33,8 @@ function ring({ servers, selected, nameOf, getReducerState }: FigureInput): Ring
     0,
     joined.findIndex(({ context }) => getOwnId(context) >= (lookup?.point ?? 0)),
   )
-  const [previous, owner] = [joined.at(ownerIndex - 1), joined[ownerIndex]]
+  const previous = joined.at(ownerIndex - 1)
+  const owner = joined[ownerIndex]
   const wrongCount = pointers.filter(({ isPending }) => isPending).length
   const { text, notes } = summarizeLookup(lookup, hops, peers.length)
   return {

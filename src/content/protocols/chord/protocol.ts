@@ -309,7 +309,8 @@ class Peer extends ProtocolNode<typeof spec> {
   /** Asks a known peer to look up this peer's ID. Each attempt asks the next one. */
   join() {
     const { self, contacts } = this
-    const [point, contact = self] = [getOwnId(this), contacts[this.nextRpcId % contacts.length]]
+    const point = getOwnId(this)
+    const contact = contacts[this.nextRpcId % contacts.length] ?? self
     const search = { point, way: [self, contact], asker: self, of: null }
     this.note('joins', { point, peer: contact })
     this.send(contact, { type: 'find', nth: this.nextRpcId++, search, isLast: false })
@@ -361,7 +362,9 @@ class Peer extends ProtocolNode<typeof spec> {
   /** Adopts the sender as predecessor if it is closer. Replies with the old predecessor and the successors. */
   notify({ from, message: { nth } }: On<'check'>) {
     const { predecessor, successors } = this
-    const [n, sender, old] = [getOwnId(this), getId(this, from), predecessor && getId(this, predecessor.id)]
+    const n = getOwnId(this)
+    const sender = getId(this, from)
+    const old = predecessor && getId(this, predecessor.id)
     const isCloser = old === null || isInOpenInterval(sender, old, n)
     this.check('isCloserPredecessor', isCloser, () => `n′ is ${sender}, predecessor is ${old ?? 'nil'}, n is ${n}`)
     if (isCloser || from === predecessor?.id) this.predecessor = { id: from, lastContactAt: this.now }
@@ -390,7 +393,8 @@ class Peer extends ProtocolNode<typeof spec> {
   }
 
   private isCloserSuccessor(x: NodeId | null, sender: NodeId): x is NodeId {
-    const [n, s] = [getOwnId(this), getId(this, sender)]
+    const n = getOwnId(this)
+    const s = getId(this, sender)
     const isCloser = x !== null && isUnsuspected(this, x) && isInOpenInterval(getId(this, x), n, s)
     return this.check('isCloserSuccessor', isCloser, () => {
       if (x === null) return 'x is nil'

@@ -83,7 +83,8 @@ export interface Placement {
 
 /** Builds a placement from the settings, with the scatter width clamped between `replicas` − 1 and `machines` − 1. */
 function createPlacement({ scheme, ...config }: Config, random: number): Placement {
-  const [machines, replicas] = [Math.round(config.machines), Math.round(config.replicas)]
+  const machines = Math.round(config.machines)
+  const replicas = Math.round(config.replicas)
   const scatterWidth = Math.min(machines - 1, Math.max(replicas - 1, Math.round(config.scatterWidth)))
   return { scheme, machines, replicas, scatterWidth, random }
 }
@@ -165,7 +166,8 @@ const getPermutations = memoizeWeak(({ machines, replicas, scatterWidth, random 
 
 /** Returns a random permutation (`order`) and its inverse (`indexes`), by the inside-out Fisher–Yates shuffle. */
 function shuffle(machines: number, random: number) {
-  const [order, indexes] = [new Uint16Array(machines), new Uint16Array(machines)]
+  const order = new Uint16Array(machines)
+  const indexes = new Uint16Array(machines)
   const prefix = hashRngKeyPrefix(Math.floor(random * Number.MAX_SAFE_INTEGER), 0, 0, 0, 0)
   for (let machine = 0; machine < machines; machine++) {
     const index = scaleToIntegerRange(randomFromKeyPrefix(prefix, 0, machine, 0), 0, machine)

@@ -226,7 +226,8 @@ export function joinStates(local: Payload, remote: Payload, mode: MergeMode): Pa
 
 /** Drops tombstones older than `cutoff`. Returns `state` itself if there are none. */
 export function pruneTombstones(state: Payload, cutoff: Micros): Payload {
-  const [sets, siblings] = [pruneSets(state.sets, cutoff), pruneSets(state.siblings, cutoff)]
+  const sets = pruneSets(state.sets, cutoff)
+  const siblings = pruneSets(state.siblings, cutoff)
   return sets === state.sets && siblings === state.siblings ? state : { ...state, sets, siblings }
 }
 

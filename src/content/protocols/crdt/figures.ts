@@ -11,7 +11,8 @@ function getCounterCard({ disk: { state }, mergedEntries }: State, key: string, 
   const { [key]: counter = emptyPnCounter, ...counters } = state.counters
   const ids = [...new Set([...getServerIds(input), ...getReplicaIds(counter)])]
   const entries = ids.map((id): CardCell => {
-    const [up, down] = [counter.plus[id]?.sum ?? 0, counter.minus[id]?.sum ?? 0]
+    const up = counter.plus[id]?.sum ?? 0
+    const down = counter.minus[id]?.sum ?? 0
     return {
       text: down === 0 ? String(up) : `${up} − ${down}`,
       detail: id.replace(/^[^@]+/, input.nameOf),

@@ -34,7 +34,8 @@ const monotonicState: Invariant<null, State> = {
   title: 'Monotonic state: a replica never loses an update',
   start: () => null,
   step(state, { type }, before, after) {
-    const [oldState, newState] = [before.context.disk.state, after.context.disk.state]
+    const oldState = before.context.disk.state
+    const newState = after.context.disk.state
     // The gossip timer only drops expired tombstones, with the adds that they removed. That is intended.
     if (oldState === newState || type === 'wipe' || type === 'gossipTimeout') return { state }
     const remaining = new Set(getUpdateIds(newState))

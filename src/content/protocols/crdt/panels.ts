@@ -106,7 +106,8 @@ const values = {
     formatList([...describeEntries(step, 'plus'), ...describeEntries(step, 'minus')]) || undefined,
   counted({ before, event }: Step) {
     const counter = before.disk.state.counters[getKey(event)] ?? emptyPnCounter
-    const [plus, value] = [pnCounterValue({ ...counter, minus: {} }), pnCounterValue(counter)]
+    const plus = pnCounterValue({ ...counter, minus: {} })
+    const value = pnCounterValue(counter)
     return `${plus} − ${plus - value} = ${value}`
   },
   added: ({ after: { disk }, event }: Step) =>
@@ -214,7 +215,8 @@ function getValueTable(servers: Servers): StateTable {
 
 /** Shows the internals of up to two counters and sets. With other or more objects, shows the values of all. */
 function getTables({ servers }: StateTableInput<State>): readonly StateTable[] {
-  const [counters, sets] = [getKeys(servers, 'counters'), getKeys(servers, 'sets')]
+  const counters = getKeys(servers, 'counters')
+  const sets = getKeys(servers, 'sets')
   const count = counters.length + sets.length
   if (count === 0 || count > 2 || getKeys(servers, 'registers', 'siblings').length > 0) return [getValueTable(servers)]
   return [...counters.map((key) => getCounterTable(servers, key)), ...sets.map((key) => getSetTable(servers, key))]

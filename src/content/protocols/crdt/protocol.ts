@@ -34,7 +34,8 @@ function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
 
 const counterItems = (key: string, counter: PnCounter): readonly CollectionItem[] =>
   getReplicaIds(counter).map((entry): CollectionItem => {
-    const [up, down] = [counter.plus[entry]?.sum ?? 0, counter.minus[entry]?.sum ?? 0]
+    const up = counter.plus[entry]?.sum ?? 0
+    const down = counter.minus[entry]?.sum ?? 0
     return {
       at: entry,
       text: down === 0 ? String(up) : `${up} − ${down}`,

@@ -287,7 +287,8 @@ class Replica extends ProtocolNode<typeof spec> {
   }
 
   decrement(request: Request) {
-    const [asked, limit] = [getAmount(request), this.getLimit(request)]
+    const asked = getAmount(request)
+    const limit = this.getLimit(request)
     if (this.check('exceedsLimit', asked > limit, () => `n is ${asked}, the limit is ${limit}`)) {
       this.finishUpdate(request, 'failed')
       this.note('refusedLimit', { client: request.from, asked, key: getKey(request), has: limit })
@@ -338,7 +339,9 @@ class Replica extends ProtocolNode<typeof spec> {
   }
 
   remove(request: Request) {
-    const [key, element, set] = [getKey(request), getValue(request), this.getSet(request)]
+    const key = getKey(request)
+    const element = getValue(request)
+    const set = this.getSet(request)
     const removal = crdt.orSetRemoveDelta(set, (other) => crdt.isSameElement(other, element), this.wallTime)
     if (Object.keys(removal.removed).length === 0) {
       this.finishUpdate(request, 'ok')
@@ -504,7 +507,8 @@ class Replica extends ProtocolNode<typeof spec> {
     const losses = this.rule('own-entry') ? [] : findLostUpdates(local, remote, state)
     for (const loss of losses) this.note('overruled', { from, ...loss }, 'surprising')
     if (losses.length > 0 || state === local) return
-    const [before, after] = [formatState(local), formatState(state)]
+    const before = formatState(local)
+    const after = formatState(state)
     if (before !== after) this.note('merged', { from, before, after })
   }
 }

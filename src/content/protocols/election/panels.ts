@@ -173,7 +173,8 @@ const getRingCost = (n: number, { formula }: Notation): MessageComplexity => ({
 
 function getBullyCost(servers: Input['servers'], { formula }: Notation): MessageComplexity {
   const n = servers.length
-  const [bestAfterCrash, worstAfterCrash] = [formula('n − 2', n - 2), formula('n(n − 1) − 2', n * (n - 1) - 2)]
+  const bestAfterCrash = formula('n − 2', n - 2)
+  const worstAfterCrash = formula('n(n − 1) − 2', n * (n - 1) - 2)
   if (servers.every(({ up }) => up !== 'down')) {
     const pairs = formula('n(n − 1)/2', (n * (n - 1)) / 2)
     return {

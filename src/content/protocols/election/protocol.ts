@@ -123,7 +123,8 @@ const findHighestLive = (cluster: Cluster) => getLive(cluster).toSorted((a, b) =
 
 /** Returns the same cluster if nothing observable has changed. */
 function track(cluster: Cluster, before: Node, after: Node): Cluster {
-  const [was, is] = [before.context, after.context]
+  const was = before.context
+  const is = after.context
   const isSameStatus = before.up === after.up && before.byzantine === after.byzantine
   if (before.leaf === after.leaf && isSameStatus && was.elected === is.elected && was.id === is.id) return cluster
   const nodes = cluster.nodes.map((other) => (other.node === after.id ? observe(after) : other))

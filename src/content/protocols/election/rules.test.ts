@@ -140,7 +140,8 @@ describe('bully', () => {
           suspectCoordinatorAt(0, nodes.at(index) ?? ''),
         ),
       )
-    const [best, worst] = [detectAt(-2), detectAt(0)]
+    const best = detectAt(-2)
+    const worst = detectAt(0)
     expect([best.total, worst.total, best.violated, worst.violated]).toEqual([n - 2, n * (n - 1) - 2, [], []])
     if (n < 4) return
     expect([best.durationMs, worst.durationMs]).toEqual([T, 4 * T])

@@ -55,7 +55,8 @@ describe('task leases', () => {
   })
 
   test('a task is idle for the rest of the last lease after its owner crashes', () => {
-    const [crashAtMs, handoverMs] = [1051, 30]
+    const crashAtMs = 1051
+    const handoverMs = 30
     expect(measure({ script: [crash], knobs: noMargin })['ownerlessMs']).toBe(1010 + 1060 - crashAtMs + handoverMs)
     expect(measure({ script: [crash], rulesOff: ['leases'] })['ownerlessMs']).toBe(1010 + 350 - crashAtMs + handoverMs)
     expect(measure({ script: [crash] })['ownerlessMs']).toBe(1010 + 1325 - crashAtMs + handoverMs)

@@ -123,7 +123,8 @@ function getDetectorTable({ id: self, context }: NodeState<State>, { servers, co
     rows: servers
       .filter(({ id }) => id !== self)
       .map(({ id }) => {
-        const [peer, deadline] = [context.peers[id], deadlines.get(id)]
+        const peer = context.peers[id]
+        const deadline = deadlines.get(id)
         const cells = [
           peer ? formatMs(peer.lastHeartbeatAt) : '–',
           deadline === undefined ? '–' : formatMs(deadline),

@@ -137,7 +137,8 @@ const probeMsgs = counterMetric<State>({
 type ActiveWorkers = Readonly<Record<string, readonly NodeId[]>>
 
 function updateActiveWorkers(state: ActiveWorkers, before: Node, after: Node): ActiveWorkers {
-  const [old, current] = [before.context, after.context]
+  const old = before.context
+  const current = after.context
   if (after.up === before.up && getLease(old) === getLease(current) && getWork(old) === getWork(current)) return state
   const worked = new Set(getWorkDone(before, after).map(([task]) => task))
   const getWorkers = (task: string): readonly NodeId[] => {

@@ -55,7 +55,8 @@ const createFileInvariant = (
   title,
   start: () => null,
   step(state, { type }, before, after) {
-    const [oldFiles, newFiles] = [before.context.disk.files, after.context.disk.files]
+    const oldFiles = before.context.disk.files
+    const newFiles = after.context.disk.files
     if (oldFiles === newFiles || type === 'crash') return { state }
     for (const [key, file] of Object.entries(newFiles)) {
       const old = oldFiles[key]

@@ -187,7 +187,8 @@ const messageFields = defineMessageCards<Message>({
 })
 
 function getMessageCost({ config }: Input, { formula, here }: Notation): MessageComplexity {
-  const [k, s] = [formula('k'), formula('s')]
+  const k = formula('k')
+  const s = formula('s')
   if (config.algorithm === 'edge-chasing') {
     const allInitiate = `If every blocked transaction is an initiator, a cycle costs up to ${formula('k²')} probes. ${here('You can name one initiator in the settings. ')}`
     return {

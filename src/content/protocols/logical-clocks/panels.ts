@@ -72,11 +72,13 @@ const values = {
   lamport: (step: Step) => unlessHidden(step, `L = ${step.after.disk.lamport}`),
   vector: (step: Step) => unlessHidden(step, `V = ${formatVector(step.after.disk.vector)}`),
   mergedLamport(step: Step) {
-    const [own, received] = [step.before.disk.lamport, step.event.message.lamport ?? 0]
+    const own = step.before.disk.lamport
+    const received = step.event.message.lamport ?? 0
     return unlessHidden(step, `max(${own}, ${received}) = ${Math.max(own, received)}`)
   },
   mergedVector(step: Step) {
-    const [own, received] = [step.before.disk.vector, step.event.message.vector ?? []]
+    const own = step.before.disk.vector
+    const received = step.event.message.vector ?? []
     const merged = own.map((entry, i) => Math.max(entry, received[i] ?? 0))
     return unlessHidden(step, `max(${formatVector(own)}, ${formatVector(received)}) = ${formatVector(merged)}`)
   },

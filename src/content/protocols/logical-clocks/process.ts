@@ -318,7 +318,8 @@ class Process extends ProtocolNode<typeof spec> {
 
   /** Shows how a receive got its timestamp: `max(0, 2) + 1 = 3`. */
   private formatCalculation(received: Msg, ticks: boolean) {
-    const [before, after] = [this.before.disk, this.disk]
+    const before = this.before.disk
+    const after = this.disk
     const format = (own: string, other: string, step: string, result: string) =>
       `${this.rule('merge-on-receive') ? `max(${own}, ${other})` : own}${ticks ? ` + ${step}` : ''} = ${result}`
     const parts: string[] = []

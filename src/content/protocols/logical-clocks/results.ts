@@ -167,7 +167,8 @@ function findDelayedRecovery(context: Context): Result | undefined {
   if (!note) return undefined
 
   const { at, values } = note
-  const [receiver, sender] = [names(note.node), names(String(values['from']))]
+  const receiver = names(note.node)
+  const sender = names(String(values['from']))
   if (note.note === 'hasNoOrphan')
     return {
       kind: 'tolerated',

@@ -191,8 +191,11 @@ function getMessageFields(message: Message): readonly MessageCardField[] {
 }
 
 function getMessageCost({ config }: Input, { formula }: Notation): MessageComplexity {
-  const [m, r] = [getInputSplits(config).length, config.reduceTasks]
-  const [tasks, shuffle, commits] = [formula('M + R', m + r), formula('≤ M × R', m * r), formula('R', r)]
+  const m = getInputSplits(config).length
+  const r = config.reduceTasks
+  const tasks = formula('M + R', m + r)
+  const shuffle = formula('≤ M × R', m * r)
+  const commits = formula('R', r)
   return {
     per: 'per job',
     byType: { assign: tasks, done: tasks, fetch: shuffle, partition: shuffle, commit: commits, committed: commits },

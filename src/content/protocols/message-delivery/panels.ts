@@ -180,7 +180,8 @@ function getStreamTable({ servers, selected, config }: Input, clients: readonly 
 
 function getTables(input: Input): readonly StateTable[] {
   const clients = input.nodes.flatMap(({ client, state }) => (client ? [state as Client] : []))
-  const [requests, stream] = [getRequestTable(input, clients), getStreamTable(input, clients)]
+  const requests = getRequestTable(input, clients)
+  const stream = getStreamTable(input, clients)
   if (requests.columns.length > 0) return stream ? [requests, stream] : [requests]
   const rows = input.servers.map(({ id }) => ({ label: id, cells: ['nothing yet'] }))
   return [stream ?? { title: 'Servers', columns: [{ label: 'received' }], rows }]

@@ -160,7 +160,8 @@ const createCounter = <State>(
 
 /** Returns how many deliveries or charges a server added in a step. Negative if a crash undid some. */
 function countNewEffects(kind: EffectKind, before: ServerState, after: ServerState): number {
-  const [old, current] = [before.disk.effects, after.disk.effects]
+  const old = before.disk.effects
+  const current = after.disk.effects
   return effectsSince(current, old.length, kind).length - effectsSince(old, current.length, kind).length
 }
 
@@ -176,7 +177,8 @@ type Totals = Readonly<Record<string, number>>
 
 /** Updates the total charged per operation after a step. Subtracts charges that a crash rolled back. */
 function addCharges(totals: Totals, before: Server, after: Server, weigh: (amount: number) => number): Totals {
-  const [old, current] = [before.context.disk.effects, after.context.disk.effects]
+  const old = before.context.disk.effects
+  const current = after.context.disk.effects
   if (old === current) return totals
   const next = { ...totals }
   const add = (sign: number, changed: readonly Effect[]) => {
@@ -225,7 +227,8 @@ const messages = createCounter<ServerState | ClientState>('messages', 'Messages'
 
 /** The number of missing messages that a receiver detected when a later one arrived. */
 const gapsSeen = createCounter<ServerState>('gapsSeen', 'Missing messages detected', 'messages', (before, after) => {
-  const [old, current] = [before.disk.streams, after.disk.streams]
+  const old = before.disk.streams
+  const current = after.disk.streams
   if (old === current) return 0
   return Object.entries(current).reduce((sum, [from, { missing }]) => {
     const known = old[from]?.missing ?? []

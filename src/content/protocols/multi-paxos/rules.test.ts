@@ -113,7 +113,8 @@ describe('two-phase commit over groups', () => {
         workload: [workloadTransferOp(30, 'all')],
       }),
     )
-    const [accepts, others] = [(2 * groups - 1) * (replicas - 1), groups - 1]
+    const accepts = (2 * groups - 1) * (replicas - 1)
+    const others = groups - 1
     const betweenGroups = { txnPrepare: others, vote: others, decision: others, ack: others }
     expect(countMessages(run, 30)).toEqual({ accept: accepts, accepted: accepts, ...betweenGroups })
     // The request and the response, Prepare and Vote, and two rounds of replication.

@@ -28,7 +28,8 @@ function findDiscarded(id: NodeId, stored: readonly CardCell[], input: FigureInp
     text: String(conflict.values[text]),
     detail: String(conflict.values[detail]),
   })
-  const [incoming, held] = [toCell('what', 'stamp'), toCell('held', 'heldStamp')]
+  const incoming = toCell('what', 'stamp')
+  const held = toCell('held', 'heldStamp')
   const [winner, loser] = WINS.includes(conflict.note) ? [incoming, held] : [held, incoming]
   const isCurrent = stored.some(({ text, detail }) => text === winner.text && detail === winner.detail)
   return isCurrent ? [{ ...loser, style: 'out' }] : []
@@ -50,7 +51,8 @@ function getComparisonCard({ servers, nameOf }: FigureInput): Card {
   const rows = Object.keys({ ...left, ...right })
     .toSorted()
     .map((id) => {
-      const [m = 0, n = 0] = [left?.[id], right?.[id]]
+      const m = left?.[id] ?? 0
+      const n = right?.[id] ?? 0
       return { name: nameOf(id), m, n, sign: m < n ? '<' : m > n ? '>' : '=' }
     })
   const pair = `${formatAssignment(key, a)} and ${formatAssignment(key, b)}`

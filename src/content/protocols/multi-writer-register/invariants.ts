@@ -28,7 +28,8 @@ const serverInvariant = (
 })
 
 function changedKeys(before: Server, after: Server) {
-  const [old, current] = [before.context.disk.store, after.context.disk.store]
+  const old = before.context.disk.store
+  const current = after.context.disk.store
   if (old === current) return []
   return Object.keys({ ...old, ...current })
     .map((key) => ({ key, oldVersions: old[key] ?? [], newVersions: current[key] ?? [] }))

@@ -45,7 +45,8 @@ const createVersion = (value: string, ms: number, overrides: Partial<Version> = 
 })
 
 describe('last write wins', () => {
-  const [red, blue] = [createVersion('red', 1), createVersion('blue', 1)]
+  const red = createVersion('red', 1)
+  const blue = createVersion('blue', 1)
 
   test.each([
     ['keep', ['red', 'blue']],
@@ -89,7 +90,8 @@ describe('version vectors', () => {
     createVersion(value, 0, { stamp: { kind: 'vector', time: n, count: 0 }, by, seen })
 
   test('keeps concurrent writes as siblings until a descendant of both replaces them', () => {
-    const [tea, milk] = [written('tea', 'A', 1), written('milk', 'B', 1)]
+    const tea = written('tea', 'A', 1)
+    const milk = written('milk', 'B', 1)
     const both = mergeAll([tea, milk], settings)
     expect(both.map(formatVersionClock)).toEqual(['{A:1}', '{B:1}'])
     const merged = written(

@@ -150,7 +150,8 @@ const MAX_LISTED_VERSIONS = 4
 function getVersionCell({ disk, commitWaits }: State, key: string, index: number): StateTableCell | null {
   const version = disk.store[key]?.[index]
   if (!version) return null
-  const [text, clock] = [formatValue(version.value), formatVersionClock(version)]
+  const text = formatValue(version.value)
+  const clock = formatVersionClock(version)
   const isVector = version.stamp.kind === 'vector'
   return {
     text,

@@ -191,7 +191,8 @@ function wins(incoming: Version, stored: Version, { ties }: MergeConfig): boolea
     case 'take':
       return true
     case 'value': {
-      const [a, b] = [formatValue(incoming.value), formatValue(stored.value)]
+      const a = formatValue(incoming.value)
+      const b = formatValue(stored.value)
       return a > b || (a === b && winsAtRandom(incoming, stored))
     }
     case 'lot':

@@ -30,7 +30,8 @@ const getCorrectPhase = (node: NodeState) => (node.byzantine ? 'released' : getP
 
 /** Classifies one step of a node. A node can request and enter in the same step. A crash also ends a critical section. */
 export function classifyStep(before: NodeState, after: NodeState) {
-  const [from, to] = [getCorrectPhase(before), getCorrectPhase(after)]
+  const from = getCorrectPhase(before)
+  const to = getCorrectPhase(after)
   return {
     requests: from === 'released' && to !== 'released',
     enters: from !== 'held' && to === 'held',

@@ -346,7 +346,8 @@ function getMaekawaCost({ servers, config }: Input, { formula }: Notation): Mess
   const remoteVoters = servers.map(
     ({ id, context }) => getPermissionsNeeded(context as SeekerState).filter((voter) => voter !== id).length,
   )
-  const [min, max] = [Math.min(...remoteVoters), Math.max(...remoteVoters)]
+  const min = Math.min(...remoteVoters)
+  const max = Math.max(...remoteVoters)
   const times = (factor: number) => (min === max ? `${factor * max}` : `${factor * min} to ${factor * max}`)
   const each = formula('K − 1', times(1))
   const contention = config.deadlockHandling

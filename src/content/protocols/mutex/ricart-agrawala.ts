@@ -34,7 +34,8 @@ class RicartAgrawala extends PermissionSeeker {
   // Receiving a request
 
   isOwnRequestOlder(event: On<'request'>) {
-    const [own, { node, timestamp }] = [this.request?.timestamp ?? Infinity, toRequest(event)]
+    const own = this.request?.timestamp ?? Infinity
+    const { node, timestamp } = toRequest(event)
     if (this.check('isEarlier', own < timestamp, () => `T = ${own}, t = ${timestamp}`)) return true
     if (own !== timestamp || !this.rule('tie-break')) return false
     return this.check('tie-break', hasLowerId(this.self, node), () => `i = ${this.self}, j = ${node}`)

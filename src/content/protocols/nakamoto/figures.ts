@@ -102,7 +102,9 @@ function tree(input: FigureInput): Tree {
   const maxHeight = Math.max(...publicTips.map(({ height }) => height))
   const longest = getBranches(publicTips.filter(({ height }) => height === maxHeight))
   const branches = [...longest, ...getBranches(tips)]
-  const [first, main, live] = [getIds(longest[0] ?? []), getIds(longest.flat()), getIds(branches.flat())]
+  const first = getIds(longest[0] ?? [])
+  const main = getIds(longest.flat())
+  const live = getIds(branches.flat())
   const withheld = getIds(miners.flatMap(getWithheld))
   const parents = new Set([...blocks.values()].map(({ parent }) => parent))
 
@@ -119,7 +121,8 @@ function tree(input: FigureInput): Tree {
   }
   function toVertex(block: Block): TreeVertex {
     const { id, height, parent, miner } = block
-    const [notes, branchName] = [describePayments(block, input), getBranchName(block)]
+    const notes = describePayments(block, input)
+    const branchName = getBranchName(block)
     const minersHere = running.filter((_, i) => tips[i]?.id === id).map((one) => nameOf(one.id))
     const phrases = [
       height === 0 ? 'The genesis block' : `Block ${id}, found by ${nameOf(miner)} on top of block ${parent}`,

@@ -18,7 +18,8 @@ type ByMiner<T> = Readonly<Record<NodeId, T>>
 
 /** Returns how a step changed an honest miner's chain, or undefined if it did not. */
 function findChainChange(before: Miner, after: Miner) {
-  const [was, is] = [before.context.disk.chain, after.context.disk.chain]
+  const was = before.context.disk.chain
+  const is = after.context.disk.chain
   return was === is || after.byzantine ? undefined : diffBlockChains(was, is)
 }
 
@@ -31,7 +32,8 @@ const noCoinSpentTwice: Invariant<ByMiner<ValuesByCoin<string>>, State> = {
     const change = findChainChange(before, after)
     if (!change) return { state }
     const initial = state[node] ?? emptyChunkedList<string>()
-    let [spentIn, why] = [initial, '']
+    let spentIn = initial
+    let why = ''
     for (const { payments } of change.removed)
       for (const { coin } of payments) spentIn = setValueForCoin(spentIn, coin, null)
     for (const { id, payments } of change.added) {
@@ -267,7 +269,8 @@ const acceptanceTime: Metric<PaymentTimes, State> = {
   unit: 'ms',
   start: () => ({ open: [], count: 0, total: 0 }),
   step(state, { at }, before, { context }, _config, effects = []) {
-    const [was, is] = [before.context.disk, context.disk]
+    const was = before.context.disk
+    const is = context.disk
     if (is.accepted === was.accepted && is.pool.length <= was.pool.length) return state
     const paid = getNotesEmittedInStep({ effects }, 'pays').map(({ coin }) => ({ coin, at }))
     const coins = new Set<unknown>(getNotesEmittedInStep({ effects }, 'acceptsPayment').map(({ coin }) => coin))

@@ -155,7 +155,8 @@ function visuals({ context: { disk, commitIndex } }: NodeState<State>): readonly
   const latest = new Map<string, CollectionItem>()
   log.forEach(({ epoch, write }, i) => {
     if (!write) return
-    const [text, state] = [formatFlatValue(write.value), stateOf(i)]
+    const text = formatFlatValue(write.value)
+    const state = stateOf(i)
     const description = `${write.key} = ${text}, written by entry ${i + 1} (term ${epoch}); ${describeState(state)}.`
     latest.set(write.key, { at: write.key, text, state, description, op: write.id })
   })

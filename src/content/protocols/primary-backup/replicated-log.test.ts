@@ -57,7 +57,8 @@ const epochs = fc
 test('finds the common prefix of two logs in at most one round per epoch', () => {
   fc.assert(
     fc.property(epochs, epochs, (primaryEpochs, backupEpochs) => {
-      const [primary, backup] = [logOf(...primaryEpochs), logOf(...backupEpochs)]
+      const primary = logOf(...primaryEpochs)
+      const backup = logOf(...backupEpochs)
       let sent = primary.length
       let rounds = 0
       while (getEpochAt(backup, sent) !== getEpochAt(primary, sent) || sent > backup.length) {

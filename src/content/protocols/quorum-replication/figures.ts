@@ -76,7 +76,8 @@ function outlineOperation(record: OperationRecord, responses: Responses, input: 
 }
 
 function describeQuorums({ readQuorum, writeQuorum, withoutQuorum, rules }: Config, n: number): string {
-  const [w, r] = [Math.min(writeQuorum, n), Math.min(readQuorum, n)]
+  const w = Math.min(writeQuorum, n)
+  const r = Math.min(readQuorum, n)
   if (w + r <= n) return `${w} + ${r} ≤ ${n}, so a read can miss the last write.`
   if (withoutQuorum === 'answer') return `${w} + ${r} > ${n}, but a request can succeed without a quorum.`
   if (!rules['count-replicas-once']) return `${w} + ${r} > ${n}, but a replica can be counted twice.`

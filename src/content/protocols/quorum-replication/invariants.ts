@@ -26,7 +26,8 @@ const monotonicVersions: Invariant<null, State> = {
   title: 'Monotonic versions: a replica’s version never decreases',
   start: () => null,
   step(state, { type }, before, after) {
-    const [old, current] = [before.context.disk?.copies, after.context.disk?.copies]
+    const old = before.context.disk?.copies
+    const current = after.context.disk?.copies
     // A disk wipe is not a version regression.
     if (!old || old === current || type === 'wipe') return { state }
     for (const [key, { version, value }] of Object.entries(old)) {
@@ -59,7 +60,8 @@ const oneWritePerVersion: Invariant<WriteIndex, State> = {
   title: 'Unique versions: no two writes share a version',
   start: () => Array.from({ length: BUCKETS }, () => []),
   step(index, _event, before, after) {
-    const [old, current = {}] = [before.context.disk?.copies, after.context.disk?.copies]
+    const old = before.context.disk?.copies
+    const current = after.context.disk?.copies ?? {}
     if (old === current || after.byzantine) return { state: index }
     let next = index
     let violation: InvariantViolation | undefined
@@ -125,7 +127,8 @@ const quorumsOverlap: Invariant<OverlapState, State> = {
 }
 
 function trackNewReads(state: OverlapState, before: Node, after: Node): OverlapState {
-  const [old, current] = [before.context.tasks, after.context.tasks]
+  const old = before.context.tasks
+  const current = after.context.tasks
   if (old === current) return state
   const fresh = Object.values(current).filter(
     ({ id, op, phase }) => op === 'read' && phase !== 'delegated' && !(id in old),
@@ -224,7 +227,8 @@ const readLatencyMs = clientMetric<Latencies>(
 
 function medianMs(latencies: readonly Micros[]): number | null {
   const sorted = latencies.toSorted((a, b) => a - b)
-  const [lower, upper] = [sorted[Math.ceil(latencies.length / 2) - 1], sorted[Math.floor(latencies.length / 2)]]
+  const lower = sorted[Math.ceil(latencies.length / 2) - 1]
+  const upper = sorted[Math.floor(latencies.length / 2)]
   return lower === undefined || upper === undefined ? null : microsToMs((lower + upper) / 2)
 }
 
@@ -263,7 +267,8 @@ export const staleReadCountMetric = clientMetric<Freshness>(
 )
 
 function isStaleRead({ key, version }: CompletedOp, { acknowledged, replaced }: AckedState): boolean {
-  const [floor, superseded] = [acknowledged[key], replaced[key]]
+  const floor = acknowledged[key]
+  const superseded = replaced[key]
   if (floor !== undefined && isNewer(floor, version ?? undefined)) return true
   return superseded !== undefined && version !== null && !isNewer(version, superseded)
 }

@@ -53,7 +53,8 @@ cas(x, a, b) writes b only if it read a        @ ${where} line:isExpected`
   return { core, extensions }
 }
 
-const [onClient, onServer] = [createCoordinatorText('client'), createCoordinatorText('server')]
+const onClient = createCoordinatorText('client')
+const onServer = createCoordinatorText('server')
 
 /** Follows Gifford 1979 and Dynamo. With majorities and write-back, it is the ABD algorithm. */
 const text = `

@@ -48,7 +48,8 @@ class Server extends Caller {
   }
 
   isQueueFull(): boolean {
-    const [{ length }, { queueMax }] = [getQueuedRequests(this), this.config]
+    const { length } = getQueuedRequests(this)
+    const { queueMax } = this.config
     return this.check('isFull', length >= queueMax, () => `${length} waiting, the limit is ${queueMax}`)
   }
 

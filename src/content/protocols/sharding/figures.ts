@@ -64,7 +64,8 @@ function listKeys(input: FigureInput, map: ShardMap, previous: ShardMap): readon
   const sent = world.inFlight.map(({ message }) => message as Message).filter((message) => message.type === 'move')
   const names = new Set([...stored, ...sent.map(({ rows }) => rows)].flatMap((rows) => Object.keys(rows)))
   return [...names].toSorted().map((name) => {
-    const [owner = '', previousOwner = ''] = [getShardForKey(map, name), getShardForKey(previous, name)]
+    const owner = getShardForKey(map, name) ?? ''
+    const previousOwner = getShardForKey(previous, name) ?? ''
     const hasArrived = disks.get(owner)?.rows[name] !== undefined
     // A key that was first written after the change has never been anywhere else.
     const isNew = hasArrived && !sentKeys.has(name) && disks.get(previousOwner)?.rows[name] === undefined
@@ -99,7 +100,8 @@ function buildArcs(before: ShardMap, map: ShardMap, size: number): readonly Ring
   for (const [i, range] of [...ranges, ...ranges.slice(0, 1)].entries()) {
     const { until, from: previousOwner = '', to: owner = '' } = range
     const last = arcs.at(-1)
-    const [from, to] = [last?.to ?? 0, i === ranges.length ? 1 : Math.min(1, (until + 1) / size)]
+    const from = last?.to ?? 0
+    const to = i === ranges.length ? 1 : Math.min(1, (until + 1) / size)
     if (last?.owner === owner && last.previousOwner === previousOwner) arcs[arcs.length - 1] = { ...last, to }
     else if (from < to) arcs.push({ from, to, owner, previousOwner })
   }

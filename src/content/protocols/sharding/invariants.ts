@@ -30,7 +30,8 @@ const keyLocationInvariant = (
     return locations
   },
   step(state, { type, node }, before, after) {
-    const [oldDisk, newDisk] = [before.context.disk, after.context.disk]
+    const oldDisk = before.context.disk
+    const newDisk = after.context.disk
     if (type !== 'byzantine' && oldDisk.rows === newDisk.rows && oldDisk.outgoing === newDisk.outgoing) return { state }
     const newKeys = new Set(getKeys(newDisk, !!after.byzantine))
     const oldKeys = getKeys(oldDisk, !!before.byzantine)

@@ -247,7 +247,8 @@ class Shard extends Server {
     this.disk = { ...disk, map, previous, rows, outgoing: this.rule('keep-until-moved') ? outgoing : {}, awaited }
     if (awaited.length > 0) this.line('awaited', () => awaited.join(', '))
 
-    const [had, kept] = [countRows(disk.rows), countRows(rows)]
+    const had = countRows(disk.rows)
+    const kept = countRows(rows)
     if (had === 0) this.note('awaitsPart', { epoch: map.epoch })
     else this.note('adopts', { epoch: map.epoch, had, leaving: had - kept, kept })
     this.sendRows(outgoing)

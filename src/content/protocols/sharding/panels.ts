@@ -63,7 +63,8 @@ const values = {
   owner({ before, event }: Step<'request'>) {
     const { map } = before.disk
     const { key = '' } = event.message
-    const [point, owner] = [getKeySpacePosition(map, key), getShardForKey(map, key)]
+    const point = getKeySpacePosition(map, key)
+    const owner = getShardForKey(map, key)
     if (owner === undefined) return 'the map has no shards'
     const { until = 0 } = getRangeAt(map, point) ?? {}
     // The map keeps its scheme until it is rebuilt, even if the setting has changed.

@@ -8,7 +8,8 @@ const keys = (count: number): string[] => names(count, 'k')
 
 const getMoves = (before: ShardMap, after: ShardMap, allKeys: readonly string[]) =>
   allKeys.flatMap((key) => {
-    const [from, to] = [getShardForKey(before, key), getShardForKey(after, key)]
+    const from = getShardForKey(before, key)
+    const to = getShardForKey(after, key)
     return from === to ? [] : [{ from, to }]
   })
 
@@ -77,7 +78,8 @@ describe('consistent hashing (Karger et al. 1997): smoothness and balance', () =
       const average = mean(fractions)
       return Math.sqrt(mean(fractions.map((fraction) => (fraction - average) * (fraction - average))))
     }
-    const [few, many] = [deviation(10), deviation(100)]
+    const few = deviation(10)
+    const many = deviation(100)
     expect(few / many).toBeGreaterThan(2.2)
     expect(few / many).toBeLessThan(4.5)
   })

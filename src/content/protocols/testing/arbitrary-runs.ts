@@ -145,7 +145,8 @@ export function createArbitraryScenario(protocol: Protocol, examples: readonly S
   for (let i = rng.integer('edits', 1, 4); i > 0; i--) {
     const editRng = rng.scope(i)
     const atMs = editRng.integer('at', 0, Math.floor(base.endMs * editRng.pick('part', [0.03, 0.2, 0.6])))
-    const [node, other] = [editRng.pick('node', servers), editRng.pick('other', servers)]
+    const node = editRng.pick('node', servers)
+    const other = editRng.pick('other', servers)
     const input = { scenario, protocol, servers, clients, node, other, atMs, rng: editRng }
     Object.assign(scenario, editRng.pick('edit', edits)(input))
   }

@@ -67,7 +67,8 @@ function buildRequest(
   { op, semantics, takes, removes }: ProtocolOperationSpec,
   { key: drawn, value, earlierValue, hasListKey }: RequestArgs,
 ): Pick<WorkloadOpSpec, 'op' | 'key' | 'value' | 'txn'> {
-  const [first = '', list = ''] = [KEYS[0], KEYS.at(-1)]
+  const first = KEYS[0] ?? ''
+  const list = KEYS.at(-1) ?? ''
   const isListKey = drawn === list
   const key =
     !hasListKey || semantics === 'read' || isListKey === (semantics === 'append') ? drawn : isListKey ? first : list

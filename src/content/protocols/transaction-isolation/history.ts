@@ -74,7 +74,9 @@ export const abortOpenTxns = (history: History): History =>
     .reduce((state, { txn }) => addStep(state, { txn, kind: 'abort', text: 'abort: crash' }, 'aborted'), history)
 
 function beginTxn(history: History, { node, values }: Note): History {
-  const [txn, client, level] = [`T${values['txn']}`, String(values['client']), values['level'] as IsolationLevel]
+  const txn = `T${values['txn']}`
+  const client = String(values['client'])
+  const level = values['level'] as IsolationLevel
   const previous = history.txns.findLast((one) => one.client === client)
   const isWiped =
     node === history.database && history.txns.some((one) => Number(one.txn.slice(1)) >= Number(values['txn']))
@@ -106,7 +108,8 @@ function applyNote(history: History, event: Note): History {
   const own = history.txns.find((one) => one.txn === `T${values['txn']}`)
   if (!own) return history
   const { txn, statement } = own
-  const [key, rows] = [String(values['key'] ?? ''), String(values['rows'])]
+  const key = String(values['key'] ?? '')
+  const rows = String(values['rows'])
   const attemptedKey = statement?.do === 'write' && key !== '' ? key : undefined
   switch (note) {
     case 'looks':

@@ -62,7 +62,8 @@ const outcomeMetric = (id: 'commits' | 'aborts'): Metric<number, State> =>
     id,
     unit: 'transactions',
     step(count, _event, before, after) {
-      const [known, finished] = [before.context.finished, after.context.finished]
+      const known = before.context.finished
+      const finished = after.context.finished
       if (known === finished) return count
       return count + finished.filter((txn) => !known.includes(txn) && txn.committed === (id === 'commits')).length
     },

@@ -240,7 +240,8 @@ const checkAtDawn = (explainViolation: (night: Night) => string | false): Omit<I
     if (type === 'byzantine') return { state: { ...previous, traitor: node } }
     const night = trackNight(previous.night, ...step)
     if (previous.traitor || !isDecidedBy(previous.night, night)) return { state: { ...previous, night } }
-    const [state, why] = [{ night, hasDecided: true }, explainViolation(night)]
+    const state = { night, hasDecided: true }
+    const why = explainViolation(night)
     return why ? { state, violation: { why, nodes: [...night.attackers, ...night.nonAttackers] } } : { state }
   },
   // A violation is over when the next night begins.

@@ -29,7 +29,8 @@ function isBlocked({ disk: { prepared } }: State, running: readonly State[], { a
 }
 
 function describeDecisions(transfers: readonly TransferState[]): string {
-  const [commits, aborts] = [transfers.filter(isCommitted).length, transfers.filter(isAborted).length]
+  const commits = transfers.filter(isCommitted).length
+  const aborts = transfers.filter(isAborted).length
   if (commits + aborts === 0) return 'No bank commits or aborts'
   if (commits + aborts === 1)
     return `${transfers.length === 1 ? 'The' : 'One'} transaction ${commits ? 'commits' : 'aborts'}`

@@ -89,7 +89,8 @@ const atomicityInvariant = (
     const state = transfers === previous.transfers ? previous : { ...previous, transfers }
     for (const transfer of changed) {
       const { txn, lost, aborted } = transfer
-      const [committer, dissenter] = [getCommitter(transfer), lost[0] ?? aborted[0]]
+      const committer = getCommitter(transfer)
+      const dissenter = lost[0] ?? aborted[0]
       if (committer === undefined || dissenter === undefined) continue
       const why = `${committer} ${verb} T${txn}, but ${dissenter} ${lost.length > 0 ? 'lost its part of the transfer' : 'aborted it'}.`
       return { state, violation: { why, nodes: [committer, dissenter], entries: [`T${txn}`] } }

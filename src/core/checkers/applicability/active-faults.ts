@@ -105,7 +105,8 @@ export function getConnectedServerGroups(
   { down, paused, sides, lasting }: ActiveFaults,
   servers: readonly NodeId[],
 ): readonly (readonly NodeId[])[] {
-  const [stopped, named] = [[...down, ...paused], sides.flat()]
+  const stopped = [...down, ...paused]
+  const named = sides.flat()
   if (lasting.length > 0 || [...stopped, ...named].some(isRole)) return []
   const running = servers.filter((id) => !stopped.includes(id))
   if (sides.length === 0) return [running]

@@ -31,10 +31,8 @@ function getFinalGroups(interventions: readonly Untimed[]) {
 }
 
 const n1 = { node: 'n1' }
-const [forward, backward] = [
-  { from: 'n1', to: 'n2' },
-  { from: 'n2', to: 'n1' },
-]
+const forward = { from: 'n1', to: 'n2' }
+const backward = { from: 'n2', to: 'n1' }
 const nodeActions: readonly Untimed[] = [
   ...(['crash', 'restart', 'pause', 'resume', 'wipe'] as const).map((kind) => ({ do: kind, ...n1 })),
   { do: 'heal' },

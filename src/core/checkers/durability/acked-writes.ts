@@ -45,7 +45,8 @@ export function createAckedWritesChecker(
       }
       const opsWithStatus = (status: DurabilityStatus) =>
         [...durability].flatMap(([op, write]) => (getDurabilityStatus(write) === status ? [op] : []))
-      const [singleCopy, outOfReach] = [opsWithStatus('atRisk'), opsWithStatus('outOfReach')]
+      const singleCopy = opsWithStatus('atRisk')
+      const outOfReach = opsWithStatus('outOfReach')
       const replaced = [...durability.values()].filter(({ status, copies }) => status === 'overwritten' && copies === 0)
       const why = [
         `No acknowledged write is ${labels.lost} (${acked} checked${replaced.length > 0 ? `, ${replaced.length} replaced by later writes` : ''}).`,

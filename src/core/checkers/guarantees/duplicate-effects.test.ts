@@ -35,7 +35,9 @@ describe('no-duplicate-effects', () => {
     ) as RunStepReducer<object>
     const node = (...ops: readonly string[]) => fakeServerNodeState({ disk: ops.map((op) => fakeReplicaEntry(op)) })
     const event: HandledNodeEvent = { at: 0, mono: 0, wall: 0, step: 0, node: 'n1', type: 'store', traceId: 0 }
-    const [empty, one, two] = [node(), node('w1'), node('w1', 'w2')]
+    const empty = node()
+    const one = node('w1')
+    const two = node('w1', 'w2')
     const first = reducer.step(reducer.start([empty], { rules: {} }), event, empty, one, { rules: {} })
     reducer.step(first, event, one, two, { rules: {} })
     expect(reducer.step(first, event, one, node('w1', 'w2'), { rules: {} })).toBe(first)

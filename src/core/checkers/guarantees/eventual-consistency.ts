@@ -56,7 +56,8 @@ export const createBroadcastChecker = (requests: CheckedOpNames, stable: Livenes
   check(input) {
     for (const read of getOkOperations(input, requests.read)) {
       const added = getPossiblyVisible(read, input, requests.change)
-      const [addedValues, removedValues] = [valuesOf(added), valuesOf(getPossiblyVisible(read, input, requests.undo))]
+      const addedValues = valuesOf(added)
+      const removedValues = valuesOf(getPossiblyVisible(read, input, requests.undo))
       const garbage = getOpResultAsList(read).find((value) => !addedValues.has(valueToJsonKey(value)))
       if (garbage !== undefined)
         return blameResponse(

@@ -98,7 +98,8 @@ function describeLogDifference(
   const index = others.findIndex((log) => !isSameList(log, first))
   const other = others[index]
   if (!other) return undefined
-  const [nodeA, nodeB] = [servers[0], servers[index + 1]]
+  const nodeA = servers[0]
+  const nodeB = servers[index + 1]
   const lacking = first.find((op) => !other.includes(op))
   if (lacking !== undefined) return `${nodeB} is missing ${describeEntry(lacking, input)}, which ${nodeA} has`
   const extra = other.find((op) => !first.includes(op))

@@ -49,7 +49,8 @@ export function abbreviateValue(value: Value): string {
 
 /** Formats two values. If they look equal when shortened, shows the text around their first difference. */
 export function formatDifferingValues(a: Value, b: Value, shorten = abbreviateValue): readonly [string, string] {
-  const [textA, textB] = [fullText(a), fullText(b)]
+  const textA = fullText(a)
+  const textB = fullText(b)
   if (textA === textB || shorten(a) !== shorten(b)) return [shorten(a), shorten(b)]
   let index = 0
   while (textA[index] === textB[index]) index++

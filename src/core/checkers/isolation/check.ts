@@ -143,7 +143,8 @@ function findAnomaliesAllowingAborts(
   const unproven = found.filter((anomaly) => levelOf(anomaly) && findIndeterminate(anomaly))
   const dirty = new Set(unproven.filter((anomaly) => levelOf(anomaly) === 'read-committed').map(findIndeterminate))
   const qualified = found.flatMap((anomaly): readonly IsolationAnomaly[] => {
-    const [id, level] = [findIndeterminate(anomaly), levelOf(anomaly)]
+    const id = findIndeterminate(anomaly)
+    const level = levelOf(anomaly)
     // Write cycles without an indeterminate transaction are found again below.
     if (id === undefined) return level && unproven.length > 0 ? [] : [anomaly]
     const caveat = `${id} has an unknown outcome, but one of its writes was read. If ${id} was rolled back, that read is a dirty read.`

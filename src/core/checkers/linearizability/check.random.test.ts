@@ -62,7 +62,8 @@ const histories = (kinds: (i: number) => fc.Arbitrary<CallTemplate>): fc.Arbitra
     .map(([positions, templates, outcomes]) =>
       templates
         .map((template, i): HistoryCall => {
-          const [a = 0, b = 0] = [positions[2 * i], positions[2 * i + 1]]
+          const a = positions[2 * i] ?? 0
+          const b = positions[2 * i + 1] ?? 0
           const outcome = outcomes[i] ?? 'ok'
           const start = Math.min(a, b)
           const end = outcome === 'unknown' ? Infinity : Math.max(a, b)

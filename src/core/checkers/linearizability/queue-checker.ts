@@ -138,7 +138,8 @@ function linearize(
   )
   let sequence = 0
   for (const [epoch, members] of epochs) {
-    const [begin, end] = [positions[epoch - 1] ?? -Infinity, positions[epoch] ?? Infinity]
+    const begin = positions[epoch - 1] ?? -Infinity
+    const end = positions[epoch] ?? Infinity
     const within = ([from, to]: Interval): Interval => [Math.max(from, begin), Math.min(to, end)]
     const clipped = members.map((element) => ({
       ...element,
@@ -147,7 +148,8 @@ function linearize(
     }))
     const ordered = isOrdered ? sortFifo(clipped) : clipped
     if ('conflict' in ordered) return ordered
-    let [enqueueAt, dequeueAt] = [begin, begin]
+    let enqueueAt = begin
+    let dequeueAt = begin
     for (const element of ordered) {
       sequence++
       enqueueAt = Math.max(isOrdered ? enqueueAt : begin, element.enqueueSpan[0])
@@ -203,11 +205,13 @@ function sortFifo(elements: readonly Element[]): readonly Element[] | Violation 
   const byDequeue = elements.toSorted((a, b) => a.dequeueSpan[1] - b.dequeueSpan[1])
   const done = new Set<Element>()
   const ordered: Element[] = []
-  let [nextIn, nextOut] = [0, 0]
+  let nextIn = 0
+  let nextOut = 0
   while (ordered.length < elements.length) {
     while (done.has(byEnqueue[nextIn] as Element)) nextIn++
     while (done.has(byDequeue[nextOut] as Element)) nextOut++
-    const [firstIn, firstOut] = [byEnqueue[nextIn] as Element, byDequeue[nextOut] as Element]
+    const firstIn = byEnqueue[nextIn] as Element
+    const firstOut = byDequeue[nextOut] as Element
     const next =
       firstIn.dequeueSpan[0] <= firstOut.dequeueSpan[1]
         ? firstIn

@@ -83,8 +83,10 @@ function findFirstViolation(objects: readonly KeyHistory[], last: Evidence, limi
     const guess = Math.min(Math.max(low, (guesses[round % 3] as () => number)()), high - 1)
     const { end } = completed[guess] as HistoryCall
     const result = checkResponses(objects, (call) => call.end <= end, limit)
-    if (isViolation(result)) [high, evidence] = [guess, result]
-    else low = guess + 1
+    if (isViolation(result)) {
+      high = guess
+      evidence = result
+    } else low = guess + 1
   }
   const culprit = completed[high] as HistoryCall
   if (evidence !== 'no order') return { holds: false, culprit, ...describeEvidence(evidence, culprit) }

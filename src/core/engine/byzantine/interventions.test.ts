@@ -18,7 +18,8 @@ const send = (type: string, parts: Record<string, number | string>, recipients =
 
 function run(...script: readonly Intervention[]) {
   const result = runTestScenario(scriptedScenario({ script }), scriptedProtocol)
-  const [trace, world] = [result.trace, result.worldAt(1000)]
+  const trace = result.trace
+  const world = result.worldAt(1000)
   return {
     sent: trace.flatMap((event) => (event.kind === 'send' ? { to: event.messageId.to, ...event.message } : [])),
     notes: trace.flatMap((event) => (event.kind === 'note' ? event.note : [])),

@@ -31,7 +31,8 @@ function isStillLost(sim: SimulationState, { envelope: { from, to, key }, isLost
 export const listReplayableMessages = (sim: SimulationState): readonly ReplayableMessage[] =>
   listPastMessages(sim).map((past) => {
     const { from, to, message, key } = past.envelope
-    const [sender, receiver] = [sim.nodeAt(from).planned.id, sim.nodeAt(to).planned.id]
+    const sender = sim.nodeAt(from).planned.id
+    const receiver = sim.nodeAt(to).planned.id
     return { from: sender, to: receiver, message, sentAt: key.sentAt, isLost: isStillLost(sim, past) }
   })
 

@@ -22,7 +22,8 @@ export function whyMalformed({ optionalFields = [] }: Protocol, real: Message, a
     if (getKind(before) !== getKind(after)) return `“${name}” must be ${getKind(before)}`
     if (typeof before !== 'object') return undefined
     if (Array.isArray(before)) return compareLists(before, after as unknown[], path)
-    const [old, now] = [new Map(Object.entries(before as object)), new Map(Object.entries(after as object))]
+    const old = new Map(Object.entries(before as object))
+    const now = new Map(Object.entries(after as object))
     return [...new Set([...old.keys(), ...now.keys()])]
       .map((key) => compare(old.get(key), now.get(key), [...path, key]))
       .find(Boolean)

@@ -45,7 +45,8 @@ export class NetworkLinkTable {
     const row = (this.rows[from] ??= [])
     const cached = row[to]
     if (cached) return cached
-    const [a, b] = [nodes[from]?.planned, nodes[to]?.planned]
+    const a = nodes[from]?.planned
+    const b = nodes[to]?.planned
     if (!a || !b) throw new RangeError(`no link ${from} → ${to}`)
     const params = getPlanLinkParams(this.plan, a, b)
     const link: MutableLinkState = { from, to, params, fault: null, lastArrival: 0, wireFreeAt: 0, flows: null }

@@ -38,7 +38,8 @@ export function dispatchEvent(
   const hasChosenMachine = event.type === 'start' && (sim.plan.protocol.roles[before.role]?.machines.length ?? 0) > 1
   if (leaf !== before.leaf || hasChosenMachine) {
     const { traceCount: id, at, steps: step } = sim
-    const [from, to] = [before.leaf.path, leaf.path]
+    const from = before.leaf.path
+    const to = leaf.path
     sim.trace?.push(
       hasChosenMachine
         ? { id, at, step, cause, kind: 'state', node: before.id, from, to, machine: leaf.machine.id }
@@ -216,7 +217,8 @@ function discardAlteredMessage(
   const values = { from, proof, message: sim.plan.protocol.idLabels?.messages?.[type] ?? type }
   const effects = [{ type: 'note', params: { note: 'discardsAltered', values, significance: 'surprising' } }] as const
   const { steps: step, at } = sim
-  const [before, after] = [node.state, node.state]
+  const before = node.state
+  const after = node.state
   addToChecksum(sim, node, hashEventTypeName(type))
   sim.onDispatch?.({ step, at, before, after, event, effects, isOverridden: false, verification: 'failed' })
   executeEffects(sim, node, effects, cause)

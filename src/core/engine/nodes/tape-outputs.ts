@@ -7,7 +7,8 @@ import { createOpWithUniqueId, submitClientOp } from './requests.ts'
 /** Plays the next output of the tape: starts its request, or passes it to its node as the event `output`. */
 export function playTapeOutput(sim: SimulationState, tape: Tape): void {
   const output = tape.outputs[sim.tapeIndex++] as TapeOutput
-  const [node, { request }] = [sim.findNode(output.node), output]
+  const node = sim.findNode(output.node)
+  const { request } = output
   if (node && request) return submitClientOp(sim, node, { ...createOpWithUniqueId(sim, node, request), ...request }, -1)
   if (node?.state.up !== 'up') return
   const event = Object.assign(

@@ -84,7 +84,8 @@ export function chunkedListSharedLength<T>(a: ChunkedList<T>, b: ChunkedList<T>)
   while (chunk < a.full.length && a.full[chunk] === b.full[chunk]) chunk++
   const end = Math.min(a.length, b.length)
   for (let index = chunk * CHUNK_SIZE; index < end; chunk++) {
-    const [itemsA, itemsB] = [a.full[chunk] ?? a.tail, b.full[chunk] ?? b.tail]
+    const itemsA = a.full[chunk] ?? a.tail
+    const itemsB = b.full[chunk] ?? b.tail
     for (let i = 0; i < CHUNK_SIZE && index < end; i++, index++) if (itemsA[i] !== itemsB[i]) return index
   }
   return end

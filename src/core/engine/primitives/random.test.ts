@@ -114,7 +114,8 @@ describe('randomFromKey', () => {
   })
 
   test('distinguishes sender from receiver', () => {
-    const [a, b] = [hashId('n1'), hashId('n2')]
+    const a = hashId('n1')
+    const b = hashId('n2')
     expect(randomFromKey(1, randomStreamIds.delay, a, b, 0, 0, 0, 0)).not.toBe(
       randomFromKey(1, randomStreamIds.delay, b, a, 0, 0, 0, 0),
     )

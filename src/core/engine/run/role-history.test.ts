@@ -32,7 +32,8 @@ async function loadRoleChanges(id: string, atMs: number, script?: readonly Inter
 describe('E3: the leader S1 is partitioned and S2 is elected', () => {
   test('a new term starts with the higher epoch, while the old leader is still active', async () => {
     const changes = await loadRoleChanges('E3', 12_000, undefined, 'opening')
-    const [terms, intervals] = [getTermIntervals(changes), getLeadershipIntervals(changes)]
+    const terms = getTermIntervals(changes)
+    const intervals = getLeadershipIntervals(changes)
     expect(terms.map(({ name }) => name)).toEqual(['E1', 'E2'])
     expect(intervals.map(({ leaders }) => leaders)).toEqual([['n1'], ['n1', 'n2'], ['n2']])
     expect(terms[1]?.from).toBe(intervals[1]?.from)

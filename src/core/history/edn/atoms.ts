@@ -55,7 +55,8 @@ function parseInteger(digits: string): number | string {
 }
 
 function reduceRatio(numerator: bigint, denominator: bigint): number | string {
-  let [divisor, rest] = [denominator, (numerator < 0n ? -numerator : numerator) % denominator]
+  let divisor = denominator
+  let rest = (numerator < 0n ? -numerator : numerator) % denominator
   while (rest > 0n) [divisor, rest] = [rest, divisor % rest]
   return divisor === denominator
     ? parseInteger(String(numerator / denominator))

@@ -72,7 +72,8 @@ function splitOp(op: RawHistoryOp): readonly Part[] {
     const expected = 'one of send, poll, txn, assign, subscribe, crash'
     throw historyErrorAtOp(op, 'f', `found ${f ?? 'no function'} in a kafka history`, expected)
   }
-  const [steps, results] = [asListOrEmpty(input), asListOrEmpty(output)]
+  const steps = asListOrEmpty(input)
+  const results = asListOrEmpty(output)
   const isStep = (step: Value) =>
     getStepName(step) === 'poll' || (getStepName(step) === 'send' && asListOrEmpty(step).length === 3)
   if (steps.length === 0 || !steps.every(isStep))

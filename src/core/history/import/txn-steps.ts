@@ -86,7 +86,8 @@ export function assertSameTxnSteps(op: RawHistoryOp, invoked: Value, completed: 
     const kind = stepKinds.get(getEdnName(name)) ?? null
     return toCanonicalEdn([kind, key, kind === 'write' || kind === 'append' ? value : null])
   }
-  const [invokedSteps, completedSteps] = [asListOrEmpty(invoked), asListOrEmpty(completed)]
+  const invokedSteps = asListOrEmpty(invoked)
+  const completedSteps = asListOrEmpty(completed)
   const longer = invokedSteps.length > completedSteps.length ? invokedSteps : completedSteps
   const index = longer.findIndex((_, i) => request(invokedSteps[i]) !== request(completedSteps[i]))
   if (index < 0) return

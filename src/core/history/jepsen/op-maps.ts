@@ -98,7 +98,9 @@ function parseEvent(
   const time = parseTime(fields.get('time'))
   const field = (part: keyof typeof opFieldAliases) =>
     opFieldAliases[part].map((name) => fields.get(name)).find(Boolean)
-  const [from, to = field('value'), keyForm] = [field('from'), field('to'), field('key')]
+  const from = field('from')
+  const to = field('to') ?? field('value')
+  const keyForm = field('key')
   const valueForm: EdnForm | undefined =
     f === 'cas' && from && to ? { at, kind: 'list', items: [from, to] } : field('value')
   const { key, value } = parseJepsenValue(valueForm, { source, process, type })

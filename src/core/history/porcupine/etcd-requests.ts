@@ -48,7 +48,8 @@ interface Change {
 }
 
 function parseChange(step: JsonWithLowercaseKeys): Change | undefined {
-  const [put, deleted] = [lowercaseJsonKeys(step['put']), lowercaseJsonKeys(step['delete'])]
+  const put = lowercaseJsonKeys(step['put'])
+  const deleted = lowercaseJsonKeys(step['delete'])
   if (step['type'] === 'delete-operation') return { key: parseString(deleted['key']), value: null, lease: 0 }
   if (step['type'] !== 'put-operation') return undefined
   return { key: parseString(put['key']), value: parseValue(put['value']), lease: parseNumber(put['leaseid']) }
@@ -162,7 +163,8 @@ class Store {
   ): readonly Step[] {
     const rows = new Map(parseList(result['kvs']).map((row) => [parseString(row['key']), row]))
     for (const [key, row] of rows) this.#assertWriteKnown(operation, key, row)
-    const [from, to] = [parseString(start), parseString(end)]
+    const from = parseString(start)
+    const to = parseString(end)
     const last = parseNumber(limit) > 0 && rows.size >= parseNumber(limit) ? [...rows.keys()].at(-1) : undefined
     const isInRange = (key: string): boolean =>
       to === '' ? key === from : key >= from && (key < to || to === '\\0') && (last === undefined || key <= last)

@@ -153,7 +153,8 @@ describe('etcd robustness reports', () => {
   })
 
   test('checks a multi-key range as an atomic read', () => {
-    const [a, b] = [put('a', '1'), put('b', '1')]
+    const a = put('a', '1')
+    const b = put('b', '1')
     const runWithRange = (...rows: Parameters<typeof rangeResponse>[1][]) =>
       run([a, txnResponse(2)], [b, txnResponse(3)], [get('a', 'c'), rangeResponse(3, ...rows)])
     expect(readTestHistory(runWithRange(['a', '1', 2], ['b', '1', 3])).model).toBe('multi-register')

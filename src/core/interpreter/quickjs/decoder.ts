@@ -18,7 +18,8 @@ import {
  */
 
 /** Flags in the first byte of an encoded built-in property name. The other six bits start its index. */
-const [IS_BUILTIN, HAS_MORE] = [128, 64]
+const IS_BUILTIN = 128
+const HAS_MORE = 64
 const CHUNK_SIZE = 1024
 /** The number of slots for reusing decoded strings. Must be a power of 2. */
 const STRING_CACHE_SIZE = 1024

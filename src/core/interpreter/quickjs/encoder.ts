@@ -1,8 +1,15 @@
 /** Encodes data for the pinned QuickJS version's `JS_ReadObject`, which is twice as fast as `JSON.parse`. */
 
 /** Value tags from `BCTagEnum` in quickjs.c. */
-export const [TAG_NULL, TAG_UNDEFINED, TAG_FALSE, TAG_TRUE, TAG_INTEGER, TAG_FLOAT, TAG_STRING, TAG_OBJECT, TAG_ARRAY] =
-  [1, 2, 3, 4, 5, 6, 7, 8, 9]
+export const TAG_NULL = 1
+export const TAG_UNDEFINED = 2
+export const TAG_FALSE = 3
+export const TAG_TRUE = 4
+export const TAG_INTEGER = 5
+export const TAG_FLOAT = 6
+export const TAG_STRING = 7
+export const TAG_OBJECT = 8
+export const TAG_ARRAY = 9
 /** The format version, followed by a checksum that QuickJS does not verify. */
 export const BYTECODE_HEADER = [29, 255, 255, 255, 255]
 /** The tag of a property name that is stored as a string in the atom table. */
@@ -74,7 +81,8 @@ function writeValue(bytes: number[], value: unknown, atoms: AtomTable): void {
 
 export function encodeForQuickJs(value: unknown): Uint8Array {
   const atoms: AtomTable = { codes: new Map(), strings: [] }
-  const [head, body]: [number[], number[]] = [[...BYTECODE_HEADER], []]
+  const head: number[] = [...BYTECODE_HEADER]
+  const body: number[] = []
   writeValue(body, value, atoms)
   writeLeb128(head, atoms.strings.length)
   for (const name of atoms.strings) {

@@ -9,10 +9,28 @@
 /** The `i32` globals added to the module. `sealed` is 1 once memory may not grow, and 2 after an attempt to grow. */
 const addedGlobals = ['fuel', 'sealed', 'spare'] as const
 
-const [GLOBALS, EXPORTS, CODE] = [6, 7, 10]
-const [UNREACHABLE, LOOP, IF, END, BR_TABLE, GET, SET, GROW, CONST] = [0, 3, 4, 11, 14, 35, 36, 64, 65]
-const [LESS, MINUS, SHIFT, F32, F64, PREFIX, I32, NO_RESULT] = [72, 107, 118, 67, 68, 252, 127, 64]
-const [COPY, FILL] = [10, 11]
+const GLOBALS = 6
+const EXPORTS = 7
+const CODE = 10
+const UNREACHABLE = 0
+const LOOP = 3
+const IF = 4
+const END = 11
+const BR_TABLE = 14
+const GET = 35
+const SET = 36
+const GROW = 64
+const CONST = 65
+const LESS = 72
+const MINUS = 107
+const SHIFT = 118
+const F32 = 67
+const F64 = 68
+const PREFIX = 252
+const I32 = 127
+const NO_RESULT = 64
+const COPY = 10
+const FILL = 11
 
 class Reader {
   readonly bytes: Uint8Array

@@ -181,7 +181,8 @@ export class QuickJsVm {
   #newValue(bytes: Uint8Array): VmValueHandle {
     const exports = this.#exports
     // A handle is the address of an 8-byte `JSValue`.
-    const [value, at] = [exports.malloc(8), exports.malloc(bytes.length)]
+    const value = exports.malloc(8)
+    const at = exports.malloc(bytes.length)
     this.#bytes.set(bytes, at)
     this.#view.setBigInt64(value, exports.JS_ReadObject(this.#context, at, bytes.length, 0), true)
     exports.free(at)

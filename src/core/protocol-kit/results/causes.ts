@@ -141,7 +141,8 @@ export function describeTimeoutCause(
 ): string | undefined {
   const { nodes, links } = run.worldAt(at)
   const getNode = (id: NodeId) => nodes.find(({ state }) => state.id === id)
-  const [name, watcherName] = [names(peer), names(watcher)]
+  const name = names(peer)
+  const watcherName = names(watcher)
 
   const up = getNode(peer)?.state.up
   if (up !== 'up') return `${name} ${up === 'paused' ? 'is paused' : 'crashed'}`

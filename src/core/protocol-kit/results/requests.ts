@@ -57,7 +57,8 @@ export function explainToleratedMessage(
     if (!servers.includes(action.from) || !servers.includes(action.to))
       return { text: `${fact}, because none of this request’s messages uses the faulty link` }
 
-    const [from, to] = [names(action.from), names(action.to)]
+    const from = names(action.from)
+    const to = names(action.to)
     const silence = isTwoWay ? `${from} and ${to} send each other no messages` : `${from} sends no messages to ${to}`
     return { text: `${fact} without this link, because ${silence}` }
   }

@@ -35,7 +35,8 @@ export function getStderrRows(
   let heartbeats = 0
   // Both lists are read backward, so that the work does not grow with the length of the run.
   while (rows.length < MAX_STDERR_ROWS) {
-    const [line, event] = [logs[logIndex], trace[eventIndex]]
+    const line = logs[logIndex]
+    const event = trace[eventIndex]
     if (line && line.at > (event?.at ?? -1)) {
       const text = truncate(line.text, MAX_LINE_CHARS)
       if (line.node === node) rows.push({ key: `line ${logIndex}`, at: line.at, kind: 'stderr', text })

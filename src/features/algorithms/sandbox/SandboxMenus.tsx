@@ -114,7 +114,8 @@ export function RelatedMenuItems() {
   const algorithm = useAlgorithm()
   const slug = algorithm?.slug ?? ''
   const source = useAlgorithmSandbox()?.source
-  const [chapter, topic] = [findChapter('experiment', slug), findTopic('experiment', slug)]
+  const chapter = findChapter('experiment', slug)
+  const topic = findTopic('experiment', slug)
   const isTimed = timedProtocolIds.includes(usePlayer().run().plan.protocol.id)
   if (!algorithm || !chapter || !topic) return null
   const cards = algorithm.scenarios.flatMap((id) => scenarioCards.get(id) ?? [])

@@ -73,7 +73,8 @@ function TaskList({ slug, sandbox, isCompact }: { slug: string; sandbox: Algorit
       {!isCompact && <h2>Try this</h2>}
       <ol>
         {sandbox.tasks.map((task, index) => {
-          const [answer, isCurrent] = [answers[index], index === current]
+          const answer = answers[index]
+          const isCurrent = index === current
           if (isCompact && !isCurrent) return null
           // A task that the user has chosen again shows what to do instead of its answer.
           const text = answer && (isCompact || !isCurrent) ? answer : task.text

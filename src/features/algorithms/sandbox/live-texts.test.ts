@@ -28,7 +28,8 @@ async function openIdleRaft() {
 
 test('an old caption shows its time, and a new one does not', async () => {
   const player = await openIdleRaft()
-  const [run, { moment }] = [player.run(), player.getState()]
+  const run = player.run()
+  const { moment } = player.getState()
   const { at } = getRecentNarratedEvents(run, moment, 1)[0]!
   expect(getStageCaption(run, moment).heading).toBe(`Earlier, at ${formatTime(at, run.plan)}`)
   expect(getStageCaption(run, run.timeline.momentAt(at)).heading).toBe('')

@@ -80,7 +80,8 @@ function ProgramEditorPane({
   const workspace = useWorkspace()
   const { challenge } = context
   const text = useStoredPrograms(({ programs }) => programs.get(context.key)?.text ?? context.initialText)
-  const [debounced, played] = [useDebouncedText(text), getProgramText(workspace)]
+  const debounced = useDebouncedText(text)
+  const played = getProgramText(workspace)
   const isStale = text !== played
   const [areTestsRequested, setAreTestsRequested] = useState(false)
   // The starter code is meant to fail. A link with faults, however, is opened for its result.
@@ -135,10 +136,12 @@ function ProgramEditorPane({
 function useRecordProgress(context: EditingContext, grading: GradingState): void {
   const workspace = useWorkspace()
   const { results, hasSearchFailure = false } = grading
-  const [hasPassed, hasFailed] = [hasProgramPassedSoFar(grading), results.some((run) => run && run.holds !== true)]
+  const hasPassed = hasProgramPassedSoFar(grading)
+  const hasFailed = results.some((run) => run && run.holds !== true)
   const record = useStableCallback(
     (current: Workspace, isSolution: boolean, isNoSolution: boolean, isRefuted: boolean) => {
-      const [stored, played] = [getStoredProgram(context.key), getProgramText(current)]
+      const stored = getStoredProgram(context.key)
+      const played = getProgramText(current)
       const isNew = isOwnChallengeAttempt(context) && stored?.refuted !== played
       if (isRefuted && isNew)
         updateStoredProgram(context, current, {

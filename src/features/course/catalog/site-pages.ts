@@ -127,7 +127,8 @@ export const getSitePages = (): readonly SitePage[] => [
     createPage('algorithm', getAlgorithmPath(item), item.name, item.summary, item.scenarios[0]),
   ),
   ...chapters.flatMap((item) => {
-    const [{ question }, picture] = [getEssaySummary(item), item.topics[0]?.watch?.[0]]
+    const { question } = getEssaySummary(item)
+    const picture = item.topics[0]?.watch?.[0]
     return [
       createPage('chapter', getChapterPath(item), item.title, question, picture),
       createPage('essay', getEssayPath(item), `${item.title}: overview`, question, picture),

@@ -6,7 +6,8 @@ const normalize = (name: string): string => `${name.replace(/^The /, '')} `
 
 /** Whether one name starts with the other, as with "Raft" and "Raft snapshots". */
 function namesTopic(name: string, topic: Topic): boolean {
-  const [a, b] = [normalize(name), normalize(topic.title)]
+  const a = normalize(name)
+  const b = normalize(topic.title)
   return a.startsWith(b) || b.startsWith(a)
 }
 

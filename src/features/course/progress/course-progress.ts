@@ -28,7 +28,8 @@ export function useCourseProgress(): CourseProgress {
 
 /** Returns the essay or scenario that was open last, for a browser that has stored no position yet. */
 function readLastOpenedPath(): string | undefined {
-  const [essay, scenario] = [webStorageItem('localStorage', 'faultline.last-essay').read(), readLastVisitedScenario()]
+  const essay = webStorageItem('localStorage', 'faultline.last-essay').read()
+  const scenario = readLastVisitedScenario()
   return essay === null ? scenario && getScenarioPath(scenario.id) : getEssayPath({ id: toChapterId(essay) })
 }
 

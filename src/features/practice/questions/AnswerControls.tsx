@@ -54,7 +54,8 @@ export function AnswerControl({
         <Prose text={field.label} />
       </legend>
       {field.options.map((option) => {
-        const [label, position] = [option.label, chosen.indexOf(option.value) + 1]
+        const label = option.label
+        const position = chosen.indexOf(option.value) + 1
         const isRight = right?.[field.id] === option.value
         const verdict = right && isChoice && (isRight || position > 0) ? (isRight ? 'right' : 'wrong') : undefined
         return (

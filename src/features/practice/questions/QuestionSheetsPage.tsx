@@ -168,7 +168,8 @@ export function QuestionSheetsPage({ title, description }: { title: string; desc
       questionsPerType: Number(isBank ? form.bankCount : form.sheetCount),
       students: isBank ? ['Moodle'] : students,
     }
-    const [perType, count] = [request.questionsPerType, countRequestedQuestions(request)]
+    const perType = request.questionsPerType
+    const count = countRequestedQuestions(request)
     const fail = (text: string) => setError({ isBank, text, form })
     if (recall.isLoading) return fail('The recall questions are still loading. Try again in a moment.')
     if (request.entries.length === 0) return fail('Select at least one question type.')

@@ -134,7 +134,8 @@ function CheckedActions({ question, nextLabel, onNext }: Omit<QuestionViewProps,
   const { entry, type, given, address } = question
   const { answer } = useAnswerState(address)
   const openRun = useOpenRun()
-  const [scenario, caseText] = [type.toScenario?.(given, answer), type.toCaseText?.(given)]
+  const scenario = type.toScenario?.(given, answer)
+  const caseText = type.toCaseText?.(given)
   return (
     <>
       {scenario && (

@@ -30,7 +30,8 @@ import './practice.css'
 /** A topic's Practice step. With a fragment, it shows the one recall question that the fragment names. */
 export function TopicPracticePage({ topic }: { topic: Topic }) {
   const fragment = usePageFragment()
-  const [recall, generated] = [useRecallTypes([topic]), useQuestionTypes(getTopicEntries(topic))]
+  const recall = useRecallTypes([topic])
+  const generated = useQuestionTypes(getTopicEntries(topic))
   if (fragment === '' && !recall.isLoading && !generated.isLoading)
     return <TopicSet key={topic.id} topic={topic} types={[...recall.types, ...generated.types]} />
   const page = { ...topic, path: getTopicPracticePath(topic) }
@@ -59,7 +60,9 @@ function TopicSet({ topic, types }: { topic: Topic; types: readonly LoadedQuesti
   const [firstUnanswered] = useState(() => questions.findIndex((question) => findScore(question) === undefined))
   const index = useOpenIndexes((indexes) => indexes[topic.id]) ?? firstUnanswered
   const open = (next: number) => useOpenIndexes.setState({ [topic.id]: next })
-  const [question, path, isLast] = [questions[index], getTopicPracticePath(topic), index === questions.length - 1]
+  const question = questions[index]
+  const path = getTopicPracticePath(topic)
+  const isLast = index === questions.length - 1
   const onCheck = () => {
     open(index)
     if (isLast) recordStepDone(path)

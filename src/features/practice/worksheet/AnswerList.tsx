@@ -104,7 +104,8 @@ export function WorksheetAnswerView({ statement, verdict, reason, run }: Workshe
 
 function AnswerTable({ title, table }: { title: string; table: readonly (readonly string[])[] }) {
   const [header = [], ...rows] = table
-  const [columnKeys, rowKeys] = [toUniqueKeys(header), toUniqueKeys(rows.map((row) => row.join()))]
+  const columnKeys = toUniqueKeys(header)
+  const rowKeys = toUniqueKeys(rows.map((row) => row.join()))
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex, jsx-a11y/prefer-tag-over-role -- it must scroll by keyboard
     <div className="worksheet-table" role="group" aria-label={title} tabIndex={0}>

@@ -96,7 +96,8 @@ function CaseTextField({ id }: { id: string }) {
 }
 
 function findEndOfChange(before: string, after: string): number {
-  let [start, end] = [0, 0]
+  let start = 0
+  let end = 0
   const length = Math.min(before.length, after.length)
   while (start < length && before[start] === after[start]) start++
   while (start + end < length && before.at(-1 - end) === after.at(-1 - end)) end++

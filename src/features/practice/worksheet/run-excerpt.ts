@@ -141,7 +141,8 @@ export function serializeExcerpt(run: RunDiagramEvents, excerpt: RunExcerptRange
     ])
     .toSorted((a, b) => a.id - b.id)
 
-  const [nameEvent, nameProcess] = [createNamer(), createNamer()]
+  const nameEvent = createNamer()
+  const nameProcess = createNamer()
   let unreceived = 0
   const ownNames = new Set(points.map(({ step }) => run.eventNames.get(step)))
   const letters = Array.from('abcdefghijklmnopqrstuvwxyz').filter((letter) => !ownNames.has(letter))

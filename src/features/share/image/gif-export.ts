@@ -32,7 +32,8 @@ async function recordVideo(
   const frameTimes = getFrameTimes(interval, plan.pace, FRAME_MS, MAX_GIF_DURATION_MS)
   const clock = new SteppedClock()
   const stage = await OffscreenStage.open({ run, hidesOutcome, movedNodes }, options, clock)
-  const [width, height] = [stage.width * SCALE, stage.height * SCALE]
+  const width = stage.width * SCALE
+  const height = stage.height * SCALE
   const context = new OffscreenCanvas(width, height).getContext('2d', { willReadFrequently: true })
   const { api: encoder, terminate } = reserveWorker('gif')
   try {

@@ -33,7 +33,8 @@ export function useAutosave(): void {
   // Dismiss the offer once the user plays, seeks, intervenes or edits the program.
   useEffect(() => {
     const { player, isRerun } = workspace
-    const [run, { at }] = [player.run(), player.getState()]
+    const run = player.run()
+    const { at } = player.getState()
     const dismiss = () => {
       const { notice, setNotice } = useUiStore.getState()
       if (notice && notice === offered.current) setNotice(null)

@@ -108,7 +108,8 @@ const LOG_SCALE_RATIO = 12
 
 /** Builds an axis that covers all values: linear and including 0, or logarithmic for a wide range. */
 export function buildYAxis(values: readonly number[]): BatchChartYAxis {
-  const [min, max] = [Math.min(...values), Math.max(...values)]
+  const min = Math.min(...values)
+  const max = Math.max(...values)
   if (min > 0 && max > LOG_SCALE_RATIO * min) return buildLogAxis(min, max)
   const from = Math.min(min, 0)
   const to = max > from ? Math.max(max, 0) : from + 1

@@ -28,7 +28,8 @@ function startBatch(seedCount: number, cores: number, crashes: (offset: number) 
 }
 
 test('runs every seed exactly once, even if workers crash', async () => {
-  const [seedCounts, coreCounts] = [fc.integer({ min: 1, max: 60 }), fc.integer({ min: 1, max: 8 })]
+  const seedCounts = fc.integer({ min: 1, max: 60 })
+  const coreCounts = fc.integer({ min: 1, max: 8 })
   await fc.assert(
     fc.asyncProperty(seedCounts, coreCounts, fc.array(fc.nat(60)), async (seeds, cores, offsets) => {
       const crashesOnce = new Set(offsets)

@@ -224,7 +224,8 @@ interface RunLineProps {
 /** The run's path. It is dashed after the playhead. */
 function RunLine({ places, step, isExplored, band }: RunLineProps) {
   const past = places.slice(0, step + 1)
-  const [current, last] = [past.at(-1), places.at(-1)]
+  const current = past.at(-1)
+  const last = places.at(-1)
   return (
     <g className="executions-run">
       <path className="executions-future" d={drawCurve(places.slice(Math.max(0, past.length - 1)))} />

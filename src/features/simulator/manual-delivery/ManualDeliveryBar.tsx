@@ -24,7 +24,8 @@ export function ManualDeliveryBar() {
   const player = usePlayer()
   const choices = useDeliveryChoices()
   const isDocked = useIsPanelBelowStage()
-  const [isExecution, isWide] = [useIsBuildingExecution(), useMediaQuery(WIDE_SCREEN_QUERY)]
+  const isExecution = useIsBuildingExecution()
+  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
   const isPresenting = useUiStore((ui) => ui.theme === 'projector')
   const isTab = !useIsQueueAboveTabs()
   const isEmbedded = useUiStore((ui) => ui.isEmbedded)

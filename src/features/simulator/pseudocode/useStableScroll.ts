@@ -53,11 +53,13 @@ export function useStableScroll(
 /** Scrolls as little as possible to show the current handlers. If they do not fit, the main one starts at the top. */
 function scrollToCurrentHandlers(box: HTMLElement): void {
   const handlers = [...box.querySelectorAll<HTMLElement>('[data-current]')]
-  const [first, last] = [handlers[0], handlers.at(-1)]
+  const first = handlers[0]
+  const last = handlers.at(-1)
   if (!first || !last) return
   const main = box.querySelector<HTMLElement>('[data-main]') ?? first
   const height = box.clientHeight - (Number.parseFloat(getComputedStyle(box).scrollPaddingBottom) || 0)
-  const [minTop, maxTop] = [last.offsetTop + last.offsetHeight - height, first.offsetTop]
+  const minTop = last.offsetTop + last.offsetHeight - height
+  const maxTop = first.offsetTop
   const margin = Math.min(MARGIN_PX, (maxTop - minTop) / 2)
   const top = minTop > maxTop ? main.offsetTop : Math.min(maxTop - margin, Math.max(box.scrollTop, minTop + margin))
   // Even if the listing is there already, this stops a scroll to the previous handlers.

@@ -65,7 +65,9 @@ function show(
   for (const at of new Set(times)) {
     timeline.advanceTo(at)
     const moment = timeline.momentAt(at)
-    const [world, { trace }, eventCount] = [timeline.worldAt(moment), timeline, timeline.traceCount(moment)]
+    const world = timeline.worldAt(moment)
+    const { trace } = timeline
+    const eventCount = timeline.traceCount(moment)
     const source = { definition, world, plan, spoilers, selected: undefined }
     const stage = { world, at, plan, trace, eventCount, risks: new Map(), layout, positions: layout.positions }
     if (plan.nodes.length <= 12) buildStageScene({ ...stage, motion: true })
@@ -89,7 +91,8 @@ function show(
 }
 
 test.each(protocolIds)('%s: extreme numbers and altered fields are refused, or simulated and shown', async (id) => {
-  const [protocol, panels] = [await loadProtocolById(id), await loadPanels(id)]
+  const protocol = await loadProtocolById(id)
+  const panels = await loadPanels(id)
   // A signed message would be discarded before its numbers are read.
   const forgeable = protocol.rules.flatMap((rule) => (rule.id === 'unforgeable-signatures' ? rule.id : []))
   const scenarios = builtIn
@@ -124,7 +127,8 @@ test.each([
   ['quorum', 'A13', 'field put.why = "?"'],
   ['sharding', 'K3', 'field map.previous.placement = "?"'],
 ])('regression in %s, %s: %s', async (id, scenarioId, name) => {
-  const [protocol, panels] = [await loadProtocolById(id), await loadPanels(id)]
+  const protocol = await loadProtocolById(id)
+  const panels = await loadPanels(id)
   const scenarios = builtIn.filter((scenario) => scenario.id === scenarioId).map((one) => omit(one, 'variants'))
   const cases = listExtremeCases(scenarios, protocol, true).filter((one) => one.name.startsWith(`${name} in`))
   expect(cases).not.toEqual([])

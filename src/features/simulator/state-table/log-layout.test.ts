@@ -15,7 +15,8 @@ const areas = [
 
 async function getLogs(run: Run, ms: number): Promise<StateTableModel> {
   const { plan, timeline } = run
-  const [definition, world] = [await loadStateTables(plan.protocol.id), timeline.worldAt(momentAtMs(run, ms))]
+  const definition = await loadStateTables(plan.protocol.id)
+  const world = timeline.worldAt(momentAtMs(run, ms))
   return buildStateTableModels({
     definition,
     world,

@@ -19,7 +19,8 @@ export function useRowFit(panel: RefObject<HTMLElement | null>, isEnabled: boole
         if (!table || table.getBoundingClientRect().bottom <= element.getBoundingClientRect().bottom) return
       }
     }
-    const [sizes, contents] = [new ResizeObserver(fit), new MutationObserver(() => requestAnimationFrame(fit))]
+    const sizes = new ResizeObserver(fit)
+    const contents = new MutationObserver(() => requestAnimationFrame(fit))
     sizes.observe(element)
     contents.observe(element, { childList: true, subtree: true })
     return () => {

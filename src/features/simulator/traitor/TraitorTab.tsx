@@ -20,7 +20,8 @@ export function TraitorTab() {
   const player = usePlayer()
   const { at } = usePlayerState()
   usePlayerSelector(() => player.world().step)
-  const [{ plan }, world] = [player.run(), player.world()]
+  const { plan } = player.run()
+  const world = player.world()
   const hidden = getNodesWithHiddenState(plan)
   // A traitor whose turn it is comes first.
   const traitors = getTraitorViewModels(plan.protocol, world, at)

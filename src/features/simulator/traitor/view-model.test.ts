@@ -51,7 +51,9 @@ describe.each(sandboxSlugs)('a server that lies at random in the sandbox %s', (s
     const definition = await loadStateTables(protocol.id)
     for (let i = 0; i < 4; i++) {
       player.tick(4000)
-      const [run, world, { moment }] = [player.run(), player.world(), player.getState()]
+      const run = player.run()
+      const world = player.world()
+      const { moment } = player.getState()
       buildStateTableModels({ definition, world, plan: run.plan, spoilers: new Set(), selected: undefined })
       expect(getStageCaption(run, moment).text).not.toMatch(/undefined|NaN|\[object/)
       for (const form of getTraitors(player).flatMap(({ forms }) => forms)) coerceFormValues(form, {})

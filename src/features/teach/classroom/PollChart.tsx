@@ -26,7 +26,8 @@ const toFractions = (counts: readonly number[]) => counts.map((count) => count /
 
 /** A bar chart of the votes per option. A line across each bar marks an earlier class's result. */
 export function PollChart({ options, counts, previous, ownAnswer }: VoteChartProps) {
-  const [fractions, past] = [toFractions(counts), toFractions(previous?.counts ?? [])]
+  const fractions = toFractions(counts)
+  const past = toFractions(previous?.counts ?? [])
   const max = Math.max(...fractions, ...past, Number.MIN_VALUE)
   const barLength = (fraction = 0) => `${(100 * fraction) / max}%`
   return (

@@ -125,8 +125,10 @@ export function connectToBroker(options: ConnectionOptions, listener: Connection
     },
     setSubscriptions: (next) => {
       if (!client?.connected) return
-      const [before, after] = [new Set(topics), new Set(next)]
-      const [added, removed] = [next.filter((name) => !before.has(name)), topics.filter((name) => !after.has(name))]
+      const before = new Set(topics)
+      const after = new Set(next)
+      const added = next.filter((name) => !before.has(name))
+      const removed = topics.filter((name) => !after.has(name))
       topics = next
       for (const batch of toBatches(added)) client.subscribe(batch, { qos: 1 }, ignore)
       for (const batch of toBatches(removed)) client.unsubscribe(batch, ignore)

@@ -39,7 +39,8 @@ export function listPausePoints({ timeline }: Run): readonly ListedPausePoint[] 
 
 /** Swaps the text and questions of two pause points, but not their times. */
 export function swapPausePointContents(stops: readonly PausePoint[], a: number, b: number): readonly PausePoint[] {
-  const [first, second] = [stops[a], stops[b]]
+  const first = stops[a]
+  const second = stops[b]
   if (!first || !second) return stops
   return stops.with(a, { ...second, when: first.when }).with(b, { ...first, when: second.when })
 }

@@ -3,7 +3,8 @@ import { openPresetScenario } from '../../../ui/state/workspace.ts'
 import { openNewPausePointForm, restorePausePointDrafts, setPausePointDraft, getPausePointDrafts } from './store.ts'
 
 test('restores a saved stop draft with all its text and skips invalid drafts', async () => {
-  const [{ player }, { player: reloaded }] = [await openPresetScenario('E1'), await openPresetScenario('E1')]
+  const { player } = await openPresetScenario('E1')
+  const { player: reloaded } = await openPresetScenario('E1')
   player.seek(1_000_000)
   openNewPausePointForm(player)
   const [draft] = getPausePointDrafts(player)

@@ -92,7 +92,9 @@ export async function generateClassSubmissions(
 
   const students = Array.from({ length: size }, (_, index): GeneratedStudent => {
     const kind = CASES[index % CASES.length] ?? 'right'
-    const [number, name, email] = [String(7000 + index), toName(index), `s${index}@example.org`]
+    const number = String(7000 + index)
+    const name = toName(index)
+    const email = `s${index}@example.org`
     const isRight = !['wrong', 'missing', 'hostile'].includes(kind)
     const author = kind === 'copied' ? index - 1 : index
     const link = createLink(author, toName(author), isRight)

@@ -37,7 +37,8 @@ function getHopPoints(geometry: ChordRingGeometry, from: number, to: number, isD
   const { radius, nodeWidth, nodeHeight, getTurn, getPoint } = geometry
   const inner = radius - (nodeWidth === nodeHeight ? nodeWidth : Math.hypot(nodeWidth, nodeHeight)) / 2 - 1
   const aside = (isDashed ? 6 : 3) / (2 * Math.PI * inner)
-  const [start, end] = [getPoint(getTurn(from) + aside, inner), getPoint(getTurn(to) - aside, inner)]
+  const start = getPoint(getTurn(from) + aside, inner)
+  const end = getPoint(getTurn(to) - aside, inner)
   const [center] = getPoint(0, 0)
   const getCoordinate = (t: number, a: number, b: number) =>
     (1 - t) ** 2 * a + 2 * t * (1 - t) * (center + ((a + b) / 2 - center) * (isDashed ? 0.45 : 0.65)) + t ** 2 * b
@@ -102,7 +103,8 @@ export function drawChordFigure(
   const columnWidth = 100 + 3 * estimateTextWidthPt(String(maxId))
   const isBeside = layout !== 'narrow' && extent + TABLE_GAP_PT + columnWidth <= PAGE_WIDTH_PT
   const left = isBeside ? extent + TABLE_GAP_PT : 4
-  let [right, bottom] = [left + columnWidth, isBeside ? 24 : extent]
+  let right = left + columnWidth
+  let bottom = isBeside ? 24 : extent
   const drawLine = (text: string, isBold = false) => {
     right = Math.max(right, left + estimateTextWidthPt(text))
     bottom += ROW_HEIGHT_PT

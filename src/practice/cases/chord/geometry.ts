@@ -21,10 +21,14 @@ function spreadOnRing(turns: readonly number[], gap: number): number[] {
 
 /** Maps `x` linearly between the neighbouring pairs of `xs` and `ys`, which ascend and repeat after their periods. */
 function interpolate(x: number, xs: readonly number[], xPeriod: number, ys: readonly number[], yPeriod: number) {
-  const [firstX = 0, firstY = 0] = [xs[0], ys[0]]
+  const firstX = xs[0] ?? 0
+  const firstY = ys[0] ?? 0
   const wrapped = x - Math.floor((x - firstX) / xPeriod) * xPeriod
   const i = Math.max(0, partitionPoint(xs, (other) => other <= wrapped) - 1)
-  const [x0 = 0, x1 = firstX + xPeriod, y0 = 0, y1 = firstY + yPeriod] = [xs[i], xs[i + 1], ys[i], ys[i + 1]]
+  const x0 = xs[i] ?? 0
+  const x1 = xs[i + 1] ?? firstX + xPeriod
+  const y0 = ys[i] ?? 0
+  const y1 = ys[i + 1] ?? firstY + yPeriod
   return y0 + ((wrapped - x0) / (x1 - x0)) * (y1 - y0)
 }
 
@@ -34,7 +38,8 @@ export function layOutChordRing({ bits, nodes, lookups }: ChordCase, layout: Fig
   const nodeHeight = NODE_HEIGHT_PT[layout]
   const nodeWidth = Math.max(nodeHeight, measureWidestLabelPt(nodes.map(String)) + 3)
   const keyWidth = measureWidestLabelPt(lookups.map(({ key }) => `K${key}`)) + 4
-  const [nodePitch, keyPitch] = [nodeWidth + NODE_GAP_PT, keyWidth + 2 * NODE_GAP_PT]
+  const nodePitch = nodeWidth + NODE_GAP_PT
+  const keyPitch = keyWidth + 2 * NODE_GAP_PT
   const radius = Math.max(RADIUS_PT[layout], (nodes.length * nodePitch) / 6, (lookups.length * keyPitch) / 6)
   const keyRadius = radius + (nodeWidth + keyWidth) / 2 + NODE_GAP_PT
   const half = Math.ceil(lookups.length > 0 ? keyRadius + keyWidth / 2 : radius + nodeWidth / 2 + 2) + 1

@@ -32,14 +32,14 @@ export function drawClockSyncExchange(
 ): Figure {
   const labels = getNtpTimestampNames(times).map((name, i) => `${name} = ${times[i]?.replace('-', '−')}`)
   const width = Math.max(MIN_WIDTH_PT, LINE_START_PT + 2 * measureWidestLabelPt(labels) + 30)
-  const [serverY, clientY, middle] = [top + 22, top + 68, (LINE_START_PT + width) / 2]
+  const serverY = top + 22
+  const clientY = top + 68
+  const middle = (LINE_START_PT + width) / 2
   const half = times.length === 4 ? 14 : 0
-  const [t1, t2, t3, t4] = [
-    [middle - 70, clientY],
-    [middle - half, serverY],
-    [middle + half, serverY],
-    [middle + 70, clientY],
-  ] as const
+  const t1 = [middle - 70, clientY] as const
+  const t2 = [middle - half, serverY] as const
+  const t3 = [middle + half, serverY] as const
+  const t4 = [middle + 70, clientY] as const
   const labelled = labels.map((label, i) => {
     const side = !hasClientTimes(times) ? 0 : 2 * i < times.length - 1 ? -1 : 1
     if ((i === 0 && hasClientTimes(times)) || i === times.length - 1) {
@@ -82,7 +82,8 @@ export function drawClockSyncCase(
   const { exchanges, minDelay, processing, readings, tolerance, toleranceFrom } = parsed
   const { duration, signed } = createTimeFormat(getTypedTimes(parsed))
   const parts: (readonly FigureShape[])[] = []
-  let [width, bottom] = [MIN_WIDTH_PT, 0]
+  let width = MIN_WIDTH_PT
+  let bottom = 0
   const getStyle = createTargetStyler(layout, view['selected'])
   const addLines = (lines: readonly string[], left: number, top: number, style: FigureLabelStyle = {}) => {
     width = Math.max(width, left + measureWidestLabelPt(lines))

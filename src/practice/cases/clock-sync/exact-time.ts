@@ -122,7 +122,8 @@ const countDecimals = (time: string): number => /\.(\d*)/.exec(time)?.[1]?.lengt
 
 /** Adds `steps` units of the last digit. */
 export function incrementLastDigit(time: string, steps: number): string {
-  const [decimals, unit] = [countDecimals(time), getTimeUnit(time)]
+  const decimals = countDecimals(time)
+  const unit = getTimeUnit(time)
   const number = time.slice(0, time.length - unit.length)
   const step = time.split(':').length === 2 ? 60n * ONE : getResolution(decimals)
   const stepped = formatTimeInSameNotation(number, toExactTime(number) + BigInt(steps) * step)

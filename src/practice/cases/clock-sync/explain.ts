@@ -25,7 +25,10 @@ export function explainClockSyncExchange(
   { duration, signed }: TimeFormat,
 ): WorksheetAnswer[] {
   const { t2, t3, delay, offset, error, bounds, setTo } = computeOffsetAndDelay(times, parsed)
-  const [first, second, server = '', last] = [times[0], times[1], times.at(-2), times.at(-1)]
+  const first = times[0]
+  const second = times[1]
+  const server = times.at(-2) ?? ''
+  const last = times.at(-1)
   const isNtp = times.length === 4
   const minimum = toExactTime(parsed.minDelay)
   const direction = offset === 0n ? 'agree with' : offset > 0n ? 'be behind' : 'be ahead of'

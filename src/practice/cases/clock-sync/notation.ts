@@ -36,7 +36,8 @@ function readDuration(settings: readonly NotationSetting[], keyword: string): st
 
 function readExchange({ line, items }: NotationSetting): string[] {
   const findNamed = (name: string) => items.find((item) => item.toLowerCase().startsWith(name))?.slice(name.length)
-  const [server, roundTrip] = [findNamed('ts='), findNamed('rtt=')]
+  const server = findNamed('ts=')
+  const roundTrip = findNamed('rtt=')
   const times = items.length === 2 && server && roundTrip ? [server, roundTrip] : items
   if (times === items && items.length !== 3 && items.length !== 4)
     throw new NotationError(

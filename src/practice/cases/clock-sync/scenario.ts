@@ -62,7 +62,9 @@ export function toExchangeScenario(parsed: ClockSyncCase, times: readonly string
   const { t1, t2, t3, t4, delay, offset, error } = computeOffsetAndDelay(times, parsed)
   const step = MICROSECOND / getScale(parsed)
   const there = (delay / 2n / step) * step
-  const [thereMs, backMs, totalMs] = [toMs(there), toMs(delay - there), toMs(t4 - t1)]
+  const thereMs = toMs(there)
+  const backMs = toMs(delay - there)
+  const totalMs = toMs(t4 - t1)
   const isCristian = times.length === 3
   const jump = offset <= -step ? BACKWARD_JUMP_NOTE : ''
   const lengthMs = Math.ceil(1.5 * totalMs) + 1

@@ -49,7 +49,8 @@ export function drawHistoryGridLine(layout: HistoryLayout, along: number, from: 
       return Math.abs(x - along) < width / 2 + 2 ? [[y - 6, y + 6] as const] : []
     })
     .toSorted(([a], [b]) => a - b)
-  const [low, high] = [Math.min(from, to), Math.max(from, to)]
+  const low = Math.min(from, to)
+  const high = Math.max(from, to)
   let start = low
   return [...gaps, [high, high] as const].flatMap(([gapStart, gapEnd]): FigureShape[] => {
     const ends = [start, Math.min(gapStart, high)] as const
@@ -122,7 +123,8 @@ export function spreadLinearizationPoints(
   gaps: readonly number[],
 ): number[] {
   for (const gap of gaps) {
-    let [early, late] = [-Infinity, Infinity]
+    let early = -Infinity
+    let late = Infinity
     const earliest = spans.map(({ from }) => (early = Math.max(early + gap, from + gap / 2)))
     const latest = spans.toReversed().map(({ to }) => (late = Math.min(late - gap, to - gap / 2)))
     const ranges = earliest.map((low, i) => [low, latest.at(-1 - i) ?? low] as const)

@@ -165,7 +165,8 @@ function applyMove(
     if (handle) return along === 0 ? undefined : resize(history, operation, handle, getTime(handle) + along * step)
     return move(history, operation, along * step, operation.client + across)
   }
-  const [[grip], [along, across]] = [toAxes(gesture.from), toAxes(gesture.to)]
+  const [grip] = toAxes(gesture.from)
+  const [along, across] = toAxes(gesture.to)
   const getShift = (from: number) =>
     Math.round((layout.toTime(from + along - grip) - layout.toTime(from)) / step) * step
   const { from = 0, to = 0 } = layout.bars[history.operations.indexOf(operation)] ?? {}
@@ -179,7 +180,8 @@ function applyMove(
 
 function applyGesture(history: HistoryCase, gesture: FigureGesture, display: WorksheetDisplayOptions): Change {
   const layout = layOutHistory(history, display.layout)
-  const [operation, client] = [findOperation(history, gesture.target), findClient(history, gesture.target)]
+  const operation = findOperation(history, gesture.target)
+  const client = findClient(history, gesture.target)
   if (gesture.type === 'tap') {
     const time = gesture.at && layout.toTime(layout.toPoint(...gesture.at)[0])
     return client < 0 ? undefined : addOperation(history, client, 'read', time)
@@ -211,7 +213,8 @@ function applyAction(
   if (typeof change !== 'object') return change === undefined ? {} : { message: change }
 
   const toLines = (of: HistoryCase) => new Map(formatHistoryRows(of).map((row, i) => [of.clients[i]?.line ?? 0, row]))
-  const [before, after] = [toLines(history), toLines(change.history)]
+  const before = toLines(history)
+  const after = toLines(change.history)
   const replaced = [...before].flatMap(([line, row]) =>
     after.get(line) === row ? [] : [[line, after.get(line) ?? ''] as const],
   )

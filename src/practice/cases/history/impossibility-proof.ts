@@ -62,7 +62,8 @@ function findProof(
     premises?: readonly Constraint[],
   ): void {
     if (cycle || findPath(a, b)) return
-    const [back, constraint] = [findPath(b, a), add(a, b, because, premises)]
+    const back = findPath(b, a)
+    const constraint = add(a, b, because, premises)
     if (back) cycle = { constraints: [constraint, ...back], reader }
     derived++
   }

@@ -53,7 +53,8 @@ function interpolate(from: readonly number[], to: readonly number[], value: numb
       partitionPoint(from, (knot) => knot < value),
     ),
   )
-  const [[a = 0, b = 1], [c = 0, d = 1]] = [from.slice(i - 1, i + 1), to.slice(i - 1, i + 1)]
+  const [a = 0, b = 1] = from.slice(i - 1, i + 1)
+  const [c = 0, d = 1] = to.slice(i - 1, i + 1)
   return c + ((value - a) / (b - a)) * (d - c)
 }
 
@@ -94,7 +95,8 @@ export function layOutHistory(history: HistoryCase, layout: FigureLayoutMode): H
   const times = [...new Set(rowItems.flat().flatMap(({ start, end }) => [start, end]))]
     .filter(Number.isFinite)
     .toSorted((a, b) => a - b)
-  const [first = 0, last = 0] = [times[0], times.at(-1)]
+  const first = times[0] ?? 0
+  const last = times.at(-1) ?? 0
   const knots = isTimed
     ? [...times, ...(times.length === 1 ? [last + 1] : [])]
     : [-0.3, Math.max(last + 0.3, layout === 'print' ? 1 : 2.3)]
@@ -137,13 +139,15 @@ export function layOutHistory(history: HistoryCase, layout: FigureLayoutMode): H
 
   if (isVertical) {
     const axisAcross = isTimed ? measureWidestLabelPt(shownTimes.map(String)) + 8 : 0
-    let [left, height] = [axisAcross + 6, axisEnd + 4]
+    let left = axisAcross + 6
+    let height = axisEnd + 4
     for (const [client, items] of spans.entries()) {
       const across = left + 15
       let labelEnd = 0
       addRow(client, across, [across - BAR_THICKNESS_PT / 2, 11], 'start')
       for (const { from, to, call, name } of items) {
-        const [x, y] = [across + BAR_THICKNESS_PT / 2 + 3, Math.max((from + to - LINE_PT) / 2, labelEnd)]
+        const x = across + BAR_THICKNESS_PT / 2 + 3
+        const y = Math.max((from + to - LINE_PT) / 2, labelEnd)
         labelEnd = y + 2 * LINE_PT
         bars.push({
           from,
@@ -173,7 +177,8 @@ export function layOutHistory(history: HistoryCase, layout: FigureLayoutMode): H
         items.map((item) => ({ along: (item.from + item.to) / 2, text: item[field] })),
         width,
       )
-    const [above, below] = [stack('call'), stack('name')]
+    const above = stack('call')
+    const below = stack('name')
     const across = top + above.height + BAR_THICKNESS_PT / 2 + 1
     addRow(client, across, [axisStart - 8, across], 'end')
     for (const [i, { from, to }] of items.entries()) {

@@ -5,8 +5,13 @@ import { caseKind } from './kind.ts'
 
 /** Ordinary mutable objects, which share no code with the specifications. */
 function createObjects() {
-  const [queue, stack, set] = [[] as number[], [] as number[], new Set<number>()]
-  let [counter, bit, text, isHeld] = [0, 0, '', false]
+  const queue = [] as number[]
+  const stack = [] as number[]
+  const set = new Set<number>()
+  let counter = 0
+  let bit = 0
+  let text = ''
+  let isHeld = false
   const exchange = <T>(old: T, update: () => unknown): T => (update(), old)
   return {
     'q.enq(#)': (item: number) => void queue.push(item),
@@ -52,7 +57,8 @@ function generateCalls(random: SequentialRng): Call[] {
   const keys = [random.pick(['q', 's', 'm', 'c', 'b', 'k', 'l']), random.pick(['q', 's', '', '', '', ''])]
   const methods = (Object.keys(objects) as Method[]).filter((method) => keys.includes(method.charAt(0)))
   const drafts = Array.from({ length: random.integer(2, 6) }, () => {
-    const [method, argument] = [random.pick(methods), random.integer(1, 2)]
+    const method = random.pick(methods)
+    const argument = random.integer(1, 2)
     const result = objects[method](argument)
     return { method, argument, result: result === 'blocks' ? undefined : result, row: random.integer(0, 2) }
   })

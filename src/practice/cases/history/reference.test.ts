@@ -35,7 +35,9 @@ function generateCalls(random: SequentialRng): Call[] {
     if (start === Infinity) continue
     const type = random.pick(types)
     const end = type === 'W' && random.chance(0.1) ? Infinity : start + random.integer(0, 3)
-    const [key, value, expected] = [random.pick(keys), random.pick([0, 1, 1, 2, 2]), random.integer(0, 2)]
+    const key = random.pick(keys)
+    const value = random.pick([0, 1, 1, 2, 2])
+    const expected = random.integer(0, 2)
     calls.push({ name: `P${row}.${own.length + 1}`, row, index: calls.length, type, key, value, expected, start, end })
   }
   // Most reads return a value that exists, because other histories are trivially inconsistent.
@@ -91,7 +93,8 @@ function solveByDefinition(calls: readonly Call[], ordersTies: boolean) {
     const orders = listOrders(calls, mustPrecede).filter(isLegal)
     return { count: orders.length, list: orders.slice(0, 100).map((order) => order.map(({ name }) => name)) }
   }
-  const [linearizations, sequentialOrders] = [toCounted(inTime), toCounted(inRow)]
+  const linearizations = toCounted(inTime)
+  const sequentialOrders = toCounted(inRow)
   const byEnd = calls.toSorted((a, b) =>
     a.end < b.end ? -1 : a.end > b.end ? 1 : Number(isInstant(a)) - Number(isInstant(b)) || a.index - b.index,
   )

@@ -71,10 +71,8 @@ export function replaceNilWithInitialValues(history: HistoryCase): Operations {
       (other) => other.value === NIL_VALUE && ['write', 'cas', 'swap'].includes(other.action),
     )
     const resolve = (text = NIL_VALUE) => (text === NIL_VALUE && !isNilStored ? initial : text)
-    const [value, expected] = [
-      action === 'append' ? operation.value : resolve(operation.value),
-      resolve(operation.expected),
-    ]
+    const value = action === 'append' ? operation.value : resolve(operation.value)
+    const expected = resolve(operation.expected)
     const isPlain = !hasMethods(calls)
     const needs = action === 'read' ? value : action === 'cas' ? expected : undefined
     const stores = action === 'write' || action === 'cas' ? value : undefined
@@ -140,7 +138,8 @@ function createStateDescriber(calls: Operations): (state: ObjectState) => string
 function createSpecification(operations: Operations) {
   const objects = [...groupBy(operations, ({ key }) => key).values()].map((calls) => {
     const describe = createStateDescriber(calls)
-    const [states, codes] = [[] as ObjectState[], new Map<string, number>()]
+    const states = [] as ObjectState[]
+    const codes = new Map<string, number>()
     function encode(state: ObjectState): number {
       const text = describe(state)
       const code = codes.get(text) ?? states.push(state) - 1
@@ -151,7 +150,8 @@ function createSpecification(operations: Operations) {
   })
   const slots = operations.map(({ key }) => objects.findIndex((object) => object.key === key))
   function step(state: readonly number[], item: number, isChecked = true) {
-    const [operation, slot] = [operations[item] as NilFreeOperation, slots[item] ?? 0]
+    const operation = operations[item] as NilFreeOperation
+    const slot = slots[item] ?? 0
     const { states, encode } = objects[slot] as (typeof objects)[number]
     const before = states[state[slot] ?? 0] ?? []
     const { next, isLegal } = runCall(before, operation)

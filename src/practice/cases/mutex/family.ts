@@ -84,7 +84,8 @@ function checkHolder(parsed: TimedCase): void {
 /** Gives a central-server case a coordinator that does not request, as the protocol requires. */
 function complete(parsed: TimedCase): TimedCase {
   const { processes, actions, settings } = parsed
-  const [{ coordinator }, token] = [settings, getFirstTokenHolder(parsed)]
+  const { coordinator } = settings
+  const token = getFirstTokenHolder(parsed)
   checkHolder(parsed)
   const crash = actions.find(({ verb, process, atMs }) => verb === 'crash' && process === token && atMs === undefined)
   if (crash && uses(parsed, 'token')) {
@@ -286,7 +287,8 @@ export const mutexFamily: TimedFamily = {
     }
   },
   toOperation(parsed, action) {
-    const [{ timestamp }, forMs] = [action, getStayMs(parsed, action)]
+    const { timestamp } = action
+    const forMs = getStayMs(parsed, action)
     return timestamp !== undefined && uses(parsed, 'clocks')
       ? { op: 'requestWithTimestamp', value: `${timestamp} ${forMs}` }
       : { op: 'requestFor', value: forMs }

@@ -51,7 +51,8 @@ function splitNumber(n: ProposalNumber): readonly [bigint, bigint] {
 export const normalizeProposalNumber = (n: ProposalNumber): string => splitNumber(n).join()
 
 export function compareProposalNumbers(a: ProposalNumber, b: ProposalNumber): number {
-  const [[roundA, idA], [roundB, idB]] = [splitNumber(a), splitNumber(b)]
+  const [roundA, idA] = splitNumber(a)
+  const [roundB, idB] = splitNumber(b)
   return Math.sign(Number(roundA - roundB || idA - idB))
 }
 

@@ -143,7 +143,8 @@ function drawEditableRequests(
   )
   const switchesWidth = acceptors.reduce((sum, { name }) => sum + getBoxWidth(name, layout) + GAP, -GAP)
   const shapes: FigureShape[] = []
-  let [right, y] = [0, top]
+  let right = 0
+  let y = top
   for (const [position, request] of [...steps, ...questions].entries()) {
     const label = describeRequest(request, position)
     const isStep = request.phase !== 'propose'
@@ -151,11 +152,17 @@ function drawEditableRequests(
     shapes.push(...drawLabelledBox([MARGIN, y], width, label, toTarget(`request ${position}`, label, isStep), layout))
     let x = MARGIN + width + 18
     right = Math.max(right, MARGIN + width)
-    if (isStep && x + switchesWidth > maxRight) [x, y] = [MARGIN + 18, y + rowHeight]
+    if (isStep && x + switchesWidth > maxRight) {
+      x = MARGIN + 18
+      y = y + rowHeight
+    }
     if (isStep) shapes.push({ type: 'text', at: [x - 9, y + SIZES[layout].height / 2], text: 'to' })
     for (const { name } of isStep ? acceptors : []) {
       const switchWidth = getBoxWidth(name, layout)
-      if (x + switchWidth > maxRight) [x, y] = [MARGIN + 18, y + rowHeight]
+      if (x + switchWidth > maxRight) {
+        x = MARGIN + 18
+        y = y + rowHeight
+      }
       const isPressed = request.to.includes(name)
       const target = { id: `recipient ${position} ${name}`, label: `${name} receives step ${position + 1}`, isPressed }
       const style = isPressed ? { target, isBold: true } : ({ target, isDashed: true, tone: 'muted' } as const)
@@ -205,7 +212,8 @@ export function drawPaxosCase(
   const table = timelines
     ? drawTimelines(parsed, layout, maxRight)
     : drawBoxTable(COLUMNS, rows, [MARGIN, MARGIN], layout, (row, column) => {
-        const [name, text] = [rows[row]?.[0], rows[row]?.[column]]
+        const name = rows[row]?.[0]
+        const text = rows[row]?.[column]
         return toTarget(
           `${COLUMNS[column]} ${name}`,
           column === 0 ? `Acceptor ${name}` : `${name} ${COLUMNS[column]} ${text}`,

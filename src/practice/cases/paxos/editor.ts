@@ -62,7 +62,8 @@ function tryEdit(
 
 function setAcceptors(text: string, changed: readonly PaxosAcceptor[]): WorksheetEdit {
   const source = splitNotationLines(text)
-  const [{ lines }, parsed] = [source, parsePaxosCase(source)]
+  const { lines } = source
+  const parsed = parsePaxosCase(source)
   const replaced = new Map<number, string>()
   const appended = changed.flatMap((acceptor) => {
     const row = lines.find((line) => {
@@ -156,7 +157,8 @@ function swapSteps(
   to: number,
   view: WorksheetViewState,
 ): WorksheetEdit {
-  const [a, b] = [steps[from], steps[to]]
+  const a = steps[from]
+  const b = steps[to]
   if (!a || !b || a === b) return {}
   const edit = tryEdit(text, [
     [a.line, serializePaxosRequest(b)],

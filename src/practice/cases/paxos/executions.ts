@@ -30,7 +30,8 @@ export function toExecution(
   slots: readonly ProposalSlot[],
   plan: readonly PlannedProposal[],
 ): PaxosExecution {
-  const [early, late]: [PaxosRequest[], PaxosRequest[]] = [[], []]
+  const early: PaxosRequest[] = []
+  const late: PaxosRequest[] = []
   /** Returns the acceptors that made an unwritten promise for a higher number. */
   const getBound = ({ n }: ProposalSlot): AcceptorSet =>
     plan

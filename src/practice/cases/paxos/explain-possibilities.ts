@@ -31,7 +31,8 @@ function describeRequests(execution: PaxosExecution, part: 'early' | 'late'): st
 
 /** Returns the reason and the run of an answer. The past is left out if it is that of the execution `known`. */
 function showExecution(execution: PaxosExecution, known?: PaxosExecution): Pick<WorksheetAnswer, 'reason' | 'run'> {
-  const [early, late] = [describeRequests(execution, 'early'), describeRequests(execution, 'late')]
+  const early = describeRequests(execution, 'early')
+  const late = describeRequests(execution, 'late')
   const isKnown = early === '' || (known && describeRequests(known, 'early') === early)
   const reason = late === '' ? early : isKnown ? late : `Earlier: ${early} From now on: ${late}`
   return { reason, run: execution.run }

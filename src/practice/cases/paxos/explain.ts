@@ -77,7 +77,8 @@ function explainStep(result: PaxosStepResult, position: number): WorksheetAnswer
 const explainWrittenValues = (solution: PaxosSolution): WorksheetAnswer[] =>
   solution.evidence.results.flatMap((result, position): WorksheetAnswer[] => {
     const { request, value, required, brokenRule } = result
-    const [step, { n, value: written }] = [`step ${position + 1}`, request]
+    const step = `step ${position + 1}`
+    const { n, value: written } = request
     if (brokenRule) {
       const action = {
         'no-majority': `sends Accept(${n}, ${value}) without a majority`,

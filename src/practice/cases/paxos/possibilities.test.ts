@@ -13,7 +13,10 @@ import { serializePaxosCase } from './notation.ts'
 const seedCount = Number(process.env['SEEDS'] ?? 300)
 const parse = (lines: string) => caseKind.parse(splitNotationLines(`paxos\n${lines.replaceAll(' / ', '\n')}`))
 
-const [ROWS, NUMBERS, NAMES, VALUES] = [[0, 1, 2], [1, 2, 3], 'ABC', ['red', 'blue']] as const
+const ROWS = [0, 1, 2] as const
+const NUMBERS = [1, 2, 3] as const
+const NAMES = 'ABC'
+const VALUES = ['red', 'blue'] as const
 const QUORUMS = ROWS.map((left) => ROWS.filter((row) => row !== left))
 
 /** All that has happened, as bits: each acceptor's promises and accepts, and the value that each number was sent with. */

@@ -73,7 +73,8 @@ function solveByDefinition({ names, rowValues, rows, steps, question, isSent }: 
     return [...new Set(choices.map(([, value]) => value))]
   }
   updateChosen()
-  const [results, violations]: [object[], object[]] = [[], []]
+  const results: object[] = []
+  const violations: object[] = []
   for (const { isPrepare, n, own, to } of steps) {
     const promises = reports[n] ?? []
     const isNew = values[n] === undefined

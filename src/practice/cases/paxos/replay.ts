@@ -64,7 +64,8 @@ function listPromises({ prepares, accepts: [accept] }: Attempt): readonly PaxosA
 
 /** A proposer promises its own number at once, and accepts its own proposal at once unless it has promised more. */
 function listProposers(attempt: Attempt, steps: readonly TimedStep[]): string[] {
-  const [[prepare], [accept]] = [attempt.prepares, attempt.accepts]
+  const [prepare] = attempt.prepares
+  const [accept] = attempt.accepts
   const fitsAccept = (name: string) =>
     !accept ||
     hasName(accept.ok, name) ||
@@ -96,9 +97,11 @@ function directMessages(attempt: Attempt, proposer: string, names: readonly stri
   const quorum = listPromises(attempt)
     .filter(({ name }) => name !== proposer)
     .slice(0, getMajoritySize(names.length) - 1)
-  const [prepareMs = 0, acceptMs] = [prepares[0]?.atMs, accepts[0]?.atMs]
+  const prepareMs = prepares[0]?.atMs ?? 0
+  const acceptMs = accepts[0]?.atMs
   return others.flatMap((name) => {
-    const [prepare, accept] = [findArrival(prepares, name), findArrival(accepts, name)]
+    const prepare = findArrival(prepares, name)
+    const accept = findArrival(accepts, name)
     const promiseDelayMs =
       prepare && acceptMs !== undefined && hasName(quorum, name) ? acceptMs - prepare.atMs - STEP_MS : undefined
     return [

@@ -70,7 +70,8 @@ export function readAcceptor(line: NotationLine, name: string, text: string, hea
     if (column === 'accepted' && !isNone(cell) && !hasKeyword && !cells.has('value'))
       cells.set('value', words[at++] ?? null)
   }
-  const [n = null, value = null] = [cells.get('accepted'), cells.get('value')]
+  const n = cells.get('accepted') ?? null
+  const value = cells.get('value') ?? null
   // Many tables write 0 or -1 for "nothing yet".
   const isBlank = n === null || (Number(n) <= 0 && (value === null || isNone(value)))
   if (isBlank ? value !== null && !isNone(value) : value === null)

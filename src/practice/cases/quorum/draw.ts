@@ -37,7 +37,8 @@ export function drawReplicaRows(
   const getX = (replica: number) => width / 2 + (((replica - 1) % columns) - (columns - 1) / 2) * pitch
   const getY = (replica: number) => top + (Math.floor((replica - 1) / columns) + 0.5) * rowHeight
   const replicas = Array.from({ length: count }, (_, i): FigureShape[] => {
-    const [style, center] = [getStyle(i + 1), [getX(i + 1), getY(i + 1)] as const]
+    const style = getStyle(i + 1)
+    const center = [getX(i + 1), getY(i + 1)] as const
     return [
       { type: 'circle', center, radius: pitch / 2 - 2, ...style },
       drawFigureLabel(center, `S${i + 1}`, { isInverted: style.fill === 'ink' }),
@@ -45,9 +46,11 @@ export function drawReplicaRows(
   })
   const marks = brackets.flatMap(({ first, last, label, side, tone }) =>
     Array.from({ length: rows }, (_, row): FigureShape[] => {
-      const [from, to] = [Math.max(first, row * columns + 1), Math.min(last, (row + 1) * columns)]
+      const from = Math.max(first, row * columns + 1)
+      const to = Math.min(last, (row + 1) * columns)
       if (from > to) return []
-      const [left, right] = [getX(from) - pitch / 2 + 2, getX(to) + pitch / 2 - 2]
+      const left = getX(from) - pitch / 2 + 2
+      const right = getX(to) + pitch / 2 - 2
       const away = (distance: number) => getY(from) + (side === 'above' ? -1 : 1) * (pitch / 2 + distance)
       const x = Math.min(Math.max((left + right) / 2, 40), width - 40)
       return [

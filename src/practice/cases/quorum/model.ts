@@ -65,7 +65,8 @@ function countSubsets(n: number, k: number): number {
 const gcd = (a: number, b: number): number => (b === 0 ? a : gcd(b, a % b))
 
 export function solveQuorumCase({ n, r, w }: QuorumCase): QuorumSolution {
-  const [missingQuorums, allQuorums] = [countSubsets(n - w, r), countSubsets(n, r)]
+  const missingQuorums = countSubsets(n - w, r)
+  const allQuorums = countSubsets(n, r)
   const divisor = gcd(missingQuorums, allQuorums)
   return {
     fields: {

@@ -25,7 +25,8 @@ type PairCheck = (logs: readonly RaftLogTerms[], first: number, second: number) 
 
 /** A missing entry neither matches nor differs. */
 const findMismatch: PairCheck = (logs, first, second) => {
-  const [a = [], b = []] = [logs[first], logs[second]]
+  const a = logs[first] ?? []
+  const b = logs[second] ?? []
   const differing = a.findIndex((term, at) => term && b[at] && term !== b[at])
   const matching = a.findLastIndex((term, at) => term && term === b[at])
   if (differing < 0 || matching < differing) return []
@@ -35,7 +36,8 @@ const findMismatch: PairCheck = (logs, first, second) => {
 
 /** Leaves out a term whose entries overlap, because its different starts are a violation of Log Matching. */
 const findTwoStarts: PairCheck = (logs, first, second) => {
-  const [a = [], b = []] = [logs[first], logs[second]]
+  const a = logs[first] ?? []
+  const b = logs[second] ?? []
   const defects = a.flatMap((term, at): RaftLogDefect[] =>
     term !== a[at - 1] && b.includes(term) && !a.some((other, index) => other === term && b[index] === term)
       ? [

@@ -37,7 +37,8 @@ function explainDefect({ servers }: RaftCase, { rule, entries }: RaftLogDefect):
 }
 
 function explainClusterSize(parsed: RaftCase): WorksheetAnswer {
-  const [size, unknown] = [getClusterSize(parsed), countUnknownLogs(parsed)]
+  const size = getClusterSize(parsed)
+  const unknown = countUnknownLogs(parsed)
   const rows =
     unknown > 0
       ? `${countWithNoun(unknown, 'server')} without a row may have any log.`
@@ -76,7 +77,8 @@ function explainNoExecution(
   { blockedTerm: term = 0, refusers }: Extract<ExecutionSearchResult, { isPossible: false }>,
 ): WorksheetAnswer {
   const base = parsed.servers.find(({ log }) => log.includes(term))?.log.filter((other) => other < term)
-  const [votes, limit] = [countWithNoun(fields.majority, 'vote'), getRaftTermLimit(parsed)]
+  const votes = countWithNoun(fields.majority, 'vote')
+  const limit = getRaftTermLimit(parsed)
   const obstacle = refusers
     ? `${listServersAt(getServerNames(parsed, 0), refusers)} ${plural(refusers.length, 'has a more up-to-date log', 'have more up-to-date logs')} from earlier terms, and there is no later term. Too few servers remain for ${votes}.`
     : `In every execution that creates and keeps the entries of the earlier terms, no server with that log can get ${votes}.`

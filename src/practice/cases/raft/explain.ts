@@ -27,7 +27,8 @@ export function explainElectability(parsed: RaftCase, candidate: RaftCaseServer)
       verdict: 'no',
       reason: `${name} has crashed, so it neither starts an election nor votes.`,
     }
-  const [size, unknown] = [getClusterSize(parsed), countUnknownLogs(parsed)]
+  const size = getClusterSize(parsed)
+  const unknown = countUnknownLogs(parsed)
   const majority = getMajoritySize(size)
   const voters = getVoters(parsed, candidate)
   const refusers = parsed.servers.filter((server) => !server.isDown && !voters.includes(server))

@@ -27,7 +27,8 @@ export function findOverwritingElections(
   if (logs.every((log) => hasLogPrefix(log, prefix)) || isProtected(logs, prefix)) return null
   return runBoundedRaftSearch(() => {
     const { pack, toSet, iterateElections, replicate, toExecution } = createRaftStateSpace(logs)
-    const [wanted, initial] = [pack(prefix), logs.map(pack)]
+    const wanted = pack(prefix)
+    const initial = logs.map(pack)
     type Step = { term: number; election: SearchedRaftElection; end: RaftLogAsString }
     const queue = new Map<string, [PossibleLogsByServer, Step[]]>([['', [initial.map((log) => toSet([log])), []]]])
     for (const [state, path] of queue.values()) {

@@ -43,7 +43,8 @@ const getTermDurationMs = (logLength: number): number => (logLength + 3) * ROUND
 export function toElectionScenario(parsed: RaftCase, candidate: RaftCaseServer): Scenario {
   const { servers } = parsed
   const { name, log } = candidate
-  const [votes, majority] = [getVoters(parsed, candidate).length, getMajoritySize(servers.length)]
+  const votes = getVoters(parsed, candidate).length
+  const majority = getMajoritySize(servers.length)
   const result =
     votes >= majority
       ? 'It becomes the leader, appends a no-op entry and replicates its log.'

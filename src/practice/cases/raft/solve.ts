@@ -64,7 +64,8 @@ export function findFirstOverwrite(logs: readonly RaftLogTerms[], safe: RaftLogT
 export function solveRaftCase(parsed: RaftCase): RaftSolution {
   const { servers } = parsed
   const logs = servers.map(({ log }) => log)
-  const [size, termLimit] = [getClusterSize(parsed), getRaftTermLimit(parsed)]
+  const size = getClusterSize(parsed)
+  const termLimit = getRaftTermLimit(parsed)
   const majority = getMajoritySize(size)
   const validLog = Object.fromEntries(servers.map(({ name, log }) => [name, isValidRaftLog(log)]))
   const defects = findRaftLogDefects(logs)

@@ -115,7 +115,8 @@ function drawPrecedenceGraph({ steps, edges, cycle }: TxnScheduleAnalysis, left:
     return [left + Math.max(70, radius + nodeRadius) + radius * x, centerY + radius * y]
   }
   const arrows = edges.map((edge): FigureShape => {
-    const [[x1, y1], [x2, y2]] = [getCenter(edge.from), getCenter(edge.to)]
+    const [x1, y1] = getCenter(edge.from)
+    const [x2, y2] = getCenter(edge.to)
     const angle = Math.atan2(y2 - y1, x2 - x1)
     // Two opposite edges are drawn side by side.
     const turn = edges.some(({ from, to }) => from === edge.to && to === edge.from) ? 0.4 : 0
@@ -167,7 +168,9 @@ const getVerdicts = ({ fields }: TxnScheduleSolution) =>
 
 function drawColumnTargets({ columns, pitch, height }: ScheduleLayout, selected: string | undefined): FigureShape[] {
   return [...columns].flatMap(([txn, x]): FigureShape[] => {
-    const [name, width, length] = [formatTxnName(txn), Math.min(pitch, 40), height - HEADER_PT]
+    const name = formatTxnName(txn)
+    const width = Math.min(pitch, 40)
+    const length = height - HEADER_PT
     const header = { id: `txn:${txn}`, label: `Transaction ${name}`, isPressed: selected === `txn:${txn}` }
     const line = { id: `line:${txn}`, label: `Add an operation to ${name}` }
     return [
@@ -201,10 +204,8 @@ export function drawTxnSchedule(
     return { type: 'text', at, anchor: 'start', text: `Timestamp of ${formatTxnName(txn)}: ${value}`, tone: 'muted' }
   })
   const noteWidths = notes.map((note) => (note.type === 'text' ? estimateTextWidthPt(note.text) + 8 : 0))
-  const [width, height] = [
-    maxWithLowerBound(noteWidths, layout.width),
-    layout.height + 6 + notes.length * VERDICT_LINE_HEIGHT_PT,
-  ]
+  const width = maxWithLowerBound(noteWidths, layout.width)
+  const height = layout.height + 6 + notes.length * VERDICT_LINE_HEIGHT_PT
   const shapes = [...(isScreen ? drawColumnTargets(layout, display.view['selected']) : []), ...table, ...notes]
 
   const isBeside = display.layout !== 'narrow' && width + ANSWERS_WIDTH_PT + 20 <= PAGE_WIDTH_PT

@@ -135,11 +135,13 @@ export function drawInterleavings(
   { layout }: WorksheetDisplayOptions,
 ): Figure {
   const maxRight = (layout === 'narrow' ? PHONE_WIDTH_PT : PAGE_WIDTH_PT) - 4
-  let [right, bottom] = [-8, 0]
+  let right = -8
+  let bottom = 0
   const columns = getPrograms(parsed).flatMap((program) => {
     const cells = program.map((operation) => [formatOperationWithValue(operation)])
     const column = drawBoxTable([formatTxnName(program[0]?.txn ?? 0)], cells, [right + 12, 4], layout, () => ({}))
-    ;[right, bottom] = [column.right, Math.max(bottom, column.bottom)]
+    right = column.right
+    bottom = Math.max(bottom, column.bottom)
     return column.shapes
   })
   const counts = FIGURE_CLASSES.flatMap(([label, name]) =>

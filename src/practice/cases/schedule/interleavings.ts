@@ -93,7 +93,8 @@ function searchInterleavings(
       start: [...programs.map(() => 0), ...monitor.start],
       apply(both, item) {
         const { step, txn, index } = moves[item] as (typeof moves)[number]
-        const [before, state] = [both.slice(0, programs.length), both.slice(programs.length)]
+        const before = both.slice(0, programs.length)
+        const state = both.slice(programs.length)
         const done = before.with(txn, index + 1)
         const next = state[0] === REJECTED ? undefined : monitor.next(state, before, txn, step)
         if (wanted === 'accepted') return next && [...done, ...next]

@@ -41,7 +41,8 @@ function findDefinitions(lines: readonly OperationLine[]): readonly OperationLin
 /** Reads a case that lists each transaction on one line, and so asks for all their interleavings. */
 function readTransactions(lines: readonly OperationLine[]): TxnScheduleCase['operations'] {
   const hasEnd = ({ operations }: OperationLine) => operations.some(({ item }) => item === '')
-  const [owners, needsEnd] = [new Set<number>(), lines.some(hasEnd)]
+  const owners = new Set<number>()
+  const needsEnd = lines.some(hasEnd)
   return lines.flatMap((line) => {
     const { number, owner, operations: written } = line
     if (owner === undefined || owners.has(owner)) {
@@ -119,7 +120,8 @@ function readTimestamps(settings: readonly (readonly [NotationLine, string])[], 
       const [, name, text = ''] = /^([^=]+)=(.*)$/s.exec(item) ?? []
       if (name === undefined)
         throw new NotationError(line.number, 'syntax', `'${item}' is not a timestamp.`, 'Write timestamps T1=20 T2=10.')
-      const [txn, value] = [byName.get(name), parseIntegerInRange(line, text, 'A timestamp')]
+      const txn = byName.get(name)
+      const value = parseIntegerInRange(line, text, 'A timestamp')
       if (txn === undefined) {
         const remedy = 'Use the name of a transaction in the schedule, such as T1 for r1(x).'
         throw new NotationError(line.number, 'unknown-name', `There is no transaction ${name}.`, remedy)

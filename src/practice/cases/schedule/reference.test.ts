@@ -27,7 +27,8 @@ function generate(seed: number) {
   const items = random.pick([['x'], ['x', 'y'], ['x', 'y', 'z']])
   const steps: Step[] = []
   for (let left = random.integer(3, 10); left > 0; left--) {
-    const [type, txn] = [random.pick(types), random.pick([1, 2, 10])]
+    const type = random.pick(types)
+    const txn = random.pick([1, 2, 10])
     if (steps.some((step) => step.txn === txn && step.item === '')) continue
     steps.push({ type, txn, item: type === 'r' || type === 'w' ? random.pick(items) : '', position: steps.length + 1 })
   }
@@ -79,7 +80,9 @@ function orderByTimestamps(steps: readonly Step[], byAge: readonly number[], has
   const aborted = new Map<string, number>()
   for (const { type, txn, item, position } of steps.filter((step) => step.item !== '')) {
     if (aborted.has(`T${txn}`)) continue
-    const [own, read = 0, written = 0] = [byAge.indexOf(txn), timestamps.get(`r${item}`), timestamps.get(`w${item}`)]
+    const own = byAge.indexOf(txn)
+    const read = timestamps.get(`r${item}`) ?? 0
+    const written = timestamps.get(`w${item}`) ?? 0
     if (type === 'r' ? own < written : own < read || (own < written && !hasThomasRule)) aborted.set(`T${txn}`, position)
     else timestamps.set(type + item, Math.max(own, type === 'r' ? read : written))
   }
@@ -89,7 +92,8 @@ function orderByTimestamps(steps: readonly Step[], byAge: readonly number[], has
 function isolateSnapshots(steps: readonly Step[]) {
   const store = new Map<string, Step>()
   const txns = new Map<number, { snapshot: Map<string, Step>; writes: Map<string, Step> }>()
-  const [aborted, differentReads]: [number[], number[]] = [[], []]
+  const aborted: number[] = []
+  const differentReads: number[] = []
   for (const step of steps) {
     const txn = txns.get(step.txn) ?? { snapshot: new Map(store), writes: new Map<string, Step>() }
     txns.set(step.txn, txn)

@@ -151,7 +151,8 @@ function runSnapshotIsolation(steps: TxnScheduleSteps) {
   const committed: { write: TxnScheduleStep; at: number }[] = []
   const failedCommits: { txn: number; winner: TxnScheduleStep }[] = []
   for (const { txn, time } of steps.filter(({ action }) => action === 'c')) {
-    const [start, writes] = [getStart(txn), getWrites(txn)]
+    const start = getStart(txn)
+    const writes = getWrites(txn)
     const lost = committed.find(({ write, at }) => at > start && writes.some(({ item }) => item === write.item))
     if (lost) failedCommits.push({ txn, winner: lost.write })
     else committed.push(...writes.map((write) => ({ write, at: time })))

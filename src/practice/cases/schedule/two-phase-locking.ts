@@ -54,7 +54,8 @@ export function placeTwoPhaseLocks(steps: TxnScheduleSteps, variant: TwoPhaseLoc
   )
   const locks = new Map(
     [...accesses].map(([id, group]) => {
-      const [first, write] = [group[0] as TxnScheduleStep, group.find(isExclusiveAccess)]
+      const first = group[0] as TxnScheduleStep
+      const write = group.find(isExclusiveAccess)
       const isKept = variant === 'allLocksHeld' || (variant === 'exclusiveLocksHeld' && write)
       return [id, { first, strongest: write ?? first, heldUntil: isKept ? ends.get(first.txn) : group.at(-1) }]
     }),
@@ -93,7 +94,8 @@ export function placeTwoPhaseLocks(steps: TxnScheduleSteps, variant: TwoPhaseLoc
   const result: string[] = []
   const modes = new Map<string, string>()
   function acquire(access: TxnScheduleStep): void {
-    const [id, mode] = [toLockId(access), isExclusiveAccess(access) ? 'xl' : 'sl']
+    const id = toLockId(access)
+    const mode = isExclusiveAccess(access) ? 'xl' : 'sl'
     if (modes.has(id) && (mode === 'sl' || modes.get(id) !== 'sl')) return
     modes.set(id, mode)
     result.push(`${mode}${formatTxnSubscript(access.txn)}(${access.item})`)
@@ -134,14 +136,17 @@ export function runLockManager(steps: TxnScheduleSteps): {
   readonly deadlock: readonly LockWait[]
 } {
   const executed: TxnScheduleStep[] = []
-  let [held, queue, pending]: [TxnScheduleStep[], TxnScheduleStep[], TxnScheduleStep[]] = [[], [], []]
+  let held: TxnScheduleStep[] = []
+  let queue: TxnScheduleStep[] = []
+  let pending: TxnScheduleStep[] = []
   const waits: LockWait[] = []
   const getOwnLocks = ({ txn, item }: TxnScheduleStep) => held.filter((lock) => lock.txn === txn && lock.item === item)
   const getWaits = (second: TxnScheduleStep): LockWait[] =>
     [...held.toReversed(), ...queue.slice(0, queue.indexOf(second))]
       .filter((first) => areOperationsInConflict(first, second))
       .map((first) => {
-        const [isHeld, isUpgrade] = [held.includes(first), getOwnLocks(second).length > 0]
+        const isHeld = held.includes(first)
+        const isUpgrade = getOwnLocks(second).length > 0
         return { from: second.txn, to: first.txn, first, second, isHeld, isUpgrade }
       })
 
@@ -149,7 +154,8 @@ export function runLockManager(steps: TxnScheduleSteps): {
     const isEnd = step.item === ''
     const isKept = (other: TxnScheduleStep) => (isEnd ? other.txn !== step.txn : other !== step)
     executed.push(step)
-    ;[pending, queue] = [pending.filter(isKept), queue.filter(isKept)]
+    pending = pending.filter(isKept)
+    queue = queue.filter(isKept)
     if (isEnd) held = held.filter(isKept)
     else if (needsLock(step)) held.push(step)
   }

@@ -38,7 +38,8 @@ function findViolations(operations: Operations) {
   const getHeldAt = (at: number) => locks.flatMap(({ lock, from, to }) => (from < at && at <= to ? lock : []))
   const findEarlyUnlocks = (...actions: string[]) =>
     locks.flatMap(({ lock, to }) => {
-      const [release, end] = [operations[to], findEnd(operations, lock.txn)]
+      const release = operations[to]
+      const end = findEnd(operations, lock.txn)
       if (!release || !actions.includes(lock.action) || (end >= 0 && end <= to)) return []
       return `${format(release)} comes before ${formatTxnName(lock.txn)} has committed or aborted.`
     })

@@ -121,7 +121,9 @@ export function checkDelivery(diagram: SpaceTimeCase) {
       const toName = (send: string) => findReceive(byName.get(send) as DiagramEvent, process)?.name ?? send
       return [toName(first), toName(second)]
     })
-  const [fifo, causal, total] = [toPairs('fifo'), toPairs('causal'), toPairs('total')]
+  const fifo = toPairs('fifo')
+  const causal = toPairs('causal')
+  const total = toPairs('total')
   const delivery = {
     fifo: fifo.length === 0,
     causal: causal.length === 0,

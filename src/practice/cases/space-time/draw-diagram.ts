@@ -121,7 +121,8 @@ export function drawSpaceTimeDiagram(
     const { send, receive } = message
     const loose = grid.place(send.column + 0.6, send.process, send.process > 0 ? -24 : 24)
     const nowhere: DiagramEventOutline = { center: loose, half: [0, 0], isRound: true }
-    const [from = nowhere, to = nowhere] = [outlines.get(send), outlines.get(receive)]
+    const from = outlines.get(send) ?? nowhere
+    const to = outlines.get(receive) ?? nowhere
     const route = routeArrow(from, to, allOutlines, send.process === receive?.process, budget)
     placer.avoidLine(route.points, true)
     return { message, route, style: styleMessage?.(message) ?? {} }

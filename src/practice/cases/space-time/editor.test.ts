@@ -66,12 +66,14 @@ describe.each(['wide', 'narrow'] as const)('gestures in the %s layout', (layout)
         (start, actions) => {
           const state = { text: start.replaceAll('\n', ' #!\n'), view: {} as WorksheetViewState }
           for (const [pick, type, x, y] of actions) {
-            const [parsed, display] = [parse(state.text), { layout, view: state.view }]
+            const parsed = parse(state.text)
+            const display = { layout, view: state.view }
             const { width, height, shapes } = caseKind.draw(parsed, caseKind.solve(parsed), display)
             const targets = shapes.flatMap((shape) => ('target' in shape && shape.target?.id) || [])
             const controls = caseEditor.getControls(parsed, state.view)
             const { id = '', options } = controls[pick % controls.length] ?? {}
-            const [target = '', to] = [targets[pick % targets.length], [x * width, y * height] as const]
+            const target = targets[pick % targets.length] ?? ''
+            const to = [x * width, y * height] as const
             const choices: WorksheetAction[] = [
               { type: 'tap', target, at: to },
               { type: 'nudge', target, dx: x < 0.5 ? -1 : 1, dy: 0 },

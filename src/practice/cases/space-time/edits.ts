@@ -156,7 +156,8 @@ function writeColumns({ diagram, columns: wanted }: DiagramDraft): SpaceTimeCase
 
 /** Rewrites the lines of `text` that differ between two diagrams. An edit that adds a line removes none before it. */
 export function rewriteDiagramText(text: string, before: SpaceTimeCase, draft: DiagramDraft): string {
-  const [old, lines] = [serializeSpaceTimeLines(before), serializeSpaceTimeLines(writeColumns(draft))]
+  const old = serializeSpaceTimeLines(before)
+  const lines = serializeSpaceTimeLines(writeColumns(draft))
   const changed = [...old].flatMap(([line, content]) =>
     lines.get(line) === content ? [] : [[line, lines.get(line) ?? ''] as const],
   )

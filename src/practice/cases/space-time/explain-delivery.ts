@@ -55,7 +55,8 @@ function explainBroadcasts(diagram: SpaceTimeCase): WorksheetAnswer {
 
 function explainViolation(diagram: SpaceTimeCase, order: DeliveryOrder, violation: OrderViolation): string {
   const { process, sends, witness = 0 } = violation
-  const [first, second] = [getEvent(diagram, sends[0]), getEvent(diagram, sends[1])]
+  const first = getEvent(diagram, sends[0])
+  const second = getEvent(diagram, sends[1])
   const [one, other] = sends.map((send) => nameMessage(diagram, send, process))
   const relation = order === 'total' || findReceive(second, process) ? 'before' : 'without'
   const objection =

@@ -74,7 +74,8 @@ function explainSelection(
       reason: `The path is ${formatEventPath(path)}.`,
     })
   else if (compared) {
-    const [first, second] = [fields.lamport[compared.name], fields.lamport[name]]
+    const first = fields.lamport[compared.name]
+    const second = fields.lamport[name]
     const although = first === second ? '' : `, although their Lamport timestamps differ (${first} and ${second})`
     answers.push({
       statement: `${compared.name} and ${name} are concurrent`,
@@ -185,7 +186,8 @@ function explainSnapshotDefects(diagram: SpaceTimeCase, counts: readonly number[
     const marker = messages.findIndex(isMarkerMessage)
     if (marker < 0) gaps.push(`No marker arrives on the channel ${channel}.`)
     for (const [i, message] of messages.entries()) {
-      const [name, sender] = [formatDiagramMessage(message), message.send.processName]
+      const name = formatDiagramMessage(message)
+      const sender = message.send.processName
       const isBeforeMarker = marker < 0 || i < marker
       if (isMarkerMessage(message)) {
         if (i > marker) faults.push(`${name} is a second marker on its channel, and is ignored.`)
@@ -213,7 +215,8 @@ function explainSnapshot(diagram: SpaceTimeCase, { snapshot, processes }: SpaceT
   const { rows, byName } = getEventGraph(diagram)
   const initial = getSettingPerProcess(diagram, 'balance')
   const answers = rows.map((row, p): WorksheetAnswer => {
-    const [name = '', count = 0] = [processes[p], counts[p]]
+    const name = processes[p] ?? ''
+    const count = counts[p] ?? 0
     const { received, sent } = sumMoneyTransfers(row.slice(0, count))
     const first = row[count]?.name
     const why = first

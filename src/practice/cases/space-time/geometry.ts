@@ -64,7 +64,8 @@ export function routeArrow(
   mustBend: boolean,
   budget: LayoutBudget = { steps: Infinity },
 ): ArrowRoute {
-  const [a, b] = [from.center, to.center]
+  const a = from.center
+  const b = to.center
   const length = Math.hypot(b[0] - a[0], b[1] - a[1]) || 1
   const normal: FigurePoint = [(b[1] - a[1]) / length, (a[0] - b[0]) / length]
   budget.steps -= obstacles.length
@@ -75,7 +76,8 @@ export function routeArrow(
     const control: FigurePoint = [(a[0] + b[0]) / 2 + normal[0] * bend, (a[1] + b[1]) / 2 + normal[1] * bend]
     const curve = (t: number) => interpolate(interpolate(a, control, t), interpolate(control, b, t), t)
     const findExit = ({ center, half, isRound }: DiagramEventOutline, start: number) => {
-      let [inside, outside] = [start, 0.5]
+      let inside = start
+      let outside = 0.5
       for (let i = 0; i < 14; i++) {
         const t = (inside + outside) / 2
         const point = curve(t)
@@ -86,7 +88,8 @@ export function routeArrow(
       }
       return outside
     }
-    const [first, last] = [findExit(from, 0), findExit(to, 1)]
+    const first = findExit(from, 0)
+    const last = findExit(to, 1)
     const pointAt = (fraction: number) => curve(first + (last - first) * fraction)
     // The last segment of a curve is longer, because it carries the arrowhead.
     const neck = Math.max(0.5, 1 - 8 / (length * (last - first) || 1))

@@ -115,7 +115,8 @@ function dragFromSpot(context: EditContext, start: ProcessLinePosition, to: Figu
 
 function applyCutGesture(context: EditContext, gesture: FigureGesture, index: number, process: number): WorksheetEdit {
   const { diagram, view, grid, graph, replace, locate } = context
-  const [cut, row] = [diagram.cuts[index], graph.rows[process]]
+  const cut = diagram.cuts[index]
+  const row = graph.rows[process]
   if (!cut || !row || gesture.type === 'tap') return {}
   if (gesture.type === 'delete') return replace({ ...diagram, cuts: diagram.cuts.toSpliced(index, 1) }, NO_SELECTION)
   const counts = countCutEventsPerProcess(diagram, cut)

@@ -43,7 +43,9 @@ export function createSpaceTimeGrid(
   const vectorWidth = estimateTextWidthPt(formatVectorTimestamp(rows.map(({ length }) => length)))
 
   if (layout === 'narrow') {
-    const [eventRadius, columnStep, top] = [11, boxWidth > 0 ? 44 : 38, 16]
+    const eventRadius = 11
+    const columnStep = boxWidth > 0 ? 44 : 38
+    const top = 16
     const endColumn = Math.max(used + (isEditable ? 1.4 : 0.9), isEditable ? 7 : 3)
     const labelWidth = hasVectors ? Math.max(40, vectorWidth) : 20
     const reach = boxWidth > 0 ? boxWidth / 2 + 16 : eventRadius + 7 + Math.max(labelWidth, eventWidth, nameWidth / 2)

@@ -103,7 +103,8 @@ export function createLabelPlacer(grid: SpaceTimeGrid, budget: LayoutBudget) {
           for (const sign of [1, -1]) yield [x, y + sign * (event.half[1] + 1 + h), COSTS.ownLine]
       }),
     placeAtArrow(label: DiagramLabel, { pointAt, normal: [nx, ny] }: ArrowRoute): TextShape {
-      const [start, end] = [pointAt(0), pointAt(1)]
+      const start = pointAt(0)
+      const end = pointAt(1)
       const half: FigurePoint = [Math.abs(end[0] - start[0]) / 2, Math.abs(end[1] - start[1]) / 2]
       return place(
         label,

@@ -32,7 +32,8 @@ function* iterateOrders(rows: Rows, cut: readonly number[], order: readonly stri
 /** Adds one event at a time. Every beginning of an order can be completed, so their number is a lower bound. */
 function countOrders(rows: Rows, eventCount: number): Omit<Linearizations, 'list'> {
   let layer = [{ cut: rows.map(() => 0), paths: 1 }]
-  let [count, steps] = [1, 0]
+  let count = 1
+  let steps = 0
   for (let length = 0; length < eventCount; length++) {
     const next = new Map<string, (typeof layer)[number]>()
     let total = 0
@@ -45,7 +46,8 @@ function countOrders(rows: Rows, eventCount: number): Omit<Linearizations, 'list
         const larger = addEvent(cut, event)
         next.set(larger.join(), { cut: larger, paths: paths + (next.get(larger.join())?.paths ?? 0) })
       }
-    ;[layer, count] = [[...next.values()], total]
+    layer = [...next.values()]
+    count = total
   }
   return { count, moreThan: null }
 }

@@ -11,7 +11,8 @@ const parse = (lines: string) => caseKind.parse(splitNotationLines(`space-time\n
 /** Runs the algorithm in every order of events and markers. A process that has not recorded its state has -1. */
 function recordInEveryOrder(diagram: SpaceTimeCase, initiator: number): string[] {
   const { rows, messages } = getEventGraph(diagram)
-  const [seen, snapshots] = [new Set<string>(), new Set<string>()]
+  const seen = new Set<string>()
+  const snapshots = new Set<string>()
   const visit = (done: readonly number[], recorded: readonly number[]): void => {
     if (seen.has(`${done.join()} ${recorded.join()}`)) return
     seen.add(`${done.join()} ${recorded.join()}`)

@@ -152,7 +152,8 @@ function solveByDefinition(execution: Execution) {
     ticks === 'all' || messages.some(([s]) => s === e) || (ticks === 'no-receives' && !e.from)
   const lamport = (e: Event): number => {
     const previous = row(e.p)[e.i - 1]
-    const [own, tick] = [previous ? lamport(previous) : (starts[e.p] ?? 0), isTick(e) ? (increments[e.p] ?? 0) : 0]
+    const own = previous ? lamport(previous) : (starts[e.p] ?? 0)
+    const tick = isTick(e) ? (increments[e.p] ?? 0) : 0
     if (!e.from) return own + tick
     return receiveRule === 'max-first'
       ? Math.max(own, lamport(e.from)) + tick

@@ -42,7 +42,8 @@ export function scheduleDiagramMessages(diagram: SpaceTimeCase, getType: (messag
   const script = messages.flatMap((message) => {
     const { send, receive } = message
     if (!receive) return []
-    const [from, to] = [getProcessNodeId(send), getProcessNodeId(receive)]
+    const from = getProcessNodeId(send)
+    const to = getProcessNodeId(receive)
     const link = { do: 'slowLink', from, to, oneWay: true, type: getType(message) } as const
     const sentAtMs = getDiagramEventTimeMs(send)
     return [

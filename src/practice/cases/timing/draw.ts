@@ -38,7 +38,8 @@ const drawLine = (from: FigurePoint, to: FigurePoint, style = {}): FigureShape =
 
 /** Returns places on both sides of an arrow at which a corner of the label almost touches it, the best first. */
 function listLabelPlaces(start: FigurePoint, end: FigurePoint, text: string): Label[] {
-  const [dx, dy] = [end[0] - start[0], end[1] - start[1]]
+  const dx = end[0] - start[0]
+  const dy = end[1] - start[1]
   const slope = Math.abs(dy / (dx || 1))
   const halfWidth = getWidth({ at: start, text }) / 2
   // A steep arrow has its label beside it, and a flat one above or below.
@@ -86,7 +87,8 @@ function drawResult(
   const sections = events.flatMap((event, i): FigureShape[] => {
     if (event.event !== 'enters') return []
     const end = events.slice(i + 1).find(({ process }) => process === event.process)
-    const [top, height] = [getEventY(event), (end ? getEventY(end) : bottom) - getEventY(event)]
+    const top = getEventY(event)
+    const height = (end ? getEventY(end) : bottom) - getEventY(event)
     return [{ type: 'rect', topLeft: [getX(event.process) - 3, top], width: 6, height, fill: 'ink', tone: 'right' }]
   })
   const labels: Label[] = events.map((event) => ({

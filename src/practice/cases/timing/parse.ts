@@ -63,7 +63,8 @@ function readDelays({ processes, readMs }: StatementContext, settings: readonly 
         delayMs = ms
         continue
       }
-      const [a, b] = [readProcess(processes, line, left), readProcess(processes, line, right)]
+      const a = readProcess(processes, line, left)
+      const b = readProcess(processes, line, right)
       if (a === b)
         throw new NotationError(line.number, 'range', 'A process sends no message to itself.', 'Remove this delay.')
       const value = remaining.next().value ?? ''

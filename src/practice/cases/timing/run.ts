@@ -87,14 +87,16 @@ function readMessages(trace: readonly TraceEvent[]): Pick<TimedRun, 'messages' |
     const atMs = microsToMs(event.at)
     const sent = 'send' in event ? bySend.get(event.send) : undefined
     if (event.kind === 'note' && event.note === 'broadcasts') {
-      const [subject, self] = [String(event.values['text']), toProcess(event.node)]
+      const subject = String(event.values['text'])
+      const self = toProcess(event.node)
       broadcastNames.set(event.values['id'], subject)
       arrivals.push({ from: self, to: self, type: 'data', subject, sentMs: atMs, dueMs: atMs, receivedMs: atMs })
     } else if (event.kind === 'send') {
       const { messageId: id, arrivesAt } = event
       const { text, id: about } = event.message as { text?: string; id?: string | number }
       const subject = text ?? broadcastNames.get(about) ?? about?.toString()
-      const [from, to] = [toProcess(id.from), toProcess(id.to)]
+      const from = toProcess(id.from)
+      const to = toProcess(id.to)
       bySend.set(event.id, { id, from, to, type: id.type, subject, sentMs: atMs, dueMs: microsToMs(arrivesAt) })
     } else if (sent && event.kind === 'deliver') {
       sent.receivedMs = atMs

@@ -81,7 +81,8 @@ export function readProcesses(line: NotationLine, list: string, isRing: boolean)
       id: parseIntegerInRange(line, id ?? (isNumbered ? number : undefined) ?? `${i + 1}`, 'An id', 0, MAX_ID),
     }
   })
-  const [names, ids] = [processes.map(({ name }) => name.toLowerCase()), processes.map(({ id }) => id)]
+  const names = processes.map(({ name }) => name.toLowerCase())
+  const ids = processes.map(({ id }) => id)
   if (new Set(names).size < count || new Set(ids).size < count)
     throw new NotationError(line.number, 'duplicate', 'Two processes have the same name or id.', 'Change one of them.')
   return isRing ? processes : processes.toSorted((a, b) => a.id - b.id)

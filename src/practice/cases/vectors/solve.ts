@@ -18,7 +18,8 @@ export const findLesserEntry = (a: NamedVector, b: NamedVector): number =>
   a.entries.findIndex((value, i) => value < (b.entries[i] ?? 0))
 
 export function compareVectors(a: NamedVector, b: NamedVector): VectorOrder {
-  const [isLess, isGreater] = [findLesserEntry(a, b) >= 0, findLesserEntry(b, a) >= 0]
+  const isLess = findLesserEntry(a, b) >= 0
+  const isGreater = findLesserEntry(b, a) >= 0
   if (isLess) return isGreater ? 'concurrent' : 'before'
   return isGreater ? 'after' : 'equal'
 }

@@ -49,7 +49,9 @@ function generateTwoElectionLogs(random: SequentialRng, size: QuestionSize): Raf
   const start = createSingleTermLog(1, size === 'short' ? random.integer(1, 4) : random.integer(2, 6))
   const trunk = extend(start, 2)
   const [shortTerm = 4, longTerm = 5] = random.shuffle([4, 5])
-  const [short, long, rival] = [extend(trunk, shortTerm), extend(extend(trunk, 2), longTerm), extend(start, 3)]
+  const short = extend(trunk, shortTerm)
+  const long = extend(extend(trunk, 2), longTerm)
+  const rival = extend(start, 3)
   const cut = (log: RaftLogTerms, minLength: number) => log.slice(0, random.integer(minLength, log.length))
   return random.shuffle([
     short,
@@ -121,7 +123,8 @@ export const questionType: QuestionType<RaftCase> = {
     const logs = trap === 'two-elections' ? generateTwoElectionLogs(random, size) : generateReachableLogs(random, size)
     const given = logsToRaftCase(logs, size)
     if (!given || new Set(logs.map(getLastLogTerm)).size < 3) return undefined
-    const [onMajority, afterOneElection] = [countShared(given, 3), countSharedByElectable(given)]
+    const onMajority = countShared(given, 3)
+    const afterOneElection = countSharedByElectable(given)
     if ((trap === 'figure-8') !== afterOneElection < onMajority) return undefined
     const safe = getSafePrefix(given)
     if ((trap === 'two-elections') !== safe.length < afterOneElection) return undefined

@@ -12,7 +12,8 @@ const LENGTHS = { short: [1, 7], exam: [8, 10] } as const
 
 /** Returns `undefined` if the logs are too long or too short for the size. */
 export function logsToRaftCase(logs: readonly RaftLogTerms[], size: QuestionSize): RaftCase | undefined {
-  const [[min, max], longest] = [LENGTHS[size], Math.max(...logs.map(({ length }) => length))]
+  const [min, max] = LENGTHS[size]
+  const longest = Math.max(...logs.map(({ length }) => length))
   return longest >= min && longest <= max
     ? { servers: logs.map((log, at) => ({ name: `S${at + 1}`, log })) }
     : undefined

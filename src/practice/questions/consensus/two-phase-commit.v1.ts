@@ -204,7 +204,8 @@ export const questionType: QuestionType<InterruptedCommit> = {
   ],
   getKey: (given) => toAnswer(given, getAction(given)),
   grade(given, answer) {
-    const [action, explanation] = [getSingleValueAnswer(answer, 'action'), explainAction(given)]
+    const action = getSingleValueAnswer(answer, 'action')
+    const explanation = explainAction(given)
     if (action !== getAction(given)) {
       // Two misconceptions can give the same action, so the feedback answers both.
       const misconceptions = Object.entries(questionType.misconceptions).flatMap(([id, misconception]) =>

@@ -104,14 +104,16 @@ const toFact = (step: TxnScheduleStep) => `${step.item} = ${step.value} (step ${
 
 /** Takes the steps of two transactions. Returns `undefined` unless they have exactly one finding, with one clear choice of reads. */
 function findPairAnomaly(steps: readonly TxnScheduleStep[]): Finding | undefined {
-  const [ends, conflicts] = [getCommitOrAbortByTxn(steps), findScheduleConflicts(steps)]
+  const ends = getCommitOrAbortByTxn(steps)
+  const conflicts = findScheduleConflicts(steps)
   const isUncommitted = (write: TxnScheduleStep, at: TxnScheduleStep) => at.time < (ends.get(write.txn)?.time ?? 0)
   const overwrites = conflicts.filter(({ first, second }) => first.action === 'w' && second.action === 'w')
   // A database would make the second writer wait.
   if (overwrites.some(({ first, second }) => isUncommitted(first, second))) return undefined
   const seen = findReadsFrom(steps).flatMap(({ read, write }) => (write ? [{ read, write }] : []))
   const missed = conflicts.flatMap(({ first: read, second: write }) => (read.action === 'r' ? [{ read, write }] : []))
-  const [[fresh], [old, otherOld]] = [seen, missed]
+  const [fresh] = seen
+  const [old, otherOld] = missed
   const abort = steps.find(({ action }) => action === 'a')
 
   if (fresh && seen.some(({ read, write }) => isUncommitted(write, read))) {
@@ -139,7 +141,9 @@ function findPairAnomaly(steps: readonly TxnScheduleStep[]): Finding | undefined
   }
   if (fresh) {
     if (seen.length > 1 || otherOld || overwrites.length > 0 || old.read.txn !== fresh.read.txn) return undefined
-    const [reader, writer, reads] = [toName(old.read), toName(old.write), [old.read, fresh.read]]
+    const reader = toName(old.read)
+    const writer = toName(old.write)
+    const reads = [old.read, fresh.read]
     if (old.read.item === fresh.read.item) {
       const reason = `${before}. ${writer} changes ${old.read.item} and commits. Then ${reader} reads the same item again and gets ${toFact(fresh.read)}.`
       return { anomaly: 'non-repeatable-read', reads, last: fresh.read, reason }
@@ -343,7 +347,8 @@ export const questionType: QuestionType<AnomalyQuestion> = {
     const options = getReadOptions(question)
     const shapes = drawScheduleColumns(operations, layout, (i) => {
       const id = String(i + 1)
-      const [isPressed, label] = [marked.includes(id), options.find(({ value }) => value === id)?.label]
+      const isPressed = marked.includes(id)
+      const label = options.find(({ value }) => value === id)?.label
       if (isChecked) return { tone: right.includes(id) ? 'right' : isPressed ? 'wrong' : undefined }
       return { tone: isPressed ? 'selected' : undefined, target: label ? { id, label, isPressed } : undefined }
     })

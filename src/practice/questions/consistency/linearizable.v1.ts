@@ -118,9 +118,11 @@ const createValuesField = (history: HistoryCase, read: number): AnswerField => (
 
 /** Wrong values cost half of the marks. */
 function gradeValues(history: HistoryCase, read: number, answer: QuestionAnswer, feedback: QuestionFeedback) {
-  const [given, right] = [getListAnswer(answer, 'values'), listPossibleValues(history, read)]
+  const given = getListAnswer(answer, 'values')
+  const right = listPossibleValues(history, read)
   const extra = given.filter((value) => !right.includes(value))
-  const [alone, started] = [listValuesAlone(history, read), listStartedValues(history, read)]
+  const alone = listValuesAlone(history, read)
+  const started = listStartedValues(history, read)
   const diagnoses = new Set(
     extra
       .filter((value) => started.includes(value))
@@ -138,7 +140,8 @@ function gradeValues(history: HistoryCase, read: number, answer: QuestionAnswer,
 function gradeOrder(history: HistoryCase, answer: QuestionAnswer): QuestionFeedback {
   const solution = solveHistory(history)
   const isLinearizable = solution.fields.linearizable === true
-  const [verdict, order] = [getSingleValueAnswer(answer, 'verdict'), getAnsweredLinearization(history, answer)]
+  const verdict = getSingleValueAnswer(answer, 'verdict')
+  const order = getAnsweredLinearization(history, answer)
   const errors = verdict === 'yes' ? findMisorderedOps(history, order, true) : []
   if (verdict === 'yes' && errors.length === 0) {
     const note = `In the order ${order.join(', ')}, every operation takes effect between its call and its return, and every ${hasCompareAndSet(history) ? 'result matches' : 'read returns'} the latest value.`

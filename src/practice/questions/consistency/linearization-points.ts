@@ -59,7 +59,8 @@ export function getAnsweredLinearization(history: HistoryCase, answer: QuestionA
 /** Returns linearization points in the student's order, or `undefined` if real time forbids that order. */
 export function getAnsweredPoints(history: HistoryCase, answer: QuestionAnswer): readonly number[] | undefined {
   if (answer['order'] === undefined) return getStartingPoints(history)
-  const [order, points] = [getListAnswer(answer, 'order'), getListAnswer(answer, 'points').map(Number)]
+  const order = getListAnswer(answer, 'order')
+  const points = getListAnswer(answer, 'points').map(Number)
   const areInside = history.operations.every(({ start, end }, i) => start < (points[i] ?? 0) && (points[i] ?? 0) < end)
   return areInside && isSameList(sortByPoints(history, points), order)
     ? points

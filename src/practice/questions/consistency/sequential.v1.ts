@@ -143,7 +143,8 @@ export const questionType: QuestionType<HistoryCase> = {
   },
   grade(history, answer) {
     const solution = solveHistory(history)
-    const [{ level }, answered] = [classify(history), getSingleValueAnswer(answer, 'level')]
+    const { level } = classify(history)
+    const answered = getSingleValueAnswer(answer, 'level')
     const errors = findAnswerErrors(history, answer)
     // An order that is wrong only because a read returns another value has not ignored an ordering rule.
     const isOnlyIllegal = errors.length > 0 && !errors.some(({ isMisordered }) => isMisordered)
@@ -179,7 +180,8 @@ export const questionType: QuestionType<HistoryCase> = {
     const isRight = isChecked && wrong.length === 0 && (!showsOwn || questionType.grade(history, answer).score === 1)
     const getTone = (index: number) => (wrong.includes(index) ? 'wrong' : undefined)
     const ranks = layout.bars.flatMap((bar, i) => {
-      const [id, rank] = [bar.name.text, order.indexOf(bar.name.text) + 1]
+      const id = bar.name.text
+      const rank = order.indexOf(bar.name.text) + 1
       const { start = 0, end = 0 } = history.operations[i] ?? {}
       const label = `${id}: ${bar.call.text} from ${start} to ${end}${rank > 0 ? `, number ${rank} in your order` : ''}`
       return [

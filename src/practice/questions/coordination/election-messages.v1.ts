@@ -116,7 +116,8 @@ function drawNodes(given: Election): Figure {
     const rows = ids.length > 7 ? 2 : 1
     const columns = Math.ceil(ids.length / rows)
     const shapes = ids.flatMap((id, i) => {
-      const [x, top] = [FIGURE_WIDTH_PT / 2 + ((i % columns) - (columns - 1) / 2) * 36, 52 * Math.floor(i / columns)]
+      const x = FIGURE_WIDTH_PT / 2 + ((i % columns) - (columns - 1) / 2) * 36
+      const top = 52 * Math.floor(i / columns)
       return drawNode(given, id, [x, top + 18], [x, top + 41])
     })
     return { width: FIGURE_WIDTH_PT, height: 52 * rows + 4, shapes }

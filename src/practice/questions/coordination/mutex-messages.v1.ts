@@ -131,13 +131,12 @@ function drawTimeline(given: Contention, layout: FigureLayoutMode): Figure {
       : algorithm === 'central' && node === 1
         ? 'P1 (coordinator)'
         : `P${node}`
-  const [width, left, top, rowHeight] = [
-    layout === 'narrow' ? 258 : 360,
-    measureWidestLabelPt(getNodes(given).map(describe)) + 8,
-    16,
-    17,
-  ]
-  const [now, bottom] = [width - 12, top + n * rowHeight]
+  const width = layout === 'narrow' ? 258 : 360
+  const left = measureWidestLabelPt(getNodes(given).map(describe)) + 8
+  const top = 16
+  const rowHeight = 17
+  const now = width - 12
+  const bottom = top + n * rowHeight
   const getY = (node: number) => top + (node - 0.5) * rowHeight
   const turn = (now - left - 6) / getRequesters(given).length
   const drawRequest = (x: number, y: number): FigureShape => ({
@@ -166,7 +165,8 @@ function drawTimeline(given: Contention, layout: FigureLayoutMode): Figure {
       },
     ]),
     ...getRequesters(given).flatMap((node, i): FigureShape[] => {
-      const [x, y] = [left + 6 + i * turn, getY(node)]
+      const x = left + 6 + i * turn
+      const y = getY(node)
       return [
         i <= finished.length
           ? drawSection(x + 0.3 * turn, y, node === holder ? now : x + 0.8 * turn)

@@ -29,7 +29,8 @@ const types = await Promise.all(questionCatalog.flatMap(({ id }) => (asksForExec
 describe.each(types)('$id', ({ type, execution, protocol }) => {
   it('has a solution for every yes, which the simulator accepts, plays and reads back', () => {
     for (const given of generateSamples(type, seedCount)) {
-      const [task, steps] = [execution.getTask(given), execution.getSolution(given)]
+      const task = execution.getTask(given)
+      const steps = execution.getSolution(given)
       expect(replayExecution(task, protocol, []).gaps.some(Boolean)).toBe(true)
       if (!steps) continue
       expect(replayExecution(task, protocol, steps), JSON.stringify(given)).toMatchObject({ isReached: true })

@@ -35,7 +35,8 @@ interface Moment {
   readonly story: readonly string[]
 }
 
-const [ANA, BEN] = ['c1', 'c2']
+const ANA = 'c1'
+const BEN = 'c2'
 const LAST_VERSION = 2
 
 const getId = (replica: number): string => `n${replica + 1}`
@@ -229,7 +230,8 @@ export const questionType = createPossibilityType<ReadResults, unknown>({
   },
   generate(random, trap, size) {
     const n = size === 'short' ? random.integer(3, 4) : random.integer(4, 5)
-    const [r, w] = [random.integer(1, n - 1), random.integer(1, n - 1)]
+    const r = random.integer(1, n - 1)
+    const w = random.integer(1, n - 1)
     const pickVersion = () => random.integer(0, LAST_VERSION)
     const given: ReadResults = {
       n,

@@ -24,7 +24,8 @@ function describeExcess({ timeouts }: ExecutionTask, protocol: Protocol, steps: 
   const timer = getStepTimer(steps.at(-1) ?? '')
   if (timer === undefined) return undefined
   if (!Object.hasOwn(timeouts, timer)) return `Step ${steps.length} fires a timer that may not fire in this question.`
-  const [label, limit = 0] = [getIdLabel(protocol, 'timers', timer), timeouts[timer]]
+  const label = getIdLabel(protocol, 'timers', timer)
+  const limit = timeouts[timer] ?? 0
   return steps.filter((step) => getStepTimer(step) === timer).length > limit
     ? `This question allows only ${countWithNoun(limit, `${label} timeout`)}, and step ${steps.length} is another.`
     : undefined

@@ -189,14 +189,16 @@ export const questionType: QuestionType<DiagramQuestion> = {
   grade: (given, answer) => gradeAllOrNothing(questionType, given, answer, DIAGNOSES, explainArrivals(given)),
   draw(given, answer, { layout, isChecked }) {
     const { diagram, fields } = readDiagramQuestion(given)
-    const [chosen, key] = [getListAnswer(answer, 'order'), getOrder(given, isDeliverable)]
+    const chosen = getListAnswer(answer, 'order')
+    const key = getOrder(given, isDeliverable)
     return drawSpaceTimeDiagram(diagram, createSpaceTimeGrid(diagram, layout, {}), layout, {
       styleMessage: ({ receive }) => ({ name: '', tone: receive?.process === RECEIVER ? undefined : 'muted' }),
       styleEvent(event) {
         const name = event.inline?.message ?? ''
         if (!event.incoming) return { name, note: { text: formatVectorTimestamp(fields.vector[event.name]) } }
         if (event.process !== RECEIVER) return { tone: 'muted' }
-        const [rank, rightRank = ''] = [ORDINALS[chosen.indexOf(name)], ORDINALS[key.indexOf(name)]]
+        const rank = ORDINALS[chosen.indexOf(name)]
+        const rightRank = ORDINALS[key.indexOf(name)] ?? ''
         if (isChecked)
           return {
             name,

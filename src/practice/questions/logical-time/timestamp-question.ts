@@ -54,7 +54,8 @@ export function createTimestampQuestionType(spec: TimestampQuestionSpec): Questi
     timeOf: (earlier: DiagramEvent) => Timestamp,
   ) {
     const { previous, incoming, process } = event
-    const [own, sent] = [previous ? timeOf(previous) : getZero(given), incoming && timeOf(incoming.send)]
+    const own = previous ? timeOf(previous) : getZero(given)
+    const sent = incoming && timeOf(incoming.send)
     const entry = isVector ? process : 0
     return {
       own,
@@ -82,7 +83,8 @@ export function createTimestampQuestionType(spec: TimestampQuestionSpec): Questi
   function checkEvents(given: DiagramQuestion, answer: QuestionAnswer) {
     const timeOf = (event: DiagramEvent) => readTime(given, answer, event) ?? getRightTime(given, event)
     return readDiagramQuestion(given).inTimeOrder.map((event) => {
-      const [typed = [], right] = [readTime(given, answer, event), getRightTime(given, event)]
+      const typed = readTime(given, answer, event) ?? []
+      const right = getRightTime(given, event)
       const follows = (rule: ReceiveRule) => isSameList(typed, applyRule(given, rule, event, timeOf).time)
       const { own, sent, time } = applyRule(given, receiveCorrectly, event, timeOf)
       const unchanged = applyRule(given, receiveCorrectly, event, (earlier) => getRightTime(given, earlier))

@@ -62,13 +62,12 @@ const findQuickest = (given: Exchange): Times =>
 function addCandidates(random: SequentialRng, best: Exchange): Exchange | undefined {
   const position = random.integer(0, 3)
   const candidates = [0, 1, 2, 3].map((at): Times => {
-    const [t1, t2] = [best.t1 + 1000 * at, best.t2 + 1000 * at]
+    const t1 = best.t1 + 1000 * at
+    const t2 = best.t2 + 1000 * at
     if (at === position) return { t1, t2, t3: best.t3 + 1000 * at, t4: best.t4 + 1000 * at }
-    const [slowerOut, slowerBack, processing] = [
-      2 * random.integer(1, 12),
-      2 * random.integer(0, 6),
-      random.integer(2, 30),
-    ]
+    const slowerOut = 2 * random.integer(1, 12)
+    const slowerBack = 2 * random.integer(0, 6)
+    const processing = random.integer(2, 30)
     return {
       t1,
       t2: t2 + slowerOut,
@@ -113,7 +112,9 @@ export const questionType: QuestionType<Exchange> = {
     })),
   },
   generate(random, trap, size) {
-    const [t1, oneWay, processing] = [10 * random.integer(50, 400), random.integer(10, 60), 2 * random.integer(2, 15)]
+    const t1 = 10 * random.integer(50, 400)
+    const oneWay = random.integer(10, 60)
+    const processing = 2 * random.integer(2, 15)
     const isAhead = trap === 'minimum-delay' ? random.chance(0.5) : trap === 'client-ahead'
     const offset = (isAhead ? -5 : 5) * random.integer(3, 80)
     const minDelay = trap === 'minimum-delay' || size === 'exam' ? random.integer(3, oneWay - 3) : 0

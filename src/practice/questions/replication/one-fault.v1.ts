@@ -150,12 +150,15 @@ export const questionType: QuestionType<Race> = {
     return { score: 0, misconceptions, notes }
   },
   draw(race, answer, { layout, isChecked }) {
-    const [width, pitch, top] = [layout === 'narrow' ? 258 : 340, ARROW_PITCH_PT[layout], 18]
+    const width = layout === 'narrow' ? 258 : 340
+    const pitch = ARROW_PITCH_PT[layout]
+    const top = 18
     const replicas = [...race.writer.keys()]
     const rowHeight = 2 * pitch + 4
     const height = top + replicas.length * rowHeight + 2
     const getY = (replica: number) => top + (replica + 0.5) * rowHeight + 4
-    const [chosen, working] = [findMessage(race, answer), isChecked ? findWorkingDrops(race) : []]
+    const chosen = findMessage(race, answer)
+    const working = isChecked ? findWorkingDrops(race) : []
     const arrows = getMessages(race).flatMap((message): FigureShape[] => {
       const { id, name, label, replica, client, isRequest } = message
       const isWriter = client === 'c1'
@@ -213,9 +216,11 @@ export const questionType: QuestionType<Race> = {
   toScenario(race, answer) {
     const lost = findMessage(race, answer) ?? findWorkingDrops(race)[0]
     const { isStale, quorum } = playRace(race, lost)
-    const [n, quorumSize] = [race.writer.length, getQuorumSize(race.writer.length)]
+    const n = race.writer.length
+    const quorumSize = getQuorumSize(race.writer.length)
     const readAtMs = WRITE_AT_MS + READ_AT_MS
-    const [client, replica] = [lost?.client ?? 'c1', `n${(lost?.replica ?? 0) + 1}`]
+    const client = lost?.client ?? 'c1'
+    const replica = `n${(lost?.replica ?? 0) + 1}`
     const route = lost?.isRequest ? { from: client, to: replica } : { from: replica, to: client }
     const links = [race.writer, race.reader].flatMap((delays, c) =>
       delays.map((ms, i) => ({ from: `c${c + 1}`, to: `n${i + 1}`, both: true, delayMs: [ms, ms] as const })),

@@ -85,7 +85,9 @@ export const questionType: QuestionType<QuorumRead> = {
     },
   },
   generate(random, trap, size) {
-    const [n, r, w] = [random.integer(size === 'short' ? 4 : 9, 12), random.integer(1, 7), random.integer(2, 7)]
+    const n = random.integer(size === 'short' ? 4 : 9, 12)
+    const r = random.integer(1, 7)
+    const w = random.integer(2, 7)
     const state = stateByTrap[trap] ?? (size === 'short' ? 'complete' : random.pick(WRITE_STATES))
     const majority = Math.floor(n / 2) + 1
     if (r >= n || w >= n) return undefined

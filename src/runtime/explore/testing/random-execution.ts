@@ -72,7 +72,8 @@ export function runRandomExecution(
       ]
     }
     const forNode = ({ state: { id: node, up }, client, timers }: NodeSnapshot): readonly Choice[] => {
-      const [crash, restart] = [{ do: 'crash', node } as const, { do: 'restart', node } as const]
+      const crash = { do: 'crash', node } as const
+      const restart = { do: 'restart', node } as const
       if (up === 'down') return [{ entries: [restart], uses: 'restarts', isFault: true }]
       const choices: Choice[] = []
       const request = requests.find((other) => getRequester(other) === node)
@@ -97,7 +98,8 @@ export function runRandomExecution(
   for (let step = 0; ; step++) {
     const input = toOutcomeInput(problem, simulation, requests.some(canBeMade))
     const choices = listChoices()
-    const [faults, others] = [choices.filter(({ isFault }) => isFault), choices.filter(({ isFault }) => !isFault)]
+    const faults = choices.filter(({ isFault }) => isFault)
+    const others = choices.filter(({ isFault }) => !isFault)
     const outcome = spec.findDecision?.(input) ?? (others.length === 0 ? spec.describeEnd(input) : undefined)
     const atMs = microsToMs(simulation.at + msToMicros(STEP_MS))
     if (outcome !== undefined || step === MAX_STEPS)

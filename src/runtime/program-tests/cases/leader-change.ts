@@ -229,7 +229,8 @@ export const lateDuplicateRequestTestCase: GradingTestCase = (context) => {
   const { nemesis, servers, clients } = context
   const key = clients.randomKey()
   const [leader, a, b] = getFiveServersLeaderFirst(context)
-  const [client, repeated] = [clients.pickIdleClient(), clients.makeWrite(key)]
+  const client = clients.pickIdleClient()
+  const repeated = clients.makeWrite(key)
   const link = { from: client, to: leader }
   const dueMs = nemesis.nextMs + DUPLICATE_DELAY_MS + GRADING_ROUND_TRIP_MS
   nemesis.inject({ do: 'duplicate', ...link }, { do: 'hold', ...link, forMs: DUPLICATE_DELAY_MS })
@@ -250,7 +251,8 @@ export const lateDuplicateRequestTestCase: GradingTestCase = (context) => {
 }
 
 function sendAndDropResponse({ nemesis, servers, clients }: GradingTestContext, request: GradingClientRequest) {
-  const [client, leader] = [clients.pickIdleClient(), servers.pickTarget()]
+  const client = clients.pickIdleClient()
+  const leader = servers.pickTarget()
   nemesis.inject({ do: 'drop', from: leader, to: client })
   return clients.send(leader, request, client)
 }

@@ -12,7 +12,8 @@ export function probeRivalCandidates(context: ProbeContext): void {
   const { run, method } = context
   const { rng } = run
   const { elected, termsWithLeader, deliveries, deliveriesAtElection } = run.seen
-  const [leader, latestTerm] = [elected.at(-1), termsWithLeader.at(-1)]
+  const leader = elected.at(-1)
+  const latestTerm = termsWithLeader.at(-1)
   if (leader === undefined || latestTerm === undefined) return
   const views = run.servers.views()
   for (const { id: rival, kind, epoch = 0 } of rng.shuffle(views)) {

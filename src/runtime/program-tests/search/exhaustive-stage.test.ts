@@ -69,7 +69,8 @@ describe('exploring a program', () => {
 })
 
 test('the exhaustive stage continues a run to a violation that replays', async () => {
-  const [challenge, protocol] = [getChallenge(8), await load(forgetful)]
+  const challenge = getChallenge(8)
+  const protocol = await load(forgetful)
   let failure
   for (let seed = 1; seed <= 20 && !failure; seed++) {
     const run = new BugSearchRun(challenge, protocol, seed)

@@ -148,7 +148,8 @@ export function findElectionMethod(challenge: CodingChallenge, protocol: Protoco
     let fired = 0
     run.withRollback(() => {
       run.isolateAll()
-      const [{ sends }, term] = [run.seen, run.termOf(candidate)]
+      const { sends } = run.seen
+      const term = run.termOf(candidate)
       const isSilent = () => run.seen.sends[candidate] === sends[candidate] && run.termOf(candidate) === term
       // Fire in growing batches, so that the timeout cannot expire on its own meanwhile.
       for (let times = 1; isSilent() && fired < MAX_TICKS; times = Math.ceil(fired / 2)) {

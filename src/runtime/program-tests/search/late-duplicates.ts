@@ -6,7 +6,8 @@ import { getMessageCategory } from './observations.ts'
 import { sendRequestAndAwait, throwIfViolated } from './probe-helpers.ts'
 
 /** The most shapes of message to duplicate in one move, and the most messages of each. */
-const [MAX_SHAPES, MAX_PER_SHAPE] = [10, 8]
+const MAX_SHAPES = 10
+const MAX_PER_SHAPE = 8
 
 /**
  * Sends requests to the leader and to another server, which may pass them on. After `meanwhile` and a newer write, it

@@ -43,7 +43,8 @@ function replicatePartially(context: MoveContext, leader: NodeId): void {
     simulateAndProbe(context, 0)
   }
   const hasDiverged = servers.ids.some((id) => run.countUnsettledWrites(id) > 0)
-  const [minority, all] = [majority - 1, servers.ids.length]
+  const minority = majority - 1
+  const all = servers.ids.length
   const size = rng.pick(
     hasDiverged
       ? [1, 1, 1, minority, majority, majority, majority, majority, majority, all]

@@ -123,7 +123,8 @@ function observeServer(
   if (sent.length > 0) seen.sends = { ...seen.sends, [after.id]: (seen.sends[after.id] ?? 0) + 1 }
   const reply = sent.find(({ to }) => to === from)
   if (message && reply) {
-    const [shape, replyShape] = [getMessageCategory(message), getMessageCategory(reply.message)]
+    const shape = getMessageCategory(message)
+    const replyShape = getMessageCategory(reply.message)
     const known = seen.replyShapes[shape] ?? []
     if (!known.includes(replyShape)) seen.replyShapes = { ...seen.replyShapes, [shape]: [...known, replyShape] }
   }
@@ -145,7 +146,8 @@ function observeServer(
     seen.deliveriesAtElection = seen.deliveries
     seen.milestones++
   }
-  const [oldLog, log] = [protocol.replica(before), protocol.replica(after)]
+  const oldLog = protocol.replica(before)
+  const log = protocol.replica(after)
   if (oldLog === log) return
   if (event.type !== 'start') seen.logTerms = { ...seen.logTerms, [after.id]: protocol.view(after).epoch ?? 0 }
   observeLog(seen, after.id, oldLog, log)

@@ -109,7 +109,9 @@ export class BugSearchRun implements GradingTestContext {
 
   /** Runs `explore` and then undoes it. Its events still count. */
   withRollback(explore: () => void): void {
-    const [{ seen, network }, { steps }, restore] = [this, this.nemesis, this.nemesis.checkpoint()]
+    const { seen, network } = this
+    const { steps } = this.nemesis
+    const restore = this.nemesis.checkpoint()
     explore()
     this.extraEvents += this.nemesis.steps - steps
     Object.assign(this, { seen, network })

@@ -12,7 +12,8 @@ const paper = {
 const NORMAL_TAIL_PCT = [
   40.1, 30.9, 22.7, 15.9, 10.6, 6.68, 4.01, 2.28, 1.22, 0.621, 0.298, 0.135, 0.0577, 0.0233, 0.00884, 0.00317, 0,
 ]
-const [MEAN_MS, DEVIATION_MS] = [50, 10]
+const MEAN_MS = 50
+const DEVIATION_MS = 10
 
 const quantilesOnSide = (sign: 1 | -1) =>
   NORMAL_TAIL_PCT.map((pct, i): [number, number] => [

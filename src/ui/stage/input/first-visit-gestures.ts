@@ -100,7 +100,10 @@ function introStrokeToInterventions(
 }
 
 function angleBetween(a: Point, b: Point, c: Point, d: Point): number {
-  const [ux, uy, vx, vy] = [b.x - a.x, b.y - a.y, d.x - c.x, d.y - c.y]
+  const ux = b.x - a.x
+  const uy = b.y - a.y
+  const vx = d.x - c.x
+  const vy = d.y - c.y
   return Math.atan2(ux * vy - uy * vx, ux * vx + uy * vy)
 }
 
@@ -109,7 +112,8 @@ const isCircled = (center: Point, points: readonly Point[]): boolean =>
   CIRCLE_ANGLE
 
 function isAlong(points: readonly Point[], a: Point | undefined, b: Point | undefined): boolean {
-  const [first, last] = [points[0], points.at(-1)]
+  const first = points[0]
+  const last = points.at(-1)
   if (!first || !last || !a || !b) return false
   const maxOffset = Math.max(ALONG_LINK_MIN_PX, ALONG_LINK_FRACTION * distance(a, b))
   const sineToLink = (from: Point, to: Point) => Math.abs(Math.sin(angleBetween(from, to, a, b)))

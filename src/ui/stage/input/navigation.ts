@@ -101,7 +101,8 @@ export function attachStageNavigation(svg: SVGSVGElement, renderer: StageRendere
 
   /** Zooms around the focused node, or else around the center. */
   const zoomBy = (factor: number): void => {
-    const [node, { x, y }] = [findNode(document.activeElement), zoomTransform(svg)]
+    const node = findNode(document.activeElement)
+    const { x, y } = zoomTransform(svg)
     zooming.scaleBy(stage, factor, node && [node.x + x, node.y + y])
   }
   const actions = {
@@ -124,7 +125,9 @@ export function attachStageNavigation(svg: SVGSVGElement, renderer: StageRendere
     })
 
   function findKeyAction({ key, altKey, ctrlKey, metaKey, target }: KeyboardEvent): (() => void) | undefined {
-    const [arrow, node, { k }] = [ARROWS[key], findNode(target), zoomTransform(svg)]
+    const arrow = ARROWS[key]
+    const node = findNode(target)
+    const { k } = zoomTransform(svg)
     if (ctrlKey || metaKey) return undefined
     if (!arrow) return altKey ? undefined : keys[key]
     const { move, pan } = KEY_STEP_PX
@@ -144,15 +147,18 @@ export function attachStageNavigation(svg: SVGSVGElement, renderer: StageRendere
   const onFocus = ({ target }: FocusEvent): void => {
     if (!isZoomed() || !(target instanceof SVGElement) || !svg.contains(target) || !target.matches(':focus-visible'))
       return
-    const [view, { x, y, width, height }] = [svg.getBoundingClientRect(), target.getBoundingClientRect()]
-    const [dx, dy] = [view.x + view.width / 2 - x - width / 2, view.y + view.height / 2 - y - height / 2]
+    const view = svg.getBoundingClientRect()
+    const { x, y, width, height } = target.getBoundingClientRect()
+    const dx = view.x + view.width / 2 - x - width / 2
+    const dy = view.y + view.height / 2 - y - height / 2
     const { k } = zoomTransform(svg)
     if (Math.abs(dx) > view.width * 0.45 || Math.abs(dy) > view.height * 0.45)
       zooming.translateBy(stage, dx / k, dy / k)
   }
   // Keep the same part of the graph in view when the stage is resized.
   const observer = new ResizeObserver(() => {
-    const [before, { x, y, k }] = [size, zoomTransform(svg)]
+    const before = size
+    const { x, y, k } = zoomTransform(svg)
     if (svg.clientWidth === 0 || svg.clientHeight === 0) return
     size = { width: svg.clientWidth, height: svg.clientHeight }
     zooming.translateExtent(getExtent())

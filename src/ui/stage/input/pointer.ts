@@ -214,7 +214,8 @@ class Stroke {
   }
 
   extendTo(pointer: Point): void {
-    const [last, next] = [this.points.at(-1), this.toStage(pointer)]
+    const last = this.points.at(-1)
+    const next = this.toStage(pointer)
     if (!last) return
     this.points.push(next)
     for (const link of this.renderer.links.all()) {

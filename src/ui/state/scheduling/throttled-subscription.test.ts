@@ -24,7 +24,8 @@ test('during playback, runs one slow task per frame: all polls first, then the r
     vi.advanceTimersByTime(1)
   }
   for (const name of ['a', 'b']) {
-    const [poll, render] = [slowTask(`poll ${name}`), slowTask(`render ${name}`)]
+    const poll = slowTask(`poll ${name}`)
+    const render = slowTask(`render ${name}`)
     subscribeThrottled(player, () => {
       poll()
       return render

@@ -22,7 +22,8 @@ export const useIsBuildingExecution = (): boolean => useWorkspace().origin.id.st
 export function useIsPanelBelowStage(): boolean {
   const isUpright = useMediaQuery('(max-width: 999px) and (min-height: 660px)')
   const isOpen = useUiStore((ui) => ui.isInspectorOpen)
-  const [isSandbox, isExecution] = [useSandboxSlug() !== undefined, useIsBuildingExecution()]
+  const isSandbox = useSandboxSlug() !== undefined
+  const isExecution = useIsBuildingExecution()
   return (isSandbox || isExecution) && isUpright && isOpen
 }
 

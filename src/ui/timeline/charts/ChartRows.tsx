@@ -175,7 +175,8 @@ function barsPath<S extends Pick<TimeBinChartColumn, 'from' | 'to'>>(
     .map((interval) => {
       const [low, high] = getSpan(interval)
       if (high - low < EPSILON_PX) return ''
-      const [left, right] = [Math.round(interval.from * scale), Math.round(interval.to * scale)]
+      const left = Math.round(interval.from * scale)
+      const right = Math.round(interval.to * scale)
       const bottom = height - Math.round(low)
       const top = Math.min(bottom - MIN_BAR_PX, height - Math.round(high))
       return `M${left} ${bottom}V${top}H${Math.max(left + 1, right - gap)}V${bottom}Z`

@@ -21,7 +21,11 @@ interface StripLayout {
 }
 
 /** Margins and heights in the chart, in multiples of the font size. */
-const [MARGIN, TITLE, AXIS, MAX_LANE_HEIGHT, MAX_BAR_HEIGHT] = [0.9, 2, 2.2, 4, 2.1]
+const MARGIN = 0.9
+const TITLE = 2
+const AXIS = 2.2
+const MAX_LANE_HEIGHT = 4
+const MAX_BAR_HEIGHT = 2.1
 const MAX_NAME_FRACTION = 0.22
 
 /** Draws a Gantt-style chart of a run in `svg`, replacing its content. Each row's `data-node` is its node id. */
@@ -40,7 +44,8 @@ export function drawGanttChart(
   const laneHeight = Math.min(MAX_LANE_HEIGHT * fontSize, lanesHeight / Math.max(1, rows))
   const longestName = Math.max(0, ...lanes.map(({ name }) => textWidth(name, fontSize)))
   const nameWidth = Math.min(box.width * MAX_NAME_FRACTION, longestName)
-  const [left, right] = [nameWidth + 1.6 * MARGIN * fontSize, box.width - MARGIN * fontSize]
+  const left = nameWidth + 1.6 * MARGIN * fontSize
+  const right = box.width - MARGIN * fontSize
   const fraction = (at: Micros) => Math.min(1, Math.max(0, (at - extent[0]) / (extent[1] - extent[0])))
   const xOf = (at: Micros) => left + fraction(at) * (right - left)
   const barHeight = Math.min(laneHeight * 0.68, MAX_BAR_HEIGHT * fontSize)
@@ -107,7 +112,8 @@ function drawOverlaps(
   let latestEnd = -Infinity
   let shadedEnd = -Infinity
   for (const { from, to } of leaderBars.toSorted((a, b) => a.from - b.from)) {
-    const [x, end] = [Math.max(shadedEnd, xOf(from)), Math.min(latestEnd, xOf(to))]
+    const x = Math.max(shadedEnd, xOf(from))
+    const end = Math.min(latestEnd, xOf(to))
     latestEnd = Math.max(latestEnd, xOf(to))
     if (end <= x) continue
     layer.add('rect', 'strip-overlap').setRounded({ x, y: top, width: end - x, height: lanes.length * laneHeight })
@@ -156,7 +162,8 @@ function drawQueue(
   queue: readonly QueueLengthSample[],
   { fontSize, laneHeight, xOf }: StripLayout,
 ): void {
-  const [first, last] = [queue[0], queue.at(-1)]
+  const first = queue[0]
+  const last = queue.at(-1)
   if (!first || !last) return
   const maxCount = queue.reduce((max, { count }) => Math.max(max, count), MIN_QUEUE_SCALE)
   const yOf = (count: number) => roundToTenth(-(count / maxCount) * ((QUEUE_ROWS - 0.5) * laneHeight - 1.5 * fontSize))
@@ -171,7 +178,8 @@ function drawQueue(
   lane.set('aria-description', text)
 }
 
-const [MIN_BAR_PX, BAR_GAP_PX] = [1, 1.5]
+const MIN_BAR_PX = 1
+const BAR_GAP_PX = 1.5
 
 function barPath({ from, to }: GanttChartBar, { barHeight, xOf }: StripLayout): string {
   const fullWidth = xOf(to) - xOf(from)
@@ -188,7 +196,8 @@ function drawBarLabel(
   bars: readonly GanttChartBar[],
   { fontSize, left, right, barHeight: height, xOf }: StripLayout,
 ): void {
-  const [start, end] = [xOf(bar.from), xOf(bar.to)]
+  const start = xOf(bar.from)
+  const end = xOf(bar.to)
   const labelWidth = textWidth(bar.text, fontSize) + 0.6 * fontSize
   const put = (x: number, where: string, y = fontSize * 0.35): void => {
     const text = lane.add('text', 'strip-text').setText(bar.text)

@@ -87,7 +87,8 @@ export function buildGanttChart(run: Run, spec: GanttChartSpec): GanttChartModel
 function getReferenceLanes({ scenario }: RunPlan, spec: GanttChartSpec): readonly GanttChartLane[] {
   if (!spec.versus) return []
   const { name, fromMs, of, times } = spec.versus
-  const [from, duration] = [msToMicros(fromMs), msToMicros(getNumberAtPath(scenario, of) * times)]
+  const from = msToMicros(fromMs)
+  const duration = msToMicros(getNumberAtPath(scenario, of) * times)
   const text = formatGanttDuration(duration, spec)
   const bar: GanttChartBar = { from, to: from + duration, kind: 'versus', text, alwaysLabel: true }
   return [{ node: undefined, name, isClient: false, bars: [bar], dots: [] }]
@@ -181,7 +182,8 @@ function groupByClocks({ timeline, plan }: Run, lanes: readonly GanttChartLane[]
       const responses = entries.filter(({ isResponse }) => isResponse)
       const logged = lane.bars.flatMap((bar): readonly GanttChartBar[] => {
         const within = entries.filter(({ at }) => bar.from <= at && at <= bar.to)
-        const [first, last] = [within[0], within.at(-1)]
+        const first = within[0]
+        const last = within.at(-1)
         if (bar.kind === 'off' || !first || !last) return []
         const to = bar.to < plan.endsAt ? last.wall : bar.to + last.wall - last.at
         return [{ ...bar, from: bar.from + first.wall - first.at, to }]

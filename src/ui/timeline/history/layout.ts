@@ -54,7 +54,8 @@ export function buildHistoryRows(
 }
 
 export function getHistoryTimeRange({ calls, faults }: OperationHistory): TimeAxisRange {
-  let [from, to] = [Infinity, -Infinity]
+  let from = Infinity
+  let to = -Infinity
   const include = (...times: readonly number[]) => {
     for (const time of times.filter(Number.isFinite)) {
       from = Math.min(from, time)
@@ -78,7 +79,8 @@ export function getLegibleHistoryZoom(
   let zoom = 1
   if (width <= 0) return zoom
   for (const { bars } of rows) {
-    const [first, last] = [bars[0], bars.at(-1)]
+    const first = bars[0]
+    const last = bars.at(-1)
     if (!first || !last || last.from === first.from) continue
     const perCall = (last.from - first.from) / (bars.length - 1)
     while ((perCall / (to - from)) * width * zoom < callPx) zoom *= 2

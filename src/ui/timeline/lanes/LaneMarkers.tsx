@@ -20,7 +20,8 @@ export function LaneMarkers({ plan, model, rowOf, x, layout, sizes, width, heigh
       <svg className="lanes-marks" width={width} height={height}>
         {partitions.map(({ startedBy, from, sides, isCut }) => {
           const ends = sides.flat().map((node) => yOf(rowOf(node)))
-          const [first, last] = [Math.min(...ends), Math.max(...ends)]
+          const first = Math.min(...ends)
+          const last = Math.max(...ends)
           const path = isCut
             ? partitionZigzagPath(x(from), first, last)
             : partitionZigzagPath(x(from), top - 4, bottom + 4)

@@ -76,7 +76,8 @@ export function TimelineLanes() {
               ))}
               {model.violations.map(({ at, node, rival }) => {
                 if (!rival) return null
-                const [from, to] = [layout.yOf(rowOf(node)), layout.yOf(rowOf(rival.with))]
+                const from = layout.yOf(rowOf(node))
+                const to = layout.yOf(rowOf(rival.with))
                 return (
                   <rect
                     key={`${node}${at}`}

@@ -28,7 +28,8 @@ const MIN_WAIT_PX = 5
 export function buildCallDurationsPath(calls: readonly TimelineClientCall[], x: Scale, y: number): string {
   let path = ''
   for (const { from, to } of calls) {
-    const [start, end] = [x(from), x(to)]
+    const start = x(from)
+    const end = x(to)
     if (end - start >= MIN_WAIT_PX) path += `M${start.toFixed(1)} ${y}H${end.toFixed(1)}`
   }
   return path

@@ -38,7 +38,8 @@ export function useAxisZoom(
     if (!pane.current) return
     const { scrollLeft, scrollTop } = pane.current
     scrollOffset.current = { left: scrollLeft, top: scrollTop }
-    const [left, top] = [roundScrollOffset(scrollLeft), roundScrollOffset(scrollTop)]
+    const left = roundScrollOffset(scrollLeft)
+    const top = roundScrollOffset(scrollTop)
     setOffset((previous) => (previous.left === left && previous.top === top ? previous : { left, top }))
   }, [])
   const scrollTo = useCallback(

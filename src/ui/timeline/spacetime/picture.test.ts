@@ -29,7 +29,8 @@ const TEXT = /<text x="([^"]+)" y="([^"]+)" font-size="([^"]+)"[^>]*?(?:rotate\(
 /** Returns each text with a rectangle for each of its letters, because it may run along an arrow. */
 const getTexts = (markup: string) =>
   [...markup.matchAll(TEXT)].map(([, x, y, fontSize, degrees = 0, text = '']) => {
-    const [start, size] = [{ x: Number(x), y: Number(y) }, Number(fontSize)]
+    const start = { x: Number(x), y: Number(y) }
+    const size = Number(fontSize)
     const letters = Array.from({ length: text.replaceAll(/&\w+;/g, '&').length }, (_, i) => {
       const center = { x: start.x + (i + 0.5) * size * 0.55, y: start.y - size * 0.35 }
       return rectAround(rotatePoint(center, start, (Number(degrees) * Math.PI) / 180), size * 0.275, size * 0.35)

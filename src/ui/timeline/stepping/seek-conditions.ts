@@ -44,7 +44,8 @@ export function seekUntilCondition(player: Player, target: SeekUntilCondition): 
 /** Returns the next moment at which a leader of a higher epoch appears, if any. Simulates the run to its end. */
 export function findNextLeader(timeline: Timeline, now: RunMoment): RunMoment | undefined {
   timeline.advanceTo(timeline.plan.endsAt)
-  const [past, all] = [getRoleChanges(timeline, now), getRoleChanges(timeline, timeline.frontier)]
+  const past = getRoleChanges(timeline, now)
+  const all = getRoleChanges(timeline, timeline.frontier)
   const starts = [...new Set(all.map(({ group }) => group))].flatMap((group) => {
     const highest = Math.max(-1, ...getTermIntervals(past, group).map(({ epoch }) => epoch))
     return getTermIntervals(all, group).find(({ epoch }) => epoch > highest)?.from ?? []

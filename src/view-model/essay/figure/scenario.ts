@@ -76,7 +76,8 @@ function withPositions(scenario: Scenario, { places = {}, upright = {} }: EssayF
     typeof nodes === 'number'
       ? nodes
       : nodes.map((node) => {
-          const [at, uprightAt] = [places[node.id], upright[node.id]]
+          const at = places[node.id]
+          const uprightAt = upright[node.id]
           return { ...node, ...(at && { at }), ...(uprightAt && { upright: uprightAt }) }
         })
   const { nodes, clients } = scenario

@@ -73,14 +73,18 @@ export function parseEssay(markdown: string): ParsedEssay {
 function splitBlocks(markdown: string): readonly SourceBlock[] {
   const text = markdown.replace(/^\uFEFF/, '').replaceAll(/\r\n?/g, '\n')
   assertWithinLimits(text)
-  let [from, line, index, section] = [0, 1, 0, 0]
+  let from = 0
+  let line = 1
+  let index = 0
+  let section = 0
   return Lexer.lex(text).flatMap((lexed) => {
     const token = lexed as MarkedToken
     if (token.type === 'space' || token.type === 'def') return []
     // The lexer omits duplicate link definitions, so search for each block instead of summing lengths.
     const start = Math.max(from, text.indexOf(token.raw.split('\n', 1)[0] ?? '', from))
     const startLine = line + countNewlines(text.slice(from, start))
-    ;[from, line] = [start + token.raw.length, startLine + countNewlines(token.raw)]
+    from = start + token.raw.length
+    line = startLine + countNewlines(token.raw)
     if (token.type === 'heading') section += 1
     const [kind, ...name] = token.type === 'code' ? (token.lang ?? '').split(' ') : []
     const isFigure = token.type === 'code' && kind === 'figure'
@@ -100,7 +104,8 @@ function assertWithinLimits(text: string): void {
       `an essay can have at most ${untrustedInputLimits.essayChars} characters. Start a new essay here.`,
     )
   }
-  let [length, emphasisChars] = [0, 0]
+  let length = 0
+  let emphasisChars = 0
   for (const [i, line] of text.split('\n').entries()) {
     length = line.trim() === '' ? 0 : length + line.length + 1
     emphasisChars = length === 0 ? 0 : emphasisChars + line.replaceAll(/[^*_]/g, '').length

@@ -44,7 +44,8 @@ const recordOf = <const Item extends v.GenericSchema>(
 /** Accepts one item or a list of items, and always outputs a list. */
 const oneOrMany = <const Item extends v.GenericSchema>(item: Item) => {
   const toList = v.transform((value: v.InferOutput<Item>) => [value])
-  const [list, single] = [shortListSchema(item), v.pipe(item, toList)]
+  const list = shortListSchema(item)
+  const single = v.pipe(item, toList)
   return v.lazy((input) => (Array.isArray(input) ? list : single))
 }
 

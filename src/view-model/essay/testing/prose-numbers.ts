@@ -116,7 +116,8 @@ const TENS = 'twenty thirty forty fifty sixty seventy eighty ninety'.split(' ')
 /** Spells out a number below 100. */
 export function spellOutNumber(value: number | undefined): string {
   const count = Math.round(value ?? Number.NaN)
-  const [tens, ones] = [Math.floor(count / 10), count % 10]
+  const tens = Math.floor(count / 10)
+  const ones = count % 10
   return ONES[count] ?? TEENS[count - 10] ?? `${TENS[tens - 2]}${ones === 0 ? '' : `-${ONES[ones]}`}`
 }
 

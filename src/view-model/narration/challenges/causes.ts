@@ -47,7 +47,8 @@ export function describeFailureCause(
   const formatServers = (ids: readonly string[]) => formatList(ids.map((id) => getNodeName(plan, id)))
   switch (cause.kind) {
     case 'lostWrite': {
-      const [write, when] = [describeWrite(cause.write, plan), describeTrigger(cause.step, run)]
+      const write = describeWrite(cause.write, plan)
+      const when = describeTrigger(cause.step, run)
       if (cause.step.event.type === 'crash') return `${server} loses ${write} in the crash.`
       return cause.replacement
         ? `${server} replaces ${write} with ${describeWrite(cause.replacement, plan)} ${when}.`
@@ -55,7 +56,8 @@ export function describeFailureCause(
     }
     case 'forgotten': {
       const { variable } = cause
-      const [before, after] = [formatData(cause.before, plan), formatData(cause.after, plan)]
+      const before = formatData(cause.before, plan)
+      const after = formatData(cause.after, plan)
       const change =
         before === undefined || after === undefined
           ? `${server} does not keep the value of ${variable} across the restart.`
@@ -126,6 +128,7 @@ function listChanges(path: string, old: unknown, now: unknown, plan: RunPlan): r
   if (hasSameJsonText(old, now)) return []
   if (isRecord(old) && isRecord(now))
     return Object.keys(now).flatMap((name) => listChanges(`${path}.${name}`, old[name], now[name], plan))
-  const [before, after] = [formatData(old, plan), formatData(now, plan)]
+  const before = formatData(old, plan)
+  const after = formatData(now, plan)
   return before === undefined || after === undefined ? [] : [`${path} from ${before} to ${after}`]
 }

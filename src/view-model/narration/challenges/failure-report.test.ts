@@ -10,7 +10,8 @@ import { buildMinimalFailureReport } from './failure-report.ts'
 const getChallenge = (id: string) => codingChallenges.find((challenge) => challenge.id === id) as CodingChallenge
 
 async function getFailureSteps(id: string, text: string, testCase: FaultPatternId): Promise<readonly string[]> {
-  const [challenge, protocol] = [getChallenge(id), await loadProtocolFor(toProgramFields(text))]
+  const challenge = getChallenge(id)
+  const protocol = await loadProtocolFor(toProgramFields(text))
   const graded = runGradingTestCases(challenge, protocol, 2, [testCase, challenge.finalCase])
   const failure = buildMinimalFailureReport(challenge, protocol, graded)
   expect(failure).toBeDefined()
@@ -45,7 +46,8 @@ test('reports no reordering if the failure occurs in any message order', async (
 
 test('describes a replayed message as a delayed duplicate, and omits the lines without effect', async () => {
   const text = counter('Object.values(disk.of).reduce((a, b) => a + b, 0)')
-  const [challenge, protocol] = [getChallenge('visitors'), await loadProtocolFor(toProgramFields(text))]
+  const challenge = getChallenge('visitors')
+  const protocol = await loadProtocolFor(toProgramFields(text))
   const script = [
     { atMs: 5, do: 'heal' },
     { atMs: 10, do: 'op', client: 'c2', to: 'n1', op: 'add', value: 1 },

@@ -55,7 +55,8 @@ describe('diffRunSetups', () => {
 
 describe('getTraceDivergenceAt', () => {
   test('finds where the broken primary acknowledges and the fixed one waits', () => {
-    const [a, b] = [simulate(broken), simulate(fixed)]
+    const a = simulate(broken)
+    const b = simulate(fixed)
     const divergence = getTraceDivergenceAt(firstDifference(a, b), viewed(a), viewed(b))!
     // Ana's first write reaches S1, which responds immediately in only one run.
     expect(divergence.a.first?.text).toBe('S1 sends ok to Ana.')
@@ -65,7 +66,8 @@ describe('getTraceDivergenceAt', () => {
   })
 
   test('reports nothing until the divergence has been shown in both runs', () => {
-    const [a, b] = [simulate(broken), simulate(fixed)]
+    const a = simulate(broken)
+    const b = simulate(fixed)
     const index = firstDifference(a, b)
     expect(getTraceDivergenceAt(index, viewed(a, index), viewed(b))).toBeUndefined()
     expect(getTraceDivergenceAt(index, viewed(a), viewed(b, index))).toBeUndefined()
@@ -74,7 +76,8 @@ describe('getTraceDivergenceAt', () => {
   })
 
   test('reports a divergence even if one run has no event at that time', () => {
-    const [a, b] = [simulate(broken), simulate(fork)]
+    const a = simulate(broken)
+    const b = simulate(fork)
     const index = firstDifference(a, b)
     const next = a.trace[index]?.at ?? 0
     const idle = { ...viewed(a, index), at: next - 1 }
@@ -86,7 +89,8 @@ describe('getTraceDivergenceAt', () => {
   })
 
   test('returns the time of the earliest differing event', () => {
-    const [a, b] = [simulate(broken), simulate(fork)]
+    const a = simulate(broken)
+    const b = simulate(fork)
     const divergence = getTraceDivergenceAt(firstDifference(a, b), viewed(a), viewed(b))!
     // The next event of the other run comes later.
     expect(divergence.a.first?.at).toBeGreaterThan(2_000_000)

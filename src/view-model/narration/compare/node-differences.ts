@@ -27,7 +27,8 @@ export interface ComparedRun {
 }
 
 export function diffNodeStates(a: ComparedRun, b: ComparedRun): readonly NodeDiff[] {
-  const [idsA, idsB] = [getNodeIds(a), getNodeIds(b)]
+  const idsA = getNodeIds(a)
+  const idsB = getNodeIds(b)
   return [...new Set([...idsA, ...idsB])].flatMap((node) => {
     const differences = diffProperties(getNodeProperties(a, node), getNodeProperties(b, node))
     const name = getNodeName((idsA.includes(node) ? a : b).run.plan, node)

@@ -49,9 +49,11 @@ export function summarizeComparedRuns(
   a: ComparedRunAtMoment,
   b: ComparedRunAtMoment,
 ): readonly [RunOutcomeSummary, RunOutcomeSummary] | undefined {
-  const [runA, runB] = [checkRun(a), checkRun(b)]
+  const runA = checkRun(a)
+  const runB = checkRun(b)
   for (const describe of describers) {
-    const [textA, textB] = [describe(runA, runB), describe(runB, runA)]
+    const textA = describe(runA, runB)
+    const textB = describe(runB, runA)
     if (textA && textB) return [toSummary(textA, runA, runB), toSummary(textB, runB, runA)]
   }
   return undefined
@@ -90,7 +92,8 @@ const describers: readonly ((run: CheckedRun, other: CheckedRun) => OutcomeText 
 ]
 
 function toSummary({ isRescue = false, ...text }: OutcomeText, run: CheckedRun, other: CheckedRun): RunOutcomeSummary {
-  const [violated, violatedInOther] = [getViolations(run), getViolations(other)]
+  const violated = getViolations(run)
+  const violatedInOther = getViolations(other)
   const isWorse = hasOtherViolation(violated, violatedInOther)
   const isBetter = isRescue || hasOtherViolation(violatedInOther, violated)
   const why = violated[0]?.why

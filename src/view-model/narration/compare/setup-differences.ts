@@ -48,7 +48,8 @@ function diffScripts(a: RunPlan, b: RunPlan): readonly RunComparisonRow[] {
   const uniqueTo = (plan: RunPlan, other: RunPlan) =>
     subtractInterventions(plan.script, other.script).map((intervention) => {
       const label = `At ${formatTime(msToMicros(intervention.atMs), plan)}`
-      const [text, none] = [describeIntervention(intervention, plan), '–']
+      const text = describeIntervention(intervention, plan)
+      const none = '–'
       const difference = plan === a ? { label, a: text, b: none } : { label, a: none, b: text }
       return { atMs: intervention.atMs, difference }
     })

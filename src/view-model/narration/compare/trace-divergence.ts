@@ -52,7 +52,8 @@ export function getTraceDivergenceAt(
     index < count || (until >= at && trace[index]?.at !== at)
   if (at === Infinity || !isShown(a) || !isShown(b)) return undefined
   const [notableA, notableB] = findDistinctEvents(index, a, b)
-  const [firstA, firstB] = [narrateAt(index, a), narrateAt(index, b)]
+  const firstA = narrateAt(index, a)
+  const firstB = narrateAt(index, b)
   return { at, a: { first: firstA, notable: notableA }, b: { first: firstB, notable: notableB } }
 }
 
@@ -61,7 +62,8 @@ const eventFilters = [isCaptionWorthy, ({ kind }: TraceEvent) => kind === 'note'
 
 function findDistinctEvents(index: number, a: PlayedTracePrefix, b: PlayedTracePrefix) {
   for (const filter of eventFilters) {
-    const [eventsA, eventsB] = [narrateFrom(index, a, filter), narrateFrom(index, b, filter)]
+    const eventsA = narrateFrom(index, a, filter)
+    const eventsB = narrateFrom(index, b, filter)
     const found = [findFirstUnique(eventsA, eventsB), findFirstUnique(eventsB, eventsA)]
     if (found.some((event) => event !== undefined)) return found
   }

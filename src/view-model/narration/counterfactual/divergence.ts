@@ -30,7 +30,8 @@ export function createDivergenceCheck(
   }
   return (at) => {
     while (divergedAt === Infinity) {
-      const [eventA, eventB] = [next(a, at), next(b, at)]
+      const eventA = next(a, at)
+      const eventB = next(b, at)
       if (!eventA && !eventB) return false
       if (!eventA || !eventB || !isSameEvent(eventA, eventB))
         divergedAt = Math.min(eventA?.at ?? Infinity, eventB?.at ?? Infinity)

@@ -135,7 +135,8 @@ const harmInBoth =
   (find: (side: VisibleState) => CounterfactualClaim | undefined): RunComparator =>
   (run, without) => {
     const { editAt } = run
-    const [harm, other] = [find(run), find(without)]
+    const harm = find(run)
+    const other = find(without)
     if (!harm || !other || !findSameClaim(harm, [other])) return undefined
     const isOld = editAt > 0 && find(getVisibleState(run.run, run.run.timeline.momentAt(editAt - 1))) !== undefined
     return isOld ? undefined : { effect: 'nothing', now: [harm], without: [other] }

@@ -29,9 +29,11 @@ export function getCounterfactualDiff(run: Run, { at }: RunMoment, placedAt?: Mi
   const { without } = pair
   // Include all steps at this instant, as `findEditEffect` does.
   for (const { timeline } of [run, without]) timeline.advanceTo(at)
-  const [moment, otherMoment] = [run.timeline.momentAt(at), without.timeline.momentAt(at)]
+  const moment = run.timeline.momentAt(at)
+  const otherMoment = without.timeline.momentAt(at)
   const others = new Map(verdictsAt(without, otherMoment).map((verdict) => [verdict.check, verdict]))
-  const [counts, otherCounts] = [getCounts(run, moment), getCounts(without, otherMoment)]
+  const counts = getCounts(run, moment)
+  const otherCounts = getCounts(without, otherMoment)
   const impactMetric = run.plan.scenario.stakes?.measure
   return {
     verdicts: verdictsAt(run, moment).flatMap((actual) => {
@@ -39,7 +41,8 @@ export function getCounterfactualDiff(run: Run, { at }: RunMoment, placedAt?: Mi
       return other && (actual.holds === false) !== (other.holds === false) ? [{ actual, counterfactual: other }] : []
     }),
     metrics: [...new Set([impactMetric ?? [], COMMON_METRICS].flat())].flatMap((measure) => {
-      const [actual, other] = [counts[measure] ?? null, otherCounts[measure] ?? null]
+      const actual = counts[measure] ?? null
+      const other = otherCounts[measure] ?? null
       return actual === null || other === null || actual === other ? [] : [{ measure, actual, counterfactual: other }]
     }),
   }

@@ -44,7 +44,8 @@ export function getChartColumns(
 
 function buildColumn(bins: TimeBinnedRunStats, bin: number, simulatedUntil: Micros): TimeBinChartColumn {
   const counts = bins.countsOf(bin)
-  const [from, to] = [bins.startOf(bin), bins.endOf(bin)]
+  const from = bins.startOf(bin)
+  const to = bins.endOf(bin)
   const perSecond = (count: number) => (count * 1_000_000) / (to - from)
   return {
     from,

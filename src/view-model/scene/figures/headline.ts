@@ -15,7 +15,9 @@ export function drawHeadline(
   anchor: 'start' | 'middle',
   { sizes: { small }, textWidth }: FigureCanvas,
 ): readonly TextMark[] {
-  const [width, height, linePx] = [right - left, bottom - top, small * LINE_EM]
+  const width = right - left
+  const height = bottom - top
+  const linePx = small * LINE_EM
   const textPx = Math.min(small * MAX_TEXT_EM, Math.max(small * 1.2, height * 0.25), (0.9 * width) / textWidth(text, 1))
   const lines: string[] = []
   for (const note of notes) {

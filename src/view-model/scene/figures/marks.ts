@@ -10,7 +10,8 @@ export const linePath = (...points: readonly Point[]): string => `M${points.map(
 export function boxPath({ left, top, right, bottom }: Rect, cornerPx: number): string {
   const r = round(Math.min(cornerPx, (right - left) / 2, (bottom - top) / 2))
   const corner = (x: number, y: number) => `a${r},${r} 0 0 1 ${x * r},${y * r}`
-  const [width, height] = [round(right - left - 2 * r), round(bottom - top - 2 * r)]
+  const width = round(right - left - 2 * r)
+  const height = round(bottom - top - 2 * r)
   const start = format({ x: left + r, y: top })
   return `M${start}h${width}${corner(1, 1)}v${height}${corner(-1, 1)}h${-width}${corner(-1, -1)}v${-height}${corner(1, -1)}Z`
 }

@@ -84,10 +84,12 @@ const MAX_DISTORTION = 1.8
 function fitPoints(points: ReadonlyMap<NodeId, Point>, { left, top, right, bottom }: Rect): ReadonlyMap<NodeId, Point> {
   const measure = (axis: 'x' | 'y', length: number) => {
     const values = [...points.values()].map((point) => point[axis])
-    const [min, max] = [Math.min(...values), Math.max(...values)]
+    const min = Math.min(...values)
+    const max = Math.max(...values)
     return { middle: (min + max) / 2, scale: Math.max(length, 1) / Math.max(max - min, 1) }
   }
-  const [across, down] = [measure('x', right - left), measure('y', bottom - top)]
+  const across = measure('x', right - left)
+  const down = measure('y', bottom - top)
   const limit = Math.min(across.scale, down.scale) * MAX_DISTORTION
   return new Map(
     [...points].map(([id, { x, y }]) => [

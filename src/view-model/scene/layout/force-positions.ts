@@ -26,7 +26,8 @@ export function computeForcePositions(count: number, links: readonly NodeIndexPa
   // An exact grid is already at rest. Repulsion would only bend its edges.
   if (isDistinct && links.every(isUnitLength)) return lattice
   if (links.length < count) return relax(startAsTree(neighbors), links)
-  const [ring, mesh] = [relax(startAsCircle(neighbors), links), relax(lattice, links)]
+  const ring = relax(startAsCircle(neighbors), links)
+  const mesh = relax(lattice, links)
   return countLinkCrossings(ring, links) <= countLinkCrossings(mesh, links) * RING_PREFERENCE ? ring : mesh
 }
 

@@ -21,7 +21,10 @@ export const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.
 /** Rotates a point around `center`, clockwise on the screen. */
 export function rotatePoint(point: Point, center: Point, angle: number): Point {
   if (angle === 0) return point
-  const [dx, dy, cos, sin] = [point.x - center.x, point.y - center.y, Math.cos(angle), Math.sin(angle)]
+  const dx = point.x - center.x
+  const dy = point.y - center.y
+  const cos = Math.cos(angle)
+  const sin = Math.sin(angle)
   return { x: center.x + dx * cos - dy * sin, y: center.y + dx * sin + dy * cos }
 }
 

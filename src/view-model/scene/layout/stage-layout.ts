@@ -92,7 +92,8 @@ export const toPlacedNodes = (
 function findLargestRadius(fits: (radius: number) => boolean, min: number, max: number): number | undefined {
   if (fits(max)) return max
   if (!fits(min)) return undefined
-  let [low, high] = [min, max]
+  let low = min
+  let high = max
   while (high - low > 0.5) {
     const middle = (low + high) / 2
     if (fits(middle)) low = middle

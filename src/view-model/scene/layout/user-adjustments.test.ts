@@ -11,7 +11,8 @@ const cluster = (count: number) => {
   const nodes = stubLayoutNodes(count, 0)
   return { nodes, layout: (count > 12 ? layOutRing : layOutSmallCluster)(nodes, [], box) }
 }
-const [five, forty] = [cluster(5), cluster(40)]
+const five = cluster(5)
+const forty = cluster(40)
 const moves = fc.array(
   fc.record({ id: fc.constantFrom('n1', 'n2', 'n3', 'removed'), x: fc.nat(1000), y: fc.nat(1000) }),
 )

@@ -27,11 +27,13 @@ export function getMessageFlightPath(
   layout: StageLayout,
   radiusOf: NodeRadiusLookup,
 ): MessageFlightPath | undefined {
-  const [a, b] = [positions.get(from), positions.get(to)]
+  const a = positions.get(from)
+  const b = positions.get(to)
   if (!a || !b) return undefined
   const length = Math.max(distance(a, b), 1)
   const toFraction = (pixels: number): number => Math.min(0.45, pixels / length)
-  const [start, end] = [lerpPoint(a, b, toFraction(radiusOf(from))), lerpPoint(b, a, toFraction(radiusOf(to)))]
+  const start = lerpPoint(a, b, toFraction(radiusOf(from)))
+  const end = lerpPoint(b, a, toFraction(radiusOf(to)))
   const gap = layout.sizes.small
   const toObstacle = ([id, { x, y }]: [NodeId, Point]) =>
     id === from || id === to ? [] : { x, y, radius: radiusOf(id) + gap }

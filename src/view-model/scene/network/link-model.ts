@@ -117,7 +117,8 @@ function getCandidatePairs(
   const indexes = new Map(nodes.map(({ state }, i) => [state.id, i]))
   const ranks = new Set<number>()
   for (const [from, to] of ends) {
-    const [i, j] = [indexes.get(from), indexes.get(to)]
+    const i = indexes.get(from)
+    const j = indexes.get(to)
     if (i !== undefined && j !== undefined && i !== j) ranks.add(Math.min(i, j) * nodes.length + Math.max(i, j))
   }
   return [...ranks]
@@ -242,7 +243,8 @@ function buildLinkModel(
   nameOf: NodeNameLookup,
 ): LinkCondition {
   const find = (from: NodeId, to: NodeId) => world.links.find((link) => link.from === from && link.to === to)
-  const [ab, ba] = [find(a, b), find(b, a)]
+  const ab = find(a, b)
+  const ba = find(b, a)
   const name = `Link ${nameOf(a)} – ${nameOf(b)}`
   const faultLabel = describeLinkFaults(ab, ba, [nameOf(a), nameOf(b)])
   return {
@@ -278,7 +280,8 @@ function describeLinkFaults(
   }
   return Object.values(formatters)
     .map((format) => {
-      const [forward, backward] = [ab ? format(ab) : '', ba ? format(ba) : '']
+      const forward = ab ? format(ab) : ''
+      const backward = ba ? format(ba) : ''
       if (forward === backward) return forward
       return joinWithCommas([
         ...(forward === '' ? [] : [`${forward} ${a} → ${b}`]),

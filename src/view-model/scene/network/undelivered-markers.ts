@@ -63,7 +63,8 @@ export function buildUndeliveredMarkers(
     const { x, y } = getMarkerPosition(event, path)
     const label = formatMessageLabel(protocol, event.message, nameOf)
     const message = `${label} from ${nameOf(messageId.from)} to ${nameOf(messageId.to)}`
-    const [text, title] = [formatLossReason(reason), `${message}: ${lossTexts[reason].explanation}`]
+    const text = formatLossReason(reason)
+    const title = `${message}: ${lossTexts[reason].explanation}`
     const opacity = age < FADE_START ? 1 : Math.max(0, (1 - age) / (1 - FADE_START))
     markers.set(key, { key, reason, x, y, from: path.start, text, side: getLabelSide(event, path), opacity, title })
   }

@@ -94,7 +94,9 @@ export function buildNodeModels(
 ): readonly NodeViewModel[] {
   const leaders: Leader[] = []
   const epochs = new Set<number>()
-  const [onRunningNodes, onDisks, shared] = [new Set<string>(), new Set<string>(), new Set<string>()]
+  const onRunningNodes = new Set<string>()
+  const onDisks = new Set<string>()
+  const shared = new Set<string>()
   const stores = world.nodes.map(({ state }) => {
     const store = getStableCollectionModels(getCachedNodeCollections(protocol, state), risks, nameOf)
     const isDown = state.up === 'down'

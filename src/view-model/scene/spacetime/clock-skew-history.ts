@@ -64,7 +64,8 @@ export class ClockSkewOverTime {
     const changes = this.changes.get(node) ?? []
     if (changes.every(({ clock }) => clock.offset === 0 && clock.driftPpm === 0 && !clock.slew)) return []
     return changes.flatMap(({ at, clock }, i) => {
-      const [begin, end] = [Math.max(from, at), Math.min(to, changes[i + 1]?.at ?? Infinity)]
+      const begin = Math.max(from, at)
+      const end = Math.min(to, changes[i + 1]?.at ?? Infinity)
       return begin < end ? getTicks(clock, begin, end, interval) : []
     })
   }
@@ -80,7 +81,8 @@ function getTicks(clock: NodeClock, from: Micros, to: Micros, interval: Micros):
   const ticks: Tick[] = []
   for (let wall = Math.ceil(readWallClock(clock, from) / interval) * interval; ; wall += interval) {
     // Between two changes a clock never runs backwards, so a binary search finds the first time that it shows `wall`.
-    let [at, end] = [Math.ceil(from), Math.ceil(to)]
+    let at = Math.ceil(from)
+    let end = Math.ceil(to)
     while (at < end) {
       const middle = Math.floor((at + end) / 2)
       if (readWallClock(clock, middle) < wall) at = middle + 1

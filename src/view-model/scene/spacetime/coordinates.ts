@@ -175,7 +175,8 @@ export function findEventAtPoint(
     consider(arrow.id, distanceToPolyline(getMessageArrowPixels(arrow, coords, now), point))
   }
   for (const { event, node } of diagram.marksBetween(from, to)) {
-    const [x, y] = [getEventX(coords, event), getLaneY(coords, node)]
+    const x = getEventX(coords, event)
+    const y = getLaneY(coords, node)
     // A send is already covered by its arrow.
     if (x === undefined || y === undefined || event.kind === 'send') continue
     consider(event.id, Math.hypot(x - point.x, y - point.y) - MARK_BIAS_PX)
@@ -187,7 +188,8 @@ export function distanceToPolyline(points: readonly Point[], point: Point): numb
   let minDistance = Infinity
   for (const [i, end] of points.entries()) {
     const start = points[i - 1] ?? end
-    const [dx, dy] = [end.x - start.x, end.y - start.y]
+    const dx = end.x - start.x
+    const dy = end.y - start.y
     const lengthSquared = dx * dx + dy * dy
     const along = lengthSquared === 0 ? 0 : ((point.x - start.x) * dx + (point.y - start.y) * dy) / lengthSquared
     const fraction = Math.min(1, Math.max(0, along))

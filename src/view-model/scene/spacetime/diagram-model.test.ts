@@ -27,7 +27,8 @@ test('contains no events after the given moment, even if they are already simula
 
 test('rebuilds the model when the moment moves backward', () => {
   const timeline = runDefaultScenario().timeline
-  const [early, late] = [timeline.momentAt(3_000_000), timeline.momentAt(6_000_000)]
+  const early = timeline.momentAt(3_000_000)
+  const late = timeline.momentAt(6_000_000)
   const first = getSpaceTimeDiagram(timeline, late)
   expect(getSpaceTimeDiagram(timeline, late)).toBe(first)
   expect(getSpaceTimeDiagram(timeline, early)).not.toBe(first)

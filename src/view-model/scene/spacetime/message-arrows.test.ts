@@ -73,7 +73,8 @@ test('finds all messages in flight during a time range', () => {
   const all = arrows.between(0, Infinity)
   expect(all.length).toBeGreaterThan(100)
   for (let ms = 0; ms < 12_000; ms += 130) {
-    const [from, to] = [ms * 1000, (ms + 100) * 1000]
+    const from = ms * 1000
+    const to = (ms + 100) * 1000
     const isInFlight = ({ sentAt, end }: MessageArrow) => sentAt <= to && (end?.at ?? Infinity) >= from
     expect(arrows.between(from, to).filter(isInFlight)).toEqual(all.filter(isInFlight))
   }
@@ -87,7 +88,8 @@ test('a replayed message starts at the send of its original, and follows no late
     { ...send, id: 1, step: 2, at: 50, messageId: { ...messageId, sentAt: 50 }, arrivesAt: 60 },
     { ...send, id: 2, step: 3, at: 90, messageId: { ...messageId, copy: 1 }, arrivesAt: 90 },
   ]
-  const [arrows, order] = [new MessageArrowIndex(buildTestRaftDiagram(raft, {}).plan), new HappensBeforeRelation([])]
+  const arrows = new MessageArrowIndex(buildTestRaftDiagram(raft, {}).plan)
+  const order = new HappensBeforeRelation([])
   for (const event of trace) for (const index of [arrows, order]) index.add(event)
   expect(arrows.between(0, 30).map(({ id, sentAt }) => [id, sentAt])).toEqual([
     [0, 10],

@@ -172,7 +172,8 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
         return `${name(event.node)} starts the state machine “${formatStateName(event.machine, plan)}”.`
       return `${name(event.node)} changes from ${formatStateName(event.from, plan)} to ${formatStateName(event.to, plan)}.`
     case 'clock': {
-      const [node, time] = [name(event.node), formatMs(Math.abs(event.byUs) / 1000)]
+      const node = name(event.node)
+      const time = formatMs(Math.abs(event.byUs) / 1000)
       if (event.byUs === 0) return `${node} stops slewing its clock.`
       if (!event.slewPpm) return `${node} sets its clock ${event.byUs > 0 ? 'forward' : 'back'} by ${time}.`
       return event.byUs > 0
@@ -197,7 +198,8 @@ function narrateMessage(
   event: TraceEventOf<'send' | 'deliver' | 'undelivered'>,
   { plan, trace }: NarrationContext,
 ): string {
-  const [from, to] = [getNodeName(plan, event.messageId.from), getNodeName(plan, event.messageId.to)]
+  const from = getNodeName(plan, event.messageId.from)
+  const to = getNodeName(plan, event.messageId.to)
   const message = formatMessageText(event.message, plan)
   if (event.kind === 'send') return `${from} sends ${message} to ${to}.`
   if (event.kind === 'deliver') return `${to} receives ${message} from ${from}.`

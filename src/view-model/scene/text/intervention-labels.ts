@@ -76,11 +76,13 @@ export function describeIntervention(intervention: Intervention, plan: RunPlan):
     case 'cut':
       return `Cut ${formatLink(intervention, plan)}`
     case 'lossy': {
-      const [link, number] = [formatLink(intervention, plan), intervention.pct]
+      const link = formatLink(intervention, plan)
+      const number = intervention.pct
       return number === 0 ? `Stop message loss on ${link}` : `Drop ${number}% of messages on ${link}`
     }
     case 'slowLink': {
-      const [link, ms] = [formatLink(intervention, plan), intervention.delayMs]
+      const link = formatLink(intervention, plan)
+      const ms = intervention.delayMs
       return ms === 0 ? `Restore ${link} to full speed` : `Slow ${link} by ${formatMs(ms)}`
     }
     case 'bandwidth': {

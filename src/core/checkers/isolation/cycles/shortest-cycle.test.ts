@@ -59,7 +59,8 @@ const expandEdges = ({ plainEdges, hubs }: GraphSpec): readonly Edge[] =>
 function bruteForceShortest(edges: readonly Edge[], first: number, rest: number, nonadjacentRw: boolean): number {
   let best = Infinity
   const walk = (path: readonly Edge[]): void => {
-    const [begin, end] = [path[0] as Edge, path.at(-1) as Edge]
+    const begin = path[0] as Edge
+    const end = path.at(-1) as Edge
     if (path.length >= best) return
     if (begin.from === end.to) {
       if (!nonadjacentRw || (end.kind & ANTI_DEPENDENCY_MASK) === 0) best = path.length

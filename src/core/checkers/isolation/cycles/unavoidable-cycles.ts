@@ -165,7 +165,8 @@ function getOpenPairs(groups: UnorderedVersionGroups, { suffix }: CycleSpec) {
 
 /** Returns true if nothing orders the two writes: no read, and no session or real-time order that `suffix` selects. */
 function isUnordered(version: UnorderedVersion, other: UnorderedVersion, suffix: AnomalyNameSuffix): boolean {
-  const [a, b] = [version.write.txn, other.write.txn]
+  const a = version.write.txn
+  const b = other.write.txn
   if (version.earlier.has(other.write) || other.earlier.has(version.write)) return false
   const isSequential = a.end < b.start || b.end < a.start
   return !isSequential || suffix === '' || (suffix === '-process' && a.process !== b.process)

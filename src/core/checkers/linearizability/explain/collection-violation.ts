@@ -129,7 +129,8 @@ function explainIncompatibleRead(
   for (const other of others) {
     const otherSeen = splitIntoPieces(prefix, other.output)
     if (otherSeen === null) continue
-    const [bases, otherBases] = [findBaseWrites(prefix, seen), findBaseWrites(prefix, otherSeen)]
+    const bases = findBaseWrites(prefix, seen)
+    const otherBases = findBaseWrites(prefix, otherSeen)
     if (bases.length + otherBases.length > 2 || bases[0] !== otherBases[0]) continue
     const response = `${describeCallWithoutKey(other)} returned ${abbreviateValue(other.output)} ${describeCompletionTime(other)}`
     const [shorter, longer] = otherSeen.length < seen.length ? [otherSeen, seen] : [seen, otherSeen]

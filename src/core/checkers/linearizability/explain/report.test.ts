@@ -21,9 +21,16 @@ function updates(kind: HistoryCall['kind']) {
 const queries = (kind: HistoryCall['kind']) => (process: string, output: Value, start: number, end: number) =>
   updates(kind)(process, null, start, end, output)
 
-const [write, cas, append, add] = [updates('write'), updates('cas'), updates('append'), updates('add')]
-const [acquire, release, enqueue, txn] = [updates('acquire'), updates('release'), updates('enqueue'), updates('txn')]
-const [read, dequeue] = [queries('read'), queries('dequeue')]
+const write = updates('write')
+const cas = updates('cas')
+const append = updates('append')
+const add = updates('add')
+const acquire = updates('acquire')
+const release = updates('release')
+const enqueue = updates('enqueue')
+const txn = updates('txn')
+const read = queries('read')
+const dequeue = queries('dequeue')
 const writesBoth = ['x', 'y'].map((key) => ['w', key, 1])
 const readsBoth = (x: Value) => [
   ['r', 'x', x],

@@ -17,7 +17,8 @@ describe('VisitedStates', () => {
 
   it('treats a configuration as visited if it was reached with fewer pending calls', () => {
     const counts = new PendingCallCounts(2)
-    const [first, second] = [counts.increment(0, 0), counts.increment(0, 1)]
+    const first = counts.increment(0, 0)
+    const second = counts.increment(0, 1)
     const both = counts.increment(first, 1)
     expect(counts.increment(second, 0)).toBe(both)
     const cache = new VisitedStates((a, b) => counts.isAtMost(a, b))

@@ -39,7 +39,8 @@ export class ClientOrder {
 
   private addSend(send: HistoryCall): void {
     const { key } = send
-    const [previous, entry] = [this.sent.get(key), this.logs.get(key)?.findEntry(send)]
+    const previous = this.sent.get(key)
+    const entry = this.logs.get(key)?.findEntry(send)
     if (!entry) return
     if (previous && entry.offset < previous.offset)
       this.anomalies.push({

@@ -73,7 +73,8 @@ export class ObservedLog {
       this.polled.set(id, entry)
       this.checkWasSent(entry, this.sends.get(id))
     }
-    const [sameOffset, sameMessage] = [this.byOffset.get(entry.offset), this.byMessage.get(id)]
+    const sameOffset = this.byOffset.get(entry.offset)
+    const sameMessage = this.byMessage.get(id)
     if (!sameOffset) this.byOffset.set(entry.offset, entry)
     else if (toCanonicalEdn(sameOffset.message) !== id) this.reportSharedOffset(sameOffset, entry)
     if (!sameMessage) this.byMessage.set(id, entry)

@@ -76,7 +76,8 @@ function wasReloaded(): boolean {
 }
 
 function inferContext(workspace: Workspace): EditingContext {
-  const [text, challenge] = [getProgramText(workspace), findChallengeForScenario(workspace.origin)]
+  const text = getProgramText(workspace)
+  const challenge = findChallengeForScenario(workspace.origin)
   // A link must not replace a stored custom challenge unless the user asks for it.
   const canBeOwn = challenge !== undefined && !differsFromStoredChallenge(challenge)
   const matchesScenario = ({ key, scenario }: StoredProgram) =>

@@ -74,7 +74,8 @@ export function getLastStepLineEvents(lineEvents: readonly LineEvent[]): readonl
 }
 
 export function countLineExecutions(lineEvents: readonly LineEvent[]): ReadonlyMap<number, number> {
-  const [counts, lastStep] = [new Map<number, number>(), new Map<number, number>()]
+  const counts = new Map<number, number>()
+  const lastStep = new Map<number, number>()
   for (const { line, event } of lineEvents) {
     if (lastStep.get(line) !== event.step) counts.set(line, (counts.get(line) ?? 0) + 1)
     lastStep.set(line, event.step)

@@ -97,7 +97,8 @@ function toQueryWords(query: string): readonly string[] {
 
 /** Returns true if each word of the query starts a word of `text`. */
 export function matchesSearchQuery(query: string, text: string): boolean {
-  const [wanted, words] = [toQueryWords(query), toSearchWords(text)]
+  const wanted = toQueryWords(query)
+  const words = toSearchWords(text)
   return wanted.length > 0 && wanted.every((start) => words.some((word) => word.startsWith(start)))
 }
 

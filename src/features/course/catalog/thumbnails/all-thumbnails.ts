@@ -19,7 +19,8 @@ async function renderNotesThumbnail(block: FigureBlock): Promise<ThumbnailMarkup
     return renderThumbnail(run, at)
   }
   const figure = (await solveCase(block.text))('print')
-  const [width, height] = [thumbnailSize.width - 2 * CASE_MARGIN_PX, thumbnailSize.height - 2 * CASE_MARGIN_PX]
+  const width = thumbnailSize.width - 2 * CASE_MARGIN_PX
+  const height = thumbnailSize.height - 2 * CASE_MARGIN_PX
   const box = `x="${CASE_MARGIN_PX}" y="${CASE_MARGIN_PX}" width="${width}" height="${height}"`
   const shapes = figureToSvgElements(figure, { ink: 'var(--ink)', paper: 'var(--bg)' }).join('')
   return {

@@ -150,7 +150,8 @@ export class FigureView {
     const precomputed = current?.setting === setting ? undefined : getPrecomputedCaption(figure, setting)
     if (precomputed) this.setCaption(precomputed)
     if (precomputed || !current) return
-    const [run, { moment }] = [current.player.run(), current.player.getState()]
+    const run = current.player.run()
+    const { moment } = current.player.getState()
     const caption = (captionModule?.getFigureCaption ?? getAuthoredCaption)(figure, current.setting, run, moment)
     // An empty caption is better than a stale one.
     this.setCaption(caption ?? { lead: '', rest: '' })

@@ -5,10 +5,8 @@ import { createPlayer } from '../../../../runtime/player/player.ts'
 import { describePredictionOutcome, describeAnswerCorrectness } from './prediction.ts'
 
 const answer = 'my guess'
-const [right, wrong] = [
-  `You predicted “${answer}”, and you were right.`,
-  `You predicted “${answer}”, but the outcome was different.`,
-]
+const right = `You predicted “${answer}”, and you were right.`
+const wrong = `You predicted “${answer}”, but the outcome was different.`
 const undecided = `You predicted “${answer}”. The outcome was still undecided when the run ended.`
 
 /** Crashes `node` at `atMs`, predicts a violation of `check`, and returns the feedback at each of `timesMs`. */

@@ -122,7 +122,8 @@ export function QuestionPager(props: QuestionPagerProps) {
   const question = questions[index]
   if (!question) return null
   const { entry, type, given } = question
-  const [fields, count] = [type.getFields(given), questions.length]
+  const fields = type.getFields(given)
+  const count = questions.length
   const isValid = isWellFormedAnswer(fields, answers[index] ?? {})
   const answer = (isValid && answers[index]) || {}
   const isAnswered = isQuestionAnswered(fields, answer)

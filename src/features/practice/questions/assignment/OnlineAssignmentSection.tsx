@@ -16,7 +16,8 @@ import { getAssignmentUrlPath, CopyableLinkField } from './CopyableLinkField.tsx
 /** The lecturer's link and file for an assignment, or the reason why the entries do not make one yet. */
 export function OnlineAssignmentSection({ assignment }: { readonly assignment: PracticeAssignment }) {
   const { title, types, questionsPerType } = assignment
-  const [count, max] = [countPracticeQuestions(assignment), practiceLimits.questions]
+  const count = countPracticeQuestions(assignment)
+  const max = practiceLimits.questions
   if (types.length === 0)
     return <p className="text-14 font-semibold">Select question types to get the link for the class.</p>
   if (!Number.isInteger(questionsPerType) || questionsPerType < 1 || count > max)

@@ -32,7 +32,8 @@ export interface ExecutionControlProps {
 /** The way to the simulator, and the execution that the student has built there. Until `isChecked`, it ignores the key. */
 export function ExecutionControl({ question, execution, answer, isChecked, onChange }: ExecutionControlProps) {
   const { address, given } = question
-  const [opener, openRun] = [useWorkspaceOpener(), useOpenRun()]
+  const opener = useWorkspaceOpener()
+  const openRun = useOpenRun()
   const steps = useMemo(() => getListAnswer(answer, STEPS_FIELD), [answer])
   const replay = useMemo(() => execution.replay?.(given, steps), [execution, given, steps])
   const task = execution.getTask(given)

@@ -53,7 +53,8 @@ const MAX_LISTED = 3
 /** Formats requests as a range such as `x = 1–51`. Non-consecutive ones are listed, or abbreviated if many. */
 export function formatRequestRange(texts: readonly string[]): string {
   const unique = [...new Set(texts)]
-  const [first = '', last = first] = [unique[0], unique.at(-1)]
+  const first = unique[0] ?? ''
+  const last = unique.at(-1) ?? first
   if (unique.length < 2) return first
   const numbers = unique.map(splitTrailingNumber)
   const [prefix = '', from = 0] = numbers[0] ?? []

@@ -61,7 +61,8 @@ export function getWritesByReplica(player: Player): WritesByReplica | undefined 
     if (!durability || durability.liveOn.length + durability.inactiveOn.length === 0) continue
     // Hide the at-risk status while a question is pending, because it could reveal the answer.
     const status = durability.status === 'atRisk' && isPausedAtQuestion(player) ? 'kept' : durability.status
-    const [liveOn, inactiveOn] = [new Set(durability.liveOn), new Set(durability.inactiveOn)]
+    const liveOn = new Set(durability.liveOn)
+    const inactiveOn = new Set(durability.inactiveOn)
     const states = logs.map(({ node, byOp }): CollectionItemStatus | undefined => {
       if (!liveOn.has(node.id) && !inactiveOn.has(node.id)) return undefined
       return byOp.get(op.id) ?? (liveOn.has(node.id) || node.up === 'down' ? 'plain' : 'out')

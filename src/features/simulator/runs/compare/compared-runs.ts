@@ -50,7 +50,8 @@ const isFix = (entry: RunListEntry | undefined): boolean => entry?.kind === 'fix
 /** Ends the side-by-side view. If only one side has the fix, returns to the run without it. */
 export function stopComparing(player: Player): void {
   const { runs, shown, beside } = player.getState()
-  const [current, other] = [runs[shown], runs[beside?.index ?? -1]]
+  const current = runs[shown]
+  const other = runs[beside?.index ?? -1]
   const hasFix = isFix(current) !== isFix(other)
   if (beside && isFix(current) && hasFix) player.show(beside.index)
   player.compare(null)

@@ -98,7 +98,8 @@ const edits: Readonly<Record<string, Edit>> = {
   removeLink: (s, _, pick) => removeNetworkLink(s, pick(ids(s)) ?? '', pick(ids(s)) ?? ''),
   addLink: (s, _, pick) => addNetworkLink(s, pick(ids(s)) ?? '', pick(ids(s)) ?? ''),
   setLink: (s, _, pick) => {
-    const [a, b] = [pick(ids(s)), pick(ids(s))]
+    const a = pick(ids(s))
+    const b = pick(ids(s))
     return a !== undefined && b !== undefined && hasNetworkLink(s, a, b) ? setLinkOverrides(s, a, b, { lossPct: 9 }) : s
   },
   addOp: (s, p) => addWorkloadOp(s, p),

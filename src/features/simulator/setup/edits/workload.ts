@@ -25,7 +25,8 @@ function getDefaultSender(
   { by }: ProtocolOperationSpec,
 ): Pick<WorkloadOpSpec, 'client' | 'node'> | undefined {
   const { nodes, clients } = expandNodeCounts(scenario)
-  const [node, client] = [nodes[0]?.id, clients[0]?.id]
+  const node = nodes[0]?.id
+  const client = clients[0]?.id
   if (by === 'operator') return node === undefined ? undefined : { node }
   return client === undefined ? undefined : { client }
 }

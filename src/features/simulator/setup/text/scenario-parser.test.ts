@@ -186,7 +186,8 @@ describe('locates the error in valid JSON that is not a valid scenario', () => {
 
 describe('JSON syntax errors', () => {
   const toMatcher = (part: unknown) => (part instanceof RegExp ? expect.stringMatching(part) : part)
-  const [noComments, trailingComma] = [/^JSON does not allow comments/, /^JSON does not allow a comma after the last/]
+  const noComments = /^JSON does not allow comments/
+  const trailingComma = /^JSON does not allow a comma after the last/
   test.each([
     ['empty text', '', [1, '', 'Expected a value, but found the end of the text.']],
     ['a comment', '{\n  // why\n  "v": 1\n}', [2, '//', noComments]],

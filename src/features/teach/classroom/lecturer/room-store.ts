@@ -122,7 +122,8 @@ function save(): void {
   saveTimer = undefined
   const { lecturer, inbox, isCountingHands, asked, exercises, sent } = useLecturerRoomStore.getState()
   const room = lecturer && { secret: lecturer.secret, turn: lecturer.turn, isOwn: lecturer.isOwn }
-  const [votes, handIns] = [nestedMapsToEntries(inbox.votes), fitSubmissions(inbox.submissions)]
+  const votes = nestedMapsToEntries(inbox.votes)
+  const handIns = fitSubmissions(inbox.submissions)
   const stored: StoredVotingRoom = { isCountingHands, asked, exercises, sent, votes, handIns, ...(room && { room }) }
   const isEmpty = !room && !isCountingHands && asked.length + exercises.length === 0
   lecturerRoomStorage.write(isEmpty ? undefined : JSON.stringify(stored))

@@ -172,10 +172,8 @@ function RoomActions({ phone, isVoting }: { phone: StudentPhoneState; isVoting: 
     name,
     onClick: () => useStudentViewStore.setState({ isGivingWay: true, lab }),
   })
-  const [takeOver, follow] = [
-    simulatorAction('Try it yourself', 'taking'),
-    simulatorAction('Follow the lecturer', 'following'),
-  ]
+  const takeOver = simulatorAction('Try it yourself', 'taking')
+  const follow = simulatorAction('Follow the lecturer', 'following')
   const exerciseAction = (name: string, target: ReceivedRoomExercise) => ({
     name,
     onClick: () => void openRoomExercise(target, workspace, opener),

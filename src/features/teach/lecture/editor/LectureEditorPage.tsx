@@ -198,7 +198,8 @@ function ShareOptions() {
 async function copyLink(recipient: 'audience' | 'colleague'): Promise<void> {
   const { showToast } = useUiStore.getState()
   try {
-    const [lecture, isFull] = [getEditedLecture(), recipient === 'colleague']
+    const lecture = getEditedLecture()
+    const isFull = recipient === 'colleague'
     const { link, lacksImages } = encodeFittingLectureLink(isFull ? lecture : toAudienceLecture(lecture))
     const isCopied = await copyToClipboard(toShareUrl(isFull ? withPartNumber(link, -1) : link))
     const success = lacksImages ? `Link copied. ${OMITTED_IMAGES_NOTE}` : 'Link copied.'

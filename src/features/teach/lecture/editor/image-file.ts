@@ -43,7 +43,8 @@ export async function readSlideImage(file: File): Promise<SlideImage | undefined
 
 function encodeImage(image: HTMLImageElement, sidePx: number, quality: number, canEnlarge: boolean): string {
   // An SVG file may have no size.
-  const [width, height] = [image.naturalWidth || sidePx, image.naturalHeight || sidePx]
+  const width = image.naturalWidth || sidePx
+  const height = image.naturalHeight || sidePx
   const scale = Math.min(canEnlarge ? Infinity : 1, sidePx / Math.max(width, height))
   const canvas = document.createElement('canvas')
   canvas.width = Math.ceil(width * scale)

@@ -14,7 +14,8 @@ const close = () => useUiStore.getState().openDrawer(null)
 /** Asks for the student's id, and opens their variant of the lecture's current exercise. */
 export function StudentIdForm() {
   const current = useWorkspace()
-  const [task, position] = [getCurrentGoal(current), getLecturePosition(current)]
+  const task = getCurrentGoal(current)
+  const position = getLecturePosition(current)
   const part = task?.part
   const label = part?.goal?.perStudent?.studentIdLabel
   const opener = useWorkspaceOpener()

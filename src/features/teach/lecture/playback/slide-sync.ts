@@ -85,6 +85,7 @@ export function getShownSlidePosition(workspace: Workspace): number | undefined 
 function isComparingWithFix(workspace: Workspace, authoredIndex: number): boolean {
   const { runs, shown, beside } = workspace.player.getState()
   const otherIndex = shown === authoredIndex ? beside?.index : beside?.index === authoredIndex ? shown : undefined
-  const [authored, fixed] = [runs[authoredIndex]?.run, runs[otherIndex ?? -1]?.run]
+  const authored = runs[authoredIndex]?.run
+  const fixed = runs[otherIndex ?? -1]?.run
   return authored !== undefined && fixed !== undefined && areBrokenAndFixedRuns(authored, fixed, workspace)
 }

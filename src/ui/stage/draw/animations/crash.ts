@@ -71,7 +71,8 @@ export class CrashAnimation {
     const spread = easeCubicOut(Math.min(1, progress * 1.9))
     for (const [i, [angle, distance]] of SHARDS.entries()) {
       const offset = radius + distance * unit * spread
-      const [x, y] = [Math.cos(angle) * offset, Math.sin(angle) * offset + 90 * unit * progress ** 2]
+      const x = Math.cos(angle) * offset
+      const y = Math.sin(angle) * offset + 90 * unit * progress ** 2
       this.shards[i]
         ?.moveTo(x, y, ` rotate(${Math.round(angle * 57 + progress * 450)})`)
         .set('opacity', roundToTenth(1 - Math.max(0, progress - 0.28) / 0.72))

@@ -40,7 +40,8 @@ export class LinkFaultAnimations {
     isLive: boolean,
   ): void {
     if (links === this.links) return
-    const [intact, up] = [getIntactKeys(this.links), getUpNodeIds(this.nodes)]
+    const intact = getIntactKeys(this.links)
+    const up = getUpNodeIds(this.nodes)
     this.links = links
     this.nodes = nodes
     if (!isLive) return
@@ -48,7 +49,8 @@ export class LinkFaultAnimations {
     const strands = links
       .filter(({ idle }) => !idle)
       .flatMap(({ key, a, b, state }): readonly Strand[] => {
-        const [from, to] = [positions.get(a), positions.get(b)]
+        const from = positions.get(a)
+        const to = positions.get(b)
         if (!from || !to) return []
         if (state !== 'whole' && intact.has(key)) {
           const fraction = findPartitionCrossing(from, to, cracks) ?? 0.5
@@ -83,7 +85,8 @@ function getSwingPath({ from, to, extent, isCut }: Strand, elapsedMs: number): s
     const { x, y } = lerpPoint(from, to, fraction)
     return { x: x - ((to.y - from.y) / length) * offset, y: y + ((to.x - from.x) / length) * offset }
   }
-  const [bend, tip] = [pointAt(end / 2, isCut ? -sway : 2 * sway), pointAt(end, isCut ? sway : 0)]
+  const bend = pointAt(end / 2, isCut ? -sway : 2 * sway)
+  const tip = pointAt(end, isCut ? sway : 0)
   const [start, middle, last] = [from, bend, tip].map(formatSvgPoint)
   return `M${start}Q${middle} ${last}`
 }

@@ -120,7 +120,9 @@ export function drawStaticViolationLine(renderer: StageRenderer, run: Run, momen
 }
 
 /** Animation times: when the other nodes have dimmed, when the line is drawn, and when the icon has landed. */
-const [FADED_MS, DRAWN_MS, LANDED_MS] = [200, 600, 750]
+const FADED_MS = 200
+const DRAWN_MS = 600
+const LANDED_MS = 750
 
 class ConflictLine {
   /** The red line. It is in a low layer, so that text on its path stays readable. */

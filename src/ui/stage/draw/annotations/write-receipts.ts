@@ -105,7 +105,8 @@ class ReceiptCard {
       this.wasIntact = false
       return this.animator.stop()
     }
-    const [width, height] = [rect.right - rect.left, rect.bottom - rect.top]
+    const width = rect.right - rect.left
+    const height = rect.bottom - rect.top
     this.group.moveTo(rect.left, rect.top)
     this.connector.set('d', owner ? getConnectorPath(owner, rect, sizes) : '')
     this.tearPivot = { x: width * 0.9, y: height / 2 }
@@ -159,7 +160,8 @@ class ReceiptCard {
   }
 
   private drawTear(fraction: number, small: number): void {
-    const [right, down] = [fraction * small * 0.85, fraction * small * 0.3]
+    const right = fraction * small * 0.85
+    const down = fraction * small * 0.3
     this.tornPiece.moveTo(right, down, ` rotate(${roundToTenth(fraction * 6)},${formatSvgPoint(this.tearPivot)})`)
     this.group.set('data-torn', String(fraction > 0))
   }

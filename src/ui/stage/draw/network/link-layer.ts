@@ -44,7 +44,8 @@ export class LinkLayer {
       this.links = links
       this.positions = positions
       this.renderers.join(links, (renderer, link) => {
-        const [a, b] = [positions.get(link.a), positions.get(link.b)]
+        const a = positions.get(link.a)
+        const b = positions.get(link.b)
         if (!a || !b) return
         renderer.place(a, b, bends[links.indexOf(link)] ?? NO_BEND)
         renderer.draw(link, layout, this.showsIdle, isOutsideSpotlight(focus, link.a, link.b))

@@ -105,11 +105,13 @@ export class PacketRenderer {
   }
 
   fall(onEnd: () => void, { from, velocity }: Fling = DEFAULT_FLING): void {
-    const [x, y] = [this.position.x + from.x, this.position.y + from.y]
+    const x = this.position.x + from.x
+    const y = this.position.y + from.y
     // Hide it from screen readers, since it cannot be dropped again.
     this.group.set('aria-hidden', 'true')
     const paint = (elapsedMs: number): void => {
-      const [right, down] = [velocity.x * elapsedMs, velocity.y * elapsedMs + GRAVITY * elapsedMs ** 2]
+      const right = velocity.x * elapsedMs
+      const down = velocity.y * elapsedMs + GRAVITY * elapsedMs ** 2
       const degrees = 0.13 * elapsedMs * (Math.sign(velocity.x) || 1)
       this.group.moveTo(x + right, y + down, ` rotate(${roundToTenth(degrees)})`)
       this.group.setRounded({ opacity: 1 - easedProgress(elapsedMs, FALL_MS / 2, FALL_MS) })
@@ -135,10 +137,12 @@ export class PacketRenderer {
   /** Draws the tail behind the packet along its link, no longer than the distance travelled. */
   private drawTail({ start }: MessageFlightPath, x: number, y: number): void {
     const { model, sizes } = this
-    const [dx, dy] = [start.x - x, start.y - y]
+    const dx = start.x - x
+    const dy = start.y - y
     const travelled = Math.hypot(dx, dy)
     if (!model || !sizes || travelled < 1) return
-    const [ux, uy] = [dx / travelled, dy / travelled]
+    const ux = dx / travelled
+    const uy = dy / travelled
     const { width, height } = this.size
     const toEdge = Math.min(width / 2 / Math.max(Math.abs(ux), 0.01), height / 2 / Math.max(Math.abs(uy), 0.01))
     const length = Math.min(travelled, toEdge + getPacketTailLength(model.routine, sizes))
@@ -149,7 +153,8 @@ export class PacketRenderer {
     if (!this.model) setElementStageTarget(this.group.node, { kind: 'message', messageId: model.messageId })
     this.model = model
     this.sizes = sizes
-    const [width, height] = [halfSize.x * 2, halfSize.y * 2]
+    const width = halfSize.x * 2
+    const height = halfSize.y * 2
     this.size = { width, height }
     const held = model.heldAt !== undefined
     this.group.show(true).setAll({

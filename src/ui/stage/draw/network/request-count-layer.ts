@@ -30,7 +30,8 @@ export class RequestCountLayer {
       const label = this.labels.get(client) ?? new CounterLabel(this.layer)
       this.labels.set(client, label)
       const link = links.find((other) => other.client && !other.idle && (other.a === client || other.b === client))
-      const [from, to] = [positions.get(link?.a ?? ''), positions.get(link?.b ?? '')]
+      const from = positions.get(link?.a ?? '')
+      const to = positions.get(link?.b ?? '')
       label.count += callers.filter((id) => id === client).length
       if (from && to) label.draw(lerpPoint(from, to, 0.5), sizes)
     }
@@ -55,7 +56,8 @@ class CounterLabel {
 
   draw({ x, y }: { readonly x: number; readonly y: number }, { pill }: StageElementSizes): void {
     const text = `× ${this.count}`
-    const [width, height] = [textWidth(text, pill) + pill * 1.6, pill * 1.9]
+    const width = textWidth(text, pill) + pill * 1.6
+    const height = pill * 1.9
     this.group.show(this.count > 1).moveTo(x, y)
     this.background.setRounded({ x: -width / 2, y: -height / 2, width, height, rx: height / 2 })
     this.text.setAll({ y: roundToTenth(pill * 0.34), 'font-size': pill }).setText(text)

@@ -143,7 +143,8 @@ class WaitingMessageDecoration {
 
 function getArrowheadPath(from: Point, tip: Point, length: number): string {
   const base = lerpPoint(tip, from, length / Math.max(distance(from, tip), 1))
-  const [dx, dy] = [(tip.y - base.y) * 0.5, (base.x - tip.x) * 0.5]
+  const dx = (tip.y - base.y) * 0.5
+  const dy = (base.x - tip.x) * 0.5
   const corners = [tip, { x: base.x + dx, y: base.y + dy }, { x: base.x - dx, y: base.y - dy }]
   return `M${corners.map(formatSvgPoint).join('L')}Z`
 }

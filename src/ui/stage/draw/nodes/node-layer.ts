@@ -287,7 +287,8 @@ class NodeRenderer {
     const { sizes } = layout
     // In a large cluster, labels have fixed slots, so they change only with their node.
     if (sizes.crowded && !this.areLabelsStale) return undefined
-    const [position, slot] = [layout.positions.get(model.id), this.slots?.text]
+    const position = layout.positions.get(model.id)
+    const slot = this.slots?.text
     if (!position || !slot) return undefined
     this.areLabelsStale = false
     const lines = getLabelLines(model, this.shape.text, clock, sizes, sizes.crowded && !isDetailed)

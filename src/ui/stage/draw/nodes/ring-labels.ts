@@ -44,7 +44,8 @@ export function allocateRingLabelSpace(
     hovered.includes(id) ? 2 + hovered.length - hovered.indexOf(id) : kind === 'leader' ? 2 : up === 'up' ? 0 : 1
   const ranked = models.map((model) => ({ model, rank: rankOf(model) })).filter(({ rank }) => rank > 0)
   for (const { model, rank } of ranked.toSorted((a, b) => b.rank - a.rank)) {
-    const [position, slot] = [positions.get(model.id), ringSlots.get(model.id)]
+    const position = positions.get(model.id)
+    const slot = ringSlots.get(model.id)
     if (!position || !slot) continue
     const inside = model.client ? {} : layOutNodeText(model, sizes, textWidth)
     const lines = [getNodeOverflowLabel(model, inside), model.faultLabel].filter((line) => line !== '')

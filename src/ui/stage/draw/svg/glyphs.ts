@@ -36,7 +36,8 @@ export const undeliveredGlyphs = {
 /** Returns a triangle that points away from `from`, with its tip `inset` pixels before `to`. */
 export function getArrowheadPath(from: Point, to: Point, size: number, inset = 0): string {
   const length = Math.max(distance(from, to), 1)
-  const [x, y] = [(to.x - from.x) / length, (to.y - from.y) / length]
+  const x = (to.x - from.x) / length
+  const y = (to.y - from.y) / length
   const corner = (back: number, side: number) =>
     formatSvgPoint({ x: to.x - x * back - y * side, y: to.y - y * back + x * side })
   return `M${corner(inset, 0)} L${corner(inset + size, size * 0.45)} L${corner(inset + size, -size * 0.45)} Z`

@@ -129,7 +129,8 @@ describe('getMenuActions', () => {
 
   test('offers only drop for a message on a blocked link', () => {
     const { world } = advanceTestRunToMs(run, 1000)
-    const [from, to] = ['n1', 'n2']
+    const from = 'n1'
+    const to = 'n2'
     const messageId = { from, to, type: 'ship', sentAt: 990_000, k: 0, copy: 0 }
     const inFlight = [{ messageId, message: { type: 'ship' }, arrivesAt: 1_010_000, sendId: 0 }]
     const offered = (overrides: Partial<WorldSnapshot>) =>

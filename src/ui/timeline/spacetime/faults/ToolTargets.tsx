@@ -89,7 +89,8 @@ function ArrowTargets({ drawn }: ToolTargetsProps) {
       </svg>
       {arrows.slice(-MAX_ARROW_BUTTONS).map((shape) => {
         const { arrow, points } = shape
-        const [start, tip] = [points[0], points.at(-1)]
+        const start = points[0]
+        const tip = points.at(-1)
         if (!start || !tip) return null
         const { x, y } = arrow.end ? lerpPoint(start, tip, 0.6) : tip
         const label = `Drop ${describeArrow(arrow, drawn.model)}`

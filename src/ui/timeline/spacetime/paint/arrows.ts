@@ -155,7 +155,8 @@ function getArrowhead(points: readonly Point[], size: number, spread = 0.42): re
   const tip = points.findLast((_, i) => i === 0 || points[i - 1]?.y !== points[i]?.y) ?? { x: 0, y: 0 }
   const previous = points[Math.max(0, points.lastIndexOf(tip) - 1)] ?? tip
   const length = Math.max(1, Math.hypot(tip.x - previous.x, tip.y - previous.y))
-  const [ux, uy] = [(tip.x - previous.x) / length, (tip.y - previous.y) / length]
+  const ux = (tip.x - previous.x) / length
+  const uy = (tip.y - previous.y) / length
   const back = { x: tip.x - ux * size, y: tip.y - uy * size }
   const halfWidth = size * spread
   return [
@@ -203,7 +204,8 @@ function labelArrows(input: PaintInput, labels: LabelPlacer, shapes: readonly Ar
   // The messages of one broadcast share a label.
   const broadcasts = new Set<string>()
   for (const { arrow, points, isRoutine, color } of labeled) {
-    const [from, to] = [points[0], points[1]]
+    const from = points[0]
+    const to = points[1]
     if (!from || !to) continue
     const text = formatMessageLabel(plan.protocol, arrow.message, (id) => getNodeName(plan, id))
     const { from: sender, type } = arrow.messageId

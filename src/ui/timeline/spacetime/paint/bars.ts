@@ -32,8 +32,10 @@ export function paintBars(pen: DiagramDrawingBackend, input: PaintInput, labels:
       getNowX(coords, now),
       getTimeX(coords, crash?.from ?? Infinity, node),
     ]
-    const [from, to] = [xOf(start, node), Math.min(...ends)]
-    const [left, right] = [Math.max(coords.left, from), Math.min(coords.right, to)]
+    const from = xOf(start, node)
+    const to = Math.min(...ends)
+    const left = Math.max(coords.left, from)
+    const right = Math.min(coords.right, to)
     const midpoint = spec.isRoundTrip && !coords.columns ? (from + to) / 2 : undefined
     if (y === undefined || right <= left) return []
     // In columns, labels lie on the lane, so the bar is thinner than they are.
@@ -83,7 +85,9 @@ export function paintClockIntervals(pen: DiagramDrawingBackend, input: PaintInpu
     const errorMs = event.kind === 'note' ? event.values['clockErrorMs'] : undefined
     const laneY = getLaneY(coords, node)
     if (typeof errorMs !== 'number' || laneY === undefined) continue
-    const [x, y, tick] = [event.at * coords.scale, laneY + drop, fontSize * 0.35]
+    const x = event.at * coords.scale
+    const y = laneY + drop
+    const tick = fontSize * 0.35
     const center = x + model.clocks.offsetAt(node, event.at) * coords.scale
     const [left, right] = [-1, 1].map((sign) => center + sign * msToMicros(errorMs) * coords.scale) as [number, number]
     const ends = [left, right].map((end) => lineSegment(end, y - tick, end, y + tick))

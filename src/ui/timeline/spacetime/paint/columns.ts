@@ -47,7 +47,8 @@ export function paintColumns(
   for (let index = Math.max(0, layout.columnAt(from) - 2); xOf(index) < coords.right; index++) {
     const column = all.columns[index]
     if (!column) break
-    const [left, right] = [xOf(index), xOf(index + 1)]
+    const left = xOf(index)
+    const right = xOf(index + 1)
     if (index === newest && !isStill && layout.columns[index]?.headings.length) {
       // A fault map lies under the canvas, and must show through.
       pen.setOpacity(HIGHLIGHT_OPACITY)
@@ -66,7 +67,8 @@ export function paintColumns(
   const isMidColumn = ({ event }: SpaceTimeEventMarker) => Boolean(layout.stopOf(event.id)?.progress)
   for (const group of groupBy(marks, stopKey).values()) {
     // What precedes a fault in the middle of a column is written above the lane, so that it does not seem to follow it.
-    const [early, late] = [group.filter((mark) => !isMidColumn(mark)), group.filter(isMidColumn)]
+    const early = group.filter((mark) => !isMidColumn(mark))
+    const late = group.filter(isMidColumn)
     placeLaneLabels(input, labels, late, false)
     placeLaneLabels(input, labels, early, late.length > 0)
   }
@@ -169,13 +171,18 @@ function placeLaneLabels(
   )
 
   const pills: Pill[] = []
-  let [x, row] = [0, -1]
+  let x = 0
+  let row = -1
   for (const event of shown) {
     const lines = getFigureLabel(event, model).split('\n').filter(Boolean)
     for (const line of lines) {
       const { text, size } = fitText(line, fontSize, room)
-      const [width, rows] = [getLabelWidth(text, size), text.split('\n').length]
-      if (row < 0 || rows > 1 || x + width > room) [x, row] = [0, row + 1]
+      const width = getLabelWidth(text, size)
+      const rows = text.split('\n').length
+      if (row < 0 || rows > 1 || x + width > room) {
+        x = 0
+        row = row + 1
+      }
       pills.push({ event, text, size, x, row, kind: line === lines.at(-1) ? getLabelKind(event, model) : undefined })
       ;[x, row] = rows > 1 ? [room, row + rows - 1] : [x + width + gap, row]
     }

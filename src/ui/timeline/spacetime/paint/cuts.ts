@@ -39,7 +39,8 @@ function placeCutAfter({ model, coords, fontSize }: PaintInput, names: readonly 
   return coords.lanes.map((node) => {
     const xs = (getNamedEvents(model).byLane.get(node) ?? []).map((event) => getEventX(coords, event) ?? 0)
     const count = counts[node] ?? 0
-    const [last = 0, next = Infinity] = [xs[count - 1], xs[count]]
+    const last = xs[count - 1] ?? 0
+    const next = xs[count] ?? Infinity
     return { x: Math.min(last + fontSize * 2, (last + next) / 2), y: getLaneY(coords, node) ?? 0 }
   })
 }
@@ -71,7 +72,8 @@ export function paintViolation(pen: DiagramDrawingBackend, input: PaintInput): v
   const ys = violation.flatMap((node) => getLaneY(coords, node) ?? [])
   if (ys.length === 0) return
   const x = Math.min(getNowX(coords, now) + fontSize * 0.4, (coords.labelRight ?? coords.right) - fontSize * 0.7)
-  const [top, bottom] = [Math.min(...ys), Math.max(...ys)]
+  const top = Math.min(...ys)
+  const bottom = Math.max(...ys)
   pen.lines([lineSegment(x, top, x, bottom)], { color: palette.lost, widthPx: 3 })
   for (const y of ys) pen.glyph(circle, { x, y }, fontSize * 0.3, palette.lost)
   const middle = { x, y: top + Math.min(bottom - top, coords.laneSpacing) / 2 }
@@ -90,7 +92,9 @@ export function paintRollbacks(pen: DiagramDrawingBackend, input: PaintInput): v
   for (const { node, at, to } of getNamedEvents(model).rollbacks) {
     const count = counts.get(node) ?? 0
     counts.set(node, count + 1)
-    const [x, end, laneY] = [getTimeX(coords, at, node), getTimeX(coords, to, node), getLaneY(coords, node) ?? 0]
+    const x = getTimeX(coords, at, node)
+    const end = getTimeX(coords, to, node)
+    const laneY = getLaneY(coords, node) ?? 0
     const y = laneY + fontSize * 2 + (count % 3) * HEAD_PX * 1.25
     const path = [
       { x, y: laneY },

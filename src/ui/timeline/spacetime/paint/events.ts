@@ -30,7 +30,8 @@ export function paintNodeEvents(pen: DiagramDrawingBackend, input: PaintInput, l
   // A label can extend into the dirty area from far to its left.
   const left = hasLabels || writeRisks.size > 0 ? coords.left : dirtyX
   for (const { event, node } of model.marksBetween(...getTimeRange(coords, left - 20, coords.right + 20))) {
-    const [x, y] = [getEventX(coords, event), getLaneY(coords, node)]
+    const x = getEventX(coords, event)
+    const y = getLaneY(coords, node)
     if (x === undefined || y === undefined || event.at > input.now) continue
     // The arrow or the timer's own symbol already shows a move of manual delivery.
     if (event.kind === 'script' && isSchedulerMove(model.plan, model.plan.script[event.line])) continue
@@ -89,7 +90,8 @@ function placeBlock(
   [from, to]: readonly [number, number],
 ): void {
   const { event, node, text, isName, hasName, kind } = block
-  const [x, y] = [event.at * coords.scale, getLaneY(coords, node) ?? -Infinity]
+  const x = event.at * coords.scale
+  const y = getLaneY(coords, node) ?? -Infinity
   const gap = fontSize * 0.5
   const getPositions = (size: number, aligns: readonly number[], shift = 0, isAbove = isName) => {
     const width = getLabelWidth(text, size)
@@ -116,7 +118,9 @@ function placeBlock(
   const placeClear = (size: number, aligns: readonly number[]) =>
     place(size, labels.filterClear(text, getPositions(size, aligns), { fontSize: size, ...style }))
   // A centered label is the easiest to match with its event.
-  const [small, centered, anywhere] = [Math.max(10, fontSize * 0.8), [0.5], [0.5, 0, 1]]
+  const small = Math.max(10, fontSize * 0.8)
+  const centered = [0.5]
+  const anywhere = [0.5, 0, 1]
   if (placeClear(fontSize, centered) || placeClear(small, centered) || placeClear(fontSize, anywhere)) return
   // If an arrow is in the way below the lane, the label goes above the event's name.
   const aboveName = hasName && !isName ? getPositions(fontSize, centered, fontSize * LINE_HEIGHT, true) : []
@@ -130,7 +134,8 @@ function labelEvent(input: PaintInput, event: TraceEvent, { x, y }: Point, label
   const { model, palette, fontSize } = input
   const text = getEventLabel(event, model)
   if (text === '') return
-  const [below, above] = [y + fontSize + 4, y - 8]
+  const below = y + fontSize + 4
+  const above = y - 8
   const before = x - textWidth(text, fontSize) - 4
   const positions = [below, above].flatMap((baseline) => [x + 4, before].map((start) => ({ x: start, y: baseline })))
   labels.place(text, positions, { fontSize, color: palette.ink, weight: 400, halo: palette.bg })

@@ -101,7 +101,8 @@ function labelSpan(
   y: number,
   { from, to, state }: LaneRoleSpan,
 ): void {
-  const [left, right] = [from * coords.scale, Math.min(to, now) * coords.scale]
+  const left = from * coords.scale
+  const right = Math.min(to, now) * coords.scale
   if (right < coords.left || left > coords.right) return
   const { text, color, weight } = getSpanLabel(state, palette)
   const isShort = to !== Infinity && right - left < text.length * fontSize * 0.5
@@ -135,7 +136,8 @@ function paintClock(
   node: NodeId,
   y: number,
 ): void {
-  const [from, to] = [Math.max(0, coords.left / coords.scale), Math.min(now, coords.right / coords.scale)]
+  const from = Math.max(0, coords.left / coords.scale)
+  const to = Math.min(now, coords.right / coords.scale)
   const ticks = model.clocks.ticks(node, from, to, getAxisTickInterval(coords.scale))
   if (ticks.length === 0) return
   const xs = ticks.map(({ at }) => at * coords.scale)

@@ -68,7 +68,8 @@ function getHatchLines({ left, right, top, bottom }: Rect, isRising: boolean): r
   const height = bottom - top
   const lines: (readonly Point[])[] = []
   for (let x = Math.floor((left - height) / HATCH_PX) * HATCH_PX; x < right; x += HATCH_PX) {
-    const [from, to] = [Math.max(left, x), Math.min(right, x + height)]
+    const from = Math.max(left, x)
+    const to = Math.min(right, x + height)
     if (from >= to) continue
     const y = (at: number) => (isRising ? bottom - (at - x) : top + (at - x))
     lines.push(lineSegment(from, y(from), to, y(to)))

@@ -44,7 +44,8 @@ export class TikzBackend implements DiagramDrawingBackend {
   }
 
   toText({ left, top, right, bottom }: Rect): string {
-    const [x, y] = [Math.round(left), Math.round(top)]
+    const x = Math.round(left)
+    const y = Math.round(top)
     const picture = formatTikzPicture({ width: right - left, height: bottom - top }, [
       String.raw`  \tikzset{shift={(${-x},${-y})}, line cap=round}`,
       String.raw`  \clip (${x},${y}) rectangle (${Math.round(right)},${bottom});`,

@@ -17,7 +17,8 @@ export const createRunComparator =
   (run, without) => {
     const diff = find(run, without)
     if (diff === undefined || diff === false) return undefined
-    const [now, other] = [toClaim(run, diff), toClaim(without, diff)]
+    const now = toClaim(run, diff)
+    const other = toClaim(without, diff)
     if (!now || !other || hasSameJsonText(now, other)) return undefined
     const { plan } = run.run
     const effect = classifyEffect(getClaimHarmScore(now, plan), getClaimHarmScore(other, plan))
@@ -94,7 +95,8 @@ export const getViolatedInvariants = ({ run, moment }: VisibleState): readonly s
 
 /** Finds a protocol invariant that is violated in only one of the two runs. */
 export const findInvariantDiff = createRunComparator((run, without) => {
-  const [inRun, inOther] = [getViolatedInvariants(run), getViolatedInvariants(without)]
+  const inRun = getViolatedInvariants(run)
+  const inOther = getViolatedInvariants(without)
   return inRun.find((id) => !inOther.includes(id)) ?? inOther.find((id) => !inRun.includes(id))
 }, getGuaranteeClaim)
 

@@ -42,7 +42,8 @@ export const findLeaderDiff = createRunComparator((run, without) => {
 /** Reports a period with several leaders at once, if the other run never had that many at once. */
 export const findExtraConcurrentLeaders = createRunComparator(
   (run, without) => {
-    const [inRun, inOther] = [findPeakLeadership(run), findPeakLeadership(without)]
+    const inRun = findPeakLeadership(run)
+    const inOther = findPeakLeadership(without)
     return inRun && countRivalLeaders(inRun) > Math.max(1, countRivalLeaders(inOther)) && inRun
   },
   (state, { from, to }): CounterfactualClaim => {

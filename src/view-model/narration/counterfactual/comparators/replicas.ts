@@ -92,7 +92,8 @@ export const findReplicationDiff = createRunComparator(
       without.world.operations.flatMap((record) => (record.outcome === 'ok' ? record.op.id : [])),
     )
     const copied = run.world.operations.flatMap(({ client, op, outcome }) => {
-      const [inRun, inOther] = [liveReplicas(run, op.id), liveReplicas(without, op.id)]
+      const inRun = liveReplicas(run, op.id)
+      const inOther = liveReplicas(without, op.id)
       const isAckedInBoth = outcome === 'ok' && ackedInOther.has(op.id)
       const minCopies = Math.min(inRun.length, inOther.length)
       return isAckedInBoth && minCopies > 0 && inRun.length !== inOther.length

@@ -40,7 +40,8 @@ const findMatchingOpId = (
 export const findResponseDiff: RunComparator = createRunComparator(
   (run, without) =>
     findMatchingOpId(run, without, (inRun, inOther) => {
-      const [response, other] = [getResponse(inRun), getResponse(inOther)]
+      const response = getResponse(inRun)
+      const other = getResponse(inOther)
       // A successful transaction's reads are too long for a sentence, so compare only its outcome.
       const isSuccessfulTxn = inRun.op.txn && response.outcome === 'ok' && other.outcome === 'ok'
       return !isSuccessfulTxn && !(isMissing(response) && isMissing(other)) && !hasSameJsonText(response, other)
@@ -88,7 +89,8 @@ type SuccessCountClaim = Extract<CounterfactualClaim, { is: 'successCount' }>
 
 /** Reports how many fewer requests succeeded than in the other run: for one client, or in total if several. */
 export function getFewerSuccessClaims(run: VisibleState, without: VisibleState): readonly SuccessCountClaim[] {
-  const [inRun, inOther] = [countSuccessesByClient(run), countSuccessesByClient(without)]
+  const inRun = countSuccessesByClient(run)
+  const inOther = countSuccessesByClient(without)
   const shortfall = (client: NodeId) => (inOther.get(client) ?? 0) - (inRun.get(client) ?? 0)
   const [worst, ...more] = [...inOther.keys()]
     .filter((client) => shortfall(client) > 0)

@@ -100,7 +100,8 @@ function verifyClaim(claim: CounterfactualClaim, context: ClaimContext): unknown
     const call = oracle.callsAt(at).find(({ op }) => op.id === id)
     return call && getOracleResponse(oracle, call, at)
   }
-  const [nodesInRun, nodesInOther] = [run.nodesAt(at), other.nodesAt(at)]
+  const nodesInRun = run.nodesAt(at)
+  const nodesInOther = other.nodesAt(at)
   const eventsOf = (oracle: RunOracle, id: string) => oracle.serializeNodeEvents(id, getEditTimeUs(edit), at)
   const affectedNodes = () => [...nodesInRun.keys()].filter((id) => eventsOf(run, id) !== eventsOf(other, id))
   switch (claim.is) {
@@ -201,7 +202,8 @@ function verifyClaim(claim: CounterfactualClaim, context: ClaimContext): unknown
     }
     case 'unharmed': {
       const different = run.callsAt(at).filter((call) => {
-        const [inRun, inOther] = [getOracleResponse(run, call, at).outcome, getResponse(other, call.op.id)?.outcome]
+        const inRun = getOracleResponse(run, call, at).outcome
+        const inOther = getResponse(other, call.op.id)?.outcome
         return inOther !== undefined && (inRun === 'ok') !== (inOther === 'ok')
       })
       const losses = [run, other].map((oracle) => oracle.lostAt(at).length)

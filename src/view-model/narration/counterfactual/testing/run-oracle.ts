@@ -303,7 +303,8 @@ export class RunOracle {
   /** Returns the acknowledged writes that one more fault could lose. */
   readonly atRiskAt = memoize((at: Micros): readonly string[] => {
     const { protocol } = this.plan
-    const [statuses, lost] = [this.writesAt(at), this.lostAt(at)]
+    const statuses = this.writesAt(at)
+    const lost = this.lostAt(at)
     const servers = this.serversAt(at)
     const replicaCount = ({ key }: Op) =>
       protocol.replicates === false

@@ -50,7 +50,8 @@ export function describeClaim(claim: CounterfactualClaim, context: PhrasingConte
     case 'leaders':
       return describeLeaders(claim, context)
     case 'takesOver': {
-      const [who, { leaderTitle: title }] = [name(claim.node), plan.protocol]
+      const who = name(claim.node)
+      const { leaderTitle: title } = plan.protocol
       if (!claim.hasRival) return `${who} takes over`
       return `${who} also became ${title || 'leader'}`
     }
@@ -82,7 +83,8 @@ export function describeClaim(claim: CounterfactualClaim, context: PhrasingConte
       return `${name(claim.node)} has ${number} ${plural(count, 'write', 'writes')}`
     }
     case 'label': {
-      const [node, label] = [name(claim.node), claim.label]
+      const node = name(claim.node)
+      const label = claim.label
       // Matches labels such as `3 tasks` and `balance 100`.
       const isCount = /^(balance .*|(no|\d+) [a-z].*)$/.test(claim.label)
       return isCount ? `${node} has ${label.replace(/^balance /, '')}` : `${node} shows “${label}”`
@@ -133,7 +135,8 @@ export function describeContrast(
   counterpart: CounterfactualClaim,
   context: PhrasingContext,
 ): string | undefined {
-  const [count, otherCount] = [getClaimCount(claim), getClaimCount(counterpart)]
+  const count = getClaimCount(claim)
+  const otherCount = getClaimCount(counterpart)
   // Use a number even for a single write, and omit the reason, which would separate the two numbers.
   const [text = '', other] = [claim, counterpart].map((side) =>
     side.is === 'writes' && count !== otherCount
@@ -191,7 +194,8 @@ function describeNoEffectReason(reason: NoEffectReason, plan: RunPlan): string {
 }
 
 function describeLeaders({ nodes, during }: ClaimOf<'leaders'>, { plan, others = [] }: PhrasingContext): string {
-  const [count, names] = [nodes.length || 1, nodes.length === 0 ? 'no node' : formatNodeNames(nodes, plan)]
+  const count = nodes.length || 1
+  const names = nodes.length === 0 ? 'no node' : formatNodeNames(nodes, plan)
   const verb = during ? plural(count, 'was', 'were') : plural(count, 'is', 'are')
   const text = `${names} ${verb} ${plan.protocol.leaderTitle || plural(count, 'the leader', 'leaders')}`
   if (nodes.length > 1 && !during) return `${text} at the same time`
@@ -242,7 +246,8 @@ function describeResponseClaim(claim: ClaimOf<'response'>, { plan, preceding = [
   const { client, op, answer } = claim
   const opKind = createOpKindLookup(plan.protocol)({ op })
   if (answer.outcome === 'ok' && opKind === 'read') {
-    const [who, key] = [getNodeNameInSentence(plan, client), op.key ?? '']
+    const who = getNodeNameInSentence(plan, client)
+    const key = op.key ?? ''
     return isEmptyReadResult(answer.value)
       ? `${who} finds no value${key && ` for ${key}`}`
       : `${who} reads ${key && `${key} = `}${formatResponseValue(answer.value)}`

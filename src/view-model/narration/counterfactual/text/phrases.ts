@@ -40,7 +40,8 @@ export function describeWriteCount(
   { writes, writer }: Pick<Extract<CounterfactualClaim, { is: 'writes' }>, 'writes' | 'writer'>,
   plan: RunPlan,
 ): string {
-  const [count, number] = [writes.length, spellOutSmallCount(writes.length)]
+  const count = writes.length
+  const number = spellOutSmallCount(writes.length)
   if (writer !== undefined) return `${number} of ${getNodeNameInSentence(plan, writer)}’s writes`
   return count === 0 ? 'no acknowledged write' : `${number} acknowledged ${plural(count, 'write', 'writes')}`
 }

@@ -38,7 +38,8 @@ export function drawSmallText(text: string, area: Rect, y: number, canvas: CardC
 
 export function drawCard(card: Card, rect: Rect, canvas: CardCanvas): readonly Mark[] {
   const { title, as, cells, empty = '', note } = card
-  const [padding, line] = [HEIGHTS_EM.padding * canvas.em, HEIGHTS_EM.line * canvas.em]
+  const padding = HEIGHTS_EM.padding * canvas.em
+  const line = HEIGHTS_EM.line * canvas.em
   const body = {
     left: rect.left + padding,
     right: rect.right - padding,
@@ -79,7 +80,8 @@ export function drawCells(all: readonly CardCell[], area: Rect, canvas: CardCanv
     const box = { ...area, left, right: left + (widthsEm[i] ?? 0) * em }
     left = box.right + CELL_GAP_EM * em
     const { textTone: tone, ...boxStyle } = CELL_STYLES[style ?? 'plain'] ?? {}
-    const [x, y] = [(box.left + box.right) / 2, middle - (detail ? em * 0.55 : 0)]
+    const x = (box.left + box.right) / 2
+    const y = middle - (detail ? em * 0.55 : 0)
     // A slash would make a detail hard to read.
     const rise = detail ? 0 : (box.bottom - box.top) / 2 - 3
     const strike = linePath({ x: box.left + 3, y: y + rise }, { x: box.right - 3, y: y - rise })
@@ -99,7 +101,8 @@ function drawBars(cells: readonly CardCell[], area: Rect, canvas: CardCanvas): r
   const half = step * 0.4
   const widestEm = Math.max(...cells.flatMap(({ text, detail = '' }) => [textWidth(text, 1), textWidth(detail, 1)]))
   const sizePx = Math.min(em, (2 * half) / widestEm)
-  const [top, bottom] = [area.top + em * 1.4, area.bottom - em * 1.3]
+  const top = area.top + em * 1.4
+  const bottom = area.bottom - em * 1.3
   return cells.flatMap(({ text, detail = '', fraction = 0 }, i): readonly Mark[] => {
     const x = area.left + (i + 0.5) * step
     const bar = { left: x - half, right: x + half, top: bottom - Math.max(1, fraction * (bottom - top)), bottom }

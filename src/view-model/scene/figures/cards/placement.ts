@@ -64,7 +64,8 @@ export const createNodeLayout =
     const data = fitToStage(full, box, em)
     const { graph } = splitStage(data, box, em)
     if (data.shape === 'graph') return layOutGraph(nodes, graph)
-    const [servers, clients] = [nodes.filter(({ client }) => !client), nodes.filter(({ client }) => client)]
+    const servers = nodes.filter(({ client }) => !client)
+    const clients = nodes.filter(({ client }) => client)
     const place = (radius: number) => placeServers(data, servers.length, clients.length > 0, graph, radius, em)
     const largest = getMaxNodeRadius(box, Math.max(4, servers.length))
     const radius = clamp(
@@ -126,7 +127,8 @@ function placeServers(
 
 function createScale(points: readonly Point[], axis: keyof Point, from: number, to: number) {
   const values = points.map((point) => point[axis])
-  const [min, max] = [Math.min(...values), Math.max(...values)]
+  const min = Math.min(...values)
+  const max = Math.max(...values)
   return (value: number) => (max - min < 1e-6 ? (from + to) / 2 : from + ((value - min) / (max - min)) * (to - from))
 }
 
@@ -176,7 +178,8 @@ export function placeCards(data: CardsFigure, canvas: CardCanvas): ReadonlyMap<N
   for (const [id, card] of data.cards ?? []) {
     const node = positions.get(id)
     if (!node) continue
-    const [halfHeight, gap] = [getCardHeight(card, em) / 2, sizes.radius + CARD_GAP_EM * em]
+    const halfHeight = getCardHeight(card, em) / 2
+    const gap = sizes.radius + CARD_GAP_EM * em
     const outward = Math.hypot(node.x - center.x, node.y - center.y) || 1
     const candidates = WIDTH_FRACTIONS.flatMap((fraction) =>
       DIRECTIONS.map(({ x, y }) => {

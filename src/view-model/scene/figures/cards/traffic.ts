@@ -7,7 +7,8 @@ import { getCentroid, TRIPS_EM } from './placement.ts'
 
 /** Returns the part of a hop's link between the rims of its nodes, or nothing if one of them is not shown. */
 function getSegments({ from, to }: Hop, { positions, sizes }: CardCanvas): readonly { from: Point; to: Point }[] {
-  const [a, b] = [positions.get(from), positions.get(to)]
+  const a = positions.get(from)
+  const b = positions.get(to)
   const rim = a && b ? (sizes.radius + 4) / distance(a, b) : Infinity
   return a && b && rim < 0.5 ? [{ from: lerpPoint(a, b, rim), to: lerpPoint(b, a, rim) }] : []
 }

@@ -72,7 +72,9 @@ export function drawCards({ id, cards = [] }: FlowNode, area: Rect, canvas: Flow
 
 function drawCard(card: FlowCard, node: string, row: Rect, { em, at, textWidth }: FlowCanvas): readonly Mark[] {
   const { status = 'plain', dial } = card
-  const [x, y, maxWidth] = [(row.left + row.right) / 2, (row.top + row.bottom) / 2, row.right - row.left]
+  const x = (row.left + row.right) / 2
+  const y = (row.top + row.bottom) / 2
+  const maxWidth = row.right - row.left
   const tone = STATUS_TONES[status]
   if (card.isCaption) {
     const text = truncate(card.text, maxWidth, em, textWidth)

@@ -74,7 +74,8 @@ function layOut(flow: NodeFlow, nodes: readonly NodeLayoutInput[], box: StageVie
   const above = ids.filter((id) => flow.above?.includes(id))
   const inColumns = new Set(flow.columns.flatMap((column) => column.nodes.map(({ id }) => id)))
   const below = ids.filter((id) => !inColumns.has(id) && !above.includes(id))
-  const [top, bottom] = [HEADING_EM * em, height * (below.length > 0 ? 0.8 : 1) - 4]
+  const top = HEADING_EM * em
+  const bottom = height * (below.length > 0 ? 0.8 : 1) - 4
   const columns = flow.columns.map((column, index) => {
     const placed = column.nodes.filter(({ id }) => ids.includes(id))
     // A single node is in the middle, well above the result.
@@ -130,7 +131,8 @@ function draw(flow: NodeFlow, stage: FigureCanvas): readonly Mark[] {
     const rect = getTextRect(label, canvas.textWidth)
     const surroundings = { ...rect, top: rect.top - canvas.em / 2, bottom: rect.bottom + canvas.em / 2 }
     const isNear = ({ from, to }: FlowArrow): boolean => {
-      const [a, b] = [canvas.positions.get(from), canvas.positions.get(to)]
+      const a = canvas.positions.get(from)
+      const b = canvas.positions.get(to)
       return (
         from === arrow.from &&
         to !== arrow.to &&
@@ -228,7 +230,8 @@ function drawResult({ result }: NodeFlow, { box, em }: FlowCanvas): readonly Tex
 /** Draws an arrow along the link between two nodes. Opposite arrows run side by side, each with its label outside. */
 function drawLink(flow: NodeFlow, arrow: FlowArrow, canvas: FlowCanvas): readonly Mark[] {
   const { box, sizes, positions, em, textWidth } = canvas
-  const [a, b] = [positions.get(arrow.from), positions.get(arrow.to)]
+  const a = positions.get(arrow.from)
+  const b = positions.get(arrow.to)
   const reach = getReach(canvas)
   if (!a || !b || distance(a, b) < 2 * reach + 4) return []
   const length = distance(a, b)

@@ -44,7 +44,8 @@ function layOutCluster(
   const positions = new Map(
     lines.flatMap((line, row) =>
       line.map(({ id }, i): [NodeId, Point] => {
-        const [along, across] = [(length * (i + 0.5)) / line.length, depth * (depths[row] ?? 0)]
+        const along = (length * (i + 0.5)) / line.length
+        const across = depth * (depths[row] ?? 0)
         return [id, isUpright ? { x: across, y: along } : { x: along, y: across }]
       }),
     ),
@@ -54,7 +55,8 @@ function layOutCluster(
 
 function draw({ stages }: TaskFlow, stage: FigureCanvas): readonly Mark[] {
   const { rest: area } = splitStage(stage.box, GRAPH_SHARE)
-  const [width, height] = [area.right - area.left, area.bottom - area.top]
+  const width = area.right - area.left
+  const height = area.bottom - area.top
   const em = clamp(Math.min(width / 38, height / 30), stage.sizes.small * 0.93, stage.sizes.small * 1.3)
   const canvas = { ...stage, em }
   const shares = stages.map(({ inputHeading, tasks }, i) => ({
@@ -62,7 +64,8 @@ function draw({ stages }: TaskFlow, stage: FigureCanvas): readonly Mark[] {
     own: tasks.some(({ tags }) => tags.length > 0) ? WIDTHS.tasks : WIDTHS.data,
   }))
   const unit = width / sum(shares.map(({ gap, own }) => gap + own))
-  const [headingY, top] = [area.top + em * 1.2, area.top + HEADING_EM * em]
+  const headingY = area.top + em * 1.2
+  const top = area.top + HEADING_EM * em
   const capacity = Math.max(2, Math.floor((area.bottom - top) / (MIN_ROW_EM * em)))
   const countRows = (tasks: readonly FlowTask[]) => Math.min(tasks.length, capacity)
   const tightestRow = (area.bottom - top) / Math.max(1, ...stages.map(({ tasks }) => countRows(tasks)))

@@ -70,7 +70,8 @@ function drawMatrix(matrix: MatrixData, area: Rect, canvas: FigureCanvas): reado
   const headingY = frame.top - (MARGINS_EM.heading * em) / 2
   // In a large group, only every few members have a heading.
   const widestName = Math.max(...members.map(({ name }) => canvas.textWidth(name, em)))
-  const [columnStep, rowStep] = [Math.ceil((widestName + em * 0.4) / grid.width), Math.ceil((em * 1.25) / grid.height)]
+  const columnStep = Math.ceil((widestName + em * 0.4) / grid.width)
+  const rowStep = Math.ceil((em * 1.25) / grid.height)
   const heading = { sizePx: em, isBold: true }
   const title = 'Each row’s view of each column'
   return [

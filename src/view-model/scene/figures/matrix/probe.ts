@@ -28,7 +28,8 @@ export function drawProbe({ title, hops }: Probe, graph: StageViewport, canvas: 
 
 /** Returns an arrow that bends to its left, so that a ping and its ack do not cover each other. */
 function createArrow({ from, to, kind, hasArrived, isLost }: ProbeHop, { sizes, positions, textWidth }: FigureCanvas) {
-  const [a, b] = [positions.get(from), positions.get(to)]
+  const a = positions.get(from)
+  const b = positions.get(to)
   const em = sizes.small
   const reach = sizes.radius + NODE_RIM_WIDTH * sizes.unit
   if (!a || !b || distance(a, b) < 2 * reach + 4) return undefined

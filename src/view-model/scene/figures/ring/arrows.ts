@@ -47,7 +47,8 @@ export function routeArrow(
   circle: Circle,
   { positions, sizes }: FigureCanvas,
 ): readonly ArrowCurve[] {
-  const [a, b] = [positions.get(arrow.from), positions.get(arrow.to)]
+  const a = positions.get(arrow.from)
+  const b = positions.get(arrow.to)
   if (!a || !b || a === b) return []
   const { radius, small } = sizes
   const length = distance(a, b)

@@ -44,7 +44,8 @@ export function createSpreader(unsorted: readonly Station[]): (at: number) => nu
   }
   /** Returns where a station ends up if overlapping stations only push each other in one direction. */
   const push = (index: number, direction: 1 | -1): number => {
-    let [farthest, needed] = [getStation(index).at * direction, 0]
+    let farthest = getStation(index).at * direction
+    let needed = 0
     for (let steps = 1; steps < count; steps++) {
       const pusher = getStation(index - steps * direction)
       needed += (pusher.width + getStation(index - (steps - 1) * direction).width) / 2
@@ -61,7 +62,8 @@ export function createSpreader(unsorted: readonly Station[]): (at: number) => nu
       1,
       knots.findIndex((knot) => knot.at >= at),
     )
-    const [before, after] = [knots[index - 1], knots[index]]
+    const before = knots[index - 1]
+    const after = knots[index]
     if (!before || !after) return at
     return before.drawn + ((after.drawn - before.drawn) * (at - before.at)) / (after.at - before.at || 1)
   }

@@ -88,7 +88,8 @@ function drawArcs(ring: Ring): readonly Mark[] {
 
 /** An arc that passes the top of the ring has two parts. Leaves out the shorter one. */
 function withoutWrappedPart(arcs: readonly RingArc[]): readonly RingArc[] {
-  const [first, last] = [arcs[0], arcs.at(-1)]
+  const first = arcs[0]
+  const last = arcs.at(-1)
   if (!first || !last || first === last) return arcs
   if (first.owner !== last.owner || first.previousOwner !== last.previousOwner) return arcs
   return first.to < 1 - last.from ? arcs.slice(1) : arcs.slice(0, -1)
@@ -99,7 +100,9 @@ function labelArc({ from, to, owner, previousOwner }: RingArc, ring: Ring): read
   const { name, tone } = getOwner(ring, owner)
   const isChanged = owner !== previousOwner
   if (!isChanged && ring.data.nodes.length > 0) return []
-  const [start, end, { small }] = [ring.spread(from), ring.spread(to), ring.sizes]
+  const start = ring.spread(from)
+  const end = ring.spread(to)
+  const { small } = ring.sizes
   if ((end - start) * 2 * Math.PI * ring.circle.radius < 2.5 * small) return []
   const namesBoth = isChanged && ring.circle.radius > MIN_RADIUS_FOR_TWO_NAMES_EM * small
   const text = namesBoth ? `${getOwner(ring, previousOwner).name} → ${name}` : name
@@ -116,7 +119,8 @@ function drawTokens(ring: Ring): readonly Mark[] {
     return path ? [{ path, tone, fill: 'solid' }] : []
   })
   const tethers = data.nodes.flatMap(({ node, at }): readonly Mark[] => {
-    const [place, position] = [getPointOn(circle, spread(at)), positions.get(node)]
+    const place = getPointOn(circle, spread(at))
+    const position = positions.get(node)
     if (!position || distance(place, position) < sizes.radius) return []
     const { tone } = getOwner(ring, node)
     return [

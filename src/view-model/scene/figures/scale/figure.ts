@@ -128,7 +128,8 @@ function drawTrack({ name, text, bars, point, move }: ScaleTrack, y: number, pit
 function drawMove({ from, to, label, isOutlier }: ScaleMove, y: number, dotPx: number, scale: Scale): readonly Mark[] {
   const { toX, sizes, textWidth, placeLabel } = scale
   const tone = isOutlier ? 'candidate' : 'leader'
-  const [start, end] = [toX(from), toX(to)]
+  const start = toX(from)
+  const end = toX(to)
   const direction = Math.sign(end - start) || 1
   const arrow = { from: { x: start, y }, to: { x: end - direction * dotPx, y } }
   const beside = end - direction * (textWidth(label, sizes.small) / 2 + sizes.small / 2)

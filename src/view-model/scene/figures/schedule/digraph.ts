@@ -68,7 +68,8 @@ export function drawVerticesAndEdges(graph: Digraph, area: Rect, em: number, can
   const placer = new TextBlockPlacer(area, canvas.textWidth)
   const getPoint = (id: string) => points[vertices.findIndex((vertex) => vertex.id === id)]
   const edges = graph.edges.flatMap((edge) => {
-    const [from, to] = [getPoint(edge.from), getPoint(edge.to)]
+    const from = getPoint(edge.from)
+    const to = getPoint(edge.to)
     if (!from || !to || from === to) return []
     const hasReverse = graph.edges.some((other) => other.from === edge.to && other.to === edge.from)
     const bend = order ? BEND.line : hasReverse || points.length === 2 ? BEND.pair : 0
@@ -93,7 +94,8 @@ export function drawVerticesAndEdges(graph: Digraph, area: Rect, em: number, can
 
 /** Spreads the vertices over the area, clockwise or along its longer side. They stay in place while the edges change. */
 function placeVertices({ vertices: { length: count }, order }: Digraph, area: Rect, em: number) {
-  const [width, height] = [area.right - area.left, area.bottom - area.top]
+  const width = area.right - area.left
+  const height = area.bottom - area.top
   const isLine = order !== undefined || count <= 2
   const isVertical = order !== undefined && height > 0.7 * width
   const shape = Array.from({ length: count }, (_, i): Point => {
@@ -105,10 +107,8 @@ function placeVertices({ vertices: { length: count }, order }: Digraph, area: Re
   const endLabel = order ? (isVertical ? 1.6 : 4.9) * em : 0
   const spanX = width - 2 * (maxRadius + (isVertical ? 0 : endLabel)) - 0.5 * em
   const spanY = height - 2 * (maxRadius + (isVertical ? endLabel : 0)) - 0.5 * em
-  const [xs, ys] = [
-    spread(shape, 'x', (area.left + area.right) / 2, isLine ? spanX : Math.min(spanX, 2.6 * spanY)),
-    spread(shape, 'y', (area.top + area.bottom) / 2, isLine ? spanY : Math.min(spanY, 0.95 * spanX)),
-  ]
+  const xs = spread(shape, 'x', (area.left + area.right) / 2, isLine ? spanX : Math.min(spanX, 2.6 * spanY))
+  const ys = spread(shape, 'y', (area.top + area.bottom) / 2, isLine ? spanY : Math.min(spanY, 0.95 * spanX))
   const points = xs.map((x, i) => ({ x, y: ys[i] ?? 0 }))
   return { points, radius: Math.min(maxRadius, 0.33 * minPairDistance(points)) }
 }
@@ -116,7 +116,8 @@ function placeVertices({ vertices: { length: count }, order }: Digraph, area: Re
 /** Scales one coordinate of the points, so that they cover `span` around `center`. */
 function spread(points: readonly Point[], axis: 'x' | 'y', center: number, span: number): readonly number[] {
   const values = points.map((point) => point[axis])
-  const [min, max] = [Math.min(...values), Math.max(...values)]
+  const min = Math.min(...values)
+  const max = Math.max(...values)
   return values.map((value) => center + (max > min ? span * ((value - min) / (max - min) - 0.5) : 0))
 }
 
@@ -194,7 +195,8 @@ function placeEndLabels(
   em: number,
   placer: TextBlockPlacer,
 ): void {
-  const [first, last] = [points[0], points.at(-1)]
+  const first = points[0]
+  const last = points.at(-1)
   if (!first || !last || first === last) return
   const offset = -radius - (first.x === last.x ? 0.9 : 2.7) * em
   const positions = [moveToward(first, last, offset), moveToward(last, first, offset)]

@@ -30,7 +30,8 @@ function describeSteps({ title, steps, footnote = '' }: Schedule): string {
 function splitStage({ width, height }: StageViewport, em: number, { vertices, order }: Digraph): readonly [Rect, Rect] {
   const margin = Math.min(1.4 * em, Math.min(width, height) / 40)
   const all = { left: margin, top: margin, right: width - margin, bottom: height - margin }
-  const [x, y] = [width * STEPS_SHARE, height * (order || vertices.length <= 2 ? STEPS_SHARE_ABOVE_LINE : STEPS_SHARE)]
+  const x = width * STEPS_SHARE
+  const y = height * (order || vertices.length <= 2 ? STEPS_SHARE_ABOVE_LINE : STEPS_SHARE)
   return width > 1.25 * height
     ? [
         { ...all, right: x - margin },

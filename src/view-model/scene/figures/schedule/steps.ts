@@ -53,7 +53,8 @@ export function drawSteps(schedule: Schedule, area: Rect, em: number, { textWidt
 
   const columnMarks = columns.flatMap(({ txn, heading, node, isSelected, program }, i): readonly Mark[] => {
     const columnLeft = area.left + (width - columns.length * columnWidth) / 2 + i * columnWidth
-    const [left, right] = [columnLeft + laneCount * laneWidth, columnLeft + 0.97 * columnWidth]
+    const left = columnLeft + laneCount * laneWidth
+    const right = columnLeft + 0.97 * columnWidth
     const x = (left + right) / 2
     const headingMark: TextMark = { text: heading, x, y: headingY, sizePx: 1.1 * em, isBold: true, node }
     const ownLocks = shownLocks.filter((lock) => lock.txn === txn)

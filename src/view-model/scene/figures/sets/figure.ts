@@ -184,7 +184,8 @@ function drawOutline({ set, outline }: SetToLabel, data: SetsFigureData): readon
 /** Draws a link, and its label if there is room for it. Adds the label to `occupied`. */
 function drawLink({ from, to, series, isArrow, label }: SetLink, scene: Scene, occupied: Rect[]): readonly Mark[] {
   const { positions, radius, sizes, textWidth } = scene
-  const [a, b] = [positions.get(from), positions.get(to)]
+  const a = positions.get(from)
+  const b = positions.get(to)
   if (!a || !b) return []
   const style = { tone: series ?? 'ink', strokePx: isArrow || series === undefined ? 2.5 : 1.5 } as const
   if (from === to) return drawLoop(a, scene, style, occupied)

@@ -37,7 +37,8 @@ export function placeGrid(grid: Grid, box: StageViewport, { fontPx, linePx, summ
 const MIN_WORD_PX = 12
 
 export function drawGridMember({ id, isDown }: GridMember, at: Point, radius: number): readonly Mark[] {
-  const [idPx, wordPx] = [Math.max(MIN_WORD_PX, radius * 0.62), radius * 0.45]
+  const idPx = Math.max(MIN_WORD_PX, radius * 0.62)
+  const wordPx = radius * 0.45
   const hasWord = isDown && wordPx >= MIN_WORD_PX
   const disc = discPath(at, radius)
   const crashed: readonly Mark[] = [

@@ -150,13 +150,15 @@ function createQueueLabel(
   ] as const
   const texts = sides.flatMap((side) => side.texts)
   const cellWidth = Math.max(3.2 * queuePx, ...texts.map((text) => textWidth(text, queuePx) + fontPx))
-  const [cellHeight, arrowWidth] = [2 * queuePx, 1.8 * fontPx]
+  const cellHeight = 2 * queuePx
+  const arrowWidth = 1.8 * fontPx
   const width = texts.length * cellWidth + arrowWidth
   return {
     width,
     height: GAP_PX + cellHeight + linePx,
     draw(rect) {
-      const [left, y] = [getRectCenter(rect).x - width / 2, rect.top + GAP_PX + cellHeight / 2]
+      const left = getRectCenter(rect).x - width / 2
+      const y = rect.top + GAP_PX + cellHeight / 2
       const arrowX = left + QUEUE_SLOTS * cellWidth
       const cells = sides.flatMap(({ title, texts: calls, fill }, side): readonly Mark[] => {
         const start = side === 0 ? left : arrowX + arrowWidth

@@ -79,7 +79,8 @@ export function drawTree(tree: Tree, area: Rect, em: number, textWidth: TextWidt
 
 /** Only a tree with owners has room for labels between its rows. Its vertices are square if their texts allow it. */
 function placeVertices(tree: Tree, area: Rect, em: number, textWidth: TextWidthMeasurer) {
-  const [width, height] = [area.right - area.left, area.bottom - area.top]
+  const width = area.right - area.left
+  const height = area.bottom - area.top
   const side = tree.owners ? clamp(Math.min(width / 12.5, height / 6), 3 * em, 5 * em) : 1.8 * em
   const fontPx = Math.max(em, 0.32 * side)
   const textPx = Math.max(...tree.vertices.map(({ text }) => textWidth(text, fontPx)))
@@ -154,8 +155,10 @@ function drawMainBands(vertices: readonly PlacedVertex[], padding: number): read
   const main = vertices.filter(({ vertex }) => vertex.status === 'main')
   return [...groupBy(main, ({ row }) => row).values()].map((row) => {
     const sides = (side: keyof Rect) => row.map(({ rect }) => rect[side])
-    const [left, top] = [Math.min(...sides('left')) - padding, Math.min(...sides('top')) - padding]
-    const [right, bottom] = [Math.max(...sides('right')) + padding, Math.max(...sides('bottom')) + padding]
+    const left = Math.min(...sides('left')) - padding
+    const top = Math.min(...sides('top')) - padding
+    const right = Math.max(...sides('right')) + padding
+    const bottom = Math.max(...sides('bottom')) + padding
     return { path: boxPath({ left, top, right, bottom }, 2 * padding), tone: 'muted', fill: 'soft' }
   })
 }

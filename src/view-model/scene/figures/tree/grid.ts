@@ -51,7 +51,8 @@ export function placeOnGrid(tree: Tree, maxColumns: number): readonly TreeCell[]
 
   const cells: TreeCell[] = []
   function findFreeRow(vertex: TreeVertex, ancestor: TreeCell | undefined): number {
-    const [from, to] = [ancestor?.vertex.depth ?? vertex.depth - 1, getBranchEnd(vertex).depth]
+    const from = ancestor?.vertex.depth ?? vertex.depth - 1
+    const to = getBranchEnd(vertex).depth
     const above = cells.filter(({ vertex: { depth } }) => depth > from && depth <= to + 1)
     return Math.max(ancestor?.row ?? -1, ...above.map(({ row }) => row)) + 1
   }

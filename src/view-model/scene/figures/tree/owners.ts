@@ -14,9 +14,11 @@ export function drawShares(owners: TreeOwners, area: Rect, em: number, textWidth
   const { title, list } = owners
   const getX = (count: number) =>
     area.left + ((area.right - area.left) * sum(list.slice(0, count).map(({ sharePct }) => sharePct))) / 100
-  const [top, bottom] = [area.top + 1.4 * em, area.top + 2.1 * em]
+  const top = area.top + 1.4 * em
+  const bottom = area.top + 2.1 * em
   const segments = list.flatMap(({ id: node, name, sharePct, detail, tip, isSelected }, tone): readonly Mark[] => {
-    const [left, right] = [getX(tone), Math.max(getX(tone), getX(tone + 1) - 3)]
+    const left = getX(tone)
+    const right = Math.max(getX(tone), getX(tone + 1) - 3)
     const lines = [name, `${Math.round(10 * sharePct) / 10}%${detail ? `, ${detail}` : ''}`]
       .map((text, i) => fitLine({ text, sizePx: em, tone, node, isBold: i === 0 }, right - left, textWidth))
       .filter(({ text }) => text !== '')

@@ -41,7 +41,8 @@ export function placeNodeCaption(
   const bounds = getStageBounds(box)
   const getSlot = (lines: readonly NodeCaptionLine[], side: (typeof SIDES)[number]): TextLabelSlot => {
     const width = Math.max(...lines.map(({ text }) => measure(text, small))) + PADDING
-    const [half, height] = [(small * LABEL_LINE_HEIGHT_EM) / 2, (lines.length - 1) * small * LABEL_LINE_HEIGHT_EM]
+    const half = (small * LABEL_LINE_HEIGHT_EM) / 2
+    const height = (lines.length - 1) * small * LABEL_LINE_HEIGHT_EM
     const block = { lines: lines.length, width }
     if (side === 'right') return { ...block, x: node.x + node.beside, y: node.y - height / 2, anchor: 'start' }
     if (side === 'left') return { ...block, x: node.x - node.beside, y: node.y - height / 2, anchor: 'end' }

@@ -52,7 +52,8 @@ function findLabelRect(
   box: StageViewport,
   { small }: StageElementSizes,
 ): Rect | undefined {
-  const [width, height] = [Math.min(name.length, MAX_CHARS) * CHAR_WIDTH_EM * small, HEIGHT_EM * small]
+  const width = Math.min(name.length, MAX_CHARS) * CHAR_WIDTH_EM * small
+  const height = HEIGHT_EM * small
   const edges = getStageBounds(box)
   const own = placed.filter(({ id }) => ids.includes(id))
   const others = placed.filter(({ id }) => !ids.includes(id))
@@ -82,7 +83,10 @@ function findLabelRect(
     if (meanDistance >= bestCost) break
     if (taken.some((other) => rectsOverlap(rect, other))) continue
     const cost = meanDistance + getPenalty(rect)
-    if (cost < bestCost) [best, bestCost] = [rect, cost]
+    if (cost < bestCost) {
+      best = rect
+      bestCost = cost
+    }
   }
   return best
 }

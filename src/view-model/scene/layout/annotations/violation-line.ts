@@ -50,7 +50,8 @@ export function routeViolationLine(
     )
   })
   if (!from || !to) return undefined
-  const [a, b] = [getRectCenter(from), getRectCenter(to)]
+  const a = getRectCenter(from)
+  const b = getRectCenter(to)
   const others = occupied.filter((area) => area !== from && area !== to)
   let best: { readonly path: ViolationLinePath; readonly cost: number } | undefined
   // Arrows bend to one side, so that two opposite ones do not overlap.
@@ -81,7 +82,8 @@ export const getViolationIconRect = (position: Point): Rect => rectAround(positi
 /** Returns the point where the line from the center of `area` to `towards` leaves the area. */
 function getEdgePoint(area: OccupiedStageArea, towards: Point): Point {
   const center = getRectCenter(area)
-  const [halfWidth, halfHeight] = [(area.right - area.left) / 2, (area.bottom - area.top) / 2]
+  const halfWidth = (area.right - area.left) / 2
+  const halfHeight = (area.bottom - area.top) / 2
   const fraction =
     area.kind === 'disc'
       ? halfWidth / distance(center, towards)

@@ -81,8 +81,10 @@ export function placeAtRiskWritesCard(
   box: StageViewport,
   sizes: StageElementSizes,
 ): Rect | undefined {
-  const [width, height] = [size.width * sizes.small, size.height * sizes.small]
-  const [x, y] = [width / 2 + size.occlusion.x * sizes.small, height / 2 + size.occlusion.y * sizes.small]
+  const width = size.width * sizes.small
+  const height = size.height * sizes.small
+  const x = width / 2 + size.occlusion.x * sizes.small
+  const y = height / 2 + size.occlusion.y * sizes.small
   const countCrossingLinks = ({ left, top }: Rect): number => {
     const area = rectAround({ x: left + width / 2, y: top + height / 2 }, x, y)
     return nodes.filter((other) => !other.client && segmentTouchesRect(area, node, other)).length
@@ -122,7 +124,8 @@ const SEARCH_RINGS = 8
 
 /** Finds the nearest free space for a client's small `OK` card. Falls back to the client's top right corner. */
 export function findMiniReceiptSlot(node: NodePoint, isFree: (slot: Rect) => boolean, sizes: StageElementSizes): Rect {
-  const [x, y] = [(MINI_RECEIPT_CARD_SIZE.width * sizes.small) / 2, (MINI_RECEIPT_CARD_SIZE.height * sizes.small) / 2]
+  const x = (MINI_RECEIPT_CARD_SIZE.width * sizes.small) / 2
+  const y = (MINI_RECEIPT_CARD_SIZE.height * sizes.small) / 2
   const slots = Array.from({ length: SEARCH_ANGLES * SEARCH_RINGS }, (_, i) => {
     const radius = sizes.client + y + Math.floor(i / SEARCH_ANGLES) * y
     const angle = (2 * Math.PI * i) / SEARCH_ANGLES

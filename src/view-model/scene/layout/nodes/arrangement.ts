@@ -42,10 +42,12 @@ function clientsInCorners(
   const { left, right, top, bottom } = area
   if (servers < 3 || clients > 4 || right - left > (bottom - top) * MAX_RING_ASPECT) return undefined
   const bounds = getServerBounds(area, sizes)
-  const [rx, ry] = [(bounds.right - bounds.left) / 2, (bounds.bottom - bounds.top) / 2]
+  const rx = (bounds.right - bounds.left) / 2
+  const ry = (bounds.bottom - bounds.top) / 2
   const ring = alongEllipse({ x: 0, y: 0 }, rx, ry, servers)
   // A polygon does not reach every edge of its ellipse, so stretch it.
-  const [halfWidth, lowest] = [Math.max(1, ...ring.map(({ x }) => x)), Math.max(1, ...ring.map(({ y }) => y))]
+  const halfWidth = Math.max(1, ...ring.map(({ x }) => x))
+  const lowest = Math.max(1, ...ring.map(({ y }) => y))
   const placed = ring.map(({ x, y }) => ({
     x: bounds.left + rx + (x * rx) / halfWidth,
     y: bounds.top + ((y + ry) * 2 * ry) / (lowest + ry),

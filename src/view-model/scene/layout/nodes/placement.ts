@@ -129,7 +129,10 @@ function pushApart(
   j: number,
   gap: number,
 ): boolean {
-  const [a, b, p, q] = [discs[i], discs[j], positions[i], positions[j]]
+  const a = discs[i]
+  const b = discs[j]
+  const p = positions[i]
+  const q = positions[j]
   if (!a || !b || !p || !q) return false
   const distance = Math.hypot(q.x - p.x, q.y - p.y)
   const overlap = a.radius + b.radius + gap - distance

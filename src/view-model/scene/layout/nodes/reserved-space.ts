@@ -91,7 +91,8 @@ function getStretch(
 ): Pick<StoredItemsLayoutSlot, 'stretch'> {
   const row = getStoredItemsRect(cells, sizes)
   const edges = getStageBounds(box)
-  const [isLeft, isRight] = [row.left < edges.left + 1, row.right > edges.right - 1]
+  const isLeft = row.left < edges.left + 1
+  const isRight = row.right > edges.right - 1
   if (cells.width === 0 || isLeft === isRight) return {}
   const neighbors = others.filter(({ top, bottom }) => top < row.bottom && bottom > row.top)
   const hasOppositeRow = neighbors.some((rect) => (isLeft ? rect.right > edges.right - 1 : rect.left < edges.left + 1))

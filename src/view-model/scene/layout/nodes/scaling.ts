@@ -18,14 +18,16 @@ export function fitNodesToStage(
   const servers = nodes.filter(({ client }) => !client).length
   const sizes = getStageElementSizes(getMaxNodeRadius(box, servers), box)
   const { left, right, top, bottom } = getNodeCenterBounds(false, box, sizes)
-  const [xs, ys] = [positions.map(([x]) => x), positions.map(([, y]) => y)]
+  const xs = positions.map(([x]) => x)
+  const ys = positions.map(([, y]) => y)
   const scaleX = createScale(xs, left / box.width, right / box.width)
   const scaleY = createScale(ys, top / box.height, bottom / box.height)
   return nodes.map((node) => (node.at ? { ...node, at: [scaleX(node.at[0]), scaleY(node.at[1])] } : node))
 }
 
 function createScale(values: readonly number[], from: number, to: number): (value: number) => number {
-  const [min, max] = [Math.min(...values), Math.max(...values)]
+  const min = Math.min(...values)
+  const max = Math.max(...values)
   const scale = max > min ? Math.min(MAX_STRETCH, (to - from) / (max - min)) : 1
   return (value) => (from + to) / 2 + (value - (min + max) / 2) * scale
 }

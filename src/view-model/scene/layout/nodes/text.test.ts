@@ -13,7 +13,8 @@ test('text stays inside the circle, and its lines do not overlap', () => {
     fc.property(model, fc.integer({ min: 4, max: 120 }), fc.constantFrom(1, 1.6), (node, radius, scale) => {
       let previousBottom = -Infinity
       for (const { text, px, y } of Object.values(layOutNodeText(node, sizesFor(radius, scale), measure))) {
-        const [top, bottom] = [y - px * NODE_TEXT_EXTENT_EM.above, y + px * NODE_TEXT_EXTENT_EM.below]
+        const top = y - px * NODE_TEXT_EXTENT_EM.above
+        const bottom = y + px * NODE_TEXT_EXTENT_EM.below
         for (const edge of [top, bottom]) expect(Math.hypot(measure(text, px) / 2, edge)).toBeLessThanOrEqual(radius)
         expect(top).toBeGreaterThan(previousBottom)
         previousBottom = bottom

@@ -34,7 +34,8 @@ const toPixels = (along: DrawnPartitionLine, { width, height }: StageViewport): 
   along.map(([x, y]) => ({ x: (x / 100) * width, y: (y / 100) * height }))
 
 function fitStroke(points: readonly Point[], { width, height }: StageViewport): StrokeFunction {
-  const [first = { x: 0, y: 0 }, last = first] = [points[0], points.at(-1)]
+  const first = points[0] ?? { x: 0, y: 0 }
+  const last = points.at(-1) ?? first
   const isVertical = Math.abs(last.y - first.y) * width >= Math.abs(last.x - first.x) * height
   const rotated = points.map(({ x, y }) => (isVertical ? { pos: y, offset: x } : { pos: x, offset: y }))
   const steps = rotated.toSorted((a, b) => a.pos - b.pos)
@@ -42,7 +43,8 @@ function fitStroke(points: readonly Point[], { width, height }: StageViewport): 
     isVertical,
     across(pos) {
       const next = steps.findIndex((step) => step.pos >= pos)
-      const [before, after] = [steps[next - 1], steps[next] ?? steps.at(-1)]
+      const before = steps[next - 1]
+      const after = steps[next] ?? steps.at(-1)
       if (!after) return 0
       if (!before || after.pos === before.pos) return after.offset
       return before.offset + ((after.offset - before.offset) * (pos - before.pos)) / (after.pos - before.pos)
@@ -92,10 +94,12 @@ export function layOutDrawnPartition(
   const [from, to] = isVertical ? [0, box.height] : [-STAGE_OVERSCAN_PX, box.width + STAGE_OVERSCAN_PX]
   const crack: Point[] = []
   for (let i = Math.floor(from / toothWidth) - 1; i * toothWidth <= to + toothWidth; i++) {
-    const [pos, offset] = [i * toothWidth, avoidNodes(i * toothWidth) + getZigzagOffset(i) * amplitude]
+    const pos = i * toothWidth
+    const offset = avoidNodes(i * toothWidth) + getZigzagOffset(i) * amplitude
     crack.push(isVertical ? { x: offset, y: pos } : { x: pos, y: offset })
   }
-  const [first, last] = [crack[0], crack.at(-1)]
+  const first = crack[0]
+  const last = crack.at(-1)
   if (!first || !last) return undefined
   const corner = ({ x, y }: Point, edge: number): Point => (isVertical ? { x: edge, y } : { x, y: edge })
   const far = (isVertical ? box.width : box.height) + STAGE_OVERSCAN_PX

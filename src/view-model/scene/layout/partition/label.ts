@@ -49,7 +49,8 @@ const getCrackXs = (crack: PartitionZigzagLine, top: number, bottom: number, wid
 /** Returns the x coordinate at which a partition's zigzag line crosses the height `y`. */
 function getCrackXAt(crack: PartitionZigzagLine, y: number, width: number): number | undefined {
   for (let i = 1; i < crack.length; i++) {
-    const [c, d] = [crack[i - 1], crack[i]]
+    const c = crack[i - 1]
+    const d = crack[i]
     const fraction = c && d && intersectSegments({ x: 0, y }, { x: width, y }, c, d)
     if (fraction !== undefined) return fraction * width
   }

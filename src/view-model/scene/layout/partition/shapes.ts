@@ -142,7 +142,8 @@ function clipPolygon(edges: readonly Edge[], border: Border, sign: 1 | -1): read
   const signedDistance = ({ x, y }: Point): number => sign * (x * normal.x + y * normal.y - offset)
   const remaining: Edge[] = []
   for (const edge of edges) {
-    const [p, q] = [signedDistance(edge.from), signedDistance(edge.to)]
+    const p = signedDistance(edge.from)
+    const q = signedDistance(edge.to)
     if (p > 0 && q > 0) continue
     const cut = lerpPoint(edge.from, edge.to, p / (p - q))
     remaining.push({ ...edge, from: p > 0 ? cut : edge.from, to: q > 0 ? cut : edge.to })
@@ -158,7 +159,8 @@ function clipPolygon(edges: readonly Edge[], border: Border, sign: 1 | -1): read
 /** Returns the points of a polygon edge: a zigzag if the edge lies on a partition border, otherwise its start point. */
 function getEdgePoints({ from, to, border }: Edge, { unit }: StageElementSizes): readonly Point[] {
   if (!border) return [from]
-  const [start, end] = [projectOntoLine(border, from), projectOntoLine(border, to)]
+  const start = projectOntoLine(border, from)
+  const end = projectOntoLine(border, to)
   const points = buildZigzag(border, Math.min(start, end), Math.max(start, end), unit)
   return start < end ? points : points.toReversed()
 }

@@ -26,7 +26,8 @@ export function buildZigzag(
   const toothWidth = Math.max(40 * unit, 26)
   const amplitude = getZigzagAmplitude(unit)
   const shift = (position: number): number => {
-    const [before, after] = [Math.floor(position), Math.ceil(position)]
+    const before = Math.floor(position)
+    const after = Math.ceil(position)
     return getZigzagOffset(before) + (getZigzagOffset(after) - getZigzagOffset(before)) * (position - before)
   }
   const positions = [from / toothWidth]
@@ -51,7 +52,8 @@ export function findPartitionCrossing(a: Point, b: Point, cracks: readonly Parti
   let first: number | undefined
   for (const crack of cracks) {
     for (let i = 1; i < crack.length; i++) {
-      const [c, d] = [crack[i - 1], crack[i]]
+      const c = crack[i - 1]
+      const d = crack[i]
       const fraction = c && d && intersectSegments(a, b, c, d)
       if (fraction !== undefined && (first === undefined || fraction < first)) first = fraction
     }

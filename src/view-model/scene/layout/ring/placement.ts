@@ -41,7 +41,8 @@ export function placeNodesOnRing(
 ): RingLayoutPositions {
   const grouped = groupNodesBySide(nodes, plannedSides).flat()
   const ordered = [...grouped, ...nodes.filter((node) => !grouped.includes(node))]
-  let [low, high] = [MIN_RADIUS, getMaxNodeRadius(box, nodes.length)]
+  let low = MIN_RADIUS
+  let high = getMaxNodeRadius(box, nodes.length)
   const best = tryRing(high, ordered, box)
   if (best) return best
   while (high - low > 0.25) {
@@ -80,7 +81,8 @@ function fitEllipse(
   const beside = radius + Math.max(17 * unit, hasNames ? 5 + nameWidth(sizes) : 0)
   const above = radius + Math.max(32 * unit, hasNames ? small * 1.5 : 0)
   const below = radius + Math.max(17 * unit, hasNames ? small * 1.5 : 0)
-  const [rx, ry] = [width / 2 - beside, (height - above - below) / 2]
+  const rx = width / 2 - beside
+  const ry = (height - above - below) / 2
   return createEllipse({ x: width / 2, y: above + ry }, Math.max(rx, 1), Math.max(ry, 1))
 }
 
@@ -161,7 +163,8 @@ function createEllipse(center: Point, rx: number, ry: number): Ellipse {
   const pointAt = (angle: number): Point => ({ x: center.x + rx * Math.sin(angle), y: center.y - ry * Math.cos(angle) })
   const arcLengths = [0]
   for (let i = 1; i <= SAMPLES; i++) {
-    const [a, b] = [pointAt(angleAt(i - 1)), pointAt(angleAt(i))]
+    const a = pointAt(angleAt(i - 1))
+    const b = pointAt(angleAt(i))
     arcLengths.push((arcLengths[i - 1] ?? 0) + Math.hypot(b.x - a.x, b.y - a.y))
   }
   const length = arcLengths[SAMPLES] ?? 0
@@ -170,9 +173,11 @@ function createEllipse(center: Point, rx: number, ry: number): Ellipse {
     at(arcLength) {
       const wrapped = ((arcLength % length) + length) % length
       const low = partitionPoint(arcLengths, (sampled) => sampled <= wrapped) - 1
-      const [before, after] = [arcLengths[low] ?? 0, arcLengths[low + 1] ?? 0]
+      const before = arcLengths[low] ?? 0
+      const after = arcLengths[low + 1] ?? 0
       const angle = angleAt(low + (after > before ? (wrapped - before) / (after - before) : 0))
-      const [nx, ny] = [-Math.sin(angle) * ry, Math.cos(angle) * rx]
+      const nx = -Math.sin(angle) * ry
+      const ny = Math.cos(angle) * rx
       const size = Math.hypot(nx, ny) || 1
       return { ...pointAt(angle), inward: { x: nx / size, y: ny / size } }
     },

@@ -71,7 +71,8 @@ describe('the ring layout with any nodes, sides and stage size', () => {
       fc.property(nodes, box, (all, stage) => {
         const layout = layOutRing(all, [], stage)
         const bad = all.filter((node) => {
-          const [position, ringSlot] = [positionOf(layout, node), layout.ringSlots!.get(node.id)!]
+          const position = positionOf(layout, node)
+          const ringSlot = layout.ringSlots!.get(node.id)!
           const { rect } = placeRingDetails(position, ringSlot, wanted, stage, layout.sizes)
           return !isRectWithin(rect, boundsOf(stage)) || distanceToRect(rect, position) < layout.sizes.radius
         })
