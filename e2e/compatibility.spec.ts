@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import storage from '../src/app/compatibility/1.0/browser-storage.json' with { type: 'json' }
+import storage from '#app/compatibility/1.0/browser-storage.json' with { type: 'json' }
 import { laptop, newIsolatedPage, openApp } from './pages/app-shell.ts'
 import { clickNoticeButton } from './pages/share.ts'
 import { expectDown } from './pages/stage.ts'

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test, type Page } from '@playwright/test'
 import { root } from '../scripts/process.mjs'
-import { chapters, getHandoutPath } from '../src/content/course/course.ts'
+import { chapters, getHandoutPath } from '#content/course/course.ts'
 import { heading, laptop, phone, waitUntilReady } from './pages/app-shell.ts'
 import { findAxeViolations } from './pages/layout-checks.ts'
 

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test, type Page } from '@playwright/test'
 import { root } from '../scripts/process.mjs'
-import corpus from '../src/runtime/link/corpus.json' with { type: 'json' }
+import corpus from '#runtime/link/corpus.json' with { type: 'json' }
 import { startStaticHost, createUpdatedBuild, type RequestInterceptor, type StaticHost } from './static-host.ts'
 import { checkerVerdict } from './pages/library.ts'
 import { expectPage, pageLink, raftElection } from './pages/site.ts'

@@ -1,28 +1,22 @@
-import { readdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { findProtocolFolder } from '../scripts/build/plugins/protocol-ids.js'
-import type { Protocol } from '../src/core/engine/protocol.ts'
-import type { Scenario } from '../src/core/engine/scenario/schema.ts'
+import { findProtocolFolder, listProtocolFiles, readId } from '../scripts/build/plugins/protocol-ids.js'
+import type { Protocol } from '#core/engine/protocol.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 
 /** Loads the built-in scenarios on demand, for tests that run outside the Vite build. */
 
-const folder = new URL('../src/content/scenarios/', import.meta.url)
+const files = new Map(listProtocolFiles('scenarios').map((file) => [readId(file), file]))
 
-const files = new Map(
-  readdirSync(folder)
-    .filter((name) => /^[a-z]\d+-[^.]+\.ts$/.test(name))
-    .toSorted(new Intl.Collator('en', { numeric: true }).compare)
-    .map((name) => [name.replace(/-.*/, '').toUpperCase(), new URL(name, folder).href]),
+export const presetIds: readonly string[] = [...files.keys()].toSorted(
+  new Intl.Collator('en', { numeric: true }).compare,
 )
 
-export const presetIds: readonly string[] = [...files.keys()]
-
 /** Returns the path of a scenario's page, without the leading slash. */
-export const getPresetPath = (id: string): string => `scenarios/${files.get(id)?.replaceAll(/^.*\/[^-]*-|\.ts$/g, '')}/`
+export const getPresetPath = (id: string): string => `scenarios/${basename(files.get(id) ?? id, '.ts')}/`
 
 export async function loadPreset(id: string): Promise<Scenario> {
-  const { scenario } = (await import(files.get(id) ?? id)) as { scenario: Scenario }
+  const { scenario } = (await import(pathToFileURL(files.get(id) ?? id).href)) as { scenario: Scenario }
   return scenario
 }
 
@@ -33,8 +27,8 @@ async function loadProtocol(scenario: Scenario): Promise<Protocol> {
 
 /** Returns the times of the stops, of the peak in non-routine messages in flight, and of the end. */
 export async function getKeyTimesMs(id: string): Promise<{ stops: number[]; busiest: number; end: number }> {
-  const { Run } = await import('../src/runtime/run.ts')
-  const { getReachedPausePoints } = await import('../src/runtime/player/pause-points.ts')
+  const { Run } = await import('#runtime/run.ts')
+  const { getReachedPausePoints } = await import('#runtime/player/pause-points.ts')
   const scenario = await loadPreset(id)
   const protocol = await loadProtocol(scenario)
   const { timeline, plan } = Run.create(scenario, protocol)
@@ -54,9 +48,9 @@ export async function getKeyTimesMs(id: string): Promise<{ stops: number[]; busi
 
 /** Builds a share link to a built-in scenario at `atMs`. */
 export async function presetLink(id: string, atMs: number, variant?: string): Promise<string> {
-  const { applyScenarioVariant } = await import('../src/core/engine/scenario/parser.ts')
-  const { encodeLinkFormatA } = await import('../src/runtime/link/run-link.ts')
-  const { runScenarioHeadless } = await import('../src/runtime/verdicts.ts')
+  const { applyScenarioVariant } = await import('#core/engine/scenario/parser.ts')
+  const { encodeLinkFormatA } = await import('#runtime/link/run-link.ts')
+  const { runScenarioHeadless } = await import('#runtime/verdicts.ts')
   const scenario = await loadPreset(id)
   const protocol = await loadProtocol(scenario)
   const authored = variant === undefined ? scenario : applyScenarioVariant(scenario, variant)

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from '@playwright/test'
 import { root } from '../scripts/process.mjs'
-import corpus from '../src/runtime/link/corpus.json' with { type: 'json' }
+import corpus from '#runtime/link/corpus.json' with { type: 'json' }
 import { violationButton, runBatch } from './pages/batch.ts'
 import { heading, openApp, waitUntilReady } from './pages/app-shell.ts'
 import { inspector, expandSection } from './pages/inspector.ts'

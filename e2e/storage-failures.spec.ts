@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { encodePracticeLink } from '../src/grading/practice/link.ts'
+import { encodePracticeLink } from '#grading/practice/link.ts'
 import { drawer, dropFile, laptop, newIsolatedPage, notice, openApp, phone, waitUntilReady } from './pages/app-shell.ts'
 import { openRoom, roomButton, roomStatus, test } from './pages/classroom.ts'
 import { answers } from './pages/narration.ts'

@@ -1,5 +1,5 @@
-import { createProgramScenario } from '../../src/core/interpreter/testing/program-scenario.ts'
-import corpus from '../../src/runtime/link/corpus.json' with { type: 'json' }
+import { createProgramScenario } from '#core/interpreter/testing/program-scenario.ts'
+import corpus from '#runtime/link/corpus.json' with { type: 'json' }
 import { buildScenarioLink } from '../benchmark-scenarios.ts'
 import type { BrowserDriver } from './driver.ts'
 import { expectChecksumMatchesCli, loadApp, waitInPage } from './smoke-test.ts'

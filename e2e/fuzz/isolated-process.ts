@@ -1,5 +1,5 @@
 import { Worker } from 'node:worker_threads'
-import { NotationError } from '../../src/practice/cases/notation.ts'
+import { NotationError } from '#practice/cases/notation.ts'
 import { FuzzRng } from './rng.ts'
 import { entryPoints } from './entry-points.ts'
 

@@ -17,7 +17,7 @@ export const { module: scenarios } = await runnerImport(join(root, 'e2e/benchmar
   logLevel: 'warn',
 })
 
-/** @param {(site: Site) => AsyncGenerator<import('../../src/cli/bench/result.ts').BenchResult>} measure */
+/** @param {(site: Site) => AsyncGenerator<import('#cli/bench/result.ts').BenchResult>} measure */
 export const withSite = (measure) =>
   async function* () {
     const executablePath = await findBrowser()

@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { createTestTempFolder } from '../../src/testing/cli-helpers.ts'
+import { createTestTempFolder } from '#testing/cli-helpers.ts'
 import { hashSources } from './source-digest.mjs'
 
 const project = createTestTempFolder()

@@ -1,6 +1,6 @@
-/** Finds the imports of a file for the lint rules, and defines the rule `faultline/no-dynamic-cycle`. */
+/** Finds the imports of a file for the lint rules, and defines the rules about cycles and subpath imports. */
 import { existsSync, readFileSync } from 'node:fs'
-import { dirname, relative, resolve } from 'node:path'
+import { dirname, relative, resolve, sep } from 'node:path'
 
 /**
  * @typedef {Record<string, any>} Node a syntax node
@@ -8,7 +8,7 @@ import { dirname, relative, resolve } from 'node:path'
  */
 
 /**
- * Returns a visitor that calls `visit` for every static import, `import()` and worker URL (`new URL('./worker.ts', …)`).
+ * Returns a visitor that calls `visit` for every static import, re-export, `import()` and worker URL (`new URL('./worker.ts', …)`).
  * @param {(node: Node, specifier: string, isTypeOnly: boolean) => void} visit
  * @returns {Record<string, (node: Node) => void>}
  */
@@ -19,6 +19,7 @@ export function visitImports(visit) {
   }
   return {
     ImportDeclaration: (node) => visitSource(node, node['importKind'] === 'type'),
+    ExportNamedDeclaration: (node) => visitSource(node, node['exportKind'] === 'type'),
     ImportExpression: (node) => visitSource(node, false),
     TSImportType: (node) => visitSource(node, true),
     NewExpression(node) {
@@ -28,29 +29,43 @@ export function visitImports(visit) {
   }
 }
 
+/**
+ * Returns the absolute path that a relative or subpath import names, or undefined for a package. `#core/a.ts` is
+ * `src/core/a.ts`, as in `imports` in package.json.
+ * @param {string} specifier @param {string} file the importing file @param {string} root the project's folder
+ */
+export function resolveImport(specifier, file, root) {
+  if (specifier === '#kit') return resolve(root, 'src/kit.ts')
+  if (specifier.startsWith('#')) return resolve(root, 'src', specifier.slice(1))
+  return specifier.startsWith('.') ? resolve(dirname(file), specifier) : undefined
+}
+
 /** A rule gets the syntax tree of one file only, so other files are scanned as text. */
-const relativeImport = /\b(?:from|import|import\(|new URL\()\s*['"](\.[^'"\n]*\.tsx?)['"]/g
+const projectImport = /\b(?:from|import|import\(|new URL\()\s*['"]([.#][^'"\n]*\.tsx?|#kit)['"]/g
 
 /** @type {Map<string, string[]>} */
 const importsByFile = new Map()
 
-/** @param {string} file @returns {string[]} the absolute paths of the TypeScript files that it imports */
-function importsOf(file) {
+/** @param {string} file @param {string} root @returns {string[]} the absolute paths of the TypeScript files that it imports */
+function importsOf(file, root) {
   let imports = importsByFile.get(file)
   if (!imports) {
     const text = existsSync(file) ? readFileSync(file, 'utf8') : ''
-    imports = Array.from(text.matchAll(relativeImport), ([, path = '']) => resolve(dirname(file), path))
+    imports = Array.from(text.matchAll(projectImport), ([, path = '']) => resolveImport(path, file, root) ?? path)
     importsByFile.set(file, imports)
   }
   return imports
 }
 
-/** @param {string} from @param {string} to @returns {string[] | undefined} a shortest chain of imports, including both ends */
-function findImportChain(from, to) {
+/**
+ * @param {string} from @param {string} to @param {string} root
+ * @returns {string[] | undefined} a shortest chain of imports, including both ends
+ */
+function findImportChain(from, to, root) {
   const chains = new Map([[from, [from]]])
   for (const [file, chain] of chains) {
     if (file === to) return chain
-    for (const next of importsOf(file)) if (!chains.has(next)) chains.set(next, [...chain, next])
+    for (const next of importsOf(file, root)) if (!chains.has(next)) chains.set(next, [...chain, next])
   }
   return undefined
 }
@@ -60,11 +75,31 @@ export const noDynamicCycle = {
   /** @param {Context} context */
   create: (context) =>
     visitImports((node, specifier) => {
-      if (node['type'] === 'ImportDeclaration' || !specifier.startsWith('.')) return
       const file = resolve(context.filename)
-      const chain = findImportChain(resolve(dirname(file), specifier), file)
+      const target = resolveImport(specifier, file, context.cwd)
+      if (node['type'].endsWith('Declaration') || target === undefined) return
+
+      const chain = findImportChain(target, file, context.cwd)
       if (!chain) return
+
       const cycle = [file, ...chain].map((path) => relative(context.cwd, path)).join(' → ')
       context.report({ node, message: `Import cycle: ${cycle}. Move the shared code into its own module.` })
+    }),
+}
+
+/** Reports a relative import that leaves its top-level folder of `src`, or that climbs three folders. */
+export const subpathImports = {
+  /** @param {Context} context */
+  create: (context) =>
+    visitImports((node, specifier) => {
+      if (node['type'] === 'NewExpression' || !specifier.startsWith('../')) return
+
+      const src = resolve(context.cwd, 'src')
+      const [folder] = relative(src, context.filename).split(sep)
+      const target = relative(src, resolve(dirname(context.filename), specifier)).split(sep)
+      const isNear = target[0] === folder && !specifier.startsWith('../../../')
+      if (isNear || target[0] === '..' || target.length === 1) return
+
+      context.report({ node, message: `Use the subpath import '#${target.join('/')}'.` })
     }),
 }

@@ -1,4 +1,4 @@
-import { noDynamicCycle } from './imports.js'
+import { noDynamicCycle, subpathImports } from './imports.js'
 import { layers } from './layers.js'
 
 /** @typedef {import('./imports.js').Node} Node @typedef {import('./imports.js').Context} Context */
@@ -100,6 +100,7 @@ export default {
   rules: {
     layers,
     'no-dynamic-cycle': noDynamicCycle,
+    'subpath-imports': subpathImports,
     'no-reexport': noReexport,
     'no-glob': noGlob,
     'one-variable': oneVariable,

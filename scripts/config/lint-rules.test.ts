@@ -13,6 +13,7 @@ type Case = readonly [path: string, code: string, verdict: string]
 const layers = 'faultline(layers)'
 const exactArithmetic = 'faultline(exact-arithmetic)'
 const dynamicCycle = 'faultline(no-dynamic-cycle)'
+const subpathImports = 'faultline(subpath-imports)'
 const globals = 'eslint(no-restricted-globals)'
 const properties = 'eslint(no-restricted-properties)'
 const packages = 'eslint(no-restricted-imports)'
@@ -20,70 +21,68 @@ const packages = 'eslint(no-restricted-imports)'
 const cases: readonly Case[] = [
   // The engine imports no other layer.
   ['src/core/engine/a.ts', `import '../checkers/none.ts'`, layers],
-  [
-    'src/core/engine/deep/a.ts',
-    `import type { A } from '../../../content/protocols/raft/rules.ts'; export type B = A`,
-    layers,
-  ],
-  ['src/core/engine/b.ts', `export const load = () => import('../../runtime/run.ts')`, layers],
-  ['src/core/engine/c.ts', `export type B = import('../../content/scenario-registry.ts').B`, layers],
+  ['src/core/engine/deep/a.ts', `import type { A } from '#content/protocols/raft/rules.ts'; export type B = A`, layers],
+  ['src/core/engine/b.ts', `export const load = () => import('#runtime/run.ts')`, layers],
+  ['src/core/engine/c.ts', `export type B = import('#content/scenario-registry.ts').B`, layers],
   ['src/core/engine/d.ts', `import 'react'`, layers],
   ['src/core/engine/e.ts', `import 'node:fs'`, layers],
   ['src/core/engine/f.ts', `import 'xstate'; import './deep/a.ts'`, 'fine'],
 
   // The layers directly above the engine.
   ['src/core/checkers/a.ts', `import '../engine/a.ts'`, 'fine'],
-  ['src/core/checkers/b.ts', `import '../../runtime/run.ts'`, layers],
-  ['src/view-model/scene/a.ts', `import '../../core/engine/a.ts'`, 'fine'],
-  ['src/view-model/scene/b.ts', `import '../../runtime/player/a.ts'`, layers],
+  ['src/core/checkers/b.ts', `import '#runtime/run.ts'`, layers],
+  ['src/view-model/scene/a.ts', `import '#core/engine/a.ts'`, 'fine'],
+  ['src/view-model/scene/b.ts', `import '#runtime/player/a.ts'`, layers],
   ['src/view-model/scene/c.ts', `import 'd3-selection'`, layers],
-  ['src/runtime/link/a.ts', `import '../../core/engine/a.ts'; import 'fflate'`, 'fine'],
-  ['src/runtime/link/b.ts', `import '../../content/scenario-registry.ts'`, layers],
-  ['src/content/scenarios/f1-a.ts', `import type { A } from '../../core/engine/a.ts'; export type B = A`, 'fine'],
-  ['src/content/scenarios/f1-b.ts', `import { a } from '../../core/engine/a.ts'; export const b = a`, layers],
-  ['src/content/scenarios/f1-c.ts', `import type { A } from './f1-a.ts'; export type B = A`, layers],
+  ['src/runtime/link/a.ts', `import '#core/engine/a.ts'; import 'fflate'`, 'fine'],
+  ['src/runtime/link/b.ts', `import '#content/scenario-registry.ts'`, layers],
+  ['src/content/protocols/raft/scenarios/a.ts', `import type { A } from '#kit'; export type B = A`, 'fine'],
+  ['src/content/protocols/raft/scenarios/b.ts', `import { a } from '#kit'; export const b = a`, layers],
+  ['src/content/protocols/raft/scenarios/c.ts', `import type { A } from './a.ts'; export type B = A`, layers],
 
   // A protocol imports neither another protocol nor the UI.
-  [
-    'src/content/protocols/raft/a.ts',
-    `import '../../../core/engine/a.ts'; import '../../../core/protocol-kit/a.ts'; import './b.ts'`,
-    'fine',
-  ],
+  ['src/content/protocols/raft/a.ts', `import '#kit'; import './b.ts'`, 'fine'],
+  ['src/content/protocols/raft/j.ts', `import '#core/engine/a.ts'`, layers],
+  ['src/content/protocols/raft/sandboxes/a.ts', `import '#kit'; import '#content/sandbox-kit/tasks.ts'`, 'fine'],
+  ['src/content/protocols/raft/sandboxes/b.ts', `import '../b.ts'`, layers],
+  ['src/content/protocols/raft/sandboxes/c.ts', `import '../../paxos/sandboxes/a.ts'`, layers],
+  ['src/kit.ts', `export { a } from '#runtime/a.ts'`, layers],
+  ['src/core/engine/o.ts', `import '#kit'`, layers],
   ['src/content/protocols/raft/c.ts', `import '../paxos/a.ts'`, layers],
-  ['src/content/protocols/raft/d.ts', `import '../../../core/checkers/a.ts'`, layers],
+  ['src/content/protocols/raft/d.ts', `import '#core/checkers/a.ts'`, layers],
   ['src/content/protocols/raft/e.ts', `import 'react'`, layers],
-  ['src/content/protocols/raft/f.ts', `import '../../../ui/components/a.tsx'`, layers],
+  ['src/content/protocols/raft/f.ts', `import '#ui/components/a.tsx'`, layers],
   ['src/content/protocols/raft/i.ts', `import '../testing/a.ts'`, layers],
   ['src/content/protocols/raft/testing/a.ts', `import '../../testing/a.ts'; import '../b.ts'`, 'fine'],
-  ['src/content/protocols/testing/a.ts', `import 'vitest'; import '../../../runtime/verdicts.ts'`, 'fine'],
+  ['src/content/protocols/testing/a.ts', `import 'vitest'; import '#runtime/verdicts.ts'`, 'fine'],
   ['src/content/protocols/testing/b.ts', `import '../raft/a.ts'`, layers],
   ['src/core/protocol-kit/a.ts', `import '../engine/a.ts'`, 'fine'],
-  ['src/core/protocol-kit/b.ts', `import '../../content/protocols/raft/a.ts'`, layers],
+  ['src/core/protocol-kit/b.ts', `import '#content/protocols/raft/a.ts'`, layers],
 
   // The upper layers.
-  ['src/content/scenario-registry.ts', `export const all = import.meta.glob('./scenarios/*.ts')`, 'fine'],
-  ['src/runtime/run.ts', `import '../core/engine/a.ts'; import '../core/checkers/a.ts'`, 'fine'],
+  ['src/content/scenario-registry.ts', `export const all = import.meta.glob('./protocols/*/scenarios/*.ts')`, 'fine'],
+  ['src/runtime/run.ts', `import '#core/engine/a.ts'; import '#core/checkers/a.ts'`, 'fine'],
   ['src/runtime/player/a.ts', `import '../run.ts'`, 'fine'],
-  ['src/runtime/player/b.ts', `import '../../ui/state/ui-store.ts'`, layers],
+  ['src/runtime/player/b.ts', `import '#ui/state/ui-store.ts'`, layers],
   ['src/runtime/player/c.ts', `import 'react'`, layers],
-  ['src/runtime/batch/a.ts', `import '../../cli/sim.ts'`, layers],
-  ['src/cli/a.ts', `import '../runtime/run.ts'; import 'node:fs'`, 'fine'],
-  ['src/cli/b.ts', `import '../content/protocols/raft/index.ts'`, layers],
-  ['src/ui/components/a.tsx', `import '../../runtime/player/a.ts'; import 'react'`, 'fine'],
-  ['src/ui/components/b.tsx', `import '../../content/protocols/raft/index.ts'`, layers],
-  ['src/ui/components/c.tsx', `import '../../content/scenarios/f1-a.ts'`, layers],
-  ['src/ui/components/d.tsx', `import '../../cli/sim.ts'`, layers],
+  ['src/runtime/batch/a.ts', `import '#cli/sim.ts'`, layers],
+  ['src/cli/a.ts', `import '#runtime/run.ts'; import 'node:fs'`, 'fine'],
+  ['src/cli/b.ts', `import '#content/protocols/raft/index.ts'`, layers],
+  ['src/ui/components/a.tsx', `import '#runtime/player/a.ts'; import 'react'`, 'fine'],
+  ['src/ui/components/b.tsx', `import '#content/protocols/raft/index.ts'`, layers],
+  ['src/ui/components/c.tsx', `import '#content/protocols/raft/scenarios/a.ts'`, layers],
+  ['src/ui/components/d.tsx', `import '#cli/sim.ts'`, layers],
   ['src/ui/components/e.tsx', `import '../../main.ts'`, layers],
   ['src/ui/stage/a.ts', `import '../state/ui-store.ts'`, 'fine'],
   ['src/ui/stage/b.ts', `import '../timeline/a.ts'`, layers],
   ['src/ui/timeline/a.ts', `import '../stage/a.ts'`, 'fine'],
-  ['src/ui/timeline/b.ts', `import '../../app/a.tsx'`, layers],
-  ['src/app/a.tsx', `import '../ui/timeline/a.ts'; import '../ui/stage/a.ts'`, 'fine'],
+  ['src/ui/timeline/b.ts', `import '#app/a.tsx'`, layers],
+  ['src/app/a.tsx', `import '#ui/timeline/a.ts'; import '#ui/stage/a.ts'`, 'fine'],
   ['src/main.ts', `import './app/a.tsx'`, 'fine'],
   ['src/attic/a.ts', `export const a = 1`, layers],
 
   // A feature or a part of the UI imports only those listed before it, by any kind of import.
-  ['src/features/teach/lecture/a.ts', `import '../../share/link/a.ts'; import '../../../ui/stage/a.ts'`, 'fine'],
+  ['src/features/teach/lecture/a.ts', `import '../../share/link/a.ts'; import '#ui/stage/a.ts'`, 'fine'],
   ['src/features/share/link/a.ts', `import '../../teach/lecture/b.ts'`, layers],
   ['src/features/share/link/b.ts', `import type { A } from '../../teach/lecture/b.ts'; export type B = A`, layers],
   ['src/features/share/link/c.ts', `export const load = () => import('../../teach/lecture/b.ts')`, layers],
@@ -92,7 +91,7 @@ const cases: readonly Case[] = [
     `export const url = new URL('../../teach/lecture/worker.ts', import.meta.url)`,
     layers,
   ],
-  ['src/features/share/link/e.ts', `import '../../../app/a.tsx'`, layers],
+  ['src/features/share/link/e.ts', `import '#app/a.tsx'`, layers],
   ['src/features/share/link/a.test.ts', `import '../../teach/lecture/b.ts'`, layers],
   ['src/features/unlisted/a.ts', `export const a = 1`, layers],
   ['src/features/share/link-more/a.ts', `export const a = 1`, layers],
@@ -111,10 +110,19 @@ const cases: readonly Case[] = [
   ['src/lib/inline-b.ts', `export type B = import('./inline-a.ts').A[]`, dynamicCycle],
   ['src/lib/pool.ts', `export const url = new URL('./worker.ts', import.meta.url)`, dynamicCycle],
   ['src/lib/worker.ts', `import './pool.ts'`, 'fine'],
+  ['src/lib/subpath-a.ts', `import '#lib/subpath-b.ts'`, 'import(no-cycle)'],
+  ['src/lib/subpath-b.ts', `import '#lib/subpath-a.ts'`, 'import(no-cycle)'],
+  ['src/lib/subpath-c.ts', `export const load = () => import('#lib/subpath-d.ts')`, dynamicCycle],
+  ['src/lib/subpath-d.ts', `import '#lib/subpath-c.ts'`, 'fine'],
+
+  // An import from another top-level folder, or from far away, is a subpath import.
+  ['src/runtime/player/e.ts', `import '../../core/engine/a.ts'`, subpathImports],
+  ['src/ui/stage/a/b/c/d.ts', `import '../../../a.ts'`, subpathImports],
+  ['src/ui/stage/a/b/c.ts', `import '../../a.ts'`, 'fine'],
 
   // Tests may import more, but a test below the UI may not import the UI.
-  ['src/core/engine/a.test.ts', `import '../../runtime/run.ts'; import 'fast-check'; import 'node:fs'`, 'fine'],
-  ['src/core/engine/b.test.ts', `import '../../ui/state/ui-store.ts'`, layers],
+  ['src/core/engine/a.test.ts', `import '#runtime/run.ts'; import 'fast-check'; import 'node:fs'`, 'fine'],
+  ['src/core/engine/b.test.ts', `import '#ui/state/ui-store.ts'`, layers],
   ['src/ui/components/a.test.ts', `import '../state/ui-store.ts'`, 'fine'],
 
   // Pure folders use no clock, no randomness and no DOM.
@@ -125,7 +133,7 @@ const cases: readonly Case[] = [
   ['src/runtime/player/d.ts', `setInterval(() => 0, 1)`, globals],
   ['src/view-model/scene/d.ts', `export const a = window.innerWidth`, globals],
   ['src/runtime/link/c.ts', `export const a = document.title`, globals],
-  ['src/content/scenarios/f1-d.ts', `export const a = localStorage.length`, globals],
+  ['src/content/protocols/raft/scenarios/d.ts', `export const a = localStorage.length`, globals],
   ['src/view-model/scene/e.ts', `export const a = Math.random()`, properties],
   ['src/core/checkers/d.ts', `export const a = 'a'.localeCompare('b')`, properties],
   ['src/ui/components/f.tsx', `export const a = [performance.now(), Math.random(), 2 ** 3, document.title]`, 'fine'],
@@ -172,7 +180,7 @@ describe('each lint rule reports exactly the expected files', () => {
       mkdirSync(dirname(join(tree, path)), { recursive: true })
       writeFileSync(join(tree, path), code)
     }
-    for (const config of ['.oxlintrc.json', 'scripts/config']) {
+    for (const config of ['.oxlintrc.json', 'package.json', 'scripts/config']) {
       cpSync(join(root, config), join(tree, config), { recursive: true })
     }
     const oxlint = join(root, 'node_modules/oxlint/bin/oxlint')

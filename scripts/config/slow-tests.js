@@ -15,8 +15,8 @@ export const slowTests = [
   // Sweeps over every scenario, sandbox, essay or question type
   'src/app/compatibility/*.test.ts',
   'src/content/tests/!(golden-transcripts).test.ts',
-  'src/content/sandboxes/shared/membership.test.ts',
-  'src/content/scenarios/*.test.ts',
+  'src/content/sandbox-kit/membership.test.ts',
+  'src/content/tests/scenarios/*.test.ts',
   'src/features/**/{guarantee-lists,lab-link,fix-summary,textbook-names,scenario-captions}.test.ts',
   'src/features/algorithms/sandbox/{tasks,traffic,placed-faults}.test.ts',
   'src/features/course/notes/notes.test.ts',

@@ -1,6 +1,6 @@
 /** Runs before each test file. Fixes the seed of the property tests, so that a commit always gives the same result. */
 import { configureGlobal } from 'fast-check'
-import { propertyRuns } from '../../src/testing/property-runs.ts'
+import { propertyRuns } from '#testing/property-runs.ts'
 
 const seed = process.env['PROPERTY_SEED'] || '1'
 if (!/^(random|-?\d+)$/.test(seed)) throw new RangeError(`PROPERTY_SEED: found '${seed}'; expected a number or random`)

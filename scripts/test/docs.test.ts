@@ -3,20 +3,15 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { marked, type Token } from 'marked'
 import { describe, expect, test } from 'vitest'
-import { algorithmsInCourseOrder } from '../../src/content/algorithm-groups.ts'
-import {
-  getProtocolFolder,
-  protocolIds,
-  loadProtocolById,
-  loadProtocolFor,
-} from '../../src/content/protocol-registry.ts'
-import { scenarioCards } from '../../src/content/scenario-cards.ts'
-import { loadScenario } from '../../src/content/scenario-registry.ts'
-import { interventionKinds } from '../../src/core/engine/faults/interventions.ts'
-import { applyScenarioVariant, parseScenario } from '../../src/core/engine/scenario/parser.ts'
-import { scenarioSchema } from '../../src/core/engine/scenario/schema.ts'
-import { toProgramFields } from '../../src/core/engine/program/user-program.ts'
-import { runScenarioHeadless } from '../../src/runtime/verdicts.ts'
+import { algorithmsInCourseOrder } from '#content/algorithm-groups.ts'
+import { getProtocolFolder, protocolIds, loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
+import { scenarioCards } from '#content/scenario-cards.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import { interventionKinds } from '#core/engine/faults/interventions.ts'
+import { applyScenarioVariant, parseScenario } from '#core/engine/scenario/parser.ts'
+import { scenarioSchema } from '#core/engine/scenario/schema.ts'
+import { toProgramFields } from '#core/engine/program/user-program.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
 import { root } from '../process.mjs'
 
 const sourceFolders = ['.ci', '.github', 'docs', 'e2e', 'public', 'scripts', 'src']

@@ -158,9 +158,12 @@ const soakSuites = [
   {
     name: 'batch expectations of all scenarios, and 200 seeds of each fixed variant',
     start: () =>
-      runUnitTests(['src/content/tests/scenarios.test.ts', 'src/content/scenarios', 'crash-combinations.test.ts'], {
-        SEEDS: '200',
-      }),
+      runUnitTests(
+        ['src/content/tests/scenarios.test.ts', 'src/content/tests/scenarios/', 'crash-combinations.test.ts'],
+        {
+          SEEDS: '200',
+        },
+      ),
   },
   {
     name: 'every run of every study, against the published numbers',

@@ -1,30 +1,30 @@
 import { useEffect, useMemo, useState, useSyncExternalStore, type ReactNode } from 'react'
-import { CaptionBand } from '../features/course/lesson/caption/CaptionBand.tsx'
-import { hasTwoFigures } from '../core/engine/scenario/main-diagram.ts'
+import { CaptionBand } from '#features/course/lesson/caption/CaptionBand.tsx'
+import { hasTwoFigures } from '#core/engine/scenario/main-diagram.ts'
 import { TitleBar } from './header/TitleBar.tsx'
-import { isSimulatorPath } from '../ui/browser/page-url.ts'
-import { SiteLayout, SiteNav } from '../ui/components/SiteLayout.tsx'
-import { useNavigation } from '../ui/state/navigation.ts'
-import { useClassroomRoleStore } from '../features/teach/classroom/room-config.ts'
-import { showDiagnosticLog, useLogOrder } from '../features/simulator/logs/view-state.ts'
-import { lazyComponent } from '../ui/components/lazy-component.tsx'
-import { ErrorBoundary } from '../ui/components/ErrorBoundary.tsx'
+import { isSimulatorPath } from '#ui/browser/page-url.ts'
+import { SiteLayout, SiteNav } from '#ui/components/SiteLayout.tsx'
+import { useNavigation } from '#ui/state/navigation.ts'
+import { useClassroomRoleStore } from '#features/teach/classroom/room-config.ts'
+import { showDiagnosticLog, useLogOrder } from '#features/simulator/logs/view-state.ts'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
 import { createWorkspaceOpener } from './workspace-opener.ts'
-import { ThirdPartyWarning } from '../features/teach/lecture/ThirdPartyWarning.tsx'
-import { DeliverButton, ManualDeliveryControls } from '../features/simulator/manual-delivery/ManualDeliveryControls.tsx'
-import { Stage } from '../ui/stage/Stage.tsx'
-import { useMediaQuery } from '../ui/hooks/useMediaQuery.ts'
-import { WIDE_SCREEN_QUERY, openInspector } from '../ui/state/actions/inspector.ts'
-import { useTextSlide } from '../ui/state/lecture-position.ts'
-import type { TextSlide } from '../runtime/lecture/text-slide.ts'
-import { useUiStore } from '../ui/state/ui-store.ts'
-import { useApplyTheme } from '../ui/state/theme.ts'
+import { ThirdPartyWarning } from '#features/teach/lecture/ThirdPartyWarning.tsx'
+import { DeliverButton, ManualDeliveryControls } from '#features/simulator/manual-delivery/ManualDeliveryControls.tsx'
+import { Stage } from '#ui/stage/Stage.tsx'
+import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
+import { WIDE_SCREEN_QUERY, openInspector } from '#ui/state/actions/inspector.ts'
+import { useTextSlide } from '#ui/state/lecture-position.ts'
+import type { TextSlide } from '#runtime/lecture/text-slide.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { useApplyTheme } from '#ui/state/theme.ts'
 import { FigureSwapButton } from './FigureSwapButton.tsx'
 import { TimelineSlot } from './TimelineSlot.tsx'
-import { skipOnboardingFlag } from '../features/course/onboarding/skip-onboarding-flag.ts'
-import { isUneditedRun } from '../core/engine/scenario/user-edits.ts'
-import { isSeparateFigure } from '../core/engine/protocol/figures/kinds.ts'
-import { tickWhilePlaying } from '../ui/state/scheduling/playback-ticks.ts'
+import { skipOnboardingFlag } from '#features/course/onboarding/skip-onboarding-flag.ts'
+import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
+import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
+import { tickWhilePlaying } from '#ui/state/scheduling/playback-ticks.ts'
 import {
   useIsRecordingShown,
   WorkspaceOpenerContext,
@@ -32,82 +32,79 @@ import {
   useWorkspace,
   WorkspaceContext,
   usePlayer,
-} from '../ui/state/usePlayer.ts'
-import type { Workspace } from '../ui/state/workspace.ts'
-import { Icon } from '../ui/components/Icon.tsx'
-import { useExerciseKind } from '../ui/state/selectors/useExerciseKind.ts'
-import { useIsBuildingExecution, useIsPanelBelowStage } from '../ui/state/selectors/layout.ts'
+} from '#ui/state/usePlayer.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
+import { Icon } from '#ui/components/Icon.tsx'
+import { useExerciseKind } from '#ui/state/selectors/useExerciseKind.ts'
+import { useIsBuildingExecution, useIsPanelBelowStage } from '#ui/state/selectors/layout.ts'
 import { getDefaultStateTableSize, TALL_SCREEN_QUERY, type StateTableSize } from './state-table-size.ts'
 import './docked-panel.css'
 import './main-figure.css'
 
 // Components that the first paint does not need are loaded lazily.
-const Inspector = lazyComponent(() => import('../features/simulator/inspector/Inspector.tsx'), 'Inspector')
+const Inspector = lazyComponent(() => import('#features/simulator/inspector/Inspector.tsx'), 'Inspector')
 const StateTablePanel = lazyComponent(
-  () => import('../features/simulator/state-table/StateTablePanel.tsx'),
+  () => import('#features/simulator/state-table/StateTablePanel.tsx'),
   'StateTablePanel',
 )
-const MessageCard = lazyComponent(() => import('../features/simulator/state-table/MessageCard.tsx'), 'MessageCard')
-const MainDiagram = lazyComponent(() => import('../ui/timeline/views/MainDiagram.tsx'), 'MainDiagram')
-const SeparateFigure = lazyComponent(() => import('../ui/stage/SeparateFigure.tsx'), 'SeparateFigure')
-const NoticeBar = lazyComponent(() => import('../ui/notifications/NoticeBar.tsx'), 'NoticeBar')
+const MessageCard = lazyComponent(() => import('#features/simulator/state-table/MessageCard.tsx'), 'MessageCard')
+const MainDiagram = lazyComponent(() => import('#ui/timeline/views/MainDiagram.tsx'), 'MainDiagram')
+const SeparateFigure = lazyComponent(() => import('#ui/stage/SeparateFigure.tsx'), 'SeparateFigure')
+const NoticeBar = lazyComponent(() => import('#ui/notifications/NoticeBar.tsx'), 'NoticeBar')
 const DiagnosticLogView = lazyComponent(
-  () => import('../features/simulator/logs/DiagnosticLogView.tsx'),
+  () => import('#features/simulator/logs/DiagnosticLogView.tsx'),
   'DiagnosticLogView',
 )
-const CompareView = lazyComponent(() => import('../features/simulator/runs/compare/CompareView.tsx'), 'CompareView')
+const CompareView = lazyComponent(() => import('#features/simulator/runs/compare/CompareView.tsx'), 'CompareView')
 const FixAppliedBanner = lazyComponent(
-  () => import('../features/simulator/runs/compare/FixAppliedBanner.tsx'),
+  () => import('#features/simulator/runs/compare/FixAppliedBanner.tsx'),
   'FixAppliedBanner',
 )
 const TimelineRunLabel = lazyComponent(
-  () => import('../features/simulator/runs/compare/CompareView.tsx'),
+  () => import('#features/simulator/runs/compare/CompareView.tsx'),
   'TimelineRunLabel',
 )
-const FaultToolbar = lazyComponent(() => import('../ui/stage/tools/FaultToolbar.tsx'), 'FaultToolbar')
+const FaultToolbar = lazyComponent(() => import('#ui/stage/tools/FaultToolbar.tsx'), 'FaultToolbar')
 const ReadOnlyNotice = lazyComponent(
-  () => import('../features/algorithms/recordings/ReadOnlyNotice.tsx'),
+  () => import('#features/algorithms/recordings/ReadOnlyNotice.tsx'),
   'ReadOnlyNotice',
 )
 const SandboxRequestButtons = lazyComponent(
-  () => import('../features/algorithms/sandbox/SandboxRequestButtons.tsx'),
+  () => import('#features/algorithms/sandbox/SandboxRequestButtons.tsx'),
   'SandboxRequestButtons',
 )
 const FeaturedSettings = lazyComponent(
-  () => import('../features/algorithms/sandbox/FeaturedSettings.tsx'),
+  () => import('#features/algorithms/sandbox/FeaturedSettings.tsx'),
   'FeaturedSettings',
 )
-const TryThis = lazyComponent(() => import('../features/algorithms/sandbox/TryThis.tsx'), 'TryThis')
-const NextRoundButton = lazyComponent(() => import('../ui/timeline/stepping/NextRoundButton.tsx'), 'NextRoundButton')
-const RunSwitcher = lazyComponent(() => import('../features/simulator/runs/compare/RunSwitcher.tsx'), 'RunSwitcher')
-const PlaybackBar = lazyComponent(() => import('../ui/timeline/transport/PlaybackBar.tsx'), 'PlaybackBar')
-const loadWelcome = () => import('../features/course/onboarding/Welcome.tsx')
+const TryThis = lazyComponent(() => import('#features/algorithms/sandbox/TryThis.tsx'), 'TryThis')
+const NextRoundButton = lazyComponent(() => import('#ui/timeline/stepping/NextRoundButton.tsx'), 'NextRoundButton')
+const RunSwitcher = lazyComponent(() => import('#features/simulator/runs/compare/RunSwitcher.tsx'), 'RunSwitcher')
+const PlaybackBar = lazyComponent(() => import('#ui/timeline/transport/PlaybackBar.tsx'), 'PlaybackBar')
+const loadWelcome = () => import('#features/course/onboarding/Welcome.tsx')
 const OnboardingRunner = lazyComponent(loadWelcome, 'OnboardingRunner')
 const WelcomeCaption = lazyComponent(loadWelcome, 'WelcomeCaption')
 const DrawPartitionHint = lazyComponent(loadWelcome, 'DrawPartitionHint')
 const GlobalEffects = lazyComponent(() => import('./GlobalEffects.tsx'), 'GlobalEffects')
 const ChallengeEditor = lazyComponent<'ChallengeEditor', { setWorkspace: (workspace: Workspace) => void }>(
-  () => import('../features/challenges/editor/ChallengeEditor.tsx'),
+  () => import('#features/challenges/editor/ChallengeEditor.tsx'),
   'ChallengeEditor',
 )
-const VotingStatus = lazyComponent(
-  () => import('../features/teach/classroom/lecturer/VotingStatus.tsx'),
-  'VotingStatus',
-)
-const StudentView = lazyComponent(() => import('../features/teach/classroom/student/StudentView.tsx'), 'StudentView')
+const VotingStatus = lazyComponent(() => import('#features/teach/classroom/lecturer/VotingStatus.tsx'), 'VotingStatus')
+const StudentView = lazyComponent(() => import('#features/teach/classroom/student/StudentView.tsx'), 'StudentView')
 const TextSlidePage = lazyComponent<'TextSlidePage', { slide: TextSlide }>(
   () => import('./TextSlidePage.tsx'),
   'TextSlidePage',
 )
-const loadExplore = () => import('../features/simulator/explore/ExplorePanel.tsx')
+const loadExplore = () => import('#features/simulator/explore/ExplorePanel.tsx')
 const ExplorePanel = lazyComponent(loadExplore, 'ExplorePanel')
 const StateGraphFigure = lazyComponent(loadExplore, 'StateGraphFigure')
 const ExecutionCaption = lazyComponent<'ExecutionCaption', { children: ReactNode }>(
-  () => import('../features/practice/questions/execution/ExecutionCaption.tsx'),
+  () => import('#features/practice/questions/execution/ExecutionCaption.tsx'),
   'ExecutionCaption',
 )
 const SiteRoutes = lazyComponent(() => import('./SiteRoutes.tsx'), 'SiteRoutes')
-const SkipLinks = lazyComponent(() => import('../features/simulator/shortcuts/SkipLinks.tsx'), 'SkipLinks')
+const SkipLinks = lazyComponent(() => import('#features/simulator/shortcuts/SkipLinks.tsx'), 'SkipLinks')
 const Drawers = lazyComponent(() => import('./Drawers.tsx'), 'Drawers')
 
 /** The root component. Holds the workspace (the open scenario and its player), even while on another page. */

@@ -1,22 +1,19 @@
 import { useEffect } from 'react'
-import { useClassroomRoleStore } from '../features/teach/classroom/room-config.ts'
-import { getTextSlideTitle } from '../features/teach/lecture/part-info.ts'
-import { MainWindowLectureMenu } from '../features/teach/lecture/playback/LectureMenu.tsx'
-import { createWorkspaceSwitcher, stepToAdjacentSlide } from '../features/teach/lecture/playback/navigation.ts'
-import { TextSlideView } from '../features/teach/lecture/slide/TextSlideView.tsx'
-import { ThirdPartyWarning } from '../features/teach/lecture/ThirdPartyWarning.tsx'
-import type { TextSlide } from '../runtime/lecture/text-slide.ts'
-import { Button } from '../ui/components/Button.tsx'
-import { lazyComponent } from '../ui/components/lazy-component.tsx'
-import { useLecturePosition } from '../ui/state/lecture-position.ts'
-import { useUiStore } from '../ui/state/ui-store.ts'
-import { useWorkspace, useWorkspaceOpener } from '../ui/state/usePlayer.ts'
+import { useClassroomRoleStore } from '#features/teach/classroom/room-config.ts'
+import { getTextSlideTitle } from '#features/teach/lecture/part-info.ts'
+import { MainWindowLectureMenu } from '#features/teach/lecture/playback/LectureMenu.tsx'
+import { createWorkspaceSwitcher, stepToAdjacentSlide } from '#features/teach/lecture/playback/navigation.ts'
+import { TextSlideView } from '#features/teach/lecture/slide/TextSlideView.tsx'
+import { ThirdPartyWarning } from '#features/teach/lecture/ThirdPartyWarning.tsx'
+import type { TextSlide } from '#runtime/lecture/text-slide.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { useLecturePosition } from '#ui/state/lecture-position.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { useWorkspace, useWorkspaceOpener } from '#ui/state/usePlayer.ts'
 import { Breadcrumbs } from './header/Breadcrumbs.tsx'
 
-const VotingStatus = lazyComponent(
-  () => import('../features/teach/classroom/lecturer/VotingStatus.tsx'),
-  'VotingStatus',
-)
+const VotingStatus = lazyComponent(() => import('#features/teach/classroom/lecturer/VotingStatus.tsx'), 'VotingStatus')
 
 /** Shows a lecture's title or text slide in place of the simulator. */
 export function TextSlidePage({ slide }: { slide: TextSlide }) {

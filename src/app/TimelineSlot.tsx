@@ -1,12 +1,12 @@
 import { useState, type ReactNode } from 'react'
-import { getPlacedFault, type PausePointAnswer } from '../runtime/player/session.ts'
-import { lazyComponent } from '../ui/components/lazy-component.tsx'
-import { useUiStore } from '../ui/state/ui-store.ts'
-import { usePlayer, usePlayerState } from '../ui/state/usePlayer.ts'
-import { useAdHocQuestion } from '../features/course/lesson/ad-hoc-question.ts'
-import { isAtLessonEnd } from '../features/course/lesson/lesson-end.ts'
+import { getPlacedFault, type PausePointAnswer } from '#runtime/player/session.ts'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
+import { useAdHocQuestion } from '#features/course/lesson/ad-hoc-question.ts'
+import { isAtLessonEnd } from '#features/course/lesson/lesson-end.ts'
 
-const AnswerButtons = lazyComponent(() => import('../features/course/lesson/AnswerButtons.tsx'), 'AnswerButtons')
+const AnswerButtons = lazyComponent(() => import('#features/course/lesson/AnswerButtons.tsx'), 'AnswerButtons')
 const LessonNextSteps = lazyComponent(() => import('./LessonNextSteps.tsx'), 'LessonNextSteps')
 
 /** Renders the timeline (`children`), or in its place a question's answers or the next steps after a lesson. */

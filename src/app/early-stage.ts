@@ -1,17 +1,17 @@
-import { isUneditedRun } from '../core/engine/scenario/user-edits.ts'
-import { hasMainDiagram, hasTwoFigures } from '../core/engine/scenario/main-diagram.ts'
-import { startOnboarding } from '../features/course/onboarding/onboarding.ts'
-import { loadTabAutosaveSlot } from '../features/share/saved-work/reload-state.ts'
-import type { Player } from '../runtime/player/player.ts'
-import { getEarlyInput, type EarlyInput } from '../ui/browser/early-input.ts'
-import { markPagePartLoading } from '../ui/browser/page-ready-marker.ts'
-import { bindStageToPlayer } from '../ui/stage/player-binding.ts'
-import { attachStageInput } from '../ui/stage/input/stage-input.ts'
-import { WIDE_SCREEN_QUERY } from '../ui/state/actions/inspector.ts'
-import { isRecordingShown } from '../ui/state/selectors/read-only-recording.ts'
-import { tickWhilePlaying } from '../ui/state/scheduling/playback-ticks.ts'
-import { useUiStore } from '../ui/state/ui-store.ts'
-import type { Workspace } from '../ui/state/workspace.ts'
+import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
+import { hasMainDiagram, hasTwoFigures } from '#core/engine/scenario/main-diagram.ts'
+import { startOnboarding } from '#features/course/onboarding/onboarding.ts'
+import { loadTabAutosaveSlot } from '#features/share/saved-work/reload-state.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { getEarlyInput, type EarlyInput } from '#ui/browser/early-input.ts'
+import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
+import { bindStageToPlayer } from '#ui/stage/player-binding.ts'
+import { attachStageInput } from '#ui/stage/input/stage-input.ts'
+import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
+import { tickWhilePlaying } from '#ui/state/scheduling/playback-ticks.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
 import { getDefaultStateTableSize, TALL_SCREEN_QUERY } from './state-table-size.ts'
 
 /** If a link's run takes longer to simulate, the app is loaded meanwhile, for its progress bar and Cancel button. */
@@ -124,7 +124,7 @@ function createSvg(...classes: string[]): SVGSVGElement {
 
 /** Draws the figure that is not the graph. Its tools come with the app, and a gesture on the graph does not wait for it. */
 async function showDiagram({ player, origin }: Workspace, slot: Element, signal: AbortSignal): Promise<void> {
-  const spaceTime = hasMainDiagram(origin) && (await import('../ui/timeline/spacetime/svg-diagram.ts'))
+  const spaceTime = hasMainDiagram(origin) && (await import('#ui/timeline/spacetime/svg-diagram.ts'))
   if (signal.aborted) return
   const svg = createSvg(spaceTime ? 'early-diagram' : 'stage', 'early-stage')
   slot.querySelector('.page-diagram')?.prepend(svg)

@@ -1,15 +1,15 @@
-import { untrustedInputLimits } from '../core/engine/scenario/input-limits.ts'
-import { navigate, useNavigation } from '../ui/state/navigation.ts'
-import { useUiStore } from '../ui/state/ui-store.ts'
-import type { WorkspaceOpener } from '../ui/state/workspace.ts'
-import { openHistoryFiles } from '../features/algorithms/history-checker/store.ts'
-import { isChapterFile, openChapterFile } from '../features/course/essays/custom-chapter.ts'
-import { isGradebookShown, openGradebookFiles } from '../features/teach/gradebook/entry-points.ts'
-import { showOpenError } from '../features/share/link/link-checks.ts'
-import { FileOpenError } from '../features/share/saved-work/file-open-error.ts'
-import { isChallengeFile, isLectureFile, isWorkspaceOrScenario } from '../features/share/saved-work/workspace-file.ts'
-import { autosaveIfRecording } from '../features/share/saved-work/useAutosave.ts'
-import { isRecordingFile, pendingRecording } from '../features/algorithms/recordings/handover.ts'
+import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
+import { navigate, useNavigation } from '#ui/state/navigation.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import type { WorkspaceOpener } from '#ui/state/workspace.ts'
+import { openHistoryFiles } from '#features/algorithms/history-checker/store.ts'
+import { isChapterFile, openChapterFile } from '#features/course/essays/custom-chapter.ts'
+import { isGradebookShown, openGradebookFiles } from '#features/teach/gradebook/entry-points.ts'
+import { showOpenError } from '#features/share/link/link-checks.ts'
+import { FileOpenError } from '#features/share/saved-work/file-open-error.ts'
+import { isChallengeFile, isLectureFile, isWorkspaceOrScenario } from '#features/share/saved-work/workspace-file.ts'
+import { autosaveIfRecording } from '#features/share/saved-work/useAutosave.ts'
+import { isRecordingFile, pendingRecording } from '#features/algorithms/recordings/handover.ts'
 
 /** Opens files by type: submissions, saved work, scenario, lecture, challenge, chapter or else history. */
 export async function openFiles(files: readonly File[], opener: WorkspaceOpener): Promise<void> {
@@ -42,7 +42,7 @@ export async function openFiles(files: readonly File[], opener: WorkspaceOpener)
 /** Returns true for an LMS's files. An archive, a table or a program next to a history does not count. */
 async function areForGrading(files: readonly File[]): Promise<boolean> {
   const { isZipOrSpreadsheet, isAssignmentFile, isSubmissionFile } =
-    await import('../features/teach/gradebook/picked-files.ts')
+    await import('#features/teach/gradebook/picked-files.ts')
   if ((await Promise.all(files.map(isSubmissionFile))).includes(true)) return true
   const isOneOfSeveralPrograms = ({ name }: File) => files.length > 1 && /\.[cm]?js$/i.test(name)
   const others = files.filter((file) => !isZipOrSpreadsheet(file) && !isOneOfSeveralPrograms(file))
@@ -87,11 +87,11 @@ async function openWorkFile(content: string, name: string, opener: WorkspaceOpen
   if (isLectureFile(content)) return openLectureFile(content, name)
   if (isChallengeFile(content))
     return opener.workspace(async () =>
-      (await import('../features/challenges/editor/sharing/challenge-file.ts')).openChallengeFile(content, name),
+      (await import('#features/challenges/editor/sharing/challenge-file.ts')).openChallengeFile(content, name),
     )
   let isInvalid = false
   await opener.workspace(async () => {
-    const { openFileText } = await import('../features/share/saved-work/deserializer.ts')
+    const { openFileText } = await import('#features/share/saved-work/deserializer.ts')
     // After a reload, an earlier recording must not open in place of this file.
     pendingRecording.write(undefined)
     return openFileText(content, name).then(autosaveIfRecording, (error: unknown) => {
@@ -104,14 +104,14 @@ async function openWorkFile(content: string, name: string, opener: WorkspaceOpen
 
 /** Adds a button to the error notice, which opens the invalid scenario file in the JSON editor. */
 async function offerJsonEditor(content: string): Promise<void> {
-  const { openJsonEditor } = await import('../features/simulator/setup/drafts.ts')
+  const { openJsonEditor } = await import('#features/simulator/setup/drafts.ts')
   const actions = [{ label: 'Edit as JSON', onClick: () => openJsonEditor(content) }]
   useUiStore.setState(({ notice }) => ({ notice: notice && { ...notice, actions } }))
 }
 
 async function openLectureFile(content: string, name: string): Promise<void> {
-  const { readLectureFile } = await import('../features/teach/lecture/lecture-file.ts')
-  const { importLecture } = await import('../features/teach/lecture/editor/store.ts')
+  const { readLectureFile } = await import('#features/teach/lecture/lecture-file.ts')
+  const { importLecture } = await import('#features/teach/lecture/editor/store.ts')
   try {
     await importLecture(await readLectureFile(content, name))
   } catch (error) {

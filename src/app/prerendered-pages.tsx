@@ -1,23 +1,23 @@
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
-import { codingChallenges } from '../content/challenges/registry.ts'
-import { findChapter, findTopic } from '../content/course/course.ts'
-import { getProtocolFolder, loadProtocolFor } from '../content/protocol-registry.ts'
-import { loadAlgorithmSandbox } from '../content/sandbox-registry.ts'
-import { loadScenario } from '../content/scenario-registry.ts'
-import { scenarioCards } from '../content/scenario-cards.ts'
-import { hasTwoFigures } from '../core/engine/scenario/main-diagram.ts'
-import type { Scenario } from '../core/engine/scenario/schema.ts'
-import { getSitePages, type SitePage } from '../features/course/catalog/site-pages.ts'
+import { codingChallenges } from '#content/challenges/registry.ts'
+import { findChapter, findTopic } from '#content/course/course.ts'
+import { getProtocolFolder, loadProtocolFor } from '#content/protocol-registry.ts'
+import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
+import { getScenarioName, loadScenario } from '#content/scenario-registry.ts'
+import { scenarioCards } from '#content/scenario-cards.ts'
+import { hasTwoFigures } from '#core/engine/scenario/main-diagram.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { getSitePages, type SitePage } from '#features/course/catalog/site-pages.ts'
 import {
   ThumbnailsContext,
   ScenarioThumbnail,
   type ThumbnailsById,
-} from '../features/course/catalog/thumbnails/ScenarioThumbnail.tsx'
-import { isSimulatorPath } from '../ui/browser/page-url.ts'
-import { PageHeading } from '../ui/components/PageHeading.tsx'
-import { SiteLayout, SiteRouter } from '../ui/components/SiteLayout.tsx'
-import { getFigureKind } from '../ui/stage/figure-registry.ts'
+} from '#features/course/catalog/thumbnails/ScenarioThumbnail.tsx'
+import { isSimulatorPath } from '#ui/browser/page-url.ts'
+import { PageHeading } from '#ui/components/PageHeading.tsx'
+import { SiteLayout, SiteRouter } from '#ui/components/SiteLayout.tsx'
+import { getFigureKind } from '#ui/stage/figure-registry.ts'
 import { algorithmsPage, getScenarioParentLink } from './header/TitleBar.tsx'
 import { SimulatorPlaceholder } from './SimulatorPlaceholder.tsx'
 import { SiteRoutes } from './SiteRoutes.tsx'
@@ -103,18 +103,19 @@ async function loadPageScenario({ kind, path, picture }: SitePage): Promise<Scen
   return id ? loadScenario(id) : undefined
 }
 
-/** Returns the paths (or their beginnings) of the source files that a scenario's or algorithm's page loads for its run. */
+/** Returns the paths of the source files that a scenario's or algorithm's page loads for its run. */
 export async function getSimulatorPageSources(page: SitePage): Promise<string[] | undefined> {
   const { kind, path, picture = '' } = page
   if (!isSimulatorPath(path) || path === '/simulator/') return undefined
   const scenario = await loadPageScenario(page)
   if (!scenario) return []
   const figure = getFigureKind({ scenario, protocol: await loadProtocolFor(scenario) })
+  const folder = `src/content/protocols/${getProtocolFolder(scenario.protocol)}`
   return [
-    `src/content/protocols/${getProtocolFolder(scenario.protocol)}/protocol.ts`,
+    `${folder}/protocol.ts`,
     ...(figure ? [`src/view-model/scene/figures/${figure}/figure.ts`] : []),
     ...(kind === 'scenario'
-      ? [`src/content/scenarios/${picture.toLowerCase()}-`]
-      : ['src/features/algorithms/sandbox/route.ts', `src/content/sandboxes/${scenario.sandbox}.ts`]),
+      ? [`${folder}/scenarios/${getScenarioName(picture)}.ts`]
+      : ['src/features/algorithms/sandbox/route.ts', `${folder}/sandboxes/${scenario.sandbox}.ts`]),
   ]
 }

@@ -1,5 +1,5 @@
-import type { RunPlan } from '../core/engine/plan.ts'
-import type { Scenario } from '../core/engine/scenario/schema.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 
 export type StateTableSize = NonNullable<NonNullable<Scenario['stage']>['table']>
 

@@ -1,11 +1,11 @@
 import { flushSync } from 'react-dom'
-import { findPracticeLinkPage } from '../ui/browser/page-url.ts'
-import { closeExplore } from '../ui/state/actions/inspector.ts'
-import { isSimulatorShown, navigate } from '../ui/state/navigation.ts'
-import { useUiStore } from '../ui/state/ui-store.ts'
-import type { WorkspaceOpener, Workspace } from '../ui/state/workspace.ts'
-import { createLinkVerifier, showOpenError } from '../features/share/link/link-checks.ts'
-import { openLink } from '../features/teach/lecture/link-opener.ts'
+import { findPracticeLinkPage } from '#ui/browser/page-url.ts'
+import { closeExplore } from '#ui/state/actions/inspector.ts'
+import { isSimulatorShown, navigate } from '#ui/state/navigation.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import type { WorkspaceOpener, Workspace } from '#ui/state/workspace.ts'
+import { createLinkVerifier, showOpenError } from '#features/share/link/link-checks.ts'
+import { openLink } from '#features/teach/lecture/link-opener.ts'
 
 /** Returns functions that open a link, file or scenario in place of `current`. They ask before losing work. */
 export function createWorkspaceOpener(
@@ -32,7 +32,7 @@ export function createWorkspaceOpener(
         })
         void createLinkVerifier(workspace)()
       }
-      const { confirmReplaceWorkspace } = await import('../features/share/link/notices.ts')
+      const { confirmReplaceWorkspace } = await import('#features/share/link/notices.ts')
       confirmReplaceWorkspace(current, workspace, () => void replace())
     } catch (error) {
       await showOpenError(error)

@@ -3,8 +3,8 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
-import { createTestTempFolder } from '../testing/cli-helpers.ts'
-import { eventually } from '../testing/eventually.ts'
+import { createTestTempFolder } from '#testing/cli-helpers.ts'
+import { eventually } from '#testing/eventually.ts'
 
 const folder = createTestTempFolder()
 const executable = fileURLToPath(new URL('../../scripts/faultline.mjs', import.meta.url))

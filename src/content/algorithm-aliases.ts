@@ -1,6 +1,6 @@
-import { getSandboxSlug } from './algorithms.ts'
+import { getFileName } from './file-name.ts'
 
-const files = import.meta.glob<readonly string[]>(['./sandboxes/*.ts', '!./sandboxes/*.test.ts'], {
+const files = import.meta.glob<readonly string[]>('./protocols/*/sandboxes/*.ts', {
   eager: true,
   query: '?algorithm=aliases',
   import: 'default',
@@ -9,4 +9,4 @@ const files = import.meta.glob<readonly string[]>(['./sandboxes/*.ts', '!./sandb
 /** The slug and the search aliases of each algorithm that has some. */
 export const algorithmAliases = Object.entries(files)
   .filter(([, aliases]) => aliases.length > 0)
-  .map(([file, aliases]) => [getSandboxSlug(file), aliases] as const)
+  .map(([file, aliases]) => [getFileName(file), aliases] as const)

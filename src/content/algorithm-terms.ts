@@ -1,4 +1,4 @@
-const files = import.meta.glob<Readonly<Record<string, string>>>(['./sandboxes/*.ts', '!./sandboxes/*.test.ts'], {
+const files = import.meta.glob<Readonly<Record<string, string>>>('./protocols/*/sandboxes/*.ts', {
   eager: true,
   query: '?algorithm=terms',
   import: 'default',

@@ -1,22 +1,21 @@
-import type { Algorithm } from './sandboxes/shared/definition.ts'
+import type { Algorithm } from './sandbox-kit/definition.ts'
+import { getFileName } from './file-name.ts'
 
 export interface AlgorithmCatalogEntry extends Omit<Algorithm, 'aliases' | 'terms'> {
   /** The name of the sandbox file, and the last segment of the page's URL. */
   readonly slug: string
 }
 
-export const getSandboxSlug = (file: string): string => file.slice('./sandboxes/'.length, -'.ts'.length)
-
-const cards = import.meta.glob<Omit<AlgorithmCatalogEntry, 'slug'>>(['./sandboxes/*.ts', '!./sandboxes/*.test.ts'], {
+const cards = import.meta.glob<Omit<AlgorithmCatalogEntry, 'slug'>>('./protocols/*/sandboxes/*.ts', {
   eager: true,
   query: '?algorithm=card',
   import: 'default',
 })
 
 /** The algorithms in alphabetical order. `algorithmGroups` has the teaching order, which a sandbox need not load to start. */
-export const algorithmCatalog: readonly AlgorithmCatalogEntry[] = Object.entries(cards).map(([file, card]) =>
-  Object.assign({ slug: getSandboxSlug(file) }, card),
-)
+export const algorithmCatalog: readonly AlgorithmCatalogEntry[] = Object.entries(cards)
+  .map(([file, card]) => Object.assign({ slug: getFileName(file) }, card))
+  .toSorted((a, b) => (a.slug < b.slug ? -1 : 1))
 
 export const findAlgorithm = (slug: string): AlgorithmCatalogEntry | undefined =>
   algorithmCatalog.find((algorithm) => algorithm.slug === slug)

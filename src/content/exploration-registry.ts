@@ -1,4 +1,4 @@
-import type { ExplorationSpec } from '../core/engine/protocol/exploration.ts'
+import type { ExplorationSpec } from '#core/engine/protocol/exploration.ts'
 import { getProtocolFolder } from './protocol-registry.ts'
 
 const files = import.meta.glob<ExplorationSpec>('./protocols/*/exploration.ts', { import: 'exploration' })

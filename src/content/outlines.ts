@@ -5,7 +5,7 @@ export interface Outline {
   readonly minutes: number
 }
 
-const scenarios = import.meta.glob<Outline>(['./scenarios/*.ts', '!./scenarios/*.test.ts'], {
+const scenarios = import.meta.glob<Outline>('./protocols/*/scenarios/*.ts', {
   eager: true,
   query: '?outline',
   import: 'outline',

@@ -1,15 +1,15 @@
-import type { Protocol } from '../core/engine/protocol.ts'
-import { ScenarioError, formatValueForError } from '../core/engine/scenario/errors.ts'
-import { PROGRAM_PROTOCOL_ID } from '../core/engine/program/user-program.ts'
-import { RECORDED_PROTOCOL_ID } from '../core/engine/tape.ts'
-import type { Scenario } from '../core/engine/scenario/schema.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import { ScenarioError, formatValueForError } from '#core/engine/scenario/errors.ts'
+import { PROGRAM_PROTOCOL_ID } from '#core/engine/program/user-program.ts'
+import { RECORDED_PROTOCOL_ID } from '#core/engine/tape.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 
 /** Discovers the protocols by folder. Separate from the scenario registry, which workers do not need. */
 
 const protocols = import.meta.glob<Protocol>('./protocols/*/protocol.ts', { import: 'protocol' })
 
 const idsByFile = import.meta.glob<string>('./protocols/*/protocol.ts', {
-  query: '?protocol-id',
+  query: '?id',
   import: 'id',
   eager: true,
 })
@@ -20,6 +20,10 @@ export const protocolIds: readonly string[] = [...protocolFiles.keys()].sort()
 
 /** Returns the name of a protocol's folder in `src/content/protocols`, which may differ from its id. */
 export const getProtocolFolder = (id: string): string | undefined => protocolFiles.get(id)?.split('/')[2]
+
+/** Returns the id of the protocol whose folder has this file. The path starts with `./protocols/`. */
+export const getProtocolIdOfFile = (file: string): string | undefined =>
+  idsByFile[`./protocols/${file.split('/')[2]}/protocol.ts`]
 
 /** Loads a protocol by its case-insensitive id. Throws a `ScenarioError` listing the valid ids if it is unknown. */
 export async function loadProtocolById(id: string): Promise<Protocol> {
@@ -38,7 +42,7 @@ export async function loadProtocolFor(
 ): Promise<Protocol> {
   const { protocol, program, recording } = scenario
   if (recording !== undefined || protocol === RECORDED_PROTOCOL_ID)
-    return (await import('../core/recording/recording-file.ts')).loadRecordedProtocol(scenario)
+    return (await import('#core/recording/recording-file.ts')).loadRecordedProtocol(scenario)
   const isProgram = protocol.toLowerCase() === PROGRAM_PROTOCOL_ID
   if (program === undefined) {
     if (isProgram) throw new ScenarioError('program', 'nothing', 'an object { v, text }')
@@ -50,7 +54,7 @@ export async function loadProtocolFor(
       formatValueForError(protocol),
       `"${PROGRAM_PROTOCOL_ID}", because the scenario contains a program`,
     )
-  const { loadProgram } = await import('../core/interpreter/loader.ts')
+  const { loadProgram } = await import('#core/interpreter/loader.ts')
   return loadProgram(program.text)
 }
 

@@ -1,23 +1,26 @@
-import type { NetworkSpec, Scenario } from '../core/engine/scenario/schema.ts'
-import { toNodeSpecs } from '../core/engine/scenario/node-names.ts'
-import { memoizeWeak } from '../lib/memoize.ts'
-import { omit } from '../lib/omit.ts'
-import type { AlgorithmSandbox, SandboxSetup, SandboxTopology } from './sandboxes/shared/definition.ts'
+import type { NetworkSpec, Scenario } from '#core/engine/scenario/schema.ts'
+import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import { omit } from '#lib/omit.ts'
+import type { AlgorithmSandbox, SandboxSetup, SandboxTopology } from './sandbox-kit/definition.ts'
 import { algorithmCatalog, findAlgorithm } from './algorithms.ts'
-import { createUnknownIdError } from './protocol-registry.ts'
+import { getFileName } from './file-name.ts'
+import { createUnknownIdError, indexFilePathsById } from './protocol-registry.ts'
 
 /**
  * Builds the scenarios of the algorithms' sandboxes. A sandbox's scenario id names its cluster: `raft-5` has five
  * servers, `gossip-64-grid` also names a topology, and `raft-from-F3` has the cluster of scenario F3.
  */
 
-const files = import.meta.glob<AlgorithmSandbox>(['./sandboxes/*.ts', '!./sandboxes/*.test.ts'], { import: 'sandbox' })
+const files = import.meta.glob<AlgorithmSandbox>('./protocols/*/sandboxes/*.ts', { import: 'sandbox' })
+
+const filesBySlug = indexFilePathsById(Object.keys(files).map((file) => [file, getFileName(file)]))
 
 export const sandboxSlugs: readonly string[] = algorithmCatalog.map(({ slug }) => slug)
 
 /** Throws a `ScenarioError` if the algorithm has no sandbox. */
 export async function loadAlgorithmSandbox(slug: string): Promise<AlgorithmSandbox> {
-  const load = files[`./sandboxes/${slug}.ts`]
+  const load = files[filesBySlug.get(slug) ?? '']
   if (!load) throw createUnknownIdError('sandbox', slug, sandboxSlugs)
   return withMainRequestFirst(await load())
 }

@@ -1,5 +1,5 @@
 import { groupByChapter } from './course/course.ts'
-import type { Scenario } from '../core/engine/scenario/schema.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 
 /** The summary of a scenario that the course and the search show. */
 
@@ -16,7 +16,7 @@ export interface ScenarioCard
   readonly variants: readonly { readonly id: string; readonly title: string }[]
 }
 
-const files = import.meta.glob<ScenarioCard>(['./scenarios/*.ts', '!./scenarios/*.test.ts'], {
+const files = import.meta.glob<ScenarioCard>('./protocols/*/scenarios/*.ts', {
   eager: true,
   query: '?card',
   import: 'card',

@@ -1,40 +1,37 @@
-import { findClosestMatch } from '../lib/closest-match.ts'
-import type { Scenario } from '../core/engine/scenario/schema.ts'
-import { indexFilePathsById, createUnknownIdError } from './protocol-registry.ts'
+import { findClosestMatch } from '#lib/closest-match.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { getFileName } from './file-name.ts'
+import { createUnknownIdError, getProtocolIdOfFile, indexFilePathsById } from './protocol-registry.ts'
 
-/** Discovers the scenarios by file name. To add a scenario, add its file. */
+/** Discovers the scenarios in the protocols' folders. To add a scenario, add its file. */
 
-const scenarios = import.meta.glob<Scenario>(['./scenarios/*.ts', '!./scenarios/*.test.ts'], {
-  import: 'scenario',
-})
+const scenarios = import.meta.glob<Scenario>('./protocols/*/scenarios/*.ts', { import: 'scenario' })
+
+const idsByFile = import.meta.glob<string>('./protocols/*/scenarios/*.ts', { query: '?id', import: 'id', eager: true })
 
 const recordings = import.meta.glob<Scenario>('./recordings/*.json', { import: 'default' })
 
 /** The ids of the built-in recordings of real systems. They have pages like scenarios. */
-export const recordingIds: readonly string[] = Object.keys(recordings).map((file) => file.split(/[/.]/)[3] ?? file)
+export const recordingIds: readonly string[] = Object.keys(recordings).map(getFileName)
 
-const protocolIdsByFile = import.meta.glob<string>(['./scenarios/*.ts', '!./scenarios/*.test.ts'], {
-  query: '?protocol-id',
-  import: 'id',
-  eager: true,
-})
+const filesById = indexFilePathsById(Object.entries(idsByFile))
+const filesByName = indexFilePathsById(Object.keys(scenarios).map((file) => [file, getFileName(file)]))
 
-/** File paths by scenario id. The id is taken from the file name (`e3-…` is E3), so nothing has to be loaded. */
-const scenarioFiles = indexFilePathsById(Object.keys(scenarios).map((file) => [file, file.split(/[/-]/)[2] ?? file]))
+/** Returns the file of the scenario with this name or id, in any case: `write-concern` or `E3`. */
+const findFile = (nameOrId: string): string | undefined =>
+  filesById.get(nameOrId.toLowerCase()) ?? filesByName.get(nameOrId.toLowerCase())
 
 /** The ids of all built-in scenarios, sorted by letter and then by number: A1, A2, …, A10, B1. */
-export const scenarioIds: readonly string[] = [...scenarioFiles.keys()]
-  .map((id) => ({ id: id.toUpperCase(), sortKey: getSortKey(id.toUpperCase()) }))
-  .toSorted((a, b) => (a.sortKey < b.sortKey ? -1 : 1))
-  .map(({ id }) => id)
+export const scenarioIds: readonly string[] = Object.values(idsByFile).toSorted((a, b) =>
+  getSortKey(a) < getSortKey(b) ? -1 : 1,
+)
 
 /**
  * Loads a scenario or recording by its case-insensitive id, or a sandbox by an id such as `raft-5`. Throws a `ScenarioError` listing
  * the valid ids if it is unknown.
  */
 export async function loadScenario(id: string): Promise<Scenario> {
-  const load =
-    scenarios[scenarioFiles.get(id.toLowerCase()) ?? ''] ?? recordings[`./recordings/${id.toLowerCase()}.json`]
+  const load = scenarios[filesById.get(id.toLowerCase()) ?? ''] ?? recordings[`./recordings/${id.toLowerCase()}.json`]
   if (load) return load()
   const sandbox = await (await import('./sandbox-registry.ts')).loadSandboxScenario(id, loadScenario)
   if (!sandbox) throw createUnknownIdError('scenario', id, scenarioIds)
@@ -42,12 +39,16 @@ export async function loadScenario(id: string): Promise<Scenario> {
 }
 
 /** Returns the id of a built-in scenario's protocol, without loading the scenario. */
-export const getScenarioProtocolId = (id: string): string | undefined =>
-  protocolIdsByFile[scenarioFiles.get(id.toLowerCase()) ?? '']
+export const getScenarioProtocolId = (id: string): string | undefined => getProtocolIdOfFile(findFile(id) ?? '')
+
+/** Returns the name of a built-in scenario, such as `paxos-two-proposers` for F7. Returns any other id unchanged. */
+export function getScenarioName(id: string): string {
+  const file = findFile(id)
+  return file === undefined ? id : getFileName(file)
+}
 
 /** Returns the path of a built-in scenario's page, such as `/scenarios/paxos-two-proposers/` for F7. */
-export const getScenarioPath = (id: string): string =>
-  `/scenarios/${scenarioFiles.get(id.toLowerCase())?.replaceAll(/^[^-]*-|\.ts$/g, '') ?? id}/`
+export const getScenarioPath = (id: string): string => `/scenarios/${getScenarioName(id)}/`
 
 /** Suggests an existing scenario id for an unknown one, such as E6 for E7. */
 export function findNearestScenarioId(id: string): string | undefined {

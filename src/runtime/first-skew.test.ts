@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { msToMicros, type NodeId } from '../core/engine/protocol.ts'
-import { loadLibraryRunForTest } from '../view-model/narration/testing/sample-runs.ts'
+import { msToMicros, type NodeId } from '#core/engine/protocol.ts'
+import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
 import { getFirstSkew } from './first-skew.ts'
 import type { Run } from './run.ts'
 

@@ -1,9 +1,9 @@
-import type { RunPlan } from '../core/engine/plan.ts'
-import { microsToMs, type NodeId } from '../core/engine/protocol.ts'
-import { usesWallClock } from '../core/engine/protocol/clock-use.ts'
-import { DRIFT_PPM_RANGE } from '../core/engine/scenario/schema-primitives.ts'
-import type { NodeSnapshot } from '../core/engine/world.ts'
-import { isClockSpeed } from '../lib/clock-speed.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { microsToMs, type NodeId } from '#core/engine/protocol.ts'
+import { usesWallClock } from '#core/engine/protocol/clock-use.ts'
+import { DRIFT_PPM_RANGE } from '#core/engine/scenario/schema-primitives.ts'
+import type { NodeSnapshot } from '#core/engine/world.ts'
+import { isClockSpeed } from '#lib/clock-speed.ts'
 
 export type ClockSkew =
   | { readonly do: 'skew'; readonly node: NodeId; readonly offsetMs: number }

@@ -1,24 +1,24 @@
-import type { CheckerInput, TraceSource } from '../core/checkers/checker.ts'
-import type { DurabilityByWrite } from '../core/checkers/durability/write-durability.ts'
+import type { CheckerInput, TraceSource } from '#core/checkers/checker.ts'
+import type { DurabilityByWrite } from '#core/checkers/durability/write-durability.ts'
 import {
   getScenarioCheckerReducers,
   createCheckerReducers,
   type CheckerReducers,
-} from '../core/checkers/checker-reducers.ts'
-import type { RunBudget } from '../core/engine/run/budget.ts'
-import { microsToMs, type Micros, type Protocol } from '../core/engine/protocol.ts'
-import type { Intervention } from '../core/engine/faults/interventions.ts'
-import { isUneditedRun } from '../core/engine/scenario/user-edits.ts'
+} from '#core/checkers/checker-reducers.ts'
+import type { RunBudget } from '#core/engine/run/budget.ts'
+import { microsToMs, type Micros, type Protocol } from '#core/engine/protocol.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import {
   getEarlierEndTimes,
   getExtendedRunEnd,
   getNextEndlessRunEnd,
   isEndlessRun,
-} from '../core/engine/run/extension.ts'
-import { createRunPlan, type RunPlan, type RunAnnotations, sortInterventionsByTime } from '../core/engine/plan.ts'
-import { getRoleChangeReducer } from '../core/engine/run/role-history.ts'
-import type { Scenario } from '../core/engine/scenario/schema.ts'
-import { Timeline, type RunMoment } from '../core/engine/timeline.ts'
+} from '#core/engine/run/extension.ts'
+import { createRunPlan, type RunPlan, type RunAnnotations, sortInterventionsByTime } from '#core/engine/plan.ts'
+import { getRoleChangeReducer } from '#core/engine/run/role-history.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { Timeline, type RunMoment } from '#core/engine/timeline.ts'
 import { buildCheckerInput, buildRecoveredInput } from './check-input.ts'
 
 /**

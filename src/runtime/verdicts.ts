@@ -4,33 +4,33 @@ import {
   type Checker,
   type CheckerInput,
   type CheckerFinding,
-} from '../core/checkers/checker.ts'
+} from '#core/checkers/checker.ts'
 import {
   checkRunExpectations,
   type ExpectationResult,
   type RunVerdictsAndMetrics,
-} from '../core/checkers/expectations.ts'
-import { runToOperationHistory } from '../core/checkers/history/run-history.ts'
-import type { OperationHistory } from '../core/checkers/history/history.ts'
-import { createCheckersAndMetrics, type CheckersAndMetrics } from '../core/checkers/registry.ts'
-import type { LinearizabilityResult } from '../core/checkers/linearizability/result.ts'
+} from '#core/checkers/expectations.ts'
+import { runToOperationHistory } from '#core/checkers/history/run-history.ts'
+import type { OperationHistory } from '#core/checkers/history/history.ts'
+import { createCheckersAndMetrics, type CheckersAndMetrics } from '#core/checkers/registry.ts'
+import type { LinearizabilityResult } from '#core/checkers/linearizability/result.ts'
 import {
   getScenarioCheckerReducers,
   createCheckerReducers,
   type CheckerReducers,
-} from '../core/checkers/checker-reducers.ts'
-import type { Verdict } from '../core/checkers/verdict.ts'
-import type { Protocol } from '../core/engine/protocol.ts'
-import { formatAllowedValues, ScenarioError, formatValueForError } from '../core/engine/scenario/errors.ts'
-import { createRunPlan, planWithSeed, type RunPlan } from '../core/engine/plan.ts'
-import { memoizeWeak } from '../lib/memoize.ts'
-import type { ScenarioExpectation, Scenario, ScenarioVariant } from '../core/engine/scenario/schema.ts'
-import { Simulation } from '../core/engine/simulation.ts'
-import type { RunMoment } from '../core/engine/timeline.ts'
-import type { WorldSnapshot } from '../core/engine/world.ts'
+} from '#core/checkers/checker-reducers.ts'
+import type { Verdict } from '#core/checkers/verdict.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import { formatAllowedValues, ScenarioError, formatValueForError } from '#core/engine/scenario/errors.ts'
+import { createRunPlan, planWithSeed, type RunPlan } from '#core/engine/plan.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import type { ScenarioExpectation, Scenario, ScenarioVariant } from '#core/engine/scenario/schema.ts'
+import { Simulation } from '#core/engine/simulation.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import type { WorldSnapshot } from '#core/engine/world.ts'
 import { buildFinalCheckerInput } from './check-input.ts'
 import type { Run } from './run.ts'
-import { headlessRunBudget } from '../core/engine/run/budget.ts'
+import { headlessRunBudget } from '#core/engine/run/budget.ts'
 
 /** The checkers of a suite, memoized so that incremental checkers can reuse their work between moments. */
 const cachedCheckers = memoizeWeak(createCheckersAndMetrics)

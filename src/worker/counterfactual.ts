@@ -1,19 +1,19 @@
-import { loadProtocolFor } from '../content/protocol-registry.ts'
-import { getUserEditsUpTo } from '../core/engine/scenario/user-edits.ts'
-import type { Micros } from '../core/engine/protocol.ts'
-import type { Scenario, PausePoint } from '../core/engine/scenario/schema.ts'
-import type { RunMoment } from '../core/engine/timeline.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { getUserEditsUpTo } from '#core/engine/scenario/user-edits.ts'
+import type { Micros } from '#core/engine/protocol.ts'
+import type { Scenario, PausePoint } from '#core/engine/scenario/schema.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
 import {
   endsBeforeHarmShows,
   findLastEditEffect,
   findEditEffect,
-} from '../view-model/narration/counterfactual/edit-effect.ts'
-import type { CounterfactualFinding } from '../view-model/narration/counterfactual/claims.ts'
-import { getRunPairForEdit } from '../view-model/narration/counterfactual/run-pair.ts'
-import { Run } from '../runtime/run.ts'
-import { getCounterfactualDiff, type CounterfactualDiff } from '../view-model/narration/counterfactual/result-diff.ts'
-import { getLaneDiff, type LaneDiff } from '../view-model/lanes/lane-diff.ts'
-import { extendedRunBudget } from '../core/engine/run/budget.ts'
+} from '#view-model/narration/counterfactual/edit-effect.ts'
+import type { CounterfactualFinding } from '#view-model/narration/counterfactual/claims.ts'
+import { getRunPairForEdit } from '#view-model/narration/counterfactual/run-pair.ts'
+import { Run } from '#runtime/run.ts'
+import { getCounterfactualDiff, type CounterfactualDiff } from '#view-model/narration/counterfactual/result-diff.ts'
+import { getLaneDiff, type LaneDiff } from '#view-model/lanes/lane-diff.ts'
+import { extendedRunBudget } from '#core/engine/run/budget.ts'
 
 /** Worker API that replays the current run with and without a user edit, off the main thread. */
 export const api = {

@@ -1,12 +1,12 @@
-import type { Scenario } from '../core/engine/scenario/schema.ts'
-import { fitToRun } from '../runtime/explore/fit.ts'
-import { checkFurtherCases, type CaseReport, type FurtherOptions } from '../runtime/explore/further-cases.ts'
-import type { GuaranteeReport } from '../runtime/explore/guarantee-report.ts'
-import { checkGuarantees } from '../runtime/explore/guarantees.ts'
-import { loadProblem, type ProblemRequest } from '../runtime/explore/loader.ts'
-import { StateGraph } from '../runtime/explore/outcomes.ts'
-import { createOpening, type Problem } from '../runtime/explore/problem.ts'
-import { findContinuedRun } from '../runtime/explore/run-end.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { fitToRun } from '#runtime/explore/fit.ts'
+import { checkFurtherCases, type CaseReport, type FurtherOptions } from '#runtime/explore/further-cases.ts'
+import type { GuaranteeReport } from '#runtime/explore/guarantee-report.ts'
+import { checkGuarantees } from '#runtime/explore/guarantees.ts'
+import { loadProblem, type ProblemRequest } from '#runtime/explore/loader.ts'
+import { StateGraph } from '#runtime/explore/outcomes.ts'
+import { createOpening, type Problem } from '#runtime/explore/problem.ts'
+import { findContinuedRun } from '#runtime/explore/run-end.ts'
 
 /** The exhaustive searches. They do not yield, so the page reserves a worker, and ends it to cancel. */
 

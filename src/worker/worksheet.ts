@@ -1,5 +1,5 @@
-import { isSolutionWithinLimit } from '../practice/cases/figure-limit.ts'
-import { loadWorksheetCase } from '../practice/cases/kind-registry.ts'
+import { isSolutionWithinLimit } from '#practice/cases/figure-limit.ts'
+import { loadWorksheetCase } from '#practice/cases/kind-registry.ts'
 
 export const api = {
   /** Returns `undefined` if the solution is too large for the page. */

@@ -14,7 +14,9 @@ export const templateFile = '.vite/template.html'
 export const firstScreenFile = '.vite/first-screen.json'
 
 /** The source files of the run that the app opens if the URL names none. */
-const defaultRunFiles = ['src/content/protocols/primary-backup/protocol.ts', 'src/content/scenarios/e3-']
+const defaultRunFiles = ['protocol.ts', 'scenarios/write-concern.ts'].map(
+  (file) => `src/content/protocols/primary-backup/${file}`,
+)
 const linkDecoderFile = 'src/runtime/link/share-link.ts'
 /** The early stage adds this class. The rules of its other classes start with `.stage`, which the markup has. */
 const figureMarkClass = 'figure-mark'

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
-import { extractEssaySummary, extractEssayHeadings } from '../../../src/view-model/essay/book/outline.ts'
-import { extractNotesTerms } from '../../../src/view-model/notes/terms.ts'
+import { extractEssaySummary, extractEssayHeadings } from '#view-model/essay/book/outline.ts'
+import { extractNotesTerms } from '#view-model/notes/terms.ts'
 import { renderBookDocument, getMarkdownPath } from '../html/book-page.js'
 
 /** @type {Record<string, (markdown: string) => unknown>} */

@@ -1,6 +1,6 @@
 /**
- * A protocol declares its id in `protocol.ts`. Links contain the id, so it never changes, while the folder is named
- * after the algorithm. This module reads the ids from the source text, so that listing them loads no protocol.
+ * Protocols and scenarios declare their ids in their files. Links contain an id, so it never changes, while a folder or
+ * a file is named after its subject. This module reads the ids from the source text, so that listing them loads nothing.
  */
 import { readdirSync, readFileSync, existsSync } from 'node:fs'
 import { join } from 'node:path'
@@ -8,16 +8,24 @@ import { fileURLToPath } from 'node:url'
 
 const protocolsFolder = fileURLToPath(new URL('../../../src/content/protocols', import.meta.url))
 
-/** Returns a property of the protocol or scenario in a file. Throws if there is none. @param {string} file */
-function readId(file, property = 'id') {
+/** Returns the id of the protocol or scenario in a file. Throws if there is none. @param {string} file */
+export function readId(file) {
   const text = readFileSync(file, 'utf8')
+
   // A protocol's machines and invariants come before it, and have ids too.
-  const definition = text.slice(Math.max(0, text.indexOf('export const protocol')))
-  const id = new RegExp(`^\\s*${property}: '([\\w-]+)',`, 'm').exec(definition)?.[1]
-  if (id === undefined)
-    throw new Error(`${file} declares no ${property}. Add the line \`${property}: 'my-protocol',\`.`)
+  const definition = text.slice(Math.max(0, text.search(/^export const (?:protocol|scenario)\b/m)))
+  const id = /^\s*id: '([\w-]+)',/m.exec(definition)?.[1]
+  if (id === undefined) throw new Error(`${file} declares no id. Add the line \`id: 'my-id',\`.`)
   return id
 }
+
+/** Returns the absolute paths of the sandboxes or scenarios of all protocols. @param {'sandboxes' | 'scenarios'} kind */
+export const listProtocolFiles = (kind) =>
+  readdirSync(protocolsFolder)
+    .map((name) => join(protocolsFolder, name, kind))
+    .filter((folder) => existsSync(folder))
+    .flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)))
+    .filter((file) => file.endsWith('.ts'))
 
 /** Returns the absolute path of a protocol's folder. Throws if no protocol has this id. @param {string} id */
 export function findProtocolFolder(id) {
@@ -29,20 +37,20 @@ export function findProtocolFolder(id) {
 }
 
 /**
- * A Vite plugin. Importing a scenario or any file of a protocol's folder with `?protocol-id` gives the protocol's id as `id`.
+ * A Vite plugin. Importing a scenario with `?id` gives its id as `id`. Any other file of a protocol gives the protocol's.
  * @returns {import('vite').Plugin}
  */
 export const protocolIdsPlugin = () => ({
   name: 'protocol-ids',
   enforce: 'pre',
   load: {
-    filter: { id: /\?protocol-id$/ },
+    filter: { id: /\?id$/ },
     handler(id) {
       const isScenario = /\/scenarios\/[^/]+$/.test(id)
       const file = isScenario ? id.replace(/\?.*/, '') : join(id, '../protocol.ts')
       this.addWatchFile(file)
       return {
-        code: `export const id = ${JSON.stringify(readId(file, isScenario ? 'protocol' : 'id'))}`,
+        code: `export const id = ${JSON.stringify(readId(file))}`,
         moduleType: 'js',
       }
     },

@@ -1,35 +1,32 @@
-import { findScenarioChapter, getChapterPath } from '../../content/course/course.ts'
-import type { Chapter } from '../../content/course/definition.ts'
-import { useSandboxSlug, useWorkspace } from '../../ui/state/usePlayer.ts'
-import { Button } from '../../ui/components/Button.tsx'
-import { Icon } from '../../ui/components/Icon.tsx'
-import { lazyComponent } from '../../ui/components/lazy-component.tsx'
-import { MenuButton, type MenuProps } from '../../ui/components/MenuButton.tsx'
-import { useIsBuildingExecution } from '../../ui/state/selectors/layout.ts'
-import { useUiStore } from '../../ui/state/ui-store.ts'
-import { useLecturePosition } from '../../ui/state/lecture-position.ts'
-import { ThirdPartyWarning } from '../../features/teach/lecture/ThirdPartyWarning.tsx'
+import { findScenarioChapter, getChapterPath } from '#content/course/course.ts'
+import type { Chapter } from '#content/course/definition.ts'
+import { useSandboxSlug, useWorkspace } from '#ui/state/usePlayer.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { Icon } from '#ui/components/Icon.tsx'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { MenuButton, type MenuProps } from '#ui/components/MenuButton.tsx'
+import { useIsBuildingExecution } from '#ui/state/selectors/layout.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { useLecturePosition } from '#ui/state/lecture-position.ts'
+import { ThirdPartyWarning } from '#features/teach/lecture/ThirdPartyWarning.tsx'
 import { Breadcrumbs, type ParentPage } from './Breadcrumbs.tsx'
 
 const ToolsMenu = lazyComponent<'ToolsMenu', MenuProps>(() => import('./ToolsMenu.tsx'), 'ToolsMenu')
-const preloadShare = () => void import('../../features/share/panel/SharePanel.tsx').catch(() => {})
+const preloadShare = () => void import('#features/share/panel/SharePanel.tsx').catch(() => {})
 const MainWindowLectureMenu = lazyComponent(
-  () => import('../../features/teach/lecture/playback/LectureMenu.tsx'),
+  () => import('#features/teach/lecture/playback/LectureMenu.tsx'),
   'MainWindowLectureMenu',
 )
 const OriginalRunToggle = lazyComponent(
-  () => import('../../features/course/lesson/counterfactual/OriginalRunToggle.tsx'),
+  () => import('#features/course/lesson/counterfactual/OriginalRunToggle.tsx'),
   'OriginalRunToggle',
 )
-const AlgorithmMenu = lazyComponent(
-  () => import('../../features/algorithms/sandbox/AlgorithmMenu.tsx'),
-  'AlgorithmMenu',
-)
+const AlgorithmMenu = lazyComponent(() => import('#features/algorithms/sandbox/AlgorithmMenu.tsx'), 'AlgorithmMenu')
 const RunContinueLink = lazyComponent<'RunContinueLink', { variant: 'bar'; className: string }>(
-  () => import('../../features/course/progress/RunContinueLink.tsx'),
+  () => import('#features/course/progress/RunContinueLink.tsx'),
   'RunContinueLink',
 )
-const loadSandboxControls = () => import('../../features/algorithms/sandbox/SandboxControls.tsx')
+const loadSandboxControls = () => import('#features/algorithms/sandbox/SandboxControls.tsx')
 const SandboxControls = lazyComponent(loadSandboxControls, 'SandboxControls')
 const SandboxSubtitle = lazyComponent(loadSandboxControls, 'SandboxSubtitle')
 const DisabledRulesBadge = lazyComponent(loadSandboxControls, 'DisabledRulesBadge')

@@ -1,8 +1,8 @@
-import { sandboxSlugs } from '../../content/sandbox-registry.ts'
-import { checkGuarantees } from '../../runtime/explore/guarantees.ts'
-import { loadProblem, loadSandboxCase, type ProblemRequest } from '../../runtime/explore/loader.ts'
-import { StateGraph } from '../../runtime/explore/outcomes.ts'
-import type { Problem } from '../../runtime/explore/problem.ts'
+import { sandboxSlugs } from '#content/sandbox-registry.ts'
+import { checkGuarantees } from '#runtime/explore/guarantees.ts'
+import { loadProblem, loadSandboxCase, type ProblemRequest } from '#runtime/explore/loader.ts'
+import { StateGraph } from '#runtime/explore/outcomes.ts'
+import type { Problem } from '#runtime/explore/problem.ts'
 import { measureMs } from './measurement.ts'
 import type { BenchResult } from './result.ts'
 

@@ -1,20 +1,15 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { testOwnAndThirdPartyCases } from '../../testing/third-party-cases.ts'
-import {
-  historyFixturePath,
-  hasThirdPartyTestData,
-  testDataPath,
-  titleWithSkipReason,
-} from '../../testing/test-data.ts'
-import { buildSequentialEdnHistory } from '../../core/history/testing/history-helpers.ts'
-import { readHistories } from '../../core/history/reader.ts'
-import type { ImportedHistory } from '../../core/history/raw-history.ts'
+import { testOwnAndThirdPartyCases } from '#testing/third-party-cases.ts'
+import { historyFixturePath, hasThirdPartyTestData, testDataPath, titleWithSkipReason } from '#testing/test-data.ts'
+import { buildSequentialEdnHistory } from '#core/history/testing/history-helpers.ts'
+import { readHistories } from '#core/history/reader.ts'
+import type { ImportedHistory } from '#core/history/raw-history.ts'
 import { printReport, runCheckCommand } from './command.ts'
 import { printSummaries, summarizeCheck } from './text-report.ts'
 import { runSimCommand } from '../sim/command.ts'
-import { createTestTempFolder, catchCliErrorMessage } from '../../testing/cli-helpers.ts'
+import { createTestTempFolder, catchCliErrorMessage } from '#testing/cli-helpers.ts'
 
 const folder = createTestTempFolder()
 

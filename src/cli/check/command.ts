@@ -1,13 +1,9 @@
-import { historyModelNames } from '../../core/checkers/history/history.ts'
-import { decideHistoryConsistency, type HistoryVerdict } from '../../core/checkers/history/check.ts'
-import {
-  getVerdictSummary,
-  withVerdictExplanation,
-  isLazyViolation,
-} from '../../core/checkers/linearizability/result.ts'
-import type { HistoryImportOptions } from '../../core/history/import/builder.ts'
-import { parseHistoryInitialValue } from '../../core/history/edn/json-conversion.ts'
-import type { ImportedHistory } from '../../core/history/raw-history.ts'
+import { historyModelNames } from '#core/checkers/history/history.ts'
+import { decideHistoryConsistency, type HistoryVerdict } from '#core/checkers/history/check.ts'
+import { getVerdictSummary, withVerdictExplanation, isLazyViolation } from '#core/checkers/linearizability/result.ts'
+import type { HistoryImportOptions } from '#core/history/import/builder.ts'
+import { parseHistoryInitialValue } from '#core/history/edn/json-conversion.ts'
+import type { ImportedHistory } from '#core/history/raw-history.ts'
 import { readHistoriesFromPaths } from './history-files.ts'
 import { buildEvidenceJson, buildJsonReport, type CheckedHistory } from './json-report.ts'
 import {

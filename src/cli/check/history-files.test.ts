@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { readHistoryFile } from './history-files.ts'
-import { createTestTempFolder } from '../../testing/cli-helpers.ts'
+import { createTestTempFolder } from '#testing/cli-helpers.ts'
 
 const folder = createTestTempFolder()
 

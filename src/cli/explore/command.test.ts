@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
-import { catchCliErrorMessage, createTestTempFolder } from '../../testing/cli-helpers.ts'
+import { catchCliErrorMessage, createTestTempFolder } from '#testing/cli-helpers.ts'
 import type { Command } from '../shared/command.ts'
 import { runSimCommand } from '../sim/command.ts'
 import { runExploreCommand } from './command.ts'

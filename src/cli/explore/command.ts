@@ -1,21 +1,21 @@
-import { budgetNames, type Bounds } from '../../core/engine/protocol/exploration.ts'
-import { listChecks } from '../../runtime/explore/checks.ts'
-import { fitToRun, type Fit } from '../../runtime/explore/fit.ts'
-import { checkFurtherCases } from '../../runtime/explore/further-cases.ts'
-import { checkGuarantees } from '../../runtime/explore/guarantees.ts'
+import { budgetNames, type Bounds } from '#core/engine/protocol/exploration.ts'
+import { listChecks } from '#runtime/explore/checks.ts'
+import { fitToRun, type Fit } from '#runtime/explore/fit.ts'
+import { checkFurtherCases } from '#runtime/explore/further-cases.ts'
+import { checkGuarantees } from '#runtime/explore/guarantees.ts'
 import {
   listVariants,
   loadProblem,
   loadRuleCase,
   loadSandboxCase,
   type ProblemRequest,
-} from '../../runtime/explore/loader.ts'
-import { StateGraph } from '../../runtime/explore/outcomes.ts'
-import { createOpening, UnsupportedMomentError, type Problem } from '../../runtime/explore/problem.ts'
-import { findContinuedRun } from '../../runtime/explore/run-end.ts'
-import { DEFAULT_MAX_STATES } from '../../runtime/explore/state-store.ts'
-import { getScenarioCase } from '../../runtime/program-tests/challenge-case.ts'
-import { assertKnownCheckIds } from '../../runtime/verdicts.ts'
+} from '#runtime/explore/loader.ts'
+import { StateGraph } from '#runtime/explore/outcomes.ts'
+import { createOpening, UnsupportedMomentError, type Problem } from '#runtime/explore/problem.ts'
+import { findContinuedRun } from '#runtime/explore/run-end.ts'
+import { DEFAULT_MAX_STATES } from '#runtime/explore/state-store.ts'
+import { getScenarioCase } from '#runtime/program-tests/challenge-case.ts'
+import { assertKnownCheckIds } from '#runtime/verdicts.ts'
 import { parseArguments, parseEnumOption, parseIntegerOption } from '../shared/arguments.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
 import { loadScenarioArgument, type LoadedScenario } from '../shared/input.ts'

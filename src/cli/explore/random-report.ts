@@ -1,4 +1,4 @@
-import { isFailure } from '../../runtime/fault-search/found-results.ts'
+import { isFailure } from '#runtime/fault-search/found-results.ts'
 import { formatRandomResults, type RandomSearch, type ReportedResult } from '../sim/fault-search.ts'
 
 /** A random search in place of the exhaustive one. */

@@ -1,22 +1,22 @@
-import { isFault } from '../../core/engine/faults/interventions.ts'
-import { getInitialServerIds, type RunPlan } from '../../core/engine/plan.ts'
-import { getApplicableKnobs } from '../../core/engine/protocol/applicable-settings.ts'
-import { ANY_SERVER, type Bounds } from '../../core/engine/protocol/exploration.ts'
-import { countWithNoun, joinWithAnd } from '../../lib/format-text.ts'
-import { combineReports, type Violation } from '../../runtime/explore/findings.ts'
-import type { Counterexample, GuaranteeReport } from '../../runtime/explore/guarantee-report.ts'
-import type { Outcome, OutcomeReport } from '../../runtime/explore/outcomes.ts'
-import { createOpening, describeRequest, getRequester, type Problem } from '../../runtime/explore/problem.ts'
-import type { ContinuedRun } from '../../runtime/explore/run-end.ts'
-import type { WitnessStep } from '../../runtime/explore/witness.ts'
+import { isFault } from '#core/engine/faults/interventions.ts'
+import { getInitialServerIds, type RunPlan } from '#core/engine/plan.ts'
+import { getApplicableKnobs } from '#core/engine/protocol/applicable-settings.ts'
+import { ANY_SERVER, type Bounds } from '#core/engine/protocol/exploration.ts'
+import { countWithNoun, joinWithAnd } from '#lib/format-text.ts'
+import { combineReports, type Violation } from '#runtime/explore/findings.ts'
+import type { Counterexample, GuaranteeReport } from '#runtime/explore/guarantee-report.ts'
+import type { Outcome, OutcomeReport } from '#runtime/explore/outcomes.ts'
+import { createOpening, describeRequest, getRequester, type Problem } from '#runtime/explore/problem.ts'
+import type { ContinuedRun } from '#runtime/explore/run-end.ts'
+import type { WitnessStep } from '#runtime/explore/witness.ts'
 import {
   describeBlocking,
   describeFurtherCases,
   describeOtherProperties,
   describeResults,
-} from '../../view-model/explore/answer.ts'
-import { withNodeDisplayNames } from '../../view-model/scene/text/event-sentences.ts'
-import { formatKnobValueWithUnit, getKnobName } from '../../view-model/scene/text/intervention-labels.ts'
+} from '#view-model/explore/answer.ts'
+import { withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
+import { formatKnobValueWithUnit, getKnobName } from '#view-model/scene/text/intervention-labels.ts'
 import { formatCountWithNoun, formatTableSection } from '../shared/output.ts'
 
 const boundNouns: Readonly<Record<keyof Bounds, readonly [one: string, several: string]>> = {

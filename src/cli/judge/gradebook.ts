@@ -6,9 +6,9 @@ import {
   type Gradebook,
   type GradebookOptions,
   type GradebookRow,
-} from '../../grading/lms/gradebook.ts'
-import type { ClassSubmissions } from '../../grading/lms/class-submissions.ts'
-import type { RequirementResult, SubmissionResult } from '../../grading/submission.ts'
+} from '#grading/lms/gradebook.ts'
+import type { ClassSubmissions } from '#grading/lms/class-submissions.ts'
+import type { RequirementResult, SubmissionResult } from '#grading/submission.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
 import { writeOutputFile } from '../shared/output-file.ts'
 import { printError, printEscapedLines, printEscapedText, formatVerdictMark } from '../shared/output.ts'

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import type { SubmissionResult } from '../../grading/submission.ts'
+import type { SubmissionResult } from '#grading/submission.ts'
 import { UsageError } from '../shared/command.ts'
 import { printError } from '../shared/output.ts'
 import { readJsonFile } from '../shared/input.ts'

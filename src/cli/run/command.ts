@@ -1,7 +1,7 @@
 import { accessSync, constants, statSync } from 'node:fs'
 import { constants as osConstants } from 'node:os'
 import { dirname } from 'node:path'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
 import { writeOutputFile } from '../shared/output-file.ts'
 import { printError, printEscapedLines } from '../shared/output.ts'

@@ -1,5 +1,5 @@
-import { describeLag } from '../../core/recording/caveats.ts'
-import { truncate } from '../../lib/truncate.ts'
+import { describeLag } from '#core/recording/caveats.ts'
+import { truncate } from '#lib/truncate.ts'
 import { formatTableSection } from '../shared/output.ts'
 import { GO_CRASH } from './maelstrom-node.ts'
 import type { RecordedRealRun } from './recorder.ts'

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { createTestTempFolder } from '../../testing/cli-helpers.ts'
+import { createTestTempFolder } from '#testing/cli-helpers.ts'
 import { runProgramCommand } from './command.ts'
 import { parseRunOptions } from './options.ts'
 import { planMaelstromRun } from './plan.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { MaelstromBody } from '../../core/recording/maelstrom-lines.ts'
+import type { MaelstromBody } from '#core/recording/maelstrom-lines.ts'
 import type { MaelstromRunSettings } from './plan.ts'
 import { buildRealRunReport } from './report.ts'
 import { kafkaNode, recordTestRun } from './testing/test-run.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { catchCliErrorMessage } from '../../testing/cli-helpers.ts'
+import { catchCliErrorMessage } from '#testing/cli-helpers.ts'
 import { createTopology, topologyNames } from './network.ts'
 import { parseRunOptions } from './options.ts'
 import { planRandomFaults } from './random-faults.ts'

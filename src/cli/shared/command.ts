@@ -1,7 +1,7 @@
 import { fstatSync, writeFileSync } from 'node:fs'
-import { ScenarioError } from '../../core/engine/scenario/errors.ts'
-import { HistoryParseError } from '../../core/history/parse-error.ts'
-import { ShareLinkError } from '../../runtime/link/error.ts'
+import { ScenarioError } from '#core/engine/scenario/errors.ts'
+import { HistoryParseError } from '#core/history/parse-error.ts'
+import { ShareLinkError } from '#runtime/link/error.ts'
 import { isDiskFull, OutputFileError } from './output-file.ts'
 import { escapeControlChars, printError } from './output.ts'
 

@@ -1,8 +1,8 @@
-import { isFault, type Intervention } from '../../core/engine/faults/interventions.ts'
-import { ignoreScenarioError } from '../../core/engine/scenario/errors.ts'
-import { omit } from '../../lib/omit.ts'
-import { findSmallestSubset } from '../../lib/smallest-subset.ts'
-import { getListedVerdicts, runScenarioHeadless, type HeadlessRunResult } from '../../runtime/verdicts.ts'
+import { isFault, type Intervention } from '#core/engine/faults/interventions.ts'
+import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
+import { omit } from '#lib/omit.ts'
+import { findSmallestSubset } from '#lib/smallest-subset.ts'
+import { getListedVerdicts, runScenarioHeadless, type HeadlessRunResult } from '#runtime/verdicts.ts'
 
 /** Finds the faults that a violation needs, by running the scenario again without the others. */
 

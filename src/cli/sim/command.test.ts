@@ -2,11 +2,11 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { SimJsonReport } from './json-report.ts'
-import { encodeLinkFormatA } from '../../runtime/link/run-link.ts'
-import type { BatchTotals } from '../../runtime/batch/totals.ts'
+import { encodeLinkFormatA } from '#runtime/link/run-link.ts'
+import type { BatchTotals } from '#runtime/batch/totals.ts'
 import { runSimCommand } from './command.ts'
 import { runLinkCommand } from '../link/command.ts'
-import { createTestTempFolder, catchCliErrorMessage } from '../../testing/cli-helpers.ts'
+import { createTestTempFolder, catchCliErrorMessage } from '#testing/cli-helpers.ts'
 
 const folder = createTestTempFolder()
 

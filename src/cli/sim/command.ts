@@ -1,20 +1,15 @@
-import { checkBatchExpectations, type ExpectationResult } from '../../core/checkers/expectations.ts'
-import type { Verdict } from '../../core/checkers/verdict.ts'
-import type { Protocol } from '../../core/engine/protocol.ts'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import { formatHistoryAsEdn } from '../../core/history/edn/writer.ts'
-import { formatHistoryAsJson } from '../../core/history/json/writer.ts'
-import { getFaultBands } from '../../view-model/scene/fault-intervals.ts'
-import { formatShiVizLog } from '../../view-model/scene/shiviz-export.ts'
-import { getBatchChecksAndMetrics, toBatchRunOutcome } from '../../runtime/batch/run-outcome.ts'
-import { computeBatchTotals } from '../../runtime/batch/totals.ts'
-import { Run } from '../../runtime/run.ts'
-import {
-  runScenarioHeadless,
-  getHistoryForExport,
-  getCostOfFix,
-  type HeadlessRunResult,
-} from '../../runtime/verdicts.ts'
+import { checkBatchExpectations, type ExpectationResult } from '#core/checkers/expectations.ts'
+import type { Verdict } from '#core/checkers/verdict.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { formatHistoryAsEdn } from '#core/history/edn/writer.ts'
+import { formatHistoryAsJson } from '#core/history/json/writer.ts'
+import { getFaultBands } from '#view-model/scene/fault-intervals.ts'
+import { formatShiVizLog } from '#view-model/scene/shiviz-export.ts'
+import { getBatchChecksAndMetrics, toBatchRunOutcome } from '#runtime/batch/run-outcome.ts'
+import { computeBatchTotals } from '#runtime/batch/totals.ts'
+import { Run } from '#runtime/run.ts'
+import { runScenarioHeadless, getHistoryForExport, getCostOfFix, type HeadlessRunResult } from '#runtime/verdicts.ts'
 import { runFaultSearchCommand, disableSafetyRules } from './fault-search.ts'
 import { parseEnumOption, parseArguments, parseIntegerOption } from '../shared/arguments.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
@@ -30,7 +25,7 @@ import {
   formatTraceLines,
   formatUndecidedChecks,
 } from './text-report.ts'
-import { headlessRunBudget, unlimitedRunBudget, type RunBudget } from '../../core/engine/run/budget.ts'
+import { headlessRunBudget, unlimitedRunBudget, type RunBudget } from '#core/engine/run/budget.ts'
 
 const usage = `Runs a scenario and prints the results.
 

@@ -1,9 +1,9 @@
-import type { Verdict } from '../../core/checkers/verdict.ts'
-import { microsToMs, type Protocol } from '../../core/engine/protocol.ts'
-import type { OperationRecord, WorldSnapshot } from '../../core/engine/world.ts'
-import { getListedVerdicts, type HeadlessRunResult, type CostOfFix } from '../../runtime/verdicts.ts'
-import { humanizeIdsAndTimes } from '../../view-model/scene/text/event-sentences.ts'
-import { describeIntervention } from '../../view-model/scene/text/intervention-labels.ts'
+import type { Verdict } from '#core/checkers/verdict.ts'
+import { microsToMs, type Protocol } from '#core/engine/protocol.ts'
+import type { OperationRecord, WorldSnapshot } from '#core/engine/world.ts'
+import { getListedVerdicts, type HeadlessRunResult, type CostOfFix } from '#runtime/verdicts.ts'
+import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
+import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
 import { findBlamedFaults } from './blame.ts'
 
 /** Builds the `sim --json` output for one run. Other programs read it, so its keys must not change. */

@@ -3,12 +3,12 @@ import {
   isStudyResultExpected,
   hasWideStudyTolerance,
   type StudyComparison,
-} from '../../runtime/validation/comparison.ts'
-import { runStudy } from '../../runtime/validation/runner.ts'
-import { validationStudies } from '../../runtime/validation/registry.ts'
-import type { ValidationStudy } from '../../runtime/validation/study.ts'
-import { loadProtocolById } from '../../content/protocol-registry.ts'
-import { isCensoredNumber, censoredLowerBound } from '../../runtime/batch/metric-sample.ts'
+} from '#runtime/validation/comparison.ts'
+import { runStudy } from '#runtime/validation/runner.ts'
+import { validationStudies } from '#runtime/validation/registry.ts'
+import type { ValidationStudy } from '#runtime/validation/study.ts'
+import { loadProtocolById } from '#content/protocol-registry.ts'
+import { isCensoredNumber, censoredLowerBound } from '#runtime/batch/metric-sample.ts'
 import { parseEnumOption, parseArguments, parseIntegerOption } from '../shared/arguments.ts'
 import { type ExitStatus } from '../shared/command.ts'
 import { printEscapedLines, formatVerdictMark, formatTableSection } from '../shared/output.ts'

@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import * as v from 'valibot'
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { topics } from '../course/course.ts'
-import { scenarioCards } from '../scenario-cards.ts'
+import { topics } from '#content/course/course.ts'
+import { scenarioCards } from '#content/scenario-cards.ts'
 import type { RecallQuestion } from './definition.ts'
 
 const names = readdirSync(import.meta.dirname).flatMap((file) => /^(.*)\.yaml$/.exec(file)?.[1] ?? [])

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { loadProtocolById, protocolIds } from '../protocol-registry.ts'
-import type { Protocol } from '../../core/engine/protocol.ts'
-import type { Intervention } from '../../core/engine/faults/interventions.ts'
-import { runTestScenario } from '../../core/engine/testing/test-run.ts'
-import { clusterTestScenario } from '../protocols/testing/scenario-builders.ts'
-import { createRandomFaultScenario } from '../protocols/testing/random-faults.ts'
-import type { KeyedRng } from '../../core/engine/primitives/keyed-rng.ts'
-import { defineFaultToleranceTests } from '../protocols/testing/fault-tolerance-suite.ts'
-import { crashAndRestart } from '../protocols/testing/intervention-builders.ts'
+import { loadProtocolById, protocolIds } from '#content/protocol-registry.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { runTestScenario } from '#core/engine/testing/test-run.ts'
+import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
+import { createRandomFaultScenario } from '#content/protocols/testing/random-faults.ts'
+import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
+import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
+import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
 
 /** Adds two servers to a running cluster of every protocol, with all safety rules on. */
 

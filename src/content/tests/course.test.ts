@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { questionCatalog } from '../../practice/questions/catalog.ts'
-import { getFamilyMembers } from '../algorithm-groups.ts'
-import { algorithmCatalog } from '../algorithms.ts'
-import { codingChallenges } from '../challenges/registry.ts'
-import { chapters, findChapter, findScenarioChapter, listTopicItems, topics } from '../course/course.ts'
-import type { Activity } from '../course/definition.ts'
-import { recordingIds, loadScenario, scenarioIds } from '../scenario-registry.ts'
+import { questionCatalog } from '#practice/questions/catalog.ts'
+import { getFamilyMembers } from '#content/algorithm-groups.ts'
+import { algorithmCatalog } from '#content/algorithms.ts'
+import { codingChallenges } from '#content/challenges/registry.ts'
+import { chapters, findChapter, findScenarioChapter, listTopicItems, topics } from '#content/course/course.ts'
+import type { Activity } from '#content/course/definition.ts'
+import { recordingIds, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
 
 const listItems = (activity: Activity) => topics.flatMap((topic) => listTopicItems(topic, activity))
 const listBefore = (ids: readonly string[], id: string) => ids.slice(0, ids.indexOf(id))

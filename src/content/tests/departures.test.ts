@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import { Run } from '../../runtime/run.ts'
-import { runScenarioHeadless, verdictsAt } from '../../runtime/verdicts.ts'
-import { loadProtocolById } from '../protocol-registry.ts'
-import { clusterTestScenario } from '../protocols/testing/scenario-builders.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { Run } from '#runtime/run.ts'
+import { runScenarioHeadless, verdictsAt } from '#runtime/verdicts.ts'
+import { loadProtocolById } from '#content/protocol-registry.ts'
+import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
 
 test.each<[string, string, Partial<Scenario>, string]>([
   [

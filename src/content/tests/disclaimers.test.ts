@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '../../runtime/verdicts.ts'
-import { loadProtocolFor } from '../protocol-registry.ts'
-import { loadScenario } from '../scenario-registry.ts'
+import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
 
 /** A property that the settings do not give is marked as not guaranteed, and the verdict names the setting. */
 

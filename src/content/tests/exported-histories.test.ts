@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
-import { checkHistoryText } from '../../core/history/testing/history-helpers.ts'
-import { formatHistoryAsJson } from '../../core/history/json/writer.ts'
-import { Run } from '../../runtime/run.ts'
-import { getHistoryForExport, verdictsAt } from '../../runtime/verdicts.ts'
-import { simulateTestRunToEnd } from '../../runtime/testing/finished-run.ts'
-import { loadProtocolFor } from '../protocol-registry.ts'
-import { loadScenario, scenarioIds } from '../scenario-registry.ts'
+import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
+import { checkHistoryText } from '#core/history/testing/history-helpers.ts'
+import { formatHistoryAsJson } from '#core/history/json/writer.ts'
+import { Run } from '#runtime/run.ts'
+import { getHistoryForExport, verdictsAt } from '#runtime/verdicts.ts'
+import { simulateTestRunToEnd } from '#runtime/testing/finished-run.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
 
 const scenarios = await Promise.all(scenarioIds.map((id) => loadScenario(id)))
 const cases = scenarios

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { getProtocolFolder, loadProtocolById, protocolIds } from '../protocol-registry.ts'
-import { createFaultFreeOverrides } from '../protocols/testing/fault-free-scenarios.ts'
-import type { WaivedChecksGetter } from '../protocols/testing/waived-checks.ts'
-import { defineFaultToleranceTests } from '../protocols/testing/fault-tolerance-suite.ts'
+import { getProtocolFolder, loadProtocolById, protocolIds } from '#content/protocol-registry.ts'
+import { createFaultFreeOverrides } from '#content/protocols/testing/fault-free-scenarios.ts'
+import type { WaivedChecksGetter } from '#content/protocols/testing/waived-checks.ts'
+import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
 
 /** Checkers must not report a violation in a correct run of any protocol. */
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../core/engine/faults/interventions.ts'
-import { runTestScenario } from '../../core/engine/testing/test-run.ts'
-import { loadProtocolById } from '../protocol-registry.ts'
-import { fireTimerAt, makeByzantineAt } from '../protocols/testing/intervention-builders.ts'
-import { clusterTestScenario, workloadWriteOp } from '../protocols/testing/scenario-builders.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { runTestScenario } from '#core/engine/testing/test-run.ts'
+import { loadProtocolById } from '#content/protocol-registry.ts'
+import { fireTimerAt, makeByzantineAt } from '#content/protocols/testing/intervention-builders.ts'
+import { clusterTestScenario, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
 
 const protocol = await loadProtocolById('multi-paxos')
 

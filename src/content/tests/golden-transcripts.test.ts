@@ -1,31 +1,30 @@
-import { groupBy } from '../../lib/lists.ts'
+import { groupBy } from '#lib/lists.ts'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { loadScenario, scenarioIds } from '../scenario-registry.ts'
-import { loadProtocolById } from '../protocol-registry.ts'
-import { microsToMs } from '../../core/engine/protocol.ts'
-import type { RunPlan } from '../../core/engine/plan.ts'
-import { hashId } from '../../core/engine/primitives/random.ts'
-import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
-import type { TraceEvent } from '../../core/engine/trace.ts'
-import { Run } from '../../runtime/run.ts'
-import { metricsAt, verdictsAt } from '../../runtime/verdicts.ts'
+import { getScenarioName, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { getProtocolFolder, loadProtocolById } from '#content/protocol-registry.ts'
+import { microsToMs } from '#core/engine/protocol.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { hashId } from '#core/engine/primitives/random.ts'
+import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
+import { Run } from '#runtime/run.ts'
+import { metricsAt, verdictsAt } from '#runtime/verdicts.ts'
 
 /**
  * Golden transcripts of every scenario, which show the effect of a change to a protocol or the engine. To accept
  * changes, run `UPDATE_GOLDEN=1 npx vitest run src/content/tests/golden-transcripts.test.ts`.
  */
 
-const folder = new URL('../scenarios/golden/', import.meta.url)
-
 const runs = await Promise.all(
   scenarioIds.map(async (id) => {
+    const name = getScenarioName(id)
     const scenario = await loadScenario(id)
     const protocol = await loadProtocolById(scenario.protocol)
     return [
-      [`${id}.broken`, scenario, protocol] as const,
+      [`${name}.broken`, scenario, protocol] as const,
       ...(scenario.variants ?? []).map(
-        (variant) => [`${id}.${variant.id}`, applyScenarioVariant(scenario, variant.id), protocol] as const,
+        (variant) => [`${name}.${variant.id}`, applyScenarioVariant(scenario, variant.id), protocol] as const,
       ),
     ]
   }),
@@ -34,6 +33,8 @@ const runs = await Promise.all(
 describe.each(runs.flat())('%s', (name, scenario, protocol) => {
   it('matches the golden transcript', () => {
     const text = buildTranscript(Run.create(scenario, protocol))
+
+    const folder = new URL(`../protocols/${getProtocolFolder(protocol.id)}/scenarios/golden/`, import.meta.url)
     const file = new URL(`${name.toLowerCase()}.txt`, folder)
     if (process.env['UPDATE_GOLDEN']) {
       mkdirSync(folder, { recursive: true })

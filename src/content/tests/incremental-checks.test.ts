@@ -1,14 +1,14 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { createCheckerReducers } from '../../core/checkers/checker-reducers.ts'
-import { createStoredWritesDiffer } from '../../core/checkers/reducers/stored-writes-diff.ts'
-import type { Protocol, RunStepReducer } from '../../core/engine/protocol.ts'
-import { createRunPlan } from '../../core/engine/plan.ts'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import { Simulation } from '../../core/engine/simulation.ts'
-import { omit } from '../../lib/omit.ts'
-import { loadProtocolById, protocolIds } from '../protocol-registry.ts'
-import { createRandomFaultScenario } from '../protocols/testing/random-faults.ts'
+import { createCheckerReducers } from '#core/checkers/checker-reducers.ts'
+import { createStoredWritesDiffer } from '#core/checkers/reducers/stored-writes-diff.ts'
+import type { Protocol, RunStepReducer } from '#core/engine/protocol.ts'
+import { createRunPlan } from '#core/engine/plan.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { Simulation } from '#core/engine/simulation.ts'
+import { omit } from '#lib/omit.ts'
+import { loadProtocolById, protocolIds } from '#content/protocol-registry.ts'
+import { createRandomFaultScenario } from '#content/protocols/testing/random-faults.ts'
 
 /** Checks that step filters and `replicaChange` only save time: the result equals that of reading everything. */
 

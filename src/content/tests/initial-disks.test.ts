@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { ScenarioError } from '../../core/engine/scenario/errors.ts'
-import { createRunPlan } from '../../core/engine/plan.ts'
-import { Run } from '../../runtime/run.ts'
-import { simulateTestRunToEnd } from '../../runtime/testing/finished-run.ts'
-import { runScenarioHeadless, runSelectedCheckers } from '../../runtime/verdicts.ts'
-import { loadProtocolById, protocolIds } from '../protocol-registry.ts'
-import { clusterTestScenario, getViolatedCheckIds } from '../protocols/testing/scenario-builders.ts'
+import { ScenarioError } from '#core/engine/scenario/errors.ts'
+import { createRunPlan } from '#core/engine/plan.ts'
+import { Run } from '#runtime/run.ts'
+import { simulateTestRunToEnd } from '#runtime/testing/finished-run.ts'
+import { runScenarioHeadless, runSelectedCheckers } from '#runtime/verdicts.ts'
+import { loadProtocolById, protocolIds } from '#content/protocol-registry.ts'
+import { clusterTestScenario, getViolatedCheckIds } from '#content/protocols/testing/scenario-builders.ts'
 
 /** Returns three servers and gives the first ones these initial disks. */
 const nodesWith = (...disks: readonly unknown[]) =>

@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '../../core/engine/faults/interventions.ts'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '../../runtime/verdicts.ts'
-import { loadProtocolById, protocolIds } from '../protocol-registry.ts'
-import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '../protocols/testing/scenario-builders.ts'
-import { createRandomFaultScenario } from '../protocols/testing/random-faults.ts'
-import { runScenarioWithChecks } from '../protocols/testing/checked-run.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { loadProtocolById, protocolIds } from '#content/protocol-registry.ts'
+import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
+import { createRandomFaultScenario } from '#content/protocols/testing/random-faults.ts'
+import { runScenarioWithChecks } from '#content/protocols/testing/checked-run.ts'
 import {
   crashAt,
   cutLinkAt,
   fireTimerAt,
   partitionNetworkAt,
   restartAt,
-} from '../protocols/testing/intervention-builders.ts'
+} from '#content/protocols/testing/intervention-builders.ts'
 
 /** Invariants and their explanations must stay accurate when a safety rule is off or a fault is not tolerated. */
 

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { msToMicros } from '../../core/engine/protocol.ts'
-import type { WorkloadOpSpec } from '../../core/engine/scenario/schema.ts'
-import { sum } from '../../lib/lists.ts'
-import { Run } from '../../runtime/run.ts'
-import { loadStateTables } from '../protocol-displays.ts'
-import { loadProtocolFor } from '../protocol-registry.ts'
-import { valueNotation } from '../protocols/testing/value-notation.ts'
-import { loadScenario } from '../scenario-registry.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
+import type { WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
+import { sum } from '#lib/lists.ts'
+import { Run } from '#runtime/run.ts'
+import { loadStateTables } from '#content/protocol-displays.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { valueNotation } from '#content/protocols/testing/value-notation.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
 
 const write = { op: 'write', key: 'x', value: 1 }
 

@@ -1,16 +1,21 @@
 import { describe, expect, it } from 'vitest'
-import { msToMicros } from '../../core/engine/protocol.ts'
-import { isEndlessRunAtLimit } from '../../core/engine/run/budget.ts'
-import { createRunPlan } from '../../core/engine/plan.ts'
-import { createPlayer, type Player } from '../../runtime/player/player.ts'
-import { Run } from '../../runtime/run.ts'
-import { verdictsAt } from '../../runtime/verdicts.ts'
-import { playForSeconds } from '../../runtime/player/testing/test-player.ts'
-import { algorithmCatalog } from '../algorithms.ts'
-import { loadProtocolFor } from '../protocol-registry.ts'
-import { getMembershipActions, supportsMembershipChanges } from '../sandboxes/shared/membership.ts'
-import { createTopologyLinks, getSandboxScenarioId, loadAlgorithmSandbox, sandboxSlugs } from '../sandbox-registry.ts'
-import { loadScenario } from '../scenario-registry.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
+import { isEndlessRunAtLimit } from '#core/engine/run/budget.ts'
+import { createRunPlan } from '#core/engine/plan.ts'
+import { createPlayer, type Player } from '#runtime/player/player.ts'
+import { Run } from '#runtime/run.ts'
+import { verdictsAt } from '#runtime/verdicts.ts'
+import { playForSeconds } from '#runtime/player/testing/test-player.ts'
+import { algorithmCatalog } from '#content/algorithms.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { getMembershipActions, supportsMembershipChanges } from '#content/sandbox-kit/membership.ts'
+import {
+  createTopologyLinks,
+  getSandboxScenarioId,
+  loadAlgorithmSandbox,
+  sandboxSlugs,
+} from '#content/sandbox-registry.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
 
 async function openPlayer(id: string): Promise<Player> {
   const scenario = await loadScenario(id)
@@ -32,7 +37,7 @@ it('every sandbox plays as it did when its links were created', async () => {
       return `${plan.scenario.id} ${timeline.checksum()}\n`
     }),
   )
-  await expect(lines.join('')).toMatchFileSnapshot('../sandboxes/golden/checksums.txt')
+  await expect(lines.join('')).toMatchFileSnapshot('golden/sandbox-checksums.txt')
 })
 
 it('every former opening plays as it did in version 1.0, at every size', async () => {
@@ -48,7 +53,7 @@ it('every former opening plays as it did in version 1.0, at every size', async (
       return `${plan.scenario.id} ${timeline.checksum()}\n`
     }),
   )
-  await expect(lines.join('')).toMatchFileSnapshot('../sandboxes/golden/former-checksums.txt')
+  await expect(lines.join('')).toMatchFileSnapshot('golden/former-sandbox-checksums.txt')
 })
 
 describe.each(sandboxSlugs)('the sandbox %s', (slug) => {

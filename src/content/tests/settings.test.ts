@@ -1,19 +1,19 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { afterAll, describe, expect, it } from 'vitest'
-import { loadScenario, scenarioIds } from '../scenario-registry.ts'
-import { getProtocolFolder, loadProtocolById, protocolIds } from '../protocol-registry.ts'
-import { createCheckersAndMetrics } from '../../core/checkers/registry.ts'
-import { createCheckerReducers } from '../../core/checkers/checker-reducers.ts'
-import type { Protocol } from '../../core/engine/protocol.ts'
-import type { ProtocolKnob } from '../../core/engine/protocol/settings.ts'
-import type { Intervention } from '../../core/engine/faults/interventions.ts'
-import { createRunPlan, type RunPlan } from '../../core/engine/plan.ts'
-import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import { Simulation } from '../../core/engine/simulation.ts'
-import type { TraceEvent } from '../../core/engine/trace.ts'
-import { defaultClientSpec } from '../../core/protocol-kit/default-client.ts'
-import { createRandomFaultScenario } from '../protocols/testing/random-faults.ts'
+import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { getProtocolFolder, loadProtocolById, protocolIds } from '#content/protocol-registry.ts'
+import { createCheckersAndMetrics } from '#core/checkers/registry.ts'
+import { createCheckerReducers } from '#core/checkers/checker-reducers.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import type { ProtocolKnob } from '#core/engine/protocol/settings.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { createRunPlan, type RunPlan } from '#core/engine/plan.ts'
+import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { Simulation } from '#core/engine/simulation.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
+import { defaultClientSpec } from '#core/protocol-kit/default-client.ts'
+import { createRandomFaultScenario } from '#content/protocols/testing/random-faults.ts'
 
 /** Checks that every protocol is deterministic and that each of its knobs and safety rules has an effect. */
 
@@ -127,7 +127,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       const others = rulesOff.filter((other) => other !== rule)
       return isChangedBy(scenario, { rulesOff: rulesOff.includes(rule) ? others : [...others, rule] })
     })
-    const remedy = 'write a scenario in src/content/scenarios that needs it, or '
+    const remedy = 'write a scenario that needs it, or '
     expect(
       hasEffect,
       formatNoEffect(`The rule ${rule}`, `src/content/protocols/${getProtocolFolder(id)}`, remedy),

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import { Run } from '../../runtime/run.ts'
-import { verdictsAt } from '../../runtime/verdicts.ts'
-import { narrateEvent } from '../../view-model/scene/text/event-sentences.ts'
-import { loadProtocolById } from '../protocol-registry.ts'
-import { crashAt, healAt, partitionNetworkAt } from '../protocols/testing/intervention-builders.ts'
-import { clusterTestScenario } from '../protocols/testing/scenario-builders.ts'
-import { loadScenario } from '../scenario-registry.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { Run } from '#runtime/run.ts'
+import { verdictsAt } from '#runtime/verdicts.ts'
+import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
+import { loadProtocolById } from '#content/protocol-registry.ts'
+import { crashAt, healAt, partitionNetworkAt } from '#content/protocols/testing/intervention-builders.ts'
+import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
 
 async function runToEnd(id: string, setup: Partial<Scenario>): Promise<Run> {
   const protocol = await loadProtocolById(id)

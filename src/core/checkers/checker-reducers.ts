@@ -1,13 +1,13 @@
-import { memoizeWeak } from '../../lib/memoize.ts'
-import type { ReplicaEntry, RunStepReducer, Invariant, Metric, Protocol, Micros } from '../engine/protocol.ts'
-import { getCheckabilityReducer } from '../engine/program/checkability.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import type { ReplicaEntry, RunStepReducer, Invariant, Metric, Protocol, Micros } from '#core/engine/protocol.ts'
+import { getCheckabilityReducer } from '#core/engine/program/checkability.ts'
 import {
   createBatchRoleChangeReducer,
   getRoleChangeReducer,
   type RoleChangeReducer,
-} from '../engine/run/role-history.ts'
-import type { Scenario } from '../engine/scenario/schema.ts'
-import { skipAllStepsFilter } from '../engine/run/reducer-filters.ts'
+} from '#core/engine/run/role-history.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { skipAllStepsFilter } from '#core/engine/run/reducer-filters.ts'
 import type { CheckerInput } from './checker.ts'
 import { getWriteDurability, type DurabilityByWrite, type WriteDurability } from './durability/write-durability.ts'
 import { whyProgramDataUncheckable } from './applicability/unreadable-data.ts'

@@ -1,8 +1,8 @@
-import type { Config, RunStepReducer, Message, Micros, NodeId, NodeState, Protocol } from '../engine/protocol.ts'
-import type { RunPlan } from '../engine/plan.ts'
-import type { NetworkSpec } from '../engine/scenario/schema.ts'
-import type { OperationRecord } from '../engine/world.ts'
-import type { TraceEvent } from '../engine/trace.ts'
+import type { Config, RunStepReducer, Message, Micros, NodeId, NodeState, Protocol } from '#core/engine/protocol.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { NetworkSpec } from '#core/engine/scenario/schema.ts'
+import type { OperationRecord } from '#core/engine/world.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
 import type { Verdict } from './verdict.ts'
 
 /** The trace of a run. All inputs of one run share one object. */

@@ -1,12 +1,12 @@
-import { subtractInterventions, hasSameJsonText } from '../engine/scenario/user-edits.ts'
+import { subtractInterventions, hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
 import {
   interventionKinds,
   getInterventionTraits,
   type Intervention,
   type InterventionKind,
-} from '../engine/faults/interventions.ts'
-import { findSchedulerMoves } from '../engine/network/scheduler-moves.ts'
-import type { Scenario } from '../engine/scenario/schema.ts'
+} from '#core/engine/faults/interventions.ts'
+import { findSchedulerMoves } from '#core/engine/network/scheduler-moves.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 
 /** Compares a scenario as a learner edited it with the original ("authored") scenario. */
 

@@ -1,7 +1,7 @@
-import { hasSameJsonText } from '../engine/scenario/user-edits.ts'
-import type { InterventionKind } from '../engine/faults/interventions.ts'
-import { usesManualDelivery } from '../engine/network/scheduler-moves.ts'
-import type { LearnerGoalSpec, LearnerGoalCondition } from '../engine/scenario/schema.ts'
+import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
+import type { InterventionKind } from '#core/engine/faults/interventions.ts'
+import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
+import type { LearnerGoalSpec, LearnerGoalCondition } from '#core/engine/scenario/schema.ts'
 import {
   countLearnerEdits,
   keepsScriptedPartitions,

@@ -1,6 +1,6 @@
-import { msToMicros } from '../engine/protocol.ts'
-import type { OptionalCheckId, CheckedOpNames } from '../engine/protocol/optional-checks.ts'
-import { memoizeWeak } from '../../lib/memoize.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
+import type { OptionalCheckId, CheckedOpNames } from '#core/engine/protocol/optional-checks.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
 import {
   createUniqueIdsChecker,
   echoChecker,

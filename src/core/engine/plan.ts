@@ -27,7 +27,7 @@ import {
   type ReferenceScope,
 } from './scenario/references.ts'
 import type { SystemAssumptions } from './protocol/system-model.ts'
-import { memoizeWeak } from '../../lib/memoize.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
 import { defaultRunBudget, type RunBudget } from './run/budget.ts'
 
 /** A validated scenario that is ready to run, with normalized ids and a value for every knob. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { propertyRuns } from '../../testing/property-runs.ts'
+import { propertyRuns } from '#testing/property-runs.ts'
 import type { RunStepReducer } from './protocol.ts'
 import type { Intervention } from './faults/interventions.ts'
 import { createRunPlan } from './plan.ts'

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { historyModelNames } from '../checkers/history/history.ts'
+import { historyModelNames } from '#core/checkers/history/history.ts'
 import { HistoryParseError } from './parse-error.ts'
 import { readHistories } from './reader.ts'
 

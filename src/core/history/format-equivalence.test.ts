@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import type { HistoryModelName } from '../checkers/history/history.ts'
-import { checkHistory } from '../checkers/history/check.ts'
-import type { Value } from '../engine/protocol.ts'
+import type { HistoryModelName } from '#core/checkers/history/history.ts'
+import { checkHistory } from '#core/checkers/history/check.ts'
+import type { Value } from '#core/engine/protocol.ts'
 import { readHistories } from './reader.ts'
 
 /** Checks that a history has the same model and verdict in every supported file format. */

@@ -1,4 +1,4 @@
-import { groupBy } from '../../lib/lists.ts'
+import { groupBy } from '#lib/lists.ts'
 import type { HistoryImportOptions } from './import/builder.ts'
 import { historyErrorAt, HistoryParseError } from './parse-error.ts'
 import { readJepsenOpMaps, startsWithJepsenOp } from './jepsen/op-maps.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { toXmlSafeText } from '../engine/primitives/xml-safe-text.ts'
-import { Run } from '../../runtime/run.ts'
+import { toXmlSafeText } from '#core/engine/primitives/xml-safe-text.ts'
+import { Run } from '#runtime/run.ts'
 import { programResourceLimits } from './limits.ts'
 import { loadProgram } from './loader.ts'
 import { createProgramScenario } from './testing/program-scenario.ts'

@@ -1,7 +1,7 @@
-import { isRecord } from '../engine/scenario/errors.ts'
-import { msToMicros, microsToMs, type NodeState, type HandledNodeEvent } from '../engine/protocol.ts'
-import type { CheckabilityReducer, NodesAndClientHistory, DataRequirement } from '../engine/program/checkability.ts'
-import type { OperationRecord } from '../engine/world.ts'
+import { isRecord } from '#core/engine/scenario/errors.ts'
+import { msToMicros, microsToMs, type NodeState, type HandledNodeEvent } from '#core/engine/protocol.ts'
+import type { CheckabilityReducer, NodesAndClientHistory, DataRequirement } from '#core/engine/program/checkability.ts'
+import type { OperationRecord } from '#core/engine/world.ts'
 import {
   getDeclarations,
   getDiskOrStateField,

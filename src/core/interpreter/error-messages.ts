@@ -1,5 +1,5 @@
-import { untrustedInputLimits } from '../engine/scenario/input-limits.ts'
-import { toXmlSafeText } from '../engine/primitives/xml-safe-text.ts'
+import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
+import { toXmlSafeText } from '#core/engine/primitives/xml-safe-text.ts'
 import { programResourceLimits } from './limits.ts'
 import type { VmHaltReason } from './quickjs/vm.ts'
 

@@ -1,6 +1,6 @@
 import wasmUrl from 'quickjs-wasi/quickjs.wasm?url'
-import type { Protocol } from '../engine/protocol.ts'
-import { toXmlSafeText } from '../engine/primitives/xml-safe-text.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import { toXmlSafeText } from '#core/engine/primitives/xml-safe-text.ts'
 import { createProgramProtocol } from './program-protocol.ts'
 import { platformGlobals } from './platform-globals.ts'
 import { createInterpreter, CompiledProgram, type Interpreter } from './compiled-program.ts'

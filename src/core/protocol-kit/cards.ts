@@ -1,8 +1,8 @@
-import type { NodeId, NodeState } from '../engine/protocol.ts'
-import type { Card } from '../engine/protocol/figures/cards.ts'
-import type { FigureInput } from '../engine/world.ts'
+import type { NodeId, NodeState } from '#core/engine/protocol.ts'
+import type { Card } from '#core/engine/protocol/figures/cards.ts'
+import type { FigureInput } from '#core/engine/world.ts'
 
-export const getServerIds = ({ servers }: FigureInput): readonly NodeId[] => servers.map(({ id }) => id)
+export const getDrawnServerIds = ({ servers }: FigureInput): readonly NodeId[] => servers.map(({ id }) => id)
 
 /** Returns the cards of the figure `cards`, for the servers for which `toCard` returns one. */
 export const createCards = <State>(

@@ -1,5 +1,5 @@
-import type { NodeId, Value } from '../engine/protocol.ts'
-import type { MessageLabel } from '../engine/protocol/visuals.ts'
+import type { NodeId, Value } from '#core/engine/protocol.ts'
+import type { MessageLabel } from '#core/engine/protocol/visuals.ts'
 
 /** A client request. `session` (new at each client boot) and `serial` let a server recognize a retry. */
 export interface ClientRequestMessage {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { loadScenario } from '../../content/scenario-registry.ts'
-import type { Intervention } from '../engine/faults/interventions.ts'
-import { applyScenarioVariant } from '../engine/scenario/parser.ts'
-import { loadProtocolById } from '../../content/protocol-registry.ts'
-import { runScenarioHeadless } from '../../runtime/verdicts.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
+import { loadProtocolById } from '#content/protocol-registry.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
 
 /** Runs a scenario (`K12` or `K12 fixed`). Returns whether `check` holds, or the reason why it is vacuous. */
 async function getVerdict(name: string, check: string, interventions: readonly Intervention[] = []) {

@@ -1,4 +1,4 @@
-import type { Config, HandledNodeEvent, Invariant, NodeState } from '../engine/protocol.ts'
+import type { Config, HandledNodeEvent, Invariant, NodeState } from '#core/engine/protocol.ts'
 
 interface ConditionalState<H> {
   readonly inner: H

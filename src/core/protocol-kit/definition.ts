@@ -1,9 +1,9 @@
-import type { Invariant, Metric, NodeState, Protocol, NodeKind, NodeRoleDisplay } from '../engine/protocol.ts'
-import type { MessageLabel } from '../engine/protocol/visuals.ts'
-import type { AssumptionMonitor } from '../engine/protocol/assumption-monitor.ts'
-import type { ByzantineCapabilities } from '../engine/byzantine/types.ts'
-import type { RoundSchedule, SystemAssumptions, WorkloadGenerator } from '../engine/protocol/system-model.ts'
-import type { Disclaimer, RunSetup, ProtocolKnob, InvalidKnobReason } from '../engine/protocol/settings.ts'
+import type { Invariant, Metric, NodeState, Protocol, NodeKind, NodeRoleDisplay } from '#core/engine/protocol.ts'
+import type { MessageLabel } from '#core/engine/protocol/visuals.ts'
+import type { AssumptionMonitor } from '#core/engine/protocol/assumption-monitor.ts'
+import type { ByzantineCapabilities } from '#core/engine/byzantine/types.ts'
+import type { RoundSchedule, SystemAssumptions, WorkloadGenerator } from '#core/engine/protocol/system-model.ts'
+import type { Disclaimer, RunSetup, ProtocolKnob, InvalidKnobReason } from '#core/engine/protocol/settings.ts'
 import { labelClientMessage, type ClientServerMessage } from './client-messages.ts'
 import {
   defaultClientSpec,

@@ -1,6 +1,6 @@
-import { memoizeWeak } from '../../lib/memoize.ts'
-import type { TraceEvent, TraceEventOf } from '../engine/trace.ts'
-import type { FigureInput } from '../engine/world.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
+import type { FigureInput } from '#core/engine/world.ts'
 
 /**
  * Returns a function that lists the last `limit` matching events up to a figure's moment, oldest first. It reads each

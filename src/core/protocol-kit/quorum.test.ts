@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { readEtcdRaftTestTable, testOwnAndThirdPartyCases } from '../../testing/third-party-cases.ts'
+import { readEtcdRaftTestTable, testOwnAndThirdPartyCases } from '#testing/third-party-cases.ts'
 import {
   getMajorityVoteResult,
   indexOfMember,

@@ -1,7 +1,7 @@
-import type { ByzantineStrategyEvent, Message, MessageEventOf } from '../engine/protocol.ts'
-import type { MessageLabel } from '../engine/protocol/visuals.ts'
-import type { NodeEventBase, NodeStartEvent, NoteSignificance, OpRequestEvent } from '../engine/protocol.ts'
-import type { ProtocolKnob, SafetyRule } from '../engine/protocol/settings.ts'
+import type { ByzantineStrategyEvent, Message, MessageEventOf } from '#core/engine/protocol.ts'
+import type { MessageLabel } from '#core/engine/protocol/visuals.ts'
+import type { NodeEventBase, NodeStartEvent, NoteSignificance, OpRequestEvent } from '#core/engine/protocol.ts'
+import type { ProtocolKnob, SafetyRule } from '#core/engine/protocol/settings.ts'
 import type { ClientRequestMessage } from './client-messages.ts'
 
 /** The declarations of one protocol. The types of its messages, events and settings are inferred from them. */

@@ -1,5 +1,5 @@
-import type { Message, NodeId } from '../engine/protocol.ts'
-import type { PseudocodeHandledEvent } from '../engine/protocol/pseudocode.ts'
+import type { Message, NodeId } from '#core/engine/protocol.ts'
+import type { PseudocodeHandledEvent } from '#core/engine/protocol/pseudocode.ts'
 
 type StepEffects = Pick<PseudocodeHandledEvent, 'effects'>
 

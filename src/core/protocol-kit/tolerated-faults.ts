@@ -1,4 +1,4 @@
-import type { Protocol } from '../engine/protocol.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
 
 /**
  * All faults except storage loss (`wipe`, `noFsync`) and forged messages (`tamper`), which crash-recovery protocols do

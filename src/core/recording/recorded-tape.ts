@@ -1,6 +1,6 @@
-import { formatValueForError } from '../engine/scenario/errors.ts'
-import type { NodeId } from '../engine/protocol.ts'
-import type { ReceivedMessageEntry, Tape } from '../engine/tape.ts'
+import { formatValueForError } from '#core/engine/scenario/errors.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import type { ReceivedMessageEntry, Tape } from '#core/engine/tape.ts'
 import {
   InvalidLineError,
   RAW_STDOUT_LINE_KEY,

@@ -1,4 +1,4 @@
-import type { ChallengeWeights } from '../../content/challenges/challenge.ts'
+import type { ChallengeWeights } from '#content/challenges/challenge.ts'
 import type { GradingAssignment } from '../assignment.ts'
 
 /** Returns the assignment with the lecturer's weights in place of its own. Only a challenge has weights. */

@@ -1,8 +1,8 @@
-import { DEFAULT_WEIGHTS, type CodingChallenge } from '../../content/challenges/challenge.ts'
-import type { Protocol } from '../../core/engine/protocol.ts'
-import { buildChallengeScenario } from '../../runtime/program-tests/base-scenario.ts'
-import { GRADING_RUN_COUNT } from '../../runtime/program-tests/grade.ts'
-import { canSearchForBugs, DEFAULT_BUG_SEARCH_EVENTS } from '../../runtime/program-tests/search/bug-search.ts'
+import { DEFAULT_WEIGHTS, type CodingChallenge } from '#content/challenges/challenge.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import { buildChallengeScenario } from '#runtime/program-tests/base-scenario.ts'
+import { GRADING_RUN_COUNT } from '#runtime/program-tests/grade.ts'
+import { canSearchForBugs, DEFAULT_BUG_SEARCH_EVENTS } from '#runtime/program-tests/search/bug-search.ts'
 import {
   createUngradedResult,
   type GradingOptions,

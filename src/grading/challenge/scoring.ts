@@ -1,5 +1,5 @@
-import { countWithNoun, plural } from '../../lib/format-text.ts'
-import { formatNumber } from '../../view-model/narration/metrics.ts'
+import { countWithNoun, plural } from '#lib/format-text.ts'
+import { formatNumber } from '#view-model/narration/metrics.ts'
 import type { RequirementResult } from '../submission.ts'
 import { explainFailingRun, explainUndecidedRun, type FailedRunFeedback } from './feedback.ts'
 import {

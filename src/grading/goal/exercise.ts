@@ -1,13 +1,13 @@
-import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
-import type { Protocol } from '../../core/engine/protocol.ts'
-import { createRunPlan } from '../../core/engine/plan.ts'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import { toExerciseSolution, type ExerciseSolution } from '../../runtime/exercise/grade.ts'
-import type { ExerciseTemplate } from '../../runtime/exercise/student-variant.ts'
-import type { ExerciseGoal, LecturePart } from '../../runtime/lecture/schema.ts'
-import { openShareLink, type ScenarioLoader } from '../../runtime/link/share-link.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import { createRunPlan } from '#core/engine/plan.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { toExerciseSolution, type ExerciseSolution } from '#runtime/exercise/grade.ts'
+import type { ExerciseTemplate } from '#runtime/exercise/student-variant.ts'
+import type { ExerciseGoal, LecturePart } from '#runtime/lecture/schema.ts'
+import { openShareLink, type ScenarioLoader } from '#runtime/link/share-link.ts'
 
 export interface GoalExercise extends ExerciseTemplate {
   readonly protocol: Protocol

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { loadScenario } from '../../content/scenario-registry.ts'
-import type { Intervention } from '../../core/engine/faults/interventions.ts'
-import type { LearnerGoalSpec, Scenario } from '../../core/engine/scenario/schema.ts'
-import { createShareLink } from '../../runtime/link/share-link.ts'
-import { encodeLectureLink } from '../../runtime/link/lecture-link.ts'
-import { createSubmissionLink } from '../../runtime/link/run-link.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { LearnerGoalSpec, Scenario } from '#core/engine/scenario/schema.ts'
+import { createShareLink } from '#runtime/link/share-link.ts'
+import { encodeLectureLink } from '#runtime/link/lecture-link.ts'
+import { createSubmissionLink } from '#runtime/link/run-link.ts'
 import { gradeGoalSubmission } from './grader.ts'
 
 const origin = await loadScenario('E2')

@@ -1,17 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import { gradeExerciseSolution, toExerciseSolution } from '../../runtime/exercise/grade.ts'
-import { mayMentionTime, mayMentionServerNumber } from '../../runtime/exercise/variant-transform.ts'
-import {
-  deriveStudentVariant,
-  sampleStudentVariants,
-  type StudentVariant,
-} from '../../runtime/exercise/student-variant.ts'
-import type { ExerciseGoal } from '../../runtime/lecture/schema.ts'
-import { createShareLink } from '../../runtime/link/share-link.ts'
-import { decodeLectureLink, encodeLectureLink, toAudienceLecture } from '../../runtime/link/lecture-link.ts'
-import { createSubmissionLink } from '../../runtime/link/run-link.ts'
+import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { gradeExerciseSolution, toExerciseSolution } from '#runtime/exercise/grade.ts'
+import { mayMentionTime, mayMentionServerNumber } from '#runtime/exercise/variant-transform.ts'
+import { deriveStudentVariant, sampleStudentVariants, type StudentVariant } from '#runtime/exercise/student-variant.ts'
+import type { ExerciseGoal } from '#runtime/lecture/schema.ts'
+import { createShareLink } from '#runtime/link/share-link.ts'
+import { decodeLectureLink, encodeLectureLink, toAudienceLecture } from '#runtime/link/lecture-link.ts'
+import { createSubmissionLink } from '#runtime/link/run-link.ts'
 import { gradeGoalSubmission } from './grader.ts'
 import { loadGoalExercise } from './exercise.ts'
 

@@ -1,8 +1,8 @@
 /** Turns a class's results into marked, scored rows, and into the table that the LMS imports. */
-import { plural } from '../../lib/format-text.ts'
-import { groupBy } from '../../lib/lists.ts'
-import { normalizeStudentId } from '../../lib/student-id.ts'
-import { truncate } from '../../lib/truncate.ts'
+import { plural } from '#lib/format-text.ts'
+import { groupBy } from '#lib/lists.ts'
+import { normalizeStudentId } from '#lib/student-id.ts'
+import { truncate } from '#lib/truncate.ts'
 import { createUngradedResult, type SubmissionResult } from '../submission.ts'
 import { DEFAULT_CSV_DIALECT, formatCsv, escapeCsvFormula } from './csv.ts'
 import { containsFeedback, mergeFeedback, readAutomaticGrade } from './feedback-cell.ts'

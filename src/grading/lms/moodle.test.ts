@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { strFromU8, strToU8 } from 'fflate'
 import { describe, expect, test } from 'vitest'
-import { wrapLinkBody } from '../../runtime/link/envelope.ts'
+import { wrapLinkBody } from '#runtime/link/envelope.ts'
 import { createUngradedResult, type SubmissionResult } from '../submission.ts'
 import { readClassSubmissions } from './class-submissions.ts'
 import { buildGradebook, formatLmsTable, type GradebookOptions } from './gradebook.ts'

@@ -1,6 +1,6 @@
 import { strFromU8 } from 'fflate'
 import { expect, test } from 'vitest'
-import { decodeRunLink } from '../../runtime/link/run-link.ts'
+import { decodeRunLink } from '#runtime/link/run-link.ts'
 import { gradeSubmission, type GradingAssignment } from '../assignment.ts'
 import type { StudentSubmission, SubmissionResult } from '../submission.ts'
 import { parseCsv } from './csv.ts'

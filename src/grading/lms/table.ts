@@ -1,5 +1,5 @@
 /** Recognizes the tables that Moodle and Canvas export. Moodle translates its headers, so their order is also used. */
-import { findShareLinks } from '../../runtime/link/pasted-links.ts'
+import { findShareLinks } from '#runtime/link/pasted-links.ts'
 import type { SubmittedText } from '../submission.ts'
 import type { CsvDialect, ParsedCsv } from './csv.ts'
 import { htmlToText } from './text.ts'

@@ -1,10 +1,5 @@
-import { getAnswerFieldValues } from '../../practice/assignments/answer-text.ts'
-import type {
-  AnswerField,
-  QuestionAnswer,
-  QuestionFeedback,
-  QuestionType,
-} from '../../practice/questions/question-type.ts'
+import { getAnswerFieldValues } from '#practice/assignments/answer-text.ts'
+import type { AnswerField, QuestionAnswer, QuestionFeedback, QuestionType } from '#practice/questions/question-type.ts'
 
 /** Returns true if selecting nothing is a possible answer. The student must then choose it, as an empty list. */
 export const allowsEmptySelection = (fields: readonly AnswerField[]): boolean =>

@@ -1,8 +1,8 @@
 import * as v from 'valibot'
-import { sum } from '../../lib/lists.ts'
-import { countQuestionsOfType } from '../../practice/assignments/question-sheets.ts'
-import { findQuestionTopic, questionCatalog } from '../../practice/questions/catalog.ts'
-import type { QuestionSize } from '../../practice/questions/question-type.ts'
+import { sum } from '#lib/lists.ts'
+import { countQuestionsOfType } from '#practice/assignments/question-sheets.ts'
+import { findQuestionTopic, questionCatalog } from '#practice/questions/catalog.ts'
+import type { QuestionSize } from '#practice/questions/question-type.ts'
 
 /** Questions that each student answers in the browser. The student's id selects the questions. */
 export interface PracticeAssignment {

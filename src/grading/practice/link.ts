@@ -1,10 +1,10 @@
 import * as v from 'valibot'
-import { MAX_STEPS } from '../../practice/questions/executions/steps.ts'
-import { MAX_QUESTION_SEED, type GeneratedQuestionRef } from '../../practice/questions/url.ts'
-import type { QuestionAnswer, QuestionSize } from '../../practice/questions/question-type.ts'
-import { unwrapLinkBody } from '../../runtime/link/envelope.ts'
-import { COPY_LINK_AGAIN_HINT, RELOAD_PAGE_HINT, ShareLinkError } from '../../runtime/link/error.ts'
-import { decodeJsonLinkBody, encodeJsonLink } from '../../runtime/link/json-link.ts'
+import { MAX_STEPS } from '#practice/questions/executions/steps.ts'
+import { MAX_QUESTION_SEED, type GeneratedQuestionRef } from '#practice/questions/url.ts'
+import type { QuestionAnswer, QuestionSize } from '#practice/questions/question-type.ts'
+import { unwrapLinkBody } from '#runtime/link/envelope.ts'
+import { COPY_LINK_AGAIN_HINT, RELOAD_PAGE_HINT, ShareLinkError } from '#runtime/link/error.ts'
+import { decodeJsonLinkBody, encodeJsonLink } from '#runtime/link/json-link.ts'
 import {
   countPracticeQuestions,
   practiceAssignmentSchema,

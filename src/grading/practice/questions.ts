@@ -1,6 +1,6 @@
-import { normalizeStudentId } from '../../lib/student-id.ts'
-import { generateAssignedQuestions, type AssignedQuestion } from '../../practice/assignments/question-sheets.ts'
-import { loadQuestionType, type LoadedQuestionType } from '../../practice/questions/question-registry.ts'
+import { normalizeStudentId } from '#lib/student-id.ts'
+import { generateAssignedQuestions, type AssignedQuestion } from '#practice/assignments/question-sheets.ts'
+import { loadQuestionType, type LoadedQuestionType } from '#practice/questions/question-registry.ts'
 import type { PracticeAssignment } from './assignment.ts'
 
 /** A text field cannot contain a line break, so no printed key has the questions of an online assignment. */

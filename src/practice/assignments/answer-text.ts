@@ -1,5 +1,5 @@
-import { getListAnswer, getSingleValueAnswer } from '../questions/answers.ts'
-import type { AnswerField, QuestionAnswer, QuestionType } from '../questions/question-type.ts'
+import { getListAnswer, getSingleValueAnswer } from '#practice/questions/answers.ts'
+import type { AnswerField, QuestionAnswer, QuestionType } from '#practice/questions/question-type.ts'
 
 /** Returns a field's value as a list. The options of a set are in the field's order. */
 export function getAnswerFieldValues(field: AnswerField, answer: QuestionAnswer): readonly string[] {

@@ -3,9 +3,9 @@
  * depends only on the `AnswerField`, and never on which responses are right.
  */
 import { formatFieldLabel } from './answer-text.ts'
-import { escapeXmlText } from '../figure/svg.ts'
-import type { AnswerField } from '../questions/question-type.ts'
-import { readTypedNumbers } from '../questions/typed-numbers.ts'
+import { escapeXmlText } from '#practice/figure/svg.ts'
+import type { AnswerField } from '#practice/questions/question-type.ts'
+import { readTypedNumbers } from '#practice/questions/typed-numbers.ts'
 import { getNumberPatterns, getOrderPatterns, getVectorPatterns, type TypedPatterns } from './typed-patterns.ts'
 
 /** A value of one field: a right one, or a misconception's with its diagnosis. */

@@ -1,10 +1,10 @@
 /** Chooses the questions of a mock exam. */
-import type { Chapter } from '../../content/course/definition.ts'
-import { createSequentialRng } from '../../core/engine/primitives/keyed-rng.ts'
-import { sum } from '../../lib/lists.ts'
-import { isRecallType } from '../questions/catalog.ts'
-import { loadTopicTypes, type LoadedQuestionType } from '../questions/question-registry.ts'
-import type { GeneratedQuestionRef } from '../questions/url.ts'
+import type { Chapter } from '#content/course/definition.ts'
+import { createSequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import { sum } from '#lib/lists.ts'
+import { isRecallType } from '#practice/questions/catalog.ts'
+import { loadTopicTypes, type LoadedQuestionType } from '#practice/questions/question-registry.ts'
+import type { GeneratedQuestionRef } from '#practice/questions/url.ts'
 import { generateAssignedQuestions } from './question-sheets.ts'
 
 const MINUTES_PER_MARK = 1.5

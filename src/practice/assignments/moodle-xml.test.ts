@@ -1,17 +1,17 @@
 import * as fc from 'fast-check'
 import { Window } from 'happy-dom'
 import { describe, expect, test } from 'vitest'
-import { questionCatalog, type QuestionCatalogEntry } from '../questions/catalog.ts'
-import { loadLatestQuestionType } from '../questions/question-registry.ts'
+import { questionCatalog, type QuestionCatalogEntry } from '#practice/questions/catalog.ts'
+import { loadLatestQuestionType } from '#practice/questions/question-registry.ts'
 import {
   generateQuestion,
   type AnswerField,
   type QuestionAnswer,
   type QuestionType,
-} from '../questions/question-type.ts'
-import { createRecallQuestionType } from '../questions/recall-question.ts'
-import { questionSizes } from '../questions/testing/samples.ts'
-import { readTypedNumbers } from '../questions/typed-numbers.ts'
+} from '#practice/questions/question-type.ts'
+import { createRecallQuestionType } from '#practice/questions/recall-question.ts'
+import { questionSizes } from '#practice/questions/testing/samples.ts'
+import { readTypedNumbers } from '#practice/questions/typed-numbers.ts'
 import { getAllCorrectAnswers, getAnswerFieldValues } from './answer-text.ts'
 import { generateAssignedQuestions, type AssignedQuestion } from './question-sheets.ts'
 import { formatMoodleBank, formatMoodleQuestion } from './moodle-xml.ts'

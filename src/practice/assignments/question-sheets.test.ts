@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { questionCatalog } from '../questions/catalog.ts'
-import { loadLatestQuestionType } from '../questions/question-registry.ts'
-import { generateQuestion, getTrapForSeed } from '../questions/question-type.ts'
+import { questionCatalog } from '#practice/questions/catalog.ts'
+import { loadLatestQuestionType } from '#practice/questions/question-registry.ts'
+import { generateQuestion, getTrapForSeed } from '#practice/questions/question-type.ts'
 import { generateAssignedQuestions, type QuestionSheetSpec } from './question-sheets.ts'
 
 const types = await Promise.all(

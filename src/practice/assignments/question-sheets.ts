@@ -1,9 +1,9 @@
-import { hashId } from '../../core/engine/primitives/random.ts'
-import { MAX_QUESTION_SEED, type GeneratedQuestionRef } from '../questions/url.ts'
-import { createSequentialRng } from '../../core/engine/primitives/keyed-rng.ts'
-import type { LoadedQuestionType } from '../questions/question-registry.ts'
-import { isRecallType } from '../questions/catalog.ts'
-import { generateQuestion, getTrapForSeed, type QuestionSize } from '../questions/question-type.ts'
+import { hashId } from '#core/engine/primitives/random.ts'
+import { MAX_QUESTION_SEED, type GeneratedQuestionRef } from '#practice/questions/url.ts'
+import { createSequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import type { LoadedQuestionType } from '#practice/questions/question-registry.ts'
+import { isRecallType } from '#practice/questions/catalog.ts'
+import { generateQuestion, getTrapForSeed, type QuestionSize } from '#practice/questions/question-type.ts'
 
 export interface QuestionSheetSpec {
   readonly name: string

@@ -1,6 +1,6 @@
-import type { Figure, FigureShape } from '../figure/figure.ts'
-import { getSingleValueAnswer } from '../questions/answers.ts'
-import type { AnswerField, QuestionType } from '../questions/question-type.ts'
+import type { Figure, FigureShape } from '#practice/figure/figure.ts'
+import { getSingleValueAnswer } from '#practice/questions/answers.ts'
+import type { AnswerField, QuestionType } from '#practice/questions/question-type.ts'
 
 /** Returns the fields that have no box in the printed figure. */
 export function listFieldsOutsideFigure(type: QuestionType, given: unknown): readonly AnswerField[] {

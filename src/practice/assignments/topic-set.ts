@@ -1,5 +1,5 @@
-import { isRecallType } from '../questions/catalog.ts'
-import type { LoadedQuestionType } from '../questions/question-registry.ts'
+import { isRecallType } from '#practice/questions/catalog.ts'
+import type { LoadedQuestionType } from '#practice/questions/question-registry.ts'
 import { generateAssignedQuestions, type PosedQuestion } from './question-sheets.ts'
 
 /**

@@ -3,8 +3,8 @@
  * and the first pattern that matches decides. `*1*0*` accepts any brackets and separators, but also "1, 2, 0". So it
  * comes after patterns that reject every surplus symbol.
  */
-import type { AnswerField } from '../questions/question-type.ts'
-import { NUMBER_WORDS, readTypedNumbers } from '../questions/typed-numbers.ts'
+import type { AnswerField } from '#practice/questions/question-type.ts'
+import { NUMBER_WORDS, readTypedNumbers } from '#practice/questions/typed-numbers.ts'
 
 /** The patterns for a right answer, in the order in which Moodle must try them. */
 export interface TypedPatterns {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { findFigureDefects } from '../figure/defects.ts'
+import { findFigureDefects } from '#practice/figure/defects.ts'
 import type { WorksheetEditor } from './case-kind.ts'
 import { loadWorksheetCase } from './kind-registry.ts'
 

@@ -1,6 +1,6 @@
-import type { Protocol } from '../../core/engine/protocol.ts'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import type { Figure, FigureGesture, FigureLayoutMode } from '../figure/figure.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Figure, FigureGesture, FigureLayoutMode } from '#practice/figure/figure.ts'
 import type { NotationSource } from './notation.ts'
 
 /** The exact size of a set, and its first `MAX_LISTED_SOLUTIONS` members in lexicographic order. */

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { MAX_FIGURE_SIZE, measureFigureSize } from '../figure/figure.ts'
+import { MAX_FIGURE_SIZE, measureFigureSize } from '#practice/figure/figure.ts'
 import { drawWithinLimit, isSolutionWithinLimit } from './figure-limit.ts'
 import { loadWorksheetCase } from './kind-registry.ts'
 import { largestCases } from './testing/largest-cases.ts'

@@ -1,4 +1,4 @@
-import { MAX_FIGURE_SIZE, measureFigureSize, OMITTED_FIGURE, type Figure } from '../figure/figure.ts'
+import { MAX_FIGURE_SIZE, measureFigureSize, OMITTED_FIGURE, type Figure } from '#practice/figure/figure.ts'
 import type { WorksheetCaseKind, WorksheetDisplayOptions, WorksheetSolution } from './case-kind.ts'
 
 const MAX_SOLUTION_CHARS = 3_000_000

@@ -1,5 +1,5 @@
-import { capitalize } from '../../lib/format-text.ts'
-import type { FigureShape } from '../figure/figure.ts'
+import { capitalize } from '#lib/format-text.ts'
+import type { FigureShape } from '#practice/figure/figure.ts'
 import type { WorksheetAnswer, WorksheetEdit, WorksheetViewState } from './case-kind.ts'
 import { NotationError, splitNotationLines, type NotationSource } from './notation.ts'
 

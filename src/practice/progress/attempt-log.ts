@@ -1,4 +1,4 @@
-import { getQuestionUrlPath, MAX_QUESTION_SEED, type GeneratedQuestionRef } from '../questions/url.ts'
+import { getQuestionUrlPath, MAX_QUESTION_SEED, type GeneratedQuestionRef } from '#practice/questions/url.ts'
 
 /** A student's first answer to a question. All progress is derived from a log of these. */
 export interface QuestionAttempt extends GeneratedQuestionRef {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { QuestionCatalogEntry } from '../questions/catalog.ts'
-import { createSequentialRng } from '../../core/engine/primitives/keyed-rng.ts'
-import type { LoadedQuestionType } from '../questions/question-registry.ts'
-import { getTrapForSeed, type QuestionType } from '../questions/question-type.ts'
+import type { QuestionCatalogEntry } from '#practice/questions/catalog.ts'
+import { createSequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import type { LoadedQuestionType } from '#practice/questions/question-registry.ts'
+import { getTrapForSeed, type QuestionType } from '#practice/questions/question-type.ts'
 import { mergeAttemptLogs, readAttemptLog, serializeAttemptLog, type QuestionAttempt } from './attempt-log.ts'
 import {
   findDueTraps,

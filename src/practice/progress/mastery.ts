@@ -1,9 +1,9 @@
-import { groupBy } from '../../lib/lists.ts'
-import type { GeneratedQuestionRef } from '../questions/url.ts'
-import { isRecallType, type QuestionEntry } from '../questions/catalog.ts'
-import type { SequentialRng } from '../../core/engine/primitives/keyed-rng.ts'
-import type { LoadedQuestionType } from '../questions/question-registry.ts'
-import { getTrapForSeed, type QuestionSize } from '../questions/question-type.ts'
+import { groupBy } from '#lib/lists.ts'
+import type { GeneratedQuestionRef } from '#practice/questions/url.ts'
+import { isRecallType, type QuestionEntry } from '#practice/questions/catalog.ts'
+import type { SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import type { LoadedQuestionType } from '#practice/questions/question-registry.ts'
+import { getTrapForSeed, type QuestionSize } from '#practice/questions/question-type.ts'
 import type { QuestionAttempt } from './attempt-log.ts'
 
 type Log = readonly QuestionAttempt[]

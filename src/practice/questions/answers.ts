@@ -1,4 +1,4 @@
-import type { FigureGesture } from '../figure/figure.ts'
+import type { FigureGesture } from '#practice/figure/figure.ts'
 import type { AnswerField, QuestionAnswer, QuestionFeedback, QuestionType } from './question-type.ts'
 import { describeExpectedNotation, readTypedNumbers } from './typed-numbers.ts'
 

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { scenarioIds } from '../../content/scenario-registry.ts'
+import { scenarioIds } from '#content/scenario-registry.ts'
 import { getQuestionUrlPath, parseQuestionFragment, parseRecallFragment } from './url.ts'
 import { findQuestionTopic, questionCatalog } from './catalog.ts'
 

@@ -1,6 +1,6 @@
-import type { Topic } from '../../content/course/definition.ts'
-import { loadProtocolById } from '../../content/protocol-registry.ts'
-import type { RecallQuestion } from '../../content/recall/definition.ts'
+import type { Topic } from '#content/course/definition.ts'
+import { loadProtocolById } from '#content/protocol-registry.ts'
+import type { RecallQuestion } from '#content/recall/definition.ts'
 import {
   findQuestionTopic,
   getTopicEntries,

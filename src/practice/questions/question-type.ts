@@ -1,6 +1,6 @@
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import type { Figure, FigureGesture, FigureLayoutMode } from '../figure/figure.ts'
-import { createSequentialRng, type SequentialRng } from '../../core/engine/primitives/keyed-rng.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Figure, FigureGesture, FigureLayoutMode } from '#practice/figure/figure.ts'
+import { createSequentialRng, type SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
 import type { Step } from './executions/steps.ts'
 import type { ExecutionReplay, ExecutionTask } from './executions/task.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findDueTraps } from '../progress/mastery.ts'
+import { findDueTraps } from '#practice/progress/mastery.ts'
 import { generateQuestion } from './question-type.ts'
 import { createRecallQuestionType } from './recall-question.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { createRunPlan } from '../../core/engine/plan.ts'
-import { protocol } from '../../content/protocols/primary-backup/protocol.ts'
-import { scenario as e1 } from '../../content/scenarios/e1-asynchronous-replication.ts'
+import { createRunPlan } from '#core/engine/plan.ts'
+import { protocol } from '#content/protocols/primary-backup/protocol.ts'
+import { scenario as e1 } from '#content/protocols/primary-backup/scenarios/asynchronous-replication.ts'
 import { runWithSeed } from './run-outcome.ts'
 import { hasConstantDelay, withJitter } from './jitter.ts'
 

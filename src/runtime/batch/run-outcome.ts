@@ -1,9 +1,9 @@
-import type { RunBudget } from '../../core/engine/run/budget.ts'
-import { createCheckersAndMetrics } from '../../core/checkers/registry.ts'
-import { getScenarioCheckerReducers, createCheckerReducers } from '../../core/checkers/checker-reducers.ts'
-import type { Protocol } from '../../core/engine/protocol.ts'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import { getListedVerdicts, runScenarioHeadless, type HeadlessRunResult } from '../verdicts.ts'
+import type { RunBudget } from '#core/engine/run/budget.ts'
+import { createCheckersAndMetrics } from '#core/checkers/registry.ts'
+import { getScenarioCheckerReducers, createCheckerReducers } from '#core/checkers/checker-reducers.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { getListedVerdicts, runScenarioHeadless, type HeadlessRunResult } from '#runtime/verdicts.ts'
 
 /** A checker's verdict as a small integer, because a batch keeps thousands of runs in memory. */
 export type BatchVerdictCode =

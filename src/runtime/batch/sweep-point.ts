@@ -1,5 +1,5 @@
-import { applyJsonMergePatch, parseScenario } from '../../core/engine/scenario/parser.ts'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import { applyJsonMergePatch, parseScenario } from '#core/engine/scenario/parser.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 
 /** One point of a parameter sweep: its place on the x axis, and the change that it makes to the scenario. */
 

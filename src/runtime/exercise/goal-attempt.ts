@@ -1,19 +1,19 @@
-import { countLearnerEdits, type LearnerEditCounts } from '../../core/checkers/learner-edits.ts'
+import { countLearnerEdits, type LearnerEditCounts } from '#core/checkers/learner-edits.ts'
 import {
   evaluateLearnerGoal,
   type LearnerGoalEvaluation,
   type DisallowedEdit,
   type UnmetGoalCondition,
-} from '../../core/checkers/learner-goal.ts'
-import type { Protocol } from '../../core/engine/protocol.ts'
-import { type RunPlan, createRunPlan } from '../../core/engine/plan.ts'
-import { memoizeWeak } from '../../lib/memoize.ts'
-import type { LearnerGoalSpec, Scenario } from '../../core/engine/scenario/schema.ts'
-import type { RunMoment } from '../../core/engine/timeline.ts'
-import { simulateToTime } from '../player/session.ts'
-import type { Run } from '../run.ts'
-import { runScenarioHeadless, metricAt, metricsAt, verdictsAt } from '../verdicts.ts'
-import { isSameJsonValue } from '../../lib/json-equality.ts'
+} from '#core/checkers/learner-goal.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import { type RunPlan, createRunPlan } from '#core/engine/plan.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import type { LearnerGoalSpec, Scenario } from '#core/engine/scenario/schema.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import { simulateToTime } from '#runtime/player/session.ts'
+import type { Run } from '#runtime/run.ts'
+import { runScenarioHeadless, metricAt, metricsAt, verdictsAt } from '#runtime/verdicts.ts'
+import { isSameJsonValue } from '#lib/json-equality.ts'
 
 /** Adds the display name of the guarantee, metric, setting or operation concerned, if it has one. */
 type WithTitle<T> = T & { readonly title?: string | undefined }

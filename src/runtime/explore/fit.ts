@@ -1,4 +1,4 @@
-import type { Bounds, BudgetName } from '../../core/engine/protocol/exploration.ts'
+import type { Bounds, BudgetName } from '#core/engine/protocol/exploration.ts'
 import { checkGuarantees } from './guarantees.ts'
 import { StateGraph } from './outcomes.ts'
 import { createOpening, type Problem } from './problem.ts'

@@ -1,4 +1,4 @@
-import { omit } from '../../lib/omit.ts'
+import { omit } from '#lib/omit.ts'
 import { listChecks } from './checks.ts'
 import type { GuaranteeReport } from './guarantee-report.ts'
 import { GuaranteeSearch, type GuaranteeOptions, type Order } from './guarantee-search.ts'

@@ -1,8 +1,8 @@
-import type { Intervention } from '../../core/engine/faults/interventions.ts'
-import { isLinkCut } from '../../core/engine/network/links.ts'
-import type { SimulationSnapshot } from '../../core/engine/simulation.ts'
-import type { WorldSnapshot } from '../../core/engine/world.ts'
-import { joinWithAnd, plural } from '../../lib/format-text.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { isLinkCut } from '#core/engine/network/links.ts'
+import type { SimulationSnapshot } from '#core/engine/simulation.ts'
+import type { WorldSnapshot } from '#core/engine/world.ts'
+import { joinWithAnd, plural } from '#lib/format-text.ts'
 
 /** The faults that are active at a moment and that a repair can end: a partition, cut links, pauses and held messages. */
 export interface LastingFaults {

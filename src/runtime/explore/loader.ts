@@ -1,21 +1,21 @@
-import { loadExplorationSpec } from '../../content/exploration-registry.ts'
-import { loadProtocolFor } from '../../content/protocol-registry.ts'
+import { loadExplorationSpec } from '#content/exploration-registry.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
 import {
   getSandboxScenarioId,
   loadAlgorithmSandbox,
   loadSandboxScenario,
   sandboxSlugs,
-} from '../../content/sandbox-registry.ts'
-import type { ExplorationCase } from '../../content/sandboxes/shared/definition.ts'
-import { loadScenario } from '../../content/scenario-registry.ts'
-import { createRunPlan, resolveInitialConfig } from '../../core/engine/plan.ts'
-import { msToMicros } from '../../core/engine/protocol.ts'
-import type { Bounds } from '../../core/engine/protocol/exploration.ts'
-import { ignoreScenarioError, invalidValueError } from '../../core/engine/scenario/errors.ts'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import { withSettingChange } from '../../core/engine/scenario/setting-change.ts'
-import { Simulation } from '../../core/engine/simulation.ts'
-import { omit } from '../../lib/omit.ts'
+} from '#content/sandbox-registry.ts'
+import type { ExplorationCase } from '#content/sandbox-kit/definition.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import { createRunPlan, resolveInitialConfig } from '#core/engine/plan.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
+import type { Bounds } from '#core/engine/protocol/exploration.ts'
+import { ignoreScenarioError, invalidValueError } from '#core/engine/scenario/errors.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { withSettingChange } from '#core/engine/scenario/setting-change.ts'
+import { Simulation } from '#core/engine/simulation.ts'
+import { omit } from '#lib/omit.ts'
 import type { Problem } from './problem.ts'
 import { createProgramExploration } from './program-spec.ts'
 

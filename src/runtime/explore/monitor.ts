@@ -1,4 +1,4 @@
-import type { Config, Invariant } from '../../core/engine/protocol.ts'
+import type { Config, Invariant } from '#core/engine/protocol.ts'
 import { Interner, Table } from './interner.ts'
 import type { LocalStep, Observation } from './nodes.ts'
 

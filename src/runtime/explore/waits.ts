@@ -1,4 +1,4 @@
-import type { Invariant } from '../../core/engine/protocol.ts'
+import type { Invariant } from '#core/engine/protocol.ts'
 import { IntList } from './state-store.ts'
 
 /**

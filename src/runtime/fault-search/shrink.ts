@@ -1,13 +1,13 @@
-import { interventionStartsFault, getInterventionTarget } from '../../core/checkers/learner-edits.ts'
-import { hasSameJsonText } from '../../core/engine/scenario/user-edits.ts'
-import { toNodeSpecs } from '../../core/engine/scenario/node-names.ts'
-import { microsToMs, type Protocol } from '../../core/engine/protocol.ts'
-import { getInterventionTraits, type Intervention } from '../../core/engine/faults/interventions.ts'
-import { createRunPlan } from '../../core/engine/plan.ts'
-import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario/schema.ts'
-import { scenarioWithSetting } from '../../core/engine/scenario/setting-change.ts'
-import { Simulation } from '../../core/engine/simulation.ts'
-import { omit } from '../../lib/omit.ts'
+import { interventionStartsFault, getInterventionTarget } from '#core/checkers/learner-edits.ts'
+import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
+import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
+import { microsToMs, type Protocol } from '#core/engine/protocol.ts'
+import { getInterventionTraits, type Intervention } from '#core/engine/faults/interventions.ts'
+import { createRunPlan } from '#core/engine/plan.ts'
+import type { WorkloadOpSpec, Scenario } from '#core/engine/scenario/schema.ts'
+import { scenarioWithSetting } from '#core/engine/scenario/setting-change.ts'
+import { Simulation } from '#core/engine/simulation.ts'
+import { omit } from '#lib/omit.ts'
 import {
   convertRandomLiesToScript,
   hasRandomLies,

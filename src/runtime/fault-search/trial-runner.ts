@@ -2,17 +2,17 @@ import {
   getScenarioCheckerReducers,
   createCheckerReducers,
   type CheckerReducers,
-} from '../../core/checkers/checker-reducers.ts'
-import type { Verdict } from '../../core/checkers/verdict.ts'
-import type { Protocol } from '../../core/engine/protocol.ts'
-import { ignoreScenarioError } from '../../core/engine/scenario/errors.ts'
-import { createRunPlan } from '../../core/engine/plan.ts'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import { Simulation } from '../../core/engine/simulation.ts'
-import type { TraceEvent } from '../../core/engine/trace.ts'
-import { omit } from '../../lib/omit.ts'
-import { buildFinalCheckerInput } from '../check-input.ts'
-import { runSelectedCheckers } from '../verdicts.ts'
+} from '#core/checkers/checker-reducers.ts'
+import type { Verdict } from '#core/checkers/verdict.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
+import { createRunPlan } from '#core/engine/plan.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { Simulation } from '#core/engine/simulation.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
+import { omit } from '#lib/omit.ts'
+import { buildFinalCheckerInput } from '#runtime/check-input.ts'
+import { runSelectedCheckers } from '#runtime/verdicts.ts'
 
 /** Removes narration, variants and expectations, which may not be true of a modified run. */
 export const stripNarration = (scenario: Scenario): Scenario => ({

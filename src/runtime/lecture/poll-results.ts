@@ -1,6 +1,6 @@
-import { untrustedInputLimits } from '../../core/engine/scenario/input-limits.ts'
+import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
 import type { Lecture, LecturePart, SavedPollResult } from './schema.ts'
-import { omit } from '../../lib/omit.ts'
+import { omit } from '#lib/omit.ts'
 
 export const withoutSavedPollResults = (lecture: Lecture): Lecture => ({
   ...lecture,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { locateAllPausePoints } from '../player/position.ts'
-import { createPlayer } from '../player/player.ts'
+import { locateAllPausePoints } from '#runtime/player/position.ts'
+import { createPlayer } from '#runtime/player/player.ts'
 import {
   getFractionalSlideIndex,
   getSlides,
@@ -10,7 +10,7 @@ import {
   type SlideAction,
   goToSlide,
 } from './slides.ts'
-import { createTestRun } from '../player/testing/test-player.ts'
+import { createTestRun } from '#runtime/player/testing/test-player.ts'
 
 const options = [{ say: 'this', right: true }, { say: 'that' }]
 const stops = [

@@ -1,12 +1,22 @@
-import type { RunMoment } from '../../core/engine/timeline.ts'
-import { isMomentAfter } from '../player/stepping.ts'
-import { type LocatedPausePoint, getPausePointAnswerKey, getApplicablePausePoints } from '../player/pause-points.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import { isMomentAfter } from '#runtime/player/stepping.ts'
+import {
+  type LocatedPausePoint,
+  getPausePointAnswerKey,
+  getApplicablePausePoints,
+} from '#runtime/player/pause-points.ts'
 import type { LecturePart } from './schema.ts'
-import { scenariosProduceSameRun } from '../../core/engine/scenario/user-edits.ts'
-import { locateAllPausePoints } from '../player/position.ts'
-import type { RunListEntry } from '../player/run-list.ts'
-import { answerPausePoint, setPlayhead, showPausePoint, simulateToTime, type PlayerSession } from '../player/session.ts'
-import type { Run } from '../run.ts'
+import { scenariosProduceSameRun } from '#core/engine/scenario/user-edits.ts'
+import { locateAllPausePoints } from '#runtime/player/position.ts'
+import type { RunListEntry } from '#runtime/player/run-list.ts'
+import {
+  answerPausePoint,
+  setPlayhead,
+  showPausePoint,
+  simulateToTime,
+  type PlayerSession,
+} from '#runtime/player/session.ts'
+import type { Run } from '#runtime/run.ts'
 
 /** One position in a lecture part at which pressing "next" pauses. */
 export type Slide = {

@@ -1,4 +1,4 @@
-import { InputLimitError, ScenarioError } from '../../core/engine/scenario/errors.ts'
+import { InputLimitError, ScenarioError } from '#core/engine/scenario/errors.ts'
 
 /** An error in opening or creating a share link. No part of the link has been applied. */
 export class ShareLinkError extends Error {

@@ -1,4 +1,4 @@
-import { untrustedInputLimits } from '../../core/engine/scenario/input-limits.ts'
+import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
 import { readLinkHeader, unwrapLinkBody } from './envelope.ts'
 import { ShareLinkError } from './error.ts'
 

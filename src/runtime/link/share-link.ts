@@ -1,8 +1,8 @@
-import type { DraggedNodePosition } from '../../core/engine/scenario/node-position.ts'
-import { scenariosProduceSameRun } from '../../core/engine/scenario/user-edits.ts'
-import type { Protocol } from '../../core/engine/protocol.ts'
-import { formatValueForError } from '../../core/engine/scenario/errors.ts'
-import { createRunPlan } from '../../core/engine/plan.ts'
+import type { DraggedNodePosition } from '#core/engine/scenario/node-position.ts'
+import { scenariosProduceSameRun } from '#core/engine/scenario/user-edits.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import { formatValueForError } from '#core/engine/scenario/errors.ts'
+import { createRunPlan } from '#core/engine/plan.ts'
 import {
   toStandaloneScenario,
   createPausePointMatcher,
@@ -10,14 +10,14 @@ import {
   withoutPausePoints,
   withoutCaptions,
   scenarioWithoutLesson,
-} from '../../core/engine/scenario/parser.ts'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
+} from '#core/engine/scenario/parser.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { StudentDetails, LinkPayload, LinkMoment } from './codec/payload.ts'
 import { applyScenarioEdits, diffScenarios, type ScenarioEdits } from './scenario-diff.ts'
 import { toShareLinkError, ShareLinkError, RELOAD_PAGE_HINT } from './error.ts'
 import { decodeRunLink, encodeRunLink } from './run-link.ts'
 import { applyPausePointDiff, diffPausePoints } from './pause-point-diff.ts'
-import { RecordingEditError } from '../../core/engine/tape.ts'
+import { RecordingEditError } from '#core/engine/tape.ts'
 
 /** A fingerprint stored in a link, used on opening to detect whether the run still plays the same. */
 export interface RunFingerprint {

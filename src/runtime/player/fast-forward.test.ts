@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { loadScenario } from '../../content/scenario-registry.ts'
-import { Run } from '../run.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import { Run } from '#runtime/run.ts'
 import { createPlayer, type Player } from './player.ts'
 
 const FRAME_MS = 20

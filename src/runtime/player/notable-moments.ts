@@ -1,9 +1,9 @@
-import { memoizeWeak } from '../../lib/memoize.ts'
-import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
-import { getLeadershipIntervals, getRoleChanges } from '../../core/engine/run/role-history.ts'
-import type { RunMoment } from '../../core/engine/timeline.ts'
-import type { TraceEvent } from '../../core/engine/trace.ts'
-import type { Run } from '../run.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import { getLeadershipIntervals, getRoleChanges } from '#core/engine/run/role-history.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
+import type { Run } from '#runtime/run.ts'
 import { getReachedPausePoints } from './pause-points.ts'
 
 /** Events closer together than this, in seconds of playback, share one automatic pause. */

@@ -1,9 +1,9 @@
-import { isEndlessRun } from '../../core/engine/run/extension.ts'
-import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
-import type { DraggedNodePosition } from '../../core/engine/scenario/node-position.ts'
-import type { PausePoint } from '../../core/engine/scenario/schema.ts'
-import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
-import type { Run } from '../run.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import type { DraggedNodePosition } from '#core/engine/scenario/node-position.ts'
+import type { PausePoint } from '#core/engine/scenario/schema.ts'
+import type { RunMoment, Timeline } from '#core/engine/timeline.ts'
+import type { Run } from '#runtime/run.ts'
 import {
   getComparedMoment,
   getShownRunEntry,

@@ -1,11 +1,11 @@
-import { getUserScriptEdits, isUneditedRun } from '../../core/engine/scenario/user-edits.ts'
-import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
-import type { InterventionKind } from '../../core/engine/faults/interventions.ts'
-import type { RunPlan } from '../../core/engine/plan.ts'
-import { isSchedulerMove } from '../../core/engine/network/scheduler-moves.ts'
-import { memoizeWeak } from '../../lib/memoize.ts'
-import type { Timeline } from '../../core/engine/timeline.ts'
-import type { TraceEventOf } from '../../core/engine/trace.ts'
+import { getUserScriptEdits, isUneditedRun } from '#core/engine/scenario/user-edits.ts'
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import type { InterventionKind } from '#core/engine/faults/interventions.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { isSchedulerMove } from '#core/engine/network/scheduler-moves.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import type { Timeline } from '#core/engine/timeline.ts'
+import type { TraceEventOf } from '#core/engine/trace.ts'
 
 /** An interval of simulated time that must take at least `minDurationMs` of real time to play. */
 export interface SlowMotionInterval {

@@ -1,7 +1,7 @@
-import { type Micros, type NodeId, msToMicros } from '../../core/engine/protocol.ts'
-import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
-import { isSignificantEvent, type TraceEvent } from '../../core/engine/trace.ts'
-import type { RunPlan } from '../../core/engine/plan.ts'
+import { type Micros, type NodeId, msToMicros } from '#core/engine/protocol.ts'
+import type { RunMoment, Timeline } from '#core/engine/timeline.ts'
+import { isSignificantEvent, type TraceEvent } from '#core/engine/trace.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
 
 /** Returns true if moment `a` comes after `b`, comparing by time and then by step. */
 export const isMomentAfter = (a: RunMoment, b: RunMoment): boolean => a.at > b.at || (a.at === b.at && a.step > b.step)

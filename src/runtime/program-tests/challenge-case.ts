@@ -1,8 +1,8 @@
-import { NO_PROGRAM_ERRORS_CHECK_ID } from '../../core/engine/program/user-program.ts'
-import type { Bounds } from '../../core/engine/protocol/exploration.ts'
-import type { Scenario, WorkloadOpSpec } from '../../core/engine/scenario/schema.ts'
-import type { CodingChallenge } from '../../content/challenges/challenge.ts'
-import type { ProblemRequest, Raise } from '../explore/loader.ts'
+import { NO_PROGRAM_ERRORS_CHECK_ID } from '#core/engine/program/user-program.ts'
+import type { Bounds } from '#core/engine/protocol/exploration.ts'
+import type { Scenario, WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
+import type { CodingChallenge } from '#content/challenges/challenge.ts'
+import type { ProblemRequest, Raise } from '#runtime/explore/loader.ts'
 import { findChallengeForScenario } from './base-scenario.ts'
 import { getFaultModel } from './search/fault-model.ts'
 

@@ -1,10 +1,10 @@
-import type { Verdict } from '../../core/checkers/verdict.ts'
-import { msToMicros, type NodeId, type NodeState } from '../../core/engine/protocol.ts'
-import type { TraceEvent, TraceEventOf } from '../../core/engine/trace.ts'
-import { hasSameJsonText } from '../../core/engine/scenario/user-edits.ts'
-import type { OperationRecord } from '../../core/engine/world.ts'
-import type { CodingChallenge } from '../../content/challenges/challenge.ts'
-import { ddmin } from '../fault-search/ddmin.ts'
+import type { Verdict } from '#core/checkers/verdict.ts'
+import { msToMicros, type NodeId, type NodeState } from '#core/engine/protocol.ts'
+import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
+import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
+import type { OperationRecord } from '#core/engine/world.ts'
+import type { CodingChallenge } from '#content/challenges/challenge.ts'
+import { ddmin } from '#runtime/fault-search/ddmin.ts'
 import { findWriteOfValue } from './client-driver.ts'
 import {
   CounterfactualRunner,

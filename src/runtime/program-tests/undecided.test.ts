@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { getCheckabilityReducer } from '../../core/engine/program/checkability.ts'
-import { toProgramFields } from '../../core/engine/program/user-program.ts'
-import type { CodingChallenge, FaultPatternId } from '../../content/challenges/challenge.ts'
-import { codingChallenges } from '../../content/challenges/registry.ts'
-import { loadProtocolFor } from '../../content/protocol-registry.ts'
+import { getCheckabilityReducer } from '#core/engine/program/checkability.ts'
+import { toProgramFields } from '#core/engine/program/user-program.ts'
+import type { CodingChallenge, FaultPatternId } from '#content/challenges/challenge.ts'
+import { codingChallenges } from '#content/challenges/registry.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { generateAndGradeRun, runGradingTestCases } from './grade.ts'
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, path), 'utf8')

@@ -1,15 +1,9 @@
-import type { SandboxRequest } from '../../content/sandboxes/shared/definition.ts'
-import type {
-  MessageSelector,
-  NodeSelector,
-  SandboxTask,
-  TaskAction,
-  TaskStep,
-} from '../../content/sandboxes/shared/tasks.ts'
-import { getInitialServerIds, type RunPlan } from '../../core/engine/plan.ts'
-import type { Protocol } from '../../core/engine/protocol.ts'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import type { NodeSnapshot, WorldSnapshot } from '../../core/engine/world.ts'
+import type { SandboxRequest } from '#content/sandbox-kit/definition.ts'
+import type { MessageSelector, NodeSelector, SandboxTask, TaskAction, TaskStep } from '#content/sandbox-kit/tasks.ts'
+import { getInitialServerIds, type RunPlan } from '#core/engine/plan.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { NodeSnapshot, WorldSnapshot } from '#core/engine/world.ts'
 
 /** The parts that the demonstration of a task and the test of its completion have in common. */
 

@@ -1,9 +1,9 @@
-import type { Intervention } from '../../core/engine/faults/interventions.ts'
-import type { Protocol } from '../../core/engine/protocol.ts'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
-import type { WorldSnapshot } from '../../core/engine/world.ts'
-import { Run } from '../run.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { counterProtocol, counterScenario } from '#core/engine/testing/counter-protocol.ts'
+import type { WorldSnapshot } from '#core/engine/world.ts'
+import { Run } from '#runtime/run.ts'
 
 export const createCounterTestRun = (change: Partial<Scenario> = {}, protocol: Protocol = counterProtocol): Run =>
   Run.create(counterScenario(change), protocol)

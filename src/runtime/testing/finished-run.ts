@@ -1,4 +1,4 @@
-import type { Run } from '../run.ts'
+import type { Run } from '#runtime/run.ts'
 
 export function simulateTestRunToEnd(run: Run): Run {
   run.timeline.advanceTo(run.plan.endsAt)

@@ -1,9 +1,9 @@
-import type { AlgorithmSandbox, SandboxOperation, TrafficRound } from '../../content/sandboxes/shared/definition.ts'
-import { isRepair, type Intervention } from '../../core/engine/faults/interventions.ts'
-import { microsToMs, msToMicros, type Micros, type NodeId } from '../../core/engine/protocol.ts'
-import { ignoreScenarioError } from '../../core/engine/scenario/errors.ts'
-import type { WorldSnapshot } from '../../core/engine/world.ts'
-import type { Run } from '../run.ts'
+import type { AlgorithmSandbox, SandboxOperation, TrafficRound } from '#content/sandbox-kit/definition.ts'
+import { isRepair, type Intervention } from '#core/engine/faults/interventions.ts'
+import { microsToMs, msToMicros, type Micros, type NodeId } from '#core/engine/protocol.ts'
+import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
+import type { WorldSnapshot } from '#core/engine/world.ts'
+import type { Run } from '#runtime/run.ts'
 
 /** Adds the requests that reveal what a fault or a repair has done. */
 

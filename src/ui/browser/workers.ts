@@ -1,6 +1,6 @@
 import { wrap, type Remote } from 'comlink'
 import pLimit, { type LimitFunction } from 'p-limit'
-import type { CallService, Service, ServiceName } from '../../worker/main.ts'
+import type { CallService, Service, ServiceName } from '#worker/main.ts'
 import { reportIfDownloadError } from './load-error.ts'
 
 /** The page's pool of Web Workers. Any worker can run any service of `src/worker`. */

@@ -1,7 +1,7 @@
 import { Component, createContext, use, useCallback, useEffect, useRef, useState, type ReactNode } from 'react'
-import { WorkspaceContext } from '../state/usePlayer.ts'
-import { removePrerenderedPage } from '../browser/early-input.ts'
-import { toPageHref } from '../browser/page-url.ts'
+import { WorkspaceContext } from '#ui/state/usePlayer.ts'
+import { removePrerenderedPage } from '#ui/browser/early-input.ts'
+import { toPageHref } from '#ui/browser/page-url.ts'
 import { Button } from './Button.tsx'
 import { viewNames } from './view-names.ts'
 

@@ -1,6 +1,6 @@
 import { use, useRef, type ComponentProps } from 'react'
 import { Button } from './Button.tsx'
-import { WorkspaceOpenerContext } from '../state/usePlayer.ts'
+import { WorkspaceOpenerContext } from '#ui/state/usePlayer.ts'
 
 interface FilePickerButtonProps extends Omit<ComponentProps<typeof Button>, 'onClick'> {
   readonly label?: string

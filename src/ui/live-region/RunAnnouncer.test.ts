@@ -1,10 +1,6 @@
 import { expect, test } from 'vitest'
-import {
-  momentAtMs,
-  runDefaultScenario,
-  loadLibraryRunForTest,
-} from '../../view-model/narration/testing/sample-runs.ts'
-import { getRunVerdictSummary } from '../../view-model/narration/verdict-summary.ts'
+import { momentAtMs, runDefaultScenario, loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { getRunVerdictSummary } from '#view-model/narration/verdict-summary.ts'
 import { describeViolationChanges, describeRoleChange } from './RunAnnouncer.tsx'
 
 test('announces a violation once when it appears and when it disappears', () => {

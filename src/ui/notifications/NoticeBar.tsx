@@ -1,6 +1,6 @@
-import { Button } from '../components/Button.tsx'
-import { Icon } from '../components/Icon.tsx'
-import { useUiStore } from '../state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { Icon } from '#ui/components/Icon.tsx'
+import { useUiStore } from '#ui/state/ui-store.ts'
 
 export function NoticeBar() {
   const notice = useUiStore((ui) => ui.notice)

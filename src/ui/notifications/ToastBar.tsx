@@ -1,8 +1,8 @@
 import { useEffect, useSyncExternalStore } from 'react'
-import { Button } from '../components/Button.tsx'
-import { Icon } from '../components/Icon.tsx'
-import { useUiStore } from '../state/ui-store.ts'
-import { usePlayer, usePlayerState } from '../state/usePlayer.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { Icon } from '#ui/components/Icon.tsx'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
 
 /** Toasts with an Undo button stay longer, to give the user time to decide. */
 const UNDO_TOAST_MS = 8000

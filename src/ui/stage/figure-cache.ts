@@ -1,8 +1,8 @@
-import type { Player } from '../../runtime/player/player.ts'
-import { getSpoilerHiddenNodes, isOutcomeHidden } from '../../runtime/player/spoilers.ts'
-import type { Figure } from '../../view-model/scene/figures/figure.ts'
-import { markPagePartLoading } from '../browser/page-ready-marker.ts'
-import { useUiStore } from '../state/ui-store.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { getSpoilerHiddenNodes, isOutcomeHidden } from '#runtime/player/spoilers.ts'
+import type { Figure } from '#view-model/scene/figures/figure.ts'
+import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
 import { getFigure, getFigureId, loadFigure } from './figure-registry.ts'
 
 /** How often a figure whose data changes between steps is built again during playback. */

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { loadScenario } from '../../content/scenario-registry.ts'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import { Run } from '../../runtime/run.ts'
-import { getTextRect } from '../../view-model/scene/figures/marks.ts'
-import { isRectWithin, minPairDistance, rectsOverlap } from '../../view-model/scene/layout/geometry.ts'
-import { drawFigure, estimateTextWidth } from '../../view-model/scene/testing/figure-drawing.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { Run } from '#runtime/run.ts'
+import { getTextRect } from '#view-model/scene/figures/marks.ts'
+import { isRectWithin, minPairDistance, rectsOverlap } from '#view-model/scene/layout/geometry.ts'
+import { drawFigure, estimateTextWidth } from '#view-model/scene/testing/figure-drawing.ts'
 import { getFigure, loadFigure } from './figure-registry.ts'
 
 const BOXES = [

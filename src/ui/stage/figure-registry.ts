@@ -1,19 +1,19 @@
-import type { Micros, NodeId } from '../../core/engine/protocol.ts'
-import type { FigureKind } from '../../core/engine/protocol/figures/kinds.ts'
-import type { RunPlan } from '../../core/engine/plan.ts'
-import type { RunMoment } from '../../core/engine/timeline.ts'
-import type { FigureInput } from '../../core/engine/world.ts'
-import type { Run } from '../../runtime/run.ts'
-import type { Figure } from '../../view-model/scene/figures/figure.ts'
-import { buildFigureInput } from '../../view-model/scene/figures/figure-input.ts'
-import { getNodesWithHiddenState } from '../../view-model/scene/hidden-nodes.ts'
+import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import type { FigureKind } from '#core/engine/protocol/figures/kinds.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import type { FigureInput } from '#core/engine/world.ts'
+import type { Run } from '#runtime/run.ts'
+import type { Figure } from '#view-model/scene/figures/figure.ts'
+import { buildFigureInput } from '#view-model/scene/figures/figure-input.ts'
+import { getNodesWithHiddenState } from '#view-model/scene/hidden-nodes.ts'
 
 /** The export of a protocol's `figures.ts`: for each kind, a function that returns the figure's data. */
 type ProtocolFigures = Readonly<Record<string, (input: FigureInput) => unknown>>
 
 const protocolFiles = import.meta.glob<ProtocolFigures>('../../content/protocols/*/figures.ts', { import: 'figures' })
 const protocolIds = import.meta.glob<string>('../../content/protocols/*/figures.ts', {
-  query: '?protocol-id',
+  query: '?id',
   import: 'id',
   eager: true,
 })

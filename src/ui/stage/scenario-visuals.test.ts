@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { getFigure, loadFigure } from './figure-registry.ts'
-import { drawFigure } from '../../view-model/scene/testing/figure-drawing.ts'
-import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { loadProtocolById } from '../../content/protocol-registry.ts'
-import { msToMicros } from '../../core/engine/protocol.ts'
-import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
-import { getCachedNodeCollections } from '../../view-model/scene/protocol-view-cache.ts'
-import { Run } from '../../runtime/run.ts'
-import { runLibraryScenario } from '../../view-model/narration/testing/sample-runs.ts'
+import { drawFigure } from '#view-model/scene/testing/figure-drawing.ts'
+import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { loadProtocolById } from '#content/protocol-registry.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
+import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
+import { getCachedNodeCollections } from '#view-model/scene/protocol-view-cache.ts'
+import { Run } from '#runtime/run.ts'
+import { runLibraryScenario } from '#view-model/narration/testing/sample-runs.ts'
 
 test.each(scenarioIds)("%s: every node and visual in a cue's focus exists at that time", async (id) => {
   const authored = await loadScenario(id)

@@ -1,17 +1,17 @@
 import { createStore } from 'zustand/vanilla'
-import { loadStateTables } from '../../content/protocol-displays.ts'
-import type { Protocol } from '../../core/engine/protocol.ts'
-import type { StateTableDefinition } from '../../core/engine/protocol/state-tables.ts'
-import { isSameList } from '../../lib/lists.ts'
-import type { Player } from '../../runtime/player/player.ts'
-import { getSpoilerHiddenNodes } from '../../runtime/player/spoilers.ts'
+import { loadStateTables } from '#content/protocol-displays.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import type { StateTableDefinition } from '#core/engine/protocol/state-tables.ts'
+import { isSameList } from '#lib/lists.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { getSpoilerHiddenNodes } from '#runtime/player/spoilers.ts'
 import {
   assignHotkeys,
   buildDeliveryChoices,
   type ManualDeliveryChoice,
   type ManualDeliveryChoices,
-} from '../../view-model/scene/network/delivery-choices.ts'
-import { markPagePartLoading } from '../browser/page-ready-marker.ts'
+} from '#view-model/scene/network/delivery-choices.ts'
+import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
 
 /** The state of manual delivery that the graph and the list share. */
 export const manualDeliveryStore = createStore(() => ({

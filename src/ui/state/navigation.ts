@@ -1,6 +1,6 @@
 import { create } from 'zustand'
-import { isSimulatorPath, toHrefWithSiteParams } from '../browser/page-url.ts'
-import { tryParseJson, webStorageItem } from '../browser/web-storage.ts'
+import { isSimulatorPath, toHrefWithSiteParams } from '#ui/browser/page-url.ts'
+import { tryParseJson, webStorageItem } from '#ui/browser/web-storage.ts'
 
 interface NavigationState {
   /** The path of the page on screen. After Back, it changes only when the page's run has loaded. */

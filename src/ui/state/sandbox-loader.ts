@@ -1,14 +1,14 @@
-import type { SandboxRequest } from '../../content/sandboxes/shared/definition.ts'
-import type { TrafficSource } from '../../runtime/traffic/requests.ts'
-import { algorithmGroups } from '../../content/algorithm-groups.ts'
-import { loadAlgorithmSandbox, sandboxSlugs } from '../../content/sandbox-registry.ts'
-import { getAlgorithmKnobNames } from '../../core/engine/protocol/applicable-settings.ts'
-import { resolveInitialConfig, type RunPlan } from '../../core/engine/plan.ts'
+import type { SandboxRequest } from '#content/sandbox-kit/definition.ts'
+import type { TrafficSource } from '#runtime/traffic/requests.ts'
+import { algorithmGroups } from '#content/algorithm-groups.ts'
+import { loadAlgorithmSandbox, sandboxSlugs } from '#content/sandbox-registry.ts'
+import { getAlgorithmKnobNames } from '#core/engine/protocol/applicable-settings.ts'
+import { resolveInitialConfig, type RunPlan } from '#core/engine/plan.ts'
 
 /** Loads the sandboxes that run a protocol, each with the settings of its default cluster. */
 export async function loadSandboxesOfProtocol(protocol: RunPlan['protocol']) {
   if (protocol.source) return []
-  const { scenarioCards } = await import('../../content/scenario-cards.ts')
+  const { scenarioCards } = await import('#content/scenario-cards.ts')
   // Most chapters need not be loaded, because a protocol usually has a scenario in its own chapter.
   const hasProtocol = (id: string) => scenarioCards.get(id)?.protocol === protocol.id
   const likely = algorithmGroups.filter(({ items }) => items.some(({ scenarios }) => scenarios.some(hasProtocol)))

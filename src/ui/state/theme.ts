@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { useMediaQuery } from '../hooks/useMediaQuery.ts'
+import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { WIDE_SCREEN_QUERY } from './actions/inspector.ts'
 import { useUiStore, type Theme } from './ui-store.ts'
 

@@ -1,8 +1,8 @@
 import { create } from 'zustand'
-import { letterShortcutsOffFlag } from '../browser/letter-shortcuts-flag.ts'
-import type { NodeId } from '../../core/engine/protocol.ts'
-import type { LogSortOrder } from '../../core/engine/scenario/schema.ts'
-import type { Player } from '../../runtime/player/player.ts'
+import { letterShortcutsOffFlag } from '#ui/browser/letter-shortcuts-flag.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import type { LogSortOrder } from '#core/engine/scenario/schema.ts'
+import type { Player } from '#runtime/player/player.ts'
 import type { StageClickTarget, FaultTool } from './stage-targets.ts'
 
 export type UiSelection = StageClickTarget | { readonly kind: 'op'; readonly id: string }

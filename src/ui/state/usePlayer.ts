@@ -1,8 +1,8 @@
 import { createContext, use, useEffect, useReducer, useRef, useSyncExternalStore } from 'react'
 import { flushSync } from 'react-dom'
-import { useStableCallback } from '../hooks/useStableCallback.ts'
+import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
 import { subscribeThrottled } from './scheduling/throttled-subscription.ts'
-import type { Player, PlayerState } from '../../runtime/player/player.ts'
+import type { Player, PlayerState } from '#runtime/player/player.ts'
 import type { WorkspaceOpener, Workspace } from './workspace.ts'
 import { isRecordingShown } from './selectors/read-only-recording.ts'
 

@@ -1,8 +1,8 @@
-import type { Protocol } from '../../core/engine/protocol.ts'
-import { withoutPausePoints } from '../../core/engine/scenario/parser.ts'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import { createPlayer } from '../../runtime/player/player.ts'
-import { assertKnownCheckIds } from '../../runtime/verdicts.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import { withoutPausePoints } from '#core/engine/scenario/parser.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { createPlayer } from '#runtime/player/player.ts'
+import { assertKnownCheckIds } from '#runtime/verdicts.ts'
 import { createTimeSlicedRun, simulateRunWithProgress } from './scheduling/time-slicing.ts'
 import type { Workspace } from './workspace.ts'
 

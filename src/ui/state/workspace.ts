@@ -1,14 +1,14 @@
-import { msToMicros, type Micros, type Protocol } from '../../core/engine/protocol.ts'
-import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
-import type { Intervention } from '../../core/engine/faults/interventions.ts'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import type { RunFingerprint, RunOpenedFromLink } from '../../runtime/link/share-link.ts'
-import type { RunSourceScenario } from '../../runtime/player/run-list.ts'
-import { createPlayer, type Player } from '../../runtime/player/player.ts'
-import { loadProtocolById, loadProtocolFor } from '../../content/protocol-registry.ts'
-import { getScenarioProtocolId, loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { toShareLinkError } from '../../runtime/link/error.ts'
-import type { Run } from '../../runtime/run.ts'
+import { msToMicros, type Micros, type Protocol } from '#core/engine/protocol.ts'
+import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { RunFingerprint, RunOpenedFromLink } from '#runtime/link/share-link.ts'
+import type { RunSourceScenario } from '#runtime/player/run-list.ts'
+import { createPlayer, type Player } from '#runtime/player/player.ts'
+import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
+import { getScenarioProtocolId, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { toShareLinkError } from '#runtime/link/error.ts'
+import type { Run } from '#runtime/run.ts'
 import type { PageNotice } from './ui-store.ts'
 import { createTimeSlicedRun, simulateRunWithProgress } from './scheduling/time-slicing.ts'
 import { type LongTaskContext } from './scheduling/long-task.ts'
@@ -69,7 +69,7 @@ export interface WorkspaceOpener {
 }
 
 // Loaded lazily: not needed for the first paint unless the URL contains a share link.
-const importShareLink = () => import('../../runtime/link/share-link.ts')
+const importShareLink = () => import('#runtime/link/share-link.ts')
 
 /** Loads a scenario, and starts to download its protocol in the same round trip. */
 export function loadScenarioPrefetchProtocol(id: string): Promise<Scenario> {
@@ -110,7 +110,7 @@ async function createValidatedRun(
   task?: LongTaskContext,
 ): Promise<Run> {
   // Imported lazily because it pulls in all checkers, which the first gesture does not need.
-  const verdicts = isPreset ? undefined : await import('../../runtime/verdicts.ts')
+  const verdicts = isPreset ? undefined : await import('#runtime/verdicts.ts')
   try {
     verdicts?.assertKnownCheckIds(origin, protocol)
     const run = createTimeSlicedRun(scenario, protocol, authored)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { momentAtMs, runDefaultScenario } from '../../view-model/narration/testing/sample-runs.ts'
+import { momentAtMs, runDefaultScenario } from '#view-model/narration/testing/sample-runs.ts'
 import { isCounterfactualUpToDate } from './counterfactual-watcher.ts'
 
 test('a result goes stale with age or after a newer edit, and lasts longer at high speed', () => {

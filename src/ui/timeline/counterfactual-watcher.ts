@@ -1,16 +1,16 @@
-import { isEndlessRun } from '../../core/engine/run/extension.ts'
-import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
-import { usesManualDelivery } from '../../core/engine/network/scheduler-moves.ts'
-import { getUserEditsUpTo } from '../../core/engine/scenario/user-edits.ts'
-import type { RunMoment } from '../../core/engine/timeline.ts'
-import type { CounterfactualFinding } from '../../view-model/narration/counterfactual/claims.ts'
-import type { Player } from '../../runtime/player/player.ts'
-import { getUnansweredQuestions } from '../../runtime/player/pause-points.ts'
-import type { Run } from '../../runtime/run.ts'
-import { reserveWorker, type ReservedWorker } from '../browser/workers.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
+import { getUserEditsUpTo } from '#core/engine/scenario/user-edits.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import type { CounterfactualFinding } from '#view-model/narration/counterfactual/claims.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { getUnansweredQuestions } from '#runtime/player/pause-points.ts'
+import type { Run } from '#runtime/run.ts'
+import { reserveWorker, type ReservedWorker } from '#ui/browser/workers.ts'
 import { getFurthestPlayedMoment } from './furthest-moment.ts'
-import type { CounterfactualComparison } from '../../worker/counterfactual.ts'
-import type { LaneDiff } from '../../view-model/lanes/lane-diff.ts'
+import type { CounterfactualComparison } from '#worker/counterfactual.ts'
+import type { LaneDiff } from '#view-model/lanes/lane-diff.ts'
 
 export interface CounterfactualWatchResult {
   readonly run: Run
@@ -27,7 +27,7 @@ export interface CounterfactualWatchResult {
 type Client = ReservedWorker<'counterfactual'>
 
 const createMainThreadClient = async (): Promise<Client> => ({
-  api: (await import('../../worker/counterfactual.ts')).api as unknown as Client['api'],
+  api: (await import('#worker/counterfactual.ts')).api as unknown as Client['api'],
   terminate: () => undefined,
 })
 

@@ -1,5 +1,5 @@
-import type { RunMoment } from '../../core/engine/timeline.ts'
-import type { Player } from '../../runtime/player/player.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import type { Player } from '#runtime/player/player.ts'
 
 /** Returns the moment up to which the space-time diagram is drawn. A figure ends at the playhead. */
 export function getDrawnMoment(player: Player, isFigure = false): RunMoment {

@@ -1,17 +1,17 @@
 import { useSyncExternalStore } from 'react'
-import { getUserScriptEdits } from '../../core/engine/scenario/user-edits.ts'
-import type { CounterfactualFinding } from '../../view-model/narration/counterfactual/claims.ts'
-import type { Player } from '../../runtime/player/player.ts'
-import type { Run } from '../../runtime/run.ts'
-import { usePlayer, usePlayerState } from '../state/usePlayer.ts'
+import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
+import type { CounterfactualFinding } from '#view-model/narration/counterfactual/claims.ts'
+import type { Player } from '#runtime/player/player.ts'
+import type { Run } from '#runtime/run.ts'
+import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
 import {
   isCounterfactualUpToDate,
   watchCounterfactual,
   type CounterfactualWatchResult,
 } from './counterfactual-watcher.ts'
-import type { LaneDiff } from '../../view-model/lanes/lane-diff.ts'
-import type { CounterfactualComparison } from '../../worker/counterfactual.ts'
-import { memoizeWeak } from '../../lib/memoize.ts'
+import type { LaneDiff } from '#view-model/lanes/lane-diff.ts'
+import type { CounterfactualComparison } from '#worker/counterfactual.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
 
 /** Returns a store that compares the run with and without the last edit. It computes only while it has subscribers. */
 const getStore = memoizeWeak((player: Player) => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { untrustedInputLimits } from '../../core/engine/scenario/input-limits.ts'
+import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
 import { EssayError } from './error.ts'
 import { compileEssay } from './compiler.ts'
 import { parseEssay } from './parser/essay.ts'

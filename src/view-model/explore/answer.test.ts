@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { combineReports } from '../../runtime/explore/findings.ts'
-import type { Counterexample, GuaranteeReport } from '../../runtime/explore/guarantee-report.ts'
+import { combineReports } from '#runtime/explore/findings.ts'
+import type { Counterexample, GuaranteeReport } from '#runtime/explore/guarantee-report.ts'
 import { describeGuarantees, describeOtherProperties, getPointOfNoReturn, getRunPosition } from './answer.ts'
 
 const agreement = { id: 'agreement', title: 'Agreement: one value' }

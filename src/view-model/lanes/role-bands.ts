@@ -1,6 +1,6 @@
-import { groupBy } from '../../lib/lists.ts'
-import type { Micros, NodeId, Protocol } from '../../core/engine/protocol.ts'
-import { startTimesToIntervals, type RoleChange } from '../../core/engine/run/role-history.ts'
+import { groupBy } from '#lib/lists.ts'
+import type { Micros, NodeId, Protocol } from '#core/engine/protocol.ts'
+import { startTimesToIntervals, type RoleChange } from '#core/engine/run/role-history.ts'
 
 /** An interval of a server's lane with a single role. */
 export interface NodeRoleTimelineBand {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { Run } from '../../runtime/run.ts'
-import { simulateTestRunToEnd } from '../../runtime/testing/finished-run.ts'
+import { Run } from '#runtime/run.ts'
+import { simulateTestRunToEnd } from '#runtime/testing/finished-run.ts'
 import { momentAtMs, runDefaultScenario } from './testing/sample-runs.ts'
 import { getStageCaption, getRecentNarratedEvents } from './caption.ts'
 

@@ -1,14 +1,14 @@
-import { isRunUneditedUpTo } from '../../core/engine/scenario/user-edits.ts'
-import { isEndlessRun } from '../../core/engine/run/extension.ts'
-import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
-import type { RunMoment } from '../../core/engine/timeline.ts'
-import { isCaptionWorthy, type TraceEvent } from '../../core/engine/trace.ts'
-import { captionCueAt, getCaptionCues, getPreviousCaptionTime } from '../../runtime/player/caption-pacing.ts'
-import type { PlayerStatus } from '../../runtime/player/player.ts'
-import type { Run } from '../../runtime/run.ts'
-import { formatList, formatTime, getNodeName, formatViolationTime } from '../scene/text/format.ts'
-import { formatQuotedRequest } from '../scene/text/requests.ts'
-import { narrateEvent, narrateSimultaneousEvents, toSentence } from '../scene/text/event-sentences.ts'
+import { isRunUneditedUpTo } from '#core/engine/scenario/user-edits.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import { isCaptionWorthy, type TraceEvent } from '#core/engine/trace.ts'
+import { captionCueAt, getCaptionCues, getPreviousCaptionTime } from '#runtime/player/caption-pacing.ts'
+import type { PlayerStatus } from '#runtime/player/player.ts'
+import type { Run } from '#runtime/run.ts'
+import { formatList, formatTime, getNodeName, formatViolationTime } from '#view-model/scene/text/format.ts'
+import { formatQuotedRequest } from '#view-model/scene/text/requests.ts'
+import { narrateEvent, narrateSimultaneousEvents, toSentence } from '#view-model/scene/text/event-sentences.ts'
 import { getHarmBeyondThreshold, getWritesWithDurability, getImpactMetricAt } from './counterfactual/visible-state.ts'
 import { spellOutSmallCount, describeImpactMetric } from './counterfactual/text/phrases.ts'
 import {
@@ -18,7 +18,7 @@ import {
   getViolatedProperties,
   type ReadableVerdict,
 } from './verdict-summary.ts'
-import { durabilityLabels } from '../../lib/durability-status.ts'
+import { durabilityLabels } from '#lib/durability-status.ts'
 
 /** The one-sentence caption under the stage. */
 export interface StageCaption {

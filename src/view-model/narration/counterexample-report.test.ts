@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
-import type { Scenario } from '../../core/engine/scenario/schema.ts'
-import { protocol } from '../../content/protocols/raft/protocol.ts'
-import { clusterTestScenario } from '../../content/protocols/testing/scenario-builders.ts'
-import type { FaultSearchCounterexample } from '../../runtime/fault-search/search.ts'
-import { disabledRuleUnderTest } from '../../runtime/fault-search/setting-under-test.ts'
-import { runScenarioHeadless } from '../../runtime/verdicts.ts'
+import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { protocol } from '#content/protocols/raft/protocol.ts'
+import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
+import type { FaultSearchCounterexample } from '#runtime/fault-search/search.ts'
+import { disabledRuleUnderTest } from '#runtime/fault-search/setting-under-test.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
 import { buildCounterexampleReport, describeFaultSearchProgress } from './counterexample-report.ts'
 
 const userScenario = clusterTestScenario(protocol)

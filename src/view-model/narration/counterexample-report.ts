@@ -1,12 +1,16 @@
-import { countLearnerEdits } from '../../core/checkers/learner-edits.ts'
-import { hasSameJsonText } from '../../core/engine/scenario/user-edits.ts'
-import { msToMicros, microsToMs, type Micros, type Protocol } from '../../core/engine/protocol.ts'
-import { createRunPlan, type RunPlan } from '../../core/engine/plan.ts'
-import type { Scenario, ScenarioVariant } from '../../core/engine/scenario/schema.ts'
-import { scenarioWithSetting, type SettingChange } from '../../core/engine/scenario/setting-change.ts'
-import { formatList, formatTime } from '../scene/text/format.ts'
-import { humanizeIdsAndTimes } from '../scene/text/event-sentences.ts'
-import { describeIntervention, getKnobName, formatKnobValueWithUnit } from '../scene/text/intervention-labels.ts'
+import { countLearnerEdits } from '#core/checkers/learner-edits.ts'
+import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
+import { msToMicros, microsToMs, type Micros, type Protocol } from '#core/engine/protocol.ts'
+import { createRunPlan, type RunPlan } from '#core/engine/plan.ts'
+import type { Scenario, ScenarioVariant } from '#core/engine/scenario/schema.ts'
+import { scenarioWithSetting, type SettingChange } from '#core/engine/scenario/setting-change.ts'
+import { formatList, formatTime } from '#view-model/scene/text/format.ts'
+import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
+import {
+  describeIntervention,
+  getKnobName,
+  formatKnobValueWithUnit,
+} from '#view-model/scene/text/intervention-labels.ts'
 import {
   countFaultsAndCommands,
   getFaultSearchScenario,
@@ -14,14 +18,14 @@ import {
   type FaultSearchCounterexample,
   type FaultSearchProgress,
   type FaultSearchRequest,
-} from '../../runtime/fault-search/search.ts'
-import { getLosslessNetwork, hasRandomLoss } from '../../runtime/fault-search/scripted-faults.ts'
-import { isRecurringOp } from '../../runtime/fault-search/shrink.ts'
-import { runScenarioHeadless } from '../../runtime/verdicts.ts'
-import { plural } from '../../lib/format-text.ts'
+} from '#runtime/fault-search/search.ts'
+import { getLosslessNetwork, hasRandomLoss } from '#runtime/fault-search/scripted-faults.ts'
+import { isRecurringOp } from '#runtime/fault-search/shrink.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { plural } from '#lib/format-text.ts'
 import { compareKnobValues } from './compare/setup-differences.ts'
 import { formatNumber } from './metrics.ts'
-import type { RunBudget } from '../../core/engine/run/budget.ts'
+import type { RunBudget } from '#core/engine/run/budget.ts'
 
 export interface FaultSearchReport {
   readonly headline: string

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { loadScenario } from '../../content/scenario-registry.ts'
-import type { Intervention } from '../../core/engine/faults/interventions.ts'
-import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
-import { loadProtocolById } from '../../content/protocol-registry.ts'
-import { Run } from '../../runtime/run.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
+import { loadProtocolById } from '#content/protocol-registry.ts'
+import { Run } from '#runtime/run.ts'
 import { buildCrashInterventions, getCrashCombinations } from './crash-combinations.ts'
 
 const a8 = await loadScenario('A8')

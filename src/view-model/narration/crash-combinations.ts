@@ -1,9 +1,9 @@
-import { getFirstEditTime } from '../../core/engine/scenario/user-edits.ts'
-import { msToMicros, type NodeId } from '../../core/engine/protocol.ts'
-import type { Intervention } from '../../core/engine/faults/interventions.ts'
-import { memoizeWeak } from '../../lib/memoize.ts'
-import { getCachedNodeVisuals } from '../scene/protocol-view-cache.ts'
-import type { Run } from '../../runtime/run.ts'
+import { getFirstEditTime } from '#core/engine/scenario/user-edits.ts'
+import { msToMicros, type NodeId } from '#core/engine/protocol.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import { getCachedNodeVisuals } from '#view-model/scene/protocol-view-cache.ts'
+import type { Run } from '#runtime/run.ts'
 
 /** A set of servers that crash at the same time. */
 export interface CrashCombination {

@@ -1,7 +1,7 @@
-import { getRoleChanges } from '../../core/engine/run/role-history.ts'
-import type { RunMoment } from '../../core/engine/timeline.ts'
-import type { TraceEvent } from '../../core/engine/trace.ts'
-import type { Run } from '../../runtime/run.ts'
+import { getRoleChanges } from '#core/engine/run/role-history.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
+import type { Run } from '#runtime/run.ts'
 
 /** From least to most important. */
 const IMPORTANCE = ['step', 'response', 'surprise', 'new leader', 'fault'] as const

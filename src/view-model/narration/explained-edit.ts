@@ -1,7 +1,7 @@
-import { isFault, isFaultOrRepair } from '../../core/engine/faults/interventions.ts'
-import type { RunPlan } from '../../core/engine/plan.ts'
-import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
-import { getUserEditsUpTo } from '../../core/engine/scenario/user-edits.ts'
+import { isFault, isFaultOrRepair } from '#core/engine/faults/interventions.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import { getUserEditsUpTo } from '#core/engine/scenario/user-edits.ts'
 
 /** Indexes into the user's edits. */
 export interface ExplainedEdit {

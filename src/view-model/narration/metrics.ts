@@ -1,4 +1,4 @@
-import { capitalize } from '../../lib/format-text.ts'
+import { capitalize } from '#lib/format-text.ts'
 
 type MetricTitles = readonly { readonly id: string; readonly title?: string | undefined }[]
 

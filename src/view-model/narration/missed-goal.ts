@@ -1,6 +1,6 @@
-import { isFaultKind } from '../../core/engine/faults/interventions.ts'
-import { countWithNoun, fillTemplate } from '../../lib/format-text.ts'
-import type { GoalAttemptResult, UnmetGoalRequirement } from '../../runtime/exercise/goal-attempt.ts'
+import { isFaultKind } from '#core/engine/faults/interventions.ts'
+import { countWithNoun, fillTemplate } from '#lib/format-text.ts'
+import type { GoalAttemptResult, UnmetGoalRequirement } from '#runtime/exercise/goal-attempt.ts'
 import { getFaultDisplayNames } from './fault-names.ts'
 import { formatNumber, getMetricLabel } from './metrics.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { scenarioIds } from '../../content/scenario-registry.ts'
+import { scenarioIds } from '#content/scenario-registry.ts'
 import {
   momentAtMs,
   runLibraryScenario,

@@ -1,11 +1,11 @@
-import type { WriteDurability } from '../../core/checkers/durability/write-durability.ts'
-import { findRowIdAnomalies } from '../../core/checkers/durability/row-ids.ts'
-import type { OpSemantics } from '../../core/engine/protocol/op-semantics.ts'
-import type { OperationRecord } from '../../core/engine/world.ts'
-import type { RunMoment } from '../../core/engine/timeline.ts'
-import type { RunPlan } from '../../core/engine/plan.ts'
-import type { Run } from '../../runtime/run.ts'
-import { formatList, getNodeName } from '../scene/text/format.ts'
+import type { WriteDurability } from '#core/checkers/durability/write-durability.ts'
+import { findRowIdAnomalies } from '#core/checkers/durability/row-ids.ts'
+import type { OpSemantics } from '#core/engine/protocol/op-semantics.ts'
+import type { OperationRecord } from '#core/engine/world.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { Run } from '#runtime/run.ts'
+import { formatList, getNodeName } from '#view-model/scene/text/format.ts'
 import {
   formatResponseValue,
   isReadOnlyOp,
@@ -13,8 +13,8 @@ import {
   formatLateResponse,
   formatShortRequest,
   formatTransactionSteps,
-} from '../scene/text/requests.ts'
-import { getDurabilityStatus, durabilityLabels } from '../../lib/durability-status.ts'
+} from '#view-model/scene/text/requests.ts'
+import { getDurabilityStatus, durabilityLabels } from '#lib/durability-status.ts'
 
 /** A table row for one operation: what its client saw, and where the write is actually stored. */
 export interface OperationTableRow {

@@ -1,9 +1,9 @@
-import type { RunMoment } from '../../core/engine/timeline.ts'
-import { isCaptionWorthy, type TraceEvent } from '../../core/engine/trace.ts'
-import { getCaptionCues, getReadingMs } from '../../runtime/player/caption-pacing.ts'
-import type { Playback } from '../../runtime/player/pacer.ts'
-import type { Player } from '../../runtime/player/player.ts'
-import type { Run } from '../../runtime/run.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import { isCaptionWorthy, type TraceEvent } from '#core/engine/trace.ts'
+import { getCaptionCues, getReadingMs } from '#runtime/player/caption-pacing.ts'
+import type { Playback } from '#runtime/player/pacer.ts'
+import type { Player } from '#runtime/player/player.ts'
+import type { Run } from '#runtime/run.ts'
 import {
   formatEarlierHeading,
   getEventCaption,

@@ -1,8 +1,8 @@
-import type { Verdict } from '../../core/checkers/verdict.ts'
-import type { Protocol } from '../../core/engine/protocol.ts'
-import { resultLabels, type ResultKind } from '../../core/engine/protocol/results.ts'
-import { DURABILITY_CHECK } from '../../lib/durability-status.ts'
-import { formatList } from '../scene/text/format.ts'
+import type { Verdict } from '#core/checkers/verdict.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import { resultLabels, type ResultKind } from '#core/engine/protocol/results.ts'
+import { DURABILITY_CHECK } from '#lib/durability-status.ts'
+import { formatList } from '#view-model/scene/text/format.ts'
 
 /** Names violated properties with the results of faults. See `docs/results.md`. */
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { getSandboxScenarioId, loadAlgorithmSandbox, sandboxSlugs } from '../../content/sandbox-registry.ts'
-import { loadScenario } from '../../content/scenario-registry.ts'
+import { getSandboxScenarioId, loadAlgorithmSandbox, sandboxSlugs } from '#content/sandbox-registry.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
 import { describeCosts, describeGuarantees, describeModels, loadDeclarations } from './declarations.ts'
 
 const load = (...slugs: string[]) => Promise.all(slugs.map((slug) => loadDeclarations(slug)))

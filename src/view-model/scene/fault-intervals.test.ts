@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { getFaultBands } from './fault-intervals.ts'
-import { momentAtMs, runDefaultScenario } from '../narration/testing/sample-runs.ts'
+import { momentAtMs, runDefaultScenario } from '#view-model/narration/testing/sample-runs.ts'
 
 const bandsAt = (ms: number, script?: readonly Intervention[]) => {
   const run = runDefaultScenario(script)

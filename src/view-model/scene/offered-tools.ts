@@ -1,7 +1,7 @@
-import type { RunPlan } from '../../core/engine/plan.ts'
-import type { NodeMachine } from '../../core/engine/protocol.ts'
-import { usesWallClock } from '../../core/engine/protocol/clock-use.ts'
-import type { WorldSnapshot } from '../../core/engine/world.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { NodeMachine } from '#core/engine/protocol.ts'
+import { usesWallClock } from '#core/engine/protocol/clock-use.ts'
+import type { WorldSnapshot } from '#core/engine/world.ts'
 import { topologyHasLinks } from './network/link-model.ts'
 
 export const faultTools = ['drop', 'cut', 'kill', 'skew'] as const

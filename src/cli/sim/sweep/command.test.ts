@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
 import { runSimCommand } from '../command.ts'
-import { createTestTempFolder } from '../../../testing/cli-helpers.ts'
+import { createTestTempFolder } from '#testing/cli-helpers.ts'
 
 const folder = createTestTempFolder()
 

@@ -1,18 +1,14 @@
-import type { RunPlan } from '../../../core/engine/plan.ts'
-import { getDefaultSweepValues, type SweepParameter } from '../../../runtime/batch/sweep-parameters.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { getDefaultSweepValues, type SweepParameter } from '#runtime/batch/sweep-parameters.ts'
 import {
   getBatchChecksAndMetrics,
   type BatchChecksAndMetrics,
   type BatchRunOutcome,
-} from '../../../runtime/batch/run-outcome.ts'
-import {
-  getBatchMetricId,
-  getPlottableMetricIds,
-  getDefaultPlotMetric,
-} from '../../../runtime/batch/plottable-metrics.ts'
-import { findRunAtPercentile, buildMetricSample, type MetricOrCheckRef } from '../../../runtime/batch/metric-sample.ts'
-import { summarizeSample } from '../../../runtime/batch/statistics.ts'
-import { countVerdicts, wasTested } from '../../../runtime/batch/totals.ts'
+} from '#runtime/batch/run-outcome.ts'
+import { getBatchMetricId, getPlottableMetricIds, getDefaultPlotMetric } from '#runtime/batch/plottable-metrics.ts'
+import { findRunAtPercentile, buildMetricSample, type MetricOrCheckRef } from '#runtime/batch/metric-sample.ts'
+import { summarizeSample } from '#runtime/batch/statistics.ts'
+import { countVerdicts, wasTested } from '#runtime/batch/totals.ts'
 import {
   formatValueOrLowerBound,
   getSweepParameterName,
@@ -20,8 +16,8 @@ import {
   describeSweepSetting,
   formatSweepValue,
   formatCurrentSweepValue,
-} from '../../../view-model/narration/sweep-labels.ts'
-import { getMetricLabel } from '../../../view-model/narration/metrics.ts'
+} from '#view-model/narration/sweep-labels.ts'
+import { getMetricLabel } from '#view-model/narration/metrics.ts'
 import { parseEnumOption } from '../../shared/arguments.ts'
 import type { ExitStatus } from '../../shared/command.ts'
 import { printEscapedLines, printEscapedText, formatCountWithNoun, formatTableSection } from '../../shared/output.ts'

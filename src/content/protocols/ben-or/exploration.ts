@@ -1,5 +1,4 @@
-import type { ExplorationSpec, OutcomeInput } from '../../../core/engine/protocol/exploration.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import { getNotesEmittedInStep, type ExplorationSpec, type OutcomeInput } from '#kit'
 import { isUnneeded, type Bit, type Config, type Message, type State } from './server.ts'
 import { findValency, guaranteesAgreement } from './valency.ts'
 

@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest'
-import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
-import { crashAt } from '../testing/intervention-builders.ts'
-import { expectViolationWithoutRule, defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
+import { crashAt } from '#content/protocols/testing/intervention-builders.ts'
+import {
+  expectViolationWithoutRule,
+  defineRuleNecessityTests,
+} from '#content/protocols/testing/rule-necessity-suite.ts'
+import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import type { State } from './server.ts'
 

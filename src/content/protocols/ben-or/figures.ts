@@ -1,9 +1,13 @@
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { Card, CardCell, CardsFigure } from '../../../core/engine/protocol/figures/cards.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
-import { getServerIds } from '../../../core/protocol-kit/cards.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
-import { groupBy } from '../../../lib/lists.ts'
+import {
+  countWithNoun,
+  getDrawnServerIds,
+  groupBy,
+  type Card,
+  type CardCell,
+  type CardsFigure,
+  type FigureInput,
+  type NodeState,
+} from '#kit'
 import type { Bit, Config, State } from './server.ts'
 import {
   bivalentRoundsMetric,
@@ -65,7 +69,7 @@ function getDecisionsCard(servers: readonly NodeState<State>[]): Card {
 function getCardsFigure(input: FigureInput): CardsFigure {
   const servers = input.servers as readonly NodeState<State>[]
   const config = input.world.config as Config
-  const graph = { shape: 'graph', servers: getServerIds(input) } as const
+  const graph = { shape: 'graph', servers: getDrawnServerIds(input) } as const
   const cluster = { ...input.world, servers, config }
   const { decisions } = summarizeValency(cluster)
   if (!decisions) return { ...graph, summary: [getDecisionsCard(servers)], footnote: '' }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { createRunPlan } from '../../../core/engine/plan.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { Simulation } from '../../../core/engine/simulation.ts'
-import { scenario as randomized } from '../../scenarios/p3-randomized-consensus.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
-import { seedsUpTo } from '../testing/scenario-runners.ts'
+import { createRunPlan } from '#core/engine/plan.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { Simulation } from '#core/engine/simulation.ts'
+import { scenario as randomized } from './scenarios/randomized-consensus.ts'
+import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
+import { seedsUpTo } from '#content/protocols/testing/scenario-runners.ts'
 import { protocol } from './protocol.ts'
 
 const { network: bivalentScheduleNetwork = {} } = randomized

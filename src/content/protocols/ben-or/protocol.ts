@@ -1,10 +1,18 @@
-import type { NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import * as consensus from '../../../core/protocol-kit/consensus.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
-import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import {
+  agreementInvariant,
+  counterMetric,
+  createRowVisual,
+  defineProtocol,
+  DELAY_ONLY_FAULTS,
+  firstDecisionMetrics,
+  getNotesEmittedInStep,
+  terminationInvariant,
+  validateConsensusInputs,
+  validityInvariant,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+} from '#kit'
 import { getPhaseMessages, machine, spec, type State } from './server.ts'
 import { bivalentRoundsMetric } from './valency.ts'
 
@@ -59,7 +67,7 @@ export const protocol = defineProtocol(spec, machine, {
   assumes: ({ f }) => ({ tolerates: [...DELAY_ONLY_FAULTS, 'crash', 'duplicate'], reliable: true, maxCrashes: f }),
   validateSetup: ({ f, inputs }, { length }) =>
     length > 2 * f
-      ? consensus.validateConsensusInputs(inputs, length, 1)
+      ? validateConsensusInputs(inputs, length, 1)
       : { knob: 'f', found: String(f), expected: `a whole number below half of the ${length} nodes` },
   typicalCluster: ({ f }) => ({
     sizes: [1, 2, 3].map((extra) => 2 * Math.max(f, 1) + extra),
@@ -67,14 +75,14 @@ export const protocol = defineProtocol(spec, machine, {
     createWorkload: () => [],
   }),
   invariants: [
-    consensus.agreementInvariant,
-    consensus.validityInvariant,
+    agreementInvariant,
+    validityInvariant,
     {
-      ...consensus.terminationInvariant,
+      ...terminationInvariant,
       whyNotGuaranteed: ({ coin }) => coin === 'fixed' && 'without random choices, by the FLP result',
     },
   ],
-  metrics: [...consensus.firstDecisionMetrics, bivalentRoundsMetric, coinFlips],
+  metrics: [...firstDecisionMetrics, bivalentRoundsMetric, coinFlips],
   figure: 'cards',
   view,
   visuals,

@@ -1,8 +1,14 @@
-import { getReachableNodes } from '../../../core/engine/network/reachability.ts'
-import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
-import type { ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeObstacle, describeStopped, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
-import { findDecisionResults } from '../../../core/protocol-kit/results/decision.ts'
+import {
+  describeObstacle,
+  describeStopped,
+  describeUnreachable,
+  findDecisionResults,
+  getReachableNodes,
+  type Micros,
+  type NodeState,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import { getPhaseMessages, getQuorumSize, type Config, type State } from './server.ts'
 
 type Context = ResultContext<State, Config>

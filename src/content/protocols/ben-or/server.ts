@@ -1,9 +1,17 @@
-import { createKeyedRng } from '../../../core/engine/primitives/keyed-rng.ts'
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import { parseConsensusInputs } from '../../../core/protocol-kit/consensus.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  createKeyedRng,
+  defineSpec,
+  getOtherMembers,
+  message,
+  parseConsensusInputs,
+  ProtocolNode,
+  setup,
+  type ConfigOf,
+  type EventOf,
+  type MessageOf,
+  type NodeId,
+  type StateOf,
+} from '#kit'
 
 export type Bit = 0 | 1
 export type Value = Bit | '?'

@@ -1,6 +1,12 @@
-import type { Metric, NodeId, NodeState, RunStepReducer } from '../../../core/engine/protocol.ts'
-import type { ManualDeliveryHint, ManualDeliveryHintInput } from '../../../core/engine/protocol/state-tables.ts'
-import type { InFlightMessage } from '../../../core/engine/world.ts'
+import type {
+  InFlightMessage,
+  ManualDeliveryHint,
+  ManualDeliveryHintInput,
+  Metric,
+  NodeId,
+  NodeState,
+  RunStepReducer,
+} from '#kit'
 import { getPhaseIndex, getQuorumSize, isUnneeded } from './server.ts'
 import type { Bit, Config, Message, ReceivedMessage, State, Value } from './server.ts'
 

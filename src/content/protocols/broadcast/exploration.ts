@@ -1,7 +1,4 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { ExplorationSpec, OutcomeInput } from '../../../core/engine/protocol/exploration.ts'
-import { joinWithAnd, plural } from '../../../lib/format-text.ts'
-import { groupBy } from '../../../lib/lists.ts'
+import { groupBy, joinWithAnd, plural, type ExplorationSpec, type NodeId, type OutcomeInput } from '#kit'
 import type { State } from './protocol.ts'
 import { toleratesCrashes, type Config } from './spec.ts'
 

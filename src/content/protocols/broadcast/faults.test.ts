@@ -1,4 +1,4 @@
-import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
 import { spec } from './spec.ts'
 import { protocol } from './protocol.ts'
 

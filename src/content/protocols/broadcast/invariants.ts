@@ -1,11 +1,20 @@
-import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { Disclaimer, DisplayNamesById } from '../../../core/engine/protocol/settings.ts'
-import type { EngineEffect, HandledNodeEvent, Invariant, InvariantViolation } from '../../../core/engine/protocol.ts'
-import type { Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import type { StateOf } from '../../../core/protocol-kit/node.ts'
-import { getMessagesSentInStep } from '../../../core/protocol-kit/step-effects.ts'
-import { createWeakCache } from '../../../lib/memoize.ts'
-import { omit } from '../../../lib/omit.ts'
+import {
+  createWeakCache,
+  getMessagesSentInStep,
+  microsToMs,
+  omit,
+  type Disclaimer,
+  type DisplayNamesById,
+  type EngineEffect,
+  type HandledNodeEvent,
+  type Invariant,
+  type InvariantViolation,
+  type Metric,
+  type Micros,
+  type NodeId,
+  type NodeState,
+  type StateOf,
+} from '#kit'
 import type { Process } from './process.ts'
 import { getMessageId, isTotalOrder, spec, toleratesCrashes, type Config, type Message } from './spec.ts'
 

@@ -1,7 +1,4 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import { ProtocolNode, setup } from '../../../core/protocol-kit/node.ts'
-import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { omit } from '../../../lib/omit.ts'
+import { majorityOf, omit, ProtocolNode, setup, type NodeId } from '#kit'
 import { compareTimestamps, formatStampOf, formatVector, getMessageId, isRelaying, isRuleOff, spec } from './spec.ts'
 import type { Data, Message, On, Timestamp } from './spec.ts'
 

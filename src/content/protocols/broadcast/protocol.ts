@@ -1,13 +1,20 @@
-import type { NodeBootInfo, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import type { LaneLabelSpec } from '../../../core/engine/protocol/visuals.ts'
-import type { InvalidKnobReason } from '../../../core/engine/protocol/settings.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { WorkloadOpSpec } from '../../../core/engine/scenario/schema.ts'
-import type { SystemAssumptions, WorkloadGenerator } from '../../../core/engine/protocol/system-model.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import type { StateOf } from '../../../core/protocol-kit/node.ts'
-import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import {
+  createRowVisual,
+  defineProtocol,
+  DELAY_ONLY_FAULTS,
+  majorityOf,
+  type InvalidKnobReason,
+  type LaneLabelSpec,
+  type NodeBootInfo,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type StateOf,
+  type SystemAssumptions,
+  type WorkloadGenerator,
+  type WorkloadOpSpec,
+} from '#kit'
 import { invariants, metrics } from './invariants.ts'
 import { causal, fifo, unordered, type Entry } from './process.ts'
 import { formatStampOf, formatVector, isTotalOrder, spec, toleratesCrashes, type Config } from './spec.ts'

@@ -1,19 +1,22 @@
-import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
-import type {
-  ComparedResult,
-  DelayedMessage,
-  Result,
-  ResultContext,
-  ResultRules,
-} from '../../../core/engine/protocol/results.ts'
-import { getOtherMembers, majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { describeActiveObstacle, describeRestart } from '../../../core/protocol-kit/results/causes.ts'
-import { getRunningServers } from '../../../core/protocol-kit/results/context.ts'
-import { findLongestLasting } from '../../../core/protocol-kit/results/lasting.ts'
-import { getField } from '../../../core/protocol-kit/results/messages.ts'
-import { measureLateness } from '../../../core/protocol-kit/results/notes.ts'
-import { explainSlowLink } from '../../../core/protocol-kit/results/requests.ts'
-import { plural } from '../../../lib/format-text.ts'
+import {
+  describeActiveObstacle,
+  describeRestart,
+  explainSlowLink,
+  findLongestLasting,
+  getField,
+  getOtherMembers,
+  getRunningServers,
+  majorityOf,
+  measureLateness,
+  plural,
+  type ComparedResult,
+  type DelayedMessage,
+  type Micros,
+  type NodeState,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import type { Entry } from './process.ts'
 import type { State } from './protocol.ts'
 import { compareTimestamps, isRelaying, isTotalOrder, toleratesCrashes, type Config } from './spec.ts'

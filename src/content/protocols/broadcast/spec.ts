@@ -1,6 +1,12 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import { appliesWithSettings } from '../../../core/engine/protocol/settings.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  appliesWithSettings,
+  defineSpec,
+  message,
+  type ConfigOf,
+  type EventOf,
+  type MessageOf,
+  type NodeId,
+} from '#kit'
 
 /** A Lamport timestamp or an ISIS priority. `node` is a position from 1 that breaks ties, or 0 without the tie-break. */
 export interface Timestamp {

@@ -1,7 +1,4 @@
-import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
-import { setup } from '../../../core/protocol-kit/node.ts'
-import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
-import { omit } from '../../../lib/omit.ts'
+import { getOtherMembers, omit, setup, type NodeBootInfo, type NodeId } from '#kit'
 import { chart, formatQueue, Process, type Condition, type Entry } from './process.ts'
 import { compareTimestamps, formatStampOf, formatTimestamp, spec } from './spec.ts'
 import type { Config, On, Timestamp } from './spec.ts'

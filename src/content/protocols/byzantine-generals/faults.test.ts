@@ -1,7 +1,7 @@
 import { describe, test } from 'vitest'
-import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
-import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
+import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
+import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { createGeneralsScenario, traitorTestFault } from './testing/generals-scenario.ts'
 

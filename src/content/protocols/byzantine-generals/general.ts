@@ -1,8 +1,15 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { MessageLabel } from '../../../core/engine/protocol/visuals.ts'
-import type { RoundSchedule } from '../../../core/engine/protocol/system-model.ts'
-import { ProtocolNode, setup } from '../../../core/protocol-kit/node.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  defineSpec,
+  message,
+  ProtocolNode,
+  setup,
+  type ConfigOf,
+  type EventOf,
+  type MessageLabel,
+  type MessageOf,
+  type NodeId,
+  type RoundSchedule,
+} from '#kit'
 
 /** The common part of OM(m) and SM(m) (Lamport, Shostak & Pease 1982, §3 and §4), in the timed rounds of §6. */
 

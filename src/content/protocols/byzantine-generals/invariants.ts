@@ -1,7 +1,13 @@
-import type { Invariant, InvariantViolation, Metric, NodeId, RunStepReducer } from '../../../core/engine/protocol.ts'
-import { getMessagesSentInStep } from '../../../core/protocol-kit/step-effects.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import type { StateOf } from '../../../core/protocol-kit/node.ts'
+import {
+  counterMetric,
+  getMessagesSentInStep,
+  type Invariant,
+  type InvariantViolation,
+  type Metric,
+  type NodeId,
+  type RunStepReducer,
+  type StateOf,
+} from '#kit'
 import type { commander as commanderMachine, Message, Plan } from './general.ts'
 import { countPlans, type oralLieutenant } from './oral-messages.ts'
 import type { signedLieutenant } from './signed-messages.ts'

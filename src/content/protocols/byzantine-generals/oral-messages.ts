@@ -1,5 +1,4 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import { setup } from '../../../core/protocol-kit/node.ts'
+import { setup, type NodeId } from '#kit'
 import { discardIfLate, discardIfMalformed, formatPath, Lieutenant, sharedStates, spec } from './general.ts'
 import type { On, Path, Plan } from './general.ts'
 

@@ -1,17 +1,20 @@
-import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import type { TreeVertex } from '../../../core/engine/protocol/figures/tree.ts'
-import type { Notation } from '../../../core/engine/protocol/notation.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type {
-  MessageComplexity,
-  StateTableGraph,
-  StateTable,
-  StateTableCell,
-  StateTableDefinition,
-  StateTableInput,
-} from '../../../core/engine/protocol/state-tables.ts'
-import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
-import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  defineMessageCards,
+  getMessagesSentInStep,
+  getNotesEmittedInStep,
+  type MessageComplexity,
+  type NodeId,
+  type NodeState,
+  type Notation,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableCell,
+  type StateTableDefinition,
+  type StateTableGraph,
+  type StateTableInput,
+  type TreeVertex,
+} from '#kit'
 import { formatPath, formatSignedOrder, type Config, type Message, type On, type Path, type Plan } from './general.ts'
 import type { State } from './invariants.ts'
 import {

@@ -1,15 +1,20 @@
-import type {
-  ByzantineCapabilities,
-  ByzantineKnowledge,
-  ForgeableMessageSpec,
-  ByzantineStep,
-  ByzantineStrategy,
-} from '../../../core/engine/byzantine/types.ts'
-import type { NodeBootInfo, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import type { InvalidKnobReason } from '../../../core/engine/protocol/settings.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { SystemAssumptions, WorkloadGenerator } from '../../../core/engine/protocol/system-model.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
+import {
+  createRowVisual,
+  defineProtocol,
+  type ByzantineCapabilities,
+  type ByzantineKnowledge,
+  type ByzantineStep,
+  type ByzantineStrategy,
+  type ForgeableMessageSpec,
+  type InvalidKnobReason,
+  type NodeBootInfo,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type SystemAssumptions,
+  type WorkloadGenerator,
+} from '#kit'
 import { commander as commanderMachine, formatPath, formatSignedOrder, getSchedule, spec } from './general.ts'
 import type { Config, Message, Order, Path, Plan } from './general.ts'
 import { invariants, metrics, type State } from './invariants.ts'

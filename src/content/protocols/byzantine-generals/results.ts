@@ -1,5 +1,3 @@
-import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
-import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import {
   describeDelay,
   describeLossCause,
@@ -7,10 +5,17 @@ import {
   describeStopped,
   describeUnreachable,
   describeWrongClock,
-} from '../../../core/protocol-kit/results/causes.ts'
-import { getTarget, isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { explainWaitingForClock, findDecisionResults } from '../../../core/protocol-kit/results/decision.ts'
-import { plural } from '../../../lib/format-text.ts'
+  explainWaitingForClock,
+  findDecisionResults,
+  getTarget,
+  isClockFault,
+  plural,
+  type ComparedResult,
+  type Micros,
+  type NodeState,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import type { Config } from './general.ts'
 import type { State } from './invariants.ts'
 import { countPlans, listValues, listVotes } from './oral-messages.ts'

@@ -1,4 +1,4 @@
-import { setup } from '../../../core/protocol-kit/node.ts'
+import { setup } from '#kit'
 import { discardIfLate, discardIfMalformed, formatSignedOrder, Lieutenant, sharedStates, spec } from './general.ts'
 import type { On, Order } from './general.ts'
 

@@ -1,4 +1,4 @@
-import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
 const DATA_CHECKS = ['acked-writes-survive', 'no-duplicate-effects']

@@ -1,7 +1,14 @@
-import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import type { FlowArrow, FlowCard, NodeFlow } from '../../../core/engine/protocol/figures/flow.ts'
-import type { FigureInput, NodeSnapshot } from '../../../core/engine/world.ts'
-import { createNoteIndex } from '../../../core/protocol-kit/event-index.ts'
+import {
+  createNoteIndex,
+  msToMicros,
+  type FigureInput,
+  type FlowArrow,
+  type FlowCard,
+  type Micros,
+  type NodeFlow,
+  type NodeId,
+  type NodeSnapshot,
+} from '#kit'
 import type { State } from './protocol.ts'
 import { formatEntry, formatValue, getStoredValue, type Config, type Holder } from './spec.ts'
 

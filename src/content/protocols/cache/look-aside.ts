@@ -1,5 +1,4 @@
-import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import { setup } from '../../../core/protocol-kit/node.ts'
+import { msToMicros, setup, type Micros, type NodeId } from '#kit'
 import { Server } from './server.ts'
 import { CachingNode, describeEntry, EMPTY_DISK, formatEntry, getStoredValue, spec, withoutKey } from './spec.ts'
 import type { Disk, Entry, Numbered, On, PendingRequest } from './spec.ts'

@@ -1,19 +1,22 @@
-import { microsToMs, type Micros, type NodeId, type NodeState } from '../../../core/engine/protocol.ts'
-import type { Notation } from '../../../core/engine/protocol/notation.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type {
-  MessageCardField,
-  MessageComplexity,
-  StateTable,
-  StateTableCell,
-} from '../../../core/engine/protocol/state-tables.ts'
-import type {
-  StateTableDefinition,
-  StateTableInput,
-  StateTableRow,
-} from '../../../core/engine/protocol/state-tables.ts'
-import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  getMessagesSentInStep,
+  getNotesEmittedInStep,
+  microsToMs,
+  type ClientServerMessage,
+  type MessageCardField,
+  type MessageComplexity,
+  type Micros,
+  type NodeId,
+  type NodeState,
+  type Notation,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableCell,
+  type StateTableDefinition,
+  type StateTableInput,
+  type StateTableRow,
+} from '#kit'
 import type { State } from './protocol.ts'
 import { formatDuration, formatEntry, formatValue } from './spec.ts'
 import type { Config, Holder, Message, On, PendingRequest, Term } from './spec.ts'

@@ -1,22 +1,29 @@
-import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
-import type {
-  EngineEffect,
-  HandledNodeEvent,
-  Invariant,
-  InvariantViolation,
-  Metric,
-} from '../../../core/engine/protocol.ts'
-import type { Micros, NodeBootInfo, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { WorkloadGenerator } from '../../../core/engine/protocol/system-model.ts'
-import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { defineWriteAndRead } from '../../../core/protocol-kit/operations.ts'
-import type { StateOf } from '../../../core/protocol-kit/node.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
-import { DEFAULT_TOLERATED_FAULTS, getLeaseDriftBoundPpm } from '../../../core/protocol-kit/tolerated-faults.ts'
+import {
+  counterMetric,
+  createRowVisual,
+  DEFAULT_TOLERATED_FAULTS,
+  defineProtocol,
+  defineWriteAndRead,
+  getLeaseDriftBoundPpm,
+  getNotesEmittedInStep,
+  microsToMs,
+  msToMicros,
+  type ClientServerMessage,
+  type CollectionItem,
+  type EngineEffect,
+  type HandledNodeEvent,
+  type Invariant,
+  type InvariantViolation,
+  type Metric,
+  type Micros,
+  type NodeBootInfo,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type StateOf,
+  type WorkloadGenerator,
+} from '#kit'
 import { database, lookAsideCache, webServer } from './look-aside.ts'
 import { callbackServer, leaseServer, ttlServer } from './server.ts'
 import { formatEntry, formatValue, getStoredValue, spec, type Config, type Message } from './spec.ts'

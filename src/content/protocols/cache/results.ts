@@ -1,8 +1,17 @@
-import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeSlowLink, describeStopped, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
-import { getDriftPpm, isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { findNoteBeforeResult, getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
-import { explainUnmetNeed } from '../../../core/protocol-kit/results/requests.ts'
+import {
+  describeSlowLink,
+  describeStopped,
+  describeUnreachable,
+  explainUnmetNeed,
+  findNoteBeforeResult,
+  getDriftPpm,
+  getNotesUntil,
+  isClockFault,
+  type ComparedResult,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import type { State } from './protocol.ts'
 import type { Config } from './spec.ts'
 

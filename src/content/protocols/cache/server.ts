@@ -1,5 +1,4 @@
-import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import { setup } from '../../../core/protocol-kit/node.ts'
+import { msToMicros, setup, type Micros, type NodeId } from '#kit'
 import { CachingNode, describeEntry, EMPTY_DISK, getKey, getStoredValue, spec, toWrite, withoutKey } from './spec.ts'
 import type { Disk, Holder, On, Term, Write } from './spec.ts'
 

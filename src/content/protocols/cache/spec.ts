@@ -1,7 +1,15 @@
-import type { Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
-import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { ProtocolNode } from '../../../core/protocol-kit/node.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  defineSpec,
+  message,
+  ProtocolNode,
+  type ClientRequestMessage,
+  type ConfigOf,
+  type EventOf,
+  type MessageOf,
+  type Micros,
+  type NodeId,
+  type Value,
+} from '#kit'
 
 /** A client's write. The server recognizes a retry by `session` and `serial`. */
 export interface Write {

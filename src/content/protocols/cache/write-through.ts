@@ -1,5 +1,4 @@
-import { microsToMs, msToMicros, type Micros, type Value } from '../../../core/engine/protocol.ts'
-import { setup } from '../../../core/protocol-kit/node.ts'
+import { microsToMs, msToMicros, setup, type Micros, type Value } from '#kit'
 import { CachingNode, describeEntry, formatEntry, getKey, spec, toWrite, withoutKey } from './spec.ts'
 import type { Entry, On, PendingRequest, Term } from './spec.ts'
 

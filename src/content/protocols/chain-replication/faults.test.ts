@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
-import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
+import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
+import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions, FaultTestRun } from '#content/protocols/testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import type { State } from './nodes.ts'
 

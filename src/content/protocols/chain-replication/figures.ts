@@ -1,6 +1,4 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { FlowArrow, NodeFlow } from '../../../core/engine/protocol/figures/flow.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
+import type { FigureInput, FlowArrow, NodeFlow, NodeId } from '#kit'
 import type { State } from './nodes.ts'
 
 /** The chain as the master has configured it, after Figure 2 of the paper. */

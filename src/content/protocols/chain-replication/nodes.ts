@@ -1,6 +1,17 @@
-import { microsToMs, msToMicros, type Micros, type NodeId, type Value } from '../../../core/engine/protocol.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { defineSpec, message, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  defineSpec,
+  message,
+  microsToMs,
+  msToMicros,
+  ProtocolNode,
+  setup,
+  type EventOf,
+  type MessageOf,
+  type Micros,
+  type NodeId,
+  type StateOf,
+  type Value,
+} from '#kit'
 
 /** A client's write. `index` is its sequence number, assigned by the first server in the chain. */
 export interface Update {

@@ -1,12 +1,19 @@
-import type { ConfigOf } from '../../../core/protocol-kit/spec.ts'
-import { getLeaseDriftBoundPpm } from '../../../core/protocol-kit/tolerated-faults.ts'
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { Notation } from '../../../core/engine/protocol/notation.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { MessageComplexity, StateTable, StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
-import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
-import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  defineMessageCards,
+  getLeaseDriftBoundPpm,
+  getMessagesSentInStep,
+  getNotesEmittedInStep,
+  type ConfigOf,
+  type MessageComplexity,
+  type NodeState,
+  type Notation,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableCell,
+  type StateTableDefinition,
+  type StateTableInput,
+} from '#kit'
 import {
   formatUpdate,
   formatUpdates,

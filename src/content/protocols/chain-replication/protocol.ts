@@ -1,17 +1,22 @@
-import { getLeaseDriftBoundPpm } from '../../../core/protocol-kit/tolerated-faults.ts'
 import {
   chunkedListPush,
   chunkedListSlice,
+  createRowVisual,
+  defineProtocol,
+  defineWriteAndRead,
   emptyChunkedList,
+  getLeaseDriftBoundPpm,
+  omit,
   type ChunkedList,
-} from '../../../core/engine/primitives/chunked-list.ts'
-import type { HandledNodeEvent, Invariant, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { defineWriteAndRead } from '../../../core/protocol-kit/operations.ts'
-import { omit } from '../../../lib/omit.ts'
+  type ClientRequestMessage,
+  type CollectionItem,
+  type HandledNodeEvent,
+  type Invariant,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+} from '#kit'
 import { formatUpdate, master, server, spec, type Disk, type State, type Update } from './nodes.ts'
 
 // Invariants

@@ -1,13 +1,19 @@
-import type { Micros } from '../../../core/engine/protocol.ts'
-import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeTimeoutCause, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { getNotesOfRequest, getNotesUntil, getPeers } from '../../../core/protocol-kit/results/notes.ts'
 import {
+  describeTimeoutCause,
+  describeUnreachable,
   explainCutOffClient,
   explainDelay,
   explainToleratedMessage,
-} from '../../../core/protocol-kit/results/requests.ts'
+  getNotesOfRequest,
+  getNotesUntil,
+  getPeers,
+  isClockFault,
+  type ComparedResult,
+  type Micros,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import type { State } from './nodes.ts'
 
 type Context = ResultContext<State>

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { runTestScenario } from '#core/engine/testing/test-run.ts'
 import {
   findViolatedChecks,
   clusterTestScenario,
   workloadReadOp,
   workloadWriteOp,
-} from '../testing/scenario-builders.ts'
-import { restartAt, crashAt, cutLinkAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
+} from '#content/protocols/testing/scenario-builders.ts'
+import { restartAt, crashAt, cutLinkAt, partitionNetworkAt } from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 
 /** Base scenario: n1 is the master, n2 the head, n5 the tail. Heartbeat 200 ms, timeout 600 ms, lease 1,000 ms. */

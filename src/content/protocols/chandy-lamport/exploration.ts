@@ -1,6 +1,4 @@
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { ExplorationSpec } from '../../../core/engine/protocol/exploration.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import { getNotesEmittedInStep, type ExplorationSpec, type NodeState } from '#kit'
 import type { State } from './protocol.ts'
 
 function describeRecord({ id: bank, context: { disk } }: NodeState<State>, snapshotId: string): string {

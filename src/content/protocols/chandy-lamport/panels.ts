@@ -1,9 +1,15 @@
-import type { Notation } from '../../../core/engine/protocol/notation.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { MessageComplexity, StateTable, StateTableDefinition } from '../../../core/engine/protocol/state-tables.ts'
-import type { StateTableInput, StateTableRow } from '../../../core/engine/protocol/state-tables.ts'
-import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  defineMessageCards,
+  getNotesEmittedInStep,
+  type MessageComplexity,
+  type Notation,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableDefinition,
+  type StateTableInput,
+  type StateTableRow,
+} from '#kit'
 import type { Config, GlobalSnapshot, Message, On, State } from './protocol.ts'
 
 /** Follows the Marker-Sending Rule and the Marker-Receiving Rule in §3.2 of the paper. */

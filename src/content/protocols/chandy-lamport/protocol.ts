@@ -1,12 +1,25 @@
-import type { HandledNodeEvent, Invariant, Metric, NodeId } from '../../../core/engine/protocol.ts'
-import type { NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  counterMetric,
+  createRowVisual,
+  defineProtocol,
+  defineSpec,
+  getOtherMembers,
+  message,
+  ProtocolNode,
+  setup,
+  type CollectionItem,
+  type ConfigOf,
+  type EventOf,
+  type HandledNodeEvent,
+  type Invariant,
+  type MessageOf,
+  type Metric,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type StateOf,
+} from '#kit'
 
 interface Payment {
   readonly type: 'payment'

@@ -1,7 +1,15 @@
-import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeLossCause, describeUnreachable, describeWipe } from '../../../core/protocol-kit/results/causes.ts'
-import { getServerIds, isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { explainSlowLink } from '../../../core/protocol-kit/results/requests.ts'
+import {
+  describeLossCause,
+  describeUnreachable,
+  describeWipe,
+  explainSlowLink,
+  getServerIds,
+  isClockFault,
+  type ComparedResult,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import type { Config, State } from './protocol.ts'
 
 type Context = ResultContext<State, Config>

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import { crashAndRestart } from '../testing/intervention-builders.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
+import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
 /** Runs a scenario in which n1 pays n2 20 at 100 ms over a 100 ms link, and n2 starts a snapshot at 150 ms. */

@@ -1,8 +1,12 @@
-import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import type { Headline } from '../../../core/engine/protocol/figures/headline.ts'
-import type { RingArrow, RingData } from '../../../core/engine/protocol/figures/ring.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
+import {
+  countWithNoun,
+  type FigureInput,
+  type Headline,
+  type NodeId,
+  type NodeState,
+  type RingArrow,
+  type RingData,
+} from '#kit'
 import { clockwiseDistance, getFingerStart, getId, getOwnId } from './identifier-ring.ts'
 import { getLiveSuccessor, isUnsuspected, meanHops, type LookupProgress, type State } from './protocol.ts'
 

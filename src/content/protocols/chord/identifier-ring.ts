@@ -1,7 +1,4 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { InvalidKnobReason } from '../../../core/engine/protocol/settings.ts'
-import { hashId } from '../../../core/engine/primitives/random.ts'
-import { indexOfMember } from '../../../core/protocol-kit/quorum.ts'
+import { hashId, indexOfMember, type InvalidKnobReason, type NodeId } from '#kit'
 
 /** Peers and keys are points on a ring modulo `size`, which is 2^`bits` (m in §4.2). */
 export interface Ring {

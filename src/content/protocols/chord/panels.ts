@@ -1,7 +1,13 @@
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { MessageCardField, StateTable, StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
+import type {
+  MessageCardField,
+  NodeState,
+  Pseudocode,
+  PseudocodeHandledEvent,
+  StateTable,
+  StateTableCell,
+  StateTableDefinition,
+  StateTableInput,
+} from '#kit'
 import { formatPeer, getFingerStart, getId, getOwnId } from './identifier-ring.ts'
 import { getLiveSuccessor, isForClient, isUnsuspected, type Message, type State } from './protocol.ts'
 

@@ -1,21 +1,31 @@
-import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
-import type {
-  EngineEffect,
-  Invariant,
-  Metric,
-  Micros,
-  NodeBootInfo,
-  NodeId,
-  NodeRoleDisplay,
-  NodeState,
-} from '../../../core/engine/protocol.ts'
-import { labelClientMessage, type ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
-import { getClientRoleDisplay } from '../../../core/protocol-kit/default-client.ts'
-import type { DefaultClientHooks } from '../../../core/protocol-kit/default-client.ts'
-import { defineProtocol, serverOnlyInvariant, serverOnlyMetric } from '../../../core/protocol-kit/definition.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  conditionalInvariant,
+  defineProtocol,
+  defineSpec,
+  getClientRoleDisplay,
+  labelClientMessage,
+  message,
+  microsToMs,
+  msToMicros,
+  ProtocolNode,
+  serverOnlyInvariant,
+  serverOnlyMetric,
+  setup,
+  type ClientResponseMessage,
+  type ConfigOf,
+  type DefaultClientHooks,
+  type EngineEffect,
+  type EventOf,
+  type Invariant,
+  type MessageOf,
+  type Metric,
+  type Micros,
+  type NodeBootInfo,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type StateOf,
+} from '#kit'
 import { buildFingerTable, formatPeer, getFingerStart } from './identifier-ring.ts'
 import { getFollowingPeers, getId, getKeyPoint, getOwnId } from './identifier-ring.ts'
 import { isInHalfOpenInterval, isInOpenInterval, parseRing, validateRing } from './identifier-ring.ts'

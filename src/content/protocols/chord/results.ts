@@ -1,16 +1,23 @@
-import type { Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import {
   describeLossCause,
   describeSlowLink,
   describeUnreachable,
+  explainUnmetNeed,
+  findLasting,
+  findNoteBeforeResult,
   formatSlowLink,
-} from '../../../core/protocol-kit/results/causes.ts'
-import { getDriftPpm, getRunningServers, isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
-import { getDropped } from '../../../core/protocol-kit/results/messages.ts'
-import { findNoteBeforeResult } from '../../../core/protocol-kit/results/notes.ts'
-import { explainUnmetNeed } from '../../../core/protocol-kit/results/requests.ts'
+  getDriftPpm,
+  getDropped,
+  getRunningServers,
+  isClockFault,
+  type ComparedResult,
+  type Micros,
+  type NodeId,
+  type NodeState,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import { clockwiseDistance, getOwnId } from './identifier-ring.ts'
 import { getLiveSuccessor, isUnsuspected, type State } from './protocol.ts'
 

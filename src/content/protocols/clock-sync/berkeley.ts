@@ -1,6 +1,4 @@
-import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import { setup } from '../../../core/protocol-kit/node.ts'
-import { sum } from '../../../lib/lists.ts'
+import { msToMicros, setup, sum, type Micros, type NodeId } from '#kit'
 import { Requester, Responder, staleMessages } from './client-server.ts'
 import { divideMicros, formatSignedMs, spec, type On } from './spec.ts'
 

@@ -1,5 +1,4 @@
-import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import { ProtocolNode, setup } from '../../../core/protocol-kit/node.ts'
+import { msToMicros, ProtocolNode, setup, type Micros, type NodeId } from '#kit'
 import { CLOCK_ROUNDING_US, divideMicros, formatMs, formatSignedMs, spec } from './spec.ts'
 import { getCurrentOffset, getErrorBound, getMinDelaysMs, type Message, type On, type Sample } from './spec.ts'
 

@@ -1,5 +1,5 @@
-import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
-import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
+import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
 import { protocol } from './protocol.ts'
 
 /** Clocks that start wrong and drift. The last one is far off. */

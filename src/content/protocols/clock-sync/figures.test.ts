@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { applyScenarioVariant } from '../../../core/engine/scenario/parser.ts'
-import { Run } from '../../../runtime/run.ts'
-import { buildFigureInput } from '../../../view-model/scene/figures/figure-input.ts'
-import { scenario } from '../../scenarios/d17-berkeley-algorithm.ts'
+import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
+import { Run } from '#runtime/run.ts'
+import { buildFigureInput } from '#view-model/scene/figures/figure-input.ts'
+import { scenario } from './scenarios/berkeley-algorithm.ts'
 import { figures } from './figures.ts'
 import { protocol } from './protocol.ts'
 

@@ -1,7 +1,13 @@
-import { readMonotonicClock, readWallClock, restoreNodeClock } from '../../../core/engine/nodes/clock.ts'
-import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
-import type { ScaleData, ScaleMove } from '../../../core/engine/protocol/figures/scale.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
+import {
+  readMonotonicClock,
+  readWallClock,
+  restoreNodeClock,
+  type FigureInput,
+  type Micros,
+  type NodeState,
+  type ScaleData,
+  type ScaleMove,
+} from '#kit'
 import { averageErrorMetric, type State } from './protocol.ts'
 import { formatMs, formatSignedMs, getCurrentOffset, getErrorBound, type Config } from './spec.ts'
 

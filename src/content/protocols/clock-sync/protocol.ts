@@ -1,13 +1,25 @@
-import { monotonicToWallTime, readMonotonicClock, readWallClock } from '../../../core/engine/nodes/clock.ts'
-import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
-import type { HandledNodeEvent, Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import type { NodeBootInfo, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import type { StateOf } from '../../../core/protocol-kit/node.ts'
-import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import {
+  conditionalInvariant,
+  counterMetric,
+  createRowVisual,
+  DEFAULT_TOLERATED_FAULTS,
+  defineProtocol,
+  microsToMs,
+  monotonicToWallTime,
+  msToMicros,
+  readMonotonicClock,
+  readWallClock,
+  type HandledNodeEvent,
+  type Invariant,
+  type Metric,
+  type Micros,
+  type NodeBootInfo,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type StateOf,
+} from '#kit'
 import { coordinator, findAgreeingRange, member } from './berkeley.ts'
 import { cristianClient, findLowestDelaySample, ntpClient, timeServer } from './client-server.ts'
 import { CLOCK_ROUNDING_US, formatMs, formatSignedMs, getErrorBound, getMinDelaysMs, spec } from './spec.ts'

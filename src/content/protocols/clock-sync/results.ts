@@ -1,9 +1,18 @@
-import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeLoss, describeStopped, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
-import { getTarget, isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { getField } from '../../../core/protocol-kit/results/messages.ts'
-import { countWithNoun, plural } from '../../../lib/format-text.ts'
+import {
+  countWithNoun,
+  describeLoss,
+  describeStopped,
+  describeUnreachable,
+  getField,
+  getTarget,
+  isClockFault,
+  plural,
+  type Micros,
+  type NodeId,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import type { State } from './protocol.ts'
 import type { Config } from './spec.ts'
 

@@ -1,5 +1,13 @@
-import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  defineSpec,
+  message,
+  msToMicros,
+  type ConfigOf,
+  type EventOf,
+  type MessageOf,
+  type Micros,
+  type NodeId,
+} from '#kit'
 
 /** Formats microseconds as milliseconds, with at most two decimals. */
 /** Keeps two decimals below 10 ms, and one above. */

@@ -1,7 +1,4 @@
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { OutlinedSet, SetsFigureData } from '../../../core/engine/protocol/figures/sets.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
-import { memoizeWeak } from '../../../lib/memoize.ts'
+import { memoizeWeak, type FigureInput, type NodeState, type OutlinedSet, type SetsFigureData } from '#kit'
 import {
   findDeadCopyset,
   formatMachineList,

@@ -1,5 +1,4 @@
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { StateTable, StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
+import type { Pseudocode, PseudocodeHandledEvent, StateTable, StateTableDefinition, StateTableInput } from '#kit'
 import { formatMachineList, getLastOutage, listCopysets, type Placement, type State } from './protocol.ts'
 
 /** Follows §2 and §4 of the Copysets paper, with N machines, R replicas and the scatter width S. */

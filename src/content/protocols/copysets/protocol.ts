@@ -1,16 +1,23 @@
-import type { Metric, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import {
+  createRowVisual,
+  defineProtocol,
+  defineSpec,
   hashRngKeyPrefix,
+  memoizeWeak,
+  ProtocolNode,
   randomFromKeyPrefix,
   sampleUniform,
   scaleToIntegerRange,
-} from '../../../core/engine/primitives/random.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { defineSpec, type ConfigOf, type EventOf } from '../../../core/protocol-kit/spec.ts'
-import { memoizeWeak } from '../../../lib/memoize.ts'
+  setup,
+  type CollectionItem,
+  type ConfigOf,
+  type EventOf,
+  type Metric,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type StateOf,
+} from '#kit'
 
 export const schemes = ['anywhere', 'window', 'copysets'] as const
 

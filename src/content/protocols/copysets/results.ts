@@ -1,4 +1,4 @@
-import type { ResultRules } from '../../../core/engine/protocol/results.ts'
+import type { ResultRules } from '#kit'
 import type { State } from './protocol.ts'
 
 export const results: ResultRules<State> = {

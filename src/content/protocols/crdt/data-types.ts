@@ -1,4 +1,4 @@
-import type { Micros, ReplicaEntry, Value } from '../../../core/engine/protocol.ts'
+import type { Micros, ReplicaEntry, Value } from '#kit'
 
 /**
  * Returns the union of two records, merging the values of shared keys with `join`. Returns `local` itself if nothing

@@ -1,6 +1,6 @@
-import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
-import type { KeyedRng } from '../../../core/engine/primitives/keyed-rng.ts'
-import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
+import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
+import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
+import type { RandomScenarioOverrides } from '#content/protocols/testing/random-faults.ts'
 import { protocol } from './protocol.ts'
 
 const FAULTS_UNTIL_MS = 900

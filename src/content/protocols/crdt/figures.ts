@@ -1,6 +1,4 @@
-import type { Card, CardCell, CardsFigure } from '../../../core/engine/protocol/figures/cards.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
-import { createCards, getServerIds } from '../../../core/protocol-kit/cards.ts'
+import { createCards, getDrawnServerIds, type Card, type CardCell, type CardsFigure, type FigureInput } from '#kit'
 import { emptyPnCounter, formatValues, getReplicaIds, pnCounterValue } from './data-types.ts'
 import type { State } from './replica.ts'
 
@@ -9,7 +7,7 @@ const bare = (text: string): CardCell => ({ text, style: 'bare' })
 /** Shows a counter as the sum of its entries. The values of all other keys are in the note. */
 function getCounterCard({ disk: { state }, mergedEntries }: State, key: string, input: FigureInput): Card {
   const { [key]: counter = emptyPnCounter, ...counters } = state.counters
-  const ids = [...new Set([...getServerIds(input), ...getReplicaIds(counter)])]
+  const ids = [...new Set([...getDrawnServerIds(input), ...getReplicaIds(counter)])]
   const entries = ids.map((id): CardCell => {
     const up = counter.plus[id]?.sum ?? 0
     const down = counter.minus[id]?.sum ?? 0
@@ -35,7 +33,7 @@ function getCardsFigure(input: FigureInput): CardsFigure {
   const [key = 'x'] = keys.toSorted()
   return {
     shape: 'polygon',
-    servers: getServerIds(input),
+    servers: getDrawnServerIds(input),
     cards: createCards<State>(input, ({ context }) => getCounterCard(context, key, input)),
     footnote: 'Blue entries are the last ones that a merge changed.',
   }

@@ -1,8 +1,14 @@
-import type { Invariant, Metric, NodeId, NodeState, Value } from '../../../core/engine/protocol.ts'
-import { memoizeWeak } from '../../../lib/memoize.ts'
-import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { omit } from '../../../lib/omit.ts'
+import {
+  counterMetric,
+  memoizeWeak,
+  omit,
+  type ClientServerMessage,
+  type Invariant,
+  type Metric,
+  type NodeId,
+  type NodeState,
+  type Value,
+} from '#kit'
 import {
   countEntries,
   countPnCounterEntries,

@@ -1,14 +1,15 @@
-import type { Message as AnyMessage } from '../../../core/engine/protocol.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type {
-  MessageCardField,
-  StateTable,
-  StateTableCell,
-  StateTableDefinition,
-  StateTableInput,
-} from '../../../core/engine/protocol/state-tables.ts'
-import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { getMessagesSentInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  getMessagesSentInStep,
+  type ClientResponseMessage,
+  type Message as AnyMessage,
+  type MessageCardField,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableCell,
+  type StateTableDefinition,
+  type StateTableInput,
+} from '#kit'
 import {
   emptyOrSet,
   emptyPnCounter,
@@ -86,7 +87,9 @@ const formatList = (items: readonly string[]): string =>
 /** Returns the objects of one type that the step changed, each with its old and new state. */
 function getChanges<Kind extends keyof Payload>({ before, after }: Step, kind: Kind) {
   type Item = Payload[Kind][string]
-  const [old, current] = [before.disk.state[kind], after.disk.state[kind]] as Readonly<Record<string, Item>>[]
+  type Items = Readonly<Record<string, Item>> | undefined
+  const old = before.disk.state[kind] as Items
+  const current = after.disk.state[kind] as Items
   return Object.entries(current ?? {}).flatMap(([key, now]) =>
     now === old?.[key] ? [] : [{ key, was: old?.[key], now }],
   )

@@ -1,8 +1,14 @@
-import type { NodeRoleDisplay, NodeState, Value } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol/visuals.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { defineWriteAndRead } from '../../../core/protocol-kit/operations.ts'
-import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import {
+  createRowVisual,
+  DEFAULT_TOLERATED_FAULTS,
+  defineProtocol,
+  defineWriteAndRead,
+  type CollectionItem,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type Value,
+} from '#kit'
 import { formatValue, formatValues, getReplicaIds, toReplicaEntries } from './data-types.ts'
 import type { LwwRegister, OrSet, PnCounter } from './data-types.ts'
 import { invariants, metrics } from './invariants.ts'

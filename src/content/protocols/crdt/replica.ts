@@ -1,10 +1,20 @@
-import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
-import type { Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
-import type { MessageLabel } from '../../../core/engine/protocol/visuals.ts'
-import { sampleUniform } from '../../../core/engine/primitives/random.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
-import { defineSpec, message, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  defineSpec,
+  getOtherMembers,
+  message,
+  microsToMs,
+  msToMicros,
+  ProtocolNode,
+  sampleUniform,
+  setup,
+  type EventOf,
+  type MessageLabel,
+  type MessageOf,
+  type Micros,
+  type NodeId,
+  type StateOf,
+  type Value,
+} from '#kit'
 import * as crdt from './data-types.ts'
 import type { Payload, MergeMode, OrSet, PnCounterUpdate } from './data-types.ts'
 

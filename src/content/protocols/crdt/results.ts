@@ -1,14 +1,16 @@
-import { areConnected } from '../../../core/engine/network/reachability.ts'
-import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import {
+  areConnected,
   explainCutOffClient,
   explainDelay,
   explainSlowLink,
   explainToleratedMessage,
   explainUnreachableReplica,
-} from '../../../core/protocol-kit/results/requests.ts'
-import type { ConfigOf } from '../../../core/protocol-kit/spec.ts'
+  isClockFault,
+  type ComparedResult,
+  type ConfigOf,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import { formatValues } from './data-types.ts'
 import type { spec, State } from './replica.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { crashAt, crashAndRestart, partitionNetworkAt } from '../testing/intervention-builders.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { crashAt, crashAndRestart, partitionNetworkAt } from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { crdtTestScenario, isolateReplicasAt, crdtTestClientOp, runCrdtTestScenario } from './testing/scenarios.ts'
 

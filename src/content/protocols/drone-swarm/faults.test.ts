@@ -1,8 +1,8 @@
 import { expect } from 'vitest'
-import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultTestRun } from '../testing/fault-tolerance-suite.ts'
-import type { KeyedRng } from '../../../core/engine/primitives/keyed-rng.ts'
-import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
+import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
+import { defineFaultToleranceTests, type FaultTestRun } from '#content/protocols/testing/fault-tolerance-suite.ts'
+import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
+import type { RandomScenarioOverrides } from '#content/protocols/testing/random-faults.ts'
 import { protocol } from './protocol.ts'
 import type { State } from './member.ts'
 

@@ -1,7 +1,20 @@
-import { microsToMs, msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { getOtherMembers, majorityOf, type ClusterMember } from '../../../core/protocol-kit/quorum.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  defineSpec,
+  getOtherMembers,
+  majorityOf,
+  message,
+  microsToMs,
+  msToMicros,
+  ProtocolNode,
+  setup,
+  type ClusterMember,
+  type ConfigOf,
+  type EventOf,
+  type MessageOf,
+  type Micros,
+  type NodeId,
+  type StateOf,
+} from '#kit'
 
 /** A controller's order, which lets a drone act for `orderLastsMs`. */
 interface Order {

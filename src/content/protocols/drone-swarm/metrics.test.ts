@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { crashAndRestart, partitionNetworkAt } from '../testing/intervention-builders.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { crashAndRestart, partitionNetworkAt } from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { swarmTestScenario } from './testing/harness.ts'
 

@@ -1,8 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { crashAt, crashAndRestart, fireTimerAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import {
+  crashAt,
+  crashAndRestart,
+  fireTimerAt,
+  partitionNetworkAt,
+} from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { swarmTestScenario, runSwarmTestScenario } from './testing/harness.ts'
 

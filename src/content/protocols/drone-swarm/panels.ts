@@ -1,12 +1,13 @@
-import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type {
-  StateTableCell,
-  StateTableDefinition,
-  StateTableInput,
-} from '../../../core/engine/protocol/state-tables.ts'
-import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  defineMessageCards,
+  getNotesEmittedInStep,
+  microsToMs,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTableCell,
+  type StateTableDefinition,
+  type StateTableInput,
+} from '#kit'
 import { isDrone, type Config, type Message, type On, type State } from './member.ts'
 
 /** Orders are leases (Gray & Cheriton 1989). Elections follow §5.2 of the Raft paper, without a log. */

@@ -1,12 +1,20 @@
-import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
-import type { Invariant, Metric, Micros, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import type { ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
-import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { omit } from '../../../lib/omit.ts'
+import {
+  counterMetric,
+  DEFAULT_TOLERATED_FAULTS,
+  defineProtocol,
+  electionSafetyInvariant,
+  majorityOf,
+  microsToMs,
+  msToMicros,
+  omit,
+  type Invariant,
+  type Metric,
+  type Micros,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+} from '#kit'
 import { isDrone, machine, spec, type State } from './member.ts'
 
 // Invariants

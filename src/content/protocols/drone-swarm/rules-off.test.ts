@@ -1,8 +1,13 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { crashAndRestart, cutLinkAt, fireTimerAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import {
+  crashAndRestart,
+  cutLinkAt,
+  fireTimerAt,
+  partitionNetworkAt,
+} from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { swarmTestScenario } from './testing/harness.ts'
 

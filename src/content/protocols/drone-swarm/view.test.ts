@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { crashAt, crashAndRestart, fireTimerAt } from '../testing/intervention-builders.ts'
+import { crashAt, crashAndRestart, fireTimerAt } from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { runSwarmTestScenario, type SwarmTestRun } from './testing/harness.ts'
 

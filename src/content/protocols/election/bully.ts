@@ -1,5 +1,4 @@
-import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
-import { setup } from '../../../core/protocol-kit/node.ts'
+import { msToMicros, setup, type Micros } from '#kit'
 import { ElectionNode, spec, type Announcement, type Config, type On } from './spec.ts'
 
 /** The bully algorithm (Garcia-Molina 1982), in the form of Coulouris et al., §15.3. */

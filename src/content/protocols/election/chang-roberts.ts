@@ -1,5 +1,4 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import { setup, type StateOf } from '../../../core/protocol-kit/node.ts'
+import { setup, type NodeId, type StateOf } from '#kit'
 import { ElectionNode, spec, type Config, type On, type RingMessage } from './spec.ts'
 
 /** Chang–Roberts with a participant flag and an announcement round, as in Coulouris et al., §15.3. */

@@ -1,4 +1,4 @@
-import type { ExplorationSpec } from '../../../core/engine/protocol/exploration.ts'
+import type { ExplorationSpec } from '#kit'
 import { isInElection, type State } from './protocol.ts'
 import type { Config } from './spec.ts'
 

@@ -1,8 +1,8 @@
 import { describe, test } from 'vitest'
-import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
-import { crashAt } from '../testing/intervention-builders.ts'
-import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
+import { crashAt } from '#content/protocols/testing/intervention-builders.ts'
+import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
+import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { createElectionScenario, electCommandsAt, suspectCoordinatorAt } from './testing/election-scenario.ts'
 

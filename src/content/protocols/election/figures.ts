@@ -1,10 +1,15 @@
-import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import type { CardCell, CardsFigure, Hop } from '../../../core/engine/protocol/figures/cards.ts'
-import type { TraceEventOf } from '../../../core/engine/trace.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
-import { getServerIds } from '../../../core/protocol-kit/cards.ts'
-import { createEventIndex } from '../../../core/protocol-kit/event-index.ts'
-import { groupBy } from '../../../lib/lists.ts'
+import {
+  createEventIndex,
+  getDrawnServerIds,
+  groupBy,
+  type CardCell,
+  type CardsFigure,
+  type FigureInput,
+  type Hop,
+  type NodeId,
+  type NodeState,
+  type TraceEventOf,
+} from '#kit'
 import type { State } from './protocol.ts'
 import type { RingMessage } from './spec.ts'
 
@@ -65,7 +70,7 @@ function getCardsFigure(input: FigureInput): CardsFigure {
   const winner = journeys.find(({ style }) => style === 'confirmed')
   return {
     shape: 'ring',
-    servers: getServerIds(input),
+    servers: getDrawnServerIds(input),
     trips: journeys.map(({ text, hops }) => ({ text, hops })),
     summary: [
       {

@@ -1,9 +1,16 @@
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { Notation } from '../../../core/engine/protocol/notation.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { MessageCardField, MessageComplexity, StateTable } from '../../../core/engine/protocol/state-tables.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
-import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  getMessagesSentInStep,
+  getNotesEmittedInStep,
+  type MessageCardField,
+  type MessageComplexity,
+  type NodeState,
+  type Notation,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableDefinition,
+  type StateTableInput,
+} from '#kit'
 import { findSuccessor } from './chang-roberts.ts'
 import { isInElection, type State } from './protocol.ts'
 import type { Config, Message, On, RingMessage } from './spec.ts'

@@ -1,18 +1,25 @@
 import {
+  counterMetric,
+  defineProtocol,
+  DELAY_ONLY_FAULTS,
+  getMessagesSentInStep,
+  getNotesEmittedInStep,
   microsToMs,
   msToMicros,
+  type AssumptionMonitor,
   type Config as EngineConfig,
   type EngineEffect,
-} from '../../../core/engine/protocol.ts'
-import type { HandledNodeEvent, Invariant, InvariantViolation, Metric } from '../../../core/engine/protocol.ts'
-import type { Micros, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import type { AssumptionMonitor } from '../../../core/engine/protocol/assumption-monitor.ts'
-import type { SystemAssumptions } from '../../../core/engine/protocol/system-model.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import type { StateOf } from '../../../core/protocol-kit/node.ts'
-import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
-import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+  type HandledNodeEvent,
+  type Invariant,
+  type InvariantViolation,
+  type Metric,
+  type Micros,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type StateOf,
+  type SystemAssumptions,
+} from '#kit'
 import { bully, getDetectionTimeoutMs } from './bully.ts'
 import { changRoberts, findSuccessor } from './chang-roberts.ts'
 import { spec, validateIds, type Config, type Message, type RingMessage } from './spec.ts'

@@ -1,21 +1,20 @@
-import type { Micros } from '../../../core/engine/protocol.ts'
-import type {
-  ComparedResult,
-  Result,
-  ResultContext,
-  ResultRules,
-  UndeliveredMessage,
-} from '../../../core/engine/protocol/results.ts'
 import {
   describeDelay,
   describeLoss,
   describeLossCause,
   describeObstacle,
   describeUnreachable,
-} from '../../../core/protocol-kit/results/causes.ts'
-import { getRunningServers, isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
-import { explainSlowLink } from '../../../core/protocol-kit/results/requests.ts'
+  explainSlowLink,
+  findLasting,
+  getRunningServers,
+  isClockFault,
+  type ComparedResult,
+  type Micros,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+  type UndeliveredMessage,
+} from '#kit'
 import { isInElection, type State } from './protocol.ts'
 import type { Config } from './spec.ts'
 

@@ -1,8 +1,16 @@
-import { createKeyedRng } from '../../../core/engine/primitives/keyed-rng.ts'
-import type { Micros, NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
-import type { InvalidKnobReason } from '../../../core/engine/protocol/settings.ts'
-import { ProtocolNode } from '../../../core/protocol-kit/node.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  createKeyedRng,
+  defineSpec,
+  message,
+  ProtocolNode,
+  type ConfigOf,
+  type EventOf,
+  type InvalidKnobReason,
+  type MessageOf,
+  type Micros,
+  type NodeBootInfo,
+  type NodeId,
+} from '#kit'
 
 /**
  * Identifies one round of COORDINATOR messages by its sending time. Unlike a term, it is only compared for equality.

@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
 defineFaultToleranceTests('the residue and delay metrics stay consistent under faults', {

@@ -1,9 +1,12 @@
-import { msToMicros } from '../../../core/engine/protocol.ts'
-import type { CardCell, CardsFigure } from '../../../core/engine/protocol/figures/cards.ts'
-import type { TraceEventOf } from '../../../core/engine/trace.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
-import { getServerIds } from '../../../core/protocol-kit/cards.ts'
-import { createNoteIndex } from '../../../core/protocol-kit/event-index.ts'
+import {
+  createNoteIndex,
+  getDrawnServerIds,
+  msToMicros,
+  type CardCell,
+  type CardsFigure,
+  type FigureInput,
+  type TraceEventOf,
+} from '#kit'
 import type { Config } from './protocol.ts'
 
 const listPlantings = createNoteIndex('planted')
@@ -37,7 +40,7 @@ function getCardsFigure(input: FigureInput): CardsFigure {
   const title = `Nodes that have heard ${name ?? 'the rumor'}, of ${input.servers.length}`
   return {
     shape: 'graph',
-    servers: getServerIds(input),
+    servers: getDrawnServerIds(input),
     // The tint of a node already shows whether it knows the only rumor.
     hidesRows: plantings.length < 2,
     arrows: arrivals.flatMap(({ note, node, values }) =>

@@ -1,7 +1,12 @@
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { StateTable, StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
-import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
+import {
+  defineMessageCards,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableCell,
+  type StateTableDefinition,
+  type StateTableInput,
+} from '#kit'
 import { formatNames, type Config, type HotRumor, type Message, type On, type State } from './protocol.ts'
 
 /** Follows §1.4 of Demers et al. 1987. */

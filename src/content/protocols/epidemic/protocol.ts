@@ -1,11 +1,26 @@
-import { msToMicros } from '../../../core/engine/protocol.ts'
-import type { Metric, Micros, NodeBootInfo, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import { sampleUniform, scaleToIntegerRange } from '../../../core/engine/primitives/random.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  createRowVisual,
+  defineProtocol,
+  defineSpec,
+  message,
+  msToMicros,
+  ProtocolNode,
+  sampleUniform,
+  scaleToIntegerRange,
+  setup,
+  type CollectionItem,
+  type ConfigOf,
+  type EventOf,
+  type MessageOf,
+  type Metric,
+  type Micros,
+  type NodeBootInfo,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type StateOf,
+} from '#kit'
 
 type Names = readonly string[]
 

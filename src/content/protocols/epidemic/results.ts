@@ -1,8 +1,14 @@
-import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { getRunningServers, isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
-import { getField } from '../../../core/protocol-kit/results/messages.ts'
+import {
+  findLasting,
+  getField,
+  getRunningServers,
+  isClockFault,
+  type Micros,
+  type NodeId,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import type { Config, State } from './protocol.ts'
 
 type Context = ResultContext<State, Config>

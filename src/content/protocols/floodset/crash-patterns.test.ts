@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { runToEnd } from './testing/harness.ts'
 
 const NODES = ['n1', 'n2', 'n3', 'n4']

@@ -1,7 +1,7 @@
 import { test } from 'vitest'
-import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
-import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
+import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
+import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
 defineFaultToleranceTests('FloodSet decides one input despite f crashes', {

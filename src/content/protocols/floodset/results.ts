@@ -1,9 +1,16 @@
-import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
-import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeObstacle, describeWrongClock } from '../../../core/protocol-kit/results/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { explainWaitingForClock, findDecisionResults } from '../../../core/protocol-kit/results/decision.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
+import {
+  countWithNoun,
+  describeObstacle,
+  describeWrongClock,
+  explainWaitingForClock,
+  findDecisionResults,
+  isClockFault,
+  type ComparedResult,
+  type Micros,
+  type NodeState,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import { getSchedule, type Config, type State } from './protocol.ts'
 
 type Context = ResultContext<State, Config>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
-import { clusterTestScenario, findViolatedChecks } from '../testing/scenario-builders.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { clusterTestScenario, findViolatedChecks } from '#content/protocols/testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { runToEnd } from './testing/harness.ts'
 

@@ -1,10 +1,17 @@
-import { getLeaseDriftBoundPpm } from '../../../core/protocol-kit/tolerated-faults.ts'
-import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import type { Notation } from '../../../core/engine/protocol/notation.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { MessageCardField, StateTable, StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  getLeaseDriftBoundPpm,
+  getNotesEmittedInStep,
+  type MessageCardField,
+  type NodeId,
+  type NodeState,
+  type Notation,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableCell,
+  type StateTableDefinition,
+  type StateTableInput,
+} from '#kit'
 import { getLease } from './protocol.ts'
 import { getDeadlines, getKeyOwner, type Peer, type State } from './server.ts'
 import { formatMs, type Config, type Message, type On } from './spec.ts'

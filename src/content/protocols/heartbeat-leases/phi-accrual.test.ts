@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
 import { EMPTY_PHI_WINDOW, getPhiTimeout, addHeartbeatInterval } from './server.ts'
 import { protocol } from './protocol.ts'
 

@@ -1,20 +1,22 @@
-import { getLeaseDriftBoundPpm } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { microsToMs } from '../../../core/engine/protocol.ts'
-import type {
-  Invariant,
-  Metric,
-  Micros,
-  NodeBootInfo,
-  NodeId,
-  NodeRoleDisplay,
-  NodeState,
-} from '../../../core/engine/protocol.ts'
-import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { detectionTimeMetric, falseSuspicionMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
+import {
+  counterMetric,
+  countWithNoun,
+  createRowVisual,
+  defineProtocol,
+  detectionTimeMetric,
+  falseSuspicionMetric,
+  getLeaseDriftBoundPpm,
+  microsToMs,
+  type CollectionItem,
+  type Invariant,
+  type Metric,
+  type Micros,
+  type NodeBootInfo,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+} from '#kit'
 import { getPhiWindowIfReady, member, monitor, worker, type Owners, type State, type Work } from './server.ts'
 import { spec, type Assignment, type Config } from './spec.ts'
 

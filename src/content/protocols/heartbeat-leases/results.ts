@@ -1,14 +1,22 @@
-import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import {
   describeObstacle,
   describeSlowLink,
   describeStopped,
   describeUnreachable,
-} from '../../../core/protocol-kit/results/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { findNextArrival, getDropped } from '../../../core/protocol-kit/results/messages.ts'
-import { findNoteBeforeResult, getNewNotes, getNotesUntil, getPeers } from '../../../core/protocol-kit/results/notes.ts'
+  findNextArrival,
+  findNoteBeforeResult,
+  getDropped,
+  getNewNotes,
+  getNotesUntil,
+  getPeers,
+  isClockFault,
+  msToMicros,
+  type Micros,
+  type NodeId,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import type { State } from './server.ts'
 import type { Config } from './spec.ts'
 

@@ -1,7 +1,15 @@
-import { microsToMs, msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import { hashId, sampleUniform } from '../../../core/engine/primitives/random.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
+import {
+  getOtherMembers,
+  hashId,
+  microsToMs,
+  msToMicros,
+  ProtocolNode,
+  sampleUniform,
+  setup,
+  type Micros,
+  type NodeId,
+  type StateOf,
+} from '#kit'
 import { formatMs, spec, type Assignment, type Config, type On } from './spec.ts'
 
 // Hayashibara, Défago, Yared & Katayama, "The φ Accrual Failure Detector", 2004, §IV.

@@ -1,5 +1,14 @@
-import { microsToMs, type Micros, type NodeId, type Value } from '../../../core/engine/protocol.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  defineSpec,
+  message,
+  microsToMs,
+  type ConfigOf,
+  type EventOf,
+  type MessageOf,
+  type Micros,
+  type NodeId,
+  type Value,
+} from '#kit'
 
 /** A task assigned to a worker. `term` increases each time the task is reassigned. */
 export interface Assignment {

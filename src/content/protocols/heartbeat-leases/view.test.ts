@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { TestRun } from '../../../core/engine/testing/test-run.ts'
-import { crashAt, cutLinkAt } from '../testing/intervention-builders.ts'
+import type { TestRun } from '#core/engine/testing/test-run.ts'
+import { crashAt, cutLinkAt } from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { runHeartbeatScenario as runCluster, monitorScenario } from './testing/scenarios.ts'
 

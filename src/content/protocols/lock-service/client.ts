@@ -1,6 +1,4 @@
-import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
-import type { Micros, Op, OpOutcome, Value } from '../../../core/engine/protocol.ts'
-import { setup, type StateOf } from '../../../core/protocol-kit/node.ts'
+import { microsToMs, msToMicros, setup, type Micros, type Op, type OpOutcome, type StateOf, type Value } from '#kit'
 import { getLockServerId, getStorageServerId, Sender, spec, type FileEntry, type On } from './spec.ts'
 
 export const DEFAULT_KEY = 'file'

@@ -1,9 +1,9 @@
 import { expect } from 'vitest'
-import { createRandomFaultScript } from '../../../core/engine/testing/random-fault-script.ts'
-import type { KeyedRng } from '../../../core/engine/primitives/keyed-rng.ts'
-import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
-import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { createRandomFaultScript } from '#core/engine/testing/random-fault-script.ts'
+import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
+import type { RandomScenarioOverrides } from '#content/protocols/testing/random-faults.ts'
+import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
 const FAULTS_UNTIL_MS = 3000

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import { crashAt, crashAndRestart } from '../testing/intervention-builders.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { crashAt, crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { lockScenario, fileEditTestOp, formatFencedTestFiles, runLockScenario } from './testing/harness.ts'
 

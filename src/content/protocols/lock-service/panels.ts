@@ -1,8 +1,15 @@
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { MessageCardField, StateTable, StateTableDefinition } from '../../../core/engine/protocol/state-tables.ts'
-import type { StateTableInput, StateTableRow } from '../../../core/engine/protocol/state-tables.ts'
-import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  getMessagesSentInStep,
+  getNotesEmittedInStep,
+  type MessageCardField,
+  type NodeState,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableDefinition,
+  type StateTableInput,
+  type StateTableRow,
+} from '#kit'
 import type { ClientState } from './client.ts'
 import { getClientPhase } from './protocol.ts'
 import type { ServerState } from './server.ts'

@@ -1,12 +1,22 @@
-import type { Invariant, InvariantViolation, Metric, NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
-import type { NodeRoleDisplay, NodeState, ReplicaEntry } from '../../../core/engine/protocol.ts'
-import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { defineProtocol, serverOnlyInvariant } from '../../../core/protocol-kit/definition.ts'
-import { pausedTimeMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
-import { createNodeKind } from '../../../core/protocol-kit/node-kind.ts'
-import { formatFlatValue } from '../../../lib/format-text.ts'
+import {
+  counterMetric,
+  createNodeKind,
+  createRowVisual,
+  defineProtocol,
+  formatFlatValue,
+  pausedTimeMetric,
+  serverOnlyInvariant,
+  type CollectionItem,
+  type Invariant,
+  type InvariantViolation,
+  type Metric,
+  type NodeBootInfo,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type ReplicaEntry,
+} from '#kit'
 import { DEFAULT_KEY, client as clientMachine, type ClientState } from './client.ts'
 import { diskSchema, getDeadline, lockServer, storage } from './server.ts'
 import type { FencedFile, Lock, Locks, ServerState } from './server.ts'

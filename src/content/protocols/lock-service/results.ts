@@ -1,9 +1,17 @@
-import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import type { TraceEventOf } from '../../../core/engine/trace.ts'
-import { describeLossCause, describeSlowLink } from '../../../core/protocol-kit/results/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { findNoteBeforeResult, getNewNotes } from '../../../core/protocol-kit/results/notes.ts'
+import {
+  describeLossCause,
+  describeSlowLink,
+  findNoteBeforeResult,
+  getNewNotes,
+  isClockFault,
+  type ComparedResult,
+  type Micros,
+  type NodeId,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+  type TraceEventOf,
+} from '#kit'
 import type { ClientState } from './client.ts'
 import type { ServerState } from './server.ts'
 

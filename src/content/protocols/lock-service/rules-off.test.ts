@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import { crashAndRestart } from '../testing/intervention-builders.ts'
-import { getViolatedCheckIds } from '../testing/scenario-builders.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
+import { getViolatedCheckIds } from '#content/protocols/testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { lockScenario, fileEditTestOp } from './testing/harness.ts'
 

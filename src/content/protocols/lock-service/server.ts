@@ -1,6 +1,5 @@
 import * as v from 'valibot'
-import { msToMicros, type Micros, type NodeId, type NodeKind } from '../../../core/engine/protocol.ts'
-import { setup, type StateOf } from '../../../core/protocol-kit/node.ts'
+import { msToMicros, setup, type Micros, type NodeId, type NodeKind, type StateOf } from '#kit'
 import { getLockServerId, Sender, spec, type FileEntry, type On } from './spec.ts'
 
 export interface Lock {

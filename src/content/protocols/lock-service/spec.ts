@@ -1,8 +1,15 @@
-import type { Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
-import { hashId } from '../../../core/engine/primitives/random.ts'
-import { ProtocolNode } from '../../../core/protocol-kit/node.ts'
-import { defineSpec, message, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
-import { formatFlatValue } from '../../../lib/format-text.ts'
+import {
+  defineSpec,
+  formatFlatValue,
+  hashId,
+  message,
+  ProtocolNode,
+  type EventOf,
+  type MessageOf,
+  type Micros,
+  type NodeId,
+  type Value,
+} from '#kit'
 
 /** The value that one edit appended to a file. */
 export interface FileEntry {

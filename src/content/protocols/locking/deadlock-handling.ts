@@ -1,6 +1,4 @@
-import { microsToMs, type NodeId } from '../../../core/engine/protocol.ts'
-import { setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { findCycle } from '../../../lib/cycles.ts'
+import { findCycle, microsToMs, setup, type NodeId, type StateOf } from '#kit'
 import {
   formatCycle,
   formatWaitForEdges,

@@ -1,16 +1,23 @@
-import { monotonicToTrueTime, restoreNodeClock } from '../../../core/engine/nodes/clock.ts'
-import { msToMicros, type Micros, type NodeId, type NodeState } from '../../../core/engine/protocol.ts'
-import type { Digraph, DigraphEdge, Schedule } from '../../../core/engine/protocol/figures/schedule.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
 import {
   endWait,
+  findCycleThroughEdge,
   getScheduleLocks,
+  groupBy,
+  joinWithAnd,
   MAX_SCHEDULE_TXNS,
+  monotonicToTrueTime,
+  msToMicros,
+  plural,
+  restoreNodeClock,
+  type Digraph,
+  type DigraphEdge,
+  type FigureInput,
   type LockingStep,
-} from '../../../core/protocol-kit/schedule-steps.ts'
-import { findCycleThroughEdge } from '../../../lib/cycles.ts'
-import { joinWithAnd, plural } from '../../../lib/format-text.ts'
-import { groupBy } from '../../../lib/lists.ts'
+  type Micros,
+  type NodeId,
+  type NodeState,
+  type Schedule,
+} from '#kit'
 import type { State } from './deadlock-handling.ts'
 import { formatProbe, getHistory, getTxnName, type History, type HistoryTxn } from './history.ts'
 import { getBlockers, getTxnNumber, hasWaitForEdge, isOlder, type WaitForEdge } from './lock-table.ts'

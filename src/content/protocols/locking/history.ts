@@ -1,8 +1,13 @@
-import { microsToMs, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import type { DigraphEdge } from '../../../core/engine/protocol/figures/schedule.ts'
-import type { TraceEventOf } from '../../../core/engine/trace.ts'
-import { appendStep, type LockingStep } from '../../../core/protocol-kit/schedule-steps.ts'
-import { createTraceReducer } from '../../../core/protocol-kit/trace-reducer.ts'
+import {
+  appendStep,
+  createTraceReducer,
+  microsToMs,
+  type DigraphEdge,
+  type LockingStep,
+  type Micros,
+  type NodeId,
+  type TraceEventOf,
+} from '#kit'
 import { getTxnNumber, type AttemptName } from './lock-table.ts'
 
 /** The recent transactions, for the figure. It is reset when a transaction is submitted after all others have ended. */

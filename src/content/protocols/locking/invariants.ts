@@ -1,13 +1,14 @@
-import { microsToMs } from '../../../core/engine/protocol.ts'
-import type {
-  EngineEffect,
-  Invariant,
-  InvariantViolation,
-  Metric,
-  Micros,
-  NodeId,
-} from '../../../core/engine/protocol.ts'
-import { findCycle, findCycleThroughEdge } from '../../../lib/cycles.ts'
+import {
+  findCycle,
+  findCycleThroughEdge,
+  microsToMs,
+  type EngineEffect,
+  type Invariant,
+  type InvariantViolation,
+  type Metric,
+  type Micros,
+  type NodeId,
+} from '#kit'
 import {
   areLocksInConflict,
   formatCycle,

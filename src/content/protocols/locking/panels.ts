@@ -1,9 +1,14 @@
-import type { Notation } from '../../../core/engine/protocol/notation.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { MessageComplexity, StateTable } from '../../../core/engine/protocol/state-tables.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
-import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  defineMessageCards,
+  getNotesEmittedInStep,
+  type MessageComplexity,
+  type Notation,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableDefinition,
+  type StateTableInput,
+} from '#kit'
 import type { State } from './deadlock-handling.ts'
 import { formatWaitForEdges, type LockRequest } from './lock-table.ts'
 import { isUnfinished, type Transaction } from './site.ts'

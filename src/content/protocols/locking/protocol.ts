@@ -1,8 +1,13 @@
-import type { NodeBootInfo, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { WorkloadGenerator } from '../../../core/engine/protocol/system-model.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import {
+  createRowVisual,
+  defineProtocol,
+  DELAY_ONLY_FAULTS,
+  type NodeBootInfo,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type WorkloadGenerator,
+} from '#kit'
 import { detector, edgeChasing, reportingSite, timeouts, waitDie, woundWait, type State } from './deadlock-handling.ts'
 import { invariants, metrics } from './invariants.ts'
 import { getBlockers } from './lock-table.ts'

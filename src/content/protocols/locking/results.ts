@@ -1,15 +1,20 @@
-import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import {
   describeLossCause,
   describeSlowLink,
   describeStopped,
   describeUnreachable,
-} from '../../../core/protocol-kit/results/causes.ts'
-import { getRunningServers, isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
-import { getDropped, getField } from '../../../core/protocol-kit/results/messages.ts'
-import { findCycle } from '../../../lib/cycles.ts'
+  findCycle,
+  findLasting,
+  getDropped,
+  getField,
+  getRunningServers,
+  isClockFault,
+  type Micros,
+  type NodeId,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import type { State } from './deadlock-handling.ts'
 import { getTxnName } from './history.ts'
 import { formatCycle, getTxnNumber, getWaitForEdges, type AttemptName } from './lock-table.ts'

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { createRunPlan } from '../../../core/engine/plan.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { Simulation } from '../../../core/engine/simulation.ts'
-import type { TraceEvent } from '../../../core/engine/trace.ts'
-import { crashAndRestart } from '../testing/intervention-builders.ts'
-import { runScenarioWithChecks } from '../testing/checked-run.ts'
-import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
+import { createRunPlan } from '#core/engine/plan.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { Simulation } from '#core/engine/simulation.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
+import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
+import { runScenarioWithChecks } from '#content/protocols/testing/checked-run.ts'
+import { getViolatedCheckIds, clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
 const MESSAGE_MS = 10

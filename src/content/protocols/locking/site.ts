@@ -1,6 +1,4 @@
-import { msToMicros, type Micros, type NodeBootInfo, type NodeId } from '../../../core/engine/protocol.ts'
-import { sampleUniform } from '../../../core/engine/primitives/random.ts'
-import { ProtocolNode, setup } from '../../../core/protocol-kit/node.ts'
+import { msToMicros, ProtocolNode, sampleUniform, setup, type Micros, type NodeBootInfo, type NodeId } from '#kit'
 import { getBlockers, getTxnNumber, withGrantedLock, withoutLocks, withQueuedRequest } from './lock-table.ts'
 import type { AttemptName, LockRequest, LockTable, LockTableEntry } from './lock-table.ts'
 import { formatOperation, getHomeSite, getSiteOfKey, parsePlacement, parseSchedule, spec } from './spec.ts'

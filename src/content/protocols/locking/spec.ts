@@ -1,6 +1,12 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { InvalidKnobReason } from '../../../core/engine/protocol/settings.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  defineSpec,
+  message,
+  type ConfigOf,
+  type EventOf,
+  type InvalidKnobReason,
+  type MessageOf,
+  type NodeId,
+} from '#kit'
 import { formatWaitForEdges, getTxnNumber, type AttemptName, type LockRequest, type WaitForEdge } from './lock-table.ts'
 
 export interface Probe {

@@ -1,5 +1,4 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { InvalidKnobReason } from '../../../core/engine/protocol/settings.ts'
+import type { InvalidKnobReason, NodeId } from '#kit'
 
 /**
  * Reads a typed space-time diagram, such as `a b c; d e; f g; b>d e>g`, and gives every event a time. Semicolons separate

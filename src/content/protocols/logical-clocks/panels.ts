@@ -1,10 +1,15 @@
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { Notation } from '../../../core/engine/protocol/notation.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { MessageComplexity, StateTable } from '../../../core/engine/protocol/state-tables.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
-import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  defineMessageCards,
+  getNotesEmittedInStep,
+  type MessageComplexity,
+  type NodeState,
+  type Notation,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableDefinition,
+  type StateTableInput,
+} from '#kit'
 import { EVENT_NOTES, formatLamportTime, formatTimestamp, formatVector, getLatestCheckpoint } from './process.ts'
 import { showsTimestamps, usesLamportClock } from './process.ts'
 import type { Config, Message, On, ProcessEvent, State } from './process.ts'

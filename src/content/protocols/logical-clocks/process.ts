@@ -1,7 +1,18 @@
-import { microsToMs, msToMicros, type NodeBootInfo, type NodeId } from '../../../core/engine/protocol.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import type { ClusterMember } from '../../../core/protocol-kit/quorum.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  defineSpec,
+  message,
+  microsToMs,
+  msToMicros,
+  ProtocolNode,
+  setup,
+  type ClusterMember,
+  type ConfigOf,
+  type EventOf,
+  type MessageOf,
+  type NodeBootInfo,
+  type NodeId,
+  type StateOf,
+} from '#kit'
 import { CHECKPOINT_SYMBOL, EXAMPLE_DIAGRAM, parseSpaceTimeDiagram } from './diagram.ts'
 import { getAlphabeticEventName, getUnusedNameIndex, type PlannedDiagramSend } from './diagram.ts'
 

@@ -1,12 +1,25 @@
-import type { EngineEffect, HandledNodeEvent, Invariant, InvariantViolation } from '../../../core/engine/protocol.ts'
-import type { Metric, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { happenedBefore, recordCausalEvent } from '../../../core/protocol-kit/happened-before.ts'
-import type { CausalEvent, LatestEventByNode } from '../../../core/protocol-kit/happened-before.ts'
-import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
-import { DEFAULT_TOLERATED_FAULTS, DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import {
+  counterMetric,
+  createRowVisual,
+  DEFAULT_TOLERATED_FAULTS,
+  defineProtocol,
+  DELAY_ONLY_FAULTS,
+  getMessagesSentInStep,
+  getNotesEmittedInStep,
+  happenedBefore,
+  recordCausalEvent,
+  type CausalEvent,
+  type EngineEffect,
+  type HandledNodeEvent,
+  type Invariant,
+  type InvariantViolation,
+  type LatestEventByNode,
+  type Metric,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+} from '#kit'
 import { parseSpaceTimeDiagram } from './diagram.ts'
 import {
   CHECKPOINT_NOTES,

@@ -1,11 +1,18 @@
-import type { Micros } from '../../../core/engine/protocol.ts'
-import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import type { TraceEventOf } from '../../../core/engine/trace.ts'
-import { describeObstacle, describeWipe } from '../../../core/protocol-kit/results/causes.ts'
-import { getTarget, isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { findLongestLasting } from '../../../core/protocol-kit/results/lasting.ts'
-import { findNoteAtArrival, measureLateness } from '../../../core/protocol-kit/results/notes.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
+import {
+  countWithNoun,
+  describeObstacle,
+  describeWipe,
+  findLongestLasting,
+  findNoteAtArrival,
+  getTarget,
+  isClockFault,
+  measureLateness,
+  type Micros,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+  type TraceEventOf,
+} from '#kit'
 import {
   formatVector,
   getLatestCheckpoint,

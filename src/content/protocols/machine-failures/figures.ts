@@ -1,6 +1,4 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { ScaleData, ScaleTrack } from '../../../core/engine/protocol/figures/scale.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
+import type { FigureInput, NodeId, ScaleData, ScaleTrack } from '#kit'
 import { listDowntimes, serviceDowntimeMetric } from './protocol.ts'
 import { getServices, MICROS_PER_MODEL_HOUR, type State } from './rack.ts'
 

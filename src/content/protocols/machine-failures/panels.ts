@@ -1,6 +1,10 @@
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  getNotesEmittedInStep,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTableDefinition,
+  type StateTableInput,
+} from '#kit'
 import { countFailedMachines, formatDuration, getOutages, getServices, isServiceUp, type State } from './rack.ts'
 
 /** The failure and repair model of Gray 1985, for services with one active machine and optional spares. */

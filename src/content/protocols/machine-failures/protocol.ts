@@ -1,14 +1,20 @@
 import {
   chunkedListPush,
   chunkedListSlice,
+  counterMetric,
+  createRowVisual,
+  defineProtocol,
   emptyChunkedList,
   type ChunkedList,
-} from '../../../core/engine/primitives/chunked-list.ts'
-import type { Invariant, Metric, Micros, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
+  type CollectionItem,
+  type Invariant,
+  type Metric,
+  type Micros,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+} from '#kit'
 import {
   formatDuration,
   HOURS_PER_YEAR,

@@ -1,8 +1,16 @@
-import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
-import { pickRandom, sampleExponential, sampleUniform } from '../../../core/engine/primitives/random.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { defineSpec, type EventOf } from '../../../core/protocol-kit/spec.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
+import {
+  countWithNoun,
+  defineSpec,
+  msToMicros,
+  pickRandom,
+  ProtocolNode,
+  sampleExponential,
+  sampleUniform,
+  setup,
+  type EventOf,
+  type Micros,
+  type StateOf,
+} from '#kit'
 
 export const spec = defineSpec({
   messages: {},

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { MS_PER_MODEL_YEAR, fiveRackScenario } from './testing/scenarios.ts'
 

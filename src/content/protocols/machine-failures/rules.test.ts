@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { compileStatechart } from '../../../core/engine/statechart/compiler.ts'
-import type { EngineEffect } from '../../../core/engine/protocol.ts'
+import { compileStatechart } from '#core/engine/statechart/compiler.ts'
+import type { EngineEffect } from '#core/engine/protocol.ts'
 import { MICROS_PER_MODEL_HOUR, modelHoursToMicros, modelSecondsToMicros } from './rack.ts'
 import { getServices, isServiceUp, rackMachine, spec, type Machine, type Service, type State } from './rack.ts'
 

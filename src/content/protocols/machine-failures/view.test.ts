@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { runTestScenario } from '#core/engine/testing/test-run.ts'
+import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
 import { formatDuration, modelHoursToMicros, modelSecondsToMicros } from './rack.ts'
 import { protocol } from './protocol.ts'
 import { fiveRackScenario } from './testing/scenarios.ts'

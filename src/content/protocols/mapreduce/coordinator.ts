@@ -1,5 +1,4 @@
-import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import { setup, type StateOf } from '../../../core/protocol-kit/node.ts'
+import { setup, type Micros, type NodeId, type StateOf } from '#kit'
 import { defaultTransitions, formatTask, getInputSplits, Server, spec } from './spec.ts'
 import type { MapOutputLocation, On, Task } from './spec.ts'
 

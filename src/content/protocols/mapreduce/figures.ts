@@ -1,6 +1,4 @@
-import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import type { FlowTask, TaskFlow } from '../../../core/engine/protocol/figures/flow.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
+import type { FigureInput, FlowTask, NodeId, NodeState, TaskFlow } from '#kit'
 import { listTasks, type CoordinatorState, type TaskRecord } from './coordinator.ts'
 import type { State } from './protocol.ts'
 import { formatTask, getInputSplits, getPartitionOfWord, mapSplit, type Config, type Pairs, type Task } from './spec.ts'

@@ -1,13 +1,14 @@
-import type { Notation } from '../../../core/engine/protocol/notation.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type {
-  MessageComplexity,
-  MessageCardField,
-  StateTable,
-  StateTableDefinition,
-  StateTableInput,
-} from '../../../core/engine/protocol/state-tables.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  getNotesEmittedInStep,
+  type MessageCardField,
+  type MessageComplexity,
+  type Notation,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableDefinition,
+  type StateTableInput,
+} from '#kit'
 import { listTasks, type CoordinatorState, type TaskRecord } from './coordinator.ts'
 import { TASK_STYLES, type State } from './protocol.ts'
 import { formatTask, formatWordCounts, getInputSplits, type Config, type Message } from './spec.ts'

@@ -1,21 +1,25 @@
-import { microsToMs } from '../../../core/engine/protocol.ts'
-import type {
-  EngineEffect,
-  HandledNodeEvent,
-  Invariant,
-  Metric,
-  Micros,
-  NodeBootInfo,
-  NodeId,
-  NodeRoleDisplay,
-  NodeState,
-} from '../../../core/engine/protocol.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-effects.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { createRowVisual, type CollectionItem, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import {
+  counterMetric,
+  createRowVisual,
+  defineProtocol,
+  DELAY_ONLY_FAULTS,
+  getMessagesSentInStep,
+  getNotesEmittedInStep,
+  microsToMs,
+  setup,
+  type CollectionItem,
+  type EngineEffect,
+  type HandledNodeEvent,
+  type Invariant,
+  type Metric,
+  type Micros,
+  type NodeBootInfo,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type StateOf,
+} from '#kit'
 import { coordinatorMachine, listTasks, type CoordinatorState } from './coordinator.ts'
 import {
   defaultTransitions,

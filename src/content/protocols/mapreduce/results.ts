@@ -1,9 +1,15 @@
-import type { Micros } from '../../../core/engine/protocol.ts'
-import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeLossCause, describeSlowLink, describeStopped } from '../../../core/protocol-kit/results/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
-import { joinWithAnd } from '../../../lib/format-text.ts'
+import {
+  describeLossCause,
+  describeSlowLink,
+  describeStopped,
+  findLasting,
+  isClockFault,
+  joinWithAnd,
+  type Micros,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import { listTasks, type CoordinatorState } from './coordinator.ts'
 import type { State } from './protocol.ts'
 import { formatTask, type Config } from './spec.ts'

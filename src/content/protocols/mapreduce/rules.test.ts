@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
-import { createScenarioRunners } from '../testing/scenario-runners.ts'
-import { crashAt } from '../testing/intervention-builders.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { getViolatedCheckIds, clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
+import { createScenarioRunners } from '#content/protocols/testing/scenario-runners.ts'
+import { crashAt } from '#content/protocols/testing/intervention-builders.ts'
 import { protocol, type State } from './protocol.ts'
 import { formatWordCounts } from './spec.ts'
 

@@ -1,6 +1,13 @@
-import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import { ProtocolNode } from '../../../core/protocol-kit/node.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  defineSpec,
+  message,
+  ProtocolNode,
+  type ConfigOf,
+  type EventOf,
+  type MessageOf,
+  type Micros,
+  type NodeId,
+} from '#kit'
 
 // The job that the cluster runs: counting the words of its input
 

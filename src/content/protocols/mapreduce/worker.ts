@@ -1,5 +1,4 @@
-import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import { setup } from '../../../core/protocol-kit/node.ts'
+import { setup, type Micros, type NodeId } from '#kit'
 import {
   defaultTransitions,
   formatWordCounts,

@@ -1,7 +1,17 @@
-import { chunkedListPush, emptyChunkedList, type ChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
-import { microsToMs, msToMicros, type Micros, type NodeId, type Value } from '../../../core/engine/protocol.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { formatFlatValue } from '../../../lib/format-text.ts'
+import {
+  chunkedListPush,
+  emptyChunkedList,
+  formatFlatValue,
+  microsToMs,
+  msToMicros,
+  ProtocolNode,
+  setup,
+  type ChunkedList,
+  type Micros,
+  type NodeId,
+  type StateOf,
+  type Value,
+} from '#kit'
 import { spec, type On } from './spec.ts'
 
 export interface OutgoingMessage {

@@ -1,10 +1,18 @@
-import { chunkedListLast, chunkedListSlice, type ChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { MessageCardField, StateTable, StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
-import { formatFlatValue } from '../../../lib/format-text.ts'
+import {
+  chunkedListLast,
+  chunkedListSlice,
+  formatFlatValue,
+  getNotesEmittedInStep,
+  type ChunkedList,
+  type MessageCardField,
+  type NodeState,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableCell,
+  type StateTableDefinition,
+  type StateTableInput,
+} from '#kit'
 import type { ClientState, OutgoingMessage } from './client.ts'
 import type { ServerState } from './server.ts'
 import type { Config, Message, On } from './spec.ts'

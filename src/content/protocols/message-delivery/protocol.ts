@@ -1,17 +1,33 @@
-import type { AssumptionMonitor } from '../../../core/engine/protocol/assumption-monitor.ts'
-import { chunkedListAt, chunkedListLast, chunkedListPush } from '../../../core/engine/primitives/chunked-list.ts'
-import { chunkedListSlice, emptyChunkedList, type ChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
-import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { Config, HandledNodeEvent, Invariant, InvariantViolation, Metric } from '../../../core/engine/protocol.ts'
-import type { Micros, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { defineProtocol, serverOnlyMetric } from '../../../core/protocol-kit/definition.ts'
-import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica.ts'
-import { createNodeKind } from '../../../core/protocol-kit/node-kind.ts'
-import { countWithNoun, formatFlatValue } from '../../../lib/format-text.ts'
+import {
+  chunkedListAt,
+  chunkedListLast,
+  chunkedListPush,
+  chunkedListSlice,
+  conditionalInvariant,
+  counterMetric,
+  countWithNoun,
+  createLogReplicaAccessors,
+  createNodeKind,
+  createRowVisual,
+  defineProtocol,
+  emptyChunkedList,
+  formatFlatValue,
+  microsToMs,
+  serverOnlyMetric,
+  type AssumptionMonitor,
+  type ChunkedList,
+  type CollectionItem,
+  type Config,
+  type HandledNodeEvent,
+  type Invariant,
+  type InvariantViolation,
+  type Metric,
+  type Micros,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+} from '#kit'
 import { DEFAULT_ACCOUNT, DEFAULT_AMOUNT, client as clientMachine, type ClientState } from './client.ts'
 import { server as serverMachine, type Effect, type ServerState } from './server.ts'
 import { formatSeqNumbers, spec } from './spec.ts'

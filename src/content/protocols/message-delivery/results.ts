@@ -1,10 +1,18 @@
-import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeSlowLink, describeStopped, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { getDropped, getField } from '../../../core/protocol-kit/results/messages.ts'
-import { findNoteBeforeResult } from '../../../core/protocol-kit/results/notes.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
-import { chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
+import {
+  chunkedListSlice,
+  countWithNoun,
+  describeSlowLink,
+  describeStopped,
+  describeUnreachable,
+  findNoteBeforeResult,
+  getDropped,
+  getField,
+  isClockFault,
+  type ComparedResult,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import type { ServerState } from './server.ts'
 import type { Config } from './spec.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
-import { crashAndRestart } from '../testing/intervention-builders.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
 import { TEST_CHARGE_OP, dropNthMessage, runDeliveryScenario } from './testing/harness.ts'
 
 const oneRetry = { clientRetries: 1 }

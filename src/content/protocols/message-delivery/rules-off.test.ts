@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { crashAndRestart } from '../testing/intervention-builders.ts'
-import { findViolatedChecks } from '../testing/scenario-builders.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
+import { findViolatedChecks } from '#content/protocols/testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { TEST_CHARGE_OP, THREE_TEST_SEND_OPS, dropNthMessage, deliveryTestScenario } from './testing/harness.ts'
 

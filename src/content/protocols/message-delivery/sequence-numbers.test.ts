@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { crashAndRestart } from '../testing/intervention-builders.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { THREE_TEST_SEND_OPS, dropNthMessage, deliveryTestScenario, runDeliveryScenario } from './testing/harness.ts'
 

@@ -2,11 +2,17 @@ import {
   chunkedListPush,
   chunkedListSlice,
   emptyChunkedList,
+  formatFlatValue,
+  joinWithAnd,
+  msToMicros,
+  ProtocolNode,
+  setup,
   type ChunkedList,
-} from '../../../core/engine/primitives/chunked-list.ts'
-import { msToMicros, type Micros, type NodeId, type Value } from '../../../core/engine/protocol.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { formatFlatValue, joinWithAnd } from '../../../lib/format-text.ts'
+  type Micros,
+  type NodeId,
+  type StateOf,
+  type Value,
+} from '#kit'
 import { formatSeqNumbers, spec, type ChargeRequest, type On } from './spec.ts'
 
 /** A delivered message or an applied charge. An operation that takes effect twice has two entries. */

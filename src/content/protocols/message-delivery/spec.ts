@@ -1,7 +1,15 @@
-import type { Value } from '../../../core/engine/protocol.ts'
-import { labelClientMessage, type ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
-import { formatFlatValue, joinWithAnd } from '../../../lib/format-text.ts'
+import {
+  defineSpec,
+  formatFlatValue,
+  joinWithAnd,
+  labelClientMessage,
+  message,
+  type ClientResponseMessage,
+  type ConfigOf,
+  type EventOf,
+  type MessageOf,
+  type Value,
+} from '#kit'
 
 /** A one-way message in a stream. The sender does not wait for a response. */
 interface Data {

@@ -1,5 +1,4 @@
-import { chunkedListAt } from '../../../core/engine/primitives/chunked-list.ts'
-import type { ExplorationSpec } from '../../../core/engine/protocol/exploration.ts'
+import { chunkedListAt, type ExplorationSpec } from '#kit'
 import { oneValuePerSlot, type AcceptanceHistory } from './invariants.ts'
 import { NO_OP } from './log.ts'
 import type { ReplicaState } from './server.ts'

@@ -1,12 +1,18 @@
 import { expect, test } from 'vitest'
-import type { KeyedRng } from '../../../core/engine/primitives/keyed-rng.ts'
-import { resolveInitialConfig } from '../../../core/engine/plan.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
-import { crashAndRestart, crashAt, cutLinkAt, fireTimerAt, healAt } from '../testing/intervention-builders.ts'
-import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
-import { runScenarioWithChecks } from '../testing/checked-run.ts'
-import { clusterTestScenario, workloadWriteOp } from '../testing/scenario-builders.ts'
+import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
+import { resolveInitialConfig } from '#core/engine/plan.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
+import {
+  crashAndRestart,
+  crashAt,
+  cutLinkAt,
+  fireTimerAt,
+  healAt,
+} from '#content/protocols/testing/intervention-builders.ts'
+import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
+import { runScenarioWithChecks } from '#content/protocols/testing/checked-run.ts'
+import { clusterTestScenario, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import {
   UNIFORM_DELAY_SCENARIO,

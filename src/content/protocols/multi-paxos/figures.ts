@@ -1,10 +1,16 @@
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { CardCell, CardsFigure } from '../../../core/engine/protocol/figures/cards.ts'
-import type { MemberNote, OutlinedSet, SetLink, SetsFigureData } from '../../../core/engine/protocol/figures/sets.ts'
-import type { TraceEventOf } from '../../../core/engine/trace.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
-import { getServerIds } from '../../../core/protocol-kit/cards.ts'
-import { createNoteIndex } from '../../../core/protocol-kit/event-index.ts'
+import {
+  createNoteIndex,
+  getDrawnServerIds,
+  type CardCell,
+  type CardsFigure,
+  type FigureInput,
+  type MemberNote,
+  type NodeState,
+  type OutlinedSet,
+  type SetLink,
+  type SetsFigureData,
+  type TraceEventOf,
+} from '#kit'
 import { formatBalances, getEntry, getGroupOfAccount, parseChanges } from './log.ts'
 import { findLockingTxn, type State } from './protocol.ts'
 import { isLeader } from './server.ts'
@@ -106,7 +112,7 @@ function cards(input: FigureInput): CardsFigure {
       : [toPhaseCell(prepare), { text: '…', style: 'bare' }, ...recent.slice(1).map(toPhaseCell)]
   return {
     shape: 'graph',
-    servers: getServerIds(input),
+    servers: getDrawnServerIds(input),
     summary: [{ title: 'Phases started, in order', as: 'tall', cells, empty: 'none yet' }],
     footnote: input.world.config['stableLeader']
       ? 'A leader runs phase 1 once, and phase 2 for each slot.'

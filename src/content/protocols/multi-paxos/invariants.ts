@@ -2,21 +2,22 @@ import {
   chunkedListAt,
   chunkedListLast,
   chunkedListSlice,
+  counterMetric,
+  electionSafetyInvariant,
   emptyChunkedList,
-} from '../../../core/engine/primitives/chunked-list.ts'
-import type { ChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
-import {
+  getNotesEmittedInStep,
+  majorityOf,
   microsToMs,
+  type ChunkedList,
   type EngineEffect,
   type Invariant,
   type InvariantViolation,
-} from '../../../core/engine/protocol.ts'
-import type { Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
-import type { StateOf } from '../../../core/protocol-kit/node.ts'
-import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+  type Metric,
+  type Micros,
+  type NodeId,
+  type NodeState,
+  type StateOf,
+} from '#kit'
 import { NO_OP, formatValue, getFromTxnMap, setInTxnMap, setSparseListItem, sumAmounts } from './log.ts'
 import type { TxnKey, TxnMap } from './log.ts'
 import { isLeader, type Server } from './server.ts'

@@ -3,10 +3,11 @@ import {
   chunkedListPush,
   chunkedListReplace,
   emptyChunkedList,
-} from '../../../core/engine/primitives/chunked-list.ts'
-import type { ChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
-import type { NodeId, Value } from '../../../core/engine/protocol.ts'
-import { sum } from '../../../lib/lists.ts'
+  sum,
+  type ChunkedList,
+  type NodeId,
+  type Value,
+} from '#kit'
 
 // Slots
 

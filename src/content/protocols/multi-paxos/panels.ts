@@ -1,9 +1,16 @@
-import type { Notation } from '../../../core/engine/protocol/notation.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { MessageComplexity, StateTable, StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
-import { defineMessageCards, listLogIndexes } from '../../../core/protocol-kit/panels.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  defineMessageCards,
+  getNotesEmittedInStep,
+  listLogIndexes,
+  type MessageComplexity,
+  type Notation,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableCell,
+  type StateTableDefinition,
+  type StateTableInput,
+} from '#kit'
 import { formatBalances, formatGroups, formatSlotNumbers, formatValue, getEntry } from './log.ts'
 import { isKnownChosen, listSlots, type ReportedSlot, type Txn } from './log.ts'
 import { MAX_SHOWN_SLOTS, SLOT_STYLES, findLockingTxn, type State } from './protocol.ts'

@@ -1,12 +1,17 @@
-import { emptyChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
-import type { NodeBootInfo, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { WorkloadGenerator } from '../../../core/engine/protocol/system-model.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica.ts'
-import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import {
+  createLogReplicaAccessors,
+  createRowVisual,
+  DEFAULT_TOLERATED_FAULTS,
+  defineProtocol,
+  emptyChunkedList,
+  majorityOf,
+  type CollectionItem,
+  type NodeBootInfo,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type WorkloadGenerator,
+} from '#kit'
 import { invariants, metrics } from './invariants.ts'
 import { formatValue, getEntry, listAccounts, listSlots, type Entry } from './log.ts'
 import { diskSchema, isLeader, replica, type ReplicaState } from './server.ts'

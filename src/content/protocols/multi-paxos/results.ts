@@ -1,9 +1,17 @@
-import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { getReachableServers } from '../../../core/protocol-kit/results/context.ts'
-import { explainWithLeader, withGuarantee, type LeaderAlgorithm } from '../../../core/protocol-kit/results/leader.ts'
-import { getNotesOfRequest, getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
-import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import {
+  explainWithLeader,
+  getNotesOfRequest,
+  getNotesUntil,
+  getReachableServers,
+  majorityOf,
+  withGuarantee,
+  type ComparedResult,
+  type LeaderAlgorithm,
+  type Micros,
+  type NodeId,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import type { State } from './protocol.ts'
 import { isLeader } from './server.ts'
 import type { Config } from './spec.ts'

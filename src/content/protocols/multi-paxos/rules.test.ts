@@ -1,15 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
-import {
-  getLeaderlessTime,
-  getLeadershipIntervals,
-  getRoleChangeReducer,
-} from '../../../core/engine/run/role-history.ts'
-import { getTermIntervals } from '../../../core/engine/run/role-history.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { runTestScenario, type TestRun } from '../../../core/engine/testing/test-run.ts'
-import { crashAt, fireTimerAt, restartAt } from '../testing/intervention-builders.ts'
-import { clusterTestScenario, workloadWriteOp } from '../testing/scenario-builders.ts'
+import { chunkedListSlice } from '#core/engine/primitives/chunked-list.ts'
+import { getLeaderlessTime, getLeadershipIntervals, getRoleChangeReducer } from '#core/engine/run/role-history.ts'
+import { getTermIntervals } from '#core/engine/run/role-history.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { runTestScenario, type TestRun } from '#core/engine/testing/test-run.ts'
+import { crashAt, fireTimerAt, restartAt } from '#content/protocols/testing/intervention-builders.ts'
+import { clusterTestScenario, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
 import { formatValue } from './log.ts'
 import { protocol, type State } from './protocol.ts'
 import { UNIFORM_DELAY_SCENARIO, createReplicated2pcScenario, workloadTransferOp } from './testing/test-scenarios.ts'

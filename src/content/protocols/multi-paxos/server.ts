@@ -1,9 +1,19 @@
 import * as v from 'valibot'
-import { emptyChunkedList, toChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
-import { msToMicros } from '../../../core/engine/protocol.ts'
-import type { Micros, NodeBootInfo, NodeId, NodeState, NoteSignificance, Value } from '../../../core/engine/protocol.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import {
+  emptyChunkedList,
+  majorityOf,
+  msToMicros,
+  ProtocolNode,
+  setup,
+  toChunkedList,
+  type Micros,
+  type NodeBootInfo,
+  type NodeId,
+  type NodeState,
+  type NoteSignificance,
+  type StateOf,
+  type Value,
+} from '#kit'
 import { NO_OP, createShard, formatSlots, formatValue, getEntry, isKnownChosen, listSlots } from './log.ts'
 import { reportSlots, setSparseListItem } from './log.ts'
 import type { Command, Entry, Log, ReportedSlot, SlotValue } from './log.ts'

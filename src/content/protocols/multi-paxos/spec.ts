@@ -1,4 +1,4 @@
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '#kit'
 import { formatSlots, formatValue, type Outcome, type ReportedSlot, type SlotValue, type Txn } from './log.ts'
 
 /** The slots that the leader knows to be chosen: all up to `upTo`, and those in `also`. */

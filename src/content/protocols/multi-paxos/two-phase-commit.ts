@@ -1,5 +1,4 @@
-import { msToMicros, type Micros, type NodeId, type NoteSignificance } from '../../../core/engine/protocol.ts'
-import { setup, type StateOf } from '../../../core/protocol-kit/node.ts'
+import { msToMicros, setup, type Micros, type NodeId, type NoteSignificance, type StateOf } from '#kit'
 import { findPayer, formatBalances, formatGroups, getFromTxnMap, getGroupOfAccount, listAccounts } from './log.ts'
 import { parseChanges, setInTxnMap, sumAmounts } from './log.ts'
 import type { Amounts, Outcome, SlotValue, Txn, TxnRecord } from './log.ts'

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { crashAndRestart } from '../testing/intervention-builders.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { registerScenario, runRegisterScenario, testRegisterWriteOp } from './testing/scenarios.ts'
 

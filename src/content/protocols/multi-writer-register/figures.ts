@@ -1,9 +1,16 @@
-import { readWallClock, restoreNodeClock } from '../../../core/engine/nodes/clock.ts'
-import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import type { Card, CardCell, CardsFigure } from '../../../core/engine/protocol/figures/cards.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
-import { createCards, getServerIds } from '../../../core/protocol-kit/cards.ts'
-import { createNoteIndex } from '../../../core/protocol-kit/event-index.ts'
+import {
+  createCards,
+  createNoteIndex,
+  getDrawnServerIds,
+  readWallClock,
+  restoreNodeClock,
+  type Card,
+  type CardCell,
+  type CardsFigure,
+  type FigureInput,
+  type NodeId,
+  type NodeState,
+} from '#kit'
 import type { State } from './protocol.ts'
 import type { Config } from './spec.ts'
 import {
@@ -86,7 +93,7 @@ function getCardsFigure(input: FigureInput): CardsFigure {
     }
   })
   const summary = input.isSandbox && order === 'version vector' ? [getComparisonCard(input)] : []
-  return { shape: 'polygon', servers: getServerIds(input), cards, summary }
+  return { shape: 'polygon', servers: getDrawnServerIds(input), cards, summary }
 }
 
 export const figures = { cards: getCardsFigure }

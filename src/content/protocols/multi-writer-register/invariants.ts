@@ -1,6 +1,12 @@
-import type { HandledNodeEvent, Invariant, Metric, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import type { DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
-import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
+import {
+  conditionalInvariant,
+  type DefaultClientState,
+  type HandledNodeEvent,
+  type Invariant,
+  type Metric,
+  type NodeId,
+  type NodeState,
+} from '#kit'
 import { DEFAULT_KEY, usesLogicalClock } from './spec.ts'
 import type { ClientMemory, Config, Disk, Message, PendingWrite } from './spec.ts'
 import { compareTimestamps, formatTimestamp, formatValue, formatVersionClock, getHighestTimestamp } from './versions.ts'

@@ -1,9 +1,16 @@
-import type { Notation } from '../../../core/engine/protocol/notation.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { MessageCardField, StateTable, StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
-import type { DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
-import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  getMessagesSentInStep,
+  getNotesEmittedInStep,
+  type DefaultClientState,
+  type MessageCardField,
+  type Notation,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableCell,
+  type StateTableDefinition,
+  type StateTableInput,
+} from '#kit'
 import type { State } from './protocol.ts'
 import { DEFAULT_KEY, usesCommitWait, usesLogicalClock } from './spec.ts'
 import type { CausalContext, ClientMemory, Config, Message, On, Response } from './spec.ts'

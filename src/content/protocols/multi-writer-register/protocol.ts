@@ -1,16 +1,27 @@
-import { msToMicros } from '../../../core/engine/protocol.ts'
-import type { Micros, NodeId, NodeRoleDisplay, NodeState, ReplicaEntry } from '../../../core/engine/protocol.ts'
-import { UNKNOWN_REASON, type ViolatingRequest } from '../../../core/engine/protocol/settings.ts'
-import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import { sampleUniform } from '../../../core/engine/primitives/random.ts'
-import { getClientRoleDisplay, type DefaultClientHooks } from '../../../core/protocol-kit/default-client.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { defineWriteAndRead } from '../../../core/protocol-kit/operations.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
-import { isSameJsonValue } from '../../../lib/json-equality.ts'
-import { isSameList } from '../../../lib/lists.ts'
+import {
+  createRowVisual,
+  defineProtocol,
+  defineWriteAndRead,
+  getClientRoleDisplay,
+  getOtherMembers,
+  isSameJsonValue,
+  isSameList,
+  msToMicros,
+  ProtocolNode,
+  sampleUniform,
+  setup,
+  UNKNOWN_REASON,
+  type CollectionItem,
+  type DefaultClientHooks,
+  type Micros,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type ReplicaEntry,
+  type StateOf,
+  type ViolatingRequest,
+} from '#kit'
 import { invariants, metrics } from './invariants.ts'
 import {
   DEFAULT_KEY,

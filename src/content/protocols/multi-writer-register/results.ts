@@ -1,15 +1,20 @@
-import { areConnected } from '../../../core/engine/network/reachability.ts'
-import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
-import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { getReachableServers, isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
 import {
+  areConnected,
   explainCutOffClient,
   explainDelay,
   explainSlowLink,
   explainToleratedMessage,
   explainUnreachableReplica,
-} from '../../../core/protocol-kit/results/requests.ts'
+  getNotesUntil,
+  getReachableServers,
+  isClockFault,
+  msToMicros,
+  type ComparedResult,
+  type Micros,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import type { State } from './protocol.ts'
 import { DEFAULT_KEY, usesCommitWait, type Config } from './spec.ts'
 import { formatValue, mergeVersion, type Version } from './versions.ts'

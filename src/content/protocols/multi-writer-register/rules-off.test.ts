@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
-import { findViolatedChecks } from '../testing/scenario-builders.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
+import { findViolatedChecks } from '#content/protocols/testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { registerScenario, testRegisterWriteOp } from './testing/scenarios.ts'
 

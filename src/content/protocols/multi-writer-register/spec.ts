@@ -1,7 +1,15 @@
-import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import { labelClientMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { ClientRequestMessage, ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  defineSpec,
+  labelClientMessage,
+  message,
+  type ClientRequestMessage,
+  type ClientResponseMessage,
+  type ConfigOf,
+  type EventOf,
+  type MessageOf,
+  type Micros,
+  type NodeId,
+} from '#kit'
 import { formatTimestamp, formatValue, formatVersionClock } from './versions.ts'
 import type { DottedVersionVector, Timestamp, Version } from './versions.ts'
 

@@ -1,4 +1,4 @@
-import { microsToMs, type Micros, type NodeId, type Value } from '../../../core/engine/protocol.ts'
+import { microsToMs, type Micros, type NodeId, type Value } from '#kit'
 
 // Timestamps
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { getCollectionVisuals } from '../../../core/engine/testing/collection-items.ts'
+import { getCollectionVisuals } from '#core/engine/testing/collection-items.ts'
 import { protocol } from './protocol.ts'
 import { runRegisterScenario, testRegisterWriteOp } from './testing/scenarios.ts'
 

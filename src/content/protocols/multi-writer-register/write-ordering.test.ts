@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { Config } from './spec.ts'
 import { runRegisterScenario, testRegisterReadOp, testRegisterWriteOp } from './testing/scenarios.ts'
 

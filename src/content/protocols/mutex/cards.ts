@@ -1,8 +1,14 @@
-import type { Message, NodeState } from '../../../core/engine/protocol.ts'
-import type { Card, CardCell, CardsFigure } from '../../../core/engine/protocol/figures/cards.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
-import { createCards, getServerIds } from '../../../core/protocol-kit/cards.ts'
-import { createNoteIndex } from '../../../core/protocol-kit/event-index.ts'
+import {
+  createCards,
+  createNoteIndex,
+  getDrawnServerIds,
+  type Card,
+  type CardCell,
+  type CardsFigure,
+  type FigureInput,
+  type Message,
+  type NodeState,
+} from '#kit'
 import { getPermissionsNeeded, getPhase, type SeekerState, type State } from './invariants.ts'
 import { formatRequest, type Request } from './process.ts'
 import type { Config } from './spec.ts'
@@ -40,7 +46,7 @@ function getCentralFigure(input: FigureInput): CardsFigure {
     const cells = node.disk.queue.map((id): CardCell => ({ text: input.nameOf(id), style: 'open' }))
     return { title: 'Queue', cells: up === 'down' ? [] : cells, empty: up === 'down' ? 'crashed' : 'empty' }
   })
-  const servers = [...new Set([...cards.keys(), ...getServerIds(input)])]
+  const servers = [...new Set([...cards.keys(), ...getDrawnServerIds(input)])]
   return { shape: 'star', servers, cards, summary: [getEntryOrder(input)] }
 }
 
@@ -69,7 +75,7 @@ function getRingFigure(input: FigureInput): CardsFigure {
   const waiting = (input.servers as readonly Node[]).filter((node) => isIn(node, 'wanted'))
   const cells = waiting.map(({ id }): CardCell => ({ text: input.nameOf(id), style: 'open' }))
   const summary = [getTokens(input), { title: 'Waiting', cells, empty: 'none' }]
-  return { shape: 'ring', servers: getServerIds(input), summary }
+  return { shape: 'ring', servers: getDrawnServerIds(input), summary }
 }
 
 function getLamportFigure(input: FigureInput): CardsFigure {
@@ -87,7 +93,7 @@ function getLamportFigure(input: FigureInput): CardsFigure {
     const need = missing.length > 0 ? `must hear from ${missing.map(input.nameOf).join(', ')}` : 'has heard from all'
     return { title, cells, empty: 'empty', note: isIn(server, 'wanted') ? need : '' }
   })
-  return { shape: 'polygon', servers: getServerIds(input), cards, summary: [getEntryOrder(input)] }
+  return { shape: 'polygon', servers: getDrawnServerIds(input), cards, summary: [getEntryOrder(input)] }
 }
 
 function getRicartAgrawalaFigure(input: FigureInput): CardsFigure {
@@ -110,7 +116,7 @@ function getRicartAgrawalaFigure(input: FigureInput): CardsFigure {
           description: `${input.nameOf(id)} holds back REPLY for ${input.nameOf(node)}.`,
         })),
   )
-  return { shape: 'polygon', servers: getServerIds(input), cards, parked, summary: [getEntryOrder(input)] }
+  return { shape: 'polygon', servers: getDrawnServerIds(input), cards, parked, summary: [getEntryOrder(input)] }
 }
 
 export function getCardsFigure(input: FigureInput): CardsFigure {
@@ -124,6 +130,6 @@ export function getCardsFigure(input: FigureInput): CardsFigure {
     case 'ricart-agrawala':
       return getRicartAgrawalaFigure(input)
     case 'maekawa':
-      return { shape: 'graph', servers: getServerIds(input), summary: [getEntryOrder(input)] }
+      return { shape: 'graph', servers: getDrawnServerIds(input), summary: [getEntryOrder(input)] }
   }
 }

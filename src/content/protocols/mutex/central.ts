@@ -1,5 +1,4 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import { setup } from '../../../core/protocol-kit/node.ts'
+import { setup, type NodeId } from '#kit'
 import { formatList, MutexNode, otherEvents, Process } from './process.ts'
 import { getCoordinator } from './settings.ts'
 import { spec, type On } from './spec.ts'

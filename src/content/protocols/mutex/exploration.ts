@@ -1,5 +1,4 @@
-import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import type { ExplorationSpec } from '../../../core/engine/protocol/exploration.ts'
+import type { ExplorationSpec, NodeId, NodeState } from '#kit'
 import { classifyStep, findDeadlock, getPhase, getWaitForEdges, type State } from './invariants.ts'
 import type { Config } from './spec.ts'
 

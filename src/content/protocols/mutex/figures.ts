@@ -1,7 +1,13 @@
-import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import type { OutlinedSet, SetLink, SetsFigureData } from '../../../core/engine/protocol/figures/sets.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
-import { joinWithAnd, plural } from '../../../lib/format-text.ts'
+import {
+  joinWithAnd,
+  plural,
+  type FigureInput,
+  type NodeId,
+  type NodeState,
+  type OutlinedSet,
+  type SetLink,
+  type SetsFigureData,
+} from '#kit'
 import { getCardsFigure } from './cards.ts'
 import { getPhase, type State } from './invariants.ts'
 import type { Config } from './spec.ts'

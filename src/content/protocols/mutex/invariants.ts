@@ -1,12 +1,22 @@
-import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { Invariant, InvariantViolation, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { happenedBefore, recordCausalEvent } from '../../../core/protocol-kit/happened-before.ts'
-import type { CausalEvent, LatestEventByNode } from '../../../core/protocol-kit/happened-before.ts'
-import type { StateOf } from '../../../core/protocol-kit/node.ts'
-import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-effects.ts'
-import { omit } from '../../../lib/omit.ts'
+import {
+  counterMetric,
+  getMessagesSentInStep,
+  getNotesEmittedInStep,
+  getOtherMembers,
+  happenedBefore,
+  microsToMs,
+  omit,
+  recordCausalEvent,
+  type CausalEvent,
+  type Invariant,
+  type InvariantViolation,
+  type LatestEventByNode,
+  type Metric,
+  type Micros,
+  type NodeId,
+  type NodeState,
+  type StateOf,
+} from '#kit'
 import type { centralProcess, coordinator } from './central.ts'
 import type { lamport } from './lamport.ts'
 import type { maekawa } from './maekawa.ts'

@@ -1,6 +1,4 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import { setup } from '../../../core/protocol-kit/node.ts'
-import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
+import { getOtherMembers, setup, type NodeId } from '#kit'
 import {
   formatQueue,
   formatRequest,

@@ -1,5 +1,4 @@
-import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
-import { setup } from '../../../core/protocol-kit/node.ts'
+import { setup, type EngineEffect, type NodeId } from '#kit'
 import { formatList, formatQueue, formatRequest, insertInOrder, isOlder, otherEvents } from './process.ts'
 import { PermissionSeeker, toRequest, type Request } from './process.ts'
 import { getVotingSet } from './settings.ts'

@@ -1,15 +1,19 @@
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { Notation } from '../../../core/engine/protocol/notation.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type {
-  MessageComplexity,
-  StateTable,
-  StateTableCell,
-  StateTableGraph,
-} from '../../../core/engine/protocol/state-tables.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
-import { defineMessageCards, getServerRows, type TableColumn } from '../../../core/protocol-kit/panels.ts'
-import { groupBy } from '../../../lib/lists.ts'
+import {
+  defineMessageCards,
+  getServerRows,
+  groupBy,
+  type MessageComplexity,
+  type NodeState,
+  type Notation,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableCell,
+  type StateTableDefinition,
+  type StateTableGraph,
+  type StateTableInput,
+  type TableColumn,
+} from '#kit'
 import {
   findDeadlock,
   getPermissionsNeeded,

@@ -1,6 +1,4 @@
-import type { NodeId, Op } from '../../../core/engine/protocol.ts'
-import { ProtocolNode } from '../../../core/protocol-kit/node.ts'
-import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
+import { getOtherMembers, ProtocolNode, type NodeId, type Op } from '#kit'
 import { getInitialClock, getNodeNumber, usesClocks } from './settings.ts'
 import type { Message, On, spec } from './spec.ts'
 

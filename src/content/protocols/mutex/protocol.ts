@@ -1,9 +1,14 @@
-import type { NodeBootInfo, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { WorkloadOpSpec } from '../../../core/engine/scenario/schema.ts'
-import type { WorkloadGenerator } from '../../../core/engine/protocol/system-model.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import {
+  createRowVisual,
+  defineProtocol,
+  DELAY_ONLY_FAULTS,
+  type NodeBootInfo,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type WorkloadGenerator,
+  type WorkloadOpSpec,
+} from '#kit'
 import { centralProcess, coordinator } from './central.ts'
 import { getPermissionsNeeded, getPhase, invariants, metrics, type State } from './invariants.ts'
 import { lamport } from './lamport.ts'

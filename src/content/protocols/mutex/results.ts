@@ -1,13 +1,18 @@
-import type { Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import {
   describeActiveObstacle,
   describeRestart,
   describeUnreachable,
-} from '../../../core/protocol-kit/results/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { findLongestLasting } from '../../../core/protocol-kit/results/lasting.ts'
-import { explainSlowLink } from '../../../core/protocol-kit/results/requests.ts'
+  explainSlowLink,
+  findLongestLasting,
+  isClockFault,
+  type ComparedResult,
+  type Micros,
+  type NodeId,
+  type NodeState,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import {
   findDeadlock,
   getPermissionsNeeded,

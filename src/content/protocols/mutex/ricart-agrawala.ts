@@ -1,5 +1,4 @@
-import { setup } from '../../../core/protocol-kit/node.ts'
-import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
+import { getOtherMembers, setup } from '#kit'
 import { formatRequest, hasLowerId, otherEvents, PermissionSeeker, toRequest, type Request } from './process.ts'
 import { spec, type On } from './spec.ts'
 

@@ -1,5 +1,4 @@
-import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
-import type { InvalidKnobReason } from '../../../core/engine/protocol/settings.ts'
+import type { InvalidKnobReason, NodeBootInfo, NodeId } from '#kit'
 import type { Config } from './spec.ts'
 
 /** Reads and validates the settings that a user types: the coordinator, the ring, the voting sets and the clocks. */

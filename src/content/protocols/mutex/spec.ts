@@ -1,4 +1,4 @@
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '#kit'
 
 const LAMPORT = 'Lamport 1978, Time, Clocks, and the Ordering of Events in a Distributed System'
 const MAEKAWA = 'Maekawa 1985, A √N Algorithm for Mutual Exclusion in Decentralized Systems'

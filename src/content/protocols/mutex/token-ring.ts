@@ -1,4 +1,4 @@
-import { setup } from '../../../core/protocol-kit/node.ts'
+import { setup } from '#kit'
 import { MutexNode, otherEvents, Process } from './process.ts'
 import { getInitialTokenHolder, getResource, getSuccessor } from './settings.ts'
 import { spec, type On } from './spec.ts'

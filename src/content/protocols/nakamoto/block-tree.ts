@@ -7,8 +7,8 @@ import {
   emptyChunkedList,
   toChunkedList,
   type ChunkedList,
-} from '../../../core/engine/primitives/chunked-list.ts'
-import type { NodeId } from '../../../core/engine/protocol.ts'
+  type NodeId,
+} from '#kit'
 
 /** A transaction that gives one coin to `to`. A coin can be spent only once, and only by its first owner, `from`. */
 export interface Payment {

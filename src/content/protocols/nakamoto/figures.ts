@@ -1,9 +1,13 @@
-import { chunkedListAt, chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { Tree, TreeVertex } from '../../../core/engine/protocol/figures/tree.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
-import { createTraceReducer } from '../../../core/protocol-kit/trace-reducer.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
+import {
+  chunkedListAt,
+  chunkedListSlice,
+  countWithNoun,
+  createTraceReducer,
+  type FigureInput,
+  type NodeState,
+  type Tree,
+  type TreeVertex,
+} from '#kit'
 import { countConfirmations, findBlockById, getChainTip, getMiningTip, isBlockInChain } from './block-tree.ts'
 import type { Block, Payment } from './block-tree.ts'
 import { getMinerLetter, type Config, type State } from './miner.ts'

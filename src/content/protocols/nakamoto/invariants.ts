@@ -1,14 +1,15 @@
-import { chunkedListAt, emptyChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
 import {
+  chunkedListAt,
+  counterMetric,
+  emptyChunkedList,
+  getNotesEmittedInStep,
   microsToMs,
   type Invariant,
   type Metric,
   type Micros,
   type NodeId,
   type NodeState,
-} from '../../../core/engine/protocol.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+} from '#kit'
 import { diffBlockChains, GENESIS_BLOCK_TREE, getChainTip, setValueForCoin } from './block-tree.ts'
 import type { BlockTree, ValuesByCoin } from './block-tree.ts'
 import type { Message, State } from './miner.ts'

@@ -3,15 +3,22 @@ import {
   chunkedListPush,
   chunkedListSlice,
   chunkedListTruncate,
+  countWithNoun,
+  defineSpec,
   emptyChunkedList,
-} from '../../../core/engine/primitives/chunked-list.ts'
-import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
-import { sampleExponential } from '../../../core/engine/primitives/random.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import type { ClusterMember } from '../../../core/protocol-kit/quorum.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
-import { sum } from '../../../lib/lists.ts'
+  message,
+  ProtocolNode,
+  sampleExponential,
+  setup,
+  sum,
+  type ClusterMember,
+  type ConfigOf,
+  type EventOf,
+  type MessageOf,
+  type NodeBootInfo,
+  type NodeId,
+  type StateOf,
+} from '#kit'
 import {
   addBlockToTree,
   countConfirmations,

@@ -1,10 +1,15 @@
-import type { ByzantineCapabilities, ForgedMessageFields } from '../../../core/engine/byzantine/types.ts'
-import { chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
-import type { NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import type { InvalidKnobReason } from '../../../core/engine/protocol/settings.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { sum } from '../../../lib/lists.ts'
+import {
+  chunkedListSlice,
+  createRowVisual,
+  defineProtocol,
+  sum,
+  type ByzantineCapabilities,
+  type ForgedMessageFields,
+  type InvalidKnobReason,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+} from '#kit'
 import { findBlockById, getChainTip } from './block-tree.ts'
 import { invariants, metrics } from './invariants.ts'
 import { getHashPowerPercentages, getOwnCoinNumber, machine, parseShares, spec } from './miner.ts'

@@ -1,10 +1,15 @@
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
-import { getRunningServers, isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
-import { getDropped } from '../../../core/protocol-kit/results/messages.ts'
-import { sum } from '../../../lib/lists.ts'
+import {
+  describeUnreachable,
+  findLasting,
+  getDropped,
+  getRunningServers,
+  isClockFault,
+  sum,
+  type NodeState,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import { diffBlockChains, findBlockById } from './block-tree.ts'
 import type { Config, State } from './miner.ts'
 

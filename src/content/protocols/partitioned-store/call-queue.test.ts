@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { WorkloadOpSpec } from '../../../core/engine/scenario/schema.ts'
-import { crashAt } from '../testing/intervention-builders.ts'
+import type { WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
+import { crashAt } from '#content/protocols/testing/intervention-builders.ts'
 import { voltSeatBookingTestOp, runVoltTestScenario } from './testing/harness.ts'
 
 const orders = (...keys: readonly string[]): readonly WorkloadOpSpec[] =>

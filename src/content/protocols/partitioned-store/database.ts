@@ -1,5 +1,4 @@
-import type { Config, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
-import { hashId, sampleUniform, scaleToIntegerRange } from '../../../core/engine/primitives/random.ts'
+import { hashId, sampleUniform, scaleToIntegerRange, type Config, type Micros, type NodeId, type Value } from '#kit'
 
 // Membership and the placement of partitions
 

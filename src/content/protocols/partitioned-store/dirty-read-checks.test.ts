@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import { crashAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { crashAt, partitionNetworkAt } from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { voltSeatBookingTestOp, voltTestScenario } from './testing/harness.ts'
 

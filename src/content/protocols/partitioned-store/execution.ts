@@ -1,7 +1,4 @@
-import type { Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
-import { ProtocolNode } from '../../../core/protocol-kit/node.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
-import { omit } from '../../../lib/omit.ts'
+import { countWithNoun, omit, ProtocolNode, type Micros, type NodeId, type Value } from '#kit'
 import {
   appendToCommandLog,
   EMPTY_MEMBERSHIP,

@@ -1,6 +1,4 @@
-import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import type { MemberNote, OutlinedSet, SetQueue, SetsFigureData } from '../../../core/engine/protocol/figures/sets.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
+import type { FigureInput, MemberNote, NodeId, NodeState, OutlinedSet, SetQueue, SetsFigureData } from '#kit'
 import { assignPartitions } from './database.ts'
 import { isPartitionLeader, isUnderWay, type QueuedCall } from './execution.ts'
 import { isServing, type State } from './host.ts'

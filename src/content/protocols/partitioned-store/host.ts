@@ -1,6 +1,4 @@
-import type { Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { bootNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
+import { bootNode, countWithNoun, setup, type Micros, type NodeId, type NodeState, type StateOf } from '#kit'
 import { areSameHosts, assignPartitions, coversAllPartitions, createHostId, createReplica } from './database.ts'
 import { filterPartitions, formatHosts, isSurvivingSideOfSplit, toNodeId } from './database.ts'
 import type { Disk, HostId, Membership } from './database.ts'

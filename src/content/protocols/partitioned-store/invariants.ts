@@ -1,7 +1,14 @@
-import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { Config, HandledNodeEvent, Invariant, InvariantViolation, Metric } from '../../../core/engine/protocol.ts'
-import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
+import {
+  microsToMs,
+  type ClientRequestMessage,
+  type Config,
+  type HandledNodeEvent,
+  type Invariant,
+  type InvariantViolation,
+  type Metric,
+  type NodeId,
+  type NodeState,
+} from '#kit'
 import { countRowsScanned, getPartitionForKey, getRows, getTable, type Replica, type Row } from './database.ts'
 import { getLeaderState, isCaughtUp, isPartitionLeader } from './execution.ts'
 import { getClusterId, isServing, type State } from './host.ts'

@@ -1,7 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { crashAt, crashAndRestart, cutLinkAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import {
+  crashAt,
+  crashAndRestart,
+  cutLinkAt,
+  partitionNetworkAt,
+} from '#content/protocols/testing/intervention-builders.ts'
 import { runVoltTestScenario } from './testing/harness.ts'
 
 // Every host has all partitions, so only partition detection decides which hosts continue.

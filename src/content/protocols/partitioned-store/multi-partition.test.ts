@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { crashAt } from '../testing/intervention-builders.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { crashAt } from '#content/protocols/testing/intervention-builders.ts'
 import { runVoltTestScenario } from './testing/harness.ts'
 
 /** Three partitions, one on each host. n3 leads the partition of `seat`, and n2 that of `row`. */

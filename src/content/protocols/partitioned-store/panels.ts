@@ -1,11 +1,17 @@
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { Notation } from '../../../core/engine/protocol/notation.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { StateTable, StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
-import type { RedirectMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
-import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  defineMessageCards,
+  getMessagesSentInStep,
+  getNotesEmittedInStep,
+  type NodeState,
+  type Notation,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type RedirectMessage,
+  type StateTable,
+  type StateTableCell,
+  type StateTableDefinition,
+  type StateTableInput,
+} from '#kit'
 import { formatCall, formatHash, formatHosts, toNodeId } from './database.ts'
 import { isPartitionLeader, isUnderWay, type QueuedCall } from './execution.ts'
 import { isServing, type State } from './host.ts'

@@ -1,8 +1,13 @@
-import type { NodeRoleDisplay, NodeState, ReplicaEntry } from '../../../core/engine/protocol.ts'
-import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import {
+  createRowVisual,
+  DEFAULT_TOLERATED_FAULTS,
+  defineProtocol,
+  type CollectionItem,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type ReplicaEntry,
+} from '#kit'
 import { getPartitionForKey, getRows, type Catalog, type Row } from './database.ts'
 import { getLeaderState, getLedPartitions, isPartitionLeader, type QueuedCall } from './execution.ts'
 import { getClusterId, isServing, machine, type State } from './host.ts'

@@ -1,7 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { crashAt, crashAndRestart, cutLinkAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import {
+  crashAt,
+  crashAndRestart,
+  cutLinkAt,
+  partitionNetworkAt,
+} from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { voltSeatBookingTestOp, voltTestScenario, runVoltTestScenario } from './testing/harness.ts'
 

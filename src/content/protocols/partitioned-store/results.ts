@@ -1,14 +1,20 @@
-import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
-import { getReachableServers, isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { getNotesOfRequest, getNotesUntil, getPeers } from '../../../core/protocol-kit/results/notes.ts'
 import {
+  describeUnreachable,
   explainCutOffClient,
   explainDelay,
   explainToleratedMessage,
-} from '../../../core/protocol-kit/results/requests.ts'
-import { plural } from '../../../lib/format-text.ts'
+  getNotesOfRequest,
+  getNotesUntil,
+  getPeers,
+  getReachableServers,
+  isClockFault,
+  plural,
+  type ComparedResult,
+  type Micros,
+  type NodeId,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import { getPartitionForKey, getPartitionHosts, toNodeId } from './database.ts'
 import { isServing, type State } from './host.ts'
 import type { Config } from './spec.ts'

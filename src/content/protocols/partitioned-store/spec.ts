@@ -1,5 +1,4 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf, type NodeId } from '#kit'
 import type { Call, Disk, HostId, Membership, Replica } from './database.ts'
 
 export interface Progress {

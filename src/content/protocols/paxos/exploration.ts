@@ -1,5 +1,4 @@
-import type { ExplorationSpec } from '../../../core/engine/protocol/exploration.ts'
-import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import { majorityOf, type ExplorationSpec } from '#kit'
 import { singleValueChosen, type AgreementState, type State } from './protocol.ts'
 
 /** With a rule off, a server can learn a value that no majority has accepted. That value is not chosen. */

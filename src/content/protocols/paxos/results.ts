@@ -1,19 +1,22 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getReachableServers, isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { getNotesOfRequest, getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
 import {
   describeMissingQuorum,
   describeRemainingQuorum,
-  type Quorum,
-} from '../../../core/protocol-kit/results/quorum.ts'
-import {
   explainCutOffClient,
   explainDelay,
   explainToleratedMessage,
-} from '../../../core/protocol-kit/results/requests.ts'
-import { plural } from '../../../lib/format-text.ts'
+  getNotesOfRequest,
+  getNotesUntil,
+  getReachableServers,
+  isClockFault,
+  majorityOf,
+  plural,
+  type ComparedResult,
+  type NodeId,
+  type Quorum,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import type { State } from './protocol.ts'
 
 type Context = ResultContext<State>

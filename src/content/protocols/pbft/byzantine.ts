@@ -3,14 +3,15 @@ import type {
   ByzantineKnowledge,
   ByzantineStep,
   ByzantineStrategy,
-} from '../../../core/engine/byzantine/types.ts'
-import type {
   ForgeableFieldTypes,
   ForgeableMessageField,
   ForgeableMessageSpec,
-} from '../../../core/engine/byzantine/types.ts'
-import type { ForgedFieldValue, ForgedMessageFields } from '../../../core/engine/byzantine/types.ts'
-import type { NodeId, NodeState, SendMessageParams } from '../../../core/engine/protocol.ts'
+  ForgedFieldValue,
+  ForgedMessageFields,
+  NodeId,
+  NodeState,
+  SendMessageParams,
+} from '#kit'
 import { computePrePrepares, type State } from './replica.ts'
 import {
   formatCertificates,

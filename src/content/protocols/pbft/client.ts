@@ -1,6 +1,4 @@
-import { createNodeKind } from '../../../core/protocol-kit/node-kind.ts'
-import { setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { VotingNode } from '../../../core/protocol-kit/voting-node.ts'
+import { createNodeKind, setup, VotingNode, type StateOf } from '#kit'
 import { getFaultBound, getPrimary, spec, type Config, type On, type Reply, type Request } from './spec.ts'
 
 export type ClientState = StateOf<Client>

@@ -2,14 +2,20 @@ import {
   chunkedListAt,
   chunkedListPush,
   chunkedListReplace,
+  counterMetric,
   emptyChunkedList,
+  getMessagesSentInStep,
+  getNotesEmittedInStep,
+  microsToMs,
+  omit,
   type ChunkedList,
-} from '../../../core/engine/primitives/chunked-list.ts'
-import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { EngineEffect, Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-effects.ts'
-import { omit } from '../../../lib/omit.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
+  type EngineEffect,
+  type Invariant,
+  type Metric,
+  type Micros,
+  type NodeId,
+  type NodeState,
+} from '#kit'
 import { isNullRequest, isSameRequest, type Message, type Reply, type Request } from './spec.ts'
 
 /** The invariants judge the executions, requests and replies of a run. They never read a replica's log. */

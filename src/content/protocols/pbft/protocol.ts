@@ -1,9 +1,13 @@
-import type { NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import { getClientRoleDisplay } from '../../../core/protocol-kit/default-client.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import {
+  createRowVisual,
+  defineProtocol,
+  DELAY_ONLY_FAULTS,
+  getClientRoleDisplay,
+  type CollectionItem,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+} from '#kit'
 import { byzantine } from './byzantine.ts'
 import { client } from './client.ts'
 import { invariants, metrics } from './invariants.ts'

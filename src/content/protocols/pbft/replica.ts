@@ -1,7 +1,4 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import { setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { VotingNode } from '../../../core/protocol-kit/voting-node.ts'
-import { isSameList } from '../../../lib/lists.ts'
+import { isSameList, setup, VotingNode, type NodeId, type StateOf } from '#kit'
 import {
   applyRequest,
   formatCertificates,

@@ -1,9 +1,18 @@
-import type { Micros } from '../../../core/engine/protocol.ts'
-import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeStopped, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
-import { getRunningServers, getServerIds } from '../../../core/protocol-kit/results/context.ts'
-import { explainWithLeader, withGuarantee, type LeaderAlgorithm } from '../../../core/protocol-kit/results/leader.ts'
-import { getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
+import {
+  describeStopped,
+  describeUnreachable,
+  explainWithLeader,
+  getNotesUntil,
+  getRunningServers,
+  getServerIds,
+  withGuarantee,
+  type ComparedResult,
+  type LeaderAlgorithm,
+  type Micros,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import { isChangingView, type State } from './replica.ts'
 import { getFaultBound, getPrimary, getQuorumSize, type Config } from './spec.ts'
 

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { runTestScenario, type TestRun } from '../../../core/engine/testing/test-run.ts'
-import { scenario as equivocation } from '../../scenarios/q5-pbft-equivocating-primary.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { runTestScenario, type TestRun } from '#core/engine/testing/test-run.ts'
+import { scenario as equivocation } from './scenarios/pbft-equivocating-primary.ts'
 import {
   makeByzantineAt,
   crashAndRestart,
   crashAt,
   healAt,
   partitionNetworkAt,
-} from '../testing/intervention-builders.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
+} from '#content/protocols/testing/intervention-builders.ts'
+import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { computePrePrepares, type State } from './replica.ts'
 import { formatProposals, getQuorumSize, INITIAL_CHECKPOINT, type Config, type ViewChange } from './spec.ts'

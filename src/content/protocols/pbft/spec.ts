@@ -1,14 +1,14 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import { hashId } from '../../../core/engine/primitives/random.ts'
 import {
   defineSpec,
+  hashId,
   message,
+  REPEATED_VOTE_SENTENCES,
   type ConfigOf,
   type EventOf,
   type MessageKind,
   type MessageOf,
-} from '../../../core/protocol-kit/spec.ts'
-import { REPEATED_VOTE_SENTENCES } from '../../../core/protocol-kit/voting-node.ts'
+  type NodeId,
+} from '#kit'
 
 /**
  * The messages of PBFT. Signatures need no cryptography: `replica` names the signer, and a Byzantine replica can build

@@ -1,9 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import { chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
-import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
-import { workloadWriteOp, workloadReadOp } from '../testing/scenario-builders.ts'
-import { crashAndRestart, partitionNetworkAt, crashAt, healAt } from '../testing/intervention-builders.ts'
+import { chunkedListSlice } from '#core/engine/primitives/chunked-list.ts'
+import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
+import { workloadWriteOp, workloadReadOp } from '#content/protocols/testing/scenario-builders.ts'
+import {
+  crashAndRestart,
+  partitionNetworkAt,
+  crashAt,
+  healAt,
+} from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { runPrimaryBackupTest, promoteToPrimaryAt, type PrimaryBackupTestRun } from './testing/harness.ts'
 import { autoFailoverSettings } from './testing/random-failovers.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
-import { workloadWriteOp } from '../testing/scenario-builders.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
 import {
   isolateOneOfThreeAt,
   restartAt,
@@ -10,7 +10,7 @@ import {
   healAt,
   partitionNetworkAt,
   crashAndRestart,
-} from '../testing/intervention-builders.ts'
+} from '#content/protocols/testing/intervention-builders.ts'
 import { runPrimaryBackupTest, promoteToPrimaryAt } from './testing/harness.ts'
 
 /** Fires a node's failure detector, so that a test can choose which node times out first. */

@@ -1,17 +1,21 @@
-import { chunkedListAt, chunkedListLast } from '../../../core/engine/primitives/chunked-list.ts'
-import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { Notation } from '../../../core/engine/protocol/notation.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type {
-  MessageComplexity,
-  StateTable,
-  StateTableCell,
-  StateTableRow,
-} from '../../../core/engine/protocol/state-tables.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
-import type { OperationRecord } from '../../../core/engine/world.ts'
-import { defineMessageCards, listLogIndexes } from '../../../core/protocol-kit/panels.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  chunkedListAt,
+  chunkedListLast,
+  defineMessageCards,
+  getNotesEmittedInStep,
+  listLogIndexes,
+  microsToMs,
+  type MessageComplexity,
+  type Notation,
+  type OperationRecord,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableCell,
+  type StateTableDefinition,
+  type StateTableInput,
+  type StateTableRow,
+} from '#kit'
 import { getEpochAt, type Entry, type Log } from './replicated-log.ts'
 import { DEFAULT_KEY, type State } from './server.ts'
 import type { Config, Message, On } from './spec.ts'

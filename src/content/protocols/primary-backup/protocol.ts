@@ -1,19 +1,31 @@
-import { chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
-import { microsToMs, type Metric, type Micros, type NodeId, type NodeState } from '../../../core/engine/protocol.ts'
-import type { NodeRoleDisplay, ReplicaChange, ReplicaEntry, Value } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { CollectionItemStatus, CollectionItem } from '../../../core/engine/protocol/visuals.ts'
-import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { getClientRoleDisplay } from '../../../core/protocol-kit/default-client.ts'
-import type { DefaultClientState, DefaultClientHooks } from '../../../core/protocol-kit/default-client.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { defineWriteAndRead } from '../../../core/protocol-kit/operations.ts'
-import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
-import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica.ts'
-import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { formatFlatValue } from '../../../lib/format-text.ts'
-import { sum } from '../../../lib/lists.ts'
+import {
+  chunkedListSlice,
+  counterMetric,
+  createLogReplicaAccessors,
+  createRowVisual,
+  defineProtocol,
+  defineWriteAndRead,
+  electionSafetyInvariant,
+  formatFlatValue,
+  getClientRoleDisplay,
+  majorityOf,
+  microsToMs,
+  sum,
+  type ClientResponseMessage,
+  type CollectionItem,
+  type CollectionItemStatus,
+  type DefaultClientHooks,
+  type DefaultClientState,
+  type Metric,
+  type Micros,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type ReplicaChange,
+  type ReplicaEntry,
+  type Value,
+} from '#kit'
 import { isRowId, type Entry } from './replicated-log.ts'
 import { DEFAULT_KEY, machine, type Snapshot, type State } from './server.ts'
 import { spec } from './spec.ts'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { toChunkedList, chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
+import { toChunkedList, chunkedListSlice } from '#core/engine/primitives/chunked-list.ts'
 import {
   getCommonPrefixBound,
   getLogEndPosition,

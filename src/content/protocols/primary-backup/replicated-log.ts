@@ -4,9 +4,9 @@ import {
   chunkedListPush,
   chunkedListSlice,
   chunkedListTruncate,
-} from '../../../core/engine/primitives/chunked-list.ts'
-import type { ChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
-import type { Value } from '../../../core/engine/protocol.ts'
+  type ChunkedList,
+  type Value,
+} from '#kit'
 
 interface Write {
   readonly id: string

@@ -1,9 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
-import { toChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
-import { workloadWriteOp } from '../testing/scenario-builders.ts'
-import { crashAndRestart, partitionNetworkAt, crashAt, healAt } from '../testing/intervention-builders.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { toChunkedList } from '#core/engine/primitives/chunked-list.ts'
+import { workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
+import {
+  crashAndRestart,
+  partitionNetworkAt,
+  crashAt,
+  healAt,
+} from '#content/protocols/testing/intervention-builders.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { getReplicatedLogLength } from './server.ts'
 import type { Config } from './spec.ts'
 import { runPrimaryBackupTest, promoteToPrimaryAt } from './testing/harness.ts'

@@ -1,16 +1,22 @@
-import { chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
-import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
-import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
 import {
+  chunkedListSlice,
+  describeMissingQuorum,
+  explainToleratedMessage,
   explainWithLeader,
+  getNotesOfRequest,
+  getNotesUntil,
   getRunningLeaders,
+  isClockFault,
+  majorityOf,
+  type ComparedResult,
   type LeaderAlgorithm,
-} from '../../../core/protocol-kit/results/leader.ts'
-import { getNotesOfRequest, getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
-import { describeMissingQuorum, type Quorum } from '../../../core/protocol-kit/results/quorum.ts'
-import { explainToleratedMessage } from '../../../core/protocol-kit/results/requests.ts'
-import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
+  type Micros,
+  type NodeState,
+  type Quorum,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import type { State } from './server.ts'
 import type { Config } from './spec.ts'
 

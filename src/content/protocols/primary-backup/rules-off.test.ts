@@ -1,8 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
-import { getViolatedCheckIds, clusterTestScenario, workloadWriteOp } from '../testing/scenario-builders.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
+import {
+  getViolatedCheckIds,
+  clusterTestScenario,
+  workloadWriteOp,
+} from '#content/protocols/testing/scenario-builders.ts'
 import {
   isolateOneOfThreeAt,
   cutLinkAt,
@@ -11,7 +15,7 @@ import {
   crashAt,
   restartAt,
   healAt,
-} from '../testing/intervention-builders.ts'
+} from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { promoteToPrimaryAt } from './testing/harness.ts'
 

@@ -2,12 +2,19 @@ import {
   chunkedListAt,
   chunkedListPush,
   chunkedListSlice,
+  countWithNoun,
   emptyChunkedList,
-} from '../../../core/engine/primitives/chunked-list.ts'
-import { microsToMs, msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { getOtherMembers, highestReachedByMajority, majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
+  getOtherMembers,
+  highestReachedByMajority,
+  majorityOf,
+  microsToMs,
+  msToMicros,
+  ProtocolNode,
+  setup,
+  type Micros,
+  type NodeId,
+  type StateOf,
+} from '#kit'
 import { applyWrite, getCommonPrefixBound, getEpochAt, getLogEndPosition, highestRowId } from './replicated-log.ts'
 import { isLogUpToDate, isSameLogEnd, mergeEntries, rebuildDatabase } from './replicated-log.ts'
 import type { Database, Entry, Log, LogEndPosition } from './replicated-log.ts'

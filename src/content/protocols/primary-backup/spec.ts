@@ -1,5 +1,4 @@
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
-import { formatFlatValue } from '../../../lib/format-text.ts'
+import { defineSpec, formatFlatValue, message, type ConfigOf, type EventOf, type MessageOf } from '#kit'
 import type { Entry, LogEndPosition } from './replicated-log.ts'
 
 /**

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import { clusterTestScenario, workloadWriteOp } from '../testing/scenario-builders.ts'
-import { cutLinkAt, partitionNetworkAt, crashAt, healAt } from '../testing/intervention-builders.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { clusterTestScenario, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
+import { cutLinkAt, partitionNetworkAt, crashAt, healAt } from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { runPrimaryBackupTest, promoteToPrimaryAt } from './testing/harness.ts'
 

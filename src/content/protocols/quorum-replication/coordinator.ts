@@ -1,8 +1,17 @@
-import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
-import type { Micros, NodeId, Op, OpOutcome, Value } from '../../../core/engine/protocol.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
-import { omit } from '../../../lib/omit.ts'
+import {
+  getOtherMembers,
+  microsToMs,
+  msToMicros,
+  omit,
+  ProtocolNode,
+  setup,
+  type Micros,
+  type NodeId,
+  type Op,
+  type OpOutcome,
+  type StateOf,
+  type Value,
+} from '#kit'
 import { DEFAULT_KEY, spec, type On, type OpName, type PutReason } from './spec.ts'
 import { appendToList, findNewest, formatCopy, formatValue, formatVersion } from './versioned-values.ts'
 import { isNewer, isSameVersion, mergeAllLists, type VersionedValue, type VersionTag } from './versioned-values.ts'

@@ -1,5 +1,4 @@
-import type { NodeId, RunStepReducer, Value } from '../../../core/engine/protocol.ts'
-import type { ExplorationSpec } from '../../../core/engine/protocol/exploration.ts'
+import type { ExplorationSpec, NodeId, RunStepReducer, Value } from '#kit'
 import { toRequest, type CompletedOp, type State, type Task } from './coordinator.ts'
 import { getNewlyCompleted, staleReadCountMetric as staleReads } from './invariants.ts'
 import { DEFAULT_KEY } from './spec.ts'

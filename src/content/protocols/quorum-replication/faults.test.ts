@@ -1,5 +1,5 @@
-import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
 /** Returns fault test options with random R and W such that R + W > N. */

@@ -1,8 +1,17 @@
-import type { NodeId, NodeState, Value } from '../../../core/engine/protocol.ts'
-import type { MemberNote, OutlinedSet, SetsFigureData } from '../../../core/engine/protocol/figures/sets.ts'
-import type { FigureInput, OperationRecord } from '../../../core/engine/world.ts'
-import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { countWithNoun, joinWithAnd, plural } from '../../../lib/format-text.ts'
+import {
+  countWithNoun,
+  joinWithAnd,
+  plural,
+  type ClientRequestMessage,
+  type FigureInput,
+  type MemberNote,
+  type NodeId,
+  type NodeState,
+  type OperationRecord,
+  type OutlinedSet,
+  type SetsFigureData,
+  type Value,
+} from '#kit'
 import type { State } from './coordinator.ts'
 import { DEFAULT_KEY, type Config, type Message } from './spec.ts'
 import { findNewest, formatValue, isSameVersion, type VersionedValue } from './versioned-values.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { HandledNodeEvent, NodeState } from '../../../core/engine/protocol.ts'
+import type { HandledNodeEvent, NodeState } from '#core/engine/protocol.ts'
 import { invariants } from './invariants.ts'
 import type { State } from './coordinator.ts'
 

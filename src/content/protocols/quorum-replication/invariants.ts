@@ -2,14 +2,19 @@ import {
   chunkedListPush,
   chunkedListSlice,
   emptyChunkedList,
+  hashId,
+  microsToMs,
+  omit,
+  pausedTimeMetric,
   type ChunkedList,
-} from '../../../core/engine/primitives/chunked-list.ts'
-import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { HandledNodeEvent, Invariant, InvariantViolation, Metric } from '../../../core/engine/protocol.ts'
-import type { Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { hashId } from '../../../core/engine/primitives/random.ts'
-import { pausedTimeMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
-import { omit } from '../../../lib/omit.ts'
+  type HandledNodeEvent,
+  type Invariant,
+  type InvariantViolation,
+  type Metric,
+  type Micros,
+  type NodeId,
+  type NodeState,
+} from '#kit'
 import type { CompletedOp, State, Task } from './coordinator.ts'
 import type { Message } from './spec.ts'
 import { isNewer, type VersionTag } from './versioned-values.ts'

@@ -1,9 +1,17 @@
-import type { Config, NodeId, NodeRoleDisplay, NodeState, ReplicaEntry, Value } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { createNodeKind } from '../../../core/protocol-kit/node-kind.ts'
-import { setup } from '../../../core/protocol-kit/node.ts'
-import { omit } from '../../../lib/omit.ts'
+import {
+  createNodeKind,
+  createRowVisual,
+  defineProtocol,
+  omit,
+  setup,
+  type Config,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type ReplicaEntry,
+  type Value,
+} from '#kit'
 import { clientMachine, Coordinator, toRequest, type Disk, type State, type Task } from './coordinator.ts'
 import { invariants, metrics } from './invariants.ts'
 import { DEFAULT_KEY, spec, type On, type PutReason } from './spec.ts'

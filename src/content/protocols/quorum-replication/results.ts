@@ -1,8 +1,15 @@
-import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { getReachableServers, isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { getNotesOfRequest, getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
-import { describeMissingQuorum } from '../../../core/protocol-kit/results/quorum.ts'
-import { explainDelay, explainToleratedMessage } from '../../../core/protocol-kit/results/requests.ts'
+import {
+  describeMissingQuorum,
+  explainDelay,
+  explainToleratedMessage,
+  getNotesOfRequest,
+  getNotesUntil,
+  getReachableServers,
+  isClockFault,
+  type ComparedResult,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import type { State } from './coordinator.ts'
 import type { Config } from './spec.ts'
 

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { crashAndRestart } from '../testing/intervention-builders.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
 import {
   findViolatedChecks,
   clusterTestScenario,
   workloadReadOp,
   workloadWriteOp,
-} from '../testing/scenario-builders.ts'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
+} from '#content/protocols/testing/scenario-builders.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { protocol } from './protocol.ts'
 
 /** Asserts that the scenario passes all checks, then returns the checks that it violates with `rule` off. */

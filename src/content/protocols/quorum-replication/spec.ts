@@ -1,6 +1,13 @@
-import { labelClientMessage, type ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { defaultClientSpec } from '../../../core/protocol-kit/default-client.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  defaultClientSpec,
+  defineSpec,
+  labelClientMessage,
+  message,
+  type ClientResponseMessage,
+  type ConfigOf,
+  type EventOf,
+  type MessageOf,
+} from '#kit'
 import { formatValue, type VersionedValue, type VersionTag } from './versioned-values.ts'
 
 export type OpName = 'read' | 'write' | 'cas' | 'add'

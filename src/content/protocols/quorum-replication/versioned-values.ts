@@ -1,4 +1,4 @@
-import type { Value } from '../../../core/engine/protocol.ts'
+import type { Value } from '#kit'
 
 /** The version of a value: a number, with the writer's id (`by`) to break ties (Lynch & Shvartsman 1997). */
 export interface VersionTag {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { workloadReadOp, workloadWriteOp } from '../testing/scenario-builders.ts'
+import { workloadReadOp, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { runQuorumScenario } from './testing/harness.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Value } from '../../../core/engine/protocol.ts'
-import { readEtcdRaftTestTable, testOwnAndThirdPartyCases } from '../../../testing/third-party-cases.ts'
+import type { Value } from '#core/engine/protocol.ts'
+import { readEtcdRaftTestTable, testOwnAndThirdPartyCases } from '#testing/third-party-cases.ts'
 import { readStateMachineKey } from './key-value-store.ts'
 import { simulateFollowerAck, createTestLeader, ServerHarness, createTestConfig } from './testing/server-harness.ts'
 

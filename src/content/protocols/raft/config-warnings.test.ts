@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { createRunPlan } from '../../../core/engine/plan.ts'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { createRunPlan } from '#core/engine/plan.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
 const getWarnings = (servers: number, knobs = {}) =>

@@ -1,6 +1,4 @@
-import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import type { ExplorationSpec } from '../../../core/engine/protocol/exploration.ts'
-import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
+import type { ClientRequestMessage, ExplorationSpec, NodeId, NodeState } from '#kit'
 import type { State } from './server.ts'
 
 /** Returns true if a candidate has a rival, or follows an earlier election. */

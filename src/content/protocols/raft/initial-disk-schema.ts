@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import { majorityOf } from '#kit'
 import type { Entry } from './log.ts'
 
 const termSchema = (min: number) => {

@@ -1,6 +1,4 @@
-import { emptyChunkedList, chunkedListPush, chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
-import type { ChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
-import type { NodeId, Value } from '../../../core/engine/protocol.ts'
+import { chunkedListPush, chunkedListSlice, emptyChunkedList, type ChunkedList, type NodeId, type Value } from '#kit'
 
 export interface Command {
   /** The operation id. Retries reuse it. */

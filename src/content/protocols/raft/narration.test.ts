@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { narrateEvent } from '../../../view-model/scene/text/event-sentences.ts'
-import { Run } from '../../../runtime/run.ts'
-import { crashAt, restartAt } from '../testing/intervention-builders.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
+import { Run } from '#runtime/run.ts'
+import { crashAt, restartAt } from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { fireElectionTimerAt, createScenario } from './testing/scenarios.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { readEtcdRaftTestTable, testOwnAndThirdPartyCases } from '../../../testing/third-party-cases.ts'
+import { readEtcdRaftTestTable, testOwnAndThirdPartyCases } from '#testing/third-party-cases.ts'
 import { readStateMachineKey } from './key-value-store.ts'
 import { ServerHarness, createTestConfig, createLogWithTerms } from './testing/server-harness.ts'
 

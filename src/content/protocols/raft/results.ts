@@ -1,7 +1,12 @@
-import type { ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { explainWithLeader, withGuarantee, type LeaderAlgorithm } from '../../../core/protocol-kit/results/leader.ts'
-import { getNotesUntil } from '../../../core/protocol-kit/results/notes.ts'
-import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import {
+  explainWithLeader,
+  getNotesUntil,
+  majorityOf,
+  withGuarantee,
+  type LeaderAlgorithm,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import type { State } from './server.ts'
 import type { Config } from './spec.ts'
 

@@ -1,8 +1,14 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
-import { findViolatedChecks, workloadReadOp, workloadWriteOp } from '../testing/scenario-builders.ts'
-import { crashAndRestart, partitionNetworkAt, crashAt, healAt, cutLinkAt } from '../testing/intervention-builders.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
+import { findViolatedChecks, workloadReadOp, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
+import {
+  crashAndRestart,
+  partitionNetworkAt,
+  crashAt,
+  healAt,
+  cutLinkAt,
+} from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { appendOp, fireElectionTimerAt, createScenario } from './testing/scenarios.ts'
 

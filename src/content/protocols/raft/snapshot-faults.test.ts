@@ -1,4 +1,4 @@
-import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
 // The soak test runs 10,000 seeds of this file, so the runs are short.

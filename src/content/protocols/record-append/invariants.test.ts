@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { scenario as gfsScenario } from '../../scenarios/k8-gfs-record-append.ts'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import { cutLinkAt } from '../testing/intervention-builders.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { scenario as gfsScenario } from './scenarios/gfs-record-append.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { cutLinkAt } from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 
 /**

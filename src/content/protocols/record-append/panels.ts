@@ -1,9 +1,16 @@
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { MessageCardField, StateTable, StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
-import type { DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
-import { defineMessageCards, listLogIndexes } from '../../../core/protocol-kit/panels.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  defineMessageCards,
+  getNotesEmittedInStep,
+  listLogIndexes,
+  type DefaultClientState,
+  type MessageCardField,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableCell,
+  type StateTableDefinition,
+  type StateTableInput,
+} from '#kit'
 import type { Message, On, ReadResponse, ReadSummary, Replica, State } from './protocol.ts'
 
 /** Follows §3.3 and §2.7.2 of the GFS paper, for one chunk with a fixed primary. */

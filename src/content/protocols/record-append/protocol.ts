@@ -1,16 +1,34 @@
-import type { HandledNodeEvent, Invariant, InvariantViolation, Metric } from '../../../core/engine/protocol.ts'
-import type { NodeId, NodeRoleDisplay, NodeState, ReplicaEntry, Value } from '../../../core/engine/protocol.ts'
-import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { getClientRoleDisplay } from '../../../core/protocol-kit/default-client.ts'
-import type { DefaultClientHooks, DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
-import { defineProtocol, serverOnlyMetric } from '../../../core/protocol-kit/definition.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
-import { omit } from '../../../lib/omit.ts'
+import {
+  counterMetric,
+  createRowVisual,
+  defineProtocol,
+  defineSpec,
+  getClientRoleDisplay,
+  getOtherMembers,
+  message,
+  omit,
+  ProtocolNode,
+  serverOnlyMetric,
+  setup,
+  type ClientResponseMessage,
+  type CollectionItem,
+  type ConfigOf,
+  type DefaultClientHooks,
+  type DefaultClientState,
+  type EventOf,
+  type HandledNodeEvent,
+  type Invariant,
+  type InvariantViolation,
+  type MessageOf,
+  type Metric,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type ReplicaEntry,
+  type StateOf,
+  type Value,
+} from '#kit'
 
 /** A record in the file. `id` is chosen by the client and stays the same across retries. */
 interface FileRecord {

@@ -1,8 +1,15 @@
-import type { ComparedResult, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
-import { getServerIds, isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { describeMissingQuorum } from '../../../core/protocol-kit/results/quorum.ts'
-import { explainDelay, explainSlowLink, explainToleratedMessage } from '../../../core/protocol-kit/results/requests.ts'
+import {
+  describeMissingQuorum,
+  describeUnreachable,
+  explainDelay,
+  explainSlowLink,
+  explainToleratedMessage,
+  getServerIds,
+  isClockFault,
+  type ComparedResult,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import type { State } from './protocol.ts'
 
 type Context = ResultContext<State>

@@ -1,6 +1,13 @@
-import { microsToMs, msToMicros, type Micros, type NodeId, type Value } from '../../../core/engine/protocol.ts'
-import { pickRandom, sampleUniform } from '../../../core/engine/primitives/random.ts'
-import { ProtocolNode } from '../../../core/protocol-kit/node.ts'
+import {
+  microsToMs,
+  msToMicros,
+  pickRandom,
+  ProtocolNode,
+  sampleUniform,
+  type Micros,
+  type NodeId,
+  type Value,
+} from '#kit'
 import { loadDisk, type On, type Service, type spec } from './spec.ts'
 
 /** An incoming request from a client, another service, or the load generated at this node (`crowd`). */

@@ -1,6 +1,4 @@
-import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import type { FlowArrow, FlowNode, NodeColumn, NodeFlow } from '../../../core/engine/protocol/figures/flow.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
+import type { FigureInput, FlowArrow, FlowNode, NodeColumn, NodeFlow, NodeId, NodeState } from '#kit'
 import { getCallees, type Request } from './caller.ts'
 import { meanResponseTime } from './protocol.ts'
 import { getQueuedRequests, type State } from './server.ts'

@@ -1,12 +1,14 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type {
-  MessageCardField,
-  StateTable,
-  StateTableDefinition,
-  StateTableInput,
-} from '../../../core/engine/protocol/state-tables.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  getMessagesSentInStep,
+  getNotesEmittedInStep,
+  type MessageCardField,
+  type NodeId,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableDefinition,
+  type StateTableInput,
+} from '#kit'
 import { formatList, getCallees } from './caller.ts'
 import { getQueuedRequests, type State } from './server.ts'
 import type { Message } from './spec.ts'

@@ -1,10 +1,21 @@
-import { chunkedListLast, chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
-import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { Invariant, Metric, NodeId, NodeRoleDisplay, NodeState, Value } from '../../../core/engine/protocol.ts'
-import type { ReplicaChange, ReplicaEntry } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol/visuals.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica.ts'
+import {
+  chunkedListLast,
+  chunkedListSlice,
+  createLogReplicaAccessors,
+  createRowVisual,
+  defineProtocol,
+  microsToMs,
+  type CollectionItem,
+  type Invariant,
+  type Metric,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type ReplicaChange,
+  type ReplicaEntry,
+  type Value,
+} from '#kit'
 import type { Request, Result } from './caller.ts'
 import { DEFAULT_AMOUNT, getQueuedRequests, getUnmigratedCustomers, machine, type State } from './server.ts'
 import { diskSchema, formatRequest, spec, type Payment } from './spec.ts'

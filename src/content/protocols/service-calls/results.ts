@@ -1,11 +1,21 @@
-import { getReachableNodes } from '../../../core/engine/network/reachability.ts'
-import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
-import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeLossCause, describeSlowLink, describeStopped } from '../../../core/protocol-kit/results/causes.ts'
-import { getDriftPpm, isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
-import { getNewNotes, getNotesOfRequest } from '../../../core/protocol-kit/results/notes.ts'
-import { explainUnmetNeed } from '../../../core/protocol-kit/results/requests.ts'
+import {
+  describeLossCause,
+  describeSlowLink,
+  describeStopped,
+  explainUnmetNeed,
+  findLasting,
+  getDriftPpm,
+  getNewNotes,
+  getNotesOfRequest,
+  getReachableNodes,
+  isClockFault,
+  msToMicros,
+  type ComparedResult,
+  type Micros,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import type { State } from './server.ts'
 import type { Config } from './spec.ts'
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import type { ScenarioNodeSpec, WorkloadOpSpec, Scenario } from '../../../core/engine/scenario/schema.ts'
-import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { crashAndRestart, crashAt } from '../testing/intervention-builders.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import type { ScenarioNodeSpec, WorkloadOpSpec, Scenario } from '#core/engine/scenario/schema.ts'
+import { runTestScenario } from '#core/engine/testing/test-run.ts'
+import { crashAndRestart, crashAt } from '#content/protocols/testing/intervention-builders.ts'
+import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
 /** Runs a scenario in which Ana calls a shop. Links take 10 ms between services and 2 ms to Ana. */

@@ -1,7 +1,4 @@
-import { chunkedListPush, chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import { sampleExponential } from '../../../core/engine/primitives/random.ts'
-import { setup, type StateOf } from '../../../core/protocol-kit/node.ts'
+import { chunkedListPush, chunkedListSlice, sampleExponential, setup, type NodeId, type StateOf } from '#kit'
 import { Caller, isUnsent, NOT_FOUND, type Request } from './caller.ts'
 import { spec, type On, type Service } from './spec.ts'
 

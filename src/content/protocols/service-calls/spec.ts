@@ -1,12 +1,22 @@
 import * as v from 'valibot'
-import { isRecord } from '../../../core/engine/scenario/errors.ts'
-import { untrustedInputLimits } from '../../../core/engine/scenario/input-limits.ts'
-import { emptyChunkedList, type ChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
-import type { NodeBootInfo, NodeId, Value } from '../../../core/engine/protocol.ts'
-import type { MessageLabel } from '../../../core/engine/protocol/visuals.ts'
-import { shortListSchema, boundedListSchema } from '../../../core/engine/scenario/schema-primitives.ts'
-import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  boundedListSchema,
+  defineSpec,
+  emptyChunkedList,
+  isRecord,
+  message,
+  shortListSchema,
+  untrustedInputLimits,
+  type ChunkedList,
+  type ClientRequestMessage,
+  type ConfigOf,
+  type EventOf,
+  type MessageLabel,
+  type MessageOf,
+  type NodeBootInfo,
+  type NodeId,
+  type Value,
+} from '#kit'
 
 /** A call from one service to another. A retry keeps the same `id`, even if it goes to another server. */
 interface CallFields {

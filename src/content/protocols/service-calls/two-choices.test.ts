@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
 const workers = Array.from({ length: 256 }, (_, i) => `w${i}`)

@@ -1,9 +1,14 @@
-import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import type { Headline } from '../../../core/engine/protocol/figures/headline.ts'
-import type { RingArc, RingData, RingKey } from '../../../core/engine/protocol/figures/ring.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
-import { createTraceReducer } from '../../../core/protocol-kit/trace-reducer.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
+import {
+  countWithNoun,
+  createTraceReducer,
+  type FigureInput,
+  type Headline,
+  type NodeId,
+  type NodeState,
+  type RingArc,
+  type RingData,
+  type RingKey,
+} from '#kit'
 import type { State } from './nodes.ts'
 import { getKeySpacePosition, getRangeOwnerChanges, getShardForKey, HASH_RING_SIZE } from './placement.ts'
 import type { ShardMap } from './placement.ts'

@@ -1,6 +1,4 @@
-import type { Invariant, Metric, NodeId, InvariantViolation } from '../../../core/engine/protocol.ts'
-import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { sum } from '../../../lib/lists.ts'
+import { sum, type ClientRequestMessage, type Invariant, type InvariantViolation, type Metric, type NodeId } from '#kit'
 import type { Disk, State } from './nodes.ts'
 import { getRingFractions, type ShardMap } from './placement.ts'
 import { countRows, type Row } from './spec.ts'

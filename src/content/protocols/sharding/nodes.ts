@@ -1,7 +1,13 @@
-import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
-import type { ClientRequestMessage, ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { memoizeWeak } from '../../../lib/memoize.ts'
+import {
+  memoizeWeak,
+  ProtocolNode,
+  setup,
+  type ClientRequestMessage,
+  type ClientResponseMessage,
+  type NodeBootInfo,
+  type NodeId,
+  type StateOf,
+} from '#kit'
 import { createShardMap, getMigrationRoutes, getShardForKey, nextShardMap, type ShardMap } from './placement.ts'
 import { countRows, spec, type Config, type On, type Row, type Rows } from './spec.ts'
 

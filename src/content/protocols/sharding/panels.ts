@@ -1,11 +1,17 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { StateTable, StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
-import { defineMessageCards, getServerRows } from '../../../core/protocol-kit/panels.ts'
-import { getMessagesSentInStep } from '../../../core/protocol-kit/step-effects.ts'
-import { groupBy } from '../../../lib/lists.ts'
-import { memoizeWeak } from '../../../lib/memoize.ts'
+import {
+  defineMessageCards,
+  getMessagesSentInStep,
+  getServerRows,
+  groupBy,
+  memoizeWeak,
+  type NodeId,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableCell,
+  type StateTableDefinition,
+  type StateTableInput,
+} from '#kit'
 import type { Disk, State } from './nodes.ts'
 import { formatRingAngle, getKeySpacePosition, getRangeAt, getShardForKey, type ShardMap } from './placement.ts'
 import { countRows, type Message, type On, type Rows } from './spec.ts'

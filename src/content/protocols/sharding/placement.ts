@@ -1,6 +1,4 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import { hashId } from '../../../core/engine/primitives/random.ts'
-import { partitionPoint } from '../../../lib/lists.ts'
+import { hashId, partitionPoint, type NodeId } from '#kit'
 
 export const schemeIds = ['modulo', 'ring', 'ranges', 'directory'] as const
 export type SchemeId = (typeof schemeIds)[number]

@@ -1,9 +1,15 @@
-import type { NodeId, NodeRoleDisplay, NodeState, ReplicaEntry } from '../../../core/engine/protocol.ts'
-import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { defineWriteAndRead } from '../../../core/protocol-kit/operations.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
+import {
+  countWithNoun,
+  createRowVisual,
+  defineProtocol,
+  defineWriteAndRead,
+  type CollectionItem,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type ReplicaEntry,
+} from '#kit'
 import { invariants, metrics } from './invariants.ts'
 import { controllerMachine, shardMachine, type Disk, type State } from './nodes.ts'
 import { getShardForKey, schemeIds } from './placement.ts'

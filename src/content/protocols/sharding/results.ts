@@ -1,14 +1,17 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import {
   describeLossCause,
   describeSlowLink,
   describeStopped,
   describeUnreachable,
-} from '../../../core/protocol-kit/results/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { findNoteBeforeResult } from '../../../core/protocol-kit/results/notes.ts'
-import { plural } from '../../../lib/format-text.ts'
+  findNoteBeforeResult,
+  isClockFault,
+  plural,
+  type ComparedResult,
+  type NodeId,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import type { State } from './nodes.ts'
 import { getShardForKey } from './placement.ts'
 import type { Config } from './spec.ts'

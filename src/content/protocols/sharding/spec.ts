@@ -1,8 +1,13 @@
-import { untrustedInputLimits } from '../../../core/engine/scenario/input-limits.ts'
-import type { Value } from '../../../core/engine/protocol.ts'
-import { defineSpec, message } from '../../../core/protocol-kit/spec.ts'
-import type { ConfigOf, EventOf, MessageOf } from '../../../core/protocol-kit/spec.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
+import {
+  countWithNoun,
+  defineSpec,
+  message,
+  untrustedInputLimits,
+  type ConfigOf,
+  type EventOf,
+  type MessageOf,
+  type Value,
+} from '#kit'
 import { schemeIds, type ShardMap } from './placement.ts'
 
 /** A shard's record for one key. It migrates as a unit. */

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
-import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import { getLivePeers, type State } from './member.ts'
 

@@ -1,7 +1,13 @@
-import { msToMicros, type NodeId, type NodeState } from '../../../core/engine/protocol.ts'
-import type { MatrixData, Probe, ProbeHop } from '../../../core/engine/protocol/figures/matrix.ts'
-import type { TraceEvent } from '../../../core/engine/trace.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
+import {
+  msToMicros,
+  type FigureInput,
+  type MatrixData,
+  type NodeId,
+  type NodeState,
+  type Probe,
+  type ProbeHop,
+  type TraceEvent,
+} from '#kit'
 import { getEntry, listChangedEntries, type Config, type Message, type State } from './member.ts'
 
 /** The most events in which a probe is searched, which covers two periods of 128 members. */

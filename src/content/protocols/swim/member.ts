@@ -1,10 +1,23 @@
-import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import type { MessageLabel } from '../../../core/engine/protocol/visuals.ts'
-import { sampleUniform, sampleUniformPerId } from '../../../core/engine/primitives/random.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { getOtherMembers, indexOfMember, type ClusterMember } from '../../../core/protocol-kit/quorum.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
-import { memoizeWeak } from '../../../lib/memoize.ts'
+import {
+  defineSpec,
+  getOtherMembers,
+  indexOfMember,
+  memoizeWeak,
+  message,
+  msToMicros,
+  ProtocolNode,
+  sampleUniform,
+  sampleUniformPerId,
+  setup,
+  type ClusterMember,
+  type ConfigOf,
+  type EventOf,
+  type MessageLabel,
+  type MessageOf,
+  type Micros,
+  type NodeId,
+  type StateOf,
+} from '#kit'
 
 /** A member's status (`is`) and its incarnation number (`life`), which it increments to refute a suspicion. */
 interface Status {

@@ -1,11 +1,19 @@
-import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { Invariant, Metric, Micros, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { falseSuspicionMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
-import { indexOfMember } from '../../../core/protocol-kit/quorum.ts'
-import { sum } from '../../../lib/lists.ts'
+import {
+  createRowVisual,
+  defineProtocol,
+  falseSuspicionMetric,
+  indexOfMember,
+  microsToMs,
+  sum,
+  type CollectionItem,
+  type Invariant,
+  type Metric,
+  type Micros,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+} from '#kit'
 import { countLiveMembers, getDeadPeers, getEntry, listChangedEntries, machine, spec, type State } from './member.ts'
 
 function getNewlyDead(before: NodeState<State>, after: NodeState<State>): readonly NodeId[] {

@@ -1,11 +1,18 @@
-import { areConnected } from '../../../core/engine/network/reachability.ts'
-import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
-import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
-import { getDriftPpm, getRunningServers, isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
-import { getField } from '../../../core/protocol-kit/results/messages.ts'
-import { getNewNotes } from '../../../core/protocol-kit/results/notes.ts'
+import {
+  areConnected,
+  describeUnreachable,
+  findLasting,
+  getDriftPpm,
+  getField,
+  getNewNotes,
+  getRunningServers,
+  isClockFault,
+  msToMicros,
+  type Micros,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import { getEntry, type Config, type State } from './member.ts'
 
 type Context = ResultContext<State, Config>

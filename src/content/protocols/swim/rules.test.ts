@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
-import { crashAndRestart, cutLinkAt, crashAt, restartAt } from '../testing/intervention-builders.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { runTestScenario } from '#core/engine/testing/test-run.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
+import { crashAndRestart, cutLinkAt, crashAt, restartAt } from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 
 /** Builds a scenario with seven members, 10 ms links and no random loss. */

@@ -1,11 +1,11 @@
-import { groupBy } from '../../../lib/lists.ts'
-import { omit } from '../../../lib/omit.ts'
-import type { Protocol } from '../../../core/engine/protocol.ts'
-import { microsToMs } from '../../../core/engine/protocol.ts'
-import { createRunPlan } from '../../../core/engine/plan.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { Simulation } from '../../../core/engine/simulation.ts'
-import type { TraceEvent } from '../../../core/engine/trace.ts'
+import { groupBy } from '#lib/lists.ts'
+import { omit } from '#lib/omit.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import { microsToMs } from '#core/engine/protocol.ts'
+import { createRunPlan } from '#core/engine/plan.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { Simulation } from '#core/engine/simulation.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
 
 /**
  * Variations of scenarios, in each of which one number of a message, request, disk or knob is extreme, or one

@@ -1,6 +1,14 @@
-import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
-import type { Micros, NodeId, Op, OpOutcome } from '../../../core/engine/protocol.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
+import {
+  microsToMs,
+  msToMicros,
+  ProtocolNode,
+  setup,
+  type Micros,
+  type NodeId,
+  type Op,
+  type OpOutcome,
+  type StateOf,
+} from '#kit'
 import {
   advance,
   formatStep,

@@ -1,10 +1,16 @@
-import { microsToMs, msToMicros, type Micros, type NodeId, type Value } from '../../../core/engine/protocol.ts'
 import {
   matchesRowPredicate,
+  microsToMs,
+  msToMicros,
   parseRowPredicate,
+  ProtocolNode,
+  setup,
+  type Micros,
+  type NodeId,
   type RowPredicate,
-} from '../../../core/engine/protocol/row-predicate.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
+  type StateOf,
+  type Value,
+} from '#kit'
 import {
   advance,
   formatRowValue,

@@ -1,10 +1,17 @@
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { Digraph, DigraphEdge, Schedule, ScheduleColumn } from '../../../core/engine/protocol/figures/schedule.ts'
-import { matchesRowPredicate } from '../../../core/engine/protocol/row-predicate.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
-import { getScheduleLocks, MAX_SCHEDULE_TXNS } from '../../../core/protocol-kit/schedule-steps.ts'
-import { findCycle, findCycleThroughEdge } from '../../../lib/cycles.ts'
-import { groupBy } from '../../../lib/lists.ts'
+import {
+  findCycle,
+  findCycleThroughEdge,
+  getScheduleLocks,
+  groupBy,
+  matchesRowPredicate,
+  MAX_SCHEDULE_TXNS,
+  type Digraph,
+  type DigraphEdge,
+  type FigureInput,
+  type NodeState,
+  type Schedule,
+  type ScheduleColumn,
+} from '#kit'
 import { getLatestCommittedVersion, usesSnapshotReads, type State } from './database.ts'
 import { abortOpenTxns, getHistory, type History, type RowValue } from './history.ts'
 import { formatRowValue, spec, type Config } from './spec.ts'

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
-import { testOwnAndThirdPartyCases } from '../../../testing/third-party-cases.ts'
-import { readTestData } from '../../../testing/test-data.ts'
+import { testOwnAndThirdPartyCases } from '#testing/third-party-cases.ts'
+import { readTestData } from '#testing/test-data.ts'
 import type { IsolationLevel, MicroOp } from './spec.ts'
 import { runIsolationScenario, type IsolationTestRun } from './testing/harness.ts'
 import {

@@ -1,9 +1,15 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import { parseRowPredicate, type RowPredicate } from '../../../core/engine/protocol/row-predicate.ts'
-import type { TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
-import { appendStep, MAX_SCHEDULE_TXNS, type LockingStep } from '../../../core/protocol-kit/schedule-steps.ts'
-import { createTraceReducer } from '../../../core/protocol-kit/trace-reducer.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
+import {
+  appendStep,
+  countWithNoun,
+  createTraceReducer,
+  MAX_SCHEDULE_TXNS,
+  parseRowPredicate,
+  type LockingStep,
+  type NodeId,
+  type RowPredicate,
+  type TraceEvent,
+  type TraceEventOf,
+} from '#kit'
 import type { IsolationLevel, Message, Statement } from './spec.ts'
 
 /**

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 import {
   isolationTestScenario,

@@ -1,6 +1,13 @@
-import { microsToMs, type Invariant, type Metric, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import { serverOnlyInvariant, serverOnlyMetric } from '../../../core/protocol-kit/definition.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
+import {
+  counterMetric,
+  microsToMs,
+  serverOnlyInvariant,
+  serverOnlyMetric,
+  type Invariant,
+  type Metric,
+  type Micros,
+  type NodeId,
+} from '#kit'
 import type { ClientState } from './client.ts'
 import type { State } from './database.ts'
 import { getCurrentStep, type MicroOp, type On } from './spec.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { crashAndRestart } from '../testing/intervention-builders.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
 import {
   runIsolationScenario,
   testTxnReadStep,

@@ -1,8 +1,14 @@
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { StateTable, StateTableCell, StateTableRow } from '../../../core/engine/protocol/state-tables.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
-import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  defineMessageCards,
+  getNotesEmittedInStep,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateTable,
+  type StateTableCell,
+  type StateTableDefinition,
+  type StateTableInput,
+  type StateTableRow,
+} from '#kit'
 import type { ClientState } from './client.ts'
 import { isActive, usesSnapshotReads, type RowVersion, type State, type Transaction } from './database.ts'
 import { formatRowValue, formatStatement, type AbortReason, type Config, type Message } from './spec.ts'

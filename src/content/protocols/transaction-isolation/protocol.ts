@@ -1,9 +1,14 @@
 import * as v from 'valibot'
-import type { NodeRoleDisplay, NodeState, ReplicaEntry } from '../../../core/engine/protocol.ts'
-import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { createNodeKind } from '../../../core/protocol-kit/node-kind.ts'
+import {
+  createNodeKind,
+  createRowVisual,
+  defineProtocol,
+  type CollectionItem,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type ReplicaEntry,
+} from '#kit'
 import { session, type ClientState } from './client.ts'
 import { database, getLatestCommittedVersion, isActive } from './database.ts'
 import type { FinishedTxn, State, Transaction } from './database.ts'

@@ -1,7 +1,14 @@
-import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeLossCause, describeSlowLink, describeUnreachable } from '../../../core/protocol-kit/results/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { getNotesOfRequest } from '../../../core/protocol-kit/results/notes.ts'
+import {
+  describeLossCause,
+  describeSlowLink,
+  describeUnreachable,
+  getNotesOfRequest,
+  isClockFault,
+  type ComparedResult,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import type { State } from './database.ts'
 import type { Config } from './spec.ts'
 

@@ -1,6 +1,13 @@
-import type { Op, Value } from '../../../core/engine/protocol.ts'
-import type { MessageLabel } from '../../../core/engine/protocol/visuals.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  defineSpec,
+  message,
+  type ConfigOf,
+  type EventOf,
+  type MessageLabel,
+  type MessageOf,
+  type Op,
+  type Value,
+} from '#kit'
 
 /**
  * One statement of a transaction.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Message } from '../../../core/engine/protocol.ts'
+import type { Message } from '#core/engine/protocol.ts'
 import { protocol } from './protocol.ts'
 import {
   runIsolationScenario,

@@ -1,6 +1,11 @@
-import type { Notation } from '../../../core/engine/protocol/notation.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type { StateTable, StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
+import type {
+  Notation,
+  Pseudocode,
+  PseudocodeHandledEvent,
+  StateTable,
+  StateTableDefinition,
+  StateTableInput,
+} from '#kit'
 import { describeKnowledge, getMessageName, getMissingMessages } from './protocol.ts'
 import type { Config, Message, MessageEvent, State } from './protocol.ts'
 

@@ -1,17 +1,25 @@
-import type {
-  Invariant,
-  Metric,
-  Micros,
-  NodeId,
-  NodeRoleDisplay,
-  NodeState,
-  RunStepReducer,
-} from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import {
+  createRowVisual,
+  defineProtocol,
+  defineSpec,
+  getMessagesSentInStep,
+  getNotesEmittedInStep,
+  message,
+  ProtocolNode,
+  setup,
+  type ConfigOf,
+  type EventOf,
+  type Invariant,
+  type MessageOf,
+  type Metric,
+  type Micros,
+  type NodeId,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type RunStepReducer,
+  type StateOf,
+} from '#kit'
 
 /** Message 1 is ATTACK, and message i + 1 is ACK i. `sentAt` identifies messages that are left from an earlier night. */
 interface Numbered {

@@ -1,12 +1,15 @@
-import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
-import type { Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import {
   describeDelay,
   describeLossCause,
   describeUnreachable,
   describeWrongClock,
-} from '../../../core/protocol-kit/results/causes.ts'
-import { isClockFault } from '../../../core/protocol-kit/results/context.ts'
+  isClockFault,
+  type Micros,
+  type NodeState,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import { getMessageName, getMissingMessages, type Config, type State } from './protocol.ts'
 
 type Context = ResultContext<State, Config>

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
-import { clusterTestScenario, findViolatedChecks } from '../testing/scenario-builders.ts'
-import { createScenarioRunners } from '../testing/scenario-runners.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { runTestScenario } from '#core/engine/testing/test-run.ts'
+import { clusterTestScenario, findViolatedChecks } from '#content/protocols/testing/scenario-builders.ts'
+import { createScenarioRunners } from '#content/protocols/testing/scenario-runners.ts'
 import { protocol } from './protocol.ts'
 
 const { simulate } = createScenarioRunners(protocol)

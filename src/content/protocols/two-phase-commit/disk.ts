@@ -5,8 +5,9 @@ import {
   chunkedListTruncate,
   emptyChunkedList,
   type ChunkedList,
-} from '../../../core/engine/primitives/chunked-list.ts'
-import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
+  type Micros,
+  type NodeId,
+} from '#kit'
 import type { PreDecision } from './spec.ts'
 
 /** The records that the coordinator and the participants keep in their logs. */

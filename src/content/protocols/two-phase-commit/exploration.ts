@@ -1,8 +1,13 @@
-import { chunkedListSlice, emptyChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
-import type { ExplorationSpec, OutcomeInput } from '../../../core/engine/protocol/exploration.ts'
-import type { defaultClientSpec } from '../../../core/protocol-kit/default-client.ts'
-import type { ConfigOf } from '../../../core/protocol-kit/spec.ts'
-import { countWithNoun, plural } from '../../../lib/format-text.ts'
+import {
+  chunkedListSlice,
+  countWithNoun,
+  emptyChunkedList,
+  plural,
+  type ConfigOf,
+  type defaultClientSpec,
+  type ExplorationSpec,
+  type OutcomeInput,
+} from '#kit'
 import { trackTransfers, type Transfers, type TransferState } from './invariants.ts'
 import type { Config } from './spec.ts'
 import { getVoting, type State } from './two-phase.ts'

@@ -1,8 +1,8 @@
 import { expect } from 'vitest'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
-import { crashAndRestart } from '../testing/intervention-builders.ts'
-import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
+import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import type { State } from './two-phase.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import { crashAt } from '../testing/intervention-builders.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { crashAt } from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { bankTransferScenario, dropDecisionTo } from './testing/transfer-scenario.ts'
 

@@ -3,14 +3,18 @@ import {
   chunkedListPush,
   chunkedListReplace,
   chunkedListSlice,
+  counterMetric,
   emptyChunkedList,
+  getMessagesSentInStep,
+  microsToMs,
+  omit,
+  sum,
   type ChunkedList,
-} from '../../../core/engine/primitives/chunked-list.ts'
-import { microsToMs, type Invariant, type Metric, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { getMessagesSentInStep } from '../../../core/protocol-kit/step-effects.ts'
-import { sum } from '../../../lib/lists.ts'
-import { omit } from '../../../lib/omit.ts'
+  type Invariant,
+  type Metric,
+  type Micros,
+  type NodeId,
+} from '#kit'
 import { findAddedRecords, findRecord } from './disk.ts'
 import { onlyThreePhase, type On } from './spec.ts'
 import { getVoting, type State } from './two-phase.ts'

@@ -1,15 +1,17 @@
-import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { Notation } from '../../../core/engine/protocol/notation.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
-import type {
-  MessageCardField,
-  MessageComplexity,
-  StateTable,
-  StateTableCell,
-} from '../../../core/engine/protocol/state-tables.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
-import type { StateOf } from '../../../core/protocol-kit/node.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import {
+  getNotesEmittedInStep,
+  microsToMs,
+  type MessageCardField,
+  type MessageComplexity,
+  type Notation,
+  type Pseudocode,
+  type PseudocodeHandledEvent,
+  type StateOf,
+  type StateTable,
+  type StateTableCell,
+  type StateTableDefinition,
+  type StateTableInput,
+} from '#kit'
 import { findRecord, getRecentRecords, getTxnsInCurrentBlock, MAX_SHOWN_TXNS } from './disk.ts'
 import { formatChange, type Config, type Message, type On } from './spec.ts'
 import type { ThreePhaseCoordinatorState } from './three-phase.ts'

@@ -1,11 +1,17 @@
-import { chunkedListLast } from '../../../core/engine/primitives/chunked-list.ts'
-import type { NodeBootInfo, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { CollectionItemStatus, CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
-import type { SystemAssumptions } from '../../../core/engine/protocol/system-model.ts'
-import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
-import type { StateOf } from '../../../core/protocol-kit/node.ts'
-import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import {
+  chunkedListLast,
+  createRowVisual,
+  DEFAULT_TOLERATED_FAULTS,
+  defineProtocol,
+  type CollectionItem,
+  type CollectionItemStatus,
+  type NodeBootInfo,
+  type NodeRoleDisplay,
+  type NodeState,
+  type ProtocolVisual,
+  type StateOf,
+  type SystemAssumptions,
+} from '#kit'
 import { findRecord, getRecentRecords, getTxnsInCurrentBlock, MAX_SHOWN_TXNS, type Disk } from './disk.ts'
 import { invariants, metrics } from './invariants.ts'
 import { formatChange, spec, type Config } from './spec.ts'

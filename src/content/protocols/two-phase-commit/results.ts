@@ -1,18 +1,26 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
 import {
   describeDelay,
   describeLossCause,
   describeSlowLink,
   describeStopped,
   describeUnreachable,
-} from '../../../core/protocol-kit/results/causes.ts'
-import { getDriftPpm, isClockFault } from '../../../core/protocol-kit/results/context.ts'
-import { findLasting } from '../../../core/protocol-kit/results/lasting.ts'
-import { findNextArrival, getDropped, getField } from '../../../core/protocol-kit/results/messages.ts'
-import { findNoteAtArrival, getNewNotes, measureLateness } from '../../../core/protocol-kit/results/notes.ts'
-import { explainUnmetNeed } from '../../../core/protocol-kit/results/requests.ts'
-import { plural } from '../../../lib/format-text.ts'
+  explainUnmetNeed,
+  findLasting,
+  findNextArrival,
+  findNoteAtArrival,
+  getDriftPpm,
+  getDropped,
+  getField,
+  getNewNotes,
+  isClockFault,
+  measureLateness,
+  plural,
+  type ComparedResult,
+  type NodeId,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import { findRecord } from './disk.ts'
 import type { Config } from './spec.ts'
 import type { State } from './two-phase.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import { crashAndRestart } from '../testing/intervention-builders.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { bankTransferScenario, dropDecisionTo } from './testing/transfer-scenario.ts'
 

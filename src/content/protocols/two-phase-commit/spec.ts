@@ -1,5 +1,4 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf, type NodeId } from '#kit'
 
 /** A participant's state between uncertain and decided. `pre-aborted` exists only with majority termination. */
 export type PreDecision = 'pre-committed' | 'pre-aborted'

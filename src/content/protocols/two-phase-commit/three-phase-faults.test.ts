@@ -1,7 +1,7 @@
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
-import type { KeyedRng } from '../../../core/engine/primitives/keyed-rng.ts'
-import { defineFaultToleranceTests, type FaultTestRun } from '../testing/fault-tolerance-suite.ts'
-import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
+import { defineFaultToleranceTests, type FaultTestRun } from '#content/protocols/testing/fault-tolerance-suite.ts'
+import type { RandomScenarioOverrides } from '#content/protocols/testing/random-faults.ts'
 import { protocol } from './protocol.ts'
 import { getTestBankIds } from './testing/three-phase-scenario.ts'
 

@@ -1,8 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { crashAndRestart, crashAt, healAt, partitionNetworkAt, restartAt } from '../testing/intervention-builders.ts'
-import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
-import { findViolatedChecks } from '../testing/scenario-builders.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import {
+  crashAndRestart,
+  crashAt,
+  healAt,
+  partitionNetworkAt,
+  restartAt,
+} from '#content/protocols/testing/intervention-builders.ts'
+import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
+import { findViolatedChecks } from '#content/protocols/testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import {
   crashCoordinatorMidBroadcast,

@@ -1,6 +1,4 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import { setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import { majorityOf, setup, type NodeId, type StateOf } from '#kit'
 import { findRecord } from './disk.ts'
 import { spec, type On, type ParticipantState, type PreDecision } from './spec.ts'
 import { Coordinator, coordinatorEvents, Participant, participantEvents, whileLocked } from './two-phase.ts'

@@ -1,7 +1,12 @@
-import { chunkedListAt } from '../../../core/engine/primitives/chunked-list.ts'
-import { microsToMs, type NodeId } from '../../../core/engine/protocol.ts'
-import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
+import {
+  chunkedListAt,
+  microsToMs,
+  ProtocolNode,
+  setup,
+  type ClientRequestMessage,
+  type NodeId,
+  type StateOf,
+} from '#kit'
 import { createDisk, findRecord, getNextBlockStart, TXN_BLOCK_SIZE, withRecord } from './disk.ts'
 import type { Disk, Leg, PreparedRecord, Transfer, UnackedCommit, VotingRound } from './disk.ts'
 import { spec, type On } from './spec.ts'

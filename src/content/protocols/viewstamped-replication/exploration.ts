@@ -1,6 +1,4 @@
-import { chunkedListLast } from '../../../core/engine/primitives/chunked-list.ts'
-import type { ExplorationSpec } from '../../../core/engine/protocol/exploration.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
+import { chunkedListLast, getNotesEmittedInStep, type ExplorationSpec } from '#kit'
 import { formatEntry } from './log.ts'
 import type { State } from './server.ts'
 

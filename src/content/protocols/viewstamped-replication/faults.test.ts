@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
-import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
-import { crashAndRestart } from '../testing/intervention-builders.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
+import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 
 /** Short timeouts cause many view changes. */

@@ -1,5 +1,4 @@
-import { chunkedListAt, toChunkedList, type ChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
-import type { NodeId, Value } from '../../../core/engine/protocol.ts'
+import { chunkedListAt, toChunkedList, type ChunkedList, type NodeId, type Value } from '#kit'
 
 /** A client request in the log. Unlike a Raft entry, it does not record the view in which it was added. */
 export interface Entry {

@@ -1,9 +1,17 @@
-import type { ComparedResult, Result, ResultContext, ResultRules } from '../../../core/engine/protocol/results.ts'
-import { describeDelay } from '../../../core/protocol-kit/results/causes.ts'
-import { explainWithLeader, withGuarantee, type LeaderAlgorithm } from '../../../core/protocol-kit/results/leader.ts'
-import { getNotesUntil, measureLateness } from '../../../core/protocol-kit/results/notes.ts'
-import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { plural } from '../../../lib/format-text.ts'
+import {
+  describeDelay,
+  explainWithLeader,
+  getNotesUntil,
+  majorityOf,
+  measureLateness,
+  plural,
+  withGuarantee,
+  type ComparedResult,
+  type LeaderAlgorithm,
+  type Result,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import { getStatus, type State } from './server.ts'
 
 type Context = ResultContext<State>

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../engine/protocol.ts'
-import { getInterventionTraits, type Intervention, type InterventionOf } from '../../engine/faults/interventions.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import { getInterventionTraits, type Intervention, type InterventionOf } from '#core/engine/faults/interventions.ts'
 import { getInterventionTarget } from '../learner-edits.ts'
 
 /**

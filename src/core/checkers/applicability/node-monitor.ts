@@ -1,8 +1,8 @@
-import { formatClockSpeed, isClockSpeed } from '../../../lib/clock-speed.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
-import type { Intervention } from '../../engine/faults/interventions.ts'
-import { microsToMs, type NodeId } from '../../engine/protocol.ts'
-import { isUnscriptedCrash, type TraceEvent } from '../../engine/trace.ts'
+import { formatClockSpeed, isClockSpeed } from '#lib/clock-speed.ts'
+import { countWithNoun } from '#lib/format-text.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { microsToMs, type NodeId } from '#core/engine/protocol.ts'
+import { isUnscriptedCrash, type TraceEvent } from '#core/engine/trace.ts'
 import { formatMicrosAsMs } from '../verdict-text.ts'
 import { isDown, isTraitor, tolerates, type Horizon, type RunFacts } from './departures.ts'
 

@@ -1,6 +1,6 @@
-import type { RunStepReducer, Micros, NodeId, NodeState, Op } from '../../engine/protocol.ts'
-import type { OperationRecord } from '../../engine/world.ts'
-import type { DurabilityStatus } from '../../../lib/durability-status.ts'
+import type { RunStepReducer, Micros, NodeId, NodeState, Op } from '#core/engine/protocol.ts'
+import type { OperationRecord } from '#core/engine/world.ts'
+import type { DurabilityStatus } from '#lib/durability-status.ts'
 import type { CheckerInput } from '../checker.ts'
 import {
   findLatestDiscardByWrite,

@@ -1,5 +1,5 @@
-import { memoizeWeak } from '../../../lib/memoize.ts'
-import type { ReplicaEntry, RunStepReducer } from '../../engine/protocol.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import type { ReplicaEntry, RunStepReducer } from '#core/engine/protocol.ts'
 import type { Checker, CheckerInput, CheckerFinding } from '../checker.ts'
 import { isEntryLiveOnReplica } from '../reducers/stored-writes-diff.ts'
 import { checkNoGarbageReads } from '../history/garbage-reads.ts'

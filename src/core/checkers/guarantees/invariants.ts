@@ -1,5 +1,5 @@
-import type { InvariantViolation } from '../../engine/protocol.ts'
-import { appliesWithSettings, type SettingDependent } from '../../engine/protocol/settings.ts'
+import type { InvariantViolation } from '#core/engine/protocol.ts'
+import { appliesWithSettings, type SettingDependent } from '#core/engine/protocol/settings.ts'
 import type { Checker, CheckerFinding, CheckerInput } from '../checker.ts'
 import type { CheckerReducers } from '../checker-reducers.ts'
 import { formatMicrosAsMs } from '../verdict-text.ts'

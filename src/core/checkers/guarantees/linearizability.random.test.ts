@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import type { Value } from '../../engine/protocol.ts'
-import type { OperationRecord } from '../../engine/world.ts'
+import type { Value } from '#core/engine/protocol.ts'
+import type { OperationRecord } from '#core/engine/world.ts'
 import type { HistoryCall } from '../history/history.ts'
 import {
   createBruteForceModelSpec,

@@ -1,5 +1,5 @@
-import { joinWithAnd } from '../../../lib/format-text.ts'
-import type { RunStepReducer } from '../../engine/protocol.ts'
+import { joinWithAnd } from '#lib/format-text.ts'
+import type { RunStepReducer } from '#core/engine/protocol.ts'
 import type { Checker } from '../checker.ts'
 import type { SplitBrainConflict, NodesAcceptingWrites } from '../reducers/split-brain-writers.ts'
 import { formatMicrosAsMs } from '../verdict-text.ts'

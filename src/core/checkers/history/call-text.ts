@@ -1,4 +1,4 @@
-import type { Value } from '../../engine/protocol.ts'
+import type { Value } from '#core/engine/protocol.ts'
 import type { HistoryCall, HistoryOpKind, CallTimeSpan } from './history.ts'
 import { getCasArgs } from '../linearizability/problem.ts'
 import { toJsonWithEdn, getEdnLiteralText } from './edn-literals.ts'

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Value } from '../../engine/protocol.ts'
+import type { Value } from '#core/engine/protocol.ts'
 import type { HistoryCall, HistoryInitialValue, HistoryModelName } from '../history/history.ts'
 import { checkObjectLinearizability } from './check.ts'
 import type { LinearizabilityResult } from './result.ts'

@@ -1,4 +1,4 @@
-import type { RunStepReducer, Micros } from '../../engine/protocol.ts'
+import type { RunStepReducer, Micros } from '#core/engine/protocol.ts'
 
 export const lastServerMessageReducer: RunStepReducer<{
   readonly servers: readonly string[]

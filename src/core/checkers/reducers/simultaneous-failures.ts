@@ -1,5 +1,5 @@
-import { memoizeWeak } from '../../../lib/memoize.ts'
-import type { Micros, NodeId, Protocol, RunStepReducer } from '../../engine/protocol.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import type { Micros, NodeId, Protocol, RunStepReducer } from '#core/engine/protocol.ts'
 
 interface SimultaneousFailures {
   readonly servers: readonly NodeId[]

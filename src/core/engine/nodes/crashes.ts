@@ -14,7 +14,7 @@ import { hashEventTypeName } from '../statechart/events.ts'
 import { getInitialServerIds, type RunPlan } from '../plan.ts'
 import type { NetworkSpec } from '../scenario/schema.ts'
 import { recordMessageLoss } from '../network/transmission.ts'
-import { memoizeWeak } from '../../../lib/memoize.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
 import type { EngineNoteName } from '../trace.ts'
 import { startNodeTimer } from './timers.ts'
 

@@ -1,4 +1,4 @@
-import { memoizeWeak } from '../../../lib/memoize.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
 import type { RunPlan } from '../plan.ts'
 
 /** Whether the time of day matters in this run: an operation or the round timer reads it, or the scenario shows logs. */

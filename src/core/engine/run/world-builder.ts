@@ -1,5 +1,5 @@
-import { groupBy } from '../../../lib/lists.ts'
-import { memoizeWeak } from '../../../lib/memoize.ts'
+import { groupBy } from '#lib/lists.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
 import { awaitsMessage } from '../faults/intervention-handlers.ts'
 import { readMonotonicClock, readWallClock } from '../nodes/clock.ts'
 import { msToMicros, type Micros } from '../protocol.ts'

@@ -1,4 +1,4 @@
-import { omit } from '../../../lib/omit.ts'
+import { omit } from '#lib/omit.ts'
 import { isRecord } from './errors.ts'
 
 /**

@@ -2,8 +2,8 @@ import { msToMicros, type Micros, type NodeId } from '../protocol.ts'
 import type { Intervention, InterventionOf } from '../faults/interventions.ts'
 import { applyFaultJitter } from '../faults/jitter.ts'
 import type { RunPlan } from '../plan.ts'
-import { groupBy } from '../../../lib/lists.ts'
-import { memoizeWeak } from '../../../lib/memoize.ts'
+import { groupBy } from '#lib/lists.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
 import type { Scenario } from './schema.ts'
 
 /** A user's change to the authored script: an intervention that was added or removed. */

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { transition } from 'xstate'
-import { loadProtocolById, protocolIds } from '../../../content/protocol-registry.ts'
+import { loadProtocolById, protocolIds } from '#content/protocol-registry.ts'
 import type { NodeKind } from '../protocol.ts'
 import { compileStatechart, type StatechartSnapshot } from './compiler.ts'
 import { getDescendantStates } from './traversal.ts'

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { encodeEdnLiteral } from '../../checkers/history/edn-literals.ts'
+import { encodeEdnLiteral } from '#core/checkers/history/edn-literals.ts'
 import { EdnReader, readEdnForms } from './reader.ts'
 import { ednFormToValue } from './value.ts'
 import { HistoryParseError } from '../parse-error.ts'

@@ -1,4 +1,4 @@
-import { encodeEdnLiteral, escapeEdnString } from '../../checkers/history/edn-literals.ts'
+import { encodeEdnLiteral, escapeEdnString } from '#core/checkers/history/edn-literals.ts'
 import { parseEdnAtom, parseEdnCharacter, unescapeEdnString, type EdnAtom } from './atoms.ts'
 import { historyErrorAt, unexpectedTextError } from '../parse-error.ts'
 import { getSourceLocation, type NamedSourceText } from '../source-text.ts'

@@ -1,5 +1,5 @@
-import { toCanonicalEdn, encodeEdnLiteral, getEdnLiteralText } from '../../checkers/history/edn-literals.ts'
-import type { Value } from '../../engine/protocol.ts'
+import { toCanonicalEdn, encodeEdnLiteral, getEdnLiteralText } from '#core/checkers/history/edn-literals.ts'
+import type { Value } from '#core/engine/protocol.ts'
 import { EdnReader, type EdnForm } from './reader.ts'
 import { historyErrorAt, unexpectedTextError } from '../parse-error.ts'
 import type { NamedSourceText } from '../source-text.ts'

@@ -1,16 +1,16 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { checkIsolation } from '../../checkers/isolation/check.ts'
-import { checkLinearizability } from '../../checkers/linearizability/check.ts'
-import { runToOperationHistory } from '../../checkers/history/run-history.ts'
-import { FakeRun } from '../../checkers/testing/fake-run.ts'
+import { checkIsolation } from '#core/checkers/isolation/check.ts'
+import { checkLinearizability } from '#core/checkers/linearizability/check.ts'
+import { runToOperationHistory } from '#core/checkers/history/run-history.ts'
+import { FakeRun } from '#core/checkers/testing/fake-run.ts'
 import {
   enumerateCallTemplates,
   buildRandomHistory,
   type RandomCallTemplate,
-} from '../../checkers/testing/random-history.ts'
-import type { HistoryCall, OperationHistory, HistoryInitialValue } from '../../checkers/history/history.ts'
-import type { Value } from '../../engine/protocol.ts'
+} from '#core/checkers/testing/random-history.ts'
+import type { HistoryCall, OperationHistory, HistoryInitialValue } from '#core/checkers/history/history.ts'
+import type { Value } from '#core/engine/protocol.ts'
 import { isValidJepsenCounter, isValidToKnossos, type KnossosModel } from '../testing/jepsen-oracle.ts'
 import { formatHistoryAsEdn } from './writer.ts'
 import { readTestHistory } from '../testing/history-helpers.ts'

@@ -5,7 +5,7 @@ import {
   type HistoryOpKind,
   type OperationHistory,
   type HistoryModelName,
-} from '../../checkers/history/history.ts'
+} from '#core/checkers/history/history.ts'
 import {
   valueAsList,
   createProblem,
@@ -13,8 +13,8 @@ import {
   valueAsText,
   valueAsNumber,
   type LinearizabilityProblem,
-} from '../../checkers/linearizability/problem.ts'
-import type { Value } from '../../engine/protocol.ts'
+} from '#core/checkers/linearizability/problem.ts'
+import type { Value } from '#core/engine/protocol.ts'
 import { asListOrEmpty } from './value.ts'
 
 /**

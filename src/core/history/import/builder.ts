@@ -1,4 +1,4 @@
-import { opKindsByModel, modelSupportsOpKind } from '../../checkers/history/history.ts'
+import { opKindsByModel, modelSupportsOpKind } from '#core/checkers/history/history.ts'
 import type {
   HistoryCall,
   FaultBand,
@@ -6,9 +6,9 @@ import type {
   HistoryInitialValue,
   HistoryModelName,
   CallTimeSpan,
-} from '../../checkers/history/history.ts'
-import { toCanonicalEdn } from '../../checkers/history/edn-literals.ts'
-import type { Value } from '../../engine/protocol.ts'
+} from '#core/checkers/history/history.ts'
+import { toCanonicalEdn } from '#core/checkers/history/edn-literals.ts'
+import type { Value } from '#core/engine/protocol.ts'
 import { getEdnMapEntries, getEdnSetMembers, getEdnName } from '../edn/value.ts'
 import { createKeyNamer } from '../jepsen/independent-keys.ts'
 import { buildImportNote, getReinterpretedValueNotes } from './notes.ts'

@@ -1,5 +1,5 @@
-import { toCanonicalEdn } from '../../checkers/history/edn-literals.ts'
-import type { Value } from '../../engine/protocol.ts'
+import { toCanonicalEdn } from '#core/checkers/history/edn-literals.ts'
+import type { Value } from '#core/engine/protocol.ts'
 import { getEdnMapEntries, getEdnName, isSameEdnValue } from '../edn/value.ts'
 import { isIncrementOrDecrement } from './operation-names.ts'
 import { buildImportNote } from './notes.ts'

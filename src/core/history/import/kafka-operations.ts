@@ -1,7 +1,7 @@
-import { isSameList } from '../../../lib/lists.ts'
-import { truncate } from '../../../lib/truncate.ts'
-import { toCanonicalEdn } from '../../checkers/history/edn-literals.ts'
-import type { Value } from '../../engine/protocol.ts'
+import { isSameList } from '#lib/lists.ts'
+import { truncate } from '#lib/truncate.ts'
+import { toCanonicalEdn } from '#core/checkers/history/edn-literals.ts'
+import type { Value } from '#core/engine/protocol.ts'
 import { asListOrEmpty, getEdnMapEntries, getEdnName, getEdnSetMembers, isSameEdnValue } from '../edn/value.ts'
 import {
   completionMismatchError,

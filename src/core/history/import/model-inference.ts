@@ -4,10 +4,10 @@ import {
   type HistoryOpKind,
   type HistoryInitialValue,
   type HistoryModelName,
-} from '../../checkers/history/history.ts'
-import { isStringNotEdnLiteral, toJsonWithEdn } from '../../checkers/history/edn-literals.ts'
-import { inferFinalCounterReads } from '../../checkers/maelstrom/counter.ts'
-import type { Value } from '../../engine/protocol.ts'
+} from '#core/checkers/history/history.ts'
+import { isStringNotEdnLiteral, toJsonWithEdn } from '#core/checkers/history/edn-literals.ts'
+import { inferFinalCounterReads } from '#core/checkers/maelstrom/counter.ts'
+import type { Value } from '#core/engine/protocol.ts'
 import type { ClassifiedHistoryOp } from '../raw-operation.ts'
 import { isEdnListOrSet, getEdnName, asListOrEmpty } from '../edn/value.ts'
 import { isIncrementOrDecrement } from './operation-names.ts'

@@ -1,13 +1,13 @@
-import { groupBy } from '../../../lib/lists.ts'
-import { modelIgnoresInitialValue, type HistoryCall, type OperationHistory } from '../../checkers/history/history.ts'
+import { groupBy } from '#lib/lists.ts'
+import { modelIgnoresInitialValue, type HistoryCall, type OperationHistory } from '#core/checkers/history/history.ts'
 import {
   canNullReadMatchAny,
   createProblem,
   doesReadRevealState,
   getMultiRegisterOps,
-} from '../../checkers/linearizability/problem.ts'
-import { describeInvocationTime } from '../../checkers/history/call-text.ts'
-import type { Value } from '../../engine/protocol.ts'
+} from '#core/checkers/linearizability/problem.ts'
+import { describeInvocationTime } from '#core/checkers/history/call-text.ts'
+import type { Value } from '#core/engine/protocol.ts'
 import type { RawHistoryOp } from '../raw-operation.ts'
 
 /** Import notes tell the user what the history parser converted, ignored or guessed. */

@@ -1,6 +1,6 @@
-import { toCanonicalEdn } from '../../checkers/history/edn-literals.ts'
-import type { Value } from '../../engine/protocol.ts'
-import { matchesRowPredicate, parseRowPredicate } from '../../engine/protocol/row-predicate.ts'
+import { toCanonicalEdn } from '#core/checkers/history/edn-literals.ts'
+import type { Value } from '#core/engine/protocol.ts'
+import { matchesRowPredicate, parseRowPredicate } from '#core/engine/protocol/row-predicate.ts'
 import { getEdnName, asListOrEmpty } from '../edn/value.ts'
 import { completionMismatchError, type RawHistoryOp } from '../raw-operation.ts'
 

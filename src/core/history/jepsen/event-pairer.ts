@@ -1,6 +1,6 @@
-import { toCanonicalEdn } from '../../checkers/history/edn-literals.ts'
-import type { CallTimeSpan } from '../../checkers/history/history.ts'
-import type { OpOutcome, Value } from '../../engine/protocol.ts'
+import { toCanonicalEdn } from '#core/checkers/history/edn-literals.ts'
+import type { CallTimeSpan } from '#core/checkers/history/history.ts'
+import type { OpOutcome, Value } from '#core/engine/protocol.ts'
 import { interpretOkCompletions } from '../import/completions.ts'
 import { isSameEdnValue } from '../edn/value.ts'
 import {

@@ -1,4 +1,4 @@
-import type { Micros, Value } from '../../engine/protocol.ts'
+import type { Micros, Value } from '#core/engine/protocol.ts'
 import type { NamedSourceText } from '../source-text.ts'
 
 const types = ['invoke', 'ok', 'fail', 'info'] as const

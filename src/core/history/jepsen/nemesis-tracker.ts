@@ -1,4 +1,4 @@
-import { getEdnLiteralText } from '../../checkers/history/edn-literals.ts'
+import { getEdnLiteralText } from '#core/checkers/history/edn-literals.ts'
 import { getEdnName } from '../edn/value.ts'
 import type { RawFaultInterval } from '../raw-operation.ts'
 import type { JepsenEvent } from './event.ts'

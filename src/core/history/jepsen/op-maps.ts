@@ -1,4 +1,4 @@
-import { toCanonicalEdn } from '../../checkers/history/edn-literals.ts'
+import { toCanonicalEdn } from '#core/checkers/history/edn-literals.ts'
 import { readEdnForms, type EdnForm } from '../edn/reader.ts'
 import { getEdnFormName, ednFormToValue } from '../edn/value.ts'
 import { jepsenEventTypesText, isJepsenEventType, isNemesisEvent, type JepsenEvent } from './event.ts'

@@ -5,8 +5,8 @@ import {
   historyModelNames,
   type HistoryCall,
   type OperationHistory,
-} from '../../checkers/history/history.ts'
-import type { Value } from '../../engine/protocol.ts'
+} from '#core/checkers/history/history.ts'
+import type { Value } from '#core/engine/protocol.ts'
 import { modelTraits } from '../import/model-inference.ts'
 import { readHistories } from '../reader.ts'
 import { formatHistoryAsJson } from './writer.ts'

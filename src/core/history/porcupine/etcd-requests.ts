@@ -1,6 +1,6 @@
-import type { OpOutcome, Value } from '../../engine/protocol.ts'
+import type { OpOutcome, Value } from '#core/engine/protocol.ts'
 import { getEdnName } from '../edn/value.ts'
-import { isRecord } from '../../engine/scenario/errors.ts'
+import { isRecord } from '#core/engine/scenario/errors.ts'
 import { lowercaseJsonKeys, porcupineOpError, type JsonWithLowercaseKeys, type PorcupineOp } from './operations.ts'
 
 /**

@@ -1,7 +1,7 @@
 import { readEdnForms } from '../edn/reader.ts'
 import { getEdnName } from '../edn/value.ts'
 import { historyErrorAt } from '../parse-error.ts'
-import { isRecord } from '../../engine/scenario/errors.ts'
+import { isRecord } from '#core/engine/scenario/errors.ts'
 import { ednFormToJson } from '../edn/json-conversion.ts'
 import { OffsetToLineConverter, type NamedSourceText } from '../source-text.ts'
 

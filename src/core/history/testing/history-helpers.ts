@@ -1,5 +1,5 @@
-import { checkHistory } from '../../checkers/history/check.ts'
-import type { HistoryCall, OperationHistory } from '../../checkers/history/history.ts'
+import { checkHistory } from '#core/checkers/history/check.ts'
+import type { HistoryCall, OperationHistory } from '#core/checkers/history/history.ts'
 import type { HistoryImportOptions } from '../import/builder.ts'
 import { HistoryParseError } from '../parse-error.ts'
 import { readHistories } from '../reader.ts'

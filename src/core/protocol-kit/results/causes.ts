@@ -1,7 +1,7 @@
-import { plural } from '../../../lib/format-text.ts'
-import { areConnected } from '../../engine/network/reachability.ts'
-import type { Micros, NodeId } from '../../engine/protocol.ts'
-import type { UndeliveredMessage } from '../../engine/protocol/results.ts'
+import { plural } from '#lib/format-text.ts'
+import { areConnected } from '#core/engine/network/reachability.ts'
+import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import type { UndeliveredMessage } from '#core/engine/protocol/results.ts'
 import type { Context } from './context.ts'
 
 /**

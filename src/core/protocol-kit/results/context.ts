@@ -1,6 +1,6 @@
-import { getReachableNodes } from '../../engine/network/reachability.ts'
-import type { Micros, NodeId, NodeState } from '../../engine/protocol.ts'
-import type { ResultContext } from '../../engine/protocol/results.ts'
+import { getReachableNodes } from '#core/engine/network/reachability.ts'
+import type { Micros, NodeId, NodeState } from '#core/engine/protocol.ts'
+import type { ResultContext } from '#core/engine/protocol/results.ts'
 
 /** Reads the servers and the user's action from the context of a result. */
 

@@ -1,5 +1,5 @@
-import type { Micros, NodeId, NodeState } from '../../engine/protocol.ts'
-import type { Result } from '../../engine/protocol/results.ts'
+import type { Micros, NodeId, NodeState } from '#core/engine/protocol.ts'
+import type { Result } from '#core/engine/protocol/results.ts'
 import { describeWrongClock } from './causes.ts'
 import type { Context } from './context.ts'
 import { findLongestLasting } from './lasting.ts'

@@ -1,5 +1,5 @@
-import type { Micros } from '../../engine/protocol.ts'
-import type { Result } from '../../engine/protocol/results.ts'
+import type { Micros } from '#core/engine/protocol.ts'
+import type { Result } from '#core/engine/protocol/results.ts'
 import type { Context } from './context.ts'
 
 /** Finds the time from which a sentence stays true until the end of the observed time. */

@@ -1,5 +1,5 @@
-import type { Message } from '../../engine/protocol.ts'
-import type { UndeliveredMessage } from '../../engine/protocol/results.ts'
+import type { Message } from '#core/engine/protocol.ts'
+import type { UndeliveredMessage } from '#core/engine/protocol/results.ts'
 import type { Context } from './context.ts'
 
 /** Finds messages in a run. */

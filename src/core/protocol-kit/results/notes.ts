@@ -1,6 +1,6 @@
-import type { Micros, NodeId } from '../../engine/protocol.ts'
-import type { ComparedResult, ResultKind } from '../../engine/protocol/results.ts'
-import type { TraceEventOf } from '../../engine/trace.ts'
+import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import type { ComparedResult, ResultKind } from '#core/engine/protocol/results.ts'
+import type { TraceEventOf } from '#core/engine/trace.ts'
 import type { Context } from './context.ts'
 
 /** Selects the notes that the nodes have written since the user's latest action. */

@@ -1,6 +1,6 @@
-import { getReachableNodes } from '../../engine/network/reachability.ts'
-import type { NodeId } from '../../engine/protocol.ts'
-import type { WorldSnapshot } from '../../engine/world.ts'
+import { getReachableNodes } from '#core/engine/network/reachability.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import type { WorldSnapshot } from '#core/engine/world.ts'
 import type { Context } from './context.ts'
 
 /** Describes whether a node reaches enough voters. */

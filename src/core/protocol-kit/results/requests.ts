@@ -1,5 +1,5 @@
-import type { NodeId } from '../../engine/protocol.ts'
-import type { ComparedResult, Result } from '../../engine/protocol/results.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import type { ComparedResult, Result } from '#core/engine/protocol/results.ts'
 import { describeLoss, describeLossCause, describeUnreachable, formatSlowLink } from './causes.ts'
 import { getReachableServers, getServerIds, isClockFault, type Context } from './context.ts'
 import { getNotesOfRequest } from './notes.ts'

@@ -1,7 +1,7 @@
-import { memoizeWeak } from '../../../lib/memoize.ts'
-import { compileStatechart, type StatechartSnapshot } from '../../engine/statechart/compiler.ts'
-import type { StatechartEvent } from '../../engine/statechart/xstate-machine.ts'
-import { getDescendantStates } from '../../engine/statechart/traversal.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import { compileStatechart, type StatechartSnapshot } from '#core/engine/statechart/compiler.ts'
+import type { StatechartEvent } from '#core/engine/statechart/xstate-machine.ts'
+import { getDescendantStates } from '#core/engine/statechart/traversal.ts'
 import { setup, type Machine } from '../node.ts'
 
 /**

@@ -4,12 +4,12 @@ import {
   findAlgorithm,
   getAlgorithmPath,
   type AlgorithmCatalogEntry,
-} from '../../../content/algorithms.ts'
-import { algorithmGroups, getFamilyMembers } from '../../../content/algorithm-groups.ts'
-import { Icon } from '../../../ui/components/Icon.tsx'
-import { PageHeading } from '../../../ui/components/PageHeading.tsx'
-import { getTopLevelPage } from '../../course/catalog/site-pages.ts'
-import { ScenarioThumbnail } from '../../course/catalog/thumbnails/ScenarioThumbnail.tsx'
+} from '#content/algorithms.ts'
+import { algorithmGroups, getFamilyMembers } from '#content/algorithm-groups.ts'
+import { Icon } from '#ui/components/Icon.tsx'
+import { PageHeading } from '#ui/components/PageHeading.tsx'
+import { getTopLevelPage } from '#features/course/catalog/site-pages.ts'
+import { ScenarioThumbnail } from '#features/course/catalog/thumbnails/ScenarioThumbnail.tsx'
 
 const featured = ['raft', 'paxos', 'two-phase-commit', 'vector-clocks', 'quorums', 'consistent-hashing'].flatMap(
   (slug) => findAlgorithm(slug) ?? [],

@@ -1,17 +1,13 @@
 import { useMemo, useState } from 'react'
-import {
-  groupAnomaliesByType,
-  type IsolationAnomaly,
-  type TxnDependency,
-} from '../../../core/checkers/isolation/anomalies.ts'
-import type { IsolationResult } from '../../../core/checkers/isolation/result.ts'
-import { plural } from '../../../lib/format-text.ts'
-import { Button } from '../../../ui/components/Button.tsx'
-import { PagedList } from '../../../ui/components/PagedList.tsx'
-import { TitledSection } from '../../../ui/components/TitledSection.tsx'
-import { Prose } from '../../../ui/components/Prose.tsx'
-import { layOutStatechart } from '../../../view-model/scene/statechart/layout.ts'
-import { StatechartDiagram } from '../../simulator/statechart/StatechartDiagram.tsx'
+import { groupAnomaliesByType, type IsolationAnomaly, type TxnDependency } from '#core/checkers/isolation/anomalies.ts'
+import type { IsolationResult } from '#core/checkers/isolation/result.ts'
+import { plural } from '#lib/format-text.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { PagedList } from '#ui/components/PagedList.tsx'
+import { TitledSection } from '#ui/components/TitledSection.tsx'
+import { Prose } from '#ui/components/Prose.tsx'
+import { layOutStatechart } from '#view-model/scene/statechart/layout.ts'
+import { StatechartDiagram } from '#features/simulator/statechart/StatechartDiagram.tsx'
 import { type CallSelectionProps, HistoryCallRows } from './LinearizabilityEvidence.tsx'
 import type { DisplayedHistoryCheck } from './store.ts'
 import { formatAnomalyName, formatTxnDependency } from './labels.ts'

@@ -1,11 +1,11 @@
 import { useMemo, useState, useEffect } from 'react'
-import { SelectFieldRow, CommitOnBlurTextField } from '../../../ui/components/form-fields.tsx'
-import type { HistoryCheckResult } from '../../../core/checkers/history/check.ts'
-import { Button } from '../../../ui/components/Button.tsx'
-import { Icon, ViolationIcon } from '../../../ui/components/Icon.tsx'
+import { SelectFieldRow, CommitOnBlurTextField } from '#ui/components/form-fields.tsx'
+import type { HistoryCheckResult } from '#core/checkers/history/check.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { Icon, ViolationIcon } from '#ui/components/Icon.tsx'
 import { AnomalyList } from './AnomalyList.tsx'
 import { CallsChart } from './CallsChart.tsx'
-import type { HistoryModelOverrides, ImportedHistoryMetadata, HistoryFileExcerpt } from '../../../worker/history.ts'
+import type { HistoryModelOverrides, ImportedHistoryMetadata, HistoryFileExcerpt } from '#worker/history.ts'
 import { fetchExcerpt, checkAndShowHistory, type DisplayedHistoryCheck } from './store.ts'
 import { LinearizabilityEvidence, MaelstromViolationView } from './LinearizabilityEvidence.tsx'
 import {
@@ -17,14 +17,10 @@ import {
   formatProcessName,
   formatCallTimeSpan,
 } from './labels.ts'
-import {
-  type HistoryCall,
-  historyModelNames,
-  type HistoryInitialValue,
-} from '../../../core/checkers/history/history.ts'
-import { parseHistoryInitialValue } from '../../../core/history/edn/json-conversion.ts'
-import { formatHistoryOp } from '../../../view-model/scene/text/requests.ts'
-import { plural } from '../../../lib/format-text.ts'
+import { type HistoryCall, historyModelNames, type HistoryInitialValue } from '#core/checkers/history/history.ts'
+import { parseHistoryInitialValue } from '#core/history/edn/json-conversion.ts'
+import { formatHistoryOp } from '#view-model/scene/text/requests.ts'
+import { plural } from '#lib/format-text.ts'
 
 interface HistoryResultProps {
   readonly checked: DisplayedHistoryCheck

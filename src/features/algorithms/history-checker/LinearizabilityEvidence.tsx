@@ -1,14 +1,14 @@
-import type { LinearizabilityResult, LinearizabilityViolation } from '../../../core/checkers/linearizability/result.ts'
-import type { MaelstromCheckResult } from '../../../core/checkers/maelstrom/result.ts'
-import { formatHistoryOp } from '../../../view-model/scene/text/requests.ts'
-import { ViolationIcon, Icon } from '../../../ui/components/Icon.tsx'
-import { TitledSection } from '../../../ui/components/TitledSection.tsx'
+import type { LinearizabilityResult, LinearizabilityViolation } from '#core/checkers/linearizability/result.ts'
+import type { MaelstromCheckResult } from '#core/checkers/maelstrom/result.ts'
+import { formatHistoryOp } from '#view-model/scene/text/requests.ts'
+import { ViolationIcon, Icon } from '#ui/components/Icon.tsx'
+import { TitledSection } from '#ui/components/TitledSection.tsx'
 import type { DisplayedHistoryCheck } from './store.ts'
 import { formatProcessName, formatCallTimeSpan, capitalizeExplanation } from './labels.ts'
 import { useState, type ReactNode } from 'react'
-import type { HistoryCall } from '../../../core/checkers/history/history.ts'
-import { countWithNoun, plural } from '../../../lib/format-text.ts'
-import { Button } from '../../../ui/components/Button.tsx'
+import type { HistoryCall } from '#core/checkers/history/history.ts'
+import { countWithNoun, plural } from '#lib/format-text.ts'
+import { Button } from '#ui/components/Button.tsx'
 
 type EvidenceProps = CallSelectionProps & {
   readonly checked: DisplayedHistoryCheck

@@ -1,16 +1,12 @@
-import { getClientSessionId } from '../../../core/checkers/history/call-text.ts'
-import {
-  modelIgnoresInitialValue,
-  type HistoryCall,
-  type HistoryInitialValue,
-} from '../../../core/checkers/history/history.ts'
-import type { IsolationAnomaly, TxnDependency } from '../../../core/checkers/isolation/anomalies.ts'
-import type { IsolationResult } from '../../../core/checkers/isolation/result.ts'
-import type { HistoryCheckResult } from '../../../core/checkers/history/check.ts'
-import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
-import { toCanonicalEdn } from '../../../core/checkers/history/edn-literals.ts'
-import { capitalize, countWithNoun } from '../../../lib/format-text.ts'
-import type { ImportedHistoryMetadata } from '../../../worker/history.ts'
+import { getClientSessionId } from '#core/checkers/history/call-text.ts'
+import { modelIgnoresInitialValue, type HistoryCall, type HistoryInitialValue } from '#core/checkers/history/history.ts'
+import type { IsolationAnomaly, TxnDependency } from '#core/checkers/isolation/anomalies.ts'
+import type { IsolationResult } from '#core/checkers/isolation/result.ts'
+import type { HistoryCheckResult } from '#core/checkers/history/check.ts'
+import type { LinearizabilityResult } from '#core/checkers/linearizability/result.ts'
+import { toCanonicalEdn } from '#core/checkers/history/edn-literals.ts'
+import { capitalize, countWithNoun } from '#lib/format-text.ts'
+import type { ImportedHistoryMetadata } from '#worker/history.ts'
 import type { DisplayedHistoryCheck } from './store.ts'
 
 export const isIsolationResult = (result: HistoryCheckResult): result is IsolationResult => 'anomalies' in result

@@ -1,8 +1,8 @@
-import { navigate } from '../../../ui/state/navigation.ts'
-import { openDefaultScenario, type Workspace } from '../../../ui/state/workspace.ts'
-import { openFileText } from '../../share/saved-work/deserializer.ts'
+import { navigate } from '#ui/state/navigation.ts'
+import { openDefaultScenario, type Workspace } from '#ui/state/workspace.ts'
+import { openFileText } from '#features/share/saved-work/deserializer.ts'
 import { pendingRecording } from './handover.ts'
-import { autosaveIfRecording } from '../../share/saved-work/useAutosave.ts'
+import { autosaveIfRecording } from '#features/share/saved-work/useAutosave.ts'
 
 /** Opens the recording that an essay has handed over, or else the default scenario with a notice. */
 export async function openPendingRecording(): Promise<Workspace> {

@@ -1,33 +1,27 @@
 import { Header, MenuSection, Separator } from 'react-aria-components'
-import type { AlgorithmSandbox } from '../../../content/sandboxes/shared/definition.ts'
+import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import {
   supportsMembershipChanges,
   getMembershipActions,
   explainBlockedMembershipChange,
-} from '../../../content/sandboxes/shared/membership.ts'
-import { getFamilyMembers } from '../../../content/algorithm-groups.ts'
-import { getAlgorithmPath } from '../../../content/algorithms.ts'
-import {
-  findChapter,
-  findTopic,
-  getChapterPath,
-  getNotesPath,
-  getTopicPracticePath,
-} from '../../../content/course/course.ts'
-import { scenarioCards } from '../../../content/scenario-cards.ts'
-import { getScenarioPath } from '../../../content/scenario-registry.ts'
-import { timedProtocolIds } from '../../../practice/cases/kind-ids.ts'
-import { DropdownMenuItem, PopoverMenu } from '../../../ui/components/DropdownMenu.tsx'
-import { type MenuProps } from '../../../ui/components/MenuButton.tsx'
-import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
-import { WIDE_SCREEN_QUERY } from '../../../ui/state/actions/inspector.ts'
-import { navigate } from '../../../ui/state/navigation.ts'
-import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
+} from '#content/sandbox-kit/membership.ts'
+import { getFamilyMembers } from '#content/algorithm-groups.ts'
+import { getAlgorithmPath } from '#content/algorithms.ts'
+import { findChapter, findTopic, getChapterPath, getNotesPath, getTopicPracticePath } from '#content/course/course.ts'
+import { scenarioCards } from '#content/scenario-cards.ts'
+import { getScenarioPath } from '#content/scenario-registry.ts'
+import { timedProtocolIds } from '#practice/cases/kind-ids.ts'
+import { DropdownMenuItem, PopoverMenu } from '#ui/components/DropdownMenu.tsx'
+import { type MenuProps } from '#ui/components/MenuButton.tsx'
+import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
+import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { navigate } from '#ui/state/navigation.ts'
+import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { useAlgorithm, useAlgorithmSandbox } from './useAlgorithmSandbox.ts'
 import { useSandboxOpener } from './useSandboxOpener.ts'
 import { useSandboxActions } from './useSandboxActions.ts'
-import { applyUserInterventions } from '../../../ui/state/actions/interventions.ts'
-import { getNodeName } from '../../../view-model/scene/text/format.ts'
+import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
+import { getNodeName } from '#view-model/scene/text/format.ts'
 
 const topologyNames = { mesh: 'Full mesh', grid: 'Grid', tree: 'Tree', racks: 'Racks' }
 

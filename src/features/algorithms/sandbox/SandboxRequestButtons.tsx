@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
-import { openExplore, WIDE_SCREEN_QUERY } from '../../../ui/state/actions/inspector.ts'
-import { usePlayer, usePlayerState } from '../../../ui/state/usePlayer.ts'
+import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
+import { openExplore, WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
 import { sendSandboxRequest } from './requests.ts'
 import { useAlgorithmSandbox, useSandboxRequests } from './useAlgorithmSandbox.ts'
 

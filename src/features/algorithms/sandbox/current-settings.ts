@@ -1,10 +1,10 @@
-import type { Config } from '../../../core/engine/protocol.ts'
-import { applyJsonMergePatch, createMergePatch } from '../../../core/engine/scenario/parser.ts'
-import type { RunPlan } from '../../../core/engine/plan.ts'
-import type { NetworkSpec, Scenario } from '../../../core/engine/scenario/schema.ts'
-import type { WorldSnapshot } from '../../../core/engine/world.ts'
-import { omit } from '../../../lib/omit.ts'
-import { isSameJsonValue } from '../../../lib/json-equality.ts'
+import type { Config } from '#core/engine/protocol.ts'
+import { applyJsonMergePatch, createMergePatch } from '#core/engine/scenario/parser.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { NetworkSpec, Scenario } from '#core/engine/scenario/schema.ts'
+import type { WorldSnapshot } from '#core/engine/world.ts'
+import { omit } from '#lib/omit.ts'
+import { isSameJsonValue } from '#lib/json-equality.ts'
 
 const getRulesOff = ({ rules }: Config): readonly string[] => Object.keys(rules).filter((id) => !rules[id])
 

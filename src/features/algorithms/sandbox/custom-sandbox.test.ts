@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { loadAlgorithmSandbox, sandboxSlugs } from '../../../content/sandbox-registry.ts'
-import { loadScenario } from '../../../content/scenario-registry.ts'
-import { createRunPlan } from '../../../core/engine/plan.ts'
-import { CUSTOM_SANDBOX_ID } from '../../simulator/setup/edits/new-scenario.ts'
-import { loadSandboxesOfProtocol, loadSandboxRequests } from '../../../ui/state/sandbox-loader.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { loadAlgorithmSandbox, sandboxSlugs } from '#content/sandbox-registry.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import { createRunPlan } from '#core/engine/plan.ts'
+import { CUSTOM_SANDBOX_ID } from '#features/simulator/setup/edits/new-scenario.ts'
+import { loadSandboxesOfProtocol, loadSandboxRequests } from '#ui/state/sandbox-loader.ts'
 
 test.each(sandboxSlugs)('a custom sandbox with the settings of %s has the same requests', async (slug) => {
   const scenario = { ...(await loadScenario(slug)), sandbox: CUSTOM_SANDBOX_ID }

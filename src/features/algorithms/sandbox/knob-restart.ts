@@ -1,15 +1,15 @@
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { scenarioWithSetting } from '../../../core/engine/scenario/setting-change.ts'
-import { navigate } from '../../../ui/state/navigation.ts'
-import type { Workspace, WorkspaceOpener } from '../../../ui/state/workspace.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { scenarioWithSetting } from '#core/engine/scenario/setting-change.ts'
+import { navigate } from '#ui/state/navigation.ts'
+import type { Workspace, WorkspaceOpener } from '#ui/state/workspace.ts'
 import {
   createCustomWorkspace,
   getEditableScenario,
   replaceWorkspaceUndoably,
   tryChangeRunSetup,
-} from '../../simulator/setup/changes.ts'
-import { toCustomScenario } from '../../simulator/setup/edits/new-scenario.ts'
-import { describeSetupError } from '../../simulator/setup/setup-error.ts'
+} from '#features/simulator/setup/changes.ts'
+import { toCustomScenario } from '#features/simulator/setup/edits/new-scenario.ts'
+import { describeSetupError } from '#features/simulator/setup/setup-error.ts'
 import { findSandboxForSetting } from './matching-sandbox.ts'
 
 /**

@@ -1,7 +1,7 @@
-import { loadAlgorithmSandbox } from '../../../content/sandbox-registry.ts'
-import { openInspector } from '../../../ui/state/actions/inspector.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import type { Workspace } from '../../../ui/state/workspace.ts'
+import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
+import { openInspector } from '#ui/state/actions/inspector.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
 import { openSandboxFromUrl } from './route.ts'
 import { showTask } from './task-actions.ts'
 

@@ -1,11 +1,11 @@
 import { expect, it, vi } from 'vitest'
-import { loadStateTables } from '../../../content/protocol-displays.ts'
-import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { getSandboxScenarioId, loadAlgorithmSandbox } from '../../../content/sandbox-registry.ts'
-import { loadScenario } from '../../../content/scenario-registry.ts'
-import { createPlayer } from '../../../runtime/player/player.ts'
-import { Run } from '../../../runtime/run.ts'
-import { verdictsAt } from '../../../runtime/verdicts.ts'
+import { loadStateTables } from '#content/protocol-displays.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { getSandboxScenarioId, loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import { createPlayer } from '#runtime/player/player.ts'
+import { Run } from '#runtime/run.ts'
+import { verdictsAt } from '#runtime/verdicts.ts'
 import { sendSandboxRequest } from './requests.ts'
 
 /** Sends a request after the sandbox's opening, and returns the table's footnote and the violated guarantees. */

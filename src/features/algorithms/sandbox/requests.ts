@@ -1,14 +1,14 @@
-import type { SandboxRequest } from '../../../content/sandboxes/shared/definition.ts'
-import { planWithInterventions } from '../../../core/engine/plan.ts'
-import { ignoreScenarioError } from '../../../core/engine/scenario/errors.ts'
-import { getAddedInterventions } from '../../../core/engine/scenario/user-edits.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import { createRequestEntries, createRestartedScenario } from '../../../runtime/tasks/steps.ts'
-import { getTrafficLog } from '../../../runtime/traffic/log.ts'
-import { tryEdit } from '../../../ui/state/actions/interventions.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { getNodeName } from '../../../view-model/scene/text/format.ts'
-import { loadSandboxRequests } from '../../../ui/state/sandbox-loader.ts'
+import type { SandboxRequest } from '#content/sandbox-kit/definition.ts'
+import { planWithInterventions } from '#core/engine/plan.ts'
+import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
+import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { createRequestEntries, createRestartedScenario } from '#runtime/tasks/steps.ts'
+import { getTrafficLog } from '#runtime/traffic/log.ts'
+import { tryEdit } from '#ui/state/actions/interventions.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { getNodeName } from '#view-model/scene/text/format.ts'
+import { loadSandboxRequests } from '#ui/state/sandbox-loader.ts'
 
 const getNextCount = (player: Player): number => getTrafficLog(player).count + 1
 
@@ -36,7 +36,7 @@ function describeQueueing(player: Player, request: SandboxRequest): string | und
 
 async function restartWithRequest(player: Player, request: SandboxRequest): Promise<void> {
   const [{ changeRunSetup }, { getScenarioWithCurrentSettings }] = await Promise.all([
-    import('../../simulator/setup/changes.ts'),
+    import('#features/simulator/setup/changes.ts'),
     import('./current-settings.ts'),
   ])
   const world = player.world()

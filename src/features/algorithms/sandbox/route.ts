@@ -1,7 +1,7 @@
-import type { AlgorithmSandbox } from '../../../content/sandboxes/shared/definition.ts'
-import { loadAlgorithmSandbox } from '../../../content/sandbox-registry.ts'
-import { setCollapsibleOpen } from '../../../ui/components/Collapsible.tsx'
-import { openPresetScenario, type Workspace } from '../../../ui/state/workspace.ts'
+import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
+import { setCollapsibleOpen } from '#ui/components/Collapsible.tsx'
+import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
 
 const loaded = new Map<string, AlgorithmSandbox>()
 

@@ -1,15 +1,15 @@
-import { countWithNoun } from '../../../lib/format-text.ts'
-import type { AlgorithmSandbox, SandboxTopology } from '../../../content/sandboxes/shared/definition.ts'
-import { getSandboxScenarioId } from '../../../content/sandbox-registry.ts'
-import { toNodeSpecs } from '../../../core/engine/scenario/node-names.ts'
-import { navigate } from '../../../ui/state/navigation.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { usePlayerSelector, useWorkspace, useWorkspaceOpener } from '../../../ui/state/usePlayer.ts'
-import type { Workspace } from '../../../ui/state/workspace.ts'
-import { markWorkspaceSaved } from '../../share/saved-work/unsaved-changes.ts'
+import { countWithNoun } from '#lib/format-text.ts'
+import type { AlgorithmSandbox, SandboxTopology } from '#content/sandbox-kit/definition.ts'
+import { getSandboxScenarioId } from '#content/sandbox-registry.ts'
+import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
+import { navigate } from '#ui/state/navigation.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayerSelector, useWorkspace, useWorkspaceOpener } from '#ui/state/usePlayer.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
+import { markWorkspaceSaved } from '#features/share/saved-work/unsaved-changes.ts'
 import { resetSandbox, restartSandbox, switchSandboxCluster } from './workspaces.ts'
-import { ScenarioError } from '../../../core/engine/scenario/errors.ts'
-import { describeSetupError } from '../../simulator/setup/setup-error.ts'
+import { ScenarioError } from '#core/engine/scenario/errors.ts'
+import { describeSetupError } from '#features/simulator/setup/setup-error.ts'
 
 export const formatClusterSize = (servers: number, counted: AlgorithmSandbox['counted']): string =>
   countWithNoun(servers - (counted?.others ?? 0), counted?.noun ?? 'server')
@@ -39,7 +39,7 @@ export function useSandboxActions({ sizes, setup, topologies, counted }: Algorit
   const formatSize = (servers: number) => formatClusterSize(servers, counted)
   const resize = (size: number) =>
     open(async () => {
-      const { getSandboxPage } = await import('../../share/link/sandbox-page.ts')
+      const { getSandboxPage } = await import('#features/share/link/sandbox-page.ts')
       const previous = await getSandboxPage(workspace)
       const next = await switchSandboxCluster(player, getSandboxScenarioId(slug, size, topology))
       useUiStore.getState().showToast({

@@ -1,7 +1,7 @@
 import { use } from 'react'
-import { algorithmsInCourseOrder } from '../../../content/algorithm-groups.ts'
-import { useWorkspace, WorkspaceOpenerContext } from '../../../ui/state/usePlayer.ts'
-import { getShownRunSource } from '../../../ui/state/workspace.ts'
+import { algorithmsInCourseOrder } from '#content/algorithm-groups.ts'
+import { useWorkspace, WorkspaceOpenerContext } from '#ui/state/usePlayer.ts'
+import { getShownRunSource } from '#ui/state/workspace.ts'
 
 /** Returns the action that opens the shown scenario's cluster in its algorithm's sandbox, if it has one. */
 export function useSandboxOpener(): { readonly label: string; readonly open: () => void } | undefined {

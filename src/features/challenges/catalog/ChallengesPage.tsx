@@ -1,14 +1,18 @@
 import { Link } from 'wouter'
-import type { CodingChallenge } from '../../../content/challenges/challenge.ts'
-import { codingChallenges } from '../../../content/challenges/registry.ts'
-import { groupByChapter } from '../../../content/course/course.ts'
-import { Icon } from '../../../ui/components/Icon.tsx'
-import { PageHeading } from '../../../ui/components/PageHeading.tsx'
-import { findPreviousProgram } from '../editor/programs/previous-challenge.ts'
-import { sortProgramsByRecency, useStoredPrograms, type StoredProgram } from '../editor/programs/storage.ts'
+import type { CodingChallenge } from '#content/challenges/challenge.ts'
+import { codingChallenges } from '#content/challenges/registry.ts'
+import { groupByChapter } from '#content/course/course.ts'
+import { Icon } from '#ui/components/Icon.tsx'
+import { PageHeading } from '#ui/components/PageHeading.tsx'
+import { findPreviousProgram } from '#features/challenges/editor/programs/previous-challenge.ts'
+import {
+  sortProgramsByRecency,
+  useStoredPrograms,
+  type StoredProgram,
+} from '#features/challenges/editor/programs/storage.ts'
 import { ChallengeFileButton } from './ChallengeFileButton.tsx'
-import { getTopLevelPage } from '../../course/catalog/site-pages.ts'
-import { SaveStatus } from '../../../ui/notifications/SaveStatus.tsx'
+import { getTopLevelPage } from '#features/course/catalog/site-pages.ts'
+import { SaveStatus } from '#ui/notifications/SaveStatus.tsx'
 
 const groups = groupByChapter('code', (id) => codingChallenges.find((challenge) => challenge.id === id))
 

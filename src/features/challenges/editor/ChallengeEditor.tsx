@@ -1,17 +1,13 @@
 import { useEffect, useMemo, useState } from 'react'
-import {
-  getProgramCrashes,
-  ProgramLoadError,
-  type ProgramErrorDetails,
-} from '../../../core/engine/program/user-program.ts'
-import type { Run } from '../../../runtime/run.ts'
-import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import type { Workspace } from '../../../ui/state/workspace.ts'
-import { Button } from '../../../ui/components/Button.tsx'
-import { openInspector } from '../../../ui/state/actions/inspector.ts'
-import { ScenarioError } from '../../../core/engine/scenario/errors.ts'
+import { getProgramCrashes, ProgramLoadError, type ProgramErrorDetails } from '#core/engine/program/user-program.ts'
+import type { Run } from '#runtime/run.ts'
+import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { openInspector } from '#ui/state/actions/inspector.ts'
+import { ScenarioError } from '#core/engine/scenario/errors.ts'
 import { ChallengeBrief, ChallengeNav } from './ChallengeBrief.tsx'
 import {
   getEditingContext,

@@ -1,9 +1,9 @@
-import { Button } from '../../../ui/components/Button.tsx'
-import { openExplore } from '../../../ui/state/actions/inspector.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { useWorkspaceOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
-import { useExerciseKind } from '../../../ui/state/selectors/useExerciseKind.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { openExplore } from '#ui/state/actions/inspector.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { useWorkspaceOpener, useWorkspace } from '#ui/state/usePlayer.ts'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { useExerciseKind } from '#ui/state/selectors/useExerciseKind.ts'
 import {
   createChallengeContext,
   differsFromStoredChallenge,
@@ -14,7 +14,7 @@ import {
 import { openChallenge } from './programs/workspace.ts'
 import { ApiReference } from './ApiReference.tsx'
 import { showEditorPanel, showPane, useChallengeEditorUi } from './ui-state.ts'
-import { SaveWarning } from '../../../ui/notifications/SaveStatus.tsx'
+import { SaveWarning } from '#ui/notifications/SaveStatus.tsx'
 
 const ProgramsPanel = lazyComponent<'ProgramsPanel', EditingProps>(
   () => import('./programs/ProgramsPanel.tsx'),

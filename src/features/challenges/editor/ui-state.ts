@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { MessageId } from '../../../core/engine/trace.ts'
+import type { MessageId } from '#core/engine/trace.ts'
 import type { CodeEditorHandle } from './code/codemirror.ts'
 
 interface ChallengeEditorUiState {

@@ -1,7 +1,7 @@
 import { Suspense, useEffect, useRef, use } from 'react'
-import { Collapsible } from '../../../ui/components/Collapsible.tsx'
-import { useWorkspaceOpener } from '../../../ui/state/usePlayer.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { Collapsible } from '#ui/components/Collapsible.tsx'
+import { useWorkspaceOpener } from '#ui/state/usePlayer.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
 import {
   anomalyScenarios,
   isolationLevelColumns,

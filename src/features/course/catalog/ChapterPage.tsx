@@ -1,23 +1,17 @@
 import { useEffect } from 'react'
 import { Link } from 'wouter'
-import {
-  chapters,
-  findChapter,
-  getChapterNumber,
-  getChapterPath,
-  getHandoutPath,
-} from '../../../content/course/course.ts'
-import type { Chapter } from '../../../content/course/definition.ts'
-import { Button } from '../../../ui/components/Button.tsx'
-import { PageHeading } from '../../../ui/components/PageHeading.tsx'
-import { SaveStatus } from '../../../ui/notifications/SaveStatus.tsx'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { getEssaySummary } from '../../../view-model/essay/book/summaries.ts'
-import { findCurrentStep, requiredSteps, type CourseProgress } from '../path/steps.ts'
+import { chapters, findChapter, getChapterNumber, getChapterPath, getHandoutPath } from '#content/course/course.ts'
+import type { Chapter } from '#content/course/definition.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { PageHeading } from '#ui/components/PageHeading.tsx'
+import { SaveStatus } from '#ui/notifications/SaveStatus.tsx'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { getEssaySummary } from '#view-model/essay/book/summaries.ts'
+import { findCurrentStep, requiredSteps, type CourseProgress } from '#features/course/path/steps.ts'
 import { anomalyScenarios } from './anomaly-matrix.ts'
 import { AnomalyTable } from './AnomalyTable.tsx'
 import { ChapterList } from './ChapterList.tsx'
-import { resetCourseProgress, useCourseProgress } from '../progress/course-progress.ts'
+import { resetCourseProgress, useCourseProgress } from '#features/course/progress/course-progress.ts'
 import { StepList } from './StepList.tsx'
 import { TopicSection } from './TopicSection.tsx'
 

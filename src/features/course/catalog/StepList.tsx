@@ -1,8 +1,8 @@
 import { Link } from 'wouter'
-import { Icon } from '../../../ui/components/Icon.tsx'
-import type { CourseProgress, Step } from '../path/steps.ts'
-import { savePosition } from '../path/storage.ts'
-import { getResumePage } from '../progress/course-progress.ts'
+import { Icon } from '#ui/components/Icon.tsx'
+import type { CourseProgress, Step } from '#features/course/path/steps.ts'
+import { savePosition } from '#features/course/path/storage.ts'
+import { getResumePage } from '#features/course/progress/course-progress.ts'
 
 export interface StepMarks {
   /** The step that Continue opens. */

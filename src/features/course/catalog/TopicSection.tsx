@@ -1,8 +1,8 @@
-import { listTopicItems } from '../../../content/course/course.ts'
-import type { Topic } from '../../../content/course/definition.ts'
-import { Icon } from '../../../ui/components/Icon.tsx'
-import { allSteps } from '../path/steps.ts'
-import { WorksheetLinks } from '../path/WorksheetLinks.tsx'
+import { listTopicItems } from '#content/course/course.ts'
+import type { Topic } from '#content/course/definition.ts'
+import { Icon } from '#ui/components/Icon.tsx'
+import { allSteps } from '#features/course/path/steps.ts'
+import { WorksheetLinks } from '#features/course/path/WorksheetLinks.tsx'
 import { formatMinutes, StepList, type StepMarks } from './StepList.tsx'
 import { ScenarioThumbnail } from './thumbnails/ScenarioThumbnail.tsx'
 

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { loadProtocolById } from '../../../content/protocol-registry.ts'
-import { getUserScriptEdits, isUneditedRun } from '../../../core/engine/scenario/user-edits.ts'
-import { applyScenarioVariant } from '../../../core/engine/scenario/parser.ts'
-import { getImpactMetricAt } from '../../../view-model/narration/counterfactual/visible-state.ts'
-import { getHarmBeyondThreshold } from '../../../view-model/narration/counterfactual/visible-state.ts'
-import { runScenarioHeadless, metricAt } from '../../../runtime/verdicts.ts'
-import { hasThirdPartyTestData, readTestData, titleWithSkipReason } from '../../../testing/test-data.ts'
-import { simulateTestRunToEnd } from '../../../runtime/testing/finished-run.ts'
+import { loadProtocolById } from '#content/protocol-registry.ts'
+import { getUserScriptEdits, isUneditedRun } from '#core/engine/scenario/user-edits.ts'
+import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
+import { getImpactMetricAt } from '#view-model/narration/counterfactual/visible-state.ts'
+import { getHarmBeyondThreshold } from '#view-model/narration/counterfactual/visible-state.ts'
+import { runScenarioHeadless, metricAt } from '#runtime/verdicts.ts'
+import { hasThirdPartyTestData, readTestData, titleWithSkipReason } from '#testing/test-data.ts'
+import { simulateTestRunToEnd } from '#runtime/testing/finished-run.ts'
 import {
   anomalyScenarios,
   isolationLevelColumns,

@@ -1,12 +1,12 @@
-import { loadScenario } from '../../../content/scenario-registry.ts'
-import { loadProtocolById } from '../../../content/protocol-registry.ts'
-import type { Protocol } from '../../../core/engine/protocol.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import { createTimeSlicedRun, runTimeSliced } from '../../../ui/state/scheduling/time-slicing.ts'
-import { createPlayer } from '../../../runtime/player/player.ts'
-import { openPresetScenario, type Workspace } from '../../../ui/state/workspace.ts'
-import { updateLessonState } from '../lesson/store.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import { loadProtocolById } from '#content/protocol-registry.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { createTimeSlicedRun, runTimeSliced } from '#ui/state/scheduling/time-slicing.ts'
+import { createPlayer } from '#runtime/player/player.ts'
+import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
+import { updateLessonState } from '#features/course/lesson/store.ts'
 
 /** The isolation anomalies, each with the id of the scenario that demonstrates it. */
 export const anomalyScenarios = [

@@ -1,6 +1,6 @@
-import type { Lecture } from '../../../runtime/lecture/schema.ts'
-import { scenarioCards } from '../../../content/scenario-cards.ts'
-import { listTopicItems, topics } from '../../../content/course/course.ts'
+import type { Lecture } from '#runtime/lecture/schema.ts'
+import { scenarioCards } from '#content/scenario-cards.ts'
+import { listTopicItems, topics } from '#content/course/course.ts'
 import { courseSchedules, unscheduledTopics, type UniversityCourse } from './syllabi.ts'
 
 const MAX_SCENARIOS = 6

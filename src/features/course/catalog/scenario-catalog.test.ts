@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { scenarioIds } from '../../../content/scenario-registry.ts'
-import { scenarioCards } from '../../../content/scenario-cards.ts'
-import { topics } from '../../../content/course/course.ts'
-import { getFadingNarrationMode } from '../lesson/store.ts'
-import { getFaultDisplayNames } from '../../../view-model/narration/fault-names.ts'
+import { scenarioIds } from '#content/scenario-registry.ts'
+import { scenarioCards } from '#content/scenario-cards.ts'
+import { topics } from '#content/course/course.ts'
+import { getFadingNarrationMode } from '#features/course/lesson/store.ts'
+import { getFaultDisplayNames } from '#view-model/narration/fault-names.ts'
 import { getSyllabusTopics, universityCourses } from './syllabi.ts'
 
 test.each(scenarioIds)('%s has valid library metadata', (id) => {

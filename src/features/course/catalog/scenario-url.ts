@@ -4,15 +4,15 @@ import {
   loadScenario,
   recordingIds,
   scenarioIds,
-} from '../../../content/scenario-registry.ts'
-import { navigate } from '../../../ui/state/navigation.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
+} from '#content/scenario-registry.ts'
+import { navigate } from '#ui/state/navigation.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
 import {
   loadScenarioPrefetchProtocol,
   openDefaultScenario,
   openPresetScenario,
   type Workspace,
-} from '../../../ui/state/workspace.ts'
+} from '#ui/state/workspace.ts'
 
 /**
  * Opens the scenario and variant named in the URL, ignoring case. For an unknown id, shows a notice (with the closest

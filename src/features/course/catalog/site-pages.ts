@@ -1,9 +1,9 @@
-import { algorithmsInCourseOrder } from '../../../content/algorithm-groups.ts'
-import { getAlgorithmPath } from '../../../content/algorithms.ts'
-import { codingChallenges } from '../../../content/challenges/registry.ts'
-import { scenarioCards } from '../../../content/scenario-cards.ts'
-import { getScenarioPath } from '../../../content/scenario-registry.ts'
-import { getQuestionTypePath, questionCatalog } from '../../../practice/questions/catalog.ts'
+import { algorithmsInCourseOrder } from '#content/algorithm-groups.ts'
+import { getAlgorithmPath } from '#content/algorithms.ts'
+import { codingChallenges } from '#content/challenges/registry.ts'
+import { scenarioCards } from '#content/scenario-cards.ts'
+import { getScenarioPath } from '#content/scenario-registry.ts'
+import { getQuestionTypePath, questionCatalog } from '#practice/questions/catalog.ts'
 import {
   chapters,
   getChapterPath,
@@ -13,9 +13,9 @@ import {
   getTopicPracticePath,
   listTopicItems,
   topics,
-} from '../../../content/course/course.ts'
-import { getEssaySummary } from '../../../view-model/essay/book/summaries.ts'
-import { recordingCatalog } from '../../../content/recording-catalog.ts'
+} from '#content/course/course.ts'
+import { getEssaySummary } from '#view-model/essay/book/summaries.ts'
+import { recordingCatalog } from '#content/recording-catalog.ts'
 
 /** A page of the site, as the search lists it and the build prerenders it. */
 export interface SitePage {

@@ -1,9 +1,9 @@
-import type { PlayerStatus } from '../../../runtime/player/player.ts'
-import type { ShownPausePoint } from '../../../runtime/player/session.ts'
-import { isPausePointAfterEdit } from '../../../runtime/player/pause-points.ts'
+import type { PlayerStatus } from '#runtime/player/player.ts'
+import type { ShownPausePoint } from '#runtime/player/session.ts'
+import { isPausePointAfterEdit } from '#runtime/player/pause-points.ts'
 import { Caption } from './caption/Caption.tsx'
 import { useScrollToCaption, CaptionBox } from './caption/CaptionBox.tsx'
-import { usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
+import { usePlayer, usePlayerState, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { useAdHocQuestion } from './ad-hoc-question.ts'
 import { isAtLessonEnd } from './lesson-end.ts'
 import {
@@ -15,7 +15,7 @@ import {
 } from './answer-callout.ts'
 import { GlossaryText } from './glossary/GlossaryText.tsx'
 import { GoalStatusBar } from './goal/GoalStatusBar.tsx'
-import { Button } from '../../../ui/components/Button.tsx'
+import { Button } from '#ui/components/Button.tsx'
 
 interface LessonCaptionProps {
   /** The pause point that playback has reached. `undefined` at the end, or for an on-demand question. */

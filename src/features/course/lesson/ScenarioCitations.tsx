@@ -1,6 +1,6 @@
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { ReactNode } from 'react'
-import { ExternalLinkHostname } from '../../../ui/components/ExternalLinkHostname.tsx'
+import { ExternalLinkHostname } from '#ui/components/ExternalLinkHostname.tsx'
 
 /** Lists the papers and articles that a scenario is based on, and how the simulation differs from them. */
 export function ScenarioCitations({ scenario: { sources, model } }: { scenario: Pick<Scenario, 'sources' | 'model'> }) {

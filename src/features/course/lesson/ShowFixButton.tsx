@@ -1,14 +1,10 @@
 import { use } from 'react'
-import type { RunListEntry } from '../../../runtime/player/run-list.ts'
-import {
-  areBrokenAndFixedRuns,
-  getRunWithFixApplied,
-  showVariantSideBySide,
-} from '../../../ui/state/actions/fixed-runs.ts'
-import { WorkspaceOpenerContext, usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import type { Workspace } from '../../../ui/state/workspace.ts'
-import { showDiagnosticLog, useLogOrder } from '../../simulator/logs/view-state.ts'
-import { Button } from '../../../ui/components/Button.tsx'
+import type { RunListEntry } from '#runtime/player/run-list.ts'
+import { areBrokenAndFixedRuns, getRunWithFixApplied, showVariantSideBySide } from '#ui/state/actions/fixed-runs.ts'
+import { WorkspaceOpenerContext, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
+import { showDiagnosticLog, useLogOrder } from '#features/simulator/logs/view-state.ts'
+import { Button } from '#ui/components/Button.tsx'
 
 interface Fix {
   readonly title: string

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { applyPlayerPosition, getPlayerPosition } from '../../../runtime/player/position.ts'
-import { createPlayer, type Player } from '../../../runtime/player/player.ts'
+import { applyPlayerPosition, getPlayerPosition } from '#runtime/player/position.ts'
+import { createPlayer, type Player } from '#runtime/player/player.ts'
 import {
   momentAtMs,
   runDefaultScenario,
   loadLibraryRunForTest,
   runLibraryScenario,
-} from '../../../view-model/narration/testing/sample-runs.ts'
+} from '#view-model/narration/testing/sample-runs.ts'
 import { buildAnswerCallout, findDecidingEvent, findAnswerRevealEvent } from './answer-callout.ts'
 
 const QUESTION_US = 4_000_000

@@ -1,13 +1,13 @@
-import type { ShownPausePoint } from '../../../runtime/player/session.ts'
+import type { ShownPausePoint } from '#runtime/player/session.ts'
 import { useEffect } from 'react'
-import type { TraceEvent } from '../../../core/engine/trace.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import { useUiStore, type PredictionResultCallout } from '../../../ui/state/ui-store.ts'
-import type { Micros } from '../../../core/engine/protocol.ts'
-import type { RunMoment } from '../../../core/engine/timeline.ts'
-import type { Run } from '../../../runtime/run.ts'
-import { verdictsAt } from '../../../runtime/verdicts.ts'
-import { getRecentNarratedEvents } from '../../../view-model/narration/caption.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { useUiStore, type PredictionResultCallout } from '#ui/state/ui-store.ts'
+import type { Micros } from '#core/engine/protocol.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import type { Run } from '#runtime/run.ts'
+import { verdictsAt } from '#runtime/verdicts.ts'
+import { getRecentNarratedEvents } from '#view-model/narration/caption.ts'
 
 export function getAnswerOptions({ stop: { options = [] }, answer }: Pick<ShownPausePoint, 'stop' | 'answer'>) {
   return {

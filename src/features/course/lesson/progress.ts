@@ -1,12 +1,12 @@
 import { create } from 'zustand'
-import { isRecord } from '../../../core/engine/scenario/errors.ts'
-import { type PausingMode, getApplicablePausePoints } from '../../../runtime/player/pause-points.ts'
-import { isUneditedRun } from '../../../core/engine/scenario/user-edits.ts'
-import { tryParseJson } from '../../../ui/browser/web-storage.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { isRecord } from '#core/engine/scenario/errors.ts'
+import { type PausingMode, getApplicablePausePoints } from '#runtime/player/pause-points.ts'
+import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
+import { tryParseJson } from '#ui/browser/web-storage.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
 import { hasEditedPausePoints } from './edited-pause-points.ts'
-import type { Workspace } from '../../../ui/state/workspace.ts'
-import { workStorageItem } from '../../../ui/state/work-storage.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
+import { workStorageItem } from '#ui/state/work-storage.ts'
 
 export interface ScenarioProgress {
   /** Whether the learner played the scenario to its end or to its last pause point. */

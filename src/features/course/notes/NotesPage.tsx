@@ -1,15 +1,9 @@
 import { Link } from 'wouter'
-import {
-  chapters,
-  getChapterNumber,
-  getChapterPath,
-  getHandoutPath,
-  getNotesPath,
-} from '../../../content/course/course.ts'
-import type { Chapter, Topic } from '../../../content/course/definition.ts'
-import { SiteLayout } from '../../../ui/components/SiteLayout.tsx'
-import { ContinueLink } from '../path/ContinueLink.tsx'
-import { WorksheetLinks } from '../path/WorksheetLinks.tsx'
+import { chapters, getChapterNumber, getChapterPath, getHandoutPath, getNotesPath } from '#content/course/course.ts'
+import type { Chapter, Topic } from '#content/course/definition.ts'
+import { SiteLayout } from '#ui/components/SiteLayout.tsx'
+import { ContinueLink } from '#features/course/path/ContinueLink.tsx'
+import { WorksheetLinks } from '#features/course/path/WorksheetLinks.tsx'
 
 /** The page of one topic's notes, or without `topic`, the handout with those of a whole chapter. */
 export interface NotesRoute {

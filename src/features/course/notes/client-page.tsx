@@ -1,8 +1,8 @@
 import { useLayoutEffect, type ComponentProps, type ReactNode } from 'react'
-import { readInlinedAsset } from '../../../ui/browser/inlined-asset.ts'
-import { markPagePartLoading } from '../../../ui/browser/page-ready-marker.ts'
-import { toPageHref } from '../../../ui/browser/page-url.ts'
-import { useApplyTheme } from '../../../ui/state/theme.ts'
+import { readInlinedAsset } from '#ui/browser/inlined-asset.ts'
+import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
+import { toPageHref } from '#ui/browser/page-url.ts'
+import { useApplyTheme } from '#ui/state/theme.ts'
 import { NotesPage, notesRoutes, type NotesBodies } from './NotesPage.tsx'
 import { setUpNotesPage } from './page-setup.ts'
 

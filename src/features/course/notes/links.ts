@@ -1,10 +1,10 @@
-import { getNotesPath, topics } from '../../../content/course/course.ts'
-import { loadAlgorithmSandbox } from '../../../content/sandbox-registry.ts'
-import { getScenarioPath, loadScenario } from '../../../content/scenario-registry.ts'
-import { applyScenarioVariant } from '../../../core/engine/scenario/parser.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { worksheetKindIds } from '../../../practice/cases/kind-ids.ts'
-import { toPageHref } from '../../../ui/browser/page-url.ts'
+import { getNotesPath, topics } from '#content/course/course.ts'
+import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
+import { getScenarioPath, loadScenario } from '#content/scenario-registry.ts'
+import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { worksheetKindIds } from '#practice/cases/kind-ids.ts'
+import { toPageHref } from '#ui/browser/page-url.ts'
 
 /** Resolves the link targets of `src/content/notes/README.md`. Each function throws if its target does not exist. */
 

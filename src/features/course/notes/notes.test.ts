@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { topics } from '../../../content/course/course.ts'
-import { parseNotes } from '../../../view-model/notes/parser.ts'
-import { loadNotes, notesIds } from '../../../view-model/notes/sources.ts'
+import { topics } from '#content/course/course.ts'
+import { parseNotes } from '#view-model/notes/parser.ts'
+import { loadNotes, notesIds } from '#view-model/notes/sources.ts'
 import { renderNotes } from './renderer.tsx'
 
 Object.assign(document, { fonts: { ready: Promise.resolve() } })

@@ -1,9 +1,9 @@
-import '../../../ui/stage/stage.css'
-import '../../practice/figure/case-figure.css'
-import '../../simulator/state-table/log-figure.css'
+import '#ui/stage/stage.css'
+import '#features/practice/figure/case-figure.css'
+import '#features/simulator/state-table/log-figure.css'
 import './notes.css'
-import { setUpEssayPage } from '../essays/page-setup.ts'
-import { trackReading } from '../path/reading.ts'
+import { setUpEssayPage } from '#features/course/essays/page-setup.ts'
+import { trackReading } from '#features/course/path/reading.ts'
 
 /** Adds the behavior to a rendered `NotesPage`. */
 export function setUpNotesPage(): void {

@@ -1,20 +1,14 @@
 import { renderToStaticMarkup } from 'react-dom/server'
-import { joinWithAnd, plural } from '../../../lib/format-text.ts'
-import { toPageHref } from '../../../ui/browser/page-url.ts'
+import { joinWithAnd, plural } from '#lib/format-text.ts'
+import { toPageHref } from '#ui/browser/page-url.ts'
 import {
   describeCosts,
   describeGuarantees,
   describeModels,
   loadDeclarations,
   type SandboxDeclarations,
-} from '../../../view-model/notes/declarations.ts'
-import {
-  countLineBreaks,
-  NotesError,
-  type FigureBlock,
-  type Notes,
-  type NotesBlock,
-} from '../../../view-model/notes/parser.ts'
+} from '#view-model/notes/declarations.ts'
+import { countLineBreaks, NotesError, type FigureBlock, type Notes, type NotesBlock } from '#view-model/notes/parser.ts'
 import { drawFigure } from './figures.tsx'
 import { resolveLink } from './links.ts'
 import { MarkdownError, renderMarkdown } from './markdown.ts'

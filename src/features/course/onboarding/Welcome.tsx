@@ -1,20 +1,20 @@
-import { plural } from '../../../lib/format-text.ts'
+import { plural } from '#lib/format-text.ts'
 import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { curveNatural, line } from 'd3-shape'
-import { getUserScriptEdits } from '../../../core/engine/scenario/user-edits.ts'
-import { msToMicros } from '../../../core/engine/protocol.ts'
+import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
 import {
   welcomeTourPartition,
   getWelcomeTourMessage,
   type WelcomeTourMessage,
-} from '../../../view-model/narration/welcome-tour.ts'
-import { applyUserInterventions } from '../../../ui/state/actions/interventions.ts'
-import { Button } from '../../../ui/components/Button.tsx'
+} from '#view-model/narration/welcome-tour.ts'
+import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
+import { Button } from '#ui/components/Button.tsx'
 import { Link } from 'wouter'
-import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { getRunWithFixApplied } from '../../../ui/state/actions/fixed-runs.ts'
+import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { getRunWithFixApplied } from '#ui/state/actions/fixed-runs.ts'
 import { getFirstSession, startOnboarding } from './onboarding.ts'
 import './welcome.css'
 

@@ -1,8 +1,8 @@
-import { msToMicros } from '../../../core/engine/protocol.ts'
-import { getUserScriptEdits } from '../../../core/engine/scenario/user-edits.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import type { PlayerSession } from '../../../runtime/player/session.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
+import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
+import type { Player } from '#runtime/player/player.ts'
+import type { PlayerSession } from '#runtime/player/session.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
 import { skipOnboardingFlag } from './skip-onboarding-flag.ts'
 
 /** The home page's demo restarts at this time if the visitor has added no fault, so that it never ends. */

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { Link } from 'wouter'
-import { Icon } from '../../../ui/components/Icon.tsx'
+import { Icon } from '#ui/components/Icon.tsx'
 import { findStep, getNextStep, type Step } from './steps.ts'
 import { readStoredPath, savePosition } from './storage.ts'
 

@@ -1,7 +1,7 @@
 import { Link } from 'wouter'
-import { getWorksheetPath } from '../../../content/course/course.ts'
-import type { Topic } from '../../../content/course/definition.ts'
-import { worksheetKindIds, worksheetKindTitles } from '../../../practice/cases/kind-ids.ts'
+import { getWorksheetPath } from '#content/course/course.ts'
+import type { Topic } from '#content/course/definition.ts'
+import { worksheetKindIds, worksheetKindTitles } from '#practice/cases/kind-ids.ts'
 
 /** Links to the worksheets in which a student can solve an exercise on `topic`. */
 export const WorksheetLinks = ({ topic, className }: { topic: Topic; className: string }) =>

@@ -1,4 +1,4 @@
-import { readPagePath } from '../../../ui/browser/page-url.ts'
+import { readPagePath } from '#ui/browser/page-url.ts'
 import { recordStepDone, savePosition } from './storage.ts'
 
 /** Makes the open essay or notes the student's position, and ticks them when the student reaches their `ContinueLink`. */

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { codingChallenges } from '../../../content/challenges/registry.ts'
-import { topics } from '../../../content/course/course.ts'
+import { codingChallenges } from '#content/challenges/registry.ts'
+import { topics } from '#content/course/course.ts'
 import { allSteps, findCurrentStep, findStep, getNextStep, requiredSteps, type Step } from './steps.ts'
 
 const stepArbitrary = fc.constantFrom(...requiredSteps)

@@ -1,17 +1,11 @@
 /** The course as one list of steps. A step is identified by the path of its page. */
-import { findAlgorithm, getAlgorithmPath } from '../../../content/algorithms.ts'
-import {
-  chapters,
-  getChapterNumber,
-  getEssayPath,
-  getNotesPath,
-  getTopicPracticePath,
-} from '../../../content/course/course.ts'
-import type { Chapter, Topic } from '../../../content/course/definition.ts'
-import { challengeOutlines, scenarioOutlines } from '../../../content/outlines.ts'
-import { recordingCatalog } from '../../../content/recording-catalog.ts'
-import { getScenarioPath } from '../../../content/scenario-registry.ts'
-import { getEssaySummary } from '../../../view-model/essay/book/summaries.ts'
+import { findAlgorithm, getAlgorithmPath } from '#content/algorithms.ts'
+import { chapters, getChapterNumber, getEssayPath, getNotesPath, getTopicPracticePath } from '#content/course/course.ts'
+import type { Chapter, Topic } from '#content/course/definition.ts'
+import { challengeOutlines, scenarioOutlines } from '#content/outlines.ts'
+import { recordingCatalog } from '#content/recording-catalog.ts'
+import { getScenarioPath } from '#content/scenario-registry.ts'
+import { getEssaySummary } from '#view-model/essay/book/summaries.ts'
 import { getSandboxLabel, shortenTitle } from './labels.ts'
 
 export interface Step {

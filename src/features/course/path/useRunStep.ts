@@ -1,8 +1,8 @@
 import { use } from 'react'
-import { isLectureWorkspace, useLecturePosition } from '../../../ui/state/lecture-position.ts'
-import { useNavigation } from '../../../ui/state/navigation.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { useWorkspace, WorkspaceOpenerContext } from '../../../ui/state/usePlayer.ts'
+import { isLectureWorkspace, useLecturePosition } from '#ui/state/lecture-position.ts'
+import { useNavigation } from '#ui/state/navigation.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { useWorkspace, WorkspaceOpenerContext } from '#ui/state/usePlayer.ts'
 import { findStep, type Step } from './steps.ts'
 
 /**

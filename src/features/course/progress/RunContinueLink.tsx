@@ -1,7 +1,7 @@
 import type { ComponentProps } from 'react'
-import { ContinueLink } from '../path/ContinueLink.tsx'
-import { findCurrentStep, requiredSteps } from '../path/steps.ts'
-import { useRunStep } from '../path/useRunStep.ts'
+import { ContinueLink } from '#features/course/path/ContinueLink.tsx'
+import { findCurrentStep, requiredSteps } from '#features/course/path/steps.ts'
+import { useRunStep } from '#features/course/path/useRunStep.ts'
 import { useCourseProgress } from './course-progress.ts'
 
 /** Continue for the open run, if it is a step of the course. An optional step leads back to where its topic was left. */

@@ -1,13 +1,13 @@
 import { useSyncExternalStore } from 'react'
-import { getEssayPath } from '../../../content/course/course.ts'
-import { getScenarioPath } from '../../../content/scenario-registry.ts'
-import { webStorageItem } from '../../../ui/browser/web-storage.ts'
-import { readLastVisitedScenario } from '../../../ui/state/navigation.ts'
-import { toChapterId } from '../../../view-model/essay/book/essay-ids.ts'
-import { useStoredPrograms } from '../../challenges/editor/programs/storage.ts'
-import { resetLearnerProgress, useLearnerProgress } from '../lesson/progress.ts'
-import { allSteps, findStep, requiredSteps, type CourseProgress, type Step } from '../path/steps.ts'
-import { parseStoredPath, readPathText, resetStoredPath, subscribeToPath } from '../path/storage.ts'
+import { getEssayPath } from '#content/course/course.ts'
+import { getScenarioPath } from '#content/scenario-registry.ts'
+import { webStorageItem } from '#ui/browser/web-storage.ts'
+import { readLastVisitedScenario } from '#ui/state/navigation.ts'
+import { toChapterId } from '#view-model/essay/book/essay-ids.ts'
+import { useStoredPrograms } from '#features/challenges/editor/programs/storage.ts'
+import { resetLearnerProgress, useLearnerProgress } from '#features/course/lesson/progress.ts'
+import { allSteps, findStep, requiredSteps, type CourseProgress, type Step } from '#features/course/path/steps.ts'
+import { parseStoredPath, readPathText, resetStoredPath, subscribeToPath } from '#features/course/path/storage.ts'
 
 /** Returns the student's position and the steps that they have finished. */
 export function useCourseProgress(): CourseProgress {

@@ -1,6 +1,6 @@
 import { Link } from 'wouter'
-import { Icon, type IconName } from '../../../ui/components/Icon.tsx'
-import { ScenarioThumbnail } from '../catalog/thumbnails/ScenarioThumbnail.tsx'
+import { Icon, type IconName } from '#ui/components/Icon.tsx'
+import { ScenarioThumbnail } from '#features/course/catalog/thumbnails/ScenarioThumbnail.tsx'
 
 export interface SearchResultItem {
   readonly id: string

@@ -8,7 +8,7 @@ import {
   type LineShape,
   type RectShape,
   type TextShape,
-} from '../../../practice/figure/figure.ts'
+} from '#practice/figure/figure.ts'
 
 const ARROW_LENGTH_PT = 7
 const ARROW_HALF_WIDTH_PT = 2.8

@@ -5,7 +5,7 @@ import {
   type FigureGesture,
   type FigureLayoutMode,
   type AnswerInputShape,
-} from '../../../practice/figure/figure.ts'
+} from '#practice/figure/figure.ts'
 import { FigureShapeHitArea, FigureShapeView } from './FigureShapeView.tsx'
 import { useFigureGestures, type FigureDrag } from './useFigureGestures.ts'
 import './case-figure.css'

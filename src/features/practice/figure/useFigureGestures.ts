@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState, type KeyboardEvent, type MouseEvent, type PointerEvent } from 'react'
-import type { FigureGesture, FigurePoint, FigureClickTarget } from '../../../practice/figure/figure.ts'
+import type { FigureGesture, FigurePoint, FigureClickTarget } from '#practice/figure/figure.ts'
 
 export type FigureDrag = Extract<FigureGesture, { type: 'drag' }>
 

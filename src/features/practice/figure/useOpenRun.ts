@@ -1,10 +1,10 @@
-import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { parseScenario } from '../../../core/engine/scenario/parser.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { createPlayer } from '../../../runtime/player/player.ts'
-import { readPagePath } from '../../../ui/browser/page-url.ts'
-import { createTimeSlicedRun, simulateRunWithProgress } from '../../../ui/state/scheduling/time-slicing.ts'
-import { useWorkspaceOpener } from '../../../ui/state/usePlayer.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { parseScenario } from '#core/engine/scenario/parser.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { createPlayer } from '#runtime/player/player.ts'
+import { readPagePath } from '#ui/browser/page-url.ts'
+import { createTimeSlicedRun, simulateRunWithProgress } from '#ui/state/scheduling/time-slicing.ts'
+import { useWorkspaceOpener } from '#ui/state/usePlayer.ts'
 
 /**
  * Returns a function that plays a generated scenario in the simulator. The title bar links back to the current page and

@@ -1,15 +1,11 @@
 import { useLayoutEffect } from 'react'
 import { Link } from 'wouter'
-import { getNotesPath, getTopicPracticePath } from '../../../content/course/course.ts'
-import { getMasteryStreakLength, pickNextQuestion } from '../../../practice/progress/mastery.ts'
-import { formatQuestionFragment, parseQuestionFragment } from '../../../practice/questions/url.ts'
-import {
-  findQuestionTopic,
-  getQuestionTypePath,
-  type QuestionCatalogEntry,
-} from '../../../practice/questions/catalog.ts'
-import { readPagePath } from '../../../ui/browser/page-url.ts'
-import { replacePageFragment, usePageFragment } from '../figure/usePageFragment.ts'
+import { getNotesPath, getTopicPracticePath } from '#content/course/course.ts'
+import { getMasteryStreakLength, pickNextQuestion } from '#practice/progress/mastery.ts'
+import { formatQuestionFragment, parseQuestionFragment } from '#practice/questions/url.ts'
+import { findQuestionTopic, getQuestionTypePath, type QuestionCatalogEntry } from '#practice/questions/catalog.ts'
+import { readPagePath } from '#ui/browser/page-url.ts'
+import { replacePageFragment, usePageFragment } from '#features/practice/figure/usePageFragment.ts'
 import { getLocalEpochDay, useAttemptLog } from './attempt-store.ts'
 import { createUnseededRandom } from './answer-store.ts'
 import { LinkedQuestion } from './LinkedQuestion.tsx'

@@ -1,25 +1,20 @@
 import { useEffect, useState, type ComponentProps } from 'react'
-import type { Topic } from '../../../content/course/definition.ts'
-import { chapters, topics } from '../../../content/course/course.ts'
-import { practiceLimits } from '../../../grading/practice/assignment.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
-import { sum } from '../../../lib/lists.ts'
-import {
-  getTopicEntries,
-  isRecallType,
-  questionCatalog,
-  type QuestionEntry,
-} from '../../../practice/questions/catalog.ts'
-import { getLatestQuestionVersion, loadLatestQuestionType } from '../../../practice/questions/question-registry.ts'
-import type { QuestionSize } from '../../../practice/questions/question-type.ts'
-import { Button } from '../../../ui/components/Button.tsx'
-import { PageHeading } from '../../../ui/components/PageHeading.tsx'
-import { Checkbox, RadioGroup } from '../../../ui/components/Select.tsx'
-import { TextArea, textFieldClass } from '../../../ui/components/TextArea.tsx'
-import { SaveWarning } from '../../../ui/notifications/SaveStatus.tsx'
-import { isAbortError, runLongTask } from '../../../ui/state/scheduling/long-task.ts'
-import { createStoredState } from '../../../ui/state/stored-state.ts'
-import { workStorageItem } from '../../../ui/state/work-storage.ts'
+import type { Topic } from '#content/course/definition.ts'
+import { chapters, topics } from '#content/course/course.ts'
+import { practiceLimits } from '#grading/practice/assignment.ts'
+import { countWithNoun } from '#lib/format-text.ts'
+import { sum } from '#lib/lists.ts'
+import { getTopicEntries, isRecallType, questionCatalog, type QuestionEntry } from '#practice/questions/catalog.ts'
+import { getLatestQuestionVersion, loadLatestQuestionType } from '#practice/questions/question-registry.ts'
+import type { QuestionSize } from '#practice/questions/question-type.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { PageHeading } from '#ui/components/PageHeading.tsx'
+import { Checkbox, RadioGroup } from '#ui/components/Select.tsx'
+import { TextArea, textFieldClass } from '#ui/components/TextArea.tsx'
+import { SaveWarning } from '#ui/notifications/SaveStatus.tsx'
+import { isAbortError, runLongTask } from '#ui/state/scheduling/long-task.ts'
+import { createStoredState } from '#ui/state/stored-state.ts'
+import { workStorageItem } from '#ui/state/work-storage.ts'
 import { OnlineAssignmentSection } from './assignment/OnlineAssignmentSection.tsx'
 import { Printout, removePrintout, type PrintoutSpec } from './printout.ts'
 import { useRecallTypes } from './useQuestionTypes.ts'
@@ -29,10 +24,10 @@ import {
   generateAssignedQuestions,
   type AssignedQuestion,
   type QuestionSheetSpec,
-} from '../../../practice/assignments/question-sheets.ts'
-import { formatMoodleBank, formatMoodleQuestion } from '../../../practice/assignments/moodle-xml.ts'
-import { downloadText, toSafeFileName } from '../../../ui/browser/download.ts'
-import { runTimeSliced } from '../../../ui/state/scheduling/time-slicing.ts'
+} from '#practice/assignments/question-sheets.ts'
+import { formatMoodleBank, formatMoodleQuestion } from '#practice/assignments/moodle-xml.ts'
+import { downloadText, toSafeFileName } from '#ui/browser/download.ts'
+import { runTimeSliced } from '#ui/state/scheduling/time-slicing.ts'
 
 const SIZES = [
   { id: 'short', title: 'Short questions' },

@@ -1,7 +1,7 @@
 import { Link } from 'wouter'
-import { scenarioCards } from '../../../content/scenario-cards.ts'
-import { getScenarioPath } from '../../../content/scenario-registry.ts'
-import type { QuestionEntry } from '../../../practice/questions/catalog.ts'
+import { scenarioCards } from '#content/scenario-cards.ts'
+import { getScenarioPath } from '#content/scenario-registry.ts'
+import type { QuestionEntry } from '#practice/questions/catalog.ts'
 
 export const RelatedScenarioLink = ({ entry: { scenario, variant } }: { entry: QuestionEntry }) =>
   scenario !== undefined && (

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { serializeAttemptLog } from '../../../practice/progress/attempt-log.ts'
+import { serializeAttemptLog } from '#practice/progress/attempt-log.ts'
 import { clearAttemptLog, recordQuestionAttempts, useAttemptLog } from './attempt-store.ts'
 
 const createAttempt = (seed: number) => ({ type: 'lamport', version: 1, seed, score: 1, misconception: null, day: 1 })

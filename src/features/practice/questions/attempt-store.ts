@@ -4,9 +4,9 @@ import {
   readAttemptLog,
   serializeAttemptLog,
   type QuestionAttempt,
-} from '../../../practice/progress/attempt-log.ts'
-import { tryParseJson } from '../../../ui/browser/web-storage.ts'
-import { workStorageItem } from '../../../ui/state/work-storage.ts'
+} from '#practice/progress/attempt-log.ts'
+import { tryParseJson } from '#ui/browser/web-storage.ts'
+import { workStorageItem } from '#ui/state/work-storage.ts'
 
 const KEY = 'faultline.practice'
 const DAY_MS = 86_400_000

@@ -1,18 +1,14 @@
 /** Builds the printed sheets and keys without React, so that a large class takes many short steps. */
-import { countWithNoun } from '../../../lib/format-text.ts'
-import { sum } from '../../../lib/lists.ts'
-import {
-  formatFieldLabel,
-  formatQuestionAnswer,
-  getAllCorrectAnswers,
-} from '../../../practice/assignments/answer-text.ts'
-import type { AssignedQuestion } from '../../../practice/assignments/question-sheets.ts'
-import { drawSolvedFigure, listFieldsOutsideFigure, packPages } from '../../../practice/assignments/sheet-layout.ts'
-import type { Figure } from '../../../practice/figure/figure.ts'
-import { figureToSvg } from '../../../practice/figure/svg.ts'
-import { getQuestionUrlPath } from '../../../practice/questions/url.ts'
-import type { AnswerField } from '../../../practice/questions/question-type.ts'
-import { toSharedPageUrl } from '../figure/page-link.ts'
+import { countWithNoun } from '#lib/format-text.ts'
+import { sum } from '#lib/lists.ts'
+import { formatFieldLabel, formatQuestionAnswer, getAllCorrectAnswers } from '#practice/assignments/answer-text.ts'
+import type { AssignedQuestion } from '#practice/assignments/question-sheets.ts'
+import { drawSolvedFigure, listFieldsOutsideFigure, packPages } from '#practice/assignments/sheet-layout.ts'
+import type { Figure } from '#practice/figure/figure.ts'
+import { figureToSvg } from '#practice/figure/svg.ts'
+import { getQuestionUrlPath } from '#practice/questions/url.ts'
+import type { AnswerField } from '#practice/questions/question-type.ts'
+import { toSharedPageUrl } from '#features/practice/figure/page-link.ts'
 
 function createElement<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,

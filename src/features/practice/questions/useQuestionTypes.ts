@@ -1,15 +1,15 @@
 import { useLayoutEffect } from 'react'
 import { create } from 'zustand'
-import type { Topic } from '../../../content/course/definition.ts'
-import { isRecallType } from '../../../practice/questions/catalog.ts'
+import type { Topic } from '#content/course/definition.ts'
+import { isRecallType } from '#practice/questions/catalog.ts'
 import {
   getLatestQuestionVersion,
   loadQuestionType,
   loadRecallTypes,
   type LoadedQuestionType,
   type QuestionForm,
-} from '../../../practice/questions/question-registry.ts'
-import { markPagePartLoading } from '../../../ui/browser/page-ready-marker.ts'
+} from '#practice/questions/question-registry.ts'
+import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
 import { useAttemptLog } from './attempt-store.ts'
 
 interface TypeRequest {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import { loadWorksheetCase } from '../../../practice/cases/kind-registry.ts'
-import { buildTestTimeline } from '../../../view-model/scene/testing/diagram-fixtures.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { loadWorksheetCase } from '#practice/cases/kind-registry.ts'
+import { buildTestTimeline } from '#view-model/scene/testing/diagram-fixtures.ts'
 import { MAX_WORKSHEET_CHARS } from './case-link.ts'
 import { getDefaultExcerptRange, MAX_EXCERPT_EVENTS, serializeExcerpt, getRunDiagramEvents } from './run-excerpt.ts'
 

@@ -1,10 +1,10 @@
 import { create } from 'zustand'
-import type { WorksheetAction, WorksheetViewState } from '../../../practice/cases/case-kind.ts'
-import { getWorksheetEditor, parseWorksheetCase } from '../../../practice/cases/editor-registry.ts'
-import type { EditableWorksheetCase } from '../../../practice/cases/editor-registry.ts'
-import { readWorksheetKindId, type WorksheetKindId } from '../../../practice/cases/kind-ids.ts'
-import { NotationError, splitNotationLines } from '../../../practice/cases/notation.ts'
-import type { FigureLayoutMode } from '../../../practice/figure/figure.ts'
+import type { WorksheetAction, WorksheetViewState } from '#practice/cases/case-kind.ts'
+import { getWorksheetEditor, parseWorksheetCase } from '#practice/cases/editor-registry.ts'
+import type { EditableWorksheetCase } from '#practice/cases/editor-registry.ts'
+import { readWorksheetKindId, type WorksheetKindId } from '#practice/cases/kind-ids.ts'
+import { NotationError, splitNotationLines } from '#practice/cases/notation.ts'
+import type { FigureLayoutMode } from '#practice/figure/figure.ts'
 import { MAX_WORKSHEET_CHARS } from './case-link.ts'
 
 /** The cause of a change. `open` is a link, an example or a run. */

@@ -1,9 +1,9 @@
 import { useState } from 'react'
-import { Select, Checkbox } from '../../../ui/components/Select.tsx'
-import { TitledSection } from '../../../ui/components/TitledSection.tsx'
-import { useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { CopyableTextBox } from '../link/ShareLinkBox.tsx'
-import { shareLinkDeployment } from '../link/share-url.ts'
+import { Select, Checkbox } from '#ui/components/Select.tsx'
+import { TitledSection } from '#ui/components/TitledSection.tsx'
+import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { CopyableTextBox } from '#features/share/link/ShareLinkBox.tsx'
+import { shareLinkDeployment } from '#features/share/link/share-url.ts'
 import { buildEmbedSnippet } from './snippet.ts'
 
 const themes = [

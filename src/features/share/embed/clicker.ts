@@ -1,5 +1,5 @@
-import { isEndlessRun } from '../../../core/engine/run/extension.ts'
-import type { Player } from '../../../runtime/player/player.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
+import type { Player } from '#runtime/player/player.ts'
 import { EMBED_API_VERSION, type EmbedEvent } from './api.ts'
 
 /** Steps to the adjacent pause point. Returns false if the run has none left in that direction. */

@@ -1,5 +1,5 @@
-import { algorithmCatalog } from '../../../content/algorithms.ts'
-import type { Workspace } from '../../../ui/state/workspace.ts'
+import { algorithmCatalog } from '#content/algorithms.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
 import { createWorkspaceLink } from './workspace-link.ts'
 
 /** Returns the page that reopens the shown sandbox at this moment, or `undefined` if no sandbox is shown. */

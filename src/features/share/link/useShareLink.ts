@@ -1,11 +1,11 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
-import { ShareLinkError } from '../../../runtime/link/error.ts'
-import { toPageHref } from '../../../ui/browser/page-url.ts'
-import { useWorkspace } from '../../../ui/state/usePlayer.ts'
-import type { Workspace } from '../../../ui/state/workspace.ts'
+import { ShareLinkError } from '#runtime/link/error.ts'
+import { toPageHref } from '#ui/browser/page-url.ts'
+import { useWorkspace } from '#ui/state/usePlayer.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
 import { createWorkspaceLink } from './workspace-link.ts'
-import { toAudienceLecture, encodeFittingLectureLink } from '../../../runtime/link/lecture-link.ts'
-import type { Lecture } from '../../../runtime/lecture/schema.ts'
+import { toAudienceLecture, encodeFittingLectureLink } from '#runtime/link/lecture-link.ts'
+import type { Lecture } from '#runtime/lecture/schema.ts'
 
 export type ShareLinkResult = { readonly link: string } | { readonly problem: string }
 

@@ -1,17 +1,17 @@
-import { ignoreScenarioError, InputLimitError } from '../../../core/engine/scenario/errors.ts'
-import { runToSharedScenario } from '../../../runtime/player/pause-points.ts'
-import { ShareLinkError } from '../../../runtime/link/error.ts'
-import { computeRunChecksum } from '../../../ui/state/scheduling/time-slicing.ts'
-import { getShownRunSource, type Workspace } from '../../../ui/state/workspace.ts'
-import { toShareLinkMoment } from '../../../ui/state/selectors/link-moment.ts'
+import { ignoreScenarioError, InputLimitError } from '#core/engine/scenario/errors.ts'
+import { runToSharedScenario } from '#runtime/player/pause-points.ts'
+import { ShareLinkError } from '#runtime/link/error.ts'
+import { computeRunChecksum } from '#ui/state/scheduling/time-slicing.ts'
+import { getShownRunSource, type Workspace } from '#ui/state/workspace.ts'
+import { toShareLinkMoment } from '#ui/state/selectors/link-moment.ts'
 import {
   createStepLimitError,
   defaultRunBudget,
   getLargeRunStepLimit,
   getStepLimit,
   mayExceedStepLimit,
-} from '../../../core/engine/run/budget.ts'
-import { Timeline } from '../../../core/engine/timeline.ts'
+} from '#core/engine/run/budget.ts'
+import { Timeline } from '#core/engine/timeline.ts'
 
 /** Returns the URL hash for the displayed run and moment. Throws `ShareLinkError`, also if the run is too long. */
 export async function createWorkspaceLink(workspace: Workspace): Promise<string> {
@@ -44,7 +44,7 @@ export async function createLinkWithChecksum(
   workspace: Workspace,
   protocolVersion?: number,
 ): Promise<string> {
-  const { createShareLink } = await import('../../../runtime/link/share-link.ts')
+  const { createShareLink } = await import('#runtime/link/share-link.ts')
   const { player } = workspace
   const { moment } = player.getState()
   const { origin, isPreset, variant } = getShownRunSource(workspace)

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
-import { Button } from '../../../ui/components/Button.tsx'
-import type { DrawerId } from '../../../ui/state/ui-store.ts'
-import { toShareUrl, shareLinkDeployment } from '../link/share-url.ts'
-import type { ShareLinkResult } from '../link/useShareLink.ts'
+import { Button } from '#ui/components/Button.tsx'
+import type { DrawerId } from '#ui/state/ui-store.ts'
+import { toShareUrl, shareLinkDeployment } from '#features/share/link/share-url.ts'
+import type { ShareLinkResult } from '#features/share/link/useShareLink.ts'
 import { MAX_QR_URL_BYTES, utf8ByteLength, encodeQrCode, isReachableFromPhones } from './encoder.ts'
 import { QrCode } from './QrCode.tsx'
-import { closeQrDialog } from '../link/qr-dialog-store.ts'
+import { closeQrDialog } from '#features/share/link/qr-dialog-store.ts'
 
 interface QrPosterProps {
   readonly title: string

@@ -1,12 +1,12 @@
 import { useMemo, useState, type ReactNode } from 'react'
-import type { Lecture } from '../../../runtime/lecture/schema.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
-import { Button } from '../../../ui/components/Button.tsx'
-import { usePartTitle } from '../../teach/lecture/part-info.ts'
+import type { Lecture } from '#runtime/lecture/schema.ts'
+import { countWithNoun } from '#lib/format-text.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { usePartTitle } from '#features/teach/lecture/part-info.ts'
 import { createLecturePartLink, type LecturePartLink } from './short-links.ts'
 import { LargeQrCode } from './LargeQrCode.tsx'
-import { withoutImages } from '../../../runtime/link/lecture-link.ts'
-import { tryCreateAudienceLink } from '../link/useShareLink.ts'
+import { withoutImages } from '#runtime/link/lecture-link.ts'
+import { tryCreateAudienceLink } from '#features/share/link/useShareLink.ts'
 import { fitsInQrCode } from './encoder.ts'
 
 interface LectureQrCodeProps {

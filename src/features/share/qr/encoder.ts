@@ -1,5 +1,5 @@
 import { encode } from 'uqr'
-import { toShareUrl, shareLinkDeployment } from '../link/share-url.ts'
+import { toShareUrl, shareLinkDeployment } from '#features/share/link/share-url.ts'
 
 /** Capacity of a version 12 QR code (65×65) at level L. A denser code won't scan from the back of a room. */
 export const MAX_QR_URL_BYTES = 367

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { loadProtocolById, loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { gradeGoalSubmission } from '../../../grading/goal/grader.ts'
-import { decodeLectureLink } from '../../../runtime/link/lecture-link.ts'
-import { createShareLink, openShareLink } from '../../../runtime/link/share-link.ts'
+import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
+import { gradeGoalSubmission } from '#grading/goal/grader.ts'
+import { decodeLectureLink } from '#runtime/link/lecture-link.ts'
+import { createShareLink, openShareLink } from '#runtime/link/share-link.ts'
 import { MAX_QR_URL_BYTES } from './encoder.ts'
 import { createLecturePartLink } from './short-links.ts'
-import { createStarterScenario } from '../../simulator/setup/edits/new-scenario.ts'
+import { createStarterScenario } from '#features/simulator/setup/edits/new-scenario.ts'
 
 const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
 const safeMode = await loadScenario('E3')

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import type { PausePoint } from '../../../core/engine/scenario/schema.ts'
-import { createWorkspaceLink } from '../link/workspace-link.ts'
-import { loadProtocolById } from '../../../content/protocol-registry.ts'
-import { createPlayer } from '../../../runtime/player/player.ts'
-import { Run } from '../../../runtime/run.ts'
-import { openPresetScenario, openLinkedWorkspace, type Workspace } from '../../../ui/state/workspace.ts'
+import type { PausePoint } from '#core/engine/scenario/schema.ts'
+import { createWorkspaceLink } from '#features/share/link/workspace-link.ts'
+import { loadProtocolById } from '#content/protocol-registry.ts'
+import { createPlayer } from '#runtime/player/player.ts'
+import { Run } from '#runtime/run.ts'
+import { openPresetScenario, openLinkedWorkspace, type Workspace } from '#ui/state/workspace.ts'
 import { MAX_QR_URL_BYTES, utf8ByteLength } from './encoder.ts'
 import { withoutCustomPausePoints, withoutUserEdits } from './short-links.ts'
-import { createStarterScenario } from '../../simulator/setup/edits/new-scenario.ts'
+import { createStarterScenario } from '#features/simulator/setup/edits/new-scenario.ts'
 
 const stops: readonly PausePoint[] = ['one', 'two', 'three'].map((name, i) => ({
   when: 500 * i,

@@ -1,27 +1,23 @@
-import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import { loadProtocolFor } from '../../../content/protocol-registry.ts'
+import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
 import {
   ignoreScenarioError,
   InputLimitError,
   formatAllowedValues,
   ScenarioError,
-} from '../../../core/engine/scenario/errors.ts'
-import { applyScenarioVariant, parseScenario, withoutPausePoints } from '../../../core/engine/scenario/parser.ts'
-import { msToMicros } from '../../../core/engine/protocol.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { ShareLinkError } from '../../../runtime/link/error.ts'
-import { openShareLink } from '../../../runtime/link/share-link.ts'
-import type { RunListEntry } from '../../../runtime/player/run-list.ts'
-import { getRunLetter } from '../../../runtime/player/edits.ts'
-import { createPlayer } from '../../../runtime/player/player.ts'
-import { simulateToTimeAndStep } from '../../../runtime/player/session.ts'
-import { assertKnownCheckIds } from '../../../runtime/verdicts.ts'
-import {
-  forEachWithProgress,
-  createTimeSlicedRun,
-  simulateRunWithProgress,
-} from '../../../ui/state/scheduling/time-slicing.ts'
-import type { Workspace } from '../../../ui/state/workspace.ts'
+} from '#core/engine/scenario/errors.ts'
+import { applyScenarioVariant, parseScenario, withoutPausePoints } from '#core/engine/scenario/parser.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { ShareLinkError } from '#runtime/link/error.ts'
+import { openShareLink } from '#runtime/link/share-link.ts'
+import type { RunListEntry } from '#runtime/player/run-list.ts'
+import { getRunLetter } from '#runtime/player/edits.ts'
+import { createPlayer } from '#runtime/player/player.ts'
+import { simulateToTimeAndStep } from '#runtime/player/session.ts'
+import { assertKnownCheckIds } from '#runtime/verdicts.ts'
+import { forEachWithProgress, createTimeSlicedRun, simulateRunWithProgress } from '#ui/state/scheduling/time-slicing.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
 import { FileOpenError } from './file-open-error.ts'
 import {
   toFileError,
@@ -33,14 +29,14 @@ import {
   parseWorkspaceFile,
 } from './workspace-file.ts'
 import { markWorkspaceSaved } from './unsaved-changes.ts'
-import { restorePausePointDrafts } from '../../teach/pause-points/store.ts'
+import { restorePausePointDrafts } from '#features/teach/pause-points/store.ts'
 import { parseAutosaveRecords, type AutosaveRecord } from './records.ts'
 import { workspaceDb } from './database.ts'
-import { defaultRunBudget, extendedRunBudget } from '../../../core/engine/run/budget.ts'
-import { untrustedInputLimits } from '../../../core/engine/scenario/input-limits.ts'
-import { type LongTaskContext } from '../../../ui/state/scheduling/long-task.ts'
-import { type Run } from '../../../runtime/run.ts'
-import { isSameJsonValue } from '../../../lib/json-equality.ts'
+import { defaultRunBudget, extendedRunBudget } from '#core/engine/run/budget.ts'
+import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
+import { type LongTaskContext } from '#ui/state/scheduling/long-task.ts'
+import { type Run } from '#runtime/run.ts'
+import { isSameJsonValue } from '#lib/json-equality.ts'
 
 /** Opens the text of a saved workspace or scenario file. Throws `FileOpenError` if any part of it is invalid. */
 export async function openFileText(content: string, file: string): Promise<Workspace> {

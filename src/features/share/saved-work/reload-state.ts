@@ -1,7 +1,7 @@
-import { isRecord } from '../../../core/engine/scenario/errors.ts'
-import { tryParseJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
-import { useUiStore, type Theme } from '../../../ui/state/ui-store.ts'
-import { parseThemeParam } from '../../../ui/state/theme.ts'
+import { isRecord } from '#core/engine/scenario/errors.ts'
+import { tryParseJson, webStorageItem } from '#ui/browser/web-storage.ts'
+import { useUiStore, type Theme } from '#ui/state/ui-store.ts'
+import { parseThemeParam } from '#ui/state/theme.ts'
 
 /** Stores the id of this tab's autosave across reloads. Without storage, a reload falls back to the URL. */
 const lastSlot = webStorageItem('sessionStorage', 'faultline.autosave')

@@ -1,10 +1,10 @@
 import * as v from 'valibot'
-import { untrustedInputLimits } from '../../../core/engine/scenario/input-limits.ts'
-import { MAX_NODE_COORDINATE } from '../../../core/engine/scenario/node-position.ts'
-import { isRecord, ScenarioError, formatValueForError } from '../../../core/engine/scenario/errors.ts'
-import { parseWithSchema } from '../../../core/engine/scenario/parser.ts'
-import { withFileDefaults } from '../../../core/engine/scenario/defaults.ts'
-import { scenarioSchema, type Scenario } from '../../../core/engine/scenario/schema.ts'
+import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
+import { MAX_NODE_COORDINATE } from '#core/engine/scenario/node-position.ts'
+import { isRecord, ScenarioError, formatValueForError } from '#core/engine/scenario/errors.ts'
+import { parseWithSchema } from '#core/engine/scenario/parser.ts'
+import { withFileDefaults } from '#core/engine/scenario/defaults.ts'
+import { scenarioSchema, type Scenario } from '#core/engine/scenario/schema.ts'
 import {
   objectSchema,
   booleanSchema,
@@ -14,12 +14,12 @@ import {
   boundedTextSchema,
   integerRangeSchema,
   type DeepReadonly,
-} from '../../../core/engine/scenario/schema-primitives.ts'
-import { isJsonTooDeep } from '../../../core/history/json/scanner.ts'
+} from '#core/engine/scenario/schema-primitives.ts'
+import { isJsonTooDeep } from '#core/history/json/scanner.ts'
 import { FileOpenError } from './file-open-error.ts'
-import type { PausePointAnswer } from '../../../runtime/player/session.ts'
-import type { Workspace } from '../../../ui/state/workspace.ts'
-import { AlteredRecordingError } from '../../../core/engine/tape.ts'
+import type { PausePointAnswer } from '#runtime/player/session.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
+import { AlteredRecordingError } from '#core/engine/tape.ts'
 
 /**
  * The JSON format of a saved workspace, in IndexedDB and in files: `{ "faultline": 3, … }`. A run is stored as a share

@@ -1,15 +1,15 @@
-import type { RunPlan } from '../../../core/engine/plan.ts'
-import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { hasSameJsonText } from '../../../core/engine/scenario/user-edits.ts'
-import { DURABILITY_CHECK } from '../../../lib/durability-status.ts'
-import { combineReports, type Findings } from '../../../runtime/explore/findings.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import { withFixedSettings } from '../../../runtime/fault-search/setting-under-test.ts'
-import { Button } from '../../../ui/components/Button.tsx'
-import { Icon } from '../../../ui/components/Icon.tsx'
-import { Prose } from '../../../ui/components/Prose.tsx'
-import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { microsToMs } from '#core/engine/protocol.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
+import { DURABILITY_CHECK } from '#lib/durability-status.ts'
+import { combineReports, type Findings } from '#runtime/explore/findings.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { withFixedSettings } from '#runtime/fault-search/setting-under-test.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { Icon } from '#ui/components/Icon.tsx'
+import { Prose } from '#ui/components/Prose.tsx'
+import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import {
   describeBlocking,
   describeFurtherCases,
@@ -18,7 +18,7 @@ import {
   describeResults,
   describeViolation,
   formatStates,
-} from '../../../view-model/explore/answer.ts'
+} from '#view-model/explore/answer.ts'
 import { BoundsSentence } from './BoundsSentence.tsx'
 import { CaseSummary } from './CaseSummary.tsx'
 import { Conditions, Details } from './Conditions.tsx'

@@ -1,8 +1,8 @@
-import { msToMicros } from '../../../core/engine/protocol.ts'
-import { countServers } from '../../../runtime/tasks/steps.ts'
-import { usePlayerSelector } from '../../../ui/state/usePlayer.ts'
-import { describeCase, describeOtherKnobs, describeRequests } from '../../../view-model/explore/answer.ts'
-import { formatTime } from '../../../view-model/scene/text/format.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
+import { countServers } from '#runtime/tasks/steps.ts'
+import { usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { describeCase, describeOtherKnobs, describeRequests } from '#view-model/explore/answer.ts'
+import { formatTime } from '#view-model/scene/text/format.ts'
 import type { Case } from './store.ts'
 import { useClusterSizes } from './useClusterSizes.ts'
 

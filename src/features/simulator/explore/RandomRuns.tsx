@@ -1,10 +1,10 @@
-import { getApplicableRules } from '../../../core/engine/protocol/applicable-settings.ts'
-import { findChangedSetting, withFixedSettings } from '../../../runtime/fault-search/setting-under-test.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { usePlayer, usePlayerSelector, usePlayerState } from '../../../ui/state/usePlayer.ts'
-import { getKnobName } from '../../../view-model/scene/text/intervention-labels.ts'
-import { getSpoilerSafetyRules } from '../pseudocode/highlight.ts'
+import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
+import { findChangedSetting, withFixedSettings } from '#runtime/fault-search/setting-under-test.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer, usePlayerSelector, usePlayerState } from '#ui/state/usePlayer.ts'
+import { getKnobName } from '#view-model/scene/text/intervention-labels.ts'
+import { getSpoilerSafetyRules } from '#features/simulator/pseudocode/highlight.ts'
 import { RandomAnswer } from './RandomAnswer.tsx'
 
 /**

@@ -1,21 +1,21 @@
 import { pointer } from 'd3-selection'
 import { memo, useLayoutEffect, useMemo, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react'
-import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
-import { capitalize } from '../../../lib/format-text.ts'
-import { groupBy } from '../../../lib/lists.ts'
-import type { OutcomeReport } from '../../../runtime/explore/outcomes.ts'
-import { Button } from '../../../ui/components/Button.tsx'
-import { Prose } from '../../../ui/components/Prose.tsx'
-import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
-import { WIDE_SCREEN_QUERY } from '../../../ui/state/actions/inspector.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
+import { microsToMs, msToMicros } from '#core/engine/protocol.ts'
+import { capitalize } from '#lib/format-text.ts'
+import { groupBy } from '#lib/lists.ts'
+import type { OutcomeReport } from '#runtime/explore/outcomes.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { Prose } from '#ui/components/Prose.tsx'
+import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
+import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import {
   describeOpenState,
   describeOpenStates,
   getPointOfNoReturn,
   getRunPosition,
-} from '../../../view-model/explore/answer.ts'
+} from '#view-model/explore/answer.ts'
 import {
   drawCurve,
   drawDots,
@@ -29,8 +29,8 @@ import {
   type GraphLayout,
   type GraphSize,
   type Point,
-} from '../../../view-model/explore/graph-layout.ts'
-import { withNodeDisplayNames } from '../../../view-model/scene/text/event-sentences.ts'
+} from '#view-model/explore/graph-layout.ts'
+import { withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
 import { getOutcomeColor } from './outcome-color.ts'
 import { useExploration, type Case } from './store.ts'
 import { getWitnessOrigin, goToState } from './witness-runs.ts'

@@ -1,13 +1,13 @@
 import { create } from 'zustand'
-import type { RunPlan } from '../../../core/engine/plan.ts'
-import type { Bounds } from '../../../core/engine/protocol/exploration.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import type { Counterexample, GuaranteeReport } from '../../../runtime/explore/guarantee-report.ts'
-import type { OutcomeReport, RunPath } from '../../../runtime/explore/outcomes.ts'
-import type { Healing, Problem, Request } from '../../../runtime/explore/problem.ts'
-import type { ContinuedRun } from '../../../runtime/explore/run-end.ts'
-import type { FaultSearchCounterexample, FaultSearchRequest } from '../../../runtime/fault-search/search.ts'
-import type { WorkerApi } from '../../../ui/browser/workers.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { Bounds } from '#core/engine/protocol/exploration.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Counterexample, GuaranteeReport } from '#runtime/explore/guarantee-report.ts'
+import type { OutcomeReport, RunPath } from '#runtime/explore/outcomes.ts'
+import type { Healing, Problem, Request } from '#runtime/explore/problem.ts'
+import type { ContinuedRun } from '#runtime/explore/run-end.ts'
+import type { FaultSearchCounterexample, FaultSearchRequest } from '#runtime/fault-search/search.ts'
+import type { WorkerApi } from '#ui/browser/workers.ts'
 
 /** A run's scenario, and a time in it. */
 export interface Moment {

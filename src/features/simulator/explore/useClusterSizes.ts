@@ -1,6 +1,6 @@
-import { toNodeSpecs } from '../../../core/engine/scenario/node-names.ts'
-import { formatClusterSize } from '../../algorithms/sandbox/useSandboxActions.ts'
-import { useAlgorithmSandbox } from '../../algorithms/sandbox/useAlgorithmSandbox.ts'
+import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
+import { formatClusterSize } from '#features/algorithms/sandbox/useSandboxActions.ts'
+import { useAlgorithmSandbox } from '#features/algorithms/sandbox/useAlgorithmSandbox.ts'
 
 const MAX_SERVERS = 9
 

@@ -1,24 +1,21 @@
 import { useEffect, useMemo, useRef } from 'react'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { scenariosProduceSameRun } from '../../../core/engine/scenario/user-edits.ts'
-import { usesManualDelivery } from '../../../core/engine/network/scheduler-moves.ts'
-import type { FaultSearchCounterexample, FaultSearchRequest } from '../../../runtime/fault-search/search.ts'
-import {
-  buildCounterexampleReport,
-  describeFaultSearchProgress,
-} from '../../../view-model/narration/counterexample-report.ts'
-import { Button } from '../../../ui/components/Button.tsx'
-import { Prose } from '../../../ui/components/Prose.tsx'
-import { navigate } from '../../../ui/state/navigation.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { useWorkspaceOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { createUserWorkspace } from '../../../ui/state/user-workspace.ts'
-import { addFixRun } from '../../course/lesson/ShowFixButton.tsx'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { scenariosProduceSameRun } from '#core/engine/scenario/user-edits.ts'
+import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
+import type { FaultSearchCounterexample, FaultSearchRequest } from '#runtime/fault-search/search.ts'
+import { buildCounterexampleReport, describeFaultSearchProgress } from '#view-model/narration/counterexample-report.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { Prose } from '#ui/components/Prose.tsx'
+import { navigate } from '#ui/state/navigation.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { useWorkspaceOpener, useWorkspace } from '#ui/state/usePlayer.ts'
+import { createUserWorkspace } from '#ui/state/user-workspace.ts'
+import { addFixRun } from '#features/course/lesson/ShowFixButton.tsx'
 import { FaultSearchButton } from './FaultSearchButton.tsx'
 import { loadLibraryScenarios } from './library.ts'
 import { useFaultSearch } from './useFaultSearch.ts'
-import type { Micros } from '../../../core/engine/protocol.ts'
-import type { Player } from '../../../runtime/player/player.ts'
+import type { Micros } from '#core/engine/protocol.ts'
+import type { Player } from '#runtime/player/player.ts'
 
 const stageDescriptions = {
   own: 'Testing your configuration with faults that the protocol is designed to tolerate.',
@@ -79,7 +76,7 @@ export function CounterexampleCard({ found, request, takesFocus }: Counterexampl
   const open = (failing: Scenario, withFix: boolean) =>
     void opener.workspace(async () => {
       const workspace = await createUserWorkspace(failing, protocol)
-      const { getSandboxPage } = await import('../../share/link/sandbox-page.ts')
+      const { getSandboxPage } = await import('#features/share/link/sandbox-page.ts')
       const parentPage = (await getSandboxPage(current)) ?? current.parentPage
       const actions = parentPage ? [{ label: 'Back to the sandbox', onClick: () => navigate(parentPage.href) }] : []
       const showViolation = () => useUiStore.getState().setNotice({ text: `${violation.text} ${why}`, actions })

@@ -1,27 +1,30 @@
 import { useRef, type ReactNode, useEffect, type RefObject } from 'react'
 import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components/Tabs'
-import { getInitialServerIds } from '../../../core/engine/plan.ts'
-import { Button } from '../../../ui/components/Button.tsx'
-import { Icon } from '../../../ui/components/Icon.tsx'
-import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
-import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
-import { WIDE_SCREEN_QUERY } from '../../../ui/state/actions/inspector.ts'
-import { ErrorBoundary } from '../../../ui/components/ErrorBoundary.tsx'
-import { useUiStore, type InspectorTab as TabId } from '../../../ui/state/ui-store.ts'
-import { useIsTableInFigure } from '../../../ui/state/selectors/layout.ts'
-import { getOverallGuaranteeStatus } from '../../../ui/state/selectors/guarantee-status.ts'
-import { useIsDeliveryManual, useIsQueueAboveTabs } from '../../../ui/state/selectors/delivery-mode.ts'
-import { useIsRecordingShown, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { getInitialServerIds } from '#core/engine/plan.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { Icon } from '#ui/components/Icon.tsx'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
+import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
+import { useUiStore, type InspectorTab as TabId } from '#ui/state/ui-store.ts'
+import { useIsTableInFigure } from '#ui/state/selectors/layout.ts'
+import { getOverallGuaranteeStatus } from '#ui/state/selectors/guarantee-status.ts'
+import { useIsDeliveryManual, useIsQueueAboveTabs } from '#ui/state/selectors/delivery-mode.ts'
+import { useIsRecordingShown, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 
-const AlgorithmTab = lazyComponent(() => import('../pseudocode/AlgorithmTab.tsx'), 'AlgorithmTab')
+const AlgorithmTab = lazyComponent(() => import('#features/simulator/pseudocode/AlgorithmTab.tsx'), 'AlgorithmTab')
 const ChecksTab = lazyComponent(() => import('./checks/ChecksTab.tsx'), 'ChecksTab')
 const NodeTab = lazyComponent(() => import('./node/NodeTab.tsx'), 'NodeTab')
 const SetupTab = lazyComponent(() => import('./setup/SetupTab.tsx'), 'SetupTab')
 const RecordingTab = lazyComponent(() => import('./setup/RecordingTab.tsx'), 'RecordingTab')
-const StateTablePanel = lazyComponent(() => import('../state-table/StateTablePanel.tsx'), 'StateTablePanel')
-const TraitorTab = lazyComponent(() => import('../traitor/TraitorTab.tsx'), 'TraitorTab')
+const StateTablePanel = lazyComponent(
+  () => import('#features/simulator/state-table/StateTablePanel.tsx'),
+  'StateTablePanel',
+)
+const TraitorTab = lazyComponent(() => import('#features/simulator/traitor/TraitorTab.tsx'), 'TraitorTab')
 const ManualDeliveryPanel = lazyComponent(
-  () => import('../manual-delivery/ManualDeliveryPanel.tsx'),
+  () => import('#features/simulator/manual-delivery/ManualDeliveryPanel.tsx'),
   'ManualDeliveryPanel',
 )
 

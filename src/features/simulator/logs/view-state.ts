@@ -1,9 +1,9 @@
-import type { LogSortOrder } from '../../../core/engine/scenario/schema.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { usePlayer } from '../../../ui/state/usePlayer.ts'
-import { isRecordingShown } from '../../../ui/state/selectors/read-only-recording.ts'
-import { revealInspectorTab } from '../../../ui/state/actions/inspector.ts'
+import type { LogSortOrder } from '#core/engine/scenario/schema.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer } from '#ui/state/usePlayer.ts'
+import { isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
+import { revealInspectorTab } from '#ui/state/actions/inspector.ts'
 
 /** Returns the log view's sort order, or `null` if the log view is closed. The scenario sets the default. */
 const getLogOrder = (player: Player, logs: ReturnType<typeof useUiStore.getState>['logs']): LogSortOrder | null =>

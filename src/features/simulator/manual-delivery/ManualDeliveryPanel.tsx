@@ -1,21 +1,21 @@
-import { countWithNoun } from '../../../lib/format-text.ts'
+import { countWithNoun } from '#lib/format-text.ts'
 import { useEffect, useLayoutEffect, useRef, type KeyboardEvent, type MouseEvent } from 'react'
-import { isEndlessRun } from '../../../core/engine/run/extension.ts'
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import { groupBy } from '../../../lib/lists.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import { Button } from '../../../ui/components/Button.tsx'
-import { Icon } from '../../../ui/components/Icon.tsx'
-import { Checkbox } from '../../../ui/components/Select.tsx'
-import { Prose } from '../../../ui/components/Prose.tsx'
-import { ManualDeliverySwitch } from '../../../ui/stage/tools/ManualDeliverySwitch.tsx'
-import { applyManualDeliveries } from '../../../ui/state/actions/manual-delivery.ts'
-import { getVisibleAdvice, manualDeliveryStore } from '../../../ui/state/manual-delivery-store.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { usePlayer, usePlayerState } from '../../../ui/state/usePlayer.ts'
-import { formatDuration } from '../../../view-model/scene/text/durations.ts'
-import { getNodeName } from '../../../view-model/scene/text/format.ts'
-import type { ManualDeliveryChoice } from '../../../view-model/scene/network/delivery-choices.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import { groupBy } from '#lib/lists.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { Icon } from '#ui/components/Icon.tsx'
+import { Checkbox } from '#ui/components/Select.tsx'
+import { Prose } from '#ui/components/Prose.tsx'
+import { ManualDeliverySwitch } from '#ui/stage/tools/ManualDeliverySwitch.tsx'
+import { applyManualDeliveries } from '#ui/state/actions/manual-delivery.ts'
+import { getVisibleAdvice, manualDeliveryStore } from '#ui/state/manual-delivery-store.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
+import { formatDuration } from '#view-model/scene/text/durations.ts'
+import { getNodeName } from '#view-model/scene/text/format.ts'
+import type { ManualDeliveryChoice } from '#view-model/scene/network/delivery-choices.ts'
 import { DELIVER_OLDEST_KEY, deliverOldestMessage, findOldestDeliverable } from './keyboard-shortcuts.ts'
 import { useDeliveryChoices } from './useDeliveryChoices.ts'
 import './manual-delivery.css'
@@ -27,8 +27,8 @@ const listChoiceButtons = (list: Element | null) => [...(list?.querySelectorAll<
 
 async function restartWithManualDelivery(player: Player): Promise<void> {
   const [{ changeRunSetup }, { getScenarioWithCurrentSettings }] = await Promise.all([
-    import('../setup/changes.ts'),
-    import('../../algorithms/sandbox/current-settings.ts'),
+    import('#features/simulator/setup/changes.ts'),
+    import('#features/algorithms/sandbox/current-settings.ts'),
   ])
   const setup = getScenarioWithCurrentSettings(player.run().plan, player.world())
   changeRunSetup(player, () => ({ ...setup, network: { ...setup.network, manual: true } }))

@@ -1,10 +1,10 @@
-import type { Player } from '../../../runtime/player/player.ts'
-import { isFromContentEditable } from '../../../ui/browser/content-editable.ts'
-import { isTextField } from '../../../ui/browser/keyboard-shortcuts.ts'
-import { applyManualDeliveries } from '../../../ui/state/actions/manual-delivery.ts'
-import { getDeliveryChoices } from '../../../ui/state/manual-delivery-store.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import type { ManualDeliveryChoice, ManualDeliveryChoices } from '../../../view-model/scene/network/delivery-choices.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { isFromContentEditable } from '#ui/browser/content-editable.ts'
+import { isTextField } from '#ui/browser/keyboard-shortcuts.ts'
+import { applyManualDeliveries } from '#ui/state/actions/manual-delivery.ts'
+import { getDeliveryChoices } from '#ui/state/manual-delivery-store.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import type { ManualDeliveryChoice, ManualDeliveryChoices } from '#view-model/scene/network/delivery-choices.ts'
 
 export const DELIVER_OLDEST_KEY = 'Z'
 

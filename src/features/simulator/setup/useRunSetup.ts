@@ -1,8 +1,8 @@
-import type { RunPlan, RunPlanNode } from '../../../core/engine/plan.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { usePlayerState, useWorkspace, useWorkspaceOpener } from '../../../ui/state/usePlayer.ts'
-import type { Workspace } from '../../../ui/state/workspace.ts'
+import type { RunPlan, RunPlanNode } from '#core/engine/plan.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayerState, useWorkspace, useWorkspaceOpener } from '#ui/state/usePlayer.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
 import { changeRunSetup, createCustomWorkspace, replaceWorkspaceUndoably } from './changes.ts'
 
 /** Returns the shown run's plan. `change` edits its scenario, and `replace` opens another scenario in its place. */

@@ -1,11 +1,11 @@
-import { RadioGroup, Checkbox } from '../../../ui/components/Select.tsx'
-import { SideDrawer } from '../../../ui/components/SideDrawer.tsx'
-import { TitledSection } from '../../../ui/components/TitledSection.tsx'
-import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
-import { useUiStore, type Theme } from '../../../ui/state/ui-store.ts'
+import { RadioGroup, Checkbox } from '#ui/components/Select.tsx'
+import { SideDrawer } from '#ui/components/SideDrawer.tsx'
+import { TitledSection } from '#ui/components/TitledSection.tsx'
+import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
+import { useUiStore, type Theme } from '#ui/state/ui-store.ts'
 import { skipLinkTargets } from './skip-link-targets.ts'
-import { useIsRecordingShown } from '../../../ui/state/usePlayer.ts'
-import { getReadOnlyReason } from '../../../ui/state/selectors/read-only-recording.ts'
+import { useIsRecordingShown } from '#ui/state/usePlayer.ts'
+import { getReadOnlyReason } from '#ui/state/selectors/read-only-recording.ts'
 
 type KeyRow = readonly [key: string, description: string]
 

@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from 'react'
-import { isTextField, listenForShortcuts } from '../../../ui/browser/keyboard-shortcuts.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { useIsRecordingShown, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { isTextField, listenForShortcuts } from '#ui/browser/keyboard-shortcuts.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { useIsRecordingShown, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { focusSimulatorPanel, skipLinkTargets, type SkipLinkTarget } from './skip-link-targets.ts'
 
 /** Buttons, first in the tab order, that move the focus to each panel. Also installs the panels' shortcuts. */

@@ -1,29 +1,25 @@
-import { isEndlessRun } from '../../../core/engine/run/extension.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import { applyUserInterventions } from '../../../ui/state/actions/interventions.ts'
-import { toggleRunComparison } from '../runs/compare/compared-runs.ts'
-import { openNewPausePointForm } from '../../teach/pause-points/store.ts'
-import { toggleDiagnosticLog } from '../logs/view-state.ts'
-import { textSlideKeyDirections } from '../../teach/lecture/slide/slide-keys.ts'
-import { presentationKeyBindings } from '../../teach/presentation/shortcuts.ts'
-import { toggleTimelineView } from '../../../ui/timeline/views/TimelineViewSwitch.tsx'
-import { getMenuActions } from '../../../ui/stage/input/actions/target-actions.ts'
-import { listenForShortcuts, focusedControlHandlesKey, isTextField } from '../../../ui/browser/keyboard-shortcuts.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { deactivateFaultTool, toggleFaultTool, applyActiveFaultTool } from '../../../ui/stage/tools/active-tool.ts'
-import { toggleManualDelivery } from '../../../ui/stage/tools/ManualDeliverySwitch.tsx'
-import { faultToolShortcuts } from '../../../ui/stage/tools/fault-tools.ts'
-import { faultTools } from '../../../view-model/scene/offered-tools.ts'
-import {
-  setLoopBoundAtPlayhead,
-  formatPlaybackLoop,
-  type PlaybackLoopBound,
-} from '../../../ui/timeline/stepping/loop-range.ts'
-import { seekUntilCondition } from '../../../ui/timeline/stepping/seek-conditions.ts'
-import { stepToSignificantEvent } from '../../../ui/timeline/stepping/next-violation.ts'
-import type { StageClickTarget } from '../../../ui/state/stage-targets.ts'
-import { getFocusedOrSelectedNode } from '../../../ui/stage/input/focused-node.ts'
-import { isRecordingShown, showReadOnlyToast } from '../../../ui/state/selectors/read-only-recording.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
+import { toggleRunComparison } from '#features/simulator/runs/compare/compared-runs.ts'
+import { openNewPausePointForm } from '#features/teach/pause-points/store.ts'
+import { toggleDiagnosticLog } from '#features/simulator/logs/view-state.ts'
+import { textSlideKeyDirections } from '#features/teach/lecture/slide/slide-keys.ts'
+import { presentationKeyBindings } from '#features/teach/presentation/shortcuts.ts'
+import { toggleTimelineView } from '#ui/timeline/views/TimelineViewSwitch.tsx'
+import { getMenuActions } from '#ui/stage/input/actions/target-actions.ts'
+import { listenForShortcuts, focusedControlHandlesKey, isTextField } from '#ui/browser/keyboard-shortcuts.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { deactivateFaultTool, toggleFaultTool, applyActiveFaultTool } from '#ui/stage/tools/active-tool.ts'
+import { toggleManualDelivery } from '#ui/stage/tools/ManualDeliverySwitch.tsx'
+import { faultToolShortcuts } from '#ui/stage/tools/fault-tools.ts'
+import { faultTools } from '#view-model/scene/offered-tools.ts'
+import { setLoopBoundAtPlayhead, formatPlaybackLoop, type PlaybackLoopBound } from '#ui/timeline/stepping/loop-range.ts'
+import { seekUntilCondition } from '#ui/timeline/stepping/seek-conditions.ts'
+import { stepToSignificantEvent } from '#ui/timeline/stepping/next-violation.ts'
+import type { StageClickTarget } from '#ui/state/stage-targets.ts'
+import { getFocusedOrSelectedNode } from '#ui/stage/input/focused-node.ts'
+import { isRecordingShown, showReadOnlyToast } from '#ui/state/selectors/read-only-recording.ts'
 
 /** Handler for a presentation clicker's back and forward buttons. */
 type Navigate = (direction: 1 | -1) => void
@@ -152,7 +148,9 @@ const isInStageArea = (focused: Element) => focused === document.body || focused
  */
 function writeToNode(player: Player): void {
   if (isEndlessRun(player.run().plan) && !getFocusedOrSelectedNode())
-    return void import('../../algorithms/sandbox/requests.ts').then(({ sendMainRequest }) => sendMainRequest(player))
+    return void import('#features/algorithms/sandbox/requests.ts').then(({ sendMainRequest }) =>
+      sendMainRequest(player),
+    )
   const target = getTargetNode(player)
   if (!target) return
   const { plan } = player.run()

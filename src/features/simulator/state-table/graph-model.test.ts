@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { StateTableGraph } from '../../../core/engine/protocol/state-tables.ts'
-import { momentAtMs, runDefaultScenario } from '../../../view-model/narration/testing/sample-runs.ts'
-import type { Mark } from '../../../view-model/scene/figures/figure.ts'
-import { getSeparateCanvas } from '../../../view-model/scene/figures/separate-canvas.ts'
-import { groupBy } from '../../../lib/lists.ts'
-import { distance } from '../../../view-model/scene/layout/geometry.ts'
+import type { StateTableGraph } from '#core/engine/protocol/state-tables.ts'
+import { momentAtMs, runDefaultScenario } from '#view-model/narration/testing/sample-runs.ts'
+import type { Mark } from '#view-model/scene/figures/figure.ts'
+import { getSeparateCanvas } from '#view-model/scene/figures/separate-canvas.ts'
+import { groupBy } from '#lib/lists.ts'
+import { distance } from '#view-model/scene/layout/geometry.ts'
 import { buildStateGraphs, toFigure } from './graph-model.ts'
 
 const heading = { title: 'Wait-for graph', footnote: '' }

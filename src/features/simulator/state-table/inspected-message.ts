@@ -1,9 +1,9 @@
-import type { MessageId } from '../../../core/engine/trace.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import { findEnclosingStageTarget } from '../../../ui/stage/input/element-targets.ts'
-import { findDroppableMessage } from '../../../ui/stage/input/interventions.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { isSameMessageId } from '../../../view-model/scene/network/packet-model.ts'
+import type { MessageId } from '#core/engine/trace.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { findEnclosingStageTarget } from '#ui/stage/input/element-targets.ts'
+import { findDroppableMessage } from '#ui/stage/input/interventions.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { isSameMessageId } from '#view-model/scene/network/packet-model.ts'
 
 /** The pointer must stay on a message this long, so that crossing one on the way to the card changes nothing. */
 const DWELL_MS = 200

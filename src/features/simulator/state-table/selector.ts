@@ -1,9 +1,9 @@
-import type { StateTableDefinition } from '../../../core/engine/protocol/state-tables.ts'
-import type { WorldSnapshot } from '../../../core/engine/world.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import { getSpoilerHiddenNodes } from '../../../runtime/player/spoilers.ts'
-import { AtRiskWritesCache } from '../../../ui/state/selectors/at-risk-writes.ts'
-import type { AckedWriteRiskByOp } from '../../../view-model/scene/nodes/stored-items.ts'
+import type { StateTableDefinition } from '#core/engine/protocol/state-tables.ts'
+import type { WorldSnapshot } from '#core/engine/world.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { getSpoilerHiddenNodes } from '#runtime/player/spoilers.ts'
+import { AtRiskWritesCache } from '#ui/state/selectors/at-risk-writes.ts'
+import type { AckedWriteRiskByOp } from '#view-model/scene/nodes/stored-items.ts'
 import { buildStateTableModels, type StateTableModel } from './table-model.ts'
 
 /** During playback, the tables are built in one frame and rendered in a later one, if that comes within this time. */

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import { loadStateTables } from '../../../content/protocol-displays.ts'
-import { scenarioIds } from '../../../content/scenario-registry.ts'
-import type { Run } from '../../../runtime/run.ts'
+import { loadStateTables } from '#content/protocol-displays.ts'
+import { scenarioIds } from '#content/scenario-registry.ts'
+import type { Run } from '#runtime/run.ts'
 import {
   loadLibraryRunForTest,
   momentAtMs,
   runDefaultScenario,
   runLibraryScenario,
-} from '../../../view-model/narration/testing/sample-runs.ts'
-import { getNodeName } from '../../../view-model/scene/text/format.ts'
+} from '#view-model/narration/testing/sample-runs.ts'
+import { getNodeName } from '#view-model/scene/text/format.ts'
 import { buildStateTableModels, dropOldestColumns, type StateTableModel } from './table-model.ts'
 
 async function getTables(run: Run, ms: number, hidden: readonly string[] = [], isDerived = false) {

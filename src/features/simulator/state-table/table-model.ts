@@ -1,6 +1,6 @@
-import type { NodeId, NodeRoleDisplay, NodeState, Protocol } from '../../../core/engine/protocol.ts'
-import type { CollectionItemStatus, CollectionItem } from '../../../core/engine/protocol/visuals.ts'
-import type { RunPlan } from '../../../core/engine/plan.ts'
+import type { NodeId, NodeRoleDisplay, NodeState, Protocol } from '#core/engine/protocol.ts'
+import type { CollectionItemStatus, CollectionItem } from '#core/engine/protocol/visuals.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
 import type {
   StateTableCell,
   StateTableColumn,
@@ -8,17 +8,17 @@ import type {
   StateTableInput,
   StateTable,
   StateTableRow,
-} from '../../../core/engine/protocol/state-tables.ts'
-import type { WorldSnapshot } from '../../../core/engine/world.ts'
-import { getNodeName } from '../../../view-model/scene/text/format.ts'
+} from '#core/engine/protocol/state-tables.ts'
+import type { WorldSnapshot } from '#core/engine/world.ts'
+import { getNodeName } from '#view-model/scene/text/format.ts'
 import {
   getNodeRoleDisplay,
   replaceNodeIdsWithNames,
   getCachedNodeCollections,
-} from '../../../view-model/scene/protocol-view-cache.ts'
-import { getNodesWithHiddenState, withoutHiddenNodes } from '../../../view-model/scene/hidden-nodes.ts'
-import type { AckedWriteRiskByOp } from '../../../view-model/scene/nodes/stored-items.ts'
-import { compareNatural } from '../../../ui/browser/natural-sort.ts'
+} from '#view-model/scene/protocol-view-cache.ts'
+import { getNodesWithHiddenState, withoutHiddenNodes } from '#view-model/scene/hidden-nodes.ts'
+import type { AckedWriteRiskByOp } from '#view-model/scene/nodes/stored-items.ts'
+import { compareNatural } from '#ui/browser/natural-sort.ts'
 
 /** A state table as it is displayed: with node names, and without hidden nodes. */
 export interface StateTableModel {

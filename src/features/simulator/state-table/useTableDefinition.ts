@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react'
-import { loadStateTables } from '../../../content/protocol-displays.ts'
-import type { StateTableDefinition } from '../../../core/engine/protocol/state-tables.ts'
-import { markPagePartLoading } from '../../../ui/browser/page-ready-marker.ts'
-import { useThrowToBoundary } from '../../../ui/components/ErrorBoundary.tsx'
-import { usePlayer } from '../../../ui/state/usePlayer.ts'
+import { loadStateTables } from '#content/protocol-displays.ts'
+import type { StateTableDefinition } from '#core/engine/protocol/state-tables.ts'
+import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
+import { useThrowToBoundary } from '#ui/components/ErrorBoundary.tsx'
+import { usePlayer } from '#ui/state/usePlayer.ts'
 
 interface Loaded {
   readonly id: string

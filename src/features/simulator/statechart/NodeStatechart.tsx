@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'react'
-import { layOutStatechart } from '../../../view-model/scene/statechart/layout.ts'
-import { Button } from '../../../ui/components/Button.tsx'
-import { FullPageDialog } from '../../../ui/components/FullPageDialog.tsx'
-import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
+import { layOutStatechart } from '#view-model/scene/statechart/layout.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { FullPageDialog } from '#ui/components/FullPageDialog.tsx'
+import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import {
   getStatechartStatus,
   type StatechartStatus,
@@ -10,14 +10,14 @@ import {
   type NodeTimerCountdown,
 } from './status.ts'
 import { StatechartDiagram } from './StatechartDiagram.tsx'
-import { joinWithCommas } from '../../../view-model/scene/text/format.ts'
-import { transitionExitsState } from '../../../view-model/scene/statechart/handled-events.ts'
+import { joinWithCommas } from '#view-model/scene/text/format.ts'
+import { transitionExitsState } from '#view-model/scene/statechart/handled-events.ts'
 import {
   buildStatechartModel,
   formatTransitionTrigger,
   type StatechartModel,
   type StatechartTransition,
-} from '../../../view-model/scene/statechart/model.ts'
+} from '#view-model/scene/statechart/model.ts'
 
 export function NodeStatechart({ node }: { node: string }) {
   const status = usePlayerSelector((player) => getStatechartStatus(player, node))

@@ -4,17 +4,17 @@ import {
   getTransitionLabel,
   wrapWords,
   type TransitionArrow,
-} from '../../../view-model/scene/statechart/transition-arrows.ts'
-import { toRoundedSvgPath } from '../../../view-model/scene/statechart/geometry.ts'
+} from '#view-model/scene/statechart/transition-arrows.ts'
+import { toRoundedSvgPath } from '#view-model/scene/statechart/geometry.ts'
 import {
   statechartPixelSizes,
   type PlacedTransitionArrow,
   type PlacedStatechartState,
   type StatechartLayout,
-} from '../../../view-model/scene/statechart/layout.ts'
+} from '#view-model/scene/statechart/layout.ts'
 import type { StatechartStatus } from './status.ts'
 import './statechart.css'
-import type { Point } from '../../../view-model/scene/layout/geometry.ts'
+import type { Point } from '#view-model/scene/layout/geometry.ts'
 
 interface StatechartDiagramProps extends Partial<Pick<StatechartStatus, 'kind' | 'up' | 'activeStates'>> {
   readonly label: string

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { openPresetScenario } from '../../../ui/state/workspace.ts'
+import { openPresetScenario } from '#ui/state/workspace.ts'
 import { getStatechartStatus } from './status.ts'
 
 test('a node keeps the machine of its algorithm, also after a crash', async () => {

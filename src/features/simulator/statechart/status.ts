@@ -1,18 +1,18 @@
-import { getNodeName, formatTime } from '../../../view-model/scene/text/format.ts'
-import { getStatechartEventLabel, getIdLabel } from '../../../core/engine/protocol/labels.ts'
+import { getNodeName, formatTime } from '#view-model/scene/text/format.ts'
+import { getStatechartEventLabel, getIdLabel } from '#core/engine/protocol/labels.ts'
 import {
   buildStatechartModel,
   getStateAndAncestors,
   getGuardLabel,
   findStatechartTransition,
   type StatechartModel,
-} from '../../../view-model/scene/statechart/model.ts'
-import { type HandledEvent, getRecentStatechartEvents } from '../../../view-model/scene/statechart/handled-events.ts'
-import { formatDuration } from '../../../view-model/scene/text/durations.ts'
-import type { NodeRoleDisplay, NodeId } from '../../../core/engine/protocol.ts'
-import type { RunPlan } from '../../../core/engine/plan.ts'
-import type { NodeSnapshot } from '../../../core/engine/world.ts'
-import type { Player } from '../../../runtime/player/player.ts'
+} from '#view-model/scene/statechart/model.ts'
+import { type HandledEvent, getRecentStatechartEvents } from '#view-model/scene/statechart/handled-events.ts'
+import { formatDuration } from '#view-model/scene/text/durations.ts'
+import type { NodeRoleDisplay, NodeId } from '#core/engine/protocol.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { NodeSnapshot } from '#core/engine/world.ts'
+import type { Player } from '#runtime/player/player.ts'
 
 /** A node's position in its statechart at the playhead. Plain data, so that it can be compared by value. */
 export interface StatechartStatus {

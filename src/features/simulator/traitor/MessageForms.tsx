@@ -1,19 +1,15 @@
 import { useState, type ReactNode } from 'react'
-import type {
-  ForgeableMessageField,
-  ForgedMessageFields,
-  ForgedFieldValue,
-} from '../../../core/engine/byzantine/types.ts'
-import { groupBy } from '../../../lib/lists.ts'
-import { Button } from '../../../ui/components/Button.tsx'
-import { CheckboxGroup } from '../../../ui/components/CheckboxGroup.tsx'
-import { Checkbox, Select } from '../../../ui/components/Select.tsx'
-import { tryEdit } from '../../../ui/state/actions/interventions.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { usePlayer } from '../../../ui/state/usePlayer.ts'
-import { formatTime, getNodeName } from '../../../view-model/scene/text/format.ts'
-import { getIdLabel } from '../../../core/engine/protocol/labels.ts'
-import { replaceNodeIdsWithNames } from '../../../view-model/scene/protocol-view-cache.ts'
+import type { ForgeableMessageField, ForgedMessageFields, ForgedFieldValue } from '#core/engine/byzantine/types.ts'
+import { groupBy } from '#lib/lists.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { CheckboxGroup } from '#ui/components/CheckboxGroup.tsx'
+import { Checkbox, Select } from '#ui/components/Select.tsx'
+import { tryEdit } from '#ui/state/actions/interventions.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer } from '#ui/state/usePlayer.ts'
+import { formatTime, getNodeName } from '#view-model/scene/text/format.ts'
+import { getIdLabel } from '#core/engine/protocol/labels.ts'
+import { replaceNodeIdsWithNames } from '#view-model/scene/protocol-view-cache.ts'
 import {
   explainInvalidSend,
   coerceFormValues,

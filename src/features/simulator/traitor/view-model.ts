@@ -1,20 +1,20 @@
-import { findClosestWithheldMessage } from '../../../core/engine/byzantine/interventions.ts'
+import { findClosestWithheldMessage } from '#core/engine/byzantine/interventions.ts'
 import {
   buildByzantineMessage,
   getByzantineCapabilities,
   getByzantineKnowledge,
-} from '../../../core/engine/byzantine/strategies.ts'
+} from '#core/engine/byzantine/strategies.ts'
 import type {
   ForgeableMessageSpec,
   ByzantineServerState,
   ForgedMessageFields,
   WithheldMessage,
-} from '../../../core/engine/byzantine/types.ts'
-import type { InterventionOf } from '../../../core/engine/faults/interventions.ts'
-import type { Micros, NodeId, NodeState, Protocol } from '../../../core/engine/protocol.ts'
-import { getRoundAt } from '../../../core/engine/protocol/round-schedule.ts'
-import type { WorldSnapshot } from '../../../core/engine/world.ts'
-import { groupBy } from '../../../lib/lists.ts'
+} from '#core/engine/byzantine/types.ts'
+import type { InterventionOf } from '#core/engine/faults/interventions.ts'
+import type { Micros, NodeId, NodeState, Protocol } from '#core/engine/protocol.ts'
+import { getRoundAt } from '#core/engine/protocol/round-schedule.ts'
+import type { WorldSnapshot } from '#core/engine/world.ts'
+import { groupBy } from '#lib/lists.ts'
 
 export type TraitorSendAction = Omit<InterventionOf<'send'>, 'atMs'>
 

@@ -1,11 +1,11 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
-import type { GradingAssignment } from '../../../grading/assignment.ts'
-import type { SubmissionRow } from '../../../grading/lms/class-submissions.ts'
-import { createUngradedResult, type StudentSubmission, type SubmissionResult } from '../../../grading/submission.ts'
-import { reportIfDownloadError } from '../../../ui/browser/load-error.ts'
-import { getWorkerCount, runInWorker, withTimeout } from '../../../ui/browser/workers.ts'
-import { readBuildId } from '../../../ui/browser/meta-tag.ts'
+import type { GradingAssignment } from '#grading/assignment.ts'
+import type { SubmissionRow } from '#grading/lms/class-submissions.ts'
+import { createUngradedResult, type StudentSubmission, type SubmissionResult } from '#grading/submission.ts'
+import { reportIfDownloadError } from '#ui/browser/load-error.ts'
+import { getWorkerCount, runInWorker, withTimeout } from '#ui/browser/workers.ts'
+import { readBuildId } from '#ui/browser/meta-tag.ts'
 
 /** The graders limit their own work, so only a worker that the browser has killed takes this long. */
 const TIMEOUT_MS = 15 * 60_000

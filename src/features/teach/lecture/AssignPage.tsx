@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
-import { PageHeading } from '../../../ui/components/PageHeading.tsx'
-import { ChallengeFileButton } from '../../challenges/catalog/ChallengeFileButton.tsx'
-import { getTopLevelPage } from '../../course/catalog/site-pages.ts'
+import { PageHeading } from '#ui/components/PageHeading.tsx'
+import { ChallengeFileButton } from '#features/challenges/catalog/ChallengeFileButton.tsx'
+import { getTopLevelPage } from '#features/course/catalog/site-pages.ts'
 import { createLecture } from './editor/store.ts'
 
 /** Lists the kinds of work that a lecturer can set. */

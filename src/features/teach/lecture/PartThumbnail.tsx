@@ -1,15 +1,11 @@
 import { Suspense, use } from 'react'
-import { ScenarioError } from '../../../core/engine/scenario/errors.ts'
-import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import type { LecturePart } from '../../../runtime/lecture/schema.ts'
-import type { TextSlide } from '../../../runtime/lecture/text-slide.ts'
-import {
-  enqueueBackgroundJob,
-  simulateRunTimeSliced,
-  createTimeSlicedRun,
-} from '../../../ui/state/scheduling/time-slicing.ts'
-import { ScenarioThumbnail, ThumbnailSvg } from '../../course/catalog/thumbnails/ScenarioThumbnail.tsx'
-import type { ThumbnailMarkup } from '../../course/catalog/thumbnails/thumbnail-size.ts'
+import { ScenarioError } from '#core/engine/scenario/errors.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import type { LecturePart } from '#runtime/lecture/schema.ts'
+import type { TextSlide } from '#runtime/lecture/text-slide.ts'
+import { enqueueBackgroundJob, simulateRunTimeSliced, createTimeSlicedRun } from '#ui/state/scheduling/time-slicing.ts'
+import { ScenarioThumbnail, ThumbnailSvg } from '#features/course/catalog/thumbnails/ScenarioThumbnail.tsx'
+import type { ThumbnailMarkup } from '#features/course/catalog/thumbnails/thumbnail-size.ts'
 import { loadPartScenario, type PartInfo } from './part-info.ts'
 
 interface PartThumbnailProps {
@@ -65,7 +61,7 @@ async function renderPartThumbnail(part: LecturePart): Promise<ThumbnailMarkup |
   try {
     const run = createTimeSlicedRun(scenario, await loadProtocolFor(scenario))
     await simulateRunTimeSliced(run)
-    const { renderThumbnail } = await import('../../course/catalog/thumbnails/renderer.ts')
+    const { renderThumbnail } = await import('#features/course/catalog/thumbnails/renderer.ts')
     return renderThumbnail(run)
   } catch (error) {
     if (error instanceof ScenarioError) return undefined

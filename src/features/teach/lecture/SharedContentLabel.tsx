@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { useExerciseKind } from '../../../ui/state/selectors/useExerciseKind.ts'
-import { useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { useExerciseKind } from '#ui/state/selectors/useExerciseKind.ts'
+import { useWorkspace } from '#ui/state/usePlayer.ts'
 import { refreshLectures, useLectureStore } from './lecture-store.ts'
-import { getLecturePosition, useLecturePosition } from '../../../ui/state/lecture-position.ts'
+import { getLecturePosition, useLecturePosition } from '#ui/state/lecture-position.ts'
 import { isExternalLecture } from './external-lecture.ts'
 import './external-content.css'
 

@@ -1,6 +1,6 @@
-import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
-import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
-import { useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { useLecturePosition } from '#ui/state/lecture-position.ts'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { useWorkspace } from '#ui/state/usePlayer.ts'
 
 const SharedContentLabel = lazyComponent(() => import('./SharedContentLabel.tsx'), 'SharedContentLabel')
 

@@ -1,11 +1,11 @@
 import { afterEach, expect, test } from 'vitest'
-import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import type { RunListEntry } from '../../../runtime/player/run-list.ts'
-import { openPresetScenario, type Workspace } from '../../../ui/state/workspace.ts'
-import { setNarrationPreference } from '../../course/lesson/progress.ts'
+import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import type { RunListEntry } from '#runtime/player/run-list.ts'
+import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
+import { setNarrationPreference } from '#features/course/lesson/progress.ts'
 import { openLecturePart } from './part-workspace.ts'
-import { syncNarrationMode } from '../../course/lesson/store.ts'
-import { hasEditedPausePoints } from '../../course/lesson/edited-pause-points.ts'
+import { syncNarrationMode } from '#features/course/lesson/store.ts'
+import { hasEditedPausePoints } from '#features/course/lesson/edited-pause-points.ts'
 
 afterEach(() => setNarrationPreference('fading'))
 

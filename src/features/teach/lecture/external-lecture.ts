@@ -1,7 +1,7 @@
-import { isSameLecture, type Lecture } from '../../../runtime/lecture/schema.ts'
-import { toAudienceLecture, withoutImages } from '../../../runtime/link/lecture-link.ts'
-import { buildCourseLectures, getPresetLectures } from '../../course/catalog/preset-lectures.ts'
-import { universityCourses } from '../../course/catalog/syllabi.ts'
+import { isSameLecture, type Lecture } from '#runtime/lecture/schema.ts'
+import { toAudienceLecture, withoutImages } from '#runtime/link/lecture-link.ts'
+import { buildCourseLectures, getPresetLectures } from '#features/course/catalog/preset-lectures.ts'
+import { universityCourses } from '#features/course/catalog/syllabi.ts'
 
 const getBuiltInLectures = (): readonly Lecture[] => [
   ...getPresetLectures(),

@@ -1,12 +1,12 @@
-import { isRecord } from '../../../core/engine/scenario/errors.ts'
-import { parseLecture, type Lecture, type LecturePart } from '../../../runtime/lecture/schema.ts'
-import { ShareLinkError } from '../../../runtime/link/error.ts'
-import { FileOpenError } from '../../share/saved-work/file-open-error.ts'
-import { toFileError, parseJsonFile } from '../../share/saved-work/workspace-file.ts'
+import { isRecord } from '#core/engine/scenario/errors.ts'
+import { parseLecture, type Lecture, type LecturePart } from '#runtime/lecture/schema.ts'
+import { ShareLinkError } from '#runtime/link/error.ts'
+import { FileOpenError } from '#features/share/saved-work/file-open-error.ts'
+import { toFileError, parseJsonFile } from '#features/share/saved-work/workspace-file.ts'
 import { preloadPartInfo } from './part-info.ts'
-import { forEachWithProgress } from '../../../ui/state/scheduling/time-slicing.ts'
+import { forEachWithProgress } from '#ui/state/scheduling/time-slicing.ts'
 import { openCustomRun } from './part-workspace.ts'
-import { type LongTaskContext } from '../../../ui/state/scheduling/long-task.ts'
+import { type LongTaskContext } from '#ui/state/scheduling/long-task.ts'
 
 const LATEST_VERSION = 1
 

@@ -1,6 +1,6 @@
-import type { Lecture } from '../../../runtime/lecture/schema.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import type { WorkspaceOpener } from '../../../ui/state/workspace.ts'
+import type { Lecture } from '#runtime/lecture/schema.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import type { WorkspaceOpener } from '#ui/state/workspace.ts'
 import { openLectureAtSlide } from './part-workspace.ts'
 
 /** Starts presenting a lecture, switching this page to projector mode. */

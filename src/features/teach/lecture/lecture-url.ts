@@ -1,6 +1,6 @@
-import type { Workspace } from '../../../ui/state/workspace.ts'
-import { getLecturePosition } from '../../../ui/state/lecture-position.ts'
-import { type Lecture } from '../../../runtime/lecture/schema.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
+import { getLecturePosition } from '#ui/state/lecture-position.ts'
+import { type Lecture } from '#runtime/lecture/schema.ts'
 
 /** Builds and parses lecture URLs. A prefix such as `part=3%23` in the hash opens the third scenario. */
 
@@ -11,7 +11,7 @@ const linkCache = new WeakMap<Lecture, string>()
 export async function getLectureUrlHash(workspace: Workspace): Promise<string | undefined> {
   const { lecture, part = 0 } = getLecturePosition(workspace) ?? {}
   if (!lecture) return undefined
-  const { encodeFittingLectureLink } = await import('../../../runtime/link/lecture-link.ts')
+  const { encodeFittingLectureLink } = await import('#runtime/link/lecture-link.ts')
   const link = linkCache.get(lecture) ?? encodeFittingLectureLink(lecture).link
   linkCache.set(lecture, link)
   return withPartNumber(link, part)

@@ -1,23 +1,19 @@
 import { useEffect, useMemo, useState } from 'react'
-import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import { ScenarioError, formatValueForError } from '../../../core/engine/scenario/errors.ts'
-import { applyScenarioVariant } from '../../../core/engine/scenario/parser.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import type { LecturePart } from '../../../runtime/lecture/schema.ts'
-import type { TextSlide } from '../../../runtime/lecture/text-slide.ts'
-import { ShareLinkError } from '../../../runtime/link/error.ts'
-import { openShareLink } from '../../../runtime/link/share-link.ts'
-import { locateAllPausePoints } from '../../../runtime/player/position.ts'
-import { getApplicablePausePoints } from '../../../runtime/player/pause-points.ts'
-import { findAlgorithm } from '../../../content/algorithms.ts'
-import { scenarioCards, type ScenarioCard } from '../../../content/scenario-cards.ts'
-import {
-  enqueueBackgroundJob,
-  simulateRunTimeSliced,
-  createTimeSlicedRun,
-} from '../../../ui/state/scheduling/time-slicing.ts'
-import { omit } from '../../../lib/omit.ts'
+import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { ScenarioError, formatValueForError } from '#core/engine/scenario/errors.ts'
+import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import type { LecturePart } from '#runtime/lecture/schema.ts'
+import type { TextSlide } from '#runtime/lecture/text-slide.ts'
+import { ShareLinkError } from '#runtime/link/error.ts'
+import { openShareLink } from '#runtime/link/share-link.ts'
+import { locateAllPausePoints } from '#runtime/player/position.ts'
+import { getApplicablePausePoints } from '#runtime/player/pause-points.ts'
+import { findAlgorithm } from '#content/algorithms.ts'
+import { scenarioCards, type ScenarioCard } from '#content/scenario-cards.ts'
+import { enqueueBackgroundJob, simulateRunTimeSliced, createTimeSlicedRun } from '#ui/state/scheduling/time-slicing.ts'
+import { omit } from '#lib/omit.ts'
 
 export interface PartInfo {
   /** The scenario's title. */

@@ -1,23 +1,18 @@
-import type { Lecture, LecturePart } from '../../../runtime/lecture/schema.ts'
-import { getSlides, type Slide, goToSlide } from '../../../runtime/lecture/slides.ts'
-import { locateAllPausePoints } from '../../../runtime/player/position.ts'
-import { getApplicablePausePoints } from '../../../runtime/player/pause-points.ts'
-import {
-  openDefaultScenario,
-  openPresetScenario,
-  openLinkedWorkspace,
-  type Workspace,
-} from '../../../ui/state/workspace.ts'
-import { getRunWithFixApplied } from '../../../ui/state/actions/fixed-runs.ts'
-import { addOriginalRun } from '../../course/lesson/counterfactual/original-run.ts'
-import { addFixRun, findFixRunIndex } from '../../course/lesson/ShowFixButton.tsx'
-import { resumeGoalAttempt } from '../../course/lesson/goal/attempt.ts'
-import { assignExercise } from '../../course/lesson/goal/current-goal.ts'
-import { enablePausePoints, setLecturePosition, type LecturePosition } from '../../../ui/state/lecture-position.ts'
+import type { Lecture, LecturePart } from '#runtime/lecture/schema.ts'
+import { getSlides, type Slide, goToSlide } from '#runtime/lecture/slides.ts'
+import { locateAllPausePoints } from '#runtime/player/position.ts'
+import { getApplicablePausePoints } from '#runtime/player/pause-points.ts'
+import { openDefaultScenario, openPresetScenario, openLinkedWorkspace, type Workspace } from '#ui/state/workspace.ts'
+import { getRunWithFixApplied } from '#ui/state/actions/fixed-runs.ts'
+import { addOriginalRun } from '#features/course/lesson/counterfactual/original-run.ts'
+import { addFixRun, findFixRunIndex } from '#features/course/lesson/ShowFixButton.tsx'
+import { resumeGoalAttempt } from '#features/course/lesson/goal/attempt.ts'
+import { assignExercise } from '#features/course/lesson/goal/current-goal.ts'
+import { enablePausePoints, setLecturePosition, type LecturePosition } from '#ui/state/lecture-position.ts'
 import { getPreparedRun, findPreparedRunIndex, rememberPreparedRun } from './prepared-run.ts'
-import { simulateRunWithProgress } from '../../../ui/state/scheduling/time-slicing.ts'
-import { type LongTaskContext } from '../../../ui/state/scheduling/long-task.ts'
-import { toShareLinkError } from '../../../runtime/link/error.ts'
+import { simulateRunWithProgress } from '#ui/state/scheduling/time-slicing.ts'
+import { type LongTaskContext } from '#ui/state/scheduling/long-task.ts'
+import { toShareLinkError } from '#runtime/link/error.ts'
 
 /** Opens one of a lecture's scenarios, paused at its first slide. Throws a user-facing `ShareLinkError`. */
 export async function openLecturePart(part: LecturePart): Promise<Workspace> {

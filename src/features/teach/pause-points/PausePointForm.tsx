@@ -1,9 +1,9 @@
 import { useEffect, useId, useRef, useState } from 'react'
-import { getPausePointsForExport } from '../../../runtime/player/pause-points.ts'
-import { Button } from '../../../ui/components/Button.tsx'
-import { useReturnFocus } from '../../../ui/hooks/useReturnFocus.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { usePlayer } from '../../../ui/state/usePlayer.ts'
+import { getPausePointsForExport } from '#runtime/player/pause-points.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { useReturnFocus } from '#ui/hooks/useReturnFocus.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer } from '#ui/state/usePlayer.ts'
 import { clearFocusRequest, removePausePointDraft, useFocusRequest, setPausePointDraft, annotateRun } from './store.ts'
 import {
   validateDraft,
@@ -13,9 +13,9 @@ import {
   type DraftErrors,
   countAnswerInputs,
 } from './draft.ts'
-import { TextArea, textFieldClass, FieldErrorMessage } from '../../../ui/components/TextArea.tsx'
+import { TextArea, textFieldClass, FieldErrorMessage } from '#ui/components/TextArea.tsx'
 import { type ListedPausePoint, hasSameAnchor } from './placement.ts'
-import { getRunLetter } from '../../../runtime/player/edits.ts'
+import { getRunLetter } from '#runtime/player/edits.ts'
 
 interface StopFormProps {
   readonly draft: PausePointDraft

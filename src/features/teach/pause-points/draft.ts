@@ -1,6 +1,6 @@
 import * as v from 'valibot'
-import type { ScenarioError } from '../../../core/engine/scenario/errors.ts'
-import { pausePointTimeSchema, type PausePoint } from '../../../core/engine/scenario/schema.ts'
+import type { ScenarioError } from '#core/engine/scenario/errors.ts'
+import { pausePointTimeSchema, type PausePoint } from '#core/engine/scenario/schema.ts'
 import type { PausePointAnchor } from './placement.ts'
 
 /** The contents of the form for a pause point (a "stop"). Also saved in browser storage. */

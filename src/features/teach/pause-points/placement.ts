@@ -1,15 +1,11 @@
-import type { PausePoint } from '../../../core/engine/scenario/schema.ts'
-import type { RunMoment } from '../../../core/engine/timeline.ts'
-import {
-  getPausePointAnswerKey,
-  locatePausePoints,
-  getPausePointsForExport,
-} from '../../../runtime/player/pause-points.ts'
-import type { Run } from '../../../runtime/run.ts'
-import { toUniqueKeys } from '../../../ui/components/react-keys.ts'
-import { microsToMs } from '../../../core/engine/protocol.ts'
-import { formatTime } from '../../../view-model/scene/text/format.ts'
-import { narrateEvent } from '../../../view-model/scene/text/event-sentences.ts'
+import type { PausePoint } from '#core/engine/scenario/schema.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import { getPausePointAnswerKey, locatePausePoints, getPausePointsForExport } from '#runtime/player/pause-points.ts'
+import type { Run } from '#runtime/run.ts'
+import { toUniqueKeys } from '#ui/components/react-keys.ts'
+import { microsToMs } from '#core/engine/protocol.ts'
+import { formatTime } from '#view-model/scene/text/format.ts'
+import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
 
 export interface ListedPausePoint {
   /** A unique key derived from the pause point's text, so it does not change when the pause moves. */

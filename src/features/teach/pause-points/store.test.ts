@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { openPresetScenario } from '../../../ui/state/workspace.ts'
+import { openPresetScenario } from '#ui/state/workspace.ts'
 import { openNewPausePointForm, restorePausePointDrafts, setPausePointDraft, getPausePointDrafts } from './store.ts'
 
 test('restores a saved stop draft with all its text and skips invalid drafts', async () => {

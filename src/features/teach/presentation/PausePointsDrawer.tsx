@@ -1,11 +1,11 @@
-import { locateAllPausePoints } from '../../../runtime/player/position.ts'
-import { showPausePointEditor } from '../pause-points/store.ts'
-import { Button } from '../../../ui/components/Button.tsx'
-import { SideDrawer } from '../../../ui/components/SideDrawer.tsx'
-import { TitledSection } from '../../../ui/components/TitledSection.tsx'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { usePlayer, usePlayerState } from '../../../ui/state/usePlayer.ts'
-import { showPausePoint } from '../pause-points/navigation.ts'
+import { locateAllPausePoints } from '#runtime/player/position.ts'
+import { showPausePointEditor } from '#features/teach/pause-points/store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { SideDrawer } from '#ui/components/SideDrawer.tsx'
+import { TitledSection } from '#ui/components/TitledSection.tsx'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
+import { showPausePoint } from '#features/teach/pause-points/navigation.ts'
 
 /** A panel for jumping to one of the run's pause points. Shows only numbers, as the audience can see it. */
 export function PausePointsDrawer() {

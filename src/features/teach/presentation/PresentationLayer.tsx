@@ -1,21 +1,21 @@
-import { createWorkspaceSwitcher } from '../lecture/playback/navigation.ts'
+import { createWorkspaceSwitcher } from '#features/teach/lecture/playback/navigation.ts'
 import { useWindowSync } from './speaker/WindowSync.ts'
-import { usePlayerSelector, useWorkspaceOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
-import { isSimulatorPath } from '../../../ui/browser/page-url.ts'
-import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
-import { useNavigation } from '../../../ui/state/navigation.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { ThirdPartyWarning } from '../lecture/ThirdPartyWarning.tsx'
+import { usePlayerSelector, useWorkspaceOpener, useWorkspace } from '#ui/state/usePlayer.ts'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { isSimulatorPath } from '#ui/browser/page-url.ts'
+import { useLecturePosition } from '#ui/state/lecture-position.ts'
+import { useNavigation } from '#ui/state/navigation.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { ThirdPartyWarning } from '#features/teach/lecture/ThirdPartyWarning.tsx'
 import { DrawingCanvas } from './DrawingCanvas.tsx'
 import { Spotlight } from './Spotlight.tsx'
 import { usePresentation, presentationStore } from './store.ts'
 import { TypedNumberOverlay } from './TypedNumberOverlay.tsx'
 import './presentation.css'
-import { Modal } from '../../../ui/components/FullPageDialog.tsx'
+import { Modal } from '#ui/components/FullPageDialog.tsx'
 
 const MainWindowLectureMenu = lazyComponent<'MainWindowLectureMenu', { showsPartTitle: boolean }>(
-  () => import('../lecture/playback/LectureMenu.tsx'),
+  () => import('#features/teach/lecture/playback/LectureMenu.tsx'),
   'MainWindowLectureMenu',
 )
 const PresentationMenu = lazyComponent<'PresentationMenu', { isSimulator: boolean }>(

@@ -1,13 +1,13 @@
 import { useEffect } from 'react'
 import { Button as AriaButton, Menu, MenuItem, MenuTrigger, Popover, Separator } from 'react-aria-components'
-import { Button } from '../../../ui/components/Button.tsx'
-import { Icon } from '../../../ui/components/Icon.tsx'
-import { useDropdown } from '../../../ui/hooks/useDropdown.ts'
-import { useTextSlide } from '../../../ui/state/lecture-position.ts'
-import { useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { navigate } from '../../../ui/state/navigation.ts'
-import { openExplore } from '../../../ui/state/actions/inspector.ts'
-import { useUiStore, type DrawerId } from '../../../ui/state/ui-store.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { Icon } from '#ui/components/Icon.tsx'
+import { useDropdown } from '#ui/hooks/useDropdown.ts'
+import { useTextSlide } from '#ui/state/lecture-position.ts'
+import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { navigate } from '#ui/state/navigation.ts'
+import { openExplore } from '#ui/state/actions/inspector.ts'
+import { useUiStore, type DrawerId } from '#ui/state/ui-store.ts'
 import {
   toggleAlgorithmPanel,
   toggleBlackout,
@@ -15,8 +15,8 @@ import {
   toggleSpotlight,
   openSpeakerWindow,
 } from './shortcuts.ts'
-import { canOpenDrawer, isRecordingShown } from '../../../ui/state/selectors/read-only-recording.ts'
-import '../../../ui/components/stage-menu.css'
+import { canOpenDrawer, isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
+import '#ui/components/stage-menu.css'
 
 interface MenuEntry {
   readonly title: string

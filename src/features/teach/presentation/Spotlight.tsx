@@ -1,8 +1,8 @@
 import { useEffect, useId, useRef, useState } from 'react'
-import { useDismiss } from '../../../ui/hooks/useDismiss.ts'
-import { getElementStageTarget } from '../../../ui/stage/input/element-targets.ts'
+import { useDismiss } from '#ui/hooks/useDismiss.ts'
+import { getElementStageTarget } from '#ui/stage/input/element-targets.ts'
 import { presentationStore } from './store.ts'
-import { getFocusedOrSelectedNode } from '../../../ui/stage/input/focused-node.ts'
+import { getFocusedOrSelectedNode } from '#ui/stage/input/focused-node.ts'
 
 const POLL_INTERVAL_MS = 100
 const MARGIN = 12

@@ -1,5 +1,5 @@
 import { presentationStore, joinWindowToLecture } from './store.ts'
-import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
 
 export const toggleBlackout = (): void =>
   presentationStore.setState(({ isBlackedOut }) => ({ isBlackedOut: !isBlackedOut }))

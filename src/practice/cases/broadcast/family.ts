@@ -1,4 +1,4 @@
-import { joinWithAnd } from '../../../lib/format-text.ts'
+import { joinWithAnd } from '#lib/format-text.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection } from '../case-kind.ts'
 import { getProcessName, type TimedCase, type TimedFamily, type TimedResult } from '../timing/model.ts'
 

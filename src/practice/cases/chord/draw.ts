@@ -1,6 +1,13 @@
-import { estimateTextWidthPt, PAGE_WIDTH_PT } from '../../figure/figure.ts'
-import type { CircleShape, Figure, FigureLayoutMode, FigurePoint, FigureShape, LineShape } from '../../figure/figure.ts'
-import { createTargetStyler, drawFigureLabel, drawRuledTable } from '../../figure/elements.ts'
+import { estimateTextWidthPt, PAGE_WIDTH_PT } from '#practice/figure/figure.ts'
+import type {
+  CircleShape,
+  Figure,
+  FigureLayoutMode,
+  FigurePoint,
+  FigureShape,
+  LineShape,
+} from '#practice/figure/figure.ts'
+import { createTargetStyler, drawFigureLabel, drawRuledTable } from '#practice/figure/elements.ts'
 import type { WorksheetDisplayOptions } from '../case-kind.ts'
 import { CHORD_KEY_HEIGHT_PT, layOutChordRing, type ChordRingGeometry } from './geometry.ts'
 import { findChordSelection, type ParsedChordCase } from './notation.ts'

@@ -1,4 +1,4 @@
-import type { FigureGesture, FigureLayoutMode } from '../../figure/figure.ts'
+import type { FigureGesture, FigureLayoutMode } from '#practice/figure/figure.ts'
 import type { WorksheetControl, WorksheetEdit, WorksheetEditor } from '../case-kind.ts'
 import { editNotationLines, splitNotationLines } from '../notation.ts'
 import { writeSetting } from '../settings.ts'

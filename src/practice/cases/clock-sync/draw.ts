@@ -1,11 +1,11 @@
-import { PAGE_WIDTH_PT, type Figure, type FigureLayoutMode, type FigureShape } from '../../figure/figure.ts'
+import { PAGE_WIDTH_PT, type Figure, type FigureLayoutMode, type FigureShape } from '#practice/figure/figure.ts'
 import {
   createTargetStyler,
   drawFigureLabel,
   drawRuledTable,
   measureWidestLabelPt,
   type FigureLabelStyle,
-} from '../../figure/elements.ts'
+} from '#practice/figure/elements.ts'
 import type { WorksheetDisplayOptions } from '../case-kind.ts'
 import {
   averageBerkeleyClocks,

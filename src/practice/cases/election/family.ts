@@ -1,4 +1,4 @@
-import { joinWithAnd } from '../../../lib/format-text.ts'
+import { joinWithAnd } from '#lib/format-text.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection } from '../case-kind.ts'
 import { formatMs, formatTime, getDefaultDelayMs, getProcessName, toProcess } from '../timing/model.ts'
 import type { TimedCase, TimedFamily, TimedResult } from '../timing/model.ts'

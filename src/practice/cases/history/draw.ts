@@ -5,7 +5,7 @@ import {
   type FigureClickTarget,
   type FigureTone,
   type RectShape,
-} from '../../figure/figure.ts'
+} from '#practice/figure/figure.ts'
 import type { WorksheetDisplayOptions } from '../case-kind.ts'
 import { drawVerdictLines, maxWithLowerBound, numberRepeatedLabels, VERDICT_LINE_HEIGHT_PT } from '../verdicts.ts'
 import { BAR_THICKNESS_PT, layOutHistory, type HistoryLayout } from './layout.ts'

@@ -1,4 +1,4 @@
-import type { FigureGesture, FigurePoint } from '../../figure/figure.ts'
+import type { FigureGesture, FigurePoint } from '#practice/figure/figure.ts'
 import type {
   WorksheetAction,
   WorksheetControl,

@@ -1,4 +1,4 @@
-import { partitionPoint, groupBy } from '../../../lib/lists.ts'
+import { partitionPoint, groupBy } from '#lib/lists.ts'
 import {
   estimateTextWidthPt,
   PAGE_WIDTH_PT,
@@ -6,8 +6,8 @@ import {
   type FigureLayoutMode,
   type FigurePoint,
   type TextShape,
-} from '../../figure/figure.ts'
-import { measureWidestLabelPt } from '../../figure/elements.ts'
+} from '#practice/figure/figure.ts'
+import { measureWidestLabelPt } from '#practice/figure/elements.ts'
 import { formatHistoryCall } from './calls.ts'
 import { getOperationNames, type HistoryCase } from './notation.ts'
 

@@ -1,5 +1,5 @@
-import { joinWithAnd } from '../../../lib/format-text.ts'
-import { groupBy } from '../../../lib/lists.ts'
+import { joinWithAnd } from '#lib/format-text.ts'
+import { groupBy } from '#lib/lists.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection } from '../case-kind.ts'
 import { NotationError } from '../notation.ts'
 import {

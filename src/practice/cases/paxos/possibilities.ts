@@ -1,4 +1,4 @@
-import type { Protocol } from '../../../core/engine/protocol.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
 import { getMajoritySize } from '../quorums.ts'
 import {
   applyPaxosSteps,

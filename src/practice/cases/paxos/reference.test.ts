@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { omit } from '../../../lib/omit.ts'
-import { createSequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
+import { omit } from '#lib/omit.ts'
+import { createSequentialRng } from '#core/engine/primitives/keyed-rng.ts'
 import { NotationError, splitNotationLines } from '../notation.ts'
 import { caseKind } from './kind.ts'
 

@@ -1,4 +1,4 @@
-import type { Protocol } from '../../../core/engine/protocol.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
 import type { WorksheetSolution } from '../case-kind.ts'
 import { getMajoritySize, iterateSubsets } from '../quorums.ts'
 import { applyPaxosSteps, sortByAcceptedProposal, wouldAcceptorPromise } from './acceptors.ts'

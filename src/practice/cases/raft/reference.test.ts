@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { createSequentialRng, type SequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
+import { createSequentialRng, type SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
 import { findRaftLogDefects } from './defects.ts'
 import { iterateSubsets } from '../quorums.ts'
 import { solveRaftCase } from './solve.ts'

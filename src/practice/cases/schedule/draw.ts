@@ -8,8 +8,8 @@ import {
   type FigureShape,
   type FigureClickTarget,
   type FigureTone,
-} from '../../figure/figure.ts'
-import { measureWidestLabelPt } from '../../figure/elements.ts'
+} from '#practice/figure/figure.ts'
+import { measureWidestLabelPt } from '#practice/figure/elements.ts'
 import type { WorksheetDisplayOptions } from '../case-kind.ts'
 import { drawVerdictLines, maxWithLowerBound, numberRepeatedLabels, VERDICT_LINE_HEIGHT_PT } from '../verdicts.ts'
 import {

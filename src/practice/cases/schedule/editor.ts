@@ -1,5 +1,5 @@
-import { groupBy } from '../../../lib/lists.ts'
-import type { FigureGesture } from '../../figure/figure.ts'
+import { groupBy } from '#lib/lists.ts'
+import type { FigureGesture } from '#practice/figure/figure.ts'
 import type {
   WorksheetAction,
   WorksheetControl,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { createSequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
+import { createSequentialRng } from '#core/engine/primitives/keyed-rng.ts'
 import { splitNotationLines } from '../notation.ts'
 import { formatInterleaving, interleavingClasses, solveInterleavings } from './interleavings.ts'
 import { lockConventions } from './notation.ts'

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../lib/lists.ts'
+import { groupBy } from '#lib/lists.ts'
 import { formatSetting } from '../settings.ts'
 
 /** The lock that a read takes. The first is the default. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { createSequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
-import { permutations } from '../../../testing/permutations.ts'
+import { createSequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import { permutations } from '#testing/permutations.ts'
 import { splitNotationLines } from '../notation.ts'
 import { caseEditor } from './editor.ts'
 import { caseKind } from './kind.ts'

@@ -1,4 +1,4 @@
-import { estimateTextWidthPt } from '../../figure/figure.ts'
+import { estimateTextWidthPt } from '#practice/figure/figure.ts'
 import type {
   Figure,
   FigureLayoutMode,
@@ -6,7 +6,7 @@ import type {
   FigureShape,
   FigureClickTarget,
   FigureTone,
-} from '../../figure/figure.ts'
+} from '#practice/figure/figure.ts'
 import { getEventGraph, isMarkerMessage, type DiagramEvent, type DiagramMessage, type SpaceTimeCase } from './model.ts'
 import { routeArrow, type CenteredBox, type DiagramEventOutline } from './geometry.ts'
 import { LABEL_HEIGHT_PT, PROCESS_NAME_SIZE_PT, type SpaceTimeGrid } from './grid.ts'

@@ -1,5 +1,11 @@
-import { hashId } from '../../../core/engine/primitives/random.ts'
-import { MAX_FIGURE_SIZE, OMITTED_FIGURE, type Figure, type FigureShape, type FigureTone } from '../../figure/figure.ts'
+import { hashId } from '#core/engine/primitives/random.ts'
+import {
+  MAX_FIGURE_SIZE,
+  OMITTED_FIGURE,
+  type Figure,
+  type FigureShape,
+  type FigureTone,
+} from '#practice/figure/figure.ts'
 import type { WorksheetDisplayOptions, WorksheetViewState } from '../case-kind.ts'
 import {
   findCrossingMessages,

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { FigureGesture } from '../../figure/figure.ts'
+import type { FigureGesture } from '#practice/figure/figure.ts'
 import type { WorksheetAction, WorksheetViewState } from '../case-kind.ts'
 import { splitNotationLines } from '../notation.ts'
 import { caseEditor } from './editor.ts'

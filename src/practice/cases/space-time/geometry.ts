@@ -1,4 +1,4 @@
-import type { FigurePoint } from '../../figure/figure.ts'
+import type { FigurePoint } from '#practice/figure/figure.ts'
 
 /** A rectangle, given by its centre and half of its width and height. */
 export interface CenteredBox {

@@ -1,5 +1,5 @@
-import { omit } from '../../../lib/omit.ts'
-import type { FigureGesture, FigurePoint } from '../../figure/figure.ts'
+import { omit } from '#lib/omit.ts'
+import type { FigureGesture, FigurePoint } from '#practice/figure/figure.ts'
 import type { WorksheetAction, WorksheetDisplayOptions, WorksheetEdit } from '../case-kind.ts'
 import { NotationError } from '../notation.ts'
 import {

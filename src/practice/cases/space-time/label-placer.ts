@@ -1,4 +1,4 @@
-import { estimateTextWidthPt, type FigurePoint, type TextShape } from '../../figure/figure.ts'
+import { estimateTextWidthPt, type FigurePoint, type TextShape } from '#practice/figure/figure.ts'
 import {
   doBoxesOverlap,
   doesSegmentCrossBox,

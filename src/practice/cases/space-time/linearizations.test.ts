@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { permutations } from '../../../testing/permutations.ts'
+import { permutations } from '#testing/permutations.ts'
 import { splitNotationLines } from '../notation.ts'
 import { findLinearizations } from './linearizations.ts'
 import { parseSpaceTimeCase } from './parse.ts'

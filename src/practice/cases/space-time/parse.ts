@@ -1,4 +1,4 @@
-import { partitionPoint } from '../../../lib/lists.ts'
+import { partitionPoint } from '#lib/lists.ts'
 import {
   NOTATION_NAME_PATTERN,
   NotationError,

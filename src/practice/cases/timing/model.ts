@@ -1,5 +1,5 @@
-import type { TraceEventOf } from '../../../core/engine/trace.ts'
-import type { Scenario, WorkloadOpSpec } from '../../../core/engine/scenario/schema.ts'
+import type { TraceEventOf } from '#core/engine/trace.ts'
+import type { Scenario, WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetSolution } from '../case-kind.ts'
 
 /**

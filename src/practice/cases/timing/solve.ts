@@ -1,4 +1,4 @@
-import { microsToMs, type Protocol } from '../../../core/engine/protocol.ts'
+import { microsToMs, type Protocol } from '#core/engine/protocol.ts'
 import type { WorksheetAnswer } from '../case-kind.ts'
 import { enforceOrders, fillsArrival, type OrderedRun, type Rescheduling } from './arrivals.ts'
 import { findHolder, formatMessage, formatMs, getProcessName, toCaseTime, toProcess } from './model.ts'

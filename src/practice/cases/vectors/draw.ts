@@ -1,6 +1,6 @@
-import { groupBy, sum } from '../../../lib/lists.ts'
-import { drawFigureLabel, drawRuledTable, measureWidestLabelPt } from '../../figure/elements.ts'
-import type { Figure, FigurePoint, FigureShape } from '../../figure/figure.ts'
+import { groupBy, sum } from '#lib/lists.ts'
+import { drawFigureLabel, drawRuledTable, measureWidestLabelPt } from '#practice/figure/elements.ts'
+import type { Figure, FigurePoint, FigureShape } from '#practice/figure/figure.ts'
 import type { NamedVector, VectorsCase } from './notation.ts'
 import { isBefore, type VectorsSolution } from './solve.ts'
 

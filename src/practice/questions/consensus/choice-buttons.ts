@@ -1,5 +1,5 @@
-import { drawLabelledBox, getBoxTableRowHeight, type LabelledBoxStyle } from '../../cases/paxos/draw.ts'
-import type { FigureLayoutMode, FigureShape } from '../../figure/figure.ts'
+import { drawLabelledBox, getBoxTableRowHeight, type LabelledBoxStyle } from '#practice/cases/paxos/draw.ts'
+import type { FigureLayoutMode, FigureShape } from '#practice/figure/figure.ts'
 
 const LEFT = 4
 const GAP = 6

@@ -1,19 +1,19 @@
-import { joinWithAnd } from '../../../lib/format-text.ts'
-import { iterateSubsets } from '../../cases/quorums.ts'
+import { joinWithAnd } from '#lib/format-text.ts'
+import { iterateSubsets } from '#practice/cases/quorums.ts'
 import {
   toAcceptorTableRow,
   applyPaxosSteps,
   findAcceptorWithHighestProposal,
   type PaxosAcceptor,
   type PaxosRequest,
-} from '../../cases/paxos/acceptors.ts'
-import { drawBoxTable } from '../../cases/paxos/draw.ts'
-import { explainProposedValue } from '../../cases/paxos/explain.ts'
-import { serializePaxosCase } from '../../cases/paxos/notation.ts'
-import { toProposalScenario } from '../../cases/paxos/scenario.ts'
-import type { FigureLayoutMode } from '../../figure/figure.ts'
+} from '#practice/cases/paxos/acceptors.ts'
+import { drawBoxTable } from '#practice/cases/paxos/draw.ts'
+import { explainProposedValue } from '#practice/cases/paxos/explain.ts'
+import { serializePaxosCase } from '#practice/cases/paxos/notation.ts'
+import { toProposalScenario } from '#practice/cases/paxos/scenario.ts'
+import type { FigureLayoutMode } from '#practice/figure/figure.ts'
 import { getSingleValueAnswer, gradeAllOrNothing } from '../answers.ts'
-import type { SequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
+import type { SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
 import type { QuestionType } from '../question-type.ts'
 import { drawChoiceButtons } from './choice-buttons.ts'
 

@@ -1,6 +1,6 @@
-import { drawRaftLogGrid, layOutRaftLogGrid, type RaftLogGrid } from '../../cases/raft/draw.ts'
-import { explainOverwrite, explainSafePrefix } from '../../cases/raft/explain.ts'
-import { findSafePrefix } from '../../cases/raft/safe-prefix.ts'
+import { drawRaftLogGrid, layOutRaftLogGrid, type RaftLogGrid } from '#practice/cases/raft/draw.ts'
+import { explainOverwrite, explainSafePrefix } from '#practice/cases/raft/explain.ts'
+import { findSafePrefix } from '#practice/cases/raft/safe-prefix.ts'
 import {
   compareLogRecency,
   findMostUpToDateLog,
@@ -8,13 +8,13 @@ import {
   getLastLogTerm,
   hasLogPrefix,
   type RaftLogTerms,
-} from '../../cases/raft/logs.ts'
-import { serializeRaftCase, type RaftCase } from '../../cases/raft/notation.ts'
-import { toElectionScenario, toOverwriteScenario } from '../../cases/raft/scenarios.ts'
-import { findFirstOverwrite, getElectableServers } from '../../cases/raft/solve.ts'
-import { estimateTextWidthPt, type FigureShape, type RectShape } from '../../figure/figure.ts'
+} from '#practice/cases/raft/logs.ts'
+import { serializeRaftCase, type RaftCase } from '#practice/cases/raft/notation.ts'
+import { toElectionScenario, toOverwriteScenario } from '#practice/cases/raft/scenarios.ts'
+import { findFirstOverwrite, getElectableServers } from '#practice/cases/raft/solve.ts'
+import { estimateTextWidthPt, type FigureShape, type RectShape } from '#practice/figure/figure.ts'
 import { getNumbersAnswer, gradeAllOrNothing } from '../answers.ts'
-import type { SequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
+import type { SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
 import type { AnswerField, QuestionAnswer, QuestionSize, QuestionType } from '../question-type.ts'
 import { generateReachableLogs, describeRaftCluster, createSingleTermLog, logsToRaftCase } from './random-raft-logs.ts'
 

@@ -1,8 +1,8 @@
-import { compareLogRecency, hasLogPrefix, type RaftLogTerms } from '../../cases/raft/logs.ts'
-import { getMajoritySize } from '../../cases/quorums.ts'
+import { compareLogRecency, hasLogPrefix, type RaftLogTerms } from '#practice/cases/raft/logs.ts'
+import { getMajoritySize } from '#practice/cases/quorums.ts'
 import type { QuestionSize } from '../question-type.ts'
-import type { RaftCase } from '../../cases/raft/notation.ts'
-import type { SequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
+import type { RaftCase } from '#practice/cases/raft/notation.ts'
+import type { SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
 
 export const describeRaftCluster = ({ servers }: RaftCase): string =>
   `A Raft cluster has ${servers.length} servers, which have just restarted with these logs. Each box is an entry and shows its term.`

@@ -1,8 +1,8 @@
-import { joinWithAnd } from '../../../lib/format-text.ts'
-import { drawScheduleColumns, layOutTxnSchedule } from '../../cases/schedule/draw.ts'
-import { formatTxnName, serializeTxnSchedule, type TxnScheduleOperation } from '../../cases/schedule/notation.ts'
-import { getOperationTimeMs, toIsolationScenario } from '../../cases/schedule/scenario.ts'
-import { formatTxnOrder } from '../../cases/schedule/descriptions.ts'
+import { joinWithAnd } from '#lib/format-text.ts'
+import { drawScheduleColumns, layOutTxnSchedule } from '#practice/cases/schedule/draw.ts'
+import { formatTxnName, serializeTxnSchedule, type TxnScheduleOperation } from '#practice/cases/schedule/notation.ts'
+import { getOperationTimeMs, toIsolationScenario } from '#practice/cases/schedule/scenario.ts'
+import { formatTxnOrder } from '#practice/cases/schedule/descriptions.ts'
 import {
   findReadsFrom,
   findScheduleConflicts,
@@ -11,9 +11,9 @@ import {
   toTxnScheduleSteps,
   withoutAbortedTxns,
   type TxnScheduleStep,
-} from '../../cases/schedule/conflicts.ts'
+} from '#practice/cases/schedule/conflicts.ts'
 import { getListAnswer, getSingleValueAnswer, isSameAnswer, toggleAnswerOption } from '../answers.ts'
-import type { SequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
+import type { SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
 import type { AnswerField, QuestionAnswer, QuestionSize, QuestionType } from '../question-type.ts'
 
 /**

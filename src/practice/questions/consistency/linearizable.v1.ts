@@ -1,7 +1,7 @@
-import { isSameList } from '../../../lib/lists.ts'
-import { explainLinearizability } from '../../cases/history/explain.ts'
-import { getOperationNames, serializeHistoryCase, type HistoryCase } from '../../cases/history/notation.ts'
-import { solveHistory } from '../../cases/history/solve.ts'
+import { isSameList } from '#lib/lists.ts'
+import { explainLinearizability } from '#practice/cases/history/explain.ts'
+import { getOperationNames, serializeHistoryCase, type HistoryCase } from '#practice/cases/history/notation.ts'
+import { solveHistory } from '#practice/cases/history/solve.ts'
 import { getListAnswer, getSingleValueAnswer } from '../answers.ts'
 import type { AnswerField, QuestionAnswer, QuestionFeedback, QuestionSize, QuestionType } from '../question-type.ts'
 import {

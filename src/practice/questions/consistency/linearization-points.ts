@@ -1,4 +1,4 @@
-import { isSameList } from '../../../lib/lists.ts'
+import { isSameList } from '#lib/lists.ts'
 import {
   drawHistoryGridLine,
   drawHistoryOperations,
@@ -6,17 +6,17 @@ import {
   drawTimeGrid,
   toHistoryRect,
   toHistoryClickTarget,
-} from '../../cases/history/draw.ts'
-import { layOutHistory, type HistoryLayout } from '../../cases/history/layout.ts'
-import { getOperationNames, NIL_VALUE, type HistoryCase } from '../../cases/history/notation.ts'
-import { solveHistory } from '../../cases/history/solve.ts'
+} from '#practice/cases/history/draw.ts'
+import { layOutHistory, type HistoryLayout } from '#practice/cases/history/layout.ts'
+import { getOperationNames, NIL_VALUE, type HistoryCase } from '#practice/cases/history/notation.ts'
+import { solveHistory } from '#practice/cases/history/solve.ts'
 import {
   estimateTextWidthPt,
   type Figure,
   type FigureGesture,
   type FigureLayoutMode,
   type FigureShape,
-} from '../../figure/figure.ts'
+} from '#practice/figure/figure.ts'
 import { getListAnswer, getSingleValueAnswer } from '../answers.ts'
 import type { QuestionAnswer } from '../question-type.ts'
 import { addOrderCaption, findMisorderedOps, sortNamesByRank, storesValue } from './register-history.ts'

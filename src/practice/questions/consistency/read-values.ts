@@ -1,4 +1,4 @@
-import { getOperationNames, NIL_VALUE, type HistoryCase } from '../../cases/history/notation.ts'
+import { getOperationNames, NIL_VALUE, type HistoryCase } from '#practice/cases/history/notation.ts'
 import { listLegalOrders, storesValue } from './register-history.ts'
 
 /** The values that one read of a history could return. The read is given by its index. */

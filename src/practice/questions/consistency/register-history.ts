@@ -1,8 +1,13 @@
-import { getOperationNames, NIL_VALUE, type HistoryCase, type HistoryOperation } from '../../cases/history/notation.ts'
-import { findLegalOrders } from '../../cases/history/solve.ts'
-import { drawFigureLabel } from '../../figure/elements.ts'
-import type { Figure } from '../../figure/figure.ts'
-import type { SequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
+import {
+  getOperationNames,
+  NIL_VALUE,
+  type HistoryCase,
+  type HistoryOperation,
+} from '#practice/cases/history/notation.ts'
+import { findLegalOrders } from '#practice/cases/history/solve.ts'
+import { drawFigureLabel } from '#practice/figure/elements.ts'
+import type { Figure } from '#practice/figure/figure.ts'
+import type { SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
 import type { AnswerField, QuestionSize } from '../question-type.ts'
 
 /** Histories of one register, for the questions about linearizability and sequential consistency. */

@@ -1,7 +1,7 @@
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { spreadLinearizationPoints } from '../../cases/history/draw.ts'
-import { NIL_VALUE, type HistoryCase, type HistoryOperation } from '../../cases/history/notation.ts'
-import { createPracticeScenario } from '../../cases/practice-scenario.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { spreadLinearizationPoints } from '#practice/cases/history/draw.ts'
+import { NIL_VALUE, type HistoryCase, type HistoryOperation } from '#practice/cases/history/notation.ts'
+import { createPracticeScenario } from '#practice/cases/practice-scenario.ts'
 import { findHistoryOpsByName } from './register-history.ts'
 
 const TIME_UNIT_MS = 1000

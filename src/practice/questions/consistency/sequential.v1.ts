@@ -3,11 +3,16 @@ import {
   drawOrderNumberBadge,
   drawTimeGrid,
   toHistoryClickTarget,
-} from '../../cases/history/draw.ts'
-import { explainLinearizability, explainSequentialConsistency } from '../../cases/history/explain.ts'
-import { layOutHistory } from '../../cases/history/layout.ts'
-import { getOperationNames, NIL_VALUE, serializeHistoryCase, type HistoryCase } from '../../cases/history/notation.ts'
-import { solveHistory } from '../../cases/history/solve.ts'
+} from '#practice/cases/history/draw.ts'
+import { explainLinearizability, explainSequentialConsistency } from '#practice/cases/history/explain.ts'
+import { layOutHistory } from '#practice/cases/history/layout.ts'
+import {
+  getOperationNames,
+  NIL_VALUE,
+  serializeHistoryCase,
+  type HistoryCase,
+} from '#practice/cases/history/notation.ts'
+import { solveHistory } from '#practice/cases/history/solve.ts'
 import { getListAnswer, getSingleValueAnswer, toggleAnswerOption } from '../answers.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 import {

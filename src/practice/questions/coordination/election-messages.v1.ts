@@ -1,7 +1,7 @@
-import { joinWithAnd } from '../../../lib/format-text.ts'
-import { createPracticeScenario } from '../../cases/practice-scenario.ts'
-import type { Figure, FigurePoint, FigureShape } from '../../figure/figure.ts'
-import { drawFigureLabel } from '../../figure/elements.ts'
+import { joinWithAnd } from '#lib/format-text.ts'
+import { createPracticeScenario } from '#practice/cases/practice-scenario.ts'
+import type { Figure, FigurePoint, FigureShape } from '#practice/figure/figure.ts'
+import { drawFigureLabel } from '#practice/figure/elements.ts'
 import { addNumberInputs, gradeEachField, toNumberAnswer } from '../number-fields.ts'
 import type { AnswerField, Misconception, QuestionType } from '../question-type.ts'
 

@@ -1,5 +1,5 @@
-import { drawBoxTable } from '../../cases/paxos/draw.ts'
-import type { Figure, FigureLayoutMode } from '../../figure/figure.ts'
+import { drawBoxTable } from '#practice/cases/paxos/draw.ts'
+import type { Figure, FigureLayoutMode } from '#practice/figure/figure.ts'
 
 const MARGIN = 4
 

@@ -1,6 +1,6 @@
-import type { NodeId, NodeState, Value } from '../../../core/engine/protocol.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import { createPracticeScenario } from '../../cases/practice-scenario.ts'
+import type { NodeId, NodeState, Value } from '#core/engine/protocol.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { createPracticeScenario } from '#practice/cases/practice-scenario.ts'
 import { toIntervention, type Step } from './steps.ts'
 
 /** One moment of an execution, as far as a target can refer to it. */

@@ -1,5 +1,5 @@
-import { memoizeWeak } from '../../../lib/memoize.ts'
-import type { Figure, FigureLayoutMode } from '../../figure/figure.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import type { Figure, FigureLayoutMode } from '#practice/figure/figure.ts'
 import { gradeAllOrNothing } from '../answers.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 import type { Step } from './steps.ts'

@@ -1,8 +1,8 @@
-import { joinWithAnd } from '../../../lib/format-text.ts'
-import { findCrossingMessages, getCutFrontier, isEventInsideCut } from '../../cases/space-time/model.ts'
-import { explainCutConsistency } from '../../cases/space-time/explain.ts'
-import { createSpaceTimeGrid, getDiagramCutColumns } from '../../cases/space-time/grid.ts'
-import { toLogicalClocksScenario } from '../../cases/space-time/scenario.ts'
+import { joinWithAnd } from '#lib/format-text.ts'
+import { findCrossingMessages, getCutFrontier, isEventInsideCut } from '#practice/cases/space-time/model.ts'
+import { explainCutConsistency } from '#practice/cases/space-time/explain.ts'
+import { createSpaceTimeGrid, getDiagramCutColumns } from '#practice/cases/space-time/grid.ts'
+import { toLogicalClocksScenario } from '#practice/cases/space-time/scenario.ts'
 import { createAnswerToggleHandler, gradeAllOrNothing } from '../answers.ts'
 import type { QuestionType } from '../question-type.ts'
 import {

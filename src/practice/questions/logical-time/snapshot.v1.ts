@@ -1,16 +1,16 @@
-import { joinWithAnd } from '../../../lib/format-text.ts'
+import { joinWithAnd } from '#lib/format-text.ts'
 import {
   getTransferAmount,
   isEventInsideCut,
   isMarkerMessage,
   type DiagramEvent,
-} from '../../cases/space-time/model.ts'
-import { getSnapshotOrRecoveryLine } from '../../cases/space-time/draw.ts'
-import { explainChannelState } from '../../cases/space-time/explain.ts'
-import { createSpaceTimeGrid } from '../../cases/space-time/grid.ts'
-import { getDiagramEventTimeMs, toSnapshotScenario } from '../../cases/space-time/scenario.ts'
+} from '#practice/cases/space-time/model.ts'
+import { getSnapshotOrRecoveryLine } from '#practice/cases/space-time/draw.ts'
+import { explainChannelState } from '#practice/cases/space-time/explain.ts'
+import { createSpaceTimeGrid } from '#practice/cases/space-time/grid.ts'
+import { getDiagramEventTimeMs, toSnapshotScenario } from '#practice/cases/space-time/scenario.ts'
 import { createAnswerToggleHandler, getListAnswer, gradeAllOrNothing } from '../answers.ts'
-import type { SequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
+import type { SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
 import type { QuestionType } from '../question-type.ts'
 import {
   createMessageSetField,

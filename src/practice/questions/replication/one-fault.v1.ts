@@ -1,8 +1,8 @@
-import { capitalize, joinWithAnd } from '../../../lib/format-text.ts'
-import { getDirectQuorumKnobs } from '../../cases/quorum/scenario.ts'
-import { createPracticeScenario } from '../../cases/practice-scenario.ts'
-import type { FigureLayoutMode, FigureShape } from '../../figure/figure.ts'
-import { drawFigureLabel } from '../../figure/elements.ts'
+import { capitalize, joinWithAnd } from '#lib/format-text.ts'
+import { getDirectQuorumKnobs } from '#practice/cases/quorum/scenario.ts'
+import { createPracticeScenario } from '#practice/cases/practice-scenario.ts'
+import type { FigureLayoutMode, FigureShape } from '#practice/figure/figure.ts'
+import { drawFigureLabel } from '#practice/figure/elements.ts'
 import { getSingleValueAnswer } from '../answers.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 

@@ -1,13 +1,13 @@
-import { drawReplicaRows } from '../../cases/quorum/draw.ts'
+import { drawReplicaRows } from '#practice/cases/quorum/draw.ts'
 import {
   formatQuorumSizes,
   formatReplicaCount,
   serializeQuorumCase,
   solveQuorumCase,
-} from '../../cases/quorum/model.ts'
-import type { QuorumCase } from '../../cases/quorum/model.ts'
-import { countMinUpdatedReplicas, toQuorumScenario, type QuorumWriteState } from '../../cases/quorum/scenario.ts'
-import { drawFigureLabel } from '../../figure/elements.ts'
+} from '#practice/cases/quorum/model.ts'
+import type { QuorumCase } from '#practice/cases/quorum/model.ts'
+import { countMinUpdatedReplicas, toQuorumScenario, type QuorumWriteState } from '#practice/cases/quorum/scenario.ts'
+import { drawFigureLabel } from '#practice/figure/elements.ts'
 import { getSingleValueAnswer } from '../answers.ts'
 import { addNumberInputs, gradeEachField } from '../number-fields.ts'
 import type { AnswerField, QuestionAnswer, QuestionType } from '../question-type.ts'

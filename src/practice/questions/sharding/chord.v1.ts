@@ -1,15 +1,15 @@
-import { isSameList } from '../../../lib/lists.ts'
-import { drawChordFigure } from '../../cases/chord/draw.ts'
-import { serializeChordCase } from '../../cases/chord/notation.ts'
+import { isSameList } from '#lib/lists.ts'
+import { drawChordFigure } from '#practice/cases/chord/draw.ts'
+import { serializeChordCase } from '#practice/cases/chord/notation.ts'
 import {
   explainChordHop,
   findChordOwner,
   findChordPath,
   findChordSuccessor,
   getChordFingers,
-} from '../../cases/chord/ring.ts'
-import type { ChordCase, ChordCaseLookup, ChordCaseRing } from '../../cases/chord/ring.ts'
-import { toChordScenario } from '../../cases/chord/scenario.ts'
+} from '#practice/cases/chord/ring.ts'
+import type { ChordCase, ChordCaseLookup, ChordCaseRing } from '#practice/cases/chord/ring.ts'
+import { toChordScenario } from '#practice/cases/chord/scenario.ts'
 import { getListAnswer, gradeAllOrNothing } from '../answers.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 

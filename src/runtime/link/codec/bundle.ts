@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { textSchema, boundedTextSchema } from '../../../core/engine/scenario/schema-primitives.ts'
+import { textSchema, boundedTextSchema } from '#core/engine/scenario/schema-primitives.ts'
 import { RangeDecoder, createLinkCodecError, RangeEncoder } from './range-coder.ts'
 import {
   codePayload,
@@ -13,7 +13,7 @@ import { FieldCoder } from './field-coder.ts'
 import { getPrimedModel } from './primer.ts'
 import { pausePointDiffSchema } from '../pause-point-diff.ts'
 import { createJsonCompressor } from './text-model.ts'
-import { MAX_LECTURE_PARTS } from '../../lecture/schema.ts'
+import { MAX_LECTURE_PARTS } from '#runtime/lecture/schema.ts'
 
 /** The content of a version C link: one run with custom texts, or a lecture's JSON followed by its runs. */
 export interface LinkBundle {

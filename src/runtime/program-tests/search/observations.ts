@@ -1,15 +1,7 @@
-import type {
-  Message,
-  Micros,
-  NodeId,
-  NodeState,
-  Protocol,
-  ReplicaEntry,
-  Value,
-} from '../../../core/engine/protocol.ts'
-import type { DispatchedEvent } from '../../../core/engine/run/simulation-state.ts'
-import type { OperationRecord } from '../../../core/engine/world.ts'
-import { memoizeWeak } from '../../../lib/memoize.ts'
+import type { Message, Micros, NodeId, NodeState, Protocol, ReplicaEntry, Value } from '#core/engine/protocol.ts'
+import type { DispatchedEvent } from '#core/engine/run/simulation-state.ts'
+import type { OperationRecord } from '#core/engine/world.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
 import { findWriteOfValue } from '../client-driver.ts'
 
 /** The search's summary of a run so far. It is never mutated, so a checkpoint can keep it. */
@@ -168,6 +160,8 @@ function observeLog(seen: Draft, server: NodeId, oldLog: readonly ReplicaEntry[]
 
 /** Compares a program's `state` and `disk`. The rest of its context changes with every event. */
 function hasDataChanged(before: NodeState, after: NodeState): boolean {
-  const [a, b] = [before.context, after.context] as { readonly state?: unknown; readonly disk?: unknown }[]
+  type Context = { readonly state?: unknown; readonly disk?: unknown } | undefined
+  const a = before.context as Context
+  const b = after.context as Context
   return a?.state !== b?.state || a?.disk !== b?.disk
 }

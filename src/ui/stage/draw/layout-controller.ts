@@ -1,25 +1,21 @@
-import type { DraggedNodePosition } from '../../../core/engine/scenario/node-position.ts'
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { RunPlan } from '../../../core/engine/plan.ts'
-import type { WorldSnapshot } from '../../../core/engine/world.ts'
-import { memoizeWeak } from '../../../lib/memoize.ts'
-import { getNodeName } from '../../../view-model/scene/text/format.ts'
-import { getEffectivePartition, usesForceLayout } from '../../../view-model/scene/network/link-model.ts'
-import { usesRingLayout } from '../../../view-model/scene/layout/ring/threshold.ts'
-import { fitNodesToStage, scaleFontForNodeCount } from '../../../view-model/scene/layout/nodes/scaling.ts'
-import { lerpPoint } from '../../../view-model/scene/layout/geometry.ts'
-import {
-  layOutSmallCluster,
-  applyPartitionToLayout,
-  type StageLayout,
-} from '../../../view-model/scene/layout/stage-layout.ts'
-import { clipPartitionToGraph } from '../../../view-model/scene/layout/partition/clipping.ts'
-import type { NodeLayoutInput } from '../../../view-model/scene/layout/partition/columns.ts'
-import type { StageViewport } from '../../../view-model/scene/layout/stage-sizes.ts'
-import type { NodePositions } from '../../../view-model/scene/network/flight-path.ts'
-import { markPagePartLoading } from '../../browser/page-ready-marker.ts'
-import { nameFitsInNode } from '../../../view-model/scene/layout/nodes/text.ts'
-import type { Figure } from '../../../view-model/scene/figures/figure.ts'
+import type { DraggedNodePosition } from '#core/engine/scenario/node-position.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { WorldSnapshot } from '#core/engine/world.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import { getNodeName } from '#view-model/scene/text/format.ts'
+import { getEffectivePartition, usesForceLayout } from '#view-model/scene/network/link-model.ts'
+import { usesRingLayout } from '#view-model/scene/layout/ring/threshold.ts'
+import { fitNodesToStage, scaleFontForNodeCount } from '#view-model/scene/layout/nodes/scaling.ts'
+import { lerpPoint } from '#view-model/scene/layout/geometry.ts'
+import { layOutSmallCluster, applyPartitionToLayout, type StageLayout } from '#view-model/scene/layout/stage-layout.ts'
+import { clipPartitionToGraph } from '#view-model/scene/layout/partition/clipping.ts'
+import type { NodeLayoutInput } from '#view-model/scene/layout/partition/columns.ts'
+import type { StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
+import type { NodePositions } from '#view-model/scene/network/flight-path.ts'
+import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
+import { nameFitsInNode } from '#view-model/scene/layout/nodes/text.ts'
+import type { Figure } from '#view-model/scene/figures/figure.ts'
 import { textWidth } from './svg/text-width.ts'
 import type { PartitionLayer } from './network/partition-layer.ts'
 import { easedProgress, type Animator } from './animations/animator.ts'
@@ -28,9 +24,9 @@ const MOVE_MS = 250
 
 /** Layout code that is loaded on demand, because few runs need it. */
 const loaders = {
-  ring: () => import('../../../view-model/scene/layout/ring/ring-layout.ts'),
-  force: () => import('../../../view-model/scene/layout/force-layout.ts'),
-  adjust: () => import('../../../view-model/scene/layout/user-adjustments.ts'),
+  ring: () => import('#view-model/scene/layout/ring/ring-layout.ts'),
+  force: () => import('#view-model/scene/layout/force-layout.ts'),
+  adjust: () => import('#view-model/scene/layout/user-adjustments.ts'),
 }
 type LayoutModules = { [Name in keyof typeof loaders]: Awaited<ReturnType<(typeof loaders)[Name]>> }
 const modules: Partial<LayoutModules> = {}

@@ -1,4 +1,4 @@
-import { LABEL_FONT_PX, type StageViewport } from '../../../view-model/scene/layout/stage-sizes.ts'
+import { LABEL_FONT_PX, type StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
 import { clearTextWidthCache } from './svg/text-width.ts'
 
 function measureStage(svg: SVGSVGElement): StageViewport | undefined {

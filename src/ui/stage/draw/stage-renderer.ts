@@ -1,27 +1,27 @@
-import type { DraggedNodePosition } from '../../../core/engine/scenario/node-position.ts'
-import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { MessageId } from '../../../core/engine/trace.ts'
-import type { Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
-import { messageIdToKey } from '../../../view-model/scene/network/packet-model.ts'
+import type { DraggedNodePosition } from '#core/engine/scenario/node-position.ts'
+import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import type { MessageId } from '#core/engine/trace.ts'
+import type { Point } from '#view-model/scene/layout/geometry.ts'
+import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
+import { messageIdToKey } from '#view-model/scene/network/packet-model.ts'
 import {
   placePacketLabels,
   placePacketOrderNumbers,
   placeUndeliveredMarkers,
-} from '../../../view-model/scene/network/packet-labels.ts'
-import { isStageRectUnoccupied, type OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
-import { getTextSlotRect } from '../../../view-model/scene/layout/nodes/reserved-space.ts'
-import type { StageViewport, StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
-import { isSeparateFigure } from '../../../core/engine/protocol/figures/kinds.ts'
-import { getSeparateCanvas } from '../../../view-model/scene/figures/separate-canvas.ts'
+} from '#view-model/scene/network/packet-labels.ts'
+import { isStageRectUnoccupied, type OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
+import { getTextSlotRect } from '#view-model/scene/layout/nodes/reserved-space.ts'
+import type { StageViewport, StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
+import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
+import { getSeparateCanvas } from '#view-model/scene/figures/separate-canvas.ts'
 import {
   buildStageScene,
   type StageSpotlight,
   type StageScene,
   type SceneNode,
   type ScenePacket,
-} from '../../../view-model/scene/stage-scene.ts'
-import { getNodesWithHiddenState } from '../../../view-model/scene/hidden-nodes.ts'
+} from '#view-model/scene/stage-scene.ts'
+import { getNodesWithHiddenState } from '#view-model/scene/hidden-nodes.ts'
 import { NodeLayoutController } from './layout-controller.ts'
 import { CachedSvgElement } from './svg/cached-element.ts'
 import { PartitionLayer, addHatchPatterns } from './network/partition-layer.ts'

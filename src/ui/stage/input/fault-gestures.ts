@@ -1,12 +1,12 @@
-import type { UntimedIntervention, Player } from '../../../runtime/player/player.ts'
+import type { UntimedIntervention, Player } from '#runtime/player/player.ts'
 import { interventionForTool, canApplyFaultTool } from '../tools/fault-tools.ts'
-import type { StageClickTarget, FaultTool } from '../../state/stage-targets.ts'
-import type { MessageId } from '../../../core/engine/trace.ts'
-import { isLinkBlocked } from '../../../view-model/scene/network/link-model.ts'
-import { toMessageRef } from '../../../core/engine/network/message-id.ts'
+import type { StageClickTarget, FaultTool } from '#ui/state/stage-targets.ts'
+import type { MessageId } from '#core/engine/trace.ts'
+import { isLinkBlocked } from '#view-model/scene/network/link-model.ts'
+import { toMessageRef } from '#core/engine/network/message-id.ts'
 import { findDroppableMessage } from './interventions.ts'
 import { drawnLineToInterventions, type DrawnPartitionStroke } from './partition-stroke.ts'
-import type { Point } from '../../../view-model/scene/layout/geometry.ts'
+import type { Point } from '#view-model/scene/layout/geometry.ts'
 
 /** The actions that stage input can trigger, whether by mouse, touch or keyboard. */
 export interface StageGestureHandlers {

@@ -1,5 +1,5 @@
-import { useUiStore } from '../../state/ui-store.ts'
-import type { StageClickTarget } from '../../state/stage-targets.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import type { StageClickTarget } from '#ui/state/stage-targets.ts'
 import { getElementStageTarget } from './element-targets.ts'
 
 type NodeTarget = Extract<StageClickTarget, { kind: 'node' }>

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { DrawnPartitionLine } from '../../../core/engine/faults/interventions.ts'
-import { arePartitioned } from '../../../view-model/scene/network/link-model.ts'
-import { stubFaultyLink, stubNode, stubWorld } from '../../../view-model/scene/testing/world-builders.ts'
+import type { DrawnPartitionLine } from '#core/engine/faults/interventions.ts'
+import { arePartitioned } from '#view-model/scene/network/link-model.ts'
+import { stubFaultyLink, stubNode, stubWorld } from '#view-model/scene/testing/world-builders.ts'
 import {
   buildLinkHeals,
   buildDrawnPartition,

@@ -1,11 +1,11 @@
-import { toMessageRef } from '../../../core/engine/network/message-id.ts'
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { DrawnPartitionLine } from '../../../core/engine/faults/interventions.ts'
-import type { MessageId } from '../../../core/engine/trace.ts'
-import type { InFlightMessage, WorldSnapshot } from '../../../core/engine/world.ts'
-import { arePartitioned } from '../../../view-model/scene/network/link-model.ts'
-import { isSameMessageId } from '../../../view-model/scene/network/packet-model.ts'
-import type { UntimedIntervention } from '../../../runtime/player/player.ts'
+import { toMessageRef } from '#core/engine/network/message-id.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import type { DrawnPartitionLine } from '#core/engine/faults/interventions.ts'
+import type { MessageId } from '#core/engine/trace.ts'
+import type { InFlightMessage, WorldSnapshot } from '#core/engine/world.ts'
+import { arePartitioned } from '#view-model/scene/network/link-model.ts'
+import { isSameMessageId } from '#view-model/scene/network/packet-model.ts'
+import type { UntimedIntervention } from '#runtime/player/player.ts'
 
 export const buildDropIntervention = (messageId: MessageId): UntimedIntervention => ({
   do: 'drop',

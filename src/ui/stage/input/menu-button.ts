@@ -1,4 +1,4 @@
-import type { StageClickTarget } from '../../state/stage-targets.ts'
+import type { StageClickTarget } from '#ui/state/stage-targets.ts'
 import { CachedSvgElement } from '../draw/svg/cached-element.ts'
 import { ellipsisGlyph } from '../draw/svg/glyphs.ts'
 import { setElementStageTarget } from './element-targets.ts'

@@ -1,17 +1,17 @@
-import type { RunPlan } from '../../../core/engine/plan.ts'
-import type { WorldSnapshot } from '../../../core/engine/world.ts'
-import type { UntimedIntervention } from '../../../runtime/player/player.ts'
-import { simplifyStroke, splitNodesByLine } from '../../../view-model/scene/layout/partition/drawn-line.ts'
-import { distance, intersectSegments, type Point } from '../../../view-model/scene/layout/geometry.ts'
-import { usesRingLayout } from '../../../view-model/scene/layout/ring/threshold.ts'
-import type { StageViewport } from '../../../view-model/scene/layout/stage-sizes.ts'
-import type { NodePositions } from '../../../view-model/scene/network/flight-path.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { WorldSnapshot } from '#core/engine/world.ts'
+import type { UntimedIntervention } from '#runtime/player/player.ts'
+import { simplifyStroke, splitNodesByLine } from '#view-model/scene/layout/partition/drawn-line.ts'
+import { distance, intersectSegments, type Point } from '#view-model/scene/layout/geometry.ts'
+import { usesRingLayout } from '#view-model/scene/layout/ring/threshold.ts'
+import type { StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
+import type { NodePositions } from '#view-model/scene/network/flight-path.ts'
 import {
   areNodesLinked,
   arePartitioned,
   unorderedNodePairKey,
   type LinkViewModel,
-} from '../../../view-model/scene/network/link-model.ts'
+} from '#view-model/scene/network/link-model.ts'
 import { buildLinkHeals, buildDrawnPartition, type NetworkLinkEndpoints } from './interventions.ts'
 
 /** A line that the user has drawn, and the stage under it. Coordinates are stage pixels. */

@@ -1,5 +1,5 @@
-import { type Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { StageClickTarget } from '../../state/stage-targets.ts'
+import { type Point } from '#view-model/scene/layout/geometry.ts'
+import type { StageClickTarget } from '#ui/state/stage-targets.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
 import type { StageGestureHandlers } from './fault-gestures.ts'
 import type { DrawnPartitionStroke } from './partition-stroke.ts'

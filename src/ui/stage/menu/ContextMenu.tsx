@@ -1,7 +1,7 @@
 import { useState, useLayoutEffect, useRef, type KeyboardEvent, type ReactNode } from 'react'
-import { useDismiss } from '../../hooks/useDismiss.ts'
-import { useReturnFocus } from '../../hooks/useReturnFocus.ts'
-import type { MenuAnchor } from '../../state/ui-store.ts'
+import { useDismiss } from '#ui/hooks/useDismiss.ts'
+import { useReturnFocus } from '#ui/hooks/useReturnFocus.ts'
+import type { MenuAnchor } from '#ui/state/ui-store.ts'
 import type { FormValues, FormFieldSpec } from '../input/actions/menu-action.ts'
 import { MenuActionForm } from './MenuActionForm.tsx'
 

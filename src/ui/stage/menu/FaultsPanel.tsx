@@ -1,21 +1,21 @@
 import { useState } from 'react'
-import { getNodeName } from '../../../view-model/scene/text/format.ts'
-import { applyUserInterventions } from '../../state/actions/interventions.ts'
-import { Button } from '../../components/Button.tsx'
-import { SideDrawer } from '../../components/SideDrawer.tsx'
-import { TitledSection } from '../../components/TitledSection.tsx'
-import { CheckboxGroup } from '../../components/CheckboxGroup.tsx'
+import { getNodeName } from '#view-model/scene/text/format.ts'
+import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { SideDrawer } from '#ui/components/SideDrawer.tsx'
+import { TitledSection } from '#ui/components/TitledSection.tsx'
+import { CheckboxGroup } from '#ui/components/CheckboxGroup.tsx'
 import { MenuActionForm } from './MenuActionForm.tsx'
 import { getPanelActions } from '../input/actions/target-actions.ts'
-import type { StageClickTarget } from '../../state/stage-targets.ts'
+import type { StageClickTarget } from '#ui/state/stage-targets.ts'
 import {
   buildInterventionFromForm,
   type InterventionMenuAction,
   type FormValues,
 } from '../input/actions/menu-action.ts'
-import { useUiStore } from '../../state/ui-store.ts'
-import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
-import type { UntimedIntervention } from '../../../runtime/player/player.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import type { UntimedIntervention } from '#runtime/player/player.ts'
 
 /** A drawer that offers partitions, node faults and link faults as forms, without pointing at the stage. */
 export function FaultsPanel() {

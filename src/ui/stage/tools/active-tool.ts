@@ -1,9 +1,9 @@
-import type { Player } from '../../../runtime/player/player.ts'
-import { applyUserInterventions } from '../../state/actions/interventions.ts'
-import type { Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { StageClickTarget, FaultTool } from '../../state/stage-targets.ts'
-import { useUiStore } from '../../state/ui-store.ts'
-import { getOfferedFaultTools } from '../../../view-model/scene/offered-tools.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
+import type { Point } from '#view-model/scene/layout/geometry.ts'
+import type { StageClickTarget, FaultTool } from '#ui/state/stage-targets.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { getOfferedFaultTools } from '#view-model/scene/offered-tools.ts'
 import {
   interventionForTool,
   canApplyFaultTool,

@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest'
-import { createPlayer } from '../../../runtime/player/player.ts'
-import type { InFlightMessage } from '../../../core/engine/world.ts'
+import { createPlayer } from '#runtime/player/player.ts'
+import type { InFlightMessage } from '#core/engine/world.ts'
 import { buildDropIntervention } from '../input/interventions.ts'
 import { buildInterventionFromForm } from '../input/actions/menu-action.ts'
 import { getMenuActions } from '../input/actions/target-actions.ts'
-import { getOfferedFaultTools } from '../../../view-model/scene/offered-tools.ts'
+import { getOfferedFaultTools } from '#view-model/scene/offered-tools.ts'
 import {
   interventionForTool,
   canApplyFaultTool,
   resolveFaultToolTarget,
   pauseWithMessageInFlight,
 } from './fault-tools.ts'
-import type { FaultTool, StageClickTarget } from '../../state/stage-targets.ts'
+import type { FaultTool, StageClickTarget } from '#ui/state/stage-targets.ts'
 import { advanceTestRunToMs } from '../testing/run.ts'
-import { loadLibraryRunForTest } from '../../../view-model/narration/testing/sample-runs.ts'
+import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
 
 const run = await loadLibraryRunForTest('E3')
 const worldAt = (ms: number) => advanceTestRunToMs(run, ms).world

@@ -1,11 +1,11 @@
-import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { RunPlan } from '../../../core/engine/plan.ts'
-import { isEndlessRun } from '../../../core/engine/run/extension.ts'
-import type { Timeline } from '../../../core/engine/timeline.ts'
-import type { WorldSnapshot } from '../../../core/engine/world.ts'
-import type { UntimedIntervention, Player } from '../../../runtime/player/player.ts'
-import { getClientClockFaults } from '../../../view-model/scene/offered-tools.ts'
-import type { StageClickTarget, FaultTool } from '../../state/stage-targets.ts'
+import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
+import type { Timeline } from '#core/engine/timeline.ts'
+import type { WorldSnapshot } from '#core/engine/world.ts'
+import type { UntimedIntervention, Player } from '#runtime/player/player.ts'
+import { getClientClockFaults } from '#view-model/scene/offered-tools.ts'
+import type { StageClickTarget, FaultTool } from '#ui/state/stage-targets.ts'
 import {
   getDroppableMessages,
   buildDropIntervention,
@@ -13,7 +13,7 @@ import {
   buildRegionIsolationToggle,
   buildLinkCutOrHeal,
 } from '../input/interventions.ts'
-import { runOrRetryAsLongTask } from '../../state/scheduling/time-slicing.ts'
+import { runOrRetryAsLongTask } from '#ui/state/scheduling/time-slicing.ts'
 
 export const faultToolShortcuts: Readonly<Record<FaultTool, string>> = { drop: 'd', cut: 'p', kill: 'k', skew: 's' }
 
@@ -72,7 +72,7 @@ export function pauseWithMessageInFlight(player: Player): void {
 }
 
 async function seekToMessageInSandbox(player: Player): Promise<void> {
-  const { sendMessageForDrop } = await import('../../state/actions/traffic.ts')
+  const { sendMessageForDrop } = await import('#ui/state/actions/traffic.ts')
   await sendMessageForDrop(player)
   if (player.getState().status === 'paused') seekToNextMessage(player)
 }

@@ -1,9 +1,9 @@
-import type { Player } from '../../../runtime/player/player.ts'
-import type { StageClickTarget } from '../../state/stage-targets.ts'
+import type { Player } from '#runtime/player/player.ts'
+import type { StageClickTarget } from '#ui/state/stage-targets.ts'
 import { CachedSvgElement } from '../draw/svg/cached-element.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
 import { getElementStageTarget } from '../input/element-targets.ts'
-import { useUiStore } from '../../state/ui-store.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
 import { canApplyFaultTool } from './fault-tools.ts'
 
 const BADGE_OVERHANG_PX = 8

@@ -1,5 +1,5 @@
-import { scenarioWithSetting, type SettingChange } from '../../../core/engine/scenario/setting-change.ts'
-import type { Player } from '../../../runtime/player/player.ts'
+import { scenarioWithSetting, type SettingChange } from '#core/engine/scenario/setting-change.ts'
+import type { Player } from '#runtime/player/player.ts'
 import { applyUserInterventions, tryEdit, warnIfEditInvalidatesLesson } from './interventions.ts'
 
 /**

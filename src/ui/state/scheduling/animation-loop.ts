@@ -1,4 +1,4 @@
-import type { Player } from '../../../runtime/player/player.ts'
+import type { Player } from '#runtime/player/player.ts'
 
 /** Caps the time per frame, so that playback does not jump after the tab was in the background. */
 const MAX_FRAME_MS = 100

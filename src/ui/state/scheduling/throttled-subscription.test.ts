@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { loadScenario } from '../../../content/scenario-registry.ts'
-import { createPlayer } from '../../../runtime/player/player.ts'
-import { Run } from '../../../runtime/run.ts'
-import { getStageCaption } from '../../../view-model/narration/caption.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import { createPlayer } from '#runtime/player/player.ts'
+import { Run } from '#runtime/run.ts'
+import { getStageCaption } from '#view-model/narration/caption.ts'
 import { subscribeThrottled } from './throttled-subscription.ts'
 
 async function play(id: string) {

@@ -1,7 +1,7 @@
-import { isCaptionWorthy } from '../../../core/engine/trace.ts'
-import { memoizeWeak } from '../../../lib/memoize.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import { isNarratedByEvents } from '../../../runtime/player/caption-pacing.ts'
+import { isCaptionWorthy } from '#core/engine/trace.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { isNarratedByEvents } from '#runtime/player/caption-pacing.ts'
 
 /** Interval between updates during playback. Users cannot read faster than this. */
 const POLL_INTERVAL_MS = 400

@@ -1,9 +1,9 @@
-import { defaultRunBudget, type RunBudget } from '../../../core/engine/run/budget.ts'
-import { createCooperativeScheduler, nonYieldingScheduler } from '../../../core/engine/run/cooperative-scheduler.ts'
-import type { Protocol } from '../../../core/engine/protocol.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import type { Timeline } from '../../../core/engine/timeline.ts'
-import { Run } from '../../../runtime/run.ts'
+import { defaultRunBudget, type RunBudget } from '#core/engine/run/budget.ts'
+import { createCooperativeScheduler, nonYieldingScheduler } from '#core/engine/run/cooperative-scheduler.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Timeline } from '#core/engine/timeline.ts'
+import { Run } from '#runtime/run.ts'
 import { runLongTask, isAbortError, type LongTaskContext } from './long-task.ts'
 
 const SLICE_MS = 8

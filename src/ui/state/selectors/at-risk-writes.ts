@@ -1,8 +1,8 @@
-import type { RunMoment } from '../../../core/engine/timeline.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
-import type { Run } from '../../../runtime/run.ts'
-import type { AckedWriteRiskByOp } from '../../../view-model/scene/nodes/stored-items.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
+import type { Run } from '#runtime/run.ts'
+import type { AckedWriteRiskByOp } from '#view-model/scene/nodes/stored-items.ts'
 
 export function getLostOrAtRiskWrites(run: Run, moment: RunMoment): AckedWriteRiskByOp {
   const risks = new Map<string, 'atRisk' | 'lost'>()

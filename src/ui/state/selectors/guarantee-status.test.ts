@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { createPlayer } from '../../../runtime/player/player.ts'
-import type { Run } from '../../../runtime/run.ts'
-import { runLibraryScenario } from '../../../view-model/narration/testing/sample-runs.ts'
+import { createPlayer } from '#runtime/player/player.ts'
+import type { Run } from '#runtime/run.ts'
+import { runLibraryScenario } from '#view-model/narration/testing/sample-runs.ts'
 import { getGuaranteeGroups } from './guarantee-status.ts'
 
 const guaranteeAtEnd = (run: Run, check: string) => {

@@ -1,13 +1,13 @@
-import type { Micros } from '../../../core/engine/protocol.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
-import { isVerdictListed } from '../../../runtime/verdicts.ts'
+import type { Micros } from '#core/engine/protocol.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
+import { isVerdictListed } from '#runtime/verdicts.ts'
 import { isPausedAtQuestion } from './open-question.ts'
 import {
   getRunVerdictSummary,
   type RunVerdictSummary,
   type ReadableVerdict,
-} from '../../../view-model/narration/verdict-summary.ts'
+} from '#view-model/narration/verdict-summary.ts'
 
 /** A guarantee's status so far: violated, holding, undecided, vacuous (nothing could have violated it) or not guaranteed. */
 type Status = keyof RunVerdictSummary

@@ -1,5 +1,5 @@
 import { useIsPresenting } from '../theme.ts'
-import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
+import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { useUiStore } from '../ui-store.ts'
 import { usePlayerSelector, useSandboxSlug, useWorkspace } from '../usePlayer.ts'
 

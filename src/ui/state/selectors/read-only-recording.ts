@@ -1,5 +1,5 @@
-import { RecordingEditError } from '../../../core/engine/tape.ts'
-import type { Player } from '../../../runtime/player/player.ts'
+import { RecordingEditError } from '#core/engine/tape.ts'
+import type { Player } from '#runtime/player/player.ts'
 import { useUiStore, type DrawerId } from '../ui-store.ts'
 
 /** The engine rejects every change to a recording. These helpers keep the page from offering one. */

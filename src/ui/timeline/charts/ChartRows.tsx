@@ -1,14 +1,10 @@
 import { memo } from 'react'
-import type { Micros } from '../../../core/engine/protocol.ts'
-import {
-  isLeaderlessInterval,
-  type LeadershipInterval,
-  type TermInterval,
-} from '../../../core/engine/run/role-history.ts'
-import type { TimeBinChartColumn, LatencyStats } from '../../../view-model/scene/charts/columns.ts'
-import { getCallLatency, type CompletedCall } from '../../../view-model/scene/charts/time-bins.ts'
-import { formatDuration } from '../../../view-model/scene/text/durations.ts'
-import { textWidth } from '../../stage/draw/svg/text-width.ts'
+import type { Micros } from '#core/engine/protocol.ts'
+import { isLeaderlessInterval, type LeadershipInterval, type TermInterval } from '#core/engine/run/role-history.ts'
+import type { TimeBinChartColumn, LatencyStats } from '#view-model/scene/charts/columns.ts'
+import { getCallLatency, type CompletedCall } from '#view-model/scene/charts/time-bins.ts'
+import { formatDuration } from '#view-model/scene/text/durations.ts'
+import { textWidth } from '#ui/stage/draw/svg/text-width.ts'
 
 interface ColumnsProps {
   readonly columns: readonly TimeBinChartColumn[]

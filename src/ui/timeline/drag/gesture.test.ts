@@ -1,15 +1,15 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { loadScenario } from '../../../content/scenario-registry.ts'
-import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
-import { defaultRunBudget } from '../../../core/engine/run/budget.ts'
-import { createCooperativeScheduler } from '../../../core/engine/run/cooperative-scheduler.ts'
-import { createPlayer } from '../../../runtime/player/player.ts'
-import { Run } from '../../../runtime/run.ts'
-import { getMovableFaults } from '../../../view-model/drag/faults.ts'
-import { drawRun } from '../../../view-model/drag/ruler.ts'
-import { ColumnLayout } from '../../../view-model/scene/spacetime/columns.ts'
-import { MAX_STEPS_PER_FRAME } from '../../../view-model/scene/spacetime/diagram-model.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import { microsToMs, msToMicros } from '#core/engine/protocol.ts'
+import { defaultRunBudget } from '#core/engine/run/budget.ts'
+import { createCooperativeScheduler } from '#core/engine/run/cooperative-scheduler.ts'
+import { createPlayer } from '#runtime/player/player.ts'
+import { Run } from '#runtime/run.ts'
+import { getMovableFaults } from '#view-model/drag/faults.ts'
+import { drawRun } from '#view-model/drag/ruler.ts'
+import { ColumnLayout } from '#view-model/scene/spacetime/columns.ts'
+import { MAX_STEPS_PER_FRAME } from '#view-model/scene/spacetime/diagram-model.ts'
 import { DragGesture } from './gesture.ts'
 import { useDragStore } from './store.ts'
 
@@ -23,7 +23,7 @@ const scheduler = createCooperativeScheduler({
   retry: (work) => longTasks.push(work),
 })
 
-vi.mock('../../state/scheduling/time-slicing.ts', () => ({
+vi.mock('#ui/state/scheduling/time-slicing.ts', () => ({
   tryWithin: (limitMs: number, work: () => void) => scheduler.attempt(work, limitMs),
   runOrRetryAsLongTask: (work: () => void) => scheduler.retry(work),
 }))

@@ -1,7 +1,7 @@
 import { memo } from 'react'
-import type { HistoryCall } from '../../../core/checkers/history/history.ts'
-import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
-import { Icon } from '../../components/Icon.tsx'
+import type { HistoryCall } from '#core/checkers/history/history.ts'
+import type { LinearizabilityResult } from '#core/checkers/linearizability/result.ts'
+import { Icon } from '#ui/components/Icon.tsx'
 import {
   type layOutCallBars,
   type PositionedCallBar,

@@ -1,6 +1,6 @@
-import { partitionPoint, groupBy } from '../../../lib/lists.ts'
-import type { HistoryCall, OperationHistory } from '../../../core/checkers/history/history.ts'
-import { compareNatural } from '../../browser/natural-sort.ts'
+import { partitionPoint, groupBy } from '#lib/lists.ts'
+import type { HistoryCall, OperationHistory } from '#core/checkers/history/history.ts'
+import { compareNatural } from '#ui/browser/natural-sort.ts'
 import type { TimeAxisRange, TimePaneSizes, VisibleAxisWindow, TimePaneViewport } from '../pane/time-axis.ts'
 
 /** One client call, drawn as a bar in the history chart. Times are in the unit of `HistoryCall.when`. */

@@ -1,8 +1,8 @@
-import type { RunPlan } from '../../../core/engine/plan.ts'
-import { ViolationIcon } from '../../components/Icon.tsx'
-import type { LaneDiff } from '../../../view-model/lanes/lane-diff.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { ViolationIcon } from '#ui/components/Icon.tsx'
+import type { LaneDiff } from '#view-model/lanes/lane-diff.ts'
 import { ResponseTicks, NodeRoleBandsView } from './NodeTimelineRow.tsx'
-import type { TimelineLane } from '../../../view-model/lanes/lanes.ts'
+import type { TimelineLane } from '#view-model/lanes/lanes.ts'
 import type { LaneAnnotationProps } from './layout.ts'
 
 const roleNames = {

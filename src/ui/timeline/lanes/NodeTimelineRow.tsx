@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import type { TimelineLane } from '../../../view-model/lanes/lanes.ts'
+import type { TimelineLane } from '#view-model/lanes/lanes.ts'
 import { buildResponseTicksPath, buildCallDurationsPath } from './svg-paths.ts'
 import type { LaneSizes } from './layout.ts'
 

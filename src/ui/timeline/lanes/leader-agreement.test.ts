@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { msToMicros } from '../../../core/engine/protocol.ts'
-import { loadProtocolById, protocolIds } from '../../../content/protocol-registry.ts'
-import { createRandomFaultScenario } from '../../../content/protocols/testing/random-faults.ts'
-import { SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
-import { getLaneRoleAt, getLaneRoleSpans } from '../../../view-model/scene/spacetime/role-spans.ts'
-import { getLeadershipIntervalsUpTo } from '../../../view-model/narration/counterfactual/visible-state.ts'
-import { Run } from '../../../runtime/run.ts'
-import { buildTimelineLanes } from '../../../view-model/lanes/lanes.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
+import { loadProtocolById, protocolIds } from '#content/protocol-registry.ts'
+import { createRandomFaultScenario } from '#content/protocols/testing/random-faults.ts'
+import { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
+import { getLaneRoleAt, getLaneRoleSpans } from '#view-model/scene/spacetime/role-spans.ts'
+import { getLeadershipIntervalsUpTo } from '#view-model/narration/counterfactual/visible-state.ts'
+import { Run } from '#runtime/run.ts'
+import { buildTimelineLanes } from '#view-model/lanes/lanes.ts'
 
 test('stage, lanes, diagram and narration agree on the leaders under random faults', async () => {
   await fc.assert(

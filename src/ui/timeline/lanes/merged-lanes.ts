@@ -1,6 +1,6 @@
-import { countWithNoun } from '../../../lib/format-text.ts'
-import { groupBy } from '../../../lib/lists.ts'
-import type { TimelineLane } from '../../../view-model/lanes/lanes.ts'
+import { countWithNoun } from '#lib/format-text.ts'
+import { groupBy } from '#lib/lists.ts'
+import type { TimelineLane } from '#view-model/lanes/lanes.ts'
 
 /**
  * Reduces the lanes to at most `maxLanes`. First merges all clients, and servers with identical roles; if that is not

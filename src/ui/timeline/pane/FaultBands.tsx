@@ -1,4 +1,4 @@
-import type { FaultBand } from '../../../core/checkers/history/history.ts'
+import type { FaultBand } from '#core/checkers/history/history.ts'
 import type { VisibleAxisWindow } from './time-axis.ts'
 
 /** Formats an interval as `1.00 s to 2.50 s`, or as `from 1.00 s on` if it has no end. */

@@ -1,5 +1,5 @@
 import { useEffect, useRef, type CSSProperties, type ReactNode } from 'react'
-import { Button } from '../../components/Button.tsx'
+import { Button } from '#ui/components/Button.tsx'
 import { getFurthestPlayedMoment } from '../furthest-moment.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
 import { getAxisTickInterval, getAxisTicks, type TimePaneSizes } from './time-axis.ts'

@@ -1,5 +1,5 @@
 import { useCallback, useLayoutEffect, useRef, useState, type RefObject } from 'react'
-import { useStableCallback } from '../../hooks/useStableCallback.ts'
+import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
 import { getVisibleAxisWindow, roundScrollOffset, type TimeAxisRange, type TimePaneViewport } from './time-axis.ts'
 
 /** Maximum zoom, as a multiple of the smallest legible zoom. */

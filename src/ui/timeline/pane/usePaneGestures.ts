@@ -1,7 +1,7 @@
 import { useEffect, useRef, type PointerEvent } from 'react'
-import type { Player } from '../../../runtime/player/player.ts'
-import type { Point } from '../../../view-model/scene/layout/geometry.ts'
-import { useStableCallback } from '../../hooks/useStableCallback.ts'
+import type { Player } from '#runtime/player/player.ts'
+import type { Point } from '#view-model/scene/layout/geometry.ts'
+import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
 import type { TimeAxisZoomState } from './useAxisZoom.ts'
 
 /** Hit testing and pointer callbacks for drawn items that are not DOM elements. */

@@ -1,27 +1,18 @@
 import { memo, type KeyboardEvent } from 'react'
-import type { Micros } from '../../../core/engine/protocol.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import { getNodeName, formatTime } from '../../../view-model/scene/text/format.ts'
-import { narrateEvent } from '../../../view-model/scene/text/event-sentences.ts'
+import type { Micros } from '#core/engine/protocol.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { getNodeName, formatTime } from '#view-model/scene/text/format.ts'
+import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
 import {
   getEventMarkersAroundTime,
   getEventMarkers,
   findNearestEventMarker,
   type SpaceTimeDiagramModel,
   type SpaceTimeEventMarker,
-} from '../../../view-model/scene/spacetime/diagram-model.ts'
-import type { CausalCone, CausalRelation } from '../../../view-model/scene/spacetime/causal-cone.ts'
-import {
-  getEventX,
-  getLaneY,
-  getTimeX,
-  type SpaceTimeCoordinates,
-} from '../../../view-model/scene/spacetime/coordinates.ts'
-import {
-  getLaneRoleAt,
-  getLaneRoleSpans,
-  type LaneRoleAndStatus,
-} from '../../../view-model/scene/spacetime/role-spans.ts'
+} from '#view-model/scene/spacetime/diagram-model.ts'
+import type { CausalCone, CausalRelation } from '#view-model/scene/spacetime/causal-cone.ts'
+import { getEventX, getLaneY, getTimeX, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
+import { getLaneRoleAt, getLaneRoleSpans, type LaneRoleAndStatus } from '#view-model/scene/spacetime/role-spans.ts'
 import { useRovingFocus } from '../pane/useRovingFocus.ts'
 
 interface EventListProps {

@@ -1,10 +1,10 @@
 import { useLayoutEffect, useMemo, useRef, useState, type CSSProperties, type PointerEvent } from 'react'
-import type { Micros } from '../../../core/engine/protocol.ts'
-import type { RunPlan } from '../../../core/engine/plan.ts'
-import { isUneditedRun } from '../../../core/engine/scenario/user-edits.ts'
-import { getPlacedFault } from '../../../runtime/player/session.ts'
-import { findEventAtPoint, getTimeX } from '../../../view-model/scene/spacetime/coordinates.ts'
-import { getPreviewDiagram, hasPreview } from '../../../view-model/scene/spacetime/diagram-model.ts'
+import type { Micros } from '#core/engine/protocol.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
+import { getPlacedFault } from '#runtime/player/session.ts'
+import { findEventAtPoint, getTimeX } from '#view-model/scene/spacetime/coordinates.ts'
+import { getPreviewDiagram, hasPreview } from '#view-model/scene/spacetime/diagram-model.ts'
 import {
   DEFAULT_EXTENT,
   getFollowedLeft,
@@ -13,11 +13,11 @@ import {
   measureDiagram,
   scrollDiagram,
   type DiagramExtent,
-} from '../../../view-model/scene/spacetime/figure-layout.ts'
-import { lazyComponent } from '../../components/lazy-component.tsx'
-import { useStableCallback } from '../../hooks/useStableCallback.ts'
-import { useIsLargeTextMode } from '../../state/selectors/layout.ts'
-import { useUiStore } from '../../state/ui-store.ts'
+} from '#view-model/scene/spacetime/figure-layout.ts'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
+import { useIsLargeTextMode } from '#ui/state/selectors/layout.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
 import { useDragStore } from '../drag/store.ts'
 import { useElementSize } from '../pane/useAxisZoom.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'

@@ -1,31 +1,27 @@
 import { useEffect, useReducer, useRef, useState } from 'react'
-import { narrateEvent } from '../../../view-model/scene/text/event-sentences.ts'
+import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
 import {
   getPreviewDiagram,
   getSpaceTimeDiagram,
   hasPreview,
   type SpaceTimeDiagramModel,
-} from '../../../view-model/scene/spacetime/diagram-model.ts'
-import { getCausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
-import { describeConcurrentEvents } from '../../../view-model/scene/spacetime/concurrent-events.ts'
-import {
-  describeCausalOrder,
-  findNamedEvent,
-  getNamedEvents,
-} from '../../../view-model/scene/spacetime/named-events.ts'
-import { hasQuestionAhead } from '../../../runtime/player/spoilers.ts'
-import { useDiagramSelection } from '../../state/diagram-selection.ts'
-import { useUiStore, type UiSelection } from '../../state/ui-store.ts'
-import { usePlayer, usePreviewState } from '../../state/usePlayer.ts'
-import { msToMicros } from '../../../core/engine/protocol.ts'
-import type { Timeline } from '../../../core/engine/timeline.ts'
-import type { TraceEvent } from '../../../core/engine/trace.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import { getEventNode } from '../../../view-model/scene/spacetime/drawn-events.ts'
+} from '#view-model/scene/spacetime/diagram-model.ts'
+import { getCausalCone } from '#view-model/scene/spacetime/causal-cone.ts'
+import { describeConcurrentEvents } from '#view-model/scene/spacetime/concurrent-events.ts'
+import { describeCausalOrder, findNamedEvent, getNamedEvents } from '#view-model/scene/spacetime/named-events.ts'
+import { hasQuestionAhead } from '#runtime/player/spoilers.ts'
+import { useDiagramSelection } from '#ui/state/diagram-selection.ts'
+import { useUiStore, type UiSelection } from '#ui/state/ui-store.ts'
+import { usePlayer, usePreviewState } from '#ui/state/usePlayer.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
+import type { Timeline } from '#core/engine/timeline.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { getEventNode } from '#view-model/scene/spacetime/drawn-events.ts'
 import { getDrawnMoment } from '../furthest-moment.ts'
-import { DropdownMenu, DropdownMenuItem } from '../../components/DropdownMenu.tsx'
-import { Prose } from '../../components/Prose.tsx'
-import { navigate } from '../../state/navigation.ts'
+import { DropdownMenu, DropdownMenuItem } from '#ui/components/DropdownMenu.tsx'
+import { Prose } from '#ui/components/Prose.tsx'
+import { navigate } from '#ui/state/navigation.ts'
 import type { ChartProps, DiagramView } from './DiagramLayers.tsx'
 import { useFaultMapSwitch } from './faults/useFaultMapSwitch.tsx'
 import { FigureChart } from './FigureChart.tsx'

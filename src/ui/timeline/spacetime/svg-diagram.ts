@@ -1,24 +1,20 @@
-import type { RunMoment } from '../../../core/engine/timeline.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import type { Run } from '../../../runtime/run.ts'
-import type { StageViewport } from '../../../view-model/scene/layout/stage-sizes.ts'
-import { getLaneY } from '../../../view-model/scene/spacetime/coordinates.ts'
-import {
-  getPreviewDiagram,
-  getSpaceTimeDiagram,
-  hasPreview,
-} from '../../../view-model/scene/spacetime/diagram-model.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import type { Player } from '#runtime/player/player.ts'
+import type { Run } from '#runtime/run.ts'
+import type { StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
+import { getLaneY } from '#view-model/scene/spacetime/coordinates.ts'
+import { getPreviewDiagram, getSpaceTimeDiagram, hasPreview } from '#view-model/scene/spacetime/diagram-model.ts'
 import {
   getFollowedLeft,
   layOutDiagram,
   measureDiagram,
   scrollDiagram,
-} from '../../../view-model/scene/spacetime/figure-layout.ts'
-import { rectAround, type Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { NodeLook } from '../../../view-model/scene/nodes/node-look.ts'
-import { getLaneLookAt } from '../../../view-model/scene/spacetime/role-spans.ts'
-import { getNodeName } from '../../../view-model/scene/text/format.ts'
-import { textWidth, truncateToWidth } from '../../stage/draw/svg/text-width.ts'
+} from '#view-model/scene/spacetime/figure-layout.ts'
+import { rectAround, type Point } from '#view-model/scene/layout/geometry.ts'
+import type { NodeLook } from '#view-model/scene/nodes/node-look.ts'
+import { getLaneLookAt } from '#view-model/scene/spacetime/role-spans.ts'
+import { getNodeName } from '#view-model/scene/text/format.ts'
+import { textWidth, truncateToWidth } from '#ui/stage/draw/svg/text-width.ts'
 import { lineSegment, rectToPolygon, type DiagramDrawingBackend } from './paint/drawing-backend.ts'
 import type { PaintInput } from './paint/input.ts'
 import { paintSpaceTimeDiagram } from './paint/painter.ts'

@@ -1,9 +1,9 @@
-import { getRoundAt, getRoundStart } from '../../../core/engine/protocol/round-schedule.ts'
-import type { RoundSchedule } from '../../../core/engine/protocol/system-model.ts'
-import { isByzantineTurn } from '../../../runtime/player/byzantine-turns.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import { Icon } from '../../components/Icon.tsx'
-import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
+import { getRoundAt, getRoundStart } from '#core/engine/protocol/round-schedule.ts'
+import type { RoundSchedule } from '#core/engine/protocol/system-model.ts'
+import { isByzantineTurn } from '#runtime/player/byzantine-turns.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { Icon } from '#ui/components/Icon.tsx'
+import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 
 /** Goes to the next round and on until its messages have left their senders, unless a traitor must act first. */
 function goToNextRound(player: Player, schedule: RoundSchedule): void {

@@ -1,16 +1,16 @@
-import type { Verdict } from '../../../core/checkers/verdict.ts'
-import type { RunMoment } from '../../../core/engine/timeline.ts'
+import type { Verdict } from '#core/checkers/verdict.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
 import {
   isMomentAfter,
   findNextEventMoment,
   findPreviousEventMoment,
   getQuietPeriodUs,
   findNextQuietMoment,
-} from '../../../runtime/player/stepping.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import type { Run } from '../../../runtime/run.ts'
-import { verdictsAt } from '../../../runtime/verdicts.ts'
-import { runOrRetryAsLongTask } from '../../state/scheduling/time-slicing.ts'
+} from '#runtime/player/stepping.ts'
+import type { Player } from '#runtime/player/player.ts'
+import type { Run } from '#runtime/run.ts'
+import { verdictsAt } from '#runtime/verdicts.ts'
+import { runOrRetryAsLongTask } from '#ui/state/scheduling/time-slicing.ts'
 
 /** Returns the next moment at which another guarantee is violated, if any. Simulates the run to its end. */
 export function findNextViolation(run: Run, now: RunMoment): RunMoment | undefined {

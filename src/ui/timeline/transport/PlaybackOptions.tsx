@@ -1,9 +1,9 @@
 import { useRef, useState, type ReactNode } from 'react'
-import { Button } from '../../components/Button.tsx'
-import { Icon } from '../../components/Icon.tsx'
-import { lazyComponent } from '../../components/lazy-component.tsx'
-import { useDismiss } from '../../hooks/useDismiss.ts'
-import { usePlayerState, usePlayer } from '../../state/usePlayer.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { Icon } from '#ui/components/Icon.tsx'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { useDismiss } from '#ui/hooks/useDismiss.ts'
+import { usePlayerState, usePlayer } from '#ui/state/usePlayer.ts'
 
 const SteppingControls = lazyComponent(() => import('../stepping/SteppingControls.tsx'), 'SteppingControls')
 

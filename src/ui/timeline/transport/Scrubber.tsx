@@ -1,11 +1,11 @@
 import { useEffect, useId, useRef, type KeyboardEvent, type PointerEvent } from 'react'
-import { isMovable } from '../../../core/engine/faults/interventions.ts'
-import { msToMicros } from '../../../core/engine/protocol.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import { formatTime } from '../../../view-model/scene/text/format.ts'
-import { lazyComponent } from '../../components/lazy-component.tsx'
-import { subscribeThrottled } from '../../state/scheduling/throttled-subscription.ts'
-import { usePlayer, usePlayerSelector, usePlayerState } from '../../state/usePlayer.ts'
+import { isMovable } from '#core/engine/faults/interventions.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { formatTime } from '#view-model/scene/text/format.ts'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { subscribeThrottled } from '#ui/state/scheduling/throttled-subscription.ts'
+import { usePlayer, usePlayerSelector, usePlayerState } from '#ui/state/usePlayer.ts'
 import { getFurthestPlayedMoment } from '../furthest-moment.ts'
 
 const TimelineLanes = lazyComponent(() => import('../lanes/TimelineLanes.tsx'), 'TimelineLanes')

@@ -1,9 +1,9 @@
 import { useEffect } from 'react'
-import { isEndlessRun } from '../../../core/engine/run/extension.ts'
-import { msToMicros } from '../../../core/engine/protocol.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import { useUiStore } from '../../state/ui-store.ts'
-import { usePlayer, useWorkspace } from '../../state/usePlayer.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer, useWorkspace } from '#ui/state/usePlayer.ts'
 import { SpaceTimeView } from '../spacetime/SpaceTimeView.tsx'
 
 /** The diagram of a scenario with `stage.diagram`. It is small while the graph is the main figure. */

@@ -1,5 +1,5 @@
-import { useUiStore, type TimelineViewId } from '../../state/ui-store.ts'
-import { usePlayerSelector } from '../../state/usePlayer.ts'
+import { useUiStore, type TimelineViewId } from '#ui/state/ui-store.ts'
+import { usePlayerSelector } from '#ui/state/usePlayer.ts'
 
 export const timelineViewNames = { lanes: 'Roles', calls: 'History', messages: 'Space-time', charts: 'Charts' }
 

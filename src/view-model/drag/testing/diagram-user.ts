@@ -1,17 +1,17 @@
-import { loadScenario } from '../../../content/scenario-registry.ts'
-import { sandboxSlugs } from '../../../content/sandbox-registry.ts'
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import { hasMainDiagram } from '../../../core/engine/scenario/main-diagram.ts'
-import type { Player } from '../../../runtime/player/player.ts'
-import { SandboxUser } from '../../narration/counterfactual/results/testing/sandbox-faults.ts'
-import { getMessageArrowPixels, getTimeX, type SpaceTimeCoordinates } from '../../scene/spacetime/coordinates.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import { sandboxSlugs } from '#content/sandbox-registry.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import { hasMainDiagram } from '#core/engine/scenario/main-diagram.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { SandboxUser } from '#view-model/narration/counterfactual/results/testing/sandbox-faults.ts'
+import { getMessageArrowPixels, getTimeX, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
 import {
   getPreviewDiagram,
   getSpaceTimeDiagram,
   type SpaceTimeDiagramModel,
-} from '../../scene/spacetime/diagram-model.ts'
-import { layOutDiagram, measureDiagram, type DiagramExtent } from '../../scene/spacetime/figure-layout.ts'
-import type { MessageArrow } from '../../scene/spacetime/message-arrows.ts'
+} from '#view-model/scene/spacetime/diagram-model.ts'
+import { layOutDiagram, measureDiagram, type DiagramExtent } from '#view-model/scene/spacetime/figure-layout.ts'
+import type { MessageArrow } from '#view-model/scene/spacetime/message-arrows.ts'
 import { aimAtLane, aimPartition, type Aim } from '../aim.ts'
 import { createDelay, createDrop, getMovableFaults, type MovableFault } from '../faults.ts'
 import { FaultMove } from '../move.ts'

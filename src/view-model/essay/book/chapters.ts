@@ -1,4 +1,4 @@
-import { chapters } from '../../../content/course/course.ts'
+import { chapters } from '#content/course/course.ts'
 
 const files = import.meta.glob<string>(['../../../content/essays/*.md', '!**/README.md'], {
   query: '?raw',

@@ -1,13 +1,8 @@
-import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
-import {
-  isRecord,
-  formatAllowedValues,
-  ScenarioError,
-  formatValueForError,
-} from '../../../core/engine/scenario/errors.ts'
-import type { RunPlan, RunPlanNode } from '../../../core/engine/plan.ts'
-import { applyScenarioVariant, applyJsonMergePatch, parseScenario } from '../../../core/engine/scenario/parser.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import { isRecord, formatAllowedValues, ScenarioError, formatValueForError } from '#core/engine/scenario/errors.ts'
+import type { RunPlan, RunPlanNode } from '#core/engine/plan.ts'
+import { applyScenarioVariant, applyJsonMergePatch, parseScenario } from '#core/engine/scenario/parser.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { EssayFigure, FigureControlValues, GanttChartSpec } from './types.ts'
 import { getControlDefaults } from './controls.ts'
 

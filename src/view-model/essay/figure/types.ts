@@ -1,6 +1,6 @@
 import type * as v from 'valibot'
-import type { DeepReadonly } from '../../../core/engine/scenario/schema-primitives.ts'
-import type { UntimedIntervention } from '../../../runtime/player/player.ts'
+import type { DeepReadonly } from '#core/engine/scenario/schema-primitives.ts'
+import type { UntimedIntervention } from '#runtime/player/player.ts'
 import type { figureSchema } from '../parser/figure-schema.ts'
 
 /** A validated figure block. `view-model/essay/parser/figure-schema.ts` documents the fields. */

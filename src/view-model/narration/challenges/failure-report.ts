@@ -1,19 +1,19 @@
-import { quoteValue } from '../../../core/checkers/guarantees/responses.ts'
-import { interventionStartsFault } from '../../../core/checkers/learner-edits.ts'
-import type { Verdict } from '../../../core/checkers/verdict.ts'
-import { msToMicros, type Micros, type NodeState, type Protocol } from '../../../core/engine/protocol.ts'
-import { NO_PROGRAM_ERRORS_CHECK_ID } from '../../../core/engine/program/user-program.ts'
-import type { Scenario } from '../../../core/engine/scenario/schema.ts'
-import type { OperationRecord } from '../../../core/engine/world.ts'
-import type { RunPlan } from '../../../core/engine/plan.ts'
-import type { Intervention, InterventionOf } from '../../../core/engine/faults/interventions.ts'
-import type { CodingChallenge } from '../../../content/challenges/challenge.ts'
-import { getNodeName, formatList, formatTime } from '../../scene/text/format.ts'
-import { humanizeIdsAndTimes } from '../../scene/text/event-sentences.ts'
-import { describeIntervention } from '../../scene/text/intervention-labels.ts'
-import { formatRequest } from '../../scene/text/requests.ts'
-import { hasRandomLoss } from '../../../runtime/fault-search/scripted-faults.ts'
-import { findFailureCauses, findLeaderElectionSteps } from '../../../runtime/program-tests/failure-causes.ts'
+import { quoteValue } from '#core/checkers/guarantees/responses.ts'
+import { interventionStartsFault } from '#core/checkers/learner-edits.ts'
+import type { Verdict } from '#core/checkers/verdict.ts'
+import { msToMicros, type Micros, type NodeState, type Protocol } from '#core/engine/protocol.ts'
+import { NO_PROGRAM_ERRORS_CHECK_ID } from '#core/engine/program/user-program.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { OperationRecord } from '#core/engine/world.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { Intervention, InterventionOf } from '#core/engine/faults/interventions.ts'
+import type { CodingChallenge } from '#content/challenges/challenge.ts'
+import { getNodeName, formatList, formatTime } from '#view-model/scene/text/format.ts'
+import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
+import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
+import { formatRequest } from '#view-model/scene/text/requests.ts'
+import { hasRandomLoss } from '#runtime/fault-search/scripted-faults.ts'
+import { findFailureCauses, findLeaderElectionSteps } from '#runtime/program-tests/failure-causes.ts'
 import {
   findRespondingStep,
   getServerIds,
@@ -21,10 +21,10 @@ import {
   recordServerSteps,
   type RunWithServerSteps,
   type RecordedServerStep,
-} from '../../../runtime/program-tests/server-steps.ts'
-import type { GradedRun } from '../../../runtime/program-tests/grade.ts'
-import { shrinkFailingRun } from '../../../runtime/program-tests/shrink.ts'
-import { plural } from '../../../lib/format-text.ts'
+} from '#runtime/program-tests/server-steps.ts'
+import type { GradedRun } from '#runtime/program-tests/grade.ts'
+import { shrinkFailingRun } from '#runtime/program-tests/shrink.ts'
+import { plural } from '#lib/format-text.ts'
 import { describeFailureCause, describeAnomalousDelivery } from './causes.ts'
 
 export interface ProgramFailureReport {

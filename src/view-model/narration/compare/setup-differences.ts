@@ -1,17 +1,17 @@
-import { subtractInterventions, hasSameJsonText } from '../../../core/engine/scenario/user-edits.ts'
-import { msToMicros } from '../../../core/engine/protocol.ts'
-import type { RunPlan } from '../../../core/engine/plan.ts'
-import type { RunListEntry } from '../../../runtime/player/run-list.ts'
-import { formatTime } from '../../scene/text/format.ts'
+import { subtractInterventions, hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { RunListEntry } from '#runtime/player/run-list.ts'
+import { formatTime } from '#view-model/scene/text/format.ts'
 import {
   describeIntervention,
   describeInterventionGroup,
   getKnobName,
   formatKnobValue,
   formatKnobValueWithUnit,
-} from '../../scene/text/intervention-labels.ts'
+} from '#view-model/scene/text/intervention-labels.ts'
 import type { RunComparisonRow } from './node-differences.ts'
-import { appliesWithSettings, type SettingDependent } from '../../../core/engine/protocol/settings.ts'
+import { appliesWithSettings, type SettingDependent } from '#core/engine/protocol/settings.ts'
 
 /** Returns the differences in the inputs of two runs: scenario, protocol, knobs, rules, seed and script. */
 export function diffRunSetups(a: RunPlan, b: RunPlan): readonly RunComparisonRow[] {

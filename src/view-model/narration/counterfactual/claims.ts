@@ -1,5 +1,5 @@
-import type { Micros, NodeId, Op, Value } from '../../../core/engine/protocol.ts'
-import type { DurabilityStatus } from '../../../lib/durability-status.ts'
+import type { Micros, NodeId, Op, Value } from '#core/engine/protocol.ts'
+import type { DurabilityStatus } from '#lib/durability-status.ts'
 
 /** A checkable fact about a run, such as "S2 is the leader". Used to explain what a user's edit changed. */
 export type CounterfactualClaim =

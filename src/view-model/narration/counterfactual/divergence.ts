@@ -1,6 +1,6 @@
-import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { Timeline } from '../../../core/engine/timeline.ts'
-import type { TraceEvent } from '../../../core/engine/trace.ts'
+import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import type { Timeline } from '#core/engine/timeline.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
 
 /** Whether an event happens at a single node. Excludes script events and the sending or loss of messages. */
 export const isNodeLocalEvent = (event: TraceEvent): event is Exclude<TraceEvent, { kind: 'script' }> =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { formatTime } from '../../scene/text/format.ts'
+import { formatTime } from '#view-model/scene/text/format.ts'
 import { applyRandomEdits, getTestScenarioName, pickTestScenario } from './testing/edited-runs.ts'
 import { describeAppliedEdits, verifyEditedRun } from './testing/run-checks.ts'
 import { libraryTestCases, defineMultiSeedTest } from './testing/fuzz-helpers.ts'

@@ -1,8 +1,8 @@
-import { getEditTime, getTimeBeforeMove, type UserScriptEdit } from '../../../core/engine/scenario/user-edits.ts'
-import type { Micros } from '../../../core/engine/protocol.ts'
-import type { RunMoment } from '../../../core/engine/timeline.ts'
-import type { WorldSnapshot } from '../../../core/engine/world.ts'
-import type { Run } from '../../../runtime/run.ts'
+import { getEditTime, getTimeBeforeMove, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
+import type { Micros } from '#core/engine/protocol.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import type { WorldSnapshot } from '#core/engine/world.ts'
+import type { Run } from '#runtime/run.ts'
 import { getViolatedProperties } from '../verdict-summary.ts'
 import { getHarmBeyondThreshold, getVisibleState, type VisibleState } from './visible-state.ts'
 import {

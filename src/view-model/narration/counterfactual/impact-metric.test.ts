@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
-import { Run } from '../../../runtime/run.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { Run } from '#runtime/run.ts'
 import { describeLastEditEffect } from './edit-effect.ts'
 import { runWithInterventions, openShareLinkForTest } from '../testing/sample-runs.ts'
 

@@ -1,14 +1,14 @@
-import { getEditInterventions, type UserScriptEdit } from '../../../core/engine/scenario/user-edits.ts'
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import { getInterventionTraits, type Intervention } from '../../../core/engine/faults/interventions.ts'
-import type { TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
-import type { WorldSnapshot } from '../../../core/engine/world.ts'
-import type { Run } from '../../../runtime/run.ts'
+import { getEditInterventions, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import { getInterventionTraits, type Intervention } from '#core/engine/faults/interventions.ts'
+import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
+import type { WorldSnapshot } from '#core/engine/world.ts'
+import type { Run } from '#runtime/run.ts'
 import type { VisibleState } from './visible-state.ts'
 import type { CounterfactualClaim, NoEffectReason } from './claims.ts'
 import { isNodeLocalEvent } from './divergence.ts'
-import { usesWallClock } from '../../../core/engine/protocol/clock-use.ts'
-import { omit } from '../../../lib/omit.ts'
+import { usesWallClock } from '#core/engine/protocol/clock-use.ts'
+import { omit } from '#lib/omit.ts'
 
 /** Explains a user edit that did nothing: not applied (yet), already in effect, or skewing a clock that is not read. */
 export function getNoOpEditClaim({ world, run }: VisibleState, edit: UserScriptEdit): CounterfactualClaim | undefined {

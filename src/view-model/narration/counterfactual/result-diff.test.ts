@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { msToMicros } from '../../../core/engine/protocol.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
 import { getCounterfactualDiff } from './result-diff.ts'
 import { loadLibraryRunForTest, runWithInterventions } from '../testing/sample-runs.ts'
 

@@ -1,8 +1,8 @@
-import type { Verdict } from '../../../core/checkers/verdict.ts'
-import type { Micros } from '../../../core/engine/protocol.ts'
-import type { RunMoment } from '../../../core/engine/timeline.ts'
-import type { Run } from '../../../runtime/run.ts'
-import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
+import type { Verdict } from '#core/checkers/verdict.ts'
+import type { Micros } from '#core/engine/protocol.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import type { Run } from '#runtime/run.ts'
+import { metricsAt, verdictsAt } from '#runtime/verdicts.ts'
 import { getWritesWithDurability } from './visible-state.ts'
 import { getRunPairAt } from './run-pair.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { findLastEditEffect } from './edit-effect.ts'
 import { isEditEffectStillTrue, refreshEditEffectCounts } from './revalidation.ts'
 import { loadLibraryRunForTest, runWithInterventions } from '../testing/sample-runs.ts'

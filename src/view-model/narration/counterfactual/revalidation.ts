@@ -1,5 +1,5 @@
-import type { RunMoment } from '../../../core/engine/timeline.ts'
-import type { Run } from '../../../runtime/run.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import type { Run } from '#runtime/run.ts'
 import { getVisibleState, type VisibleState } from './visible-state.ts'
 import { getResponseClaim } from './comparators/responses.ts'
 import type { CounterfactualClaim, CounterfactualFinding } from './claims.ts'
@@ -7,7 +7,7 @@ import { getStoredDataClaim } from './comparators/replicas.ts'
 import { getCurrentLeadersClaim } from './comparators/leadership.ts'
 import { getClaimCount, getClaimHarmScore, getGuaranteeClaim, getImpactMetricClaim } from './comparators/comparator.ts'
 import { getSingleWriteClaim, getWriteDurabilityClaim } from './comparators/writes.ts'
-import { hasSameJsonText } from '../../../core/engine/scenario/user-edits.ts'
+import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
 
 /** Returns the user-visible state of a run after all events at time `at` have been processed. */
 const getStateAt = (run: Run, { at }: RunMoment): VisibleState => getVisibleState(run, run.timeline.momentAt(at))

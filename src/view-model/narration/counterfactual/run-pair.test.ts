@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { getUserScriptEdits } from '../../../core/engine/scenario/user-edits.ts'
+import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
 import { loadLibraryRunForTest } from '../testing/sample-runs.ts'
 import { getRunPairAt } from './run-pair.ts'
 

@@ -3,11 +3,11 @@ import {
   getEditTime,
   getEditInterventions,
   type UserScriptEdit,
-} from '../../../core/engine/scenario/user-edits.ts'
-import type { Micros } from '../../../core/engine/protocol.ts'
-import { ignoreScenarioError } from '../../../core/engine/scenario/errors.ts'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
-import type { Run } from '../../../runtime/run.ts'
+} from '#core/engine/scenario/user-edits.ts'
+import type { Micros } from '#core/engine/protocol.ts'
+import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { Run } from '#runtime/run.ts'
 import { createDivergenceCheck, type RunDivergenceCheck } from './divergence.ts'
 
 /** A run and its counterfactual: the same run without one user edit. */

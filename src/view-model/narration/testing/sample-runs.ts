@@ -1,11 +1,11 @@
-import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
-import { loadProtocolById, loadProtocolFor } from '../../../content/protocol-registry.ts'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
-import { applyScenarioVariant } from '../../../core/engine/scenario/parser.ts'
-import type { RunMoment } from '../../../core/engine/timeline.ts'
-import { Run } from '../../../runtime/run.ts'
-import { openShareLink } from '../../../runtime/link/share-link.ts'
-import { simulateTestRunToEnd } from '../../../runtime/testing/finished-run.ts'
+import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import { Run } from '#runtime/run.ts'
+import { openShareLink } from '#runtime/link/share-link.ts'
+import { simulateTestRunToEnd } from '#runtime/testing/finished-run.ts'
 
 const scenario = await loadScenario('E3')
 const protocol = await loadProtocolById(scenario.protocol)

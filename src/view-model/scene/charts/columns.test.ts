@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { getAvailability } from '../../../core/checkers/metrics.ts'
+import { getAvailability } from '#core/checkers/metrics.ts'
 import {
   getSuccessfulCallsBetween,
   getAvailabilityUpTo,
@@ -15,7 +15,7 @@ import {
   stubClientReturnEvent,
   binStubEventsByTime,
 } from '../testing/trace-event-stubs.ts'
-import { loadLibraryRunForTest } from '../../narration/testing/sample-runs.ts'
+import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
 
 const bins = binStubEventsByTime(450, [
   stubClientCallEvent(0, 'a'),

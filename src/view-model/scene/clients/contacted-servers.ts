@@ -1,7 +1,7 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { RunPlan } from '../../../core/engine/plan.ts'
-import { memoizeWeak } from '../../../lib/memoize.ts'
-import type { TraceEvent } from '../../../core/engine/trace.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
 
 /** The recipients of the messages that a client sent at one instant. */
 interface SendBatch {

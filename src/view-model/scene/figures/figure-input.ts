@@ -1,7 +1,7 @@
-import type { RunPlan } from '../../../core/engine/plan.ts'
-import type { Micros, NodeId, RunStepReducer } from '../../../core/engine/protocol.ts'
-import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
-import type { FigureInput } from '../../../core/engine/world.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { Micros, NodeId, RunStepReducer } from '#core/engine/protocol.ts'
+import type { RunMoment, Timeline } from '#core/engine/timeline.ts'
+import type { FigureInput } from '#core/engine/world.ts'
 import { getNodeName } from '../text/format.ts'
 
 export function buildFigureInput(

@@ -1,4 +1,4 @@
-import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
+import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import type { Point, Rect } from '../layout/geometry.ts'
 import type { TextWidthMeasurer } from '../layout/occupied-areas.ts'
 import type { NodeLayoutInput } from '../layout/partition/columns.ts'

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
 import { getStageBounds } from './nodes/extents.ts'
 import { distanceToRect, isRectWithin, rectsOverlap, rectAround, type Point, type Rect } from './geometry.ts'
 import type { StageViewport } from './stage-sizes.ts'

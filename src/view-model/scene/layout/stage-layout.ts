@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { DrawnPartitionLine } from '../../../core/engine/faults/interventions.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import type { DrawnPartitionLine } from '#core/engine/faults/interventions.ts'
 import { layOutDrawnPartition } from './partition/drawn-line.ts'
 import type { PartitionZigzagLine } from './partition/zigzag.ts'
 import { getClientNameRect } from './nodes/extents.ts'

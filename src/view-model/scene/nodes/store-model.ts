@@ -1,5 +1,5 @@
-import type { CollectionVisual } from '../../../core/engine/protocol/visuals.ts'
-import { memoizeWeak } from '../../../lib/memoize.ts'
+import type { CollectionVisual } from '#core/engine/protocol/visuals.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
 import { joinWithCommas, type NodeNameLookup } from '../text/format.ts'
 import {
   buildCollectionModels,
@@ -7,7 +7,7 @@ import {
   type CollectionViewModel,
   type StoredItemCell,
 } from './stored-items.ts'
-import { durabilityLabels } from '../../../lib/durability-status.ts'
+import { durabilityLabels } from '#lib/durability-status.ts'
 
 /** Returns the ids of the at-risk writes that a node stores. */
 export const getAtRiskWriteIds = memoizeWeak((store: readonly CollectionViewModel[]): readonly string[] => [

@@ -5,10 +5,10 @@ import {
   withClockDrift,
   withClockOffset,
   type NodeClock,
-} from '../../../core/engine/nodes/clock.ts'
-import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import type { RunPlan } from '../../../core/engine/plan.ts'
-import type { TraceEvent } from '../../../core/engine/trace.ts'
+} from '#core/engine/nodes/clock.ts'
+import { msToMicros, type Micros, type NodeId } from '#core/engine/protocol.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
 
 /** A node's clock settings from time `at` onward. */
 interface ClockChange {

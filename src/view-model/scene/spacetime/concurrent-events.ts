@@ -2,7 +2,7 @@ import { formatList, getNodeName } from '../text/format.ts'
 import { formatRequest } from '../text/requests.ts'
 import type { SpaceTimeDiagramModel } from './diagram-model.ts'
 import type { CausalCone } from './causal-cone.ts'
-import { countWithNoun } from '../../../lib/format-text.ts'
+import { countWithNoun } from '#lib/format-text.ts'
 
 const MAX_NAMED_EVENTS = 3
 

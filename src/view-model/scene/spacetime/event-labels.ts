@@ -1,10 +1,10 @@
-import type { RunPlan } from '../../../core/engine/plan.ts'
-import type { Intervention } from '../../../core/engine/faults/interventions.ts'
-import type { LaneLabelSpec } from '../../../core/engine/protocol/visuals.ts'
-import { isSignificantEvent, isUnscriptedCrash, type TraceEvent } from '../../../core/engine/trace.ts'
-import { memoizeWeak } from '../../../lib/memoize.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { LaneLabelSpec } from '#core/engine/protocol/visuals.ts'
+import { isSignificantEvent, isUnscriptedCrash, type TraceEvent } from '#core/engine/trace.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
 import { fillNoteTemplate, humanizeIdsAndTimes, narrateEvent } from '../text/event-sentences.ts'
-import { getStatechartEventLabel } from '../../../core/engine/protocol/labels.ts'
+import { getStatechartEventLabel } from '#core/engine/protocol/labels.ts'
 import { getMessageLabel } from '../protocol-view-cache.ts'
 
 interface TraceSource {

@@ -1,10 +1,10 @@
-import type { NodeMachine, NodeId } from '../../../core/engine/protocol.ts'
-import { memoizeWeak } from '../../../lib/memoize.ts'
-import { compileStatechart } from '../../../core/engine/statechart/compiler.ts'
-import type { DispatchedEvent } from '../../../core/engine/run/simulation-state.ts'
-import type { XStateTransitionDef } from '../../../core/engine/statechart/traversal.ts'
-import type { Timeline, RunMoment } from '../../../core/engine/timeline.ts'
-import type { TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
+import type { NodeMachine, NodeId } from '#core/engine/protocol.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import { compileStatechart } from '#core/engine/statechart/compiler.ts'
+import type { DispatchedEvent } from '#core/engine/run/simulation-state.ts'
+import type { XStateTransitionDef } from '#core/engine/statechart/traversal.ts'
+import type { Timeline, RunMoment } from '#core/engine/timeline.ts'
+import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
 
 interface RecentEvents {
   /** The last event that the node handled since it last started. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { loadProtocolById, protocolIds } from '../../../content/protocol-registry.ts'
-import { nestedTestStatechart } from '../../../core/engine/testing/nested-machine.ts'
+import { loadProtocolById, protocolIds } from '#content/protocol-registry.ts'
+import { nestedTestStatechart } from '#core/engine/testing/nested-machine.ts'
 import { getArrowLabelLines, getTransitionLabel, wrapWords } from './transition-arrows.ts'
 import { buildStatechartModel } from './model.ts'
 import type { StatechartBox } from './geometry.ts'

@@ -1,13 +1,13 @@
-import type { NodeMachine } from '../../../core/engine/protocol.ts'
-import { memoizeWeak } from '../../../lib/memoize.ts'
-import { getInitialDescendants, getDescendantStates } from '../../../core/engine/statechart/traversal.ts'
-import type { XStateTransitionDef, XStateNodeDef } from '../../../core/engine/statechart/traversal.ts'
+import type { NodeMachine } from '#core/engine/protocol.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import { getInitialDescendants, getDescendantStates } from '#core/engine/statechart/traversal.ts'
+import type { XStateTransitionDef, XStateNodeDef } from '#core/engine/statechart/traversal.ts'
 import {
   camelCaseToWords,
   getStatechartEventLabel,
   getIdLabel,
   type ProtocolLabelSource,
-} from '../../../core/engine/protocol/labels.ts'
+} from '#core/engine/protocol/labels.ts'
 
 export interface StatechartModel {
   /** All states except the root, parents before children. */

@@ -1,6 +1,6 @@
-import type { RunPlan } from '../../../core/engine/plan.ts'
-import type { TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
-import { fillTemplate } from '../../../lib/format-text.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
+import { fillTemplate } from '#lib/format-text.ts'
 import { getNodeName } from './format.ts'
 import {
   formatQuotedRequest,

@@ -1,4 +1,4 @@
-import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
+import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
 
 export const pseudocodeRuns: PseudocodeTestRuns = {
   // Two concurrent orders, a die roll, a multi-partition call, and then the crash of a shard's leader.

@@ -1,6 +1,6 @@
-import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
-import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
-import { partitionNetworkAt } from '../../testing/intervention-builders.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
+import { partitionNetworkAt } from '#content/protocols/testing/intervention-builders.ts'
 
 const write = (atMs: number, value: number, to = 'n1') => ({ atMs, op: 'write', key: 'x', value, to })
 

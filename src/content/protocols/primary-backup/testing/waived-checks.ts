@@ -1,4 +1,8 @@
-import { scenarioUsesOperation, CONSISTENCY_CHECK_IDS, type WaivedChecksGetter } from '../../testing/waived-checks.ts'
+import {
+  scenarioUsesOperation,
+  CONSISTENCY_CHECK_IDS,
+  type WaivedChecksGetter,
+} from '#content/protocols/testing/waived-checks.ts'
 
 /** The checks that may fail if an operator promotes a backup while the old primary is still alive. */
 const TWO_PRIMARY_CHECK_IDS = [

@@ -1,6 +1,12 @@
-import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
+import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
 import { bankTransferAt, dropDecisionTo } from './transfer-scenario.ts'
-import { crashAndRestart, crashAt, healAt, partitionNetworkAt, restartAt } from '../../testing/intervention-builders.ts'
+import {
+  crashAndRestart,
+  crashAt,
+  healAt,
+  partitionNetworkAt,
+  restartAt,
+} from '#content/protocols/testing/intervention-builders.ts'
 import { crashCoordinatorMidBroadcast, createThreePhaseScenario } from './three-phase-scenario.ts'
 
 const majority = { requireMajority: true }

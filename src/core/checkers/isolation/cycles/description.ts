@@ -18,7 +18,8 @@ export function createCycleAnomaly(
   describeProof: (edge: TxnCycleEdge) => string = () => '',
 ): CycleAnomaly {
   const cycle = edges.map((edge): TxnDependency => {
-    const [from, to] = [txns[edge.from], txns[edge.to]] as [Txn, Txn]
+    const from = txns[edge.from] as Txn
+    const to = txns[edge.to] as Txn
     const { key } = edge.evidence
     return {
       from: from.id,

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Value } from '../../../engine/protocol.ts'
+import type { Value } from '#core/engine/protocol.ts'
 import type { HistoryCall } from '../../history/history.ts'
 import { findFirstViolatingResponse, createWingGongChecker, createFastChecker } from '../prefix-checkers.ts'
 import { createProblem, type PrefixChecker } from '../problem.ts'

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { codingChallenges } from '../../../../content/challenges/registry.ts'
+import { codingChallenges } from '#content/challenges/registry.ts'
 import { lintProgram, getSendCallStartLines } from './lint.ts'
 
 const flaggedLines = (...lines: readonly string[]) => lintProgram(lines.join('\n')).map(({ line }) => line)

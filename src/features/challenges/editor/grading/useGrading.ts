@@ -1,14 +1,14 @@
 import { useEffect, useMemo, useState } from 'react'
-import { toProgramFields } from '../../../../core/engine/program/user-program.ts'
-import type { CodingChallenge } from '../../../../content/challenges/challenge.ts'
-import { loadProtocolFor } from '../../../../content/protocol-registry.ts'
-import { GRADING_RUN_COUNT, type GradedRun } from '../../../../runtime/program-tests/grade.ts'
-import { canSearchForBugs } from '../../../../runtime/program-tests/search/bug-search.ts'
-import type { Run } from '../../../../runtime/run.ts'
-import type { ProgramFailureReport } from '../../../../view-model/narration/challenges/failure-report.ts'
-import { describeUndecidedChecks } from '../../../../view-model/narration/challenges/undecided-checks.ts'
-import { createTimeSlicedRun, runTimeSliced } from '../../../../ui/state/scheduling/time-slicing.ts'
-import { useStableCallback } from '../../../../ui/hooks/useStableCallback.ts'
+import { toProgramFields } from '#core/engine/program/user-program.ts'
+import type { CodingChallenge } from '#content/challenges/challenge.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { GRADING_RUN_COUNT, type GradedRun } from '#runtime/program-tests/grade.ts'
+import { canSearchForBugs } from '#runtime/program-tests/search/bug-search.ts'
+import type { Run } from '#runtime/run.ts'
+import type { ProgramFailureReport } from '#view-model/narration/challenges/failure-report.ts'
+import { describeUndecidedChecks } from '#view-model/narration/challenges/undecided-checks.ts'
+import { createTimeSlicedRun, runTimeSliced } from '#ui/state/scheduling/time-slicing.ts'
+import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
 import { getBugSearchKey, useBugSearch } from './bug-search.ts'
 import {
   countPassedRuns,
@@ -17,7 +17,7 @@ import {
   prefetchFirstRunGrade,
   type ChallengeRunResults,
 } from './run-results.ts'
-import { runInWorker } from '../../../../ui/browser/workers.ts'
+import { runInWorker } from '#ui/browser/workers.ts'
 
 export interface Counterexample extends ProgramFailureReport {
   readonly run: Run

@@ -1,16 +1,16 @@
 import { useRef } from 'react'
-import { untrustedInputLimits } from '../../../../core/engine/scenario/input-limits.ts'
-import { Button } from '../../../../ui/components/Button.tsx'
-import { Icon } from '../../../../ui/components/Icon.tsx'
-import { SideDrawer } from '../../../../ui/components/SideDrawer.tsx'
-import { TitledSection } from '../../../../ui/components/TitledSection.tsx'
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import { useWorkspaceOpener, useWorkspace } from '../../../../ui/state/usePlayer.ts'
-import { openGradebook } from '../../../teach/gradebook/entry-points.ts'
-import { formatTimeAgo } from '../../../share/saved-work/relative-time.ts'
-import type { CodingChallenge } from '../../../../content/challenges/challenge.ts'
-import { formatChallengeFile } from '../../../../runtime/program-tests/challenge-file.ts'
-import { downloadText, toSafeFileName } from '../../../../ui/browser/download.ts'
+import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { Icon } from '#ui/components/Icon.tsx'
+import { SideDrawer } from '#ui/components/SideDrawer.tsx'
+import { TitledSection } from '#ui/components/TitledSection.tsx'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { useWorkspaceOpener, useWorkspace } from '#ui/state/usePlayer.ts'
+import { openGradebook } from '#features/teach/gradebook/entry-points.ts'
+import { formatTimeAgo } from '#features/share/saved-work/relative-time.ts'
+import type { CodingChallenge } from '#content/challenges/challenge.ts'
+import { formatChallengeFile } from '#runtime/program-tests/challenge-file.ts'
+import { downloadText, toSafeFileName } from '#ui/browser/download.ts'
 import {
   createChallengeContext,
   getProgramText,
@@ -30,7 +30,7 @@ import {
 import { SaveProgramButton } from '../sharing/SaveProgramButton.tsx'
 import { showEditorPanel } from '../ui-state.ts'
 import { ChallengeLinkBox } from '../sharing/ChallengeLinkBox.tsx'
-import { SaveStatus } from '../../../../ui/notifications/SaveStatus.tsx'
+import { SaveStatus } from '#ui/notifications/SaveStatus.tsx'
 
 /** Panel for importing and exporting the program, running it in other scenarios and opening stored programs. */
 export function ProgramsPanel(props: EditingProps) {

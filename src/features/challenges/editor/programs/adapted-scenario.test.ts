@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { loadScenario, scenarioIds } from '../../../../content/scenario-registry.ts'
-import { toProgramFields } from '../../../../core/engine/program/user-program.ts'
-import { runTestProgram } from '../../../../core/interpreter/testing/program-run.ts'
-import { loadProtocolFor } from '../../../../content/protocol-registry.ts'
+import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { toProgramFields } from '#core/engine/program/user-program.ts'
+import { runTestProgram } from '#core/interpreter/testing/program-run.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { adaptScenario } from './adapted-scenario.ts'
 
 const challengesDir = new URL('../../../../content/challenges/', import.meta.url)

@@ -1,10 +1,10 @@
-import type { Protocol } from '../../../../core/engine/protocol.ts'
-import { ignoreScenarioError } from '../../../../core/engine/scenario/errors.ts'
-import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
-import { createRunPlan } from '../../../../core/engine/plan.ts'
-import { toProgramFields } from '../../../../core/engine/program/user-program.ts'
-import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
-import { omit } from '../../../../lib/omit.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { createRunPlan } from '#core/engine/plan.ts'
+import { toProgramFields } from '#core/engine/program/user-program.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { omit } from '#lib/omit.ts'
 
 export interface AdaptedScenario {
   readonly scenario: Scenario

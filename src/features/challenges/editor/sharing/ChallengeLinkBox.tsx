@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
-import type { CodingChallenge } from '../../../../content/challenges/challenge.ts'
-import { ShareLinkBox } from '../../../share/link/ShareLinkBox.tsx'
-import type { ShareLinkResult } from '../../../share/link/useShareLink.ts'
+import type { CodingChallenge } from '#content/challenges/challenge.ts'
+import { ShareLinkBox } from '#features/share/link/ShareLinkBox.tsx'
+import type { ShareLinkResult } from '#features/share/link/useShareLink.ts'
 import { createChallengeLink } from './challenge-link.ts'
 
 /** Shows a link that opens `program` in a challenge, or the reason why there is none. */

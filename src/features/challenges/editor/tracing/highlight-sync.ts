@@ -1,6 +1,6 @@
-import { msToMicros } from '../../../../core/engine/protocol.ts'
-import type { Player } from '../../../../runtime/player/player.ts'
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
 import { NO_LINE_HIGHLIGHTS } from '../code/line-highlights.ts'
 import type { CodeEditorHandle } from '../code/codemirror.ts'
 import {
@@ -12,7 +12,7 @@ import {
   type LineEvent,
 } from './line-events.ts'
 import { showPane, useChallengeEditorUi } from '../ui-state.ts'
-import { runOrRetryAsLongTask } from '../../../../ui/state/scheduling/time-slicing.ts'
+import { runOrRetryAsLongTask } from '#ui/state/scheduling/time-slicing.ts'
 
 /** How long a line stays highlighted during playback, in real seconds. */
 const GLOW_SECONDS = 0.35

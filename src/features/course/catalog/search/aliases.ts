@@ -1,4 +1,4 @@
-import { algorithmAliases } from '../../../../content/algorithm-aliases.ts'
+import { algorithmAliases } from '#content/algorithm-aliases.ts'
 
 /**
  * Search aliases: textbook names for a page's subject, by scenario id or page path. They rank as high as its title.

@@ -1,4 +1,4 @@
-import { algorithmCatalog, getAlgorithmPath } from '../../../../content/algorithms.ts'
+import { algorithmCatalog, getAlgorithmPath } from '#content/algorithms.ts'
 import {
   chapters,
   findChapter,
@@ -11,17 +11,17 @@ import {
   getTopicPracticePath,
   getWorksheetPath,
   topics,
-} from '../../../../content/course/course.ts'
-import type { Chapter, Topic } from '../../../../content/course/definition.ts'
-import { scenarioCards, type ScenarioCard } from '../../../../content/scenario-cards.ts'
-import { getScenarioPath } from '../../../../content/scenario-registry.ts'
-import type { WorksheetKindId } from '../../../../practice/cases/kind-ids.ts'
-import { getQuestionTypePath } from '../../../../practice/questions/catalog.ts'
-import { getNotesTerms } from '../../../../view-model/notes/term-index.ts'
-import { allSteps } from '../../path/steps.ts'
-import { getChapterHeadings } from '../../../../view-model/essay/book/headings.ts'
-import { getFaultDisplayNames } from '../../../../view-model/narration/fault-names.ts'
-import { getGlossarySynonyms } from '../../lesson/glossary/terms.ts'
+} from '#content/course/course.ts'
+import type { Chapter, Topic } from '#content/course/definition.ts'
+import { scenarioCards, type ScenarioCard } from '#content/scenario-cards.ts'
+import { getScenarioPath } from '#content/scenario-registry.ts'
+import type { WorksheetKindId } from '#practice/cases/kind-ids.ts'
+import { getQuestionTypePath } from '#practice/questions/catalog.ts'
+import { getNotesTerms } from '#view-model/notes/term-index.ts'
+import { allSteps } from '#features/course/path/steps.ts'
+import { getChapterHeadings } from '#view-model/essay/book/headings.ts'
+import { getFaultDisplayNames } from '#view-model/narration/fault-names.ts'
+import { getGlossarySynonyms } from '#features/course/lesson/glossary/terms.ts'
 import { getSitePages, type SitePage } from '../site-pages.ts'
 import { getSyllabiWithTopic } from '../syllabi.ts'
 import { pageSearchAliases } from './aliases.ts'

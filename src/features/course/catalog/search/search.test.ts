@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { findGlossaryTerm } from '../../lesson/glossary/terms.ts'
-import { glossary, glossaryAliases } from '../../lesson/glossary/glossary.ts'
+import { findGlossaryTerm } from '#features/course/lesson/glossary/terms.ts'
+import { glossary, glossaryAliases } from '#features/course/lesson/glossary/glossary.ts'
 import { searchSite } from './search.ts'
-import { topics } from '../../../../content/course/course.ts'
+import { topics } from '#content/course/course.ts'
 import { universityCourses } from '../syllabi.ts'
 import { getTopicKeywords } from './entries.ts'
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { unsupportedAlgorithms } from '../../../../content/algorithms.ts'
+import { unsupportedAlgorithms } from '#content/algorithms.ts'
 import { getSitePages } from '../site-pages.ts'
 import { pageSearchAliases } from './aliases.ts'
 import { getSiteSearchEntries } from './entries.ts'
-import { getQuestionTypePath, questionCatalog } from '../../../../practice/questions/catalog.ts'
+import { getQuestionTypePath, questionCatalog } from '#practice/questions/catalog.ts'
 import { groupSearchHits, searchSite } from './search.ts'
 
 /** Tests the names that a student of Tanenbaum, Coulouris, Kleppmann or MIT 6.5840 would type. */

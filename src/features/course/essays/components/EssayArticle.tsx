@@ -1,13 +1,13 @@
-import { countWithNoun } from '../../../../lib/format-text.ts'
+import { countWithNoun } from '#lib/format-text.ts'
 import type { ReactNode } from 'react'
-import { getChapterNumber, getChapterPath, getEssayPath } from '../../../../content/course/course.ts'
-import { toPageHref } from '../../../../ui/browser/page-url.ts'
-import type { Essay, EssayLinkNode } from '../../../../view-model/essay/ast.ts'
-import { ContinueLink } from '../../path/ContinueLink.tsx'
+import { getChapterNumber, getChapterPath, getEssayPath } from '#content/course/course.ts'
+import { toPageHref } from '#ui/browser/page-url.ts'
+import type { Essay, EssayLinkNode } from '#view-model/essay/ast.ts'
+import { ContinueLink } from '#features/course/path/ContinueLink.tsx'
 import { StaticFigure, type FigureStills } from './StaticFigure.tsx'
 import { getEssayLinkUrl, EssayProse, EssayRichText } from './EssayProse.tsx'
 import { splitIntoSegments } from './segments.ts'
-import { ExternalLinkHostname } from '../../../../ui/components/ExternalLinkHostname.tsx'
+import { ExternalLinkHostname } from '#ui/components/ExternalLinkHostname.tsx'
 
 /* oxlint-disable react/no-array-index-key -- an essay is rendered once and never reordered */
 

@@ -1,7 +1,7 @@
 import { createElement, type ReactNode } from 'react'
 import { Marked, type MarkedToken, type Token, type TokenizerExtension } from 'marked'
-import { EssayError } from '../../../../view-model/essay/error.ts'
-import { parseInlineMarkdown } from '../../../../view-model/essay/parser/inline.ts'
+import { EssayError } from '#view-model/essay/error.ts'
+import { parseInlineMarkdown } from '#view-model/essay/parser/inline.ts'
 import { EssayRichText } from './EssayProse.tsx'
 import './markdown-text.css'
 

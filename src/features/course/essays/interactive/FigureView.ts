@@ -1,16 +1,16 @@
-import { splitAtNotation } from '../../../../ui/browser/notation.ts'
-import { hasMainDiagram } from '../../../../core/engine/scenario/main-diagram.ts'
-import { mountEssayStageFigure, type MountedEssayFigure } from '../../../../ui/stage/essay-figure.ts'
-import { ScenarioError } from '../../../../core/engine/scenario/errors.ts'
-import type { EssayFigure, FigureCaption } from '../../../../view-model/essay/figure/types.ts'
-import { getAuthoredCaption, getPrecomputedCaption } from '../../../../view-model/essay/captions/authored.ts'
-import type { UntimedIntervention, Player } from '../../../../runtime/player/player.ts'
-import { mountGanttChart } from '../../../../ui/timeline/gantt/essay-figure.ts'
-import { subscribeThrottled } from '../../../../ui/state/scheduling/throttled-subscription.ts'
-import { startAnimationLoop } from '../../../../ui/state/scheduling/animation-loop.ts'
+import { splitAtNotation } from '#ui/browser/notation.ts'
+import { hasMainDiagram } from '#core/engine/scenario/main-diagram.ts'
+import { mountEssayStageFigure, type MountedEssayFigure } from '#ui/stage/essay-figure.ts'
+import { ScenarioError } from '#core/engine/scenario/errors.ts'
+import type { EssayFigure, FigureCaption } from '#view-model/essay/figure/types.ts'
+import { getAuthoredCaption, getPrecomputedCaption } from '#view-model/essay/captions/authored.ts'
+import type { UntimedIntervention, Player } from '#runtime/player/player.ts'
+import { mountGanttChart } from '#ui/timeline/gantt/essay-figure.ts'
+import { subscribeThrottled } from '#ui/state/scheduling/throttled-subscription.ts'
+import { startAnimationLoop } from '#ui/state/scheduling/animation-loop.ts'
 import { FigureController, type FigureControllerOptions } from './FigureController.ts'
-import { ShareLinkError } from '../../../../runtime/link/error.ts'
-import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
+import { ShareLinkError } from '#runtime/link/error.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 
 export interface FigureViewOptions extends Pick<
   FigureControllerOptions,
@@ -36,7 +36,7 @@ type PartElements = Pick<HTMLElementTagNameMap, 'a' | 'button' | 'span'> & Pick<
 
 /** The module that generates captions. Loaded lazily, when a figure has no hand-written caption to show. */
 let captionModule: Awaited<ReturnType<typeof importCaptionModule>> | undefined
-const importCaptionModule = () => import('../../../../view-model/essay/captions/caption.ts')
+const importCaptionModule = () => import('#view-model/essay/captions/caption.ts')
 const loadCaptionModule = async () => (captionModule = await importCaptionModule())
 
 /** Keeps one `figure.essay-figure` element (stage, caption and buttons) in sync with its controller. */
@@ -171,7 +171,7 @@ export class FigureView {
 
 /** Most chapters have no space-time diagram, so its code loads on demand. */
 const mountDiagramLazily: typeof mountEssayStageFigure = (svg, player, { onError }) => {
-  const mounted = import('../../../../ui/timeline/spacetime/picture.ts')
+  const mounted = import('#ui/timeline/spacetime/picture.ts')
     .then(({ mountEssayDiagram }) => mountEssayDiagram(svg, player))
     .catch(onError)
   return {
@@ -192,7 +192,7 @@ function attachSimulatorLink(
   { simulatorUrl, origin, signal }: { simulatorUrl: string; origin: Scenario; signal: AbortSignal },
 ): void {
   const updateHref = async (): Promise<void> => {
-    const { createLinkWithoutChecksum } = await import('../../../share/link/workspace-link.ts')
+    const { createLinkWithoutChecksum } = await import('#features/share/link/workspace-link.ts')
     await controller.ensureLoaded()
     const player = controller.current?.player
     if (!player) return

@@ -1,24 +1,18 @@
 import { useEffect, useState } from 'react'
-import type { Player } from '../../../../runtime/player/player.ts'
-import { getPlacedFault } from '../../../../runtime/player/session.ts'
-import { isEndlessRun } from '../../../../core/engine/run/extension.ts'
-import { usesManualDelivery } from '../../../../core/engine/network/scheduler-moves.ts'
-import { getUserEditsUpTo } from '../../../../core/engine/scenario/user-edits.ts'
-import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
-import { BigPlayButton } from '../../../../ui/timeline/transport/BigPlayButton.tsx'
+import type { Player } from '#runtime/player/player.ts'
+import { getPlacedFault } from '#runtime/player/session.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
+import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
+import { getUserEditsUpTo } from '#core/engine/scenario/user-edits.ts'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
 import { GoalStatusBar, useLearnerGoalText, GoalHint } from '../goal/GoalStatusBar.tsx'
 import { getCurrentGoal } from '../goal/current-goal.ts'
 import { useIsGoalHintOpen } from '../store.ts'
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import {
-  usePlayer,
-  usePlayerState,
-  usePlayerSelector,
-  useSandboxSlug,
-  useWorkspace,
-} from '../../../../ui/state/usePlayer.ts'
-import { findExplainedEdit, type ExplainedEdit } from '../../../../view-model/narration/explained-edit.ts'
-import { getPlayerCaption } from '../../../../view-model/narration/playback-caption.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer, usePlayerState, usePlayerSelector, useSandboxSlug, useWorkspace } from '#ui/state/usePlayer.ts'
+import { findExplainedEdit, type ExplainedEdit } from '#view-model/narration/explained-edit.ts'
+import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
 import { CaptionBox, useScrollToCaption } from './CaptionBox.tsx'
 import { ShowFixButton } from '../ShowFixButton.tsx'
 

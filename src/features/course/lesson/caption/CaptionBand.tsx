@@ -1,8 +1,8 @@
 import { useEffect } from 'react'
-import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
-import { BigPlayButton } from '../../../../ui/timeline/transport/BigPlayButton.tsx'
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import { usePlayerSelector, usePlayerState, useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayerSelector, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useAdHocQuestion } from '../ad-hoc-question.ts'
 import { CaptionBox } from './CaptionBox.tsx'
 

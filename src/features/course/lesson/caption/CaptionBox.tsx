@@ -1,9 +1,9 @@
 import { useRef, type ReactNode, useLayoutEffect, type RefObject, useEffect } from 'react'
-import type { ResultKind } from '../../../../core/engine/protocol/results.ts'
-import { Icon, ViolationIcon, type IconName } from '../../../../ui/components/Icon.tsx'
-import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
-import { withNbspAroundOperators } from '../../../../ui/browser/non-breaking-spaces.ts'
-import type { StageCaption } from '../../../../view-model/narration/caption.ts'
+import type { ResultKind } from '#core/engine/protocol/results.ts'
+import { Icon, ViolationIcon, type IconName } from '#ui/components/Icon.tsx'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { withNbspAroundOperators } from '#ui/browser/non-breaking-spaces.ts'
+import type { StageCaption } from '#view-model/narration/caption.ts'
 import './caption.css'
 
 const GlossaryText = lazyComponent(() => import('../glossary/GlossaryText.tsx'), 'GlossaryText')

@@ -1,13 +1,13 @@
 import { useEffect, useLayoutEffect, useState } from 'react'
 import { CaptionBox } from './CaptionBox.tsx'
-import { isEndlessRun } from '../../../../core/engine/run/extension.ts'
-import { Button } from '../../../../ui/components/Button.tsx'
-import { useMediaQuery } from '../../../../ui/hooks/useMediaQuery.ts'
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import { usePlayer, usePlayerState } from '../../../../ui/state/usePlayer.ts'
-import { WIDE_SCREEN_QUERY } from '../../../../ui/state/actions/inspector.ts'
-import { deactivateFaultTool } from '../../../../ui/stage/tools/active-tool.ts'
-import type { FaultTool } from '../../../../ui/state/stage-targets.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
+import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { deactivateFaultTool } from '#ui/stage/tools/active-tool.ts'
+import type { FaultTool } from '#ui/state/stage-targets.ts'
 
 const instructions: Readonly<Record<FaultTool, { task: string; byMouse: string; byTouch: string }>> = {
   drop: {

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { loadLibraryRunForTest } from '../../../../view-model/narration/testing/sample-runs.ts'
-import { scenarioIds } from '../../../../content/scenario-registry.ts'
-import type { Micros } from '../../../../core/engine/protocol.ts'
-import { getCaptionCues, getPlayheadAdvanceUs } from '../../../../runtime/player/caption-pacing.ts'
-import { createPlayer } from '../../../../runtime/player/player.ts'
-import { stepToSignificantEvent } from '../../../../ui/timeline/stepping/next-violation.ts'
-import { getRunVerdictSummary } from '../../../../view-model/narration/verdict-summary.ts'
-import { getStageCaption } from '../../../../view-model/narration/caption.ts'
+import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { scenarioIds } from '#content/scenario-registry.ts'
+import type { Micros } from '#core/engine/protocol.ts'
+import { getCaptionCues, getPlayheadAdvanceUs } from '#runtime/player/caption-pacing.ts'
+import { createPlayer } from '#runtime/player/player.ts'
+import { stepToSignificantEvent } from '#ui/timeline/stepping/next-violation.ts'
+import { getRunVerdictSummary } from '#view-model/narration/verdict-summary.ts'
+import { getStageCaption } from '#view-model/narration/caption.ts'
 
 const runs = await Promise.all(scenarioIds.map(async (id) => [id, await loadLibraryRunForTest(id)] as const))
 

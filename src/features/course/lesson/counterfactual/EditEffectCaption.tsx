@@ -1,31 +1,28 @@
 import { useState } from 'react'
-import { findLastEdit, getEditTime, hasExactlyOneEdit } from '../../../../core/engine/scenario/user-edits.ts'
-import { isFault } from '../../../../core/engine/faults/interventions.ts'
-import { resultLabels } from '../../../../core/engine/protocol/results.ts'
-import type { PausePoint } from '../../../../core/engine/scenario/schema.ts'
-import { getLeadershipIntervalsUpTo } from '../../../../view-model/narration/counterfactual/visible-state.ts'
-import { stripSpoilers, describeFinding } from '../../../../view-model/narration/counterfactual/text/finding.ts'
-import type { CounterfactualFinding } from '../../../../view-model/narration/counterfactual/claims.ts'
-import {
-  isEditEffectStillTrue,
-  refreshEditEffectCounts,
-} from '../../../../view-model/narration/counterfactual/revalidation.ts'
-import type { Player } from '../../../../runtime/player/player.ts'
-import { getPlacedFault, simulateToTime } from '../../../../runtime/player/session.ts'
-import { getUnansweredQuestions } from '../../../../runtime/player/pause-points.ts'
-import { getStageCaption } from '../../../../view-model/narration/caption.ts'
-import { BigPlayButton } from '../../../../ui/timeline/transport/BigPlayButton.tsx'
+import { findLastEdit, getEditTime, hasExactlyOneEdit } from '#core/engine/scenario/user-edits.ts'
+import { isFault } from '#core/engine/faults/interventions.ts'
+import { resultLabels } from '#core/engine/protocol/results.ts'
+import type { PausePoint } from '#core/engine/scenario/schema.ts'
+import { getLeadershipIntervalsUpTo } from '#view-model/narration/counterfactual/visible-state.ts'
+import { stripSpoilers, describeFinding } from '#view-model/narration/counterfactual/text/finding.ts'
+import type { CounterfactualFinding } from '#view-model/narration/counterfactual/claims.ts'
+import { isEditEffectStillTrue, refreshEditEffectCounts } from '#view-model/narration/counterfactual/revalidation.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { getPlacedFault, simulateToTime } from '#runtime/player/session.ts'
+import { getUnansweredQuestions } from '#runtime/player/pause-points.ts'
+import { getStageCaption } from '#view-model/narration/caption.ts'
+import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
 import { MIN_CAPTION_MS, useHeldEffect } from './useHeldEffect.ts'
 import { getGoalAttemptStatus } from '../goal/attempt.ts'
 import { GoalStatusBar, useLearnerGoalText } from '../goal/GoalStatusBar.tsx'
 import { askAdHocQuestion, useAdHocFeedback } from '../ad-hoc-question.ts'
-import { Button } from '../../../../ui/components/Button.tsx'
-import { classifyFinding } from '../../../../view-model/narration/counterfactual/results/classification.ts'
-import { getRunVerdictSummary, getViolatedProperties } from '../../../../view-model/narration/verdict-summary.ts'
-import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { classifyFinding } from '#view-model/narration/counterfactual/results/classification.ts'
+import { getRunVerdictSummary, getViolatedProperties } from '#view-model/narration/verdict-summary.ts'
+import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { buildEffectCaption, editHasEffect } from './effect-caption.ts'
-import { describeEditWithDuration } from '../../../../view-model/narration/counterfactual/text/user-edit.ts'
+import { describeEditWithDuration } from '#view-model/narration/counterfactual/text/user-edit.ts'
 import {
   askForPrediction,
   describePredictionOutcome,
@@ -34,8 +31,8 @@ import {
   usePredictionStore,
 } from './prediction.ts'
 import { playOriginalFromFirstEdit } from './original-run.ts'
-import { interventionIcons } from '../../../../ui/timeline/lanes/intervention-icons.ts'
-import { useLastEditCounterfactual, useLatestCounterfactual } from '../../../../ui/timeline/useCounterfactual.ts'
+import { interventionIcons } from '#ui/timeline/lanes/intervention-icons.ts'
+import { useLastEditCounterfactual, useLatestCounterfactual } from '#ui/timeline/useCounterfactual.ts'
 
 /**
  * Returns the comparison to describe, and a function that returns its run and moment. While a fault is dragged, that is

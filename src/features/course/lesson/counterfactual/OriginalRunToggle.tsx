@@ -1,9 +1,9 @@
-import { getUserScriptEdits } from '../../../../core/engine/scenario/user-edits.ts'
-import { Button } from '../../../../ui/components/Button.tsx'
-import { Icon } from '../../../../ui/components/Icon.tsx'
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import { usePlayerState, useWorkspace } from '../../../../ui/state/usePlayer.ts'
-import { hasFixApplied } from '../../../../ui/state/actions/fixed-runs.ts'
+import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { Icon } from '#ui/components/Icon.tsx'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
+import { hasFixApplied } from '#ui/state/actions/fixed-runs.ts'
 import { findAuthoredAndEditedRuns, switchToRun, showRunWithoutEdits } from './original-run.ts'
 
 const openRuns = () => useUiStore.getState().openDrawer('runs')

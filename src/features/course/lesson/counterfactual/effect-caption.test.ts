@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { loadLibraryRunForTest } from '../../../../view-model/narration/testing/sample-runs.ts'
-import { hasExactlyOneEdit } from '../../../../core/engine/scenario/user-edits.ts'
-import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
-import { findLastEditEffect } from '../../../../view-model/narration/counterfactual/edit-effect.ts'
-import type { CounterfactualFinding } from '../../../../view-model/narration/counterfactual/claims.ts'
-import { getStageCaption } from '../../../../view-model/narration/caption.ts'
+import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { hasExactlyOneEdit } from '#core/engine/scenario/user-edits.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { findLastEditEffect } from '#view-model/narration/counterfactual/edit-effect.ts'
+import type { CounterfactualFinding } from '#view-model/narration/counterfactual/claims.ts'
+import { getStageCaption } from '#view-model/narration/caption.ts'
 import { buildEffectCaption, editHasEffect, type EffectCaption, type EffectCaptionInput } from './effect-caption.ts'
 
 type Claim = CounterfactualFinding['now'][number]

@@ -1,6 +1,6 @@
-import type { CounterfactualFinding } from '../../../../view-model/narration/counterfactual/claims.ts'
-import type { CounterfactualSentences } from '../../../../view-model/narration/counterfactual/text/finding.ts'
-import type { StageCaption } from '../../../../view-model/narration/caption.ts'
+import type { CounterfactualFinding } from '#view-model/narration/counterfactual/claims.ts'
+import type { CounterfactualSentences } from '#view-model/narration/counterfactual/text/finding.ts'
+import type { StageCaption } from '#view-model/narration/caption.ts'
 
 export interface EffectCaptionInput {
   /** A description of the edit, e.g. `You killed S1.` */

@@ -1,11 +1,11 @@
 import { create } from 'zustand'
-import { getRunVerdictSummary } from '../../../../view-model/narration/verdict-summary.ts'
-import type { Player } from '../../../../runtime/player/player.ts'
-import type { Run } from '../../../../runtime/run.ts'
-import type { PausePointAnswer } from '../../../../runtime/player/session.ts'
-import type { PausePoint } from '../../../../core/engine/scenario/schema.ts'
+import { getRunVerdictSummary } from '#view-model/narration/verdict-summary.ts'
+import type { Player } from '#runtime/player/player.ts'
+import type { Run } from '#runtime/run.ts'
+import type { PausePointAnswer } from '#runtime/player/session.ts'
+import type { PausePoint } from '#core/engine/scenario/schema.ts'
 import { getAnswerOptions, formatAnswerForSentence } from '../answer-callout.ts'
-import { getGuaranteeGroups } from '../../../../ui/state/selectors/guarantee-status.ts'
+import { getGuaranteeGroups } from '#ui/state/selectors/guarantee-status.ts'
 import { askAdHocQuestion } from '../ad-hoc-question.ts'
 
 interface Prediction {

@@ -1,8 +1,8 @@
 import { useLayoutEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { subscribeThrottled } from '../../../../ui/state/scheduling/throttled-subscription.ts'
-import { useStableCallback } from '../../../../ui/hooks/useStableCallback.ts'
-import { usePlayer, usePlayerState } from '../../../../ui/state/usePlayer.ts'
+import { subscribeThrottled } from '#ui/state/scheduling/throttled-subscription.ts'
+import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
+import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
 
 export const MIN_CAPTION_MS = 1500
 

@@ -1,8 +1,8 @@
-import { withNbspAroundOperators } from '../../../../ui/browser/non-breaking-spaces.ts'
-import { usePlayerState } from '../../../../ui/state/usePlayer.ts'
+import { withNbspAroundOperators } from '#ui/browser/non-breaking-spaces.ts'
+import { usePlayerState } from '#ui/state/usePlayer.ts'
 import { splitAtGlossaryTerms } from './terms.ts'
 import { glossary } from './glossary.ts'
-import { Prose } from '../../../../ui/components/Prose.tsx'
+import { Prose } from '#ui/components/Prose.tsx'
 import './terms.css'
 
 /** Text whose glossary terms show a definition on hover, tap or focus. Renders plain text during playback. */

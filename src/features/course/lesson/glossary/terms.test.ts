@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { scenarioCards } from '../../../../content/scenario-cards.ts'
+import { scenarioCards } from '#content/scenario-cards.ts'
 import { glossary, glossaryAliases } from './glossary.ts'
 import { splitAtGlossaryTerms, findGlossaryTerm } from './terms.ts'
 

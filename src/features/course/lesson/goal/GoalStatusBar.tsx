@@ -1,10 +1,10 @@
 import { useEffect } from 'react'
-import { countWithNoun } from '../../../../lib/format-text.ts'
-import { Button } from '../../../../ui/components/Button.tsx'
-import { TitledSection } from '../../../../ui/components/TitledSection.tsx'
+import { countWithNoun } from '#lib/format-text.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { TitledSection } from '#ui/components/TitledSection.tsx'
 import { recordScenarioProgress } from '../progress.ts'
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import { usePlayerState, usePlayerSelector, useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayerState, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import {
   findEditedAttemptIndex,
   showGoalSolutionRun,
@@ -12,14 +12,14 @@ import {
   startGoalAttempt,
   type GoalAttemptStatus,
 } from './attempt.ts'
-import { openInspector } from '../../../../ui/state/actions/inspector.ts'
+import { openInspector } from '#ui/state/actions/inspector.ts'
 import { switchToRun } from '../counterfactual/original-run.ts'
 import { updateLessonState, useIsInExercise, useIsLearnerGoalShown } from '../store.ts'
 import { getCurrentGoal, needsStudentId, type GoalWithScenario } from './current-goal.ts'
-import { isFaultKind } from '../../../../core/engine/faults/interventions.ts'
-import { getMaxSettingChanges } from '../../../../core/checkers/learner-goal.ts'
-import type { LearnerGoalSpec } from '../../../../core/engine/scenario/schema.ts'
-import { countLearnerEdits } from '../../../../core/checkers/learner-edits.ts'
+import { isFaultKind } from '#core/engine/faults/interventions.ts'
+import { getMaxSettingChanges } from '#core/checkers/learner-goal.ts'
+import type { LearnerGoalSpec } from '#core/engine/scenario/schema.ts'
+import { countLearnerEdits } from '#core/checkers/learner-edits.ts'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
 
 /** Returns the text of the learner's goal, or `undefined` if the goal is not being shown. */

@@ -1,14 +1,10 @@
-import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
-import {
-  findChangedLockedFields,
-  evaluateGoalAttempt,
-  type GoalAttemptResult,
-} from '../../../../runtime/exercise/goal-attempt.ts'
-import type { RunListEntry } from '../../../../runtime/player/run-list.ts'
-import type { Workspace } from '../../../../ui/state/workspace.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { findChangedLockedFields, evaluateGoalAttempt, type GoalAttemptResult } from '#runtime/exercise/goal-attempt.ts'
+import type { RunListEntry } from '#runtime/player/run-list.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
 import { updateLessonState } from '../store.ts'
 import { getCurrentGoal, isGoalAttemptRun, type GoalWithScenario } from './current-goal.ts'
-import { explainMissedGoal } from '../../../../view-model/narration/missed-goal.ts'
+import { explainMissedGoal } from '#view-model/narration/missed-goal.ts'
 
 export type GoalAttemptStatus =
   /** The displayed run is not an attempt at the goal, e.g. it uses another variant or seed. */

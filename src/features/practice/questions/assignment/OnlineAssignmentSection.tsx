@@ -1,16 +1,12 @@
-import { countWithNoun } from '../../../../lib/format-text.ts'
+import { countWithNoun } from '#lib/format-text.ts'
 import { Link } from 'wouter'
-import { formatPracticeFile } from '../../../../grading/practice/assignment-file.ts'
-import {
-  countPracticeQuestions,
-  practiceLimits,
-  type PracticeAssignment,
-} from '../../../../grading/practice/assignment.ts'
-import { encodePracticeLink } from '../../../../grading/practice/link.ts'
-import { downloadText, toSafeFileName } from '../../../../ui/browser/download.ts'
-import { Button } from '../../../../ui/components/Button.tsx'
-import { ReachabilityWarning } from '../../../share/link/ReachabilityWarning.tsx'
-import { openGradebook } from '../../../teach/gradebook/entry-points.ts'
+import { formatPracticeFile } from '#grading/practice/assignment-file.ts'
+import { countPracticeQuestions, practiceLimits, type PracticeAssignment } from '#grading/practice/assignment.ts'
+import { encodePracticeLink } from '#grading/practice/link.ts'
+import { downloadText, toSafeFileName } from '#ui/browser/download.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { ReachabilityWarning } from '#features/share/link/ReachabilityWarning.tsx'
+import { openGradebook } from '#features/teach/gradebook/entry-points.ts'
 import { getAssignmentUrlPath, CopyableLinkField } from './CopyableLinkField.tsx'
 
 /** The lecturer's link and file for an assignment, or the reason why the entries do not make one yet. */

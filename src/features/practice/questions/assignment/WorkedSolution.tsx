@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
-import { gradePracticeAnswer, isQuestionAnswered, isWellFormedAnswer } from '../../../../grading/practice/answer.ts'
-import { describeRightAnswer } from '../../../../practice/assignments/answer-text.ts'
-import type { PosedQuestion } from '../../../../practice/assignments/question-sheets.ts'
-import { describeUnreadableField } from '../../../../practice/questions/answers.ts'
-import type { QuestionAnswer } from '../../../../practice/questions/question-type.ts'
+import { gradePracticeAnswer, isQuestionAnswered, isWellFormedAnswer } from '#grading/practice/answer.ts'
+import { describeRightAnswer } from '#practice/assignments/answer-text.ts'
+import type { PosedQuestion } from '#practice/assignments/question-sheets.ts'
+import { describeUnreadableField } from '#practice/questions/answers.ts'
+import type { QuestionAnswer } from '#practice/questions/question-type.ts'
 import { getFeedbackCorrectness, QuestionContent, QuestionFeedbackText } from '../QuestionContent.tsx'
 
 interface WorkedSolutionProps {

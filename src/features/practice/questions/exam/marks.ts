@@ -1,7 +1,7 @@
-import { gradePracticeAnswer, isQuestionAnswered } from '../../../../grading/practice/answer.ts'
-import type { PosedQuestion } from '../../../../practice/assignments/question-sheets.ts'
-import { describeUnreadableField } from '../../../../practice/questions/answers.ts'
-import type { QuestionAnswer } from '../../../../practice/questions/question-type.ts'
+import { gradePracticeAnswer, isQuestionAnswered } from '#grading/practice/answer.ts'
+import type { PosedQuestion } from '#practice/assignments/question-sheets.ts'
+import { describeUnreadableField } from '#practice/questions/answers.ts'
+import type { QuestionAnswer } from '#practice/questions/question-type.ts'
 
 /** Marks an answer as it stands. A field that cannot be read counts as wrong. Marks are rounded down to a half. */
 export function markQuestion(question: PosedQuestion, answer: QuestionAnswer = {}) {

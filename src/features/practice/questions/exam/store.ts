@@ -1,10 +1,10 @@
 import * as v from 'valibot'
 import { create } from 'zustand'
-import { answerSchema, sizeSchema } from '../../../../grading/practice/link.ts'
-import type { QuestionAnswer } from '../../../../practice/questions/question-type.ts'
-import type { GeneratedQuestionRef } from '../../../../practice/questions/url.ts'
-import { tryParseJson } from '../../../../ui/browser/web-storage.ts'
-import { workStorageItem } from '../../../../ui/state/work-storage.ts'
+import { answerSchema, sizeSchema } from '#grading/practice/link.ts'
+import type { QuestionAnswer } from '#practice/questions/question-type.ts'
+import type { GeneratedQuestionRef } from '#practice/questions/url.ts'
+import { tryParseJson } from '#ui/browser/web-storage.ts'
+import { workStorageItem } from '#ui/state/work-storage.ts'
 
 const examSchema = v.object({
   questions: v.array(v.object({ type: v.string(), version: v.number(), seed: v.number(), size: sizeSchema })),

@@ -1,18 +1,14 @@
 import { useEffect, useMemo, useSyncExternalStore, type ReactNode } from 'react'
-import { poseQuestion } from '../../../../practice/assignments/question-sheets.ts'
-import {
-  describeForbiddenChange,
-  listRunSteps,
-  replayExecution,
-} from '../../../../practice/questions/executions/replay.ts'
-import { MAX_STEPS } from '../../../../practice/questions/executions/steps.ts'
-import type { ExecutionTask } from '../../../../practice/questions/executions/task.ts'
-import { Button } from '../../../../ui/components/Button.tsx'
-import { Prose } from '../../../../ui/components/Prose.tsx'
-import { manualDeliveryStore } from '../../../../ui/state/manual-delivery-store.ts'
-import { navigate } from '../../../../ui/state/navigation.ts'
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import { usePlayer, usePlayerSelector, useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import { poseQuestion } from '#practice/assignments/question-sheets.ts'
+import { describeForbiddenChange, listRunSteps, replayExecution } from '#practice/questions/executions/replay.ts'
+import { MAX_STEPS } from '#practice/questions/executions/steps.ts'
+import type { ExecutionTask } from '#practice/questions/executions/task.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { Prose } from '#ui/components/Prose.tsx'
+import { manualDeliveryStore } from '#ui/state/manual-delivery-store.ts'
+import { navigate } from '#ui/state/navigation.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useQuestionTypes } from '../useQuestionTypes.ts'
 import { findDraft, saveDraft, type ExecutionDraft } from './draft-store.ts'
 import './execution.css'

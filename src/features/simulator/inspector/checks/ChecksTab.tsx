@@ -1,8 +1,8 @@
-import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
-import { GoalInspectorSection } from '../../../course/lesson/goal/GoalStatusBar.tsx'
-import { Collapsible } from '../../../../ui/components/Collapsible.tsx'
-import { TitledSection } from '../../../../ui/components/TitledSection.tsx'
-import { useSandboxSlug } from '../../../../ui/state/usePlayer.ts'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { GoalInspectorSection } from '#features/course/lesson/goal/GoalStatusBar.tsx'
+import { Collapsible } from '#ui/components/Collapsible.tsx'
+import { TitledSection } from '#ui/components/TitledSection.tsx'
+import { useSandboxSlug } from '#ui/state/usePlayer.ts'
 import { CrashCombinationsView } from './CrashCombinationsView.tsx'
 import { CounterfactualTable } from './CounterfactualTable.tsx'
 import { EditEffects } from './EditEffects.tsx'
@@ -11,7 +11,7 @@ import { GuaranteeStatusList } from './GuaranteeStatusList.tsx'
 import { ClientResponseList } from './ClientResponseList.tsx'
 import { EndSummary } from './EndSummary.tsx'
 import { ReplicaWrites } from './ReplicaWrites.tsx'
-import { RelatedRecordings } from '../../../algorithms/recordings/RecordingLinks.tsx'
+import { RelatedRecordings } from '#features/algorithms/recordings/RecordingLinks.tsx'
 
 const InFlightMessages = lazyComponent(() => import('./InFlightMessages.tsx'), 'InFlightMessages')
 const MetricsTable = lazyComponent(() => import('./MetricsTable.tsx'), 'MetricsTable')

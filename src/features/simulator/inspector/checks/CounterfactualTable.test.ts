@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { getCounterfactualDiff } from '../../../../view-model/narration/counterfactual/result-diff.ts'
-import { runLibraryScenario } from '../../../../view-model/narration/testing/sample-runs.ts'
+import { getCounterfactualDiff } from '#view-model/narration/counterfactual/result-diff.ts'
+import { runLibraryScenario } from '#view-model/narration/testing/sample-runs.ts'
 import { getCounterfactualRows } from './CounterfactualTable.tsx'
 
 test('E9: an undecided verdict reads "cannot be decided" once the run has ended', async () => {

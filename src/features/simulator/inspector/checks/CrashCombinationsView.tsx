@@ -1,15 +1,15 @@
-import { plural } from '../../../../lib/format-text.ts'
-import { msToMicros } from '../../../../core/engine/protocol.ts'
-import { formatList, getNodeName } from '../../../../view-model/scene/text/format.ts'
-import { isOutcomeHidden } from '../../../../runtime/player/spoilers.ts'
-import { spellOutSmallCount } from '../../../../view-model/narration/counterfactual/text/phrases.ts'
+import { plural } from '#lib/format-text.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
+import { formatList, getNodeName } from '#view-model/scene/text/format.ts'
+import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
+import { spellOutSmallCount } from '#view-model/narration/counterfactual/text/phrases.ts'
 import {
   buildCrashInterventions,
   getCrashCombinations,
   type CrashCombination,
-} from '../../../../view-model/narration/crash-combinations.ts'
-import { TitledSection } from '../../../../ui/components/TitledSection.tsx'
-import { usePlayer, usePlayerState, usePlayerSelector } from '../../../../ui/state/usePlayer.ts'
+} from '#view-model/narration/crash-combinations.ts'
+import { TitledSection } from '#ui/components/TitledSection.tsx'
+import { usePlayer, usePlayerState, usePlayerSelector } from '#ui/state/usePlayer.ts'
 
 /** How long playback runs before the servers crash, so that the viewer first sees them all running. */
 const LEAD_IN_MS = 300

@@ -1,24 +1,20 @@
-import { plural } from '../../../../lib/format-text.ts'
+import { plural } from '#lib/format-text.ts'
 import { useState, type ReactNode } from 'react'
-import { formatViolationTime, getNodeName } from '../../../../view-model/scene/text/format.ts'
-import { TitledSection } from '../../../../ui/components/TitledSection.tsx'
-import {
-  seekToViolationEvidence,
-  openNodeInInspector,
-  seekToOperation,
-} from '../../../../ui/state/actions/inspector.ts'
-import { usePlayer, usePlayerSelector } from '../../../../ui/state/usePlayer.ts'
-import { Collapsible } from '../../../../ui/components/Collapsible.tsx'
-import { getGuaranteeGroups, type GuaranteeStatus } from '../../../../ui/state/selectors/guarantee-status.ts'
-import type { Player } from '../../../../runtime/player/player.ts'
-import { linearizationAt } from '../../../../runtime/verdicts.ts'
-import { humanizeIdsAndTimes } from '../../../../view-model/scene/text/event-sentences.ts'
-import { formatHistoryOp, formatRequest } from '../../../../view-model/scene/text/requests.ts'
-import { Button } from '../../../../ui/components/Button.tsx'
-import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import { IfEditable } from '../../../../ui/components/IfEditable.tsx'
-import { Prose } from '../../../../ui/components/Prose.tsx'
+import { formatViolationTime, getNodeName } from '#view-model/scene/text/format.ts'
+import { TitledSection } from '#ui/components/TitledSection.tsx'
+import { seekToViolationEvidence, openNodeInInspector, seekToOperation } from '#ui/state/actions/inspector.ts'
+import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { Collapsible } from '#ui/components/Collapsible.tsx'
+import { getGuaranteeGroups, type GuaranteeStatus } from '#ui/state/selectors/guarantee-status.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { linearizationAt } from '#runtime/verdicts.ts'
+import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
+import { formatHistoryOp, formatRequest } from '#view-model/scene/text/requests.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { IfEditable } from '#ui/components/IfEditable.tsx'
+import { Prose } from '#ui/components/Prose.tsx'
 
 export function GuaranteeStatusList() {
   const { primary, rest, hasStarted, showsStatus, hasEnded } = usePlayerSelector(getGuaranteeGroups)
@@ -139,7 +135,7 @@ function StatusLabel({ guarantee, isOver }: { guarantee: GuaranteeStatus; isOver
 
 const PartialLinearizationView = lazyComponent(async () => {
   const { PartialLinearizationView: Part } =
-    await import('../../../algorithms/history-checker/LinearizabilityEvidence.tsx')
+    await import('#features/algorithms/history-checker/LinearizabilityEvidence.tsx')
   return { Part }
 }, 'Part')
 

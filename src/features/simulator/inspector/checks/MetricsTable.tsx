@@ -1,11 +1,11 @@
-import { metricsAt } from '../../../../runtime/verdicts.ts'
-import { Button } from '../../../../ui/components/Button.tsx'
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import { usePlayerState, usePlayerSelector, useWorkspace } from '../../../../ui/state/usePlayer.ts'
-import { useFixCost } from '../../runs/compare/fix-cost.ts'
-import { getRunWithFixApplied, findBrokenAndFixedRuns } from '../../../../ui/state/actions/fixed-runs.ts'
-import { getMetricLabel, formatNumber } from '../../../../view-model/narration/metrics.ts'
-import { IfEditable } from '../../../../ui/components/IfEditable.tsx'
+import { metricsAt } from '#runtime/verdicts.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayerState, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { useFixCost } from '#features/simulator/runs/compare/fix-cost.ts'
+import { getRunWithFixApplied, findBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
+import { getMetricLabel, formatNumber } from '#view-model/narration/metrics.ts'
+import { IfEditable } from '#ui/components/IfEditable.tsx'
 
 export function MetricsTable() {
   const openDrawer = useUiStore((ui) => ui.openDrawer)

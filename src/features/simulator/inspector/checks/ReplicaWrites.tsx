@@ -1,16 +1,16 @@
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import { TitledSection } from '../../../../ui/components/TitledSection.tsx'
-import { Prose } from '../../../../ui/components/Prose.tsx'
-import { useLazyRows } from '../../../../ui/hooks/useLazyRows.ts'
-import { openNodeInInspector } from '../../../../ui/state/actions/inspector.ts'
-import { usePlayerSelector } from '../../../../ui/state/usePlayer.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { TitledSection } from '#ui/components/TitledSection.tsx'
+import { Prose } from '#ui/components/Prose.tsx'
+import { useLazyRows } from '#ui/hooks/useLazyRows.ts'
+import { openNodeInInspector } from '#ui/state/actions/inspector.ts'
+import { usePlayerSelector } from '#ui/state/usePlayer.ts'
 import {
   getWritesByReplica,
   type ReplicaWriteStatesRow,
   type WritesByReplica,
   type WriteGroup,
 } from './write-groups.ts'
-import { durabilityLabels } from '../../../../lib/durability-status.ts'
+import { durabilityLabels } from '#lib/durability-status.ts'
 
 /** Shows which server stores which writes. Writes that are on the same servers share a column. */
 export function ReplicaWrites() {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { loadProtocolFor } from '../../../../content/protocol-registry.ts'
-import { loadScenario } from '../../../../content/scenario-registry.ts'
-import { createPlayer } from '../../../../runtime/player/player.ts'
-import { Run } from '../../../../runtime/run.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import { createPlayer } from '#runtime/player/player.ts'
+import { Run } from '#runtime/run.ts'
 import { selectKeyEvents } from './key-events.ts'
 
 test('lists the faults, leaders and responses up to the playhead, in time order', async () => {

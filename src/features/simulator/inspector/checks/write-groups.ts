@@ -1,14 +1,14 @@
-import { countWithNoun } from '../../../../lib/format-text.ts'
-import type { WriteDurability } from '../../../../core/checkers/durability/write-durability.ts'
-import type { Player } from '../../../../runtime/player/player.ts'
-import { getSpoilerHiddenNodes } from '../../../../runtime/player/spoilers.ts'
-import type { CollectionVisual, CollectionItemStatus } from '../../../../core/engine/protocol/visuals.ts'
-import { getNodeName } from '../../../../view-model/scene/text/format.ts'
-import { getCachedNodeVisuals, getCachedNodeCollections } from '../../../../view-model/scene/protocol-view-cache.ts'
-import { formatRequest } from '../../../../view-model/scene/text/requests.ts'
+import { countWithNoun } from '#lib/format-text.ts'
+import type { WriteDurability } from '#core/checkers/durability/write-durability.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { getSpoilerHiddenNodes } from '#runtime/player/spoilers.ts'
+import type { CollectionVisual, CollectionItemStatus } from '#core/engine/protocol/visuals.ts'
+import { getNodeName } from '#view-model/scene/text/format.ts'
+import { getCachedNodeVisuals, getCachedNodeCollections } from '#view-model/scene/protocol-view-cache.ts'
+import { formatRequest } from '#view-model/scene/text/requests.ts'
 import { formatRequestRange } from './request-groups.ts'
 import { isRequestTooNewToShow } from './request-rows.ts'
-import { isPausedAtQuestion } from '../../../../ui/state/selectors/open-question.ts'
+import { isPausedAtQuestion } from '#ui/state/selectors/open-question.ts'
 
 /** Consecutive writes that are stored on the same servers, in the same state on each. */
 export interface WriteGroup {

@@ -1,12 +1,12 @@
-import { getNodeName } from '../../../../view-model/scene/text/format.ts'
-import { getPanelActions } from '../../../../ui/stage/input/actions/target-actions.ts'
-import { applyUserInterventions } from '../../../../ui/state/actions/interventions.ts'
-import { Button } from '../../../../ui/components/Button.tsx'
-import { Icon } from '../../../../ui/components/Icon.tsx'
-import { TitledSection } from '../../../../ui/components/TitledSection.tsx'
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import { useIsRecordingShown, usePlayer, usePlayerSelector } from '../../../../ui/state/usePlayer.ts'
-import { Collapsible } from '../../../../ui/components/Collapsible.tsx'
+import { getNodeName } from '#view-model/scene/text/format.ts'
+import { getPanelActions } from '#ui/stage/input/actions/target-actions.ts'
+import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { Icon } from '#ui/components/Icon.tsx'
+import { TitledSection } from '#ui/components/TitledSection.tsx'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { useIsRecordingShown, usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { Collapsible } from '#ui/components/Collapsible.tsx'
 import { getNodeBeliefs } from './beliefs.ts'
 import {
   getNodeSummary,
@@ -14,14 +14,14 @@ import {
   describeNodeCollections,
   type NodeStateFieldRow,
 } from './summary.ts'
-import { NodeStatechart, NodeTimersView } from '../../statechart/NodeStatechart.tsx'
-import { buildNodeModels } from '../../../../view-model/scene/nodes/node-model.ts'
-import { planHasClients } from '../../../../core/engine/protocol/applicable-settings.ts'
-import type { InterventionMenuAction } from '../../../../ui/stage/input/actions/menu-action.ts'
-import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
+import { NodeStatechart, NodeTimersView } from '#features/simulator/statechart/NodeStatechart.tsx'
+import { buildNodeModels } from '#view-model/scene/nodes/node-model.ts'
+import { planHasClients } from '#core/engine/protocol/applicable-settings.ts'
+import type { InterventionMenuAction } from '#ui/stage/input/actions/menu-action.ts'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
 
 const StderrView = lazyComponent<'StderrView', { node: string }>(
-  () => import('../../../algorithms/recordings/StderrView.tsx'),
+  () => import('#features/algorithms/recordings/StderrView.tsx'),
   'StderrView',
 )
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { loadProtocolById, protocolIds } from '../../../../content/protocol-registry.ts'
-import { clusterTestScenario } from '../../../../content/protocols/testing/scenario-builders.ts'
-import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
-import { Run } from '../../../../runtime/run.ts'
-import { createPlayer } from '../../../../runtime/player/player.ts'
-import { runDefaultScenario } from '../../../../view-model/narration/testing/sample-runs.ts'
+import { loadProtocolById, protocolIds } from '#content/protocol-registry.ts'
+import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { Run } from '#runtime/run.ts'
+import { createPlayer } from '#runtime/player/player.ts'
+import { runDefaultScenario } from '#view-model/narration/testing/sample-runs.ts'
 import { getNodeSummary } from './summary.ts'
 
 test('lists the slow fault only while the server is running', () => {

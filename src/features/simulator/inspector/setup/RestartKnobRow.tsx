@@ -1,9 +1,9 @@
 import { useId, useState } from 'react'
-import type { ProtocolKnob } from '../../../../core/engine/protocol/settings.ts'
-import { KnobRow } from '../../../../ui/components/ProtocolKnobs.tsx'
-import { FieldErrorMessage, textFieldClass } from '../../../../ui/components/TextArea.tsx'
-import { usePlayerSelector, useWorkspace, useWorkspaceOpener } from '../../../../ui/state/usePlayer.ts'
-import { restartWithKnob } from '../../../algorithms/sandbox/knob-restart.ts'
+import type { ProtocolKnob } from '#core/engine/protocol/settings.ts'
+import { KnobRow } from '#ui/components/ProtocolKnobs.tsx'
+import { FieldErrorMessage, textFieldClass } from '#ui/components/TextArea.tsx'
+import { usePlayerSelector, useWorkspace, useWorkspaceOpener } from '#ui/state/usePlayer.ts'
+import { restartWithKnob } from '#features/algorithms/sandbox/knob-restart.ts'
 
 /** Edits a knob that cannot change during a run. A new value restarts the run, or opens another algorithm's sandbox. */
 export function RestartKnobRow({ name, knob }: { name: string; knob: ProtocolKnob }) {

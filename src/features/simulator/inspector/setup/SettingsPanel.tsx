@@ -1,12 +1,12 @@
-import { usePlayer, usePlayerState, usePlayerSelector } from '../../../../ui/state/usePlayer.ts'
-import { getKnobName } from '../../../../view-model/scene/text/intervention-labels.ts'
-import { findChangedSetting } from '../../../../runtime/fault-search/setting-under-test.ts'
-import { Button } from '../../../../ui/components/Button.tsx'
-import { openExplore } from '../../../../ui/state/actions/inspector.ts'
-import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
-import { ProtocolConfigWarnings, KnobRow, SafetyRuleRow } from '../../../../ui/components/ProtocolKnobs.tsx'
-import { changeProtocolSetting } from '../../../../ui/state/actions/settings.ts'
-import { getApplicableKnobs, getApplicableRules } from '../../../../core/engine/protocol/applicable-settings.ts'
+import { usePlayer, usePlayerState, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { getKnobName } from '#view-model/scene/text/intervention-labels.ts'
+import { findChangedSetting } from '#runtime/fault-search/setting-under-test.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { openExplore } from '#ui/state/actions/inspector.ts'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { ProtocolConfigWarnings, KnobRow, SafetyRuleRow } from '#ui/components/ProtocolKnobs.tsx'
+import { changeProtocolSetting } from '#ui/state/actions/settings.ts'
+import { getApplicableKnobs, getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
 
 const RestartKnobRow = lazyComponent(() => import('./RestartKnobRow.tsx'), 'RestartKnobRow')
 

@@ -1,32 +1,38 @@
 import { useState, type ReactNode } from 'react'
-import type { RunPlan } from '../../../../core/engine/plan.ts'
-import { isSchedulerMove } from '../../../../core/engine/network/scheduler-moves.ts'
-import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
-import { Button } from '../../../../ui/components/Button.tsx'
-import { openJsonEditor, useScenarioDrafts } from '../../setup/drafts.ts'
-import { usePlayer, usePlayerState, usePlayerSelector } from '../../../../ui/state/usePlayer.ts'
-import { LessonInfoSection } from '../../../course/lesson/LessonInfoSection.tsx'
-import { Collapsible } from '../../../../ui/components/Collapsible.tsx'
-import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
-import type { InterventionStatus } from '../../../../core/engine/world.ts'
-import { describeIntervention } from '../../../../view-model/scene/text/intervention-labels.ts'
-import { humanizeIdsAndTimes } from '../../../../view-model/scene/text/event-sentences.ts'
-import { countWithNoun } from '../../../../lib/format-text.ts'
-import { Icon } from '../../../../ui/components/Icon.tsx'
-import { toUniqueKeys } from '../../../../ui/components/react-keys.ts'
-import { tryEdit, warnIfEditInvalidatesLesson } from '../../../../ui/state/actions/interventions.ts'
-import { NumberInput } from '../../../../ui/components/ProtocolKnobs.tsx'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { isSchedulerMove } from '#core/engine/network/scheduler-moves.ts'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { Button } from '#ui/components/Button.tsx'
+import { openJsonEditor, useScenarioDrafts } from '#features/simulator/setup/drafts.ts'
+import { usePlayer, usePlayerState, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { LessonInfoSection } from '#features/course/lesson/LessonInfoSection.tsx'
+import { Collapsible } from '#ui/components/Collapsible.tsx'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { InterventionStatus } from '#core/engine/world.ts'
+import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
+import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
+import { countWithNoun } from '#lib/format-text.ts'
+import { Icon } from '#ui/components/Icon.tsx'
+import { toUniqueKeys } from '#ui/components/react-keys.ts'
+import { tryEdit, warnIfEditInvalidatesLesson } from '#ui/state/actions/interventions.ts'
+import { NumberInput } from '#ui/components/ProtocolKnobs.tsx'
 import { SettingsPanel } from './SettingsPanel.tsx'
 
 const PausePointsPanel = lazyComponent(
-  () => import('../../../teach/presentation/PausePointsPanel.tsx'),
+  () => import('#features/teach/presentation/PausePointsPanel.tsx'),
   'PausePointsPanel',
 )
-const ClusterSection = lazyComponent(() => import('../../setup/ClusterSection.tsx'), 'ClusterSection')
-const NetworkSection = lazyComponent(() => import('../../setup/NetworkSection.tsx'), 'NetworkSection')
-const WorkloadSection = lazyComponent(() => import('../../setup/WorkloadSection.tsx'), 'WorkloadSection')
-const SimulationSection = lazyComponent(() => import('../../setup/SimulationSection.tsx'), 'SimulationSection')
-const ScenarioDraftList = lazyComponent(() => import('../../setup/ScenarioDraftList.tsx'), 'ScenarioDraftList')
+const ClusterSection = lazyComponent(() => import('#features/simulator/setup/ClusterSection.tsx'), 'ClusterSection')
+const NetworkSection = lazyComponent(() => import('#features/simulator/setup/NetworkSection.tsx'), 'NetworkSection')
+const WorkloadSection = lazyComponent(() => import('#features/simulator/setup/WorkloadSection.tsx'), 'WorkloadSection')
+const SimulationSection = lazyComponent(
+  () => import('#features/simulator/setup/SimulationSection.tsx'),
+  'SimulationSection',
+)
+const ScenarioDraftList = lazyComponent(
+  () => import('#features/simulator/setup/ScenarioDraftList.tsx'),
+  'ScenarioDraftList',
+)
 
 const sections = [
   ['faults', 'Faults and actions', <ScriptPanel key="faults" />],

@@ -1,25 +1,25 @@
-import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
-import { usePlayerState, usePlayer, useWorkspace, usePlayerSelector } from '../../../../ui/state/usePlayer.ts'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { usePlayerState, usePlayer, useWorkspace, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { useComparedRuns, stopComparing, getComparedRuns, getComparedRunIndexes, getRunLabel } from './compared-runs.ts'
-import { useRunStep } from '../../../course/path/useRunStep.ts'
-import { RunContinueLink } from '../../../course/progress/RunContinueLink.tsx'
+import { useRunStep } from '#features/course/path/useRunStep.ts'
+import { RunContinueLink } from '#features/course/progress/RunContinueLink.tsx'
 import { RunPanes } from './RunPanes.tsx'
 import type { CSSProperties } from 'react'
-import type { RunListEntry } from '../../../../runtime/player/run-list.ts'
-import type { Player } from '../../../../runtime/player/player.ts'
-import { Button } from '../../../../ui/components/Button.tsx'
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
+import type { RunListEntry } from '#runtime/player/run-list.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { useUiStore } from '#ui/state/ui-store.ts'
 import { type FixCostSummary, useFixCost } from './fix-cost.ts'
-import { areBrokenAndFixedRuns } from '../../../../ui/state/actions/fixed-runs.ts'
-import { formatTime } from '../../../../view-model/scene/text/format.ts'
+import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
+import { formatTime } from '#view-model/scene/text/format.ts'
 import {
   haveSameInitialState,
   describeDivergence,
   findRunDivergence,
   type TraceDivergence,
-} from '../../../../view-model/narration/compare/trace-divergence.ts'
+} from '#view-model/narration/compare/trace-divergence.ts'
 
-const LessonCaption = lazyComponent(() => import('../../../course/lesson/LessonCaption.tsx'), 'LessonCaption')
+const LessonCaption = lazyComponent(() => import('#features/course/lesson/LessonCaption.tsx'), 'LessonCaption')
 
 /** Shows two runs side by side, playing in sync. A summary or the lesson's question appears below them. */
 export function CompareView() {

@@ -1,14 +1,14 @@
-import { diffNodeStates, type NodeDiff } from '../../../../view-model/narration/compare/node-differences.ts'
+import { diffNodeStates, type NodeDiff } from '#view-model/narration/compare/node-differences.ts'
 import { type ReactNode, useMemo } from 'react'
-import { Stage } from '../../../../ui/stage/Stage.tsx'
-import type { RunListEntry } from '../../../../runtime/player/run-list.ts'
-import { usePlayer, usePlayerState, useWorkspace, WorkspaceContext } from '../../../../ui/state/usePlayer.ts'
-import { describeRunFork } from '../../../../view-model/narration/compare/setup-differences.ts'
+import { Stage } from '#ui/stage/Stage.tsx'
+import type { RunListEntry } from '#runtime/player/run-list.ts'
+import { usePlayer, usePlayerState, useWorkspace, WorkspaceContext } from '#ui/state/usePlayer.ts'
+import { describeRunFork } from '#view-model/narration/compare/setup-differences.ts'
 import { getComparedRunIndexes, getRunLabel, getComparedRunMoments, useComparedRuns } from './compared-runs.ts'
-import { areBrokenAndFixedRuns } from '../../../../ui/state/actions/fixed-runs.ts'
-import type { Timeline } from '../../../../core/engine/timeline.ts'
-import type { WorldSnapshot } from '../../../../core/engine/world.ts'
-import type { Player, PlayerState } from '../../../../runtime/player/player.ts'
+import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
+import type { Timeline } from '#core/engine/timeline.ts'
+import type { WorldSnapshot } from '#core/engine/world.ts'
+import type { Player, PlayerState } from '#runtime/player/player.ts'
 
 /** Shows one of two compared runs. Clicking or focusing it makes it the run that the user's faults apply to. */
 export function ComparedRunPane({ entry, children }: { entry: RunListEntry; children?: ReactNode }) {

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
-import { scenarioIds } from '../../../../content/scenario-registry.ts'
-import type { Player } from '../../../../runtime/player/player.ts'
-import { openPresetScenario, type Workspace } from '../../../../ui/state/workspace.ts'
-import { hasUserChanges } from '../../../share/saved-work/unsaved-changes.ts'
-import { findAuthoredAndEditedRuns } from '../../../course/lesson/counterfactual/original-run.ts'
-import { isAtLessonEnd } from '../../../course/lesson/lesson-end.ts'
+import { scenarioIds } from '#content/scenario-registry.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
+import { hasUserChanges } from '#features/share/saved-work/unsaved-changes.ts'
+import { findAuthoredAndEditedRuns } from '#features/course/lesson/counterfactual/original-run.ts'
+import { isAtLessonEnd } from '#features/course/lesson/lesson-end.ts'
 import {
   haveSameInitialState,
   describeDivergence,
   findRunDivergence,
-} from '../../../../view-model/narration/compare/trace-divergence.ts'
+} from '#view-model/narration/compare/trace-divergence.ts'
 import { stopComparing, getComparedRuns } from './compared-runs.ts'
-import { hasFixApplied, getRunWithFixApplied, showVariantSideBySide } from '../../../../ui/state/actions/fixed-runs.ts'
-import { summarizeComparedRuns } from '../../../../view-model/narration/compare/outcomes.ts'
+import { hasFixApplied, getRunWithFixApplied, showVariantSideBySide } from '#ui/state/actions/fixed-runs.ts'
+import { summarizeComparedRuns } from '#view-model/narration/compare/outcomes.ts'
 
 const getPair = (player: Player) => getComparedRuns(player.getState()) ?? expect.unreachable('no comparison is active')
 

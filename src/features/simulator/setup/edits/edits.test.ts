@@ -1,12 +1,12 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { loadScenario, scenarioIds } from '../../../../content/scenario-registry.ts'
-import { loadProtocolById, protocolIds } from '../../../../content/protocol-registry.ts'
-import type { Protocol } from '../../../../core/engine/protocol.ts'
-import { createRunPlan, resolveInitialConfig } from '../../../../core/engine/plan.ts'
-import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
-import { parseNodeIds } from '../../../../view-model/scene/text/server-arguments.ts'
-import { runScenarioHeadless, assertKnownCheckIds } from '../../../../runtime/verdicts.ts'
+import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { loadProtocolById, protocolIds } from '#content/protocol-registry.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import { createRunPlan, resolveInitialConfig } from '#core/engine/plan.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { parseNodeIds } from '#view-model/scene/text/server-arguments.ts'
+import { runScenarioHeadless, assertKnownCheckIds } from '#runtime/verdicts.ts'
 import { toCustomScenario, createStarterScenario, switchScenarioProtocol } from './new-scenario.ts'
 import {
   addNetworkLink,
@@ -18,8 +18,8 @@ import {
   setRegionDelay,
 } from './network-links.ts'
 import { getAllNodeSpecs, expandNodeCounts, getServerKinds } from './node-specs.ts'
-import { omit } from '../../../../lib/omit.ts'
-import { scenarioWithSetting } from '../../../../core/engine/scenario/setting-change.ts'
+import { omit } from '#lib/omit.ts'
+import { scenarioWithSetting } from '#core/engine/scenario/setting-change.ts'
 import { addNode, setNodeKind, setNodeClock, setNodeRegion, removeNode, renameNode } from './nodes.ts'
 import {
   addWorkloadOp,

@@ -1,13 +1,8 @@
-import type {
-  NetworkLinkSpec,
-  NetworkSpec,
-  Scenario,
-  ScenarioNodeSpec,
-} from '../../../../core/engine/scenario/schema.ts'
+import type { NetworkLinkSpec, NetworkSpec, Scenario, ScenarioNodeSpec } from '#core/engine/scenario/schema.ts'
 import { isSameNodeId, expandNodeCounts } from './node-specs.ts'
-import { omit } from '../../../../lib/omit.ts'
-import { microsToMs } from '../../../../core/engine/protocol.ts'
-import { getNetworkLinkParams } from '../../../../core/engine/network/links.ts'
+import { omit } from '#lib/omit.ts'
+import { microsToMs } from '#core/engine/protocol.ts'
+import { getNetworkLinkParams } from '#core/engine/network/links.ts'
 
 type Pair = NonNullable<NetworkSpec['topology']>[number]
 

@@ -1,6 +1,6 @@
-import { isRecord } from '../../../../core/engine/scenario/errors.ts'
-import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
-import type { ScenarioNodeSpec, Scenario } from '../../../../core/engine/scenario/schema.ts'
+import { isRecord } from '#core/engine/scenario/errors.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { ScenarioNodeSpec, Scenario } from '#core/engine/scenario/schema.ts'
 import { connectToAllNodes } from './network-links.ts'
 import {
   nextFreeNodeId,
@@ -10,7 +10,7 @@ import {
   getScenarioRegions,
   getAllNodeSpecs,
 } from './node-specs.ts'
-import { omit } from '../../../../lib/omit.ts'
+import { omit } from '#lib/omit.ts'
 
 /** Adds a server (`n`) or a client (`c`), linked to all other nodes. */
 export function addNode(scenario: Scenario, prefix: 'n' | 'c'): Scenario {

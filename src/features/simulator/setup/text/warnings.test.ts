@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { loadScenario, scenarioIds } from '../../../../content/scenario-registry.ts'
-import { loadProtocolById } from '../../../../content/protocol-registry.ts'
-import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
+import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { loadProtocolById } from '#content/protocol-registry.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { findScenarioWarning, getHandledMessageTypes } from './warnings.ts'
 import { parseScenarioText } from './scenario-parser.ts'
-import { prettyPrintJson } from '../../../../lib/format-json.ts'
-import { Run } from '../../../../runtime/run.ts'
+import { prettyPrintJson } from '#lib/format-json.ts'
+import { Run } from '#runtime/run.ts'
 
 const e3 = await loadScenario('E3')
 const protocol = await loadProtocolById(e3.protocol)

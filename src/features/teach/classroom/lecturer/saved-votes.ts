@@ -1,20 +1,16 @@
-import { hashPollQuestion } from '../../../../runtime/classroom/poll-links.ts'
-import { isSameLecture, type Lecture, type SavedPollResult } from '../../../../runtime/lecture/schema.ts'
-import {
-  getSavedPollResults,
-  withoutSavedPollResults,
-  withSavedPollResult,
-} from '../../../../runtime/lecture/poll-results.ts'
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import { sum } from '../../../../lib/lists.ts'
-import { saveLecture, refreshLectures, useLectureStore } from '../../lecture/lecture-store.ts'
-import { useLecturePosition } from '../../../../ui/state/lecture-position.ts'
-import { generateId } from '../../../share/saved-work/records.ts'
-import { getEpochDay } from '../../../../ui/browser/epoch-day.ts'
+import { hashPollQuestion } from '#runtime/classroom/poll-links.ts'
+import { isSameLecture, type Lecture, type SavedPollResult } from '#runtime/lecture/schema.ts'
+import { getSavedPollResults, withoutSavedPollResults, withSavedPollResult } from '#runtime/lecture/poll-results.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { sum } from '#lib/lists.ts'
+import { saveLecture, refreshLectures, useLectureStore } from '#features/teach/lecture/lecture-store.ts'
+import { useLecturePosition } from '#ui/state/lecture-position.ts'
+import { generateId } from '#features/share/saved-work/records.ts'
+import { getEpochDay } from '#ui/browser/epoch-day.ts'
 import type { AskedPollQuestion } from './room-storage.ts'
 import { hashLecture } from './broadcast.ts'
 import { getVoteCounts, useLecturerRoomStore } from './room-store.ts'
-import { getSaveWarning } from '../../../../ui/state/work-storage.ts'
+import { getSaveWarning } from '#ui/state/work-storage.ts'
 
 export const isQuestionFromLecture = (lecture: Lecture | null, asked: AskedPollQuestion): lecture is Lecture =>
   lecture !== null && asked.lecture === hashLecture(lecture)

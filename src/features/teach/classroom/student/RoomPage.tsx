@@ -1,21 +1,17 @@
 import { useEffect, useMemo, useRef, type ReactNode } from 'react'
-import { SHORT_ROOM_CODE_LENGTH, shortRoomCode } from '../../../../runtime/classroom/room-code.ts'
-import {
-  getCurrentVoteChoice,
-  isStudentVoteCounted,
-  type StudentPhoneState,
-} from '../../../../runtime/classroom/student.ts'
-import { decodePollQuestionLink } from '../../../../runtime/classroom/poll-links.ts'
-import { Button } from '../../../../ui/components/Button.tsx'
-import { Logo } from '../../../../ui/components/Icon.tsx'
-import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
-import { Modal } from '../../../../ui/components/FullPageDialog.tsx'
-import { useWorkspaceOpener, useWorkspace } from '../../../../ui/state/usePlayer.ts'
-import { plural } from '../../../../lib/format-text.ts'
-import { getTextSlideTitle } from '../../lecture/part-info.ts'
+import { SHORT_ROOM_CODE_LENGTH, shortRoomCode } from '#runtime/classroom/room-code.ts'
+import { getCurrentVoteChoice, isStudentVoteCounted, type StudentPhoneState } from '#runtime/classroom/student.ts'
+import { decodePollQuestionLink } from '#runtime/classroom/poll-links.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { Logo } from '#ui/components/Icon.tsx'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { Modal } from '#ui/components/FullPageDialog.tsx'
+import { useWorkspaceOpener, useWorkspace } from '#ui/state/usePlayer.ts'
+import { plural } from '#lib/format-text.ts'
+import { getTextSlideTitle } from '#features/teach/lecture/part-info.ts'
 import { mqttBrokerConfig, roomCodeUrlParam } from '../room-config.ts'
-import type { PausePoint } from '../../../../core/engine/scenario/schema.ts'
-import { sum } from '../../../../lib/lists.ts'
+import type { PausePoint } from '#core/engine/scenario/schema.ts'
+import { sum } from '#lib/lists.ts'
 import { PollChart, formatCorrectVotes } from '../PollChart.tsx'
 import { JoinRoomForm } from './JoinRoomForm.tsx'
 import { findRoomExercise, openRoomExercise } from './exercise.ts'
@@ -28,7 +24,7 @@ const RoomQuestions = lazyComponent<'RoomQuestions', RoomQuestionsProps>(
 )
 
 const SlideText = lazyComponent<'SlideText', { text: string }>(
-  () => import('../../lecture/slide/SlideText.tsx'),
+  () => import('#features/teach/lecture/slide/SlideText.tsx'),
   'SlideText',
 )
 

@@ -1,20 +1,20 @@
 import { useEffect } from 'react'
-import { isRecord } from '../../../../core/engine/scenario/errors.ts'
-import { memoizeWeak } from '../../../../lib/memoize.ts'
-import type { Run } from '../../../../runtime/run.ts'
-import { decodeLectureLink, encodeLectureLink } from '../../../../runtime/link/lecture-link.ts'
-import { tryParseJson } from '../../../../ui/browser/web-storage.ts'
-import { getLecturePosition } from '../../../../ui/state/lecture-position.ts'
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import { useWorkspace } from '../../../../ui/state/usePlayer.ts'
-import type { Workspace, WorkspaceOpener } from '../../../../ui/state/workspace.ts'
-import { openLectureAtSlide } from '../../lecture/part-workspace.ts'
-import { lecturePositionSync } from '../../lecture/playback/position-sync.ts'
-import { serializeWorkspace } from '../../../share/saved-work/serializer.ts'
-import { markWorkspaceSaved } from '../../../share/saved-work/unsaved-changes.ts'
-import { showOpenError } from '../../../share/link/link-checks.ts'
+import { isRecord } from '#core/engine/scenario/errors.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import type { Run } from '#runtime/run.ts'
+import { decodeLectureLink, encodeLectureLink } from '#runtime/link/lecture-link.ts'
+import { tryParseJson } from '#ui/browser/web-storage.ts'
+import { getLecturePosition } from '#ui/state/lecture-position.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { useWorkspace } from '#ui/state/usePlayer.ts'
+import type { Workspace, WorkspaceOpener } from '#ui/state/workspace.ts'
+import { openLectureAtSlide } from '#features/teach/lecture/part-workspace.ts'
+import { lecturePositionSync } from '#features/teach/lecture/playback/position-sync.ts'
+import { serializeWorkspace } from '#features/share/saved-work/serializer.ts'
+import { markWorkspaceSaved } from '#features/share/saved-work/unsaved-changes.ts'
+import { showOpenError } from '#features/share/link/link-checks.ts'
 import { usePhoneStore, useStudentViewStore, type ReceivedRoomExercise } from './phone-store.ts'
-import { workStorageItem } from '../../../../ui/state/work-storage.ts'
+import { workStorageItem } from '#ui/state/work-storage.ts'
 
 /** Opens the room's exercises on a phone, and keeps the student's work on each while something else is shown. */
 
@@ -68,8 +68,8 @@ async function loadExercise({ id, link }: ReceivedRoomExercise): Promise<Workspa
   const lecture = decodeLectureLink(link)
   const file = readStoredWork()[id]
   if (file !== undefined) {
-    const { restoreWorkspace } = await import('../../../share/saved-work/deserializer.ts')
-    const { parseWorkspaceFile } = await import('../../../share/saved-work/workspace-file.ts')
+    const { restoreWorkspace } = await import('#features/share/saved-work/deserializer.ts')
+    const { parseWorkspaceFile } = await import('#features/share/saved-work/workspace-file.ts')
     try {
       const workspace = await restoreWorkspace(parseWorkspaceFile(file, 'Your earlier work'), 'Your earlier work', true)
       await lecturePositionSync.apply(workspace, { lecture, part: 0 })
@@ -96,7 +96,7 @@ function addToList(exercise: ReceivedRoomExercise, title: string): void {
 }
 
 async function openPractice(exercise: ReceivedRoomExercise): Promise<void> {
-  const { tryDecodePracticeLink } = await import('../../../practice/questions/assignment/useAssignmentDraft.ts')
+  const { tryDecodePracticeLink } = await import('#features/practice/questions/assignment/useAssignmentDraft.ts')
   const payload = tryDecodePracticeLink(exercise.link)
   addToList(exercise, payload.kind === 'assignment' ? payload.assignment.title : 'Practice questions')
   useStudentViewStore.setState(({ lab }) => ({

@@ -1,20 +1,15 @@
 import { useEffect, useRef } from 'react'
-import type { LecturerBroadcast } from '../../../../runtime/classroom/messages.ts'
-import { getCurrentVoteChoice } from '../../../../runtime/classroom/student.ts'
-import { locateAllPausePoints } from '../../../../runtime/player/position.ts'
-import { isMomentAfter } from '../../../../runtime/player/stepping.ts'
-import type { Player } from '../../../../runtime/player/player.ts'
-import {
-  setPlayhead,
-  showPausePoint,
-  simulateToTimeAndStep,
-  type PausePointAnswer,
-} from '../../../../runtime/player/session.ts'
-import { getPausePointAnswerKey } from '../../../../runtime/player/pause-points.ts'
-import { useWorkspaceOpener, useWorkspace } from '../../../../ui/state/usePlayer.ts'
-import { openLinkedWorkspace, type Workspace } from '../../../../ui/state/workspace.ts'
-import { leaveLecture } from '../../../../ui/state/lecture-position.ts'
-import { showOpenError } from '../../../share/link/link-checks.ts'
+import type { LecturerBroadcast } from '#runtime/classroom/messages.ts'
+import { getCurrentVoteChoice } from '#runtime/classroom/student.ts'
+import { locateAllPausePoints } from '#runtime/player/position.ts'
+import { isMomentAfter } from '#runtime/player/stepping.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { setPlayhead, showPausePoint, simulateToTimeAndStep, type PausePointAnswer } from '#runtime/player/session.ts'
+import { getPausePointAnswerKey } from '#runtime/player/pause-points.ts'
+import { useWorkspaceOpener, useWorkspace } from '#ui/state/usePlayer.ts'
+import { openLinkedWorkspace, type Workspace } from '#ui/state/workspace.ts'
+import { leaveLecture } from '#ui/state/lecture-position.ts'
+import { showOpenError } from '#features/share/link/link-checks.ts'
 import { usePhoneStore, useStudentViewStore } from './phone-store.ts'
 
 /** Controls the student's simulator, which replays the lecturer's run locally or shows the student's own. */

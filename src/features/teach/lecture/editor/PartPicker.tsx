@@ -1,27 +1,27 @@
 import { useEffect, useState, type DragEvent, type RefObject } from 'react'
-import { scenarioGroups } from '../../../../content/scenario-cards.ts'
-import { algorithmCatalog, getAlgorithmPath } from '../../../../content/algorithms.ts'
-import { ScenarioThumbnail } from '../../../course/catalog/thumbnails/ScenarioThumbnail.tsx'
-import { Icon } from '../../../../ui/components/Icon.tsx'
+import { scenarioGroups } from '#content/scenario-cards.ts'
+import { algorithmCatalog, getAlgorithmPath } from '#content/algorithms.ts'
+import { ScenarioThumbnail } from '#features/course/catalog/thumbnails/ScenarioThumbnail.tsx'
+import { Icon } from '#ui/components/Icon.tsx'
 import { findPartCard, getPartScenarioId, getTextSlideTitle, preloadPartInfo, type PartCard } from '../part-info.ts'
 import { TextSlideThumbnail } from '../PartThumbnail.tsx'
-import { textSlideLimits } from '../../../../runtime/lecture/text-slide.ts'
-import type { LecturePart } from '../../../../runtime/lecture/schema.ts'
-import { createRewoundCopy, getWorkspaceTitle } from '../../../../ui/state/shared-workspace.ts'
-import { hasUserChanges } from '../../../share/saved-work/unsaved-changes.ts'
-import { createWorkspaceLink } from '../../../share/link/workspace-link.ts'
-import { useWorkspace } from '../../../../ui/state/usePlayer.ts'
-import type { Workspace } from '../../../../ui/state/workspace.ts'
-import { showOpenError } from '../../../share/link/link-checks.ts'
-import { isRecordingShown } from '../../../../ui/state/selectors/read-only-recording.ts'
-import { codingChallenges } from '../../../../content/challenges/registry.ts'
-import type { CodingChallenge } from '../../../../content/challenges/challenge.ts'
-import { untrustedInputLimits } from '../../../../core/engine/scenario/input-limits.ts'
-import { compareNatural } from '../../../../ui/browser/natural-sort.ts'
-import { Button } from '../../../../ui/components/Button.tsx'
-import { FilePickerButton } from '../../../../ui/components/FilePickerButton.tsx'
-import { createChallengeLink } from '../../../challenges/editor/sharing/challenge-link.ts'
-import type { SiteSearchResults } from '../../../course/catalog/search/search.ts'
+import { textSlideLimits } from '#runtime/lecture/text-slide.ts'
+import type { LecturePart } from '#runtime/lecture/schema.ts'
+import { createRewoundCopy, getWorkspaceTitle } from '#ui/state/shared-workspace.ts'
+import { hasUserChanges } from '#features/share/saved-work/unsaved-changes.ts'
+import { createWorkspaceLink } from '#features/share/link/workspace-link.ts'
+import { useWorkspace } from '#ui/state/usePlayer.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
+import { showOpenError } from '#features/share/link/link-checks.ts'
+import { isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
+import { codingChallenges } from '#content/challenges/registry.ts'
+import type { CodingChallenge } from '#content/challenges/challenge.ts'
+import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
+import { compareNatural } from '#ui/browser/natural-sort.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { FilePickerButton } from '#ui/components/FilePickerButton.tsx'
+import { createChallengeLink } from '#features/challenges/editor/sharing/challenge-link.ts'
+import type { SiteSearchResults } from '#features/course/catalog/search/search.ts'
 import { addAndEditPart, PART_DRAG_TYPE, type DraggedPart } from './PartList.tsx'
 import { addLecturePart, useLectureEditor } from './store.ts'
 import { readSlideImage } from './image-file.ts'
@@ -230,7 +230,7 @@ async function addChallenge(challenge: CodingChallenge): Promise<void> {
 }
 
 async function addChallengeFiles(files: readonly File[]): Promise<void> {
-  const { readChallengeFile } = await import('../../../challenges/editor/sharing/challenge-file.ts')
+  const { readChallengeFile } = await import('#features/challenges/editor/sharing/challenge-file.ts')
   for (const file of files) {
     const content = await file.slice(0, untrustedInputLimits.workFileBytes).text()
     await addChallenge(await readChallengeFile(content, file.name))
@@ -274,7 +274,7 @@ function useSiteSearch(query: string): SiteSearchResults | undefined {
   useEffect(() => {
     let isCurrent = true
     const runSearch = async () => {
-      const search = await import('../../../course/catalog/search/search.ts')
+      const search = await import('#features/course/catalog/search/search.ts')
       if (isCurrent) setResult(search.searchSite(trimmed))
     }
     if (trimmed !== '') void runSearch()

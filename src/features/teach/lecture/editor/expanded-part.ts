@@ -1,13 +1,13 @@
 import { create } from 'zustand'
-import type { LecturePart } from '../../../../runtime/lecture/schema.ts'
-import { openPausePointForm, hasPausePointDrafts } from '../../pause-points/store.ts'
-import { listPausePoints } from '../../pause-points/placement.ts'
-import { createWorkspaceLink } from '../../../share/link/workspace-link.ts'
-import type { Workspace } from '../../../../ui/state/workspace.ts'
+import type { LecturePart } from '#runtime/lecture/schema.ts'
+import { openPausePointForm, hasPausePointDrafts } from '#features/teach/pause-points/store.ts'
+import { listPausePoints } from '#features/teach/pause-points/placement.ts'
+import { createWorkspaceLink } from '#features/share/link/workspace-link.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
 import { preloadPartInfo, getPartMinutes } from '../part-info.ts'
 import { openLecturePart } from '../part-workspace.ts'
 import { type PartItem, updateLecturePart, useLectureEditor } from './store.ts'
-import { showOpenError } from '../../../share/link/link-checks.ts'
+import { showOpenError } from '#features/share/link/link-checks.ts'
 
 interface ExpandedPart {
   readonly key: string | null

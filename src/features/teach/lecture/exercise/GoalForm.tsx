@@ -1,9 +1,9 @@
 import { useState } from 'react'
-import { untrustedInputLimits } from '../../../../core/engine/scenario/input-limits.ts'
-import type { ExerciseGoal } from '../../../../runtime/lecture/schema.ts'
-import { Select } from '../../../../ui/components/Select.tsx'
-import { TextArea } from '../../../../ui/components/TextArea.tsx'
-import { getMetricLabel } from '../../../../view-model/narration/metrics.ts'
+import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
+import type { ExerciseGoal } from '#runtime/lecture/schema.ts'
+import { Select } from '#ui/components/Select.tsx'
+import { TextArea } from '#ui/components/TextArea.tsx'
+import { getMetricLabel } from '#view-model/narration/metrics.ts'
 import {
   toGoalExpectation,
   isMetricGoal,

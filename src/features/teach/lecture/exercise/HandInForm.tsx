@@ -1,26 +1,26 @@
 import { useEffect, useId, useState, type ComponentType } from 'react'
-import { MAX_STUDENT_NAME_LENGTH, MAX_EXPLANATION_LENGTH } from '../../../../runtime/link/codec/payload.ts'
-import { createSubmissionLink } from '../../../../runtime/link/run-link.ts'
-import { Button } from '../../../../ui/components/Button.tsx'
-import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
-import { textFieldClass, TextArea } from '../../../../ui/components/TextArea.tsx'
-import { ShareLinkBox } from '../../../share/link/ShareLinkBox.tsx'
-import { useShareLink } from '../../../share/link/useShareLink.ts'
-import { getCurrentGoal, needsStudentId, type GoalWithScenario } from '../../../course/lesson/goal/current-goal.ts'
-import { SideDrawer } from '../../../../ui/components/SideDrawer.tsx'
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import { useWorkspace } from '../../../../ui/state/usePlayer.ts'
-import { gradeSubmissionInWorker } from '../../gradebook/grading-jobs.ts'
+import { MAX_STUDENT_NAME_LENGTH, MAX_EXPLANATION_LENGTH } from '#runtime/link/codec/payload.ts'
+import { createSubmissionLink } from '#runtime/link/run-link.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { textFieldClass, TextArea } from '#ui/components/TextArea.tsx'
+import { ShareLinkBox } from '#features/share/link/ShareLinkBox.tsx'
+import { useShareLink } from '#features/share/link/useShareLink.ts'
+import { getCurrentGoal, needsStudentId, type GoalWithScenario } from '#features/course/lesson/goal/current-goal.ts'
+import { SideDrawer } from '#ui/components/SideDrawer.tsx'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { gradeSubmissionInWorker } from '#features/teach/gradebook/grading-jobs.ts'
 import { StudentIdForm } from './StudentIdForm.tsx'
-import { createStoredState } from '../../../../ui/state/stored-state.ts'
-import { workStorageItem } from '../../../../ui/state/work-storage.ts'
+import { createStoredState } from '#ui/state/stored-state.ts'
+import { workStorageItem } from '#ui/state/work-storage.ts'
 
 const SaveProgramButton = lazyComponent(
-  () => import('../../../challenges/editor/sharing/SaveProgramButton.tsx'),
+  () => import('#features/challenges/editor/sharing/SaveProgramButton.tsx'),
   'SaveProgramButton',
 )
 const OutdatedProgramWarning = lazyComponent(
-  () => import('../../../challenges/editor/sharing/OutdatedProgramWarning.tsx'),
+  () => import('#features/challenges/editor/sharing/OutdatedProgramWarning.tsx'),
   'OutdatedProgramWarning',
 )
 

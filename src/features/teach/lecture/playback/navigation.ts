@@ -1,17 +1,17 @@
-import type { Lecture, LecturePart } from '../../../../runtime/lecture/schema.ts'
-import { getSlideAction, type Slide } from '../../../../runtime/lecture/slides.ts'
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import type { WorkspaceOpener, Workspace } from '../../../../ui/state/workspace.ts'
-import { markWorkspaceSaved } from '../../../share/saved-work/unsaved-changes.ts'
-import { findEditedAttemptIndex } from '../../../course/lesson/goal/attempt.ts'
-import { updateLessonState } from '../../../course/lesson/store.ts'
+import type { Lecture, LecturePart } from '#runtime/lecture/schema.ts'
+import { getSlideAction, type Slide } from '#runtime/lecture/slides.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import type { WorkspaceOpener, Workspace } from '#ui/state/workspace.ts'
+import { markWorkspaceSaved } from '#features/share/saved-work/unsaved-changes.ts'
+import { findEditedAttemptIndex } from '#features/course/lesson/goal/attempt.ts'
+import { updateLessonState } from '#features/course/lesson/store.ts'
 import { openLectureAtSlide, getPartSlides, isFreeSandbox, showSlide } from '../part-workspace.ts'
 import {
   getLecturePosition,
   isLectureWorkspace,
   useLecturePosition,
   type LecturePosition,
-} from '../../../../ui/state/lecture-position.ts'
+} from '#ui/state/lecture-position.ts'
 import { getShownSlidePosition } from './slide-sync.ts'
 
 export type ShowWorkspaceCallback = (workspace: Workspace) => unknown

@@ -1,6 +1,6 @@
-import { ScenarioError } from '../../../../core/engine/scenario/errors.ts'
-import type { Workspace } from '../../../../ui/state/workspace.ts'
-import { parseLecture, type LecturePart } from '../../../../runtime/lecture/schema.ts'
+import { ScenarioError } from '#core/engine/scenario/errors.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
+import { parseLecture, type LecturePart } from '#runtime/lecture/schema.ts'
 import { openPartAtStart } from '../part-workspace.ts'
 import {
   isLectureWorkspace,
@@ -8,17 +8,17 @@ import {
   setLecturePosition,
   useLecturePosition,
   activateLecturePosition,
-} from '../../../../ui/state/lecture-position.ts'
+} from '#ui/state/lecture-position.ts'
 import { rememberPreparedRun, getPreparedRun, findPreparedRunIndex } from '../prepared-run.ts'
 import { syncSlideFromPlayer } from './slide-sync.ts'
 import * as v from 'valibot'
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import { areBrokenAndFixedRuns } from '../../../../ui/state/actions/fixed-runs.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
 import { lecturePositionSchema, type StoredLecturePosition } from './position-schema.ts'
 import { returnToSlide } from './navigation.ts'
-import { findEditedAttemptIndex } from '../../../course/lesson/goal/attempt.ts'
-import { assignExercise, getCurrentGoal } from '../../../course/lesson/goal/current-goal.ts'
-import { savePresentationState } from '../../../share/saved-work/reload-state.ts'
+import { findEditedAttemptIndex } from '#features/course/lesson/goal/attempt.ts'
+import { assignExercise, getCurrentGoal } from '#features/course/lesson/goal/current-goal.ts'
+import { savePresentationState } from '#features/share/saved-work/reload-state.ts'
 
 /** Reattaches a lecture's prepared run and exercise to a restored workspace, as they are not serialized. */
 async function restorePartContext(workspace: Workspace, part: LecturePart | undefined): Promise<void> {

@@ -1,16 +1,16 @@
-import { getFractionalSlideIndex, getSlides, getResumeSlide, type Slide } from '../../../../runtime/lecture/slides.ts'
-import { getReachedPausePoints } from '../../../../runtime/player/pause-points.ts'
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import type { Workspace } from '../../../../ui/state/workspace.ts'
-import { areBrokenAndFixedRuns } from '../../../../ui/state/actions/fixed-runs.ts'
-import { getCurrentGoal, isGoalAttemptRun } from '../../../course/lesson/goal/current-goal.ts'
+import { getFractionalSlideIndex, getSlides, getResumeSlide, type Slide } from '#runtime/lecture/slides.ts'
+import { getReachedPausePoints } from '#runtime/player/pause-points.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
+import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
+import { getCurrentGoal, isGoalAttemptRun } from '#features/course/lesson/goal/current-goal.ts'
 import { getPartSlides } from '../part-workspace.ts'
 import {
   activateLecturePosition,
   isLectureWorkspace,
   leaveLecture,
   useLecturePosition,
-} from '../../../../ui/state/lecture-position.ts'
+} from '#ui/state/lecture-position.ts'
 import { findPreparedRunIndex } from '../prepared-run.ts'
 
 /** Keeps the lecture position in sync with the workspace's player. Returns a function that stops tracking. */

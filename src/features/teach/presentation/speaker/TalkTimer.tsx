@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
-import { Button } from '../../../../ui/components/Button.tsx'
-import { sum } from '../../../../lib/lists.ts'
-import { getPartMinutes } from '../../lecture/part-info.ts'
-import { useLecturePosition } from '../../../../ui/state/lecture-position.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { sum } from '#lib/lists.ts'
+import { getPartMinutes } from '#features/teach/lecture/part-info.ts'
+import { useLecturePosition } from '#ui/state/lecture-position.ts'
 import {
   saveTalkTimer,
   loadTalkTimer,

@@ -1,10 +1,10 @@
-import type { Player } from '../../../../runtime/player/player.ts'
-import { toggleRunComparison } from '../../../simulator/runs/compare/compared-runs.ts'
-import { textSlideKeyDirections } from '../../lecture/slide/slide-keys.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { toggleRunComparison } from '#features/simulator/runs/compare/compared-runs.ts'
+import { textSlideKeyDirections } from '#features/teach/lecture/slide/slide-keys.ts'
 import { digitKeyBindings, toggleBlackout } from '../shortcuts.ts'
-import { listenForShortcuts, focusedControlHandlesKey } from '../../../../ui/browser/keyboard-shortcuts.ts'
-import { useUiStore } from '../../../../ui/state/ui-store.ts'
-import { setLoopBoundAtPlayhead } from '../../../../ui/timeline/stepping/loop-range.ts'
+import { listenForShortcuts, focusedControlHandlesKey } from '#ui/browser/keyboard-shortcuts.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { setLoopBoundAtPlayhead } from '#ui/timeline/stepping/loop-range.ts'
 
 /** Plays or pauses. Does nothing at the end of a run, because only the audience window may start a new run. */
 export function togglePlaybackUnlessEnded(player: Player): void {

@@ -1,4 +1,4 @@
-import type { StageElementSizes } from '../../../../view-model/scene/layout/stage-sizes.ts'
+import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
 import { roundToTenth, type CachedSvgElement } from '../svg/cached-element.ts'
 import { easedProgress, type Animator } from './animator.ts'
 

@@ -1,14 +1,10 @@
 import { easeBounceOut, easeCubicInOut, easeCubicOut } from 'd3-ease'
-import type { Micros, NodeId } from '../../../../core/engine/protocol.ts'
-import {
-  getFallenCrownPosition,
-  getFallenCrownRect,
-  type LostLeaderCrown,
-} from '../../../../view-model/scene/nodes/lost-crown.ts'
-import { lerpPoint, type Point, type Rect } from '../../../../view-model/scene/layout/geometry.ts'
-import { overlapsOccupiedArea, type OccupiedStageArea } from '../../../../view-model/scene/layout/occupied-areas.ts'
-import type { StageLayout } from '../../../../view-model/scene/layout/stage-layout.ts'
-import type { NodeViewModel } from '../../../../view-model/scene/nodes/node-model.ts'
+import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import { getFallenCrownPosition, getFallenCrownRect, type LostLeaderCrown } from '#view-model/scene/nodes/lost-crown.ts'
+import { lerpPoint, type Point, type Rect } from '#view-model/scene/layout/geometry.ts'
+import { overlapsOccupiedArea, type OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
+import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
+import type { NodeViewModel } from '#view-model/scene/nodes/node-model.ts'
 import type { StageTargetHighlighter } from '../../input/highlighter.ts'
 import { roundToTenth, type CachedSvgElement } from '../svg/cached-element.ts'
 import { crownGlyph } from '../svg/glyphs.ts'

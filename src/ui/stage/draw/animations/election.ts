@@ -1,5 +1,5 @@
-import type { StageElementSizes } from '../../../../view-model/scene/layout/stage-sizes.ts'
-import type { NodeViewModel } from '../../../../view-model/scene/nodes/node-model.ts'
+import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
+import type { NodeViewModel } from '#view-model/scene/nodes/node-model.ts'
 import { roundToTenth, type CachedSvgElement } from '../svg/cached-element.ts'
 import { crownGlyph } from '../svg/glyphs.ts'
 import { easedProgress, type Animator } from './animator.ts'

@@ -1,5 +1,5 @@
-import type { StageScene } from '../../../../view-model/scene/stage-scene.ts'
-import type { OccupiedStageArea } from '../../../../view-model/scene/layout/occupied-areas.ts'
+import type { StageScene } from '#view-model/scene/stage-scene.ts'
+import type { OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
 import type { NodeLayoutController } from '../layout-controller.ts'
 import { CrownAnimation } from './crown.ts'
 import type { StageFrame } from '../frame-diff.ts'

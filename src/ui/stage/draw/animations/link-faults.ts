@@ -1,12 +1,9 @@
-import type { NodeId } from '../../../../core/engine/protocol.ts'
-import {
-  findPartitionCrossing,
-  type PartitionZigzagLine,
-} from '../../../../view-model/scene/layout/partition/zigzag.ts'
-import { lerpPoint, distance, type Point } from '../../../../view-model/scene/layout/geometry.ts'
-import type { LinkViewModel } from '../../../../view-model/scene/network/link-model.ts'
-import type { NodeViewModel } from '../../../../view-model/scene/nodes/node-model.ts'
-import type { NodePositions } from '../../../../view-model/scene/network/flight-path.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import { findPartitionCrossing, type PartitionZigzagLine } from '#view-model/scene/layout/partition/zigzag.ts'
+import { lerpPoint, distance, type Point } from '#view-model/scene/layout/geometry.ts'
+import type { LinkViewModel } from '#view-model/scene/network/link-model.ts'
+import type { NodeViewModel } from '#view-model/scene/nodes/node-model.ts'
+import type { NodePositions } from '#view-model/scene/network/flight-path.ts'
 import { formatSvgPoint, type CachedSvgElement } from '../svg/cached-element.ts'
 import type { Animator } from './animator.ts'
 

@@ -1,5 +1,5 @@
-import type { Point } from '../../../../view-model/scene/layout/geometry.ts'
-import type { StageElementSizes } from '../../../../view-model/scene/layout/stage-sizes.ts'
+import type { Point } from '#view-model/scene/layout/geometry.ts'
+import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
 import { getCrackPath } from './crash.ts'
 import type { CachedSvgElement } from '../svg/cached-element.ts'
 import { easedProgress, type Animator } from './animator.ts'

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { Run } from '../../../../runtime/run.ts'
-import { loadScenario } from '../../../../content/scenario-registry.ts'
-import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
-import { loadProtocolById } from '../../../../content/protocol-registry.ts'
+import { Run } from '#runtime/run.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { loadProtocolById } from '#content/protocol-registry.ts'
 import { findViolationNodePath, getViolationSpotlight } from './violation-line.ts'
 import { advanceTestRunToMs } from '../../testing/run.ts'
-import { loadLibraryRunForTest } from '../../../../view-model/narration/testing/sample-runs.ts'
+import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
 
 const run = await loadLibraryRunForTest('E3')
 const conflictAt = (source: Run, ms: number) => findViolationNodePath(source, advanceTestRunToMs(source, ms).moment)

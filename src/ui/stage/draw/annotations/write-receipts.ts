@@ -1,21 +1,18 @@
 import { line } from 'd3-shape'
-import type { Point, Rect } from '../../../../view-model/scene/layout/geometry.ts'
-import type { StageElementSizes } from '../../../../view-model/scene/layout/stage-sizes.ts'
-import type { AtRiskWritesCard } from '../../../../view-model/scene/clients/write-cards.ts'
-import {
-  placeWriteReceipts,
-  type ReceiptRectsByClient,
-} from '../../../../view-model/scene/clients/write-card-placement.ts'
-import type { OccupiedStageArea } from '../../../../view-model/scene/layout/occupied-areas.ts'
-import type { StageLayout } from '../../../../view-model/scene/layout/stage-layout.ts'
-import { getReceiptCardBounds } from '../../../../view-model/scene/layout/annotations/write-card-slots.ts'
-import type { StageScene } from '../../../../view-model/scene/stage-scene.ts'
+import type { Point, Rect } from '#view-model/scene/layout/geometry.ts'
+import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
+import type { AtRiskWritesCard } from '#view-model/scene/clients/write-cards.ts'
+import { placeWriteReceipts, type ReceiptRectsByClient } from '#view-model/scene/clients/write-card-placement.ts'
+import type { OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
+import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
+import { getReceiptCardBounds } from '#view-model/scene/layout/annotations/write-card-slots.ts'
+import type { StageScene } from '#view-model/scene/stage-scene.ts'
 import { CachedSvgElement, roundToTenth, formatSvgPoint } from '../svg/cached-element.ts'
 import { textWidth } from '../svg/text-width.ts'
-import { FAULT_ANIMATION_MS } from '../../../../runtime/player/slow-motion.ts'
+import { FAULT_ANIMATION_MS } from '#runtime/player/slow-motion.ts'
 import { easedProgress, type Animator } from '../animations/animator.ts'
 import { getConnectorPath } from './card-connector.ts'
-import { fitInTwoLines } from '../../../../view-model/scene/text/text-wrapping.ts'
+import { fitInTwoLines } from '#view-model/scene/text/text-wrapping.ts'
 
 /** The zigzag along which a lost write's card rips: x positions from top to bottom, as fractions of its width. */
 const TEAR_POINTS = [0.83, 0.77, 0.84, 0.78, 0.83]

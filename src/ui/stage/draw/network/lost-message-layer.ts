@@ -1,8 +1,5 @@
-import type { StageElementSizes } from '../../../../view-model/scene/layout/stage-sizes.ts'
-import {
-  getUndeliveredMarkerScale,
-  type PlacedUndeliveredMarker,
-} from '../../../../view-model/scene/network/packet-labels.ts'
+import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
+import { getUndeliveredMarkerScale, type PlacedUndeliveredMarker } from '#view-model/scene/network/packet-labels.ts'
 import { CachedSvgElement, roundToTenth } from '../svg/cached-element.ts'
 import { undeliveredGlyphs } from '../svg/glyphs.ts'
 

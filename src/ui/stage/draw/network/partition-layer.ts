@@ -1,8 +1,8 @@
 import { select } from 'd3-selection'
-import type { Point } from '../../../../view-model/scene/layout/geometry.ts'
-import type { StageLayout } from '../../../../view-model/scene/layout/stage-layout.ts'
-import type { TextLabelSlot } from '../../../../view-model/scene/layout/label-slots.ts'
-import { FAULT_ANIMATION_MS } from '../../../../runtime/player/slow-motion.ts'
+import type { Point } from '#view-model/scene/layout/geometry.ts'
+import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
+import type { TextLabelSlot } from '#view-model/scene/layout/label-slots.ts'
+import { FAULT_ANIMATION_MS } from '#runtime/player/slow-motion.ts'
 import { roundToTenth, formatSvgPoint, type CachedSvgElement } from '../svg/cached-element.ts'
 import { easedProgress, type Animator } from '../animations/animator.ts'
 

@@ -1,8 +1,8 @@
-import type { NodeId } from '../../../../core/engine/protocol.ts'
-import { lerpPoint } from '../../../../view-model/scene/layout/geometry.ts'
-import type { StageElementSizes } from '../../../../view-model/scene/layout/stage-sizes.ts'
-import type { LinkViewModel } from '../../../../view-model/scene/network/link-model.ts'
-import type { NodePositions } from '../../../../view-model/scene/network/flight-path.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import { lerpPoint } from '#view-model/scene/layout/geometry.ts'
+import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
+import type { LinkViewModel } from '#view-model/scene/network/link-model.ts'
+import type { NodePositions } from '#view-model/scene/network/flight-path.ts'
 import { CachedSvgElement, roundToTenth } from '../svg/cached-element.ts'
 import { textWidth } from '../svg/text-width.ts'
 

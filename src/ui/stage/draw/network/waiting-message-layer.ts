@@ -1,17 +1,17 @@
-import type { Player } from '../../../../runtime/player/player.ts'
-import type { ScenePacket } from '../../../../view-model/scene/stage-scene.ts'
-import { distance, lerpPoint, rectAround, type Point } from '../../../../view-model/scene/layout/geometry.ts'
-import type { OccupiedStageArea } from '../../../../view-model/scene/layout/occupied-areas.ts'
-import type { StageLayout } from '../../../../view-model/scene/layout/stage-layout.ts'
+import type { Player } from '#runtime/player/player.ts'
+import type { ScenePacket } from '#view-model/scene/stage-scene.ts'
+import { distance, lerpPoint, rectAround, type Point } from '#view-model/scene/layout/geometry.ts'
+import type { OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
+import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
 import {
   placeWaitingMessages,
   MESSAGE_HOTKEY_WIDTH_EM,
   type WaitingMessageSlots,
-} from '../../../../view-model/scene/layout/annotations/waiting-message-slots.ts'
-import { easePacketProgress } from '../../../../view-model/scene/network/flight-path.ts'
-import type { LabeledPacket } from '../../../../view-model/scene/network/packet-labels.ts'
-import { getPacketProgress } from '../../../../view-model/scene/network/packet-model.ts'
-import { getDeliveryChoices, getVisibleAdvice, manualDeliveryStore } from '../../../state/manual-delivery-store.ts'
+} from '#view-model/scene/layout/annotations/waiting-message-slots.ts'
+import { easePacketProgress } from '#view-model/scene/network/flight-path.ts'
+import type { LabeledPacket } from '#view-model/scene/network/packet-labels.ts'
+import { getPacketProgress } from '#view-model/scene/network/packet-model.ts'
+import { getDeliveryChoices, getVisibleAdvice, manualDeliveryStore } from '#ui/state/manual-delivery-store.ts'
 import { CachedSvgElement, formatSvgPoint } from '../svg/cached-element.ts'
 import { KeyedJoin } from '../svg/keyed-join.ts'
 import type { PacketLayer } from './packet-layer.ts'

@@ -1,12 +1,9 @@
-import { omit } from '../../../../lib/omit.ts'
-import { clamp, rectAround, type Point } from '../../../../view-model/scene/layout/geometry.ts'
-import type { OccupiedStageArea } from '../../../../view-model/scene/layout/occupied-areas.ts'
-import {
-  getStoredItemsRect,
-  type StoredItemsLayoutSlot,
-} from '../../../../view-model/scene/layout/nodes/reserved-space.ts'
-import type { StageElementSizes } from '../../../../view-model/scene/layout/stage-sizes.ts'
-import type { StoredItemCell, CollectionViewModel } from '../../../../view-model/scene/nodes/stored-items.ts'
+import { omit } from '#lib/omit.ts'
+import { clamp, rectAround, type Point } from '#view-model/scene/layout/geometry.ts'
+import type { OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
+import { getStoredItemsRect, type StoredItemsLayoutSlot } from '#view-model/scene/layout/nodes/reserved-space.ts'
+import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
+import type { StoredItemCell, CollectionViewModel } from '#view-model/scene/nodes/stored-items.ts'
 import type { CachedSvgElement } from '../svg/cached-element.ts'
 import { textWidth } from '../svg/text-width.ts'
 import { StoredItemRenderer, getFullItemWidth, getFittedItemWidth } from './stored-item.ts'

@@ -1,14 +1,14 @@
 import { arc } from 'd3-shape'
-import type { NodeId } from '../../../../core/engine/protocol.ts'
-import { placeCountdown, type CountdownPlacement } from '../../../../view-model/scene/layout/annotations/countdown.ts'
-import { rectAround } from '../../../../view-model/scene/layout/geometry.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import { placeCountdown, type CountdownPlacement } from '#view-model/scene/layout/annotations/countdown.ts'
+import { rectAround } from '#view-model/scene/layout/geometry.ts'
 import {
   circularOccupiedArea,
   overlapsOccupiedArea,
   type OccupiedStageArea,
-} from '../../../../view-model/scene/layout/occupied-areas.ts'
-import type { StageLayout } from '../../../../view-model/scene/layout/stage-layout.ts'
-import type { SceneNode } from '../../../../view-model/scene/stage-scene.ts'
+} from '#view-model/scene/layout/occupied-areas.ts'
+import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
+import type { SceneNode } from '#view-model/scene/stage-scene.ts'
 import { roundToTenth, type CachedSvgElement } from '../svg/cached-element.ts'
 import { textWidth } from '../svg/text-width.ts'
 

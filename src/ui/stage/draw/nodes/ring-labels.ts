@@ -1,18 +1,12 @@
-import type { NodeId } from '../../../../core/engine/protocol.ts'
-import { placeRingDetails } from '../../../../view-model/scene/layout/ring/node-details.ts'
-import {
-  distanceToRect,
-  rectsOverlap,
-  rectAround,
-  type Point,
-  type Rect,
-} from '../../../../view-model/scene/layout/geometry.ts'
-import type { StageLayout } from '../../../../view-model/scene/layout/stage-layout.ts'
-import type { RingLayoutNodeSlot } from '../../../../view-model/scene/layout/ring/placement.ts'
-import type { ReservedSpace } from '../../../../view-model/scene/layout/nodes/reserved-space.ts'
-import type { StageElementSizes } from '../../../../view-model/scene/layout/stage-sizes.ts'
-import type { NodeViewModel } from '../../../../view-model/scene/nodes/node-model.ts'
-import { layOutNodeText, type NodeTextLayout } from '../../../../view-model/scene/layout/nodes/text.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import { placeRingDetails } from '#view-model/scene/layout/ring/node-details.ts'
+import { distanceToRect, rectsOverlap, rectAround, type Point, type Rect } from '#view-model/scene/layout/geometry.ts'
+import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
+import type { RingLayoutNodeSlot } from '#view-model/scene/layout/ring/placement.ts'
+import type { ReservedSpace } from '#view-model/scene/layout/nodes/reserved-space.ts'
+import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
+import type { NodeViewModel } from '#view-model/scene/nodes/node-model.ts'
+import { layOutNodeText, type NodeTextLayout } from '#view-model/scene/layout/nodes/text.ts'
 import { MENU_BUTTON_SIZE } from '../../input/menu-button.ts'
 import { textWidth } from '../svg/text-width.ts'
 

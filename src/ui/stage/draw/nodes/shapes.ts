@@ -1,15 +1,15 @@
-import { crashCrossPath } from '../../../../view-model/scene/nodes/node-look.ts'
-import { CROWN_HEIGHT } from '../../../../view-model/scene/layout/nodes/extents.ts'
-import { clamp, rectAround, type Rect } from '../../../../view-model/scene/layout/geometry.ts'
-import { circularOccupiedArea, type OccupiedStageArea } from '../../../../view-model/scene/layout/occupied-areas.ts'
+import { crashCrossPath } from '#view-model/scene/nodes/node-look.ts'
+import { CROWN_HEIGHT } from '#view-model/scene/layout/nodes/extents.ts'
+import { clamp, rectAround, type Rect } from '#view-model/scene/layout/geometry.ts'
+import { circularOccupiedArea, type OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
 import {
   layOutNodeText,
   NODE_TEXT_EXTENT_EM,
   type NodeTextLayout,
   type NodeTextLine,
-} from '../../../../view-model/scene/layout/nodes/text.ts'
-import { getClientNameFontSize, type StageElementSizes } from '../../../../view-model/scene/layout/stage-sizes.ts'
-import type { NodeViewModel } from '../../../../view-model/scene/nodes/node-model.ts'
+} from '#view-model/scene/layout/nodes/text.ts'
+import { getClientNameFontSize, type StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
+import type { NodeViewModel } from '#view-model/scene/nodes/node-model.ts'
 import { roundToTenth, type CachedSvgElement } from '../svg/cached-element.ts'
 import { CrashAnimation } from '../animations/crash.ts'
 import { ElectionAnimation, parseVoteBadge } from '../animations/election.ts'

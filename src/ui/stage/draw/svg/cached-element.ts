@@ -1,4 +1,4 @@
-import type { Point } from '../../../../view-model/scene/layout/geometry.ts'
+import type { Point } from '#view-model/scene/layout/geometry.ts'
 
 type Tag = 'g' | 'path' | 'circle' | 'rect' | 'line' | 'text' | 'polyline'
 

@@ -1,12 +1,12 @@
-import type { RunPlan } from '../../../../core/engine/plan.ts'
-import type { WorldSnapshot } from '../../../../core/engine/world.ts'
-import { getNodeName } from '../../../../view-model/scene/text/format.ts'
-import { isLinkBlocked } from '../../../../view-model/scene/network/link-model.ts'
-import type { StageClickTarget } from '../../../state/stage-targets.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { WorldSnapshot } from '#core/engine/world.ts'
+import { getNodeName } from '#view-model/scene/text/format.ts'
+import { isLinkBlocked } from '#view-model/scene/network/link-model.ts'
+import type { StageClickTarget } from '#ui/state/stage-targets.ts'
 import { getMenuActions } from './target-actions.ts'
 import { buildLinkCutOrHeal, buildPartitionIntervention } from '../interventions.ts'
 import type { InterventionMenuAction } from './menu-action.ts'
-import { capitalize } from '../../../../lib/format-text.ts'
+import { capitalize } from '#lib/format-text.ts'
 
 /** Returns the short menu that first-time visitors get for a node, link or message: one or two actions. */
 export function getFirstVisitActions(

@@ -1,5 +1,5 @@
-import type { Value } from '../../../../core/engine/protocol.ts'
-import type { UntimedIntervention } from '../../../../runtime/player/player.ts'
+import type { Value } from '#core/engine/protocol.ts'
+import type { UntimedIntervention } from '#runtime/player/player.ts'
 
 /** A form field. `name` is the intervention property that it sets, or a path such as `patch.term` or `value.0`. */
 export type FormFieldSpec = {

@@ -1,11 +1,11 @@
-import { formatClockSpeed } from '../../../../lib/clock-speed.ts'
-import { microsToMs, type NodeId } from '../../../../core/engine/protocol.ts'
-import { getByzantineStrategies } from '../../../../core/engine/byzantine/strategies.ts'
-import { onOffNodeFaultKinds } from '../../../../core/engine/faults/interventions.ts'
-import { DRIFT_PPM_RANGE } from '../../../../core/engine/scenario/schema-primitives.ts'
-import type { RunPlan } from '../../../../core/engine/plan.ts'
-import type { NodeSnapshot, WorldSnapshot } from '../../../../core/engine/world.ts'
-import { getFirstSkew, type ClockSkew } from '../../../../runtime/first-skew.ts'
+import { formatClockSpeed } from '#lib/clock-speed.ts'
+import { microsToMs, type NodeId } from '#core/engine/protocol.ts'
+import { getByzantineStrategies } from '#core/engine/byzantine/strategies.ts'
+import { onOffNodeFaultKinds } from '#core/engine/faults/interventions.ts'
+import { DRIFT_PPM_RANGE } from '#core/engine/scenario/schema-primitives.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { NodeSnapshot, WorldSnapshot } from '#core/engine/world.ts'
+import { getFirstSkew, type ClockSkew } from '#runtime/first-skew.ts'
 import { buildPartitionIntervention } from '../interventions.ts'
 import {
   createMenuAction,
@@ -13,9 +13,9 @@ import {
   type FormFieldSpec,
   type InterventionMenuAction,
 } from './menu-action.ts'
-import { getNodeName } from '../../../../view-model/scene/text/format.ts'
-import { getIdLabel } from '../../../../core/engine/protocol/labels.ts'
-import { toggleFaultLabels } from '../../../../view-model/scene/text/toggle-fault-labels.ts'
+import { getNodeName } from '#view-model/scene/text/format.ts'
+import { getIdLabel } from '#core/engine/protocol/labels.ts'
+import { toggleFaultLabels } from '#view-model/scene/text/toggle-fault-labels.ts'
 import { getClientRequestActions, getAdminActions, getServerRequestActions } from './request-actions.ts'
 
 export function getNodeMenuActions(

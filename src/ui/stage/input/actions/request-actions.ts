@@ -1,19 +1,19 @@
-import type { NodeId, Value } from '../../../../core/engine/protocol.ts'
-import type { ServerIdArgumentSpec, ProtocolOperationSpec } from '../../../../core/engine/protocol/operations.ts'
-import { areConnected, getReachableNodes } from '../../../../core/engine/network/reachability.ts'
-import type { RunPlan } from '../../../../core/engine/plan.ts'
-import type { NodeSnapshot, WorldSnapshot } from '../../../../core/engine/world.ts'
-import type { UntimedIntervention } from '../../../../runtime/player/player.ts'
-import { getNodeName } from '../../../../view-model/scene/text/format.ts'
+import type { NodeId, Value } from '#core/engine/protocol.ts'
+import type { ServerIdArgumentSpec, ProtocolOperationSpec } from '#core/engine/protocol/operations.ts'
+import { areConnected, getReachableNodes } from '#core/engine/network/reachability.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { NodeSnapshot, WorldSnapshot } from '#core/engine/world.ts'
+import type { UntimedIntervention } from '#runtime/player/player.ts'
+import { getNodeName } from '#view-model/scene/text/format.ts'
 import {
   canClientTargetServer,
   getServerArgumentOptions,
   formatServerIdOrPair,
-} from '../../../../view-model/scene/text/server-arguments.ts'
-import { canSubmitOpFromForm, nextUniqueWriteValue } from '../../../../view-model/scene/text/requests.ts'
+} from '#view-model/scene/text/server-arguments.ts'
+import { canSubmitOpFromForm, nextUniqueWriteValue } from '#view-model/scene/text/requests.ts'
 import type { InterventionMenuAction, FormFieldSpec } from './menu-action.ts'
-import { hasNodeInitiatedCommands } from '../../../../core/engine/protocol/applicable-settings.ts'
-import { appliesWithSettings } from '../../../../core/engine/protocol/settings.ts'
+import { hasNodeInitiatedCommands } from '#core/engine/protocol/applicable-settings.ts'
+import { appliesWithSettings } from '#core/engine/protocol/settings.ts'
 
 export function getServerRequestActions(
   server: NodeId,

@@ -1,19 +1,19 @@
-import type { RunPlan } from '../../../../core/engine/plan.ts'
-import type { WorldSnapshot, InFlightMessage } from '../../../../core/engine/world.ts'
-import type { StageClickTarget } from '../../../state/stage-targets.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { WorldSnapshot, InFlightMessage } from '#core/engine/world.ts'
+import type { StageClickTarget } from '#ui/state/stage-targets.ts'
 import {
   createMenuAction,
   createNumberFormField,
   type InterventionMenuAction,
   type FormFieldSpec,
 } from './menu-action.ts'
-import type { NodeId } from '../../../../core/engine/protocol.ts'
-import { getNodeName } from '../../../../view-model/scene/text/format.ts'
-import { arePartitioned, isLinkBlocked } from '../../../../view-model/scene/network/link-model.ts'
-import { toMessageRef } from '../../../../core/engine/network/message-id.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import { getNodeName } from '#view-model/scene/text/format.ts'
+import { arePartitioned, isLinkBlocked } from '#view-model/scene/network/link-model.ts'
+import { toMessageRef } from '#core/engine/network/message-id.ts'
 import { hasLinkFault, buildRegionIsolationToggle, findDroppableMessage, isRegionIsolated } from '../interventions.ts'
 import { getNodeMenuActions } from './node-actions.ts'
-import type { Player } from '../../../../runtime/player/player.ts'
+import type { Player } from '#runtime/player/player.ts'
 
 /** Returns the context menu entries for a node, message, link or region. Empty if it no longer exists. */
 export function getMenuActions(

@@ -1,18 +1,13 @@
-import { msToMicros } from '../../../../core/engine/protocol.ts'
-import { usesManualDelivery } from '../../../../core/engine/network/scheduler-moves.ts'
-import type { Player } from '../../../../runtime/player/player.ts'
-import { createDelay, createFault, getMovableFaults } from '../../../../view-model/drag/faults.ts'
-import type { PartitionInterval } from '../../../../view-model/scene/fault-intervals.ts'
-import { formatMessageLabel } from '../../../../view-model/scene/protocol-view-cache.ts'
-import {
-  getLaneY,
-  getNowX,
-  getTimeX,
-  type SpaceTimeCoordinates,
-} from '../../../../view-model/scene/spacetime/coordinates.ts'
-import type { SpaceTimeDiagramModel } from '../../../../view-model/scene/spacetime/diagram-model.ts'
-import type { MessageArrow } from '../../../../view-model/scene/spacetime/message-arrows.ts'
-import { getNodeName } from '../../../../view-model/scene/text/format.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
+import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { createDelay, createFault, getMovableFaults } from '#view-model/drag/faults.ts'
+import type { PartitionInterval } from '#view-model/scene/fault-intervals.ts'
+import { formatMessageLabel } from '#view-model/scene/protocol-view-cache.ts'
+import { getLaneY, getNowX, getTimeX, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
+import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
+import type { MessageArrow } from '#view-model/scene/spacetime/message-arrows.ts'
+import { getNodeName } from '#view-model/scene/text/format.ts'
 import type { Handle } from '../../drag/FaultHandles.tsx'
 import { getDrawnMoment } from '../../furthest-moment.ts'
 import { getArrowsInView, type Drawn, type DrawnArrow } from './drawn.ts'

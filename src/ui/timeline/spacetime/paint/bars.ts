@@ -1,15 +1,9 @@
-import { msToMicros, type NodeId } from '../../../../core/engine/protocol.ts'
-import type { TraceEvent } from '../../../../core/engine/trace.ts'
-import {
-  getEventX,
-  getLaneY,
-  getNowX,
-  getTimeRange,
-  getTimeX,
-} from '../../../../view-model/scene/spacetime/coordinates.ts'
-import { fillLabel } from '../../../../view-model/scene/spacetime/event-labels.ts'
-import { getLaneRoleSpans } from '../../../../view-model/scene/spacetime/role-spans.ts'
-import { textWidth } from '../../../stage/draw/svg/text-width.ts'
+import { msToMicros, type NodeId } from '#core/engine/protocol.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
+import { getEventX, getLaneY, getNowX, getTimeRange, getTimeX } from '#view-model/scene/spacetime/coordinates.ts'
+import { fillLabel } from '#view-model/scene/spacetime/event-labels.ts'
+import { getLaneRoleSpans } from '#view-model/scene/spacetime/role-spans.ts'
+import { textWidth } from '#ui/stage/draw/svg/text-width.ts'
 import { circle, lineSegment, rectToPolygon, type DiagramDrawingBackend } from './drawing-backend.ts'
 import type { PaintInput } from './input.ts'
 import type { LabelPlacer } from './label-placer.ts'

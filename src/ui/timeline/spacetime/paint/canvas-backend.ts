@@ -1,4 +1,4 @@
-import type { Point } from '../../../../view-model/scene/layout/geometry.ts'
+import type { Point } from '#view-model/scene/layout/geometry.ts'
 import type { DiagramTextStyle, DiagramDrawingBackend, StrokeStyle } from './drawing-backend.ts'
 
 const FONT_FAMILY = "'Atkinson Hyperlegible Next Variable', 'Atkinson Hyperlegible Next', system-ui, sans-serif"

@@ -1,24 +1,19 @@
-import { groupBy } from '../../../../lib/lists.ts'
-import { isSchedulerMove } from '../../../../core/engine/network/scheduler-moves.ts'
-import { isUnscriptedCrash, type TraceEvent } from '../../../../core/engine/trace.ts'
-import { formatRequest } from '../../../../view-model/scene/text/requests.ts'
-import { clamp, type Point } from '../../../../view-model/scene/layout/geometry.ts'
-import {
-  getEventX,
-  getLaneY,
-  getTimeRange,
-  isHiddenAsRoutine,
-} from '../../../../view-model/scene/spacetime/coordinates.ts'
-import type { SpaceTimeEventMarker } from '../../../../view-model/scene/spacetime/diagram-model.ts'
+import { groupBy } from '#lib/lists.ts'
+import { isSchedulerMove } from '#core/engine/network/scheduler-moves.ts'
+import { isUnscriptedCrash, type TraceEvent } from '#core/engine/trace.ts'
+import { formatRequest } from '#view-model/scene/text/requests.ts'
+import { clamp, type Point } from '#view-model/scene/layout/geometry.ts'
+import { getEventX, getLaneY, getTimeRange, isHiddenAsRoutine } from '#view-model/scene/spacetime/coordinates.ts'
+import type { SpaceTimeEventMarker } from '#view-model/scene/spacetime/diagram-model.ts'
 import {
   getFigureLabel,
   getLabelKind,
   getProtocolNoteLabel,
   getEventLabel,
   isRoutineTimer,
-} from '../../../../view-model/scene/spacetime/event-labels.ts'
-import { findNamedEvent, getNamedEvents } from '../../../../view-model/scene/spacetime/named-events.ts'
-import { textWidth } from '../../../stage/draw/svg/text-width.ts'
+} from '#view-model/scene/spacetime/event-labels.ts'
+import { findNamedEvent, getNamedEvents } from '#view-model/scene/spacetime/named-events.ts'
+import { textWidth } from '#ui/stage/draw/svg/text-width.ts'
 import { getPillStyle } from './columns.ts'
 import { getLabelWidth, LINE_HEIGHT, type LabelPlacer } from './label-placer.ts'
 import { circle, type DiagramDrawingBackend } from './drawing-backend.ts'

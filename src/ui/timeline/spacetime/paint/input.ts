@@ -1,15 +1,11 @@
-import type { Micros, NodeId } from '../../../../core/engine/protocol.ts'
-import type { SpaceTimeDiagramModel } from '../../../../view-model/scene/spacetime/diagram-model.ts'
-import type { CausalCone } from '../../../../view-model/scene/spacetime/causal-cone.ts'
-import {
-  getTimeRange,
-  isHiddenAsRoutine,
-  type SpaceTimeCoordinates,
-} from '../../../../view-model/scene/spacetime/coordinates.ts'
-import type { MessageArrow } from '../../../../view-model/scene/spacetime/message-arrows.ts'
-import type { AckedWriteRiskByOp } from '../../../../view-model/scene/nodes/stored-items.ts'
-import type { Player } from '../../../../runtime/player/player.ts'
-import type { AtRiskWritesCache } from '../../../state/selectors/at-risk-writes.ts'
+import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
+import type { CausalCone } from '#view-model/scene/spacetime/causal-cone.ts'
+import { getTimeRange, isHiddenAsRoutine, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
+import type { MessageArrow } from '#view-model/scene/spacetime/message-arrows.ts'
+import type { AckedWriteRiskByOp } from '#view-model/scene/nodes/stored-items.ts'
+import type { Player } from '#runtime/player/player.ts'
+import type { AtRiskWritesCache } from '#ui/state/selectors/at-risk-writes.ts'
 import { getDrawnMoment } from '../../furthest-moment.ts'
 import type { DiagramPalette } from './palette.ts'
 

@@ -7,8 +7,8 @@ import {
   segmentTouchesRect,
   type Point,
   type Rect,
-} from '../../../../view-model/scene/layout/geometry.ts'
-import { textWidth } from '../../../stage/draw/svg/text-width.ts'
+} from '#view-model/scene/layout/geometry.ts'
+import { textWidth } from '#ui/stage/draw/svg/text-width.ts'
 import { lineSegment, rectToPolygon, type DiagramTextStyle, type DiagramDrawingBackend } from './drawing-backend.ts'
 
 export interface Label {

@@ -1,13 +1,9 @@
-import type { NodeId } from '../../../../core/engine/protocol.ts'
-import { formatTime } from '../../../../view-model/scene/text/format.ts'
-import { formatNodeStatus } from '../../../../view-model/scene/nodes/node-model.ts'
-import { getLaneY, getTimeX } from '../../../../view-model/scene/spacetime/coordinates.ts'
-import {
-  getLaneRoleSpans,
-  type LaneRoleAndStatus,
-  type LaneRoleSpan,
-} from '../../../../view-model/scene/spacetime/role-spans.ts'
-import { getSynchronousRounds } from '../../../../view-model/scene/synchronous-rounds.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import { formatTime } from '#view-model/scene/text/format.ts'
+import { formatNodeStatus } from '#view-model/scene/nodes/node-model.ts'
+import { getLaneY, getTimeX } from '#view-model/scene/spacetime/coordinates.ts'
+import { getLaneRoleSpans, type LaneRoleAndStatus, type LaneRoleSpan } from '#view-model/scene/spacetime/role-spans.ts'
+import { getSynchronousRounds } from '#view-model/scene/synchronous-rounds.ts'
 import { getAxisTickInterval } from '../../pane/time-axis.ts'
 import type { LabelPlacer } from './label-placer.ts'
 import type { DiagramPalette } from './palette.ts'

@@ -1,5 +1,5 @@
-import { microsToMs } from '../../../../core/engine/protocol.ts'
-import { formatTime } from '../../../../view-model/scene/text/format.ts'
+import { microsToMs } from '#core/engine/protocol.ts'
+import { formatTime } from '#view-model/scene/text/format.ts'
 import { getAxisTickInterval, getAxisTicks } from '../../pane/time-axis.ts'
 import { LabelPlacer } from './label-placer.ts'
 import { getAvoidedArrows, paintMessageArrows, paintPreviewArrows } from './arrows.ts'

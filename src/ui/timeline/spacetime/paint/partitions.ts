@@ -1,12 +1,7 @@
-import { formatPartitionSideName } from '../../../../view-model/scene/text/format.ts'
-import type { Point, Rect } from '../../../../view-model/scene/layout/geometry.ts'
-import {
-  getNowX,
-  getLaneY,
-  getTimeX,
-  type SpaceTimeCoordinates,
-} from '../../../../view-model/scene/spacetime/coordinates.ts'
-import type { PartitionInterval } from '../../../../view-model/scene/fault-intervals.ts'
+import { formatPartitionSideName } from '#view-model/scene/text/format.ts'
+import type { Point, Rect } from '#view-model/scene/layout/geometry.ts'
+import { getNowX, getLaneY, getTimeX, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
+import type { PartitionInterval } from '#view-model/scene/fault-intervals.ts'
 import type { LabelPlacer } from './label-placer.ts'
 import { rectToPolygon, lineSegment, type DiagramDrawingBackend } from './drawing-backend.ts'
 import type { PaintInput } from './input.ts'

@@ -1,10 +1,6 @@
-import type { TraceEvent } from '../../../../core/engine/trace.ts'
-import {
-  getMessageArrowPixels,
-  getNowX,
-  isHiddenAsRoutine,
-} from '../../../../view-model/scene/spacetime/coordinates.ts'
-import { hasSpaceTimeMarker } from '../../../../view-model/scene/spacetime/drawn-events.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
+import { getMessageArrowPixels, getNowX, isHiddenAsRoutine } from '#view-model/scene/spacetime/coordinates.ts'
+import { hasSpaceTimeMarker } from '#view-model/scene/spacetime/drawn-events.ts'
 import { getVisibleArrows, type PaintInput } from './input.ts'
 
 /** Maximum distance by which labels and glyphs extend beyond their event. */

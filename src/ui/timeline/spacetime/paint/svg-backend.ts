@@ -1,6 +1,6 @@
-import type { Point, Rect } from '../../../../view-model/scene/layout/geometry.ts'
-import { escapeHtml } from '../../../browser/html.ts'
-import { formatSvgPoint, roundToTenth } from '../../../stage/draw/svg/cached-element.ts'
+import type { Point, Rect } from '#view-model/scene/layout/geometry.ts'
+import { escapeHtml } from '#ui/browser/html.ts'
+import { formatSvgPoint, roundToTenth } from '#ui/stage/draw/svg/cached-element.ts'
 import { toDegrees, type DiagramDrawingBackend, type DiagramTextStyle, type StrokeStyle } from './drawing-backend.ts'
 
 type Polylines = readonly (readonly Point[])[]

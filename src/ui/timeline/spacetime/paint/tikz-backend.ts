@@ -1,6 +1,6 @@
-import { escapeLatex, formatTikzPicture } from '../../../../practice/figure/tikz.ts'
-import type { Point, Rect } from '../../../../view-model/scene/layout/geometry.ts'
-import { formatSvgPoint, roundToTenth } from '../../../stage/draw/svg/cached-element.ts'
+import { escapeLatex, formatTikzPicture } from '#practice/figure/tikz.ts'
+import type { Point, Rect } from '#view-model/scene/layout/geometry.ts'
+import { formatSvgPoint, roundToTenth } from '#ui/stage/draw/svg/cached-element.ts'
 import {
   circle,
   toDegrees,

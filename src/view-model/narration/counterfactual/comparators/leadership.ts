@@ -1,10 +1,10 @@
-import { msToMicros, type NodeId } from '../../../../core/engine/protocol.ts'
-import type { LeadershipInterval } from '../../../../core/engine/run/role-history.ts'
-import { getNodeRoleDisplay } from '../../../scene/protocol-view-cache.ts'
+import { msToMicros, type NodeId } from '#core/engine/protocol.ts'
+import type { LeadershipInterval } from '#core/engine/run/role-history.ts'
+import { getNodeRoleDisplay } from '#view-model/scene/protocol-view-cache.ts'
 import { getLeadershipIntervalsUpTo, type VisibleState } from '../visible-state.ts'
 import type { CounterfactualClaim } from '../claims.ts'
 import { createRunComparator, type RunComparator } from './comparator.ts'
-import { hasSameJsonText } from '../../../../core/engine/scenario/user-edits.ts'
+import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
 
 /** Leadership differences shorter than this, in seconds of playback time, are ignored. */
 const TOLERANCE_SECONDS = 0.5

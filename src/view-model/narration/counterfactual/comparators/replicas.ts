@@ -1,10 +1,10 @@
-import type { NodeState, Protocol, Value } from '../../../../core/engine/protocol.ts'
-import type { NodeSnapshot } from '../../../../core/engine/world.ts'
-import { getNodeRoleDisplay } from '../../../scene/protocol-view-cache.ts'
+import type { NodeState, Protocol, Value } from '#core/engine/protocol.ts'
+import type { NodeSnapshot } from '#core/engine/world.ts'
+import { getNodeRoleDisplay } from '#view-model/scene/protocol-view-cache.ts'
 import type { VisibleState } from '../visible-state.ts'
 import type { CounterfactualClaim } from '../claims.ts'
 import { createRunComparator } from './comparator.ts'
-import { hasSameJsonText } from '../../../../core/engine/scenario/user-edits.ts'
+import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
 
 /** Calls `find` for each server that exists in both runs, and returns the first defined result. */
 function findInServers<T>(

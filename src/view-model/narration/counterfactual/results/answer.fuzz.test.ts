@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { sandboxSlugs } from '../../../../content/sandbox-registry.ts'
-import { hashId } from '../../../../core/engine/primitives/random.ts'
+import { sandboxSlugs } from '#content/sandbox-registry.ts'
+import { hashId } from '#core/engine/primitives/random.ts'
 import { findFalseClaims } from './testing/claim-checks.ts'
 import { injectRandomFaults } from './testing/random-faults.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { toMessageRef } from '../../../../core/engine/network/message-id.ts'
+import { toMessageRef } from '#core/engine/network/message-id.ts'
 import { SandboxUser } from './testing/sandbox-faults.ts'
 
 const open = async (...args: Parameters<typeof SandboxUser.open>) => (await SandboxUser.open(...args)).wait(25)

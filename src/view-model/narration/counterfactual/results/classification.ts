@@ -1,4 +1,4 @@
-import type { ResultKind } from '../../../../core/engine/protocol/results.ts'
+import type { ResultKind } from '#core/engine/protocol/results.ts'
 import { SPLIT_BRAIN_CHECKS } from '../../what-can-go-wrong.ts'
 import type { CounterfactualClaim, CounterfactualFinding } from '../claims.ts'
 

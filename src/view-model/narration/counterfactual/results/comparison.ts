@@ -1,19 +1,19 @@
-import { isFaultOrRepair, isRepair, type Intervention } from '../../../../core/engine/faults/interventions.ts'
-import { msToMicros, type Message, type Micros, type NodeId } from '../../../../core/engine/protocol.ts'
-import { getIdLabel } from '../../../../core/engine/protocol/labels.ts'
+import { isFaultOrRepair, isRepair, type Intervention } from '#core/engine/faults/interventions.ts'
+import { msToMicros, type Message, type Micros, type NodeId } from '#core/engine/protocol.ts'
+import { getIdLabel } from '#core/engine/protocol/labels.ts'
 import type {
   ComparedResult,
   ResultContext,
   ResultKind,
   ResultRules,
   UndeliveredMessage,
-} from '../../../../core/engine/protocol/results.ts'
-import type { RunPlan } from '../../../../core/engine/plan.ts'
-import { getAddedInterventions, subtractInterventions } from '../../../../core/engine/scenario/user-edits.ts'
-import type { Run } from '../../../../runtime/run.ts'
-import { formatDuration } from '../../../scene/text/durations.ts'
-import { formatList, getNodeNameInSentence } from '../../../scene/text/format.ts'
-import { formatQuotedRequest } from '../../../scene/text/requests.ts'
+} from '#core/engine/protocol/results.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { getAddedInterventions, subtractInterventions } from '#core/engine/scenario/user-edits.ts'
+import type { Run } from '#runtime/run.ts'
+import { formatDuration } from '#view-model/scene/text/durations.ts'
+import { formatList, getNodeNameInSentence } from '#view-model/scene/text/format.ts'
+import { formatQuotedRequest } from '#view-model/scene/text/requests.ts'
 import { findDelayedMessage, observeRun, type Observation } from './observed-run.ts'
 
 /** A run after a fault or a repair, and the same run without the user's faults. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { sandboxSlugs } from '../../../../content/sandbox-registry.ts'
-import { getOfferedFaultTools } from '../../../scene/offered-tools.ts'
+import { sandboxSlugs } from '#content/sandbox-registry.ts'
+import { getOfferedFaultTools } from '#view-model/scene/offered-tools.ts'
 import { SandboxUser } from './testing/sandbox-faults.ts'
 
 // Durations in seconds of playback.

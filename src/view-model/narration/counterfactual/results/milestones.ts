@@ -1,7 +1,7 @@
-import type { Micros } from '../../../../core/engine/protocol.ts'
-import type { ComparedResult, Milestone } from '../../../../core/engine/protocol/results.ts'
-import type { TraceEventOf } from '../../../../core/engine/trace.ts'
-import { fillNoteTemplate } from '../../../scene/text/event-sentences.ts'
+import type { Micros } from '#core/engine/protocol.ts'
+import type { ComparedResult, Milestone } from '#core/engine/protocol/results.ts'
+import type { TraceEventOf } from '#core/engine/trace.ts'
+import { fillNoteTemplate } from '#view-model/scene/text/event-sentences.ts'
 import { createResult, getEvidenceTime, type Comparison, type ResultFinder } from './comparison.ts'
 import { getUndeliveredBefore, observeRun, type Observation } from './observed-run.ts'
 

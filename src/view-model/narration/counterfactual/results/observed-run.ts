@@ -1,9 +1,9 @@
-import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
-import { msToMicros, type Micros, type NodeState } from '../../../../core/engine/protocol.ts'
-import type { DelayedMessage, ObservedRun, UndeliveredMessage } from '../../../../core/engine/protocol/results.ts'
-import type { RunMoment } from '../../../../core/engine/timeline.ts'
-import type { TraceEvent, TraceEventOf } from '../../../../core/engine/trace.ts'
-import type { Run } from '../../../../runtime/run.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { msToMicros, type Micros, type NodeState } from '#core/engine/protocol.ts'
+import type { DelayedMessage, ObservedRun, UndeliveredMessage } from '#core/engine/protocol/results.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
+import type { Run } from '#runtime/run.ts'
 
 export interface Observation extends ObservedRun {
   readonly run: Run

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
-import { groupBy } from '../../../../lib/lists.ts'
-import { describeIntervention } from '../../../scene/text/intervention-labels.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { groupBy } from '#lib/lists.ts'
+import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
 import { findFalseClaims } from './testing/claim-checks.ts'
 import { Opening } from './testing/placed-faults.ts'
 

@@ -1,5 +1,5 @@
-import type { ResultKind } from '../../../../core/engine/protocol/results.ts'
-import { formatTime } from '../../../scene/text/format.ts'
+import type { ResultKind } from '#core/engine/protocol/results.ts'
+import { formatTime } from '#view-model/scene/text/format.ts'
 import { createComparison, describeUndelivered, withoutEntries, type Comparison } from './comparison.ts'
 import { hasLaterRequest } from './requests.ts'
 import { getGaps } from './safety.ts'

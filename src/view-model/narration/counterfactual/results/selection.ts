@@ -1,12 +1,7 @@
-import { isFault } from '../../../../core/engine/faults/interventions.ts'
-import {
-  resultLabels,
-  type ComparedResult,
-  type Result,
-  type ResultKind,
-} from '../../../../core/engine/protocol/results.ts'
-import { omit } from '../../../../lib/omit.ts'
-import { toSentence } from '../../../scene/text/event-sentences.ts'
+import { isFault } from '#core/engine/faults/interventions.ts'
+import { resultLabels, type ComparedResult, type Result, type ResultKind } from '#core/engine/protocol/results.ts'
+import { omit } from '#lib/omit.ts'
+import { toSentence } from '#view-model/scene/text/event-sentences.ts'
 import type { Comparison } from './comparison.ts'
 import { findHarmlessResult } from './harmless.ts'
 import { findMilestoneResults } from './milestones.ts'

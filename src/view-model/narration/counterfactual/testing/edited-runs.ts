@@ -1,9 +1,9 @@
-import type { Micros, Protocol } from '../../../../core/engine/protocol.ts'
-import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
-import { applyScenarioVariant } from '../../../../core/engine/scenario/parser.ts'
-import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
-import { createShareLink } from '../../../../runtime/link/share-link.ts'
-import { Run } from '../../../../runtime/run.ts'
+import type { Micros, Protocol } from '#core/engine/protocol.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { createShareLink } from '#runtime/link/share-link.ts'
+import { Run } from '#runtime/run.ts'
 import { createTestRng, randomIntervention } from './random-interventions.ts'
 
 export interface NarrationTestScenario {

@@ -1,4 +1,4 @@
-import type { Micros, NodeState, Value } from '../../../../core/engine/protocol.ts'
+import type { Micros, NodeState, Value } from '#core/engine/protocol.ts'
 import type { CounterfactualClaim, CounterfactualFinding } from '../claims.ts'
 import { findSameClaim } from '../comparators/comparator.ts'
 import {
@@ -13,7 +13,7 @@ import {
 import { verifyImpactClaim } from './impact-checks.ts'
 import type { AppliedScriptEdit } from './edited-runs.ts'
 import type { TestOracleClientCall, RunOracle } from './run-oracle.ts'
-import { hasSameJsonText } from '../../../../core/engine/scenario/user-edits.ts'
+import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
 
 /** Checks an edit's reported effect against independent replays. Returns each false or missing statement. */
 export function verifyEditEffect(

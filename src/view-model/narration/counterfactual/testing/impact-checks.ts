@@ -1,7 +1,7 @@
-import type { Micros, NodeState, Value } from '../../../../core/engine/protocol.ts'
-import type { TraceEventOf } from '../../../../core/engine/trace.ts'
-import { Run } from '../../../../runtime/run.ts'
-import { metricAt } from '../../../../runtime/verdicts.ts'
+import type { Micros, NodeState, Value } from '#core/engine/protocol.ts'
+import type { TraceEventOf } from '#core/engine/trace.ts'
+import { Run } from '#runtime/run.ts'
+import { metricAt } from '#runtime/verdicts.ts'
 import type { TestOracleClientCall, RunOracle } from './run-oracle.ts'
 
 /** Computes a metric as an exact value or as bounds. Returns null if there is nothing to count yet. */

@@ -1,5 +1,5 @@
-import { getEditInterventions, hasSameJsonText } from '../../../../core/engine/scenario/user-edits.ts'
-import type { Micros } from '../../../../core/engine/protocol.ts'
+import { getEditInterventions, hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
+import type { Micros } from '#core/engine/protocol.ts'
 import type { CounterfactualClaim, NoEffectReason } from '../claims.ts'
 import type { AppliedScriptEdit } from './edited-runs.ts'
 import type { RunOracle } from './run-oracle.ts'

@@ -1,4 +1,4 @@
-import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
 
 const crash = (node: string, atMs: number): Intervention => ({ atMs, do: 'crash', node })
 const restart = (node: string, atMs: number): Intervention => ({ atMs, do: 'restart', node })

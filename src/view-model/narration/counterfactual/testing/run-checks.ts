@@ -1,14 +1,10 @@
-import {
-  getUserScriptEdits,
-  getEditInterventions,
-  hasSameJsonText,
-} from '../../../../core/engine/scenario/user-edits.ts'
-import type { Micros } from '../../../../core/engine/protocol.ts'
-import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
-import { describeIntervention } from '../../../scene/text/intervention-labels.ts'
-import { formatTime } from '../../../scene/text/format.ts'
-import type { Run } from '../../../../runtime/run.ts'
-import { verdictsAt } from '../../../../runtime/verdicts.ts'
+import { getUserScriptEdits, getEditInterventions, hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
+import type { Micros } from '#core/engine/protocol.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
+import { formatTime } from '#view-model/scene/text/format.ts'
+import type { Run } from '#runtime/run.ts'
+import { verdictsAt } from '#runtime/verdicts.ts'
 import { findEditEffect } from '../edit-effect.ts'
 import type { CounterfactualClaim, CounterfactualFinding } from '../claims.ts'
 import { describeFinding } from '../text/finding.ts'

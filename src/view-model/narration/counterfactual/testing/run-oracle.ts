@@ -8,15 +8,15 @@ import type {
   Protocol,
   Value,
   NodeRoleDisplay,
-} from '../../../../core/engine/protocol.ts'
-import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
-import { getExtendedRunEnd } from '../../../../core/engine/run/extension.ts'
-import { createRunPlan, planWithInterventions, type RunPlan } from '../../../../core/engine/plan.ts'
-import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
-import { Simulation } from '../../../../core/engine/simulation.ts'
-import type { TraceEvent, TraceEventOf } from '../../../../core/engine/trace.ts'
+} from '#core/engine/protocol.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { getExtendedRunEnd } from '#core/engine/run/extension.ts'
+import { createRunPlan, planWithInterventions, type RunPlan } from '#core/engine/plan.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { Simulation } from '#core/engine/simulation.ts'
+import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
 import { createInvariantReducers, type InvariantReducerState } from './invariant-reducers.ts'
-import { groupBy } from '../../../../lib/lists.ts'
+import { groupBy } from '#lib/lists.ts'
 
 interface StateRecord {
   readonly at: Micros

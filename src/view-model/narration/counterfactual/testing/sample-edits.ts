@@ -1,4 +1,4 @@
-import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
 
 /** User edits whose explanations a snapshot test records. Each `edit` is applied after those in `before`. */
 export const goldenTestUserEdits: readonly {

@@ -1,10 +1,10 @@
-import { createOpKindLookup } from '../../../../core/checkers/operation-predicates.ts'
-import type { RunPlan } from '../../../../core/engine/plan.ts'
-import { getNodeNameInSentence } from '../../../scene/text/format.ts'
-import { humanizeIdsAndTimes } from '../../../scene/text/event-sentences.ts'
-import { formatResponseValue } from '../../../scene/text/requests.ts'
-import { formatDuration } from '../../../scene/text/durations.ts'
-import { plural } from '../../../../lib/format-text.ts'
+import { createOpKindLookup } from '#core/checkers/operation-predicates.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { getNodeNameInSentence } from '#view-model/scene/text/format.ts'
+import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
+import { formatResponseValue } from '#view-model/scene/text/requests.ts'
+import { formatDuration } from '#view-model/scene/text/durations.ts'
+import { plural } from '#lib/format-text.ts'
 import type { CounterfactualClaim, NoEffectReason } from '../claims.ts'
 import {
   describeWriteCount,
@@ -20,7 +20,7 @@ import {
   shortenGuaranteeTitle,
 } from './phrases.ts'
 import { getClaimCount } from '../comparators/comparator.ts'
-import { durabilityLabels } from '../../../../lib/durability-status.ts'
+import { durabilityLabels } from '#lib/durability-status.ts'
 
 type ClaimOf<Kind extends CounterfactualClaim['is']> = Extract<CounterfactualClaim, { readonly is: Kind }>
 

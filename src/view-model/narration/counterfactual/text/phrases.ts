@@ -1,10 +1,10 @@
-import { createOpKindLookup } from '../../../../core/checkers/operation-predicates.ts'
-import type { NodeId, Op, Value } from '../../../../core/engine/protocol.ts'
-import type { OpSemantics } from '../../../../core/engine/protocol/op-semantics.ts'
-import type { RunPlan } from '../../../../core/engine/plan.ts'
-import { formatList, getNodeNameInSentence } from '../../../scene/text/format.ts'
-import { formatQuotedRequest, formatOpValue } from '../../../scene/text/requests.ts'
-import { fillTemplate, plural } from '../../../../lib/format-text.ts'
+import { createOpKindLookup } from '#core/checkers/operation-predicates.ts'
+import type { NodeId, Op, Value } from '#core/engine/protocol.ts'
+import type { OpSemantics } from '#core/engine/protocol/op-semantics.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { formatList, getNodeNameInSentence } from '#view-model/scene/text/format.ts'
+import { formatQuotedRequest, formatOpValue } from '#view-model/scene/text/requests.ts'
+import { fillTemplate, plural } from '#lib/format-text.ts'
 import type { CounterfactualClaim, ClientWriteRef } from '../claims.ts'
 
 const NUMBER_WORDS = 'none one two three four five six seven eight nine ten eleven twelve'.split(' ')

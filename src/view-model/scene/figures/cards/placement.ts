@@ -1,7 +1,7 @@
-import type { NodeId } from '../../../../core/engine/protocol.ts'
-import type { CardsFigure } from '../../../../core/engine/protocol/figures/cards.ts'
-import { sum } from '../../../../lib/lists.ts'
-import { omit } from '../../../../lib/omit.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import type { CardsFigure } from '#core/engine/protocol/figures/cards.ts'
+import { sum } from '#lib/lists.ts'
+import { omit } from '#lib/omit.ts'
 import {
   clamp,
   minPairDistance,

@@ -1,4 +1,4 @@
-import type { FlowData } from '../../../../core/engine/protocol/figures/flow.ts'
+import type { FlowData } from '#core/engine/protocol/figures/flow.ts'
 import type { Figure } from '../figure.ts'
 import { createNodeFlow } from './node-flow.ts'
 import { createTaskFlow } from './task-flow.ts'

@@ -1,4 +1,4 @@
-import type { Belief, MatrixData, MatrixRow } from '../../../../core/engine/protocol/figures/matrix.ts'
+import type { Belief, MatrixData, MatrixRow } from '#core/engine/protocol/figures/matrix.ts'
 import { clamp, type Rect } from '../../layout/geometry.ts'
 import { isPortraitStage, type StageViewport } from '../../layout/stage-sizes.ts'
 import type { Figure, FigureCanvas, Mark, TextMark, Tone } from '../figure.ts'

@@ -1,4 +1,4 @@
-import type { Digraph, Schedule } from '../../../../core/engine/protocol/figures/schedule.ts'
+import type { Digraph, Schedule } from '#core/engine/protocol/figures/schedule.ts'
 import type { Rect } from '../../layout/geometry.ts'
 import type { StageViewport } from '../../layout/stage-sizes.ts'
 import type { Figure } from '../figure.ts'

@@ -1,5 +1,5 @@
-import type { Schedule, ScheduleLock, ScheduleStep } from '../../../../core/engine/protocol/figures/schedule.ts'
-import { sum } from '../../../../lib/lists.ts'
+import type { Schedule, ScheduleLock, ScheduleStep } from '#core/engine/protocol/figures/schedule.ts'
+import { sum } from '#lib/lists.ts'
 import { clamp, type Rect } from '../../layout/geometry.ts'
 import type { TextWidthMeasurer } from '../../layout/occupied-areas.ts'
 import type { FigureCanvas, Mark, ShapeMark, TextMark, Tone } from '../figure.ts'

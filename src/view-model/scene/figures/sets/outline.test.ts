@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createKeyedRng } from '../../../../core/engine/primitives/keyed-rng.ts'
+import { createKeyedRng } from '#core/engine/primitives/keyed-rng.ts'
 import { distance, type Point } from '../../layout/geometry.ts'
 import { getEdge, outlineMembers } from './outline.ts'
 

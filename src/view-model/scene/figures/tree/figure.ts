@@ -1,5 +1,5 @@
-import type { Tree } from '../../../../core/engine/protocol/figures/tree.ts'
-import { groupBy } from '../../../../lib/lists.ts'
+import type { Tree } from '#core/engine/protocol/figures/tree.ts'
+import { groupBy } from '#lib/lists.ts'
 import { clamp, rectAround, type Point, type Rect } from '../../layout/geometry.ts'
 import type { TextWidthMeasurer } from '../../layout/occupied-areas.ts'
 import type { Figure, Mark, ShapeMark, TextMark } from '../figure.ts'

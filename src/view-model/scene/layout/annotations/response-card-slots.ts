@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../../core/engine/protocol.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
 import { touchesPartitionLine } from '../partition/zigzag.ts'
 import { getNodeRect } from '../nodes/extents.ts'
 import { distance, segmentTouchesRect, type Point, type Rect } from '../geometry.ts'

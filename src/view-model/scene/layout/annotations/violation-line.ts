@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../../core/engine/protocol.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
 import { lerpPoint, distance, rectAround, type Point, type Rect } from '../geometry.ts'
 import {
   circularOccupiedArea,

@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { scenarioIds } from '../../../../content/scenario-registry.ts'
+import { scenarioIds } from '#content/scenario-registry.ts'
 import { stubLayoutNodes } from '../../testing/world-builders.ts'
 import { fitNodesToStage } from './scaling.ts'
 import { layOutSmallCluster } from '../stage-layout.ts'
 import { reserveSpaceAroundNodes } from './reserved-space.ts'
 import { getStageElementSizes } from '../stage-sizes.ts'
 import { findLayoutOverlaps, testStageViewports } from '../../testing/layout-overlaps.ts'
-import { loadLibraryRunForTest } from '../../../narration/testing/sample-runs.ts'
+import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
 
 test.each(Object.entries(testStageViewports))('no slots overlap with up to nine servers on %s', (_name, stage) => {
   const nodes = fc

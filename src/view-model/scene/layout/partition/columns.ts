@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../../core/engine/protocol.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
 import { clamp } from '../geometry.ts'
 import type { StageViewport } from '../stage-sizes.ts'
 

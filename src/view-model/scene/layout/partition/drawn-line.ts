@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../../core/engine/protocol.ts'
-import type { DrawnPartitionLine } from '../../../../core/engine/faults/interventions.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import type { DrawnPartitionLine } from '#core/engine/faults/interventions.ts'
 import { getZigzagAmplitude, getZigzagOffset } from './zigzag.ts'
 import { NODE_RIM_WIDTH } from '../nodes/extents.ts'
 import type { Point } from '../geometry.ts'

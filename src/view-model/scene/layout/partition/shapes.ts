@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../../core/engine/protocol.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
 import { getZigzagAmplitude, buildZigzag, projectOntoLine, type PartitionZigzagLine } from './zigzag.ts'
 import { getNodeRect } from '../nodes/extents.ts'
 import { distance, lerpPoint, rectAround, type Point, type Rect } from '../geometry.ts'

@@ -1,7 +1,7 @@
-import { loadAlgorithmSandbox, getSandboxScenarioId } from '../../../../../content/sandbox-registry.ts'
-import { createKeyedRng, type KeyedRng } from '../../../../../core/engine/primitives/keyed-rng.ts'
-import { usesWallClock } from '../../../../../core/engine/protocol/clock-use.ts'
-import { getOfferedFaultTools } from '../../../../scene/offered-tools.ts'
+import { loadAlgorithmSandbox, getSandboxScenarioId } from '#content/sandbox-registry.ts'
+import { createKeyedRng, type KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
+import { usesWallClock } from '#core/engine/protocol/clock-use.ts'
+import { getOfferedFaultTools } from '#view-model/scene/offered-tools.ts'
 import { SandboxUser } from './sandbox-faults.ts'
 
 /** A larger cluster takes long to simulate. */

@@ -1,0 +1,57 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { anyServer, atStart, click, crashDuring, crashMajority, note, repeat } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Ben-Or',
+  keywords: 'randomized consensus',
+  summary:
+    'A node that receives no proposed value flips a coin, so the nodes decide with probability 1 without any timeout.',
+  scenarios: ['P3'],
+  aliases: ['BenOr', 'randomized consensus', 'randomised consensus', 'common coin'],
+  terms: {
+    'randomized consensus': 'consensus in which nodes flip coins, so that they decide with probability 1',
+  },
+}
+
+export const sandbox: AlgorithmSandbox = {
+  source: 'Ben-Or, 1983',
+  figure: {
+    diagram: 'causal',
+    colorsByType: true,
+    legend:
+      'Before “→” are the values that a node counted. Gray arrows are not counted. “?” means no majority. After deciding, a node sends for one more round.',
+  },
+  sizes: [3, 4, 5, 6, 7],
+  defaultSize: 3,
+  setup: (size) => ({
+    protocol: 'ben-or',
+    nodes: size,
+    clients: 0,
+    knobs: { f: Math.floor((size - 1) / 2) },
+    network: { delayMs: [7, 12] },
+    // With this seed, a node flips a coin in round 1.
+    seed: 6,
+    pace: 13,
+  }),
+  requests: [{ label: 'Run again', restartsRun: 'withNewSeed', create: () => [] }],
+  traffic: 'rerun',
+  tasks: [
+    {
+      text: 'Click Run again until a node flips a coin. Why does it?',
+      steps: [click('Run again'), note('flipsCoin')],
+      answer: '{node} counted no proposal with a value, so it picked its next estimate at random.',
+    },
+    {
+      text: 'Kill one node while the reports are in flight. Do the others decide?',
+      setUp: atStart,
+      steps: (servers) => [crashDuring({ type: 'report' }, anyServer), ...repeat(servers - 1, note('decides'))],
+      answer: 'They decide, because each phase waits for only n − f messages.',
+    },
+    {
+      text: 'Kill a majority of the nodes before any decides.',
+      setUp: atStart,
+      steps: (servers) => [crashDuring({ type: 'report' }, anyServer), ...crashMajority(servers).slice(1)],
+      violates: 'termination',
+    },
+  ],
+}

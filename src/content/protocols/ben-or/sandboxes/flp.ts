@@ -1,0 +1,73 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { note, repeat, wait, type MessageSelector, type TaskAction } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'FLP impossibility',
+  keywords: 'bivalence, you are the scheduler',
+  summary: 'You choose the order of the messages, and can keep a deterministic consensus protocol from ever deciding.',
+  scenarios: ['P2'],
+  aliases: ['FLP', 'Fischer–Lynch–Paterson', 'bivalent', 'valency'],
+  terms: {
+    'FLP impossibility':
+      'if message delays are unbounded and one server may crash, no deterministic consensus protocol can guarantee termination',
+    bivalent: 'a configuration from which some schedule leads to the decision 0 and another to the decision 1',
+    univalent: 'a configuration from which only one value can still be decided; it is 0-valent or 1-valent',
+    'fair run': 'a run in which every message to a correct node is eventually delivered',
+  },
+}
+
+const deliver = (message: MessageSelector): TaskAction => ({ do: 'release', message })
+
+/** The message that each node receives first in each phase. This schedule turns the estimates 0, 1, 1 into 0, 1, 1. */
+const firstMessages = [
+  { type: 'report', from: 'n2', to: 'n1' },
+  { type: 'report', from: 'n1', to: 'n2' },
+  { type: 'report', from: 'n2', to: 'n3' },
+  { type: 'propose', from: 'n2', to: 'n1' },
+  { type: 'propose', from: 'n3', to: 'n2' },
+  { type: 'propose', from: 'n1', to: 'n3' },
+]
+
+/** Delivers those messages, and then the late ones, which change nothing. */
+const bivalentRound = [
+  ...firstMessages.flatMap((message) => [deliver(message), wait(12)]),
+  ...firstMessages.map(({ type, to }) => deliver({ type, to })),
+  wait(12),
+]
+
+export const sandbox: AlgorithmSandbox = {
+  source: 'Fischer, Lynch and Paterson, 1985',
+  figure: { figure: 'cards' },
+  sizes: [3, 4, 5],
+  defaultSize: 3,
+  setup: (size) => ({
+    protocol: 'ben-or',
+    nodes: size,
+    clients: 0,
+    knobs: { coin: 'fixed' },
+    network: { manual: true, delayMs: [8, 10] },
+    pace: 15,
+  }),
+  requests: [],
+  tasks: [
+    {
+      text: 'Before you try the goal, deliver messages until a node decides.',
+      steps: [deliver({}), note('decides')],
+      solution: repeat(40, deliver({}), wait(8)),
+    },
+    {
+      text: 'Keep both decisions possible for a whole round. Undo a delivery that fails.',
+      steps: [deliver({})],
+      solution: bivalentRound,
+      measure: { id: 'bivalentRounds', min: 1 },
+    },
+    {
+      text: 'Keep the run bivalent for three rounds. Could you go on forever?',
+      steps: [deliver({})],
+      solution: repeat(3, ...bivalentRound),
+      measure: { id: 'bivalentRounds', min: 3 },
+      answer: 'Some schedule delivers every message and never decides. That is the FLP result.',
+    },
+  ],
+  exploration: { size: 3, label: 'Explore bivalence', without: { 'wait-for-n-minus-f': { bounds: { crashes: 1 } } } },
+}

@@ -1,0 +1,49 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { createBroadcastSandbox, MORE_BROADCAST_CASES } from './shared/broadcast.ts'
+import { anyServer, click, crash, hold, note, repeat } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Total order: Lamport',
+  family: 'Ordered broadcast',
+  keywords: 'timestamps, acknowledgements',
+  summary: 'Nodes deliver messages in timestamp order, once no earlier message can still arrive.',
+  scenarios: ['M7'],
+  aliases: ['total order broadcast', 'totally ordered multicast'],
+}
+
+export const sandbox: AlgorithmSandbox = {
+  ...createBroadcastSandbox({
+    source: 'Lamport, 1978',
+    defaultSize: 3,
+    knobs: { order: 'lamport' },
+    workload: [
+      { atMs: 50, node: 'n1', op: 'broadcast', value: 'a' },
+      { atMs: 50, node: 'n2', op: 'broadcast', value: 'b' },
+    ],
+  }),
+  figure: {
+    diagram: 'causal',
+    legend:
+      '1.2 is time 1 at P2. A node holds a message until it has an equal or later timestamp from every other node. An ACK has its message’s color.',
+  },
+  exploration: { size: 3, more: MORE_BROADCAST_CASES },
+  tasks: [
+    {
+      text: 'Click Two senders. Which message goes first?',
+      steps: (nodes) => [click('Two senders'), ...repeat(2 * nodes, note('deliversWithTimestamp'))],
+      answer: 'The message with the lower timestamp goes first. The node id breaks a tie.',
+    },
+    {
+      text: 'Hold a DATA message to P3, then release it. Does P3 keep the order?',
+      setUp: [click('Two senders')],
+      steps: [hold({ type: 'data', to: 'n3' }, 400), ...repeat(2, note('deliversWithTimestamp', { node: 'n3' }))],
+      answer: 'P3 delivers a message only when no earlier one can still arrive.',
+    },
+    {
+      text: 'Kill any one node, then click Broadcast. Who delivers?',
+      steps: [crash(anyServer), click('Broadcast')],
+      violates: 'validity',
+      answer: 'A delivery needs a message from every node, so one crash blocks all of them.',
+    },
+  ],
+}

@@ -1,0 +1,54 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { createBroadcastSandbox, everyoneDelivers, MORE_BROADCAST_CASES } from './shared/broadcast.ts'
+import { click, crashWhileSending, note, repeat } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Reliable broadcast',
+  family: 'Reliable broadcast',
+  keywords: 'eager relaying, agreement',
+  summary: 'Every node relays each new message, so that all correct nodes deliver it or none does.',
+  scenarios: ['M2', 'M1'],
+  aliases: ['reliable multicast', 'R-multicast', 'eager reliable broadcast'],
+  terms: {
+    'reliable broadcast':
+      'a broadcast in which all correct nodes deliver a message if any correct node does, even if the sender crashes',
+  },
+}
+
+export const sandbox: AlgorithmSandbox = {
+  ...createBroadcastSandbox({
+    source: 'Cachin, Guerraoui and Rodrigues, 2011',
+    defaultSize: 4,
+    knobs: { reliability: 'reliable' },
+    workload: [{ atMs: 50, node: 'n1', op: 'broadcast', value: 'a' }],
+  }),
+  figure: { diagram: 'causal' },
+  exploration: { size: 4, more: MORE_BROADCAST_CASES },
+  tasks: [
+    {
+      text: 'Click Broadcast. Find the relays.',
+      steps: everyoneDelivers,
+      answer: 'Every node relays a new message to all others, so a broadcast costs O(n²) messages.',
+    },
+    {
+      text: 'Crash P1 while sending, so that only P2 hears it. Do the others deliver?',
+      setUp: [click('Broadcast')],
+      steps: (nodes) => [
+        crashWhileSending('n1', ['n2']),
+        note('relays', { node: 'n2' }),
+        ...repeat(
+          nodes - 2,
+          note('delivers', (event) => event.node !== 'n2'),
+        ),
+      ],
+      answer: 'P2 relays the message, so every correct node delivers it.',
+    },
+    {
+      text: 'Crash P1 while sending, so that no node hears it. Who has delivered?',
+      setUp: [click('Broadcast')],
+      steps: [crashWhileSending('n1', [])],
+      violates: 'uniform-agreement',
+      answer: 'Only the crashed sender has delivered. Uniform broadcast prevents that.',
+    },
+  ],
+}

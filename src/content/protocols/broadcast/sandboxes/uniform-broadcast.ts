@@ -1,0 +1,47 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { createBroadcastSandbox, MORE_BROADCAST_CASES } from './shared/broadcast.ts'
+import { atTarget, click, crashMajority, crashWhileSending, note } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Uniform reliable broadcast',
+  family: 'Reliable broadcast',
+  keywords: 'majority-ack',
+  summary: 'A node delivers a message only after a majority has relayed it.',
+  scenarios: ['M3', 'M2'],
+  aliases: ['uniform broadcast', 'uniform agreement', 'URB'],
+  terms: {
+    'uniform agreement':
+      'in broadcast, if any node delivers a message, even one that then crashes, all correct nodes deliver it',
+  },
+}
+
+export const sandbox: AlgorithmSandbox = {
+  ...createBroadcastSandbox({
+    source: 'Cachin, Guerraoui and Rodrigues, 2011',
+    defaultSize: 5,
+    knobs: { reliability: 'uniform' },
+    workload: [{ atMs: 50, node: 'n1', op: 'broadcast', value: 'a' }],
+  }),
+  figure: { diagram: 'causal' },
+  exploration: { size: 3, more: MORE_BROADCAST_CASES },
+  tasks: [
+    {
+      text: 'Click Broadcast. When does the sender deliver?',
+      steps: [click('Broadcast'), note('holdsForMajority', atTarget), note('delivers', atTarget)],
+      answer: '{node} delivers its own message only when a majority of the nodes has it.',
+    },
+    {
+      text: 'Crash P1 while sending, so that no node hears it. Has P1 delivered?',
+      setUp: [click('Broadcast')],
+      steps: [crashWhileSending('n1', [])],
+      settleMs: 400,
+      never: ['delivers', 'relays'],
+      answer: 'No node delivers a message that only the crashed sender had, not even the sender.',
+    },
+    {
+      text: 'Kill a majority of the nodes, then click Broadcast.',
+      steps: (nodes) => [...crashMajority(nodes), click('Broadcast')],
+      violates: 'validity',
+    },
+  ],
+}

@@ -1,0 +1,61 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { createGeneralsSetup, generalsRequests } from './shared/generals.ts'
+import { click, note } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Byzantine generals',
+  family: 'Byzantine generals',
+  keywords: 'oral messages, OM(m)',
+  summary: 'With unsigned messages, agreement despite m traitors takes at least 3m\u00A0+\u00A01 generals.',
+  scenarios: ['F11', 'Q1', 'Q2'],
+  aliases: [
+    'Byzantine agreement',
+    'Byzantine fault tolerance',
+    'BFT',
+    'oral messages',
+    'interactive consistency',
+    'EIG',
+  ],
+  terms: {
+    'oral message': 'a message without a signature, so a node that relays it can change it unnoticed',
+    'interactive consistency': 'all loyal lieutenants obey the same order (IC1), and they obey a loyal commander (IC2)',
+  },
+}
+
+export const sandbox: AlgorithmSandbox = {
+  source: 'Lamport, Shostak and Pease, 1982',
+  figure: {
+    diagram: 'causal',
+    startMs: 45,
+    legend: 'C is the commander, and the others are lieutenants. A red arrow is a traitor’s message.',
+  },
+  sizes: [3, 4, 5, 7, 10],
+  defaultSize: 4,
+  // Three generals run OM(1) too, which works only as long as none of them lies.
+  setup: (size) =>
+    size === 3
+      ? createGeneralsSetup(size, 'oral', 1)
+      : createGeneralsSetup(size, 'oral', Math.floor((size - 1) / 3), { node: `n${size}`, strategy: 'retreat' }),
+  requests: generalsRequests,
+  traffic: 'rerun',
+  tasks: [
+    {
+      text: 'Click Attack. What does each lieutenant do with the order?',
+      steps: [click('Attack'), note('followsMajority')],
+      answer: 'A lieutenant relays the order to the others and follows the majority.',
+    },
+    {
+      text: 'Click Commander lies. Do the lieutenants still agree?',
+      steps: [click('Commander lies'), note('byzantineLie'), note(['followsMajority', 'findsNoMajority'])],
+      settleMs: 1,
+      answer: 'The loyal lieutenants agree, because they all vote on the same values.',
+    },
+    {
+      text: 'Use three generals, and click Lieutenant lies. Can L1 tell who is lying?',
+      size: 3,
+      steps: [click('Lieutenant lies')],
+      violates: 'commander-obeyed',
+      answer: 'L1 cannot tell who is lying. To tolerate one traitor, you need four generals.',
+    },
+  ],
+}

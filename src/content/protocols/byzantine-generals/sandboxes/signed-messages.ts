@@ -1,0 +1,49 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { createGeneralsSetup, generalsRequests } from './shared/generals.ts'
+import { atStart, click, except, makeByzantine, note } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Signed messages',
+  family: 'Byzantine generals',
+  keywords: 'SM(m)',
+  summary:
+    'With signatures that cannot be forged, any number of generals tolerate m traitors in m\u00A0+\u00A01 rounds.',
+  scenarios: ['Q3'],
+  aliases: ['authenticated Byzantine agreement', 'written messages'],
+}
+
+export const sandbox: AlgorithmSandbox = {
+  source: 'Lamport, Shostak and Pease, 1982',
+  figure: {
+    diagram: 'causal',
+    startMs: 45,
+    legend:
+      'C is the commander. A red arrow is a traitor’s message. In a caption, “attack:C:L1” means “attack, signed by C, L1”.',
+  },
+  sizes: [3, 4, 5, 7, 10],
+  defaultSize: 3,
+  setup: (size) => createGeneralsSetup(size, 'signed', Math.min(3, size - 2), { node: 'n1', strategy: 'split' }),
+  // A lieutenant cannot forge a false order, so it can only withhold the true one.
+  requests: generalsRequests.map((request) =>
+    request.label === 'Lieutenant lies' ? { ...request, label: 'Lieutenant withholds' } : request,
+  ),
+  traffic: 'rerun',
+  tasks: [
+    {
+      text: 'Click Attack. Follow the signatures.',
+      steps: [click('Attack'), note('obeysSigned')],
+    },
+    {
+      text: 'Click Lieutenant withholds. Does L1 still attack?',
+      steps: [click('Lieutenant withholds'), note('obeysSigned', { node: 'n2', value: 'attack' })],
+      answer: 'L1 attacks, because the traitor cannot forge the commander’s signature on “retreat”.',
+    },
+    {
+      text: 'Use Set up to allow forged signatures. Make a lieutenant always say retreat.',
+      rulesOff: ['unforgeable-signatures'],
+      setUp: atStart,
+      steps: [makeByzantine(except('n1'), 'retreat')],
+      violates: 'commander-obeyed',
+    },
+  ],
+}

@@ -1,0 +1,36 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { createCacheSandbox } from './shared/cache.ts'
+import { click, cutOff, drop, note, succeeds, wait } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Cache invalidation',
+  family: 'Cache consistency',
+  keywords: 'callbacks, write-through',
+  summary: 'The server records which caches hold a value and invalidates their copies before it stores a write.',
+  scenarios: ['K6'],
+  aliases: ['callbacks', 'cache coherence', 'cache consistency', 'write-through cache', 'write-invalidate'],
+}
+
+export const sandbox: AlgorithmSandbox = {
+  ...createCacheSandbox('Howard et al., 1988', { mode: 'callbacks', resendMs: 250 }),
+  tasks: [
+    {
+      text: 'With no write pending, click Read all, then Write. Follow the invalidations.',
+      steps: [click('Read all'), wait(100), click('Write'), note('invalidated'), succeeds('write')],
+    },
+    {
+      text: 'Drop an INVALIDATE message. Does the write complete?',
+      setUp: [click('Read all'), wait(100), click('Write')],
+      steps: [drop({ type: 'invalidate' }), note('invalidatesAgain'), note('stores')],
+      answer: 'The server resends the INVALIDATE, and stores the write only after the ACK.',
+    },
+    {
+      text: 'Draw a Partition line to cut off a cache with a copy. Click Write. How long does it wait?',
+      setUp: [click('Read all'), wait(100)],
+      steps: [cutOff('n3', 'c2'), click('Write'), note('invalidatesAgain')],
+      settleMs: 260,
+      never: ['stores'],
+      answer: 'The write waits for as long as the cache is unreachable. Leases bound that wait.',
+    },
+  ],
+}

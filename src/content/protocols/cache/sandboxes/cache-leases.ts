@@ -1,0 +1,48 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { createCacheSandbox } from './shared/cache.ts'
+import { click, cutOff, note, succeeds, wait, type TaskEvent } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Cache leases',
+  family: 'Cache consistency',
+  keywords: 'Gray–Cheriton',
+  summary:
+    'A cache may use a value until its lease expires, so an unreachable cache delays a write for only a limited time.',
+  scenarios: ['K15'],
+  aliases: ['Gray and Cheriton', 'read leases', 'cache coherence', 'cache consistency'],
+}
+
+/** The server stores a write because a cache has given up the last lease, and not because that lease has expired. */
+const storesOnRelease: TaskEvent = (event, action, trace) =>
+  note('stores')(event, action, trace) &&
+  trace.slice(action?.id, event.id).some((other) => other.step === event.step && note('released')(other, action, trace))
+
+export const sandbox: AlgorithmSandbox = {
+  ...createCacheSandbox('Gray and Cheriton, 1989', { mode: 'leases', termMs: 600, marginMs: 30 }),
+  tasks: [
+    {
+      text: 'With no write pending, click Read all, then Write. Does it wait for the leases to end?',
+      steps: [click('Read all'), wait(100), click('Write'), note('invalidated'), storesOnRelease, succeeds('write')],
+      answer: 'The write waits only until the caches have given up their leases.',
+    },
+    {
+      text: 'Draw a Partition line to cut off a cache with a lease. Click Write. How long does it wait?',
+      setUp: [click('Read all'), wait(100)],
+      steps: [cutOff('n3', 'c2'), click('Write'), note('leaseExpired'), note('stores')],
+      answer: 'The write waits until the lease of the unreachable cache expires.',
+    },
+    {
+      text: 'Do it again with that cache’s clock at half speed, and read after the write.',
+      setUp: [
+        { do: 'drift', node: 'n3', driftPpm: -500_000 },
+        click('Write'),
+        succeeds('write'),
+        click('Read all'),
+        wait(100),
+      ],
+      steps: [cutOff('n3', 'c2'), click('Write'), note('stores'), wait(40)],
+      solution: [cutOff('n3', 'c2'), click('Write'), note('stores'), wait(60), click('Read all')],
+      violates: 'linearizable',
+    },
+  ],
+}

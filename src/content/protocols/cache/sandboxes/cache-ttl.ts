@@ -1,0 +1,43 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { createCacheSandbox } from './shared/cache.ts'
+import { click, crash, note, succeeds, wait, type TaskEvent } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Caching with a TTL',
+  family: 'Cache consistency',
+  keywords: 'time to live, DNS',
+  summary: 'A cache uses a value for a fixed time without asking the server, so a read can be stale for that long.',
+  scenarios: ['K11'],
+  aliases: ['time to live', 'cache expiration', 'bounded staleness'],
+}
+
+/** A hit on a value that the latest write has replaced. */
+const staleHit: TaskEvent = (event, _action, trace) => {
+  if (event.kind !== 'note' || event.note !== 'hit') return false
+  const write = trace.slice(0, event.id).findLast((other) => other.kind === 'note' && other.note === 'stores')
+  return write?.kind === 'note' && write.values['value'] !== event.values['value']
+}
+
+export const sandbox: AlgorithmSandbox = {
+  ...createCacheSandbox('Mockapetris, 1987', { mode: 'ttl', termMs: 600 }),
+  // A copy that has not expired may still be stale, so it is not called valid.
+  figure: { figure: 'flow', roles: { valid: 'cached', invalid: 'empty' } },
+  tasks: [
+    {
+      text: 'Click Read all twice. Which reads reach the server?',
+      steps: [click('Read all'), succeeds('read'), wait(60), click('Read all'), note('hit')],
+      answer: 'Only a miss reaches the server. A cache serves its copy until the TTL ends.',
+    },
+    {
+      text: 'Kill the server while a copy is cached, then click Read all.',
+      setUp: [click('Read all'), wait(100)],
+      steps: [crash('n1'), click('Read all'), note('hit')],
+      answer: '{node} still serves its copy, because a hit does not need the server.',
+    },
+    {
+      text: 'Click Read all, click Write, and read again. Does every cache have the new value?',
+      steps: [click('Read all'), wait(100), click('Write'), succeeds('write'), click('Read all'), staleHit],
+      answer: '{node} still returns the old value {value}. No message tells it about the write.',
+    },
+  ],
+}

@@ -1,0 +1,55 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { createCacheSandbox } from './shared/cache.ts'
+import { click, hold, note, succeeds } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Look-aside cache',
+  keywords: 'memcache, fill tokens',
+  summary:
+    'Web servers fill the cache after a miss and delete the key after a write. A fill token stops an outdated fill.',
+  scenarios: ['K16'],
+  aliases: ['cache-aside', 'memcache', 'Memcached', 'stale set', 'thundering herd', 'cache stampede'],
+  terms: {
+    'look-aside cache':
+      'a cache that the application fills itself after a miss, and from which it deletes a key after writing to the database',
+    'fill token':
+      'a number that a look-aside cache issues on a miss and requires for the next SET, and that a DELETE invalidates; memcache calls it a lease',
+  },
+}
+
+const startFill = [click('Write'), succeeds('write'), click('Read')]
+const holdFill = hold({ type: 'set' }, 200)
+
+export const sandbox: AlgorithmSandbox = {
+  ...createCacheSandbox('Nishtala et al., 2013', {
+    mode: 'look-aside',
+    fillMs: 30,
+    waitMs: 80,
+    resendMs: 250,
+  }),
+  figure: {
+    diagram: true,
+    outerLanes: ['n2', 'n1'],
+    clientLanes: false,
+    legend: 'x starts as null. A miss issues a token, which a SET needs and a DELETE cancels.',
+  },
+  tasks: [
+    {
+      text: 'Click Write, then click Read twice. Follow the miss, the fill and the hit.',
+      steps: [click('Write'), succeeds('write'), click('Read'), note('fills'), click('Read'), note('hit')],
+    },
+    {
+      text: 'Hold a SET, click Write, and release the SET. Is the old value cached?',
+      setUp: startFill,
+      steps: [holdFill, click('Write'), note('rejectsSet')],
+      answer: 'The DELETE has invalidated the fill token, so the cache rejects the old value.',
+    },
+    {
+      text: 'Use Set up to switch off fill tokens, and do the same.',
+      rulesOff: ['fill-tokens'],
+      setUp: startFill,
+      steps: [holdFill, click('Write')],
+      violates: 'no-stale-value',
+    },
+  ],
+}

@@ -1,0 +1,70 @@
+import type { WorldSnapshot } from '#kit'
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { click, crash, crashDuring, inState, note, succeeds } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Chain replication',
+  keywords: 'head and tail',
+  summary: 'Writes enter at the head of a chain of servers, and the tail answers reads.',
+  scenarios: ['E9'],
+  terms: {
+    'chain replication':
+      'a replication method in which writes pass along a chain of servers from the head to the tail, and the tail serves reads',
+    tail: 'the last server in a replication chain',
+  },
+}
+
+/** Returns the running head or tail, or else the master, which redirects the client. */
+const findChainEnd = ({ nodes }: WorldSnapshot, end: 'head' | 'tail'): string =>
+  nodes.find(({ state }) => state.up === 'up' && [end, 'alone'].includes(state.leaf.path))?.state.id ?? 'm'
+
+export const sandbox: AlgorithmSandbox = {
+  source: 'van Renesse and Schneider, 2004',
+  figure: { figure: 'flow' },
+  // The master is one of the servers.
+  sizes: [3, 4, 5, 6],
+  counted: { noun: 'server', others: 1 },
+  defaultSize: 4,
+  setup: (size) => ({
+    protocol: 'chain-replication',
+    nodes: [{ id: 'm', name: 'Master' }, ...Array.from({ length: size - 1 }, (_, i) => ({ id: `n${i + 1}` }))],
+    clients: 1,
+    knobs: { beatMs: 100, timeoutMs: 200, leaseMs: 200, resendMs: 1000, clientTimeoutMs: 250, clientRetries: 5 },
+    network: { delayMs: [13, 20], clientDelayMs: [13, 16] },
+    pace: 25,
+    workload: [
+      { atMs: 0, op: 'write', key: 'x', value: 0, to: 'n1' },
+      { atMs: 200, op: 'write', key: 'y', value: 0, to: 'n1' },
+      { atMs: 400, op: 'read', key: 'x', to: `n${size - 1}` },
+    ],
+  }),
+  requests: [
+    {
+      label: 'Write',
+      create: (count, world) => [{ op: 'write', key: 'x', value: count, to: findChainEnd(world, 'head') }],
+    },
+    { label: 'Read', create: (_, world) => [{ op: 'read', key: 'x', to: findChainEnd(world, 'tail') }] },
+  ],
+  traffic: ['Write', 'Read'],
+  tasks: [
+    {
+      text: 'Click Write, then click Read. Which server responds?',
+      steps: [click('Write'), succeeds('write'), click('Read'), succeeds('read')],
+      answer: 'The tail responds to both. It has only writes that the whole chain has stored.',
+    },
+    {
+      text: 'Kill a middle server while an update is in flight to it. Is the write lost?',
+      setUp: [click('Write')],
+      steps: [crashDuring({ type: 'append' }, inState('middle')), note('removes'), note('sendsAgain')],
+      settleMs: 60,
+      answer: 'The master repairs the chain, and {node} resends the update to {successor}.',
+    },
+    {
+      text: 'Kill the master, then a middle server, and click Write. Does it succeed?',
+      steps: [crash('m'), crash(inState('middle')), click('Write')],
+      settleMs: 300,
+      never: ['removes'],
+      answer: 'Only the master can repair the chain, so no write gets past the crashed server.',
+    },
+  ],
+}

@@ -1,0 +1,43 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { createClockSyncSandbox } from './shared/clock-sync.ts'
+import { anyServer, click, note, skew } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Berkeley algorithm',
+  family: 'Clock synchronization',
+  keywords: 'internal synchronization',
+  summary: 'A coordinator averages the clocks that nearly agree and sends each node an adjustment.',
+  scenarios: ['D17'],
+  aliases: ['Berkeley', 'clock synchronization', 'fault-tolerant average'],
+  terms: {
+    'Berkeley algorithm':
+      'a coordinator measures the other clocks, averages those that nearly agree, and sends each node an adjustment',
+    'internal synchronization': 'keeping clocks close to each other, but not necessarily to the true time',
+  },
+}
+
+export const sandbox: AlgorithmSandbox = {
+  ...createClockSyncSandbox('Gusella and Zatti, 1989', 4, {
+    algorithm: 'berkeley',
+    toleranceMs: 150,
+    timeoutMs: 300,
+  }),
+  figure: { figure: 'scale' },
+  tasks: [
+    {
+      text: 'Click Synchronize. Watch the clocks move to their average.',
+      steps: [click('Synchronize'), note('averages'), note('adjusts')],
+    },
+    {
+      text: 'Set S3’s clock 5 s ahead, and click Synchronize. Does S3 move the average?',
+      steps: [skew('n3', 5000), click('Synchronize'), note('discards', { outlier: 'n3' })],
+      answer: 'The coordinator leaves S3 out of the average, but still corrects its clock.',
+    },
+    {
+      text: 'Use Set up to switch off the fault-tolerant average. Set a clock 5 s ahead again.',
+      rulesOff: ['discard-outliers'],
+      steps: [skew(anyServer, 5000)],
+      violates: 'average-near-majority',
+    },
+  ],
+}

@@ -1,0 +1,51 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { createClockSyncSandbox, slowResponses } from './shared/clock-sync.ts'
+import { click, note, skew } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Cristian’s algorithm',
+  family: 'Clock synchronization',
+  keywords: 'clock synchronization',
+  summary: 'A client sets its clock to a time server’s time plus half the round-trip time.',
+  scenarios: ['D15'],
+  aliases: ['Cristian', 'Christian', 'clock synchronization', 'time server', 'external synchronization'],
+  terms: {
+    'Cristian’s algorithm': 'a client sets its clock to a time server’s time plus half the round-trip time',
+  },
+}
+
+/** The first client is behind, so that the opening exchange sets no clock back. */
+const OFFSETS_MS = [0, -20, -55, 240, 70, 35]
+
+export const sandbox: AlgorithmSandbox = {
+  ...createClockSyncSandbox(
+    'Cristian, 1989',
+    2,
+    { algorithm: 'cristian', minDelayMs: 10 },
+    { offsetsMs: OFFSETS_MS, pollGapMs: 130 },
+  ),
+  figure: {
+    diagram: true,
+    spanMs: 240,
+    legend:
+      'RTT is the round-trip time, in ms. The green interval is the corrected clock with its error bound, and the dotted line is the true time.',
+  },
+  tasks: [
+    {
+      text: 'Click Synchronize. How does the client allow for the delay?',
+      steps: [click('Synchronize'), note('measures')],
+      answer: '{node} adds half of the {rtt} ms round trip to the time in the response.',
+    },
+    {
+      text: 'Set S2’s clock 500 ms ahead, and wait for its next poll.',
+      steps: [skew('n2', 500), note('requests', { node: 'n2' }), note('corrects', { node: 'n2' })],
+    },
+    {
+      text: 'Add a delay of 200 ms from S1 to S2 only. How wrong is the corrected clock?',
+      setUp: [],
+      steps: [slowResponses, note('requests', { node: 'n2' }), note('corrects', { node: 'n2' })],
+      measure: { id: 'clockErrorMs', max: -70 },
+      answer: 'The error is {measure} ms, about half the difference between the two delays.',
+    },
+  ],
+}

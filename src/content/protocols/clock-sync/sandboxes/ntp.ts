@@ -1,0 +1,52 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { createClockSyncSandbox, slowResponses } from './shared/clock-sync.ts'
+import { atStart, atTarget, click, hold, note, repeat } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'NTP',
+  family: 'Clock synchronization',
+  keywords: 'offset and delay, slewing',
+  summary:
+    'Four timestamps give a clock’s offset and an error bound. The client uses the recent sample with the least delay.',
+  scenarios: ['D16'],
+  aliases: ['Network Time Protocol', 'SNTP', 'clock synchronization', 'clock filter'],
+  terms: {
+    NTP: 'the Network Time Protocol, which estimates a clock’s offset and the network delay from four timestamps',
+    'clock filter': 'in NTP, the rule that a client uses the sample with the least delay among its last eight',
+  },
+}
+
+export const sandbox: AlgorithmSandbox = {
+  ...createClockSyncSandbox('Mills and others, RFC 5905, 2010', 2, {
+    algorithm: 'ntp',
+    processingMs: 25,
+    correction: 'slew',
+    slewPpm: 100_000,
+  }),
+  figure: {
+    diagram: true,
+    spanMs: 240,
+    legend:
+      'Times are local, in ms. RTT = t4 − t1, δ = RTT − (t3 − t2), and θ = ((t2 − t1) + (t3 − t4)) / 2. The error bound applies once the slew ends.',
+  },
+  tasks: [
+    {
+      text: 'Click Synchronize. Find t1 to t4.',
+      steps: [click('Synchronize'), note('measuresNtp')],
+      answer: 't1 to t4 are {t1}, {t2}, {t3} and {t4}. They give a delay of {delay} ms.',
+    },
+    {
+      text: 'Hold a response for a moment, then release it. Does the client use that sample?',
+      setUp: [click('Synchronize')],
+      steps: [hold({ type: 'time' }, 200), note('keepsSample', atTarget)],
+      answer: '{node} keeps an earlier sample, with a delay of {best} ms instead of {delay} ms.',
+    },
+    {
+      text: 'From the start, add a delay of 200 ms from S1 to S2 only. Can the filter help?',
+      setUp: atStart,
+      steps: [slowResponses, ...repeat(2, note('corrects', { node: 'n2' }))],
+      measure: { id: 'clockErrorMs', max: -70 },
+      answer: 'The estimate is {measure} ms off. NTP cannot detect that the two delays differ.',
+    },
+  ],
+}

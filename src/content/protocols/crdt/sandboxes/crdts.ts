@@ -1,0 +1,84 @@
+import type { Algorithm, AlgorithmSandbox, SandboxRequest } from '#content/sandbox-kit/definition.ts'
+import { byFaultOrRepair } from '#content/sandbox-kit/fault-traffic.ts'
+import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
+import { click, cutOff, heal, note, succeeds, wait } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'CRDTs',
+  keywords: 'eventual consistency',
+  summary: 'Replicas accept updates independently and converge when they merge their states.',
+  scenarios: ['G8'],
+  aliases: ['conflict-free replicated data types', 'G-Counter', 'PN-Counter', 'OR-Set'],
+  terms: {
+    CRDT: 'conflict-free replicated data type, a data type whose replicas can be merged in any order with the same result',
+  },
+}
+
+/** Returns a request that the two clients and the running replicas take turns to handle. */
+const createRequest = (
+  label: string,
+  operation: { op: string; key: string; value?: number | string },
+): SandboxRequest => ({
+  label,
+  create(count, world) {
+    const client = `c${2 - (count % 2)}`
+    return [{ ...operation, client, to: pickRunningServer(world, count, client) }]
+  },
+})
+
+const increment = createRequest('Increment', { op: 'increment', key: 'x', value: 1 })
+const readCounter = createRequest('Read counter', { op: 'count', key: 'x' })
+
+export const sandbox: AlgorithmSandbox = {
+  source: 'Shapiro, Preguiça, Baquero and Zawirski, 2011',
+  figure: { figure: 'cards' },
+  sizes: [2, 3, 4, 5, 7],
+  defaultSize: 3,
+  setup: (size) => ({
+    protocol: 'crdt',
+    nodes: size,
+    clients: 2,
+    knobs: { gossip: 'state', gossipMs: 120, fanout: 1, clientTimeoutMs: 200 },
+    network: { delayMs: [18, 25], clientDelayMs: [13, 16] },
+    pace: 25,
+    workload: [
+      { atMs: 0, client: 'c1', op: 'increment', key: 'x', value: 2, to: 'n1' },
+      { atMs: 10, client: 'c2', op: 'increment', key: 'x', value: 3, to: 'n2' },
+      { atMs: 250, client: 'c2', op: 'increment', key: 'x', value: 1, to: `n${size}` },
+    ],
+  }),
+  requests: [
+    increment,
+    createRequest('Decrement', { op: 'decrement', key: 'x', value: 1 }),
+    readCounter,
+    createRequest('Add element', { op: 'add', key: 's', value: 'a' }),
+    createRequest('Remove element', { op: 'remove', key: 's', value: 'a' }),
+  ],
+  traffic: [byFaultOrRepair({ fault: increment.create, repair: readCounter.create })],
+  tasks: [
+    {
+      text: 'Click Increment twice. Watch the entries merge.',
+      steps: [click('Increment'), click('Increment'), succeeds('increment'), note('merged')],
+    },
+    {
+      text: 'Partition the replicas, click Increment twice, and heal. Is an increment lost?',
+      steps: [
+        cutOff('n3', 'c2'),
+        click('Increment'),
+        click('Increment'),
+        succeeds('increment'),
+        wait(100),
+        heal,
+        note('merged'),
+      ],
+      settleMs: 150,
+      answer: 'Each replica counts in its own entry, so a merge loses no increment.',
+    },
+    {
+      text: 'Use Set up to switch off one entry per replica. Quickly click Increment twice.',
+      rulesOff: ['own-entry'],
+      steps: [],
+      violates: 'nothing-is-forgotten',
+    },
+  ],
+}

@@ -1,0 +1,64 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
+import { anyServer, click, crash, note, repeat, type TaskEvent } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Gossip',
+  keywords: 'anti-entropy',
+  summary: 'Nodes pass updates to random peers until every node has them.',
+  scenarios: ['G1'],
+  aliases: ['epidemic protocols', 'anti-entropy'],
+  terms: {
+    gossip: 'a protocol in which each server periodically sends its information to a few randomly chosen servers',
+  },
+}
+
+/** A node hears the rumor that the user has just planted. */
+const hearsNewRumor: TaskEvent = (event, action, trace) => {
+  if (event.kind !== 'note' || event.note !== 'hears') return false
+  const planted = trace.slice(action?.id, event.id).find((other) => other.kind === 'note' && other.note === 'planted')
+  return planted?.kind === 'note' && planted.values['name'] === event.values['name']
+}
+
+export const sandbox: AlgorithmSandbox = {
+  source: 'Demers et al., 1987',
+  figure: { figure: 'cards' },
+  sizes: [3, 4, 6, 8, 9, 12, 16, 25, 36, 64, 100, 128],
+  defaultSize: 8,
+  topologies: ['mesh', 'grid', 'tree', 'racks'],
+  setup: (size) => ({
+    protocol: 'epidemic',
+    nodes: size,
+    clients: 0,
+    // Sites never stop spreading a rumor. With a stopping rule, it would die out within a few hops on a tree.
+    knobs: { cycleMs: 30, losesInterest: 'never', feedback: false },
+    network: { delayMs: [11, 16] },
+    pace: 20,
+    workload: [{ atMs: 0, node: 'n1', op: 'plant', key: 'r1' }],
+  }),
+  requests: [
+    {
+      label: 'New rumor',
+      create: (count, world) => [{ op: 'plant', node: pickRunningServer(world, count), key: `r${count + 1}` }],
+    },
+  ],
+  tasks: [
+    {
+      text: 'Click New rumor. Watch it reach every node.',
+      steps: (nodes) => [click('New rumor'), ...repeat(nodes - 1, hearsNewRumor)],
+    },
+    {
+      text: 'Kill two nodes, then click New rumor. Do all the others hear it?',
+      steps: (nodes) => [...repeat(2, crash(anyServer)), click('New rumor'), ...repeat(nodes - 3, hearsNewRumor)],
+      answer: 'The rumor reaches all the others, because every node that has it passes it on.',
+    },
+    {
+      text: 'Set Stopping rule to counter, with k = 1, and click New rumor. Do all nodes hear it?',
+      knobs: { losesInterest: 'counter', k: 1 },
+      steps: [click('New rumor'), note('countedOut')],
+      settleMs: 200,
+      measure: { id: 'residuePct', min: 1 },
+      answer: 'A rumor can die out early. So far, the average rumor has missed {measure}% of nodes.',
+    },
+  ],
+}

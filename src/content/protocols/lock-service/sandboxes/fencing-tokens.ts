@@ -1,0 +1,87 @@
+import type { WorldSnapshot } from '#kit'
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { click, note, wait, type TaskStep } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Locks and fencing tokens',
+  keywords: 'leases',
+  summary: 'The storage server rejects a write whose token is lower than one it has already seen.',
+  scenarios: ['E11'],
+  aliases: ['distributed locks', 'lock service'],
+  terms: {
+    'fencing token':
+      'a number that increases each time a lock is granted, so that the storage service can reject writes from a previous lock holder',
+  },
+}
+
+/** Returns the clients in turn, and skips one that is busy, paused or crashed if the other is not. */
+function pickClient(count: number, { nodes }: WorldSnapshot): string {
+  const idle = nodes.filter(({ state, client }) => client && state.up === 'up' && state.leaf.path === 'idle')
+  return idle[count % idle.length]?.state.id ?? `c${1 + (count % 2)}`
+}
+
+const pauseAna: readonly TaskStep[] = [
+  { do: 'pause', node: 'c1' },
+  note(['wrote', 'wroteUnchecked']),
+  wait(60),
+  { do: 'resume', node: 'c1' },
+]
+
+export const sandbox: AlgorithmSandbox = {
+  source: 'Burrows, 2006; Kleppmann, 2016',
+  figure: { diagram: true, outerLanes: ['n1', 'n2'], startMs: 1100, spanMs: 1580 },
+  // One file needs only the lock service and one storage server.
+  sizes: [2],
+  defaultSize: 2,
+  setup: () => ({
+    protocol: 'lock-service',
+    nodes: [
+      { id: 'n1', name: 'Locks', at: [0.5, 0.2] },
+      { id: 'n2', name: 'Storage', at: [0.5, 0.76] },
+    ],
+    clients: [
+      { id: 'c1', name: 'Ana', at: [0.2, 0.48] },
+      { id: 'c2', name: 'Ben', at: [0.8, 0.48] },
+    ],
+    // The delay before the write is long enough to pause the client after its lease check.
+    knobs: { leaseMs: 500, workMs: 20, prepareMs: 80, askAgainMs: 700, clientTimeoutMs: 3000 },
+    network: { delayMs: [58, 62], clientDelayMs: [58, 62] },
+    pace: 110,
+    workload: [
+      { atMs: 0, client: 'c1', op: 'edit', key: 'file', value: 'a' },
+      { atMs: 530, client: 'c2', op: 'edit', key: 'file', value: 'b' },
+      { atMs: 1280, client: 'c2', op: 'read', key: 'file' },
+    ],
+    // Ana is paused between her lease check and her write, until Ben has written.
+    script: [
+      { atMs: 300, do: 'pause', node: 'c1' },
+      { atMs: 1150, do: 'resume', node: 'c1' },
+    ],
+  }),
+  requests: [
+    {
+      label: 'Edit',
+      create: (count, world) => [{ op: 'edit', client: pickClient(count, world), key: 'file', value: count }],
+    },
+    { label: 'Read', create: (count, world) => [{ op: 'read', client: pickClient(count, world), key: 'file' }] },
+  ],
+  tasks: [
+    {
+      text: 'Click Edit. Follow the token to the storage.',
+      steps: [click('Edit'), note('granted'), note('wrote')],
+    },
+    {
+      text: 'Pause Ana just before her write, and resume her after Ben’s. Is her write stored?',
+      setUp: [note('checked', { node: 'c1' }), wait(20)],
+      steps: [...pauseAna, note('refused')],
+      answer: 'The storage has seen token {seen}, so it rejects the request with token {token}.',
+    },
+    {
+      text: 'Use Set up to switch off fencing, and do the same.',
+      rulesOff: ['fencing'],
+      setUp: [note('checked', { node: 'c1' }), wait(20)],
+      steps: pauseAna,
+      violates: 'no-lost-update',
+    },
+  ],
+}

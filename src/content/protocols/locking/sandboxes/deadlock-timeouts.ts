@@ -1,0 +1,34 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { createLockingSandbox } from './shared/locking.ts'
+import { click, note } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Deadlock timeouts',
+  family: 'Locking and deadlock',
+  keywords: 'lock wait timeout',
+  summary: 'A transaction that waits too long for a lock is aborted, whether or not it is deadlocked.',
+  scenarios: ['I9'],
+}
+
+export const sandbox: AlgorithmSandbox = {
+  ...createLockingSandbox('timeout', 'Bernstein, Hadzilacos and Goodman, 1987', () => 'w1(x) w2(y) w1(y) w2(x)'),
+  tasks: [
+    {
+      text: 'Click Try upgrade. Which transaction gives up?',
+      steps: [click('Try upgrade'), note('timesOut')],
+      answer: 'The timer of {txn} expires first, so it aborts.',
+    },
+    {
+      text: 'Click Try deadlock. Does a transaction commit?',
+      steps: [click('Try deadlock'), note('timesOut'), note('commits')],
+      answer: 'A timeout breaks the cycle, and {txn} commits.',
+    },
+    {
+      text: 'Set Schedule to w1(x) w2(x) - - - - - c1. Was there a deadlock?',
+      knobs: { schedule: 'w1(x) w2(x) - - - - - c1' },
+      steps: [],
+      violates: 'no-phantom-deadlocks',
+      answer: 'There was no deadlock. A timeout cannot tell a cycle from a slow transaction.',
+    },
+  ],
+}

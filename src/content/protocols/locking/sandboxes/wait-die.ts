@@ -1,0 +1,39 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { createLockingSandbox, createDeadlockRingSchedule } from './shared/locking.ts'
+import { click, note } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Wait-die',
+  family: 'Locking and deadlock',
+  keywords: 'deadlock prevention',
+  summary: 'An older transaction waits for a younger one. A younger one aborts instead of waiting for an older one.',
+  scenarios: ['I12'],
+  terms: {
+    'wait-die':
+      'a rule that prevents deadlocks: an older transaction waits for a younger one, but a younger one aborts instead of waiting',
+  },
+}
+
+export const sandbox: AlgorithmSandbox = {
+  ...createLockingSandbox('wait-die', 'Rosenkrantz, Stearns and Lewis, 1978', createDeadlockRingSchedule),
+  tasks: [
+    {
+      text: 'Set Schedule to w2(x) w1(x) c2. Does the older transaction, T1, wait?',
+      knobs: { schedule: 'w2(x) w1(x) c2' },
+      steps: [note('waits'), note('commits'), note('commits')],
+      never: ['dies'],
+      answer: 'An older transaction may wait for a younger one.',
+    },
+    {
+      text: 'Click Try deadlock. Which transaction dies?',
+      steps: [click('Try deadlock'), note('dies')],
+      answer: '{txn} dies, because it would have to wait for the older {older}.',
+    },
+    {
+      text: 'Set Schedule to w1(x) w2(x) - - - - - - c1. Does T2 die without a deadlock?',
+      knobs: { schedule: 'w1(x) w2(x) - - - - - - c1' },
+      steps: [note('dies'), note('dies')],
+      answer: 'The younger transaction dies at every retry while T1 holds the lock.',
+    },
+  ],
+}

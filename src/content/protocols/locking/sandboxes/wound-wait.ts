@@ -1,0 +1,42 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { createLockingSandbox } from './shared/locking.ts'
+import { click, note } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Wound-wait',
+  family: 'Locking and deadlock',
+  keywords: 'deadlock prevention',
+  summary: 'An older transaction aborts a younger one that blocks it. A younger one waits for an older one.',
+  scenarios: ['I12'],
+  terms: {
+    'wound-wait':
+      'a rule that prevents deadlocks: an older transaction aborts a younger one that blocks it, and a younger one waits',
+  },
+}
+
+/** The younger T3 waits for T1, and the older T1 wounds T2. */
+const SCHEDULE = 'w1(x) w2(y) w3(x) w1(y) c1 c2'
+
+export const sandbox: AlgorithmSandbox = {
+  ...createLockingSandbox('wound-wait', 'Rosenkrantz, Stearns and Lewis, 1978', () => SCHEDULE),
+  tasks: [
+    {
+      text: 'Set Schedule to w1(x) w2(x) - - c1. Does the younger transaction, T2, wait?',
+      knobs: { schedule: 'w1(x) w2(x) - - c1' },
+      steps: [note('waits'), note('commits'), note('commits')],
+      never: ['wounds'],
+      answer: 'A younger transaction may wait for an older one.',
+    },
+    {
+      text: 'Click Try deadlock. Which transaction is wounded?',
+      steps: [click('Try deadlock'), note('wounds')],
+      answer: '{txn} is wounded, because it blocks the older {older}.',
+    },
+    {
+      text: 'Set Schedule to w2(x) w1(x) - - c2. Was the abort necessary?',
+      knobs: { schedule: 'w2(x) w1(x) - - c2' },
+      steps: [note('wounds'), note('aborts')],
+      answer: 'There was no cycle. Prevention aborts some transactions that could have finished.',
+    },
+  ],
+}

@@ -1,0 +1,50 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import {
+  CLUSTER_SIZES,
+  createLogicalClocksSetup,
+  logicalClocksRequests,
+  logicalClocksTraffic,
+} from './shared/logical-clocks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Consistent cuts',
+  family: 'Logical clocks',
+  keywords: 'global states',
+  summary: 'A cut is consistent if it contains the send of every message whose receipt it contains.',
+  scenarios: ['D13'],
+  aliases: ['inconsistent cut', 'consistent global state', 'orphan message'],
+  terms: {
+    'consistent cut':
+      'a prefix of each process’s events that contains the send of every message whose receipt it contains',
+  },
+}
+
+export const sandbox: AlgorithmSandbox = {
+  source: 'Mattern, 1989; Babaoğlu and Marzullo, 1993',
+  sizes: CLUSTER_SIZES,
+  defaultSize: 3,
+  setup: (size) =>
+    createLogicalClocksSetup(size, { clock: 'vector' }, { cut: size === 2 ? ['c', 'e'] : ['c', 'd', 'g'] }),
+  requests: logicalClocksRequests,
+  traffic: logicalClocksTraffic,
+  tasks: [
+    {
+      text: 'The cut has an orphan message. Drag its handles until it is consistent.',
+      steps: [],
+      selection: { is: 'consistentCut', events: ['c', 'e', 'g'] },
+      answer: 'A cut is consistent if it contains the send of every receipt in it.',
+    },
+    {
+      text: 'Find a consistent cut with a message in transit.',
+      steps: [],
+      selection: { is: 'cutWithMessageInTransit', events: ['c', 'e', 'f'] },
+      answer: 'A message is in transit if the cut contains its send but not its receipt.',
+    },
+    {
+      text: 'Find the smallest consistent cut that contains g.',
+      steps: [],
+      selection: { is: 'smallestCut', events: ['b', 'e', 'g'] },
+      answer: 'The smallest cut is the causal past of g. The vector of g counts its events.',
+    },
+  ],
+}

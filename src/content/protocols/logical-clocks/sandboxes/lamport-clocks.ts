@@ -1,0 +1,49 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import {
+  CLUSTER_SIZES,
+  createLogicalClocksSetup,
+  logicalClocksRequests,
+  logicalClocksTraffic,
+} from './shared/logical-clocks.ts'
+import { atStart, atTarget, click, hold, note } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Lamport clocks',
+  family: 'Logical clocks',
+  keywords: 'happened-before',
+  summary: 'A counter on each node gives every event a higher timestamp than its causes.',
+  scenarios: ['D12', 'D6'],
+  aliases: ['Lamport timestamps', 'logical clocks', 'logical time', 'happens-before', 'happened-before'],
+  terms: {
+    'Lamport clock':
+      'a counter that a node increments on each event and advances past any timestamp it receives, so a cause always has a lower timestamp than its effect',
+  },
+}
+
+export const sandbox: AlgorithmSandbox = {
+  source: 'Lamport, 1978',
+  sizes: CLUSTER_SIZES,
+  defaultSize: 3,
+  setup: (size) => createLogicalClocksSetup(size, { clock: 'lamport' }),
+  requests: logicalClocksRequests,
+  traffic: logicalClocksTraffic,
+  tasks: [
+    {
+      text: 'Click Send. Predict the receiver’s timestamp.',
+      steps: [click('Send'), note('receivesTimed')],
+      answer: 'Event {event} gets the timestamp {calculation}.',
+    },
+    {
+      text: 'Hold a message, then release it. Is its receipt still numbered after its send?',
+      setUp: atStart,
+      steps: [hold({ type: 'msg' }, 400), note('receivesTimed', atTarget)],
+      answer: 'A receipt always gets a higher timestamp than its send, however long the delay.',
+    },
+    {
+      text: 'Use Set up to switch off taking the maximum. Find a receipt numbered before its send.',
+      rulesOff: ['merge-on-receive'],
+      steps: [],
+      violates: 'clock-condition',
+    },
+  ],
+}

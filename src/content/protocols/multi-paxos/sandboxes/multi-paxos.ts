@@ -1,0 +1,84 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { click, crash, leader, note, succeeds } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Multi-Paxos',
+  keywords: 'stable leader, replicated log',
+  summary: 'A leader runs phase 1 of Paxos once for all slots of a log, and then only phase 2 for each command.',
+  scenarios: ['F14', 'F15'],
+  aliases: ['MultiPaxos', 'multi-decree Paxos'],
+  terms: {
+    'Multi-Paxos':
+      'a replicated log with one instance of Paxos per slot, in which a leader runs phase 1 once for all slots',
+  },
+}
+
+const CLIENTS = ['c1', 'c2']
+const WRITES = [
+  { atMs: 30, client: 'c1', op: 'write', key: 'x', value: 1 },
+  { atMs: 45, client: 'c2', op: 'write', key: 'y', value: 1 },
+]
+
+export const sandbox: AlgorithmSandbox = {
+  source: 'Lamport, 2001',
+  figure: { figure: 'cards', table: 'open' },
+  sizes: [1, 2, 3, 4, 5, 7, 9],
+  defaultSize: 3,
+  setup: (size) => ({
+    protocol: 'multi-paxos',
+    nodes: size,
+    clients: CLIENTS.length,
+    // The clients' retries outlast several elections.
+    knobs: { electionTimeoutMs: [110, 220], heartbeatMs: 70, resendMs: 70, clientTimeoutMs: 130, clientRetries: 10 },
+    network: { delayMs: [10, 15], clientDelayMs: [10, 15] },
+    pace: 18,
+    workload: [...WRITES, { atMs: 120, client: 'c1', op: 'read', key: 'y' }],
+  }),
+  requests: [
+    {
+      label: 'Write',
+      create: (count) => [{ op: 'write', client: CLIENTS[count % 2] ?? 'c1', key: 'x', value: count + 1 }],
+    },
+    { label: 'Read', create: () => [{ op: 'read', key: 'x' }] },
+    {
+      label: 'Take over',
+      create(count, { nodes }) {
+        const followers = nodes.filter(({ state }) => state.up === 'up' && state.leaf.path.endsWith('follower'))
+        return [{ op: 'elect', node: followers[count % followers.length]?.state.id ?? 'n1' }]
+      },
+    },
+  ],
+  tasks: [
+    {
+      text: 'Click Write. Does the leader send PREPARE?',
+      steps: [click('Write'), note('chosen'), succeeds('write')],
+      never: ['prepares', 'preparesAgain'],
+      answer: 'The leader sends no PREPARE. Its phase 1 covered all future slots.',
+    },
+    {
+      text: 'Kill the leader, click Write, and wait until that write succeeds. Who takes over?',
+      steps: [crash(leader), note('becameLeader'), click('Write'), succeeds('write')],
+      answer: '{node} completes phase 1 with ballot {ballot}, and writes succeed again.',
+    },
+    {
+      text: 'Turn off Stable leader, and click Write. How many round trips does it take?',
+      knobs: { stableLeader: false },
+      steps: [click('Write'), note('preparesAgain'), succeeds('write')],
+      answer: 'The leader repeats phase 1, so a write takes two round trips instead of one.',
+    },
+  ],
+  // n1 is already the leader, and n2 takes over at any moment. A timeout would only add the mirror images for n3.
+  exploration: {
+    size: 3,
+    fromMs: 29,
+    workload: [...WRITES, { atMs: 60, op: 'elect', node: 'n2' }],
+    bounds: { timeouts: 0 },
+    more: [
+      // Both servers that store an acknowledged write can restart.
+      { workload: WRITES.slice(0, 1), bounds: { restarts: 2 } },
+      { workload: [...WRITES.slice(0, 1), { atMs: 45, client: 'c2', op: 'read', key: 'x' }], choosesServers: true },
+      { workload: WRITES, choosesServers: true },
+    ],
+    without: { 'promise-is-durable': { bounds: { restarts: 1 }, workload: WRITES } },
+  },
+}

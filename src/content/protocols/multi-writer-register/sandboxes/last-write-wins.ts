@@ -1,0 +1,59 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { createRegisterSetup, createWrite as write, registerRequests, registerTraffic } from './shared/register.ts'
+import { anyServer, click, cutOff, heal, note, skew, succeeds, wait } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Last write wins',
+  family: 'Conflicting writes',
+  keywords: 'clock skew, tombstones',
+  summary: 'Each replica keeps the write with the highest timestamp and discards the others.',
+  scenarios: ['D1', 'D2', 'D3', 'A3', 'D6'],
+  aliases: ['LWW', 'last writer wins'],
+  terms: {
+    'last write wins': 'a conflict resolution rule that keeps the write with the highest timestamp',
+  },
+}
+
+export const sandbox: AlgorithmSandbox = {
+  source: 'Johnson and Thomas, 1975',
+  figure: { figure: 'cards' },
+  sizes: [2, 3, 4, 5, 7],
+  defaultSize: 3,
+  setup: (size) => ({
+    ...createRegisterSetup(size, { order: 'server clock' }),
+    // The writes are concurrent, so one of them is discarded.
+    workload: [
+      write(0, 'c1', 'a', 'n1'),
+      write(8, 'c2', 'b', 'n2'),
+      { atMs: 200, client: 'c1', op: 'read', key: 'x', to: 'n1' },
+    ],
+  }),
+  requests: registerRequests,
+  traffic: registerTraffic,
+  tasks: [
+    {
+      text: 'Click Write concurrently. Which write is discarded?',
+      steps: [click('Write concurrently'), note('drops')],
+      answer: '{what} has a lower timestamp than {held}, so {node} discards it.',
+    },
+    {
+      text: 'Partition the servers, click Write concurrently, and heal. Do both writes survive?',
+      steps: [
+        cutOff('n3', 'c2'),
+        click('Write concurrently'),
+        succeeds('write'),
+        succeeds('write'),
+        wait(50),
+        heal,
+        note('replaces'),
+      ],
+      answer: 'A replica keeps only the write with the higher timestamp, even if both got an OK.',
+    },
+    {
+      text: 'Set a server’s clock 5 s ahead. Click Write until a new write loses to an old one.',
+      steps: [skew(anyServer, 5000), click('Write'), note('saysOkAndDrops')],
+      solution: [skew('n2', 5000), click('Write'), wait(80), click('Write')],
+      answer: '{node} acknowledges {what} and discards it, because {held} has a higher timestamp.',
+    },
+  ],
+}

@@ -1,0 +1,58 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { allNodesRequest, createContendedSetup, mutexTraffic, oneNodeRequest, requestOnce } from './shared/mutex.ts'
+import { click, crash, inState, note, restart, wait } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Central server mutual exclusion',
+  family: 'Mutual exclusion',
+  keywords: 'coordinator, lock queue',
+  summary: 'A coordinator grants the critical section to one node at a time and queues the other requests.',
+  scenarios: ['N1'],
+  aliases: [
+    'mutual exclusion',
+    'distributed mutual exclusion',
+    'mutex',
+    'critical section',
+    'centralized mutual exclusion',
+    'central server algorithm',
+  ],
+}
+
+export const sandbox: AlgorithmSandbox = {
+  source: 'Coulouris et al., 2011',
+  figure: { figure: 'cards' },
+  sizes: [3, 4, 5, 6, 7, 8],
+  defaultSize: 4,
+  // The coordinator is S0, so that the processes are numbered from 1.
+  setup: (size) => ({
+    ...createContendedSetup('central', size - 1, [1, 3, 2], 22),
+    nodes: Array.from({ length: size }, (_, i) => ({ id: `n${i}` })),
+  }),
+  requests: [oneNodeRequest, allNodesRequest],
+  traffic: mutexTraffic,
+  exploration: {
+    size: 4,
+    workload: requestOnce(1, 2, 3),
+    more: [{ workload: requestOnce(1, 1, 2, 2, 3) }],
+    without: { 'durable-coordinator': { bounds: { restarts: 1 } } },
+  },
+  tasks: [
+    {
+      text: 'Click All request. In which order do the nodes enter?',
+      steps: [click('All request'), note('grantsNext'), note('enters')],
+      answer: 'The nodes enter in the order their requests reach the coordinator.',
+    },
+    {
+      text: 'Kill and restart S0 while a node is inside. Does S0 remember the holder?',
+      setUp: [click('All request'), note('enters'), wait(2)],
+      steps: [crash('n0'), wait(12), restart('n0'), note('recovers'), note(['grantsNext', 'becomesFree'])],
+      answer: 'The coordinator reads the holder and the queue from its disk.',
+    },
+    {
+      text: 'Kill the node that is inside while others wait.',
+      setUp: [click('All request'), note('enters'), wait(8)],
+      steps: [crash(inState('held'))],
+      violates: 'every-request-granted',
+    },
+  ],
+}

@@ -1,0 +1,52 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import {
+  allNodesRequest,
+  createContendedSetup,
+  mutexTraffic,
+  oneNodeRequest,
+  requestOnce,
+  MORE_MUTEX_CASES,
+} from './shared/mutex.ts'
+import { atStart, click, hold, note } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Lamport’s mutual exclusion',
+  family: 'Mutual exclusion',
+  keywords: 'request queue',
+  summary: 'Every node keeps a copy of the request queue, sorted by Lamport timestamp.',
+  scenarios: ['N4'],
+  aliases: ['Lamport mutual exclusion', 'Lamport mutex'],
+}
+
+export const sandbox: AlgorithmSandbox = {
+  source: 'Lamport, 1978',
+  figure: { figure: 'cards' },
+  sizes: [2, 3, 4, 5, 6],
+  defaultSize: 3,
+  setup: (size) => createContendedSetup('lamport', size, [2, 1, 3, 1, 2, 3, 1, 2], 11),
+  requests: [oneNodeRequest, allNodesRequest],
+  traffic: mutexTraffic,
+  exploration: { size: 3, workload: requestOnce(1, 2), more: MORE_MUTEX_CASES },
+  tasks: [
+    {
+      text: 'When the nodes are idle, click All request. Predict the order from the timestamps.',
+      setUp: [],
+      steps: [click('All request'), note('enters'), note('enters')],
+      answer: 'The nodes enter in timestamp order. The node id breaks a tie.',
+    },
+    {
+      text: 'Hold S1’s REQUEST to S2, then release it. Can S2 enter out of turn?',
+      setUp: atStart,
+      steps: [hold({ type: 'request', from: 'n1', to: 'n2' }, 45), note('enters', { node: 'n2' })],
+      answer: 'S1’s ACK cannot overtake its REQUEST on a FIFO link, so S2 waits for its turn.',
+    },
+    {
+      text: 'Use Set up to switch off FIFO links, and hold the same REQUEST.',
+      rulesOff: ['fifo-links'],
+      setUp: atStart,
+      steps: [hold({ type: 'request' }, 45)],
+      solution: [hold({ type: 'request', from: 'n1', to: 'n2' }, 45)],
+      violates: 'mutual-exclusion',
+    },
+  ],
+}

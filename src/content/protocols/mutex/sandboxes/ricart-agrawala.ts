@@ -1,0 +1,52 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import {
+  allNodesRequest,
+  createContendedSetup,
+  mutexTraffic,
+  oneNodeRequest,
+  requestOnce,
+  MORE_MUTEX_CASES,
+} from './shared/mutex.ts'
+import { atTarget, click, crash, inState, note } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Ricart–Agrawala',
+  family: 'Mutual exclusion',
+  keywords: 'mutual exclusion',
+  summary: 'A node enters once all other nodes have replied. A node with an older request defers its reply.',
+  scenarios: ['N5', 'N6'],
+  aliases: ['Ricart and Agrawala', 'Ricart–Agarwala'],
+}
+
+export const sandbox: AlgorithmSandbox = {
+  source: 'Ricart and Agrawala, 1981',
+  figure: { figure: 'cards' },
+  sizes: [2, 3, 4, 5, 6, 7],
+  defaultSize: 4,
+  setup: (size) => createContendedSetup('ricart-agrawala', size, [2, 1, 3, 4], 11),
+  requests: [oneNodeRequest, allNodesRequest],
+  traffic: mutexTraffic,
+  exploration: {
+    size: 4,
+    workload: requestOnce(1, 2),
+    more: MORE_MUTEX_CASES,
+    without: { 'advance-clock': { size: 3, knobs: { initialClocks: '0 5 0' } } },
+  },
+  tasks: [
+    {
+      text: 'Click Request. How many messages does one entry take?',
+      steps: [click('Request'), note('enters', atTarget)],
+      answer: 'An entry takes a REQUEST to each other node and a REPLY from it: 2(n − 1).',
+    },
+    {
+      text: 'Click All request. Who defers a reply to whom?',
+      steps: [click('All request'), note('defersWanted')],
+      answer: '{node} defers its reply to {from}, because its request {own} is ahead of {request}.',
+    },
+    {
+      text: 'Kill an idle node, then click Request.',
+      steps: [crash(inState('released')), click('Request')],
+      violates: 'every-request-granted',
+    },
+  ],
+}

@@ -1,0 +1,66 @@
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import {
+  allNodesRequest,
+  createMutexSetup,
+  mutexTraffic,
+  oneNodeRequest,
+  requestOnce,
+  MORE_MUTEX_CASES,
+} from './shared/mutex.ts'
+import { click, drop, hold, note } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Token ring',
+  family: 'Mutual exclusion',
+  keywords: 'mutual exclusion',
+  summary: 'One token circulates around a ring, and only its holder may enter the critical section.',
+  scenarios: ['N2', 'N3'],
+  aliases: ['token ring algorithm', 'ring-based mutual exclusion', 'token-based mutual exclusion'],
+  terms: {
+    'token ring':
+      'a mutual exclusion algorithm in which a token circulates around a ring of nodes, and only its holder may enter the critical section',
+  },
+}
+
+export const sandbox: AlgorithmSandbox = {
+  source: 'Le Lann, 1977',
+  figure: { figure: 'cards' },
+  sizes: [2, 3, 4, 5, 6, 7, 8],
+  defaultSize: 5,
+  setup: (size) => ({
+    ...createMutexSetup('token-ring', size, [
+      [5, 5],
+      [15, 2],
+      [40, 4],
+      [110, 1],
+      [170, 3],
+      [230, 5],
+      [290, 2],
+      [340, 4],
+      [400, 1],
+    ]),
+    knobs: { algorithm: 'token-ring', criticalSectionMs: 45 },
+  }),
+  requests: [oneNodeRequest, allNodesRequest],
+  traffic: mutexTraffic,
+  exploration: { size: 5, workload: requestOnce(2, 4, 5), more: MORE_MUTEX_CASES },
+  tasks: [
+    {
+      text: 'Click All request. In which order do the nodes enter?',
+      steps: [click('All request'), note('enters'), note('enters')],
+      answer: 'The nodes enter in the order of the ring, regardless of when they requested.',
+    },
+    {
+      text: 'Turn on Token regeneration, and drop the token.',
+      knobs: { regenerate: true },
+      steps: [drop({ type: 'token' }), note('regenerates')],
+    },
+    {
+      text: 'Keep regeneration on, but hold the token until a new one appears. Then release it.',
+      knobs: { regenerate: true },
+      steps: [hold({ type: 'token' }, 350)],
+      violates: 'one-token',
+      answer: 'A timeout cannot tell a lost token from a slow one, so there were two tokens.',
+    },
+  ],
+}

@@ -1,0 +1,107 @@
+import type { NetworkLinkSpec, WorldSnapshot } from '#kit'
+import type { Config } from '../spec.ts'
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { anyServer, click, crash, cutOff, succeeds } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Quorums',
+  keywords: 'Dynamo, N/R/W, CAP',
+  summary: 'A write waits for W of N replicas and a read for R. If R + W > N, the two sets overlap.',
+  scenarios: ['G2', 'G3', 'G4', 'G6', 'H1', 'H4', 'H6', 'A13', 'C8'],
+  aliases: ['quorum replication', 'leaderless replication', 'Dynamo'],
+}
+
+const getMajority = (size: number) => Math.floor(size / 2) + 1
+
+/** Ana is close to the first majority of the replicas and Ben to the last, so that different replicas answer them first. */
+const createDistantLinks = (size: number): NetworkLinkSpec[] =>
+  Array.from({ length: size - getMajority(size) }).flatMap((_, i) => [
+    { from: 'c1', to: `n${size - i}`, both: true, delayMs: [80, 90] },
+    { from: 'c2', to: `n${i + 1}`, both: true, delayMs: [80, 90] },
+  ])
+
+/** Returns true if the figure's two sets, which are of the last write and the last read, are complete and must overlap. */
+function showsOverlap({ config, nodes, operations }: WorldSnapshot): boolean {
+  const { readQuorum, writeQuorum, withoutQuorum, rules } = config as Config
+  const hasSucceeded = (name: string) => operations.findLast(({ op }) => op.op === name)?.outcome === 'ok'
+  const isStrict = withoutQuorum !== 'answer' && rules['count-replicas-once']
+  const replicas = nodes.filter(({ client }) => !client).length
+  return isStrict && readQuorum + writeQuorum > replicas && hasSucceeded('write') && hasSucceeded('read')
+}
+
+const writeA = { atMs: 0, client: 'c1', op: 'write', key: 'x', value: 'a' }
+const readA = { atMs: 57, client: 'c2', op: 'read', key: 'x' }
+const writeB = { ...writeA, atMs: 220, value: 'b' }
+const readB = { ...readA, atMs: 277 }
+
+export const sandbox: AlgorithmSandbox = {
+  source: 'Gifford, 1979; Attiya, Bar-Noy and Dolev, 1995',
+  figure: { figure: 'sets', roles: { replica: '' } },
+  sizes: [1, 2, 3, 4, 5, 7, 9],
+  defaultSize: 5,
+  sizeLabel: 'N',
+  settings: [
+    { knob: 'writeQuorum', label: 'W', countsServers: true },
+    { knob: 'readQuorum', label: 'R', countsServers: true },
+  ],
+  setup: (size) => ({
+    protocol: 'quorum',
+    nodes: size,
+    clients: 2,
+    knobs: {
+      readQuorum: getMajority(size),
+      writeQuorum: getMajority(size),
+      coordination: 'client',
+      repair: 'before-answer',
+      quorumTimeoutMs: 200,
+    },
+    network: { delayMs: [12, 14], links: createDistantLinks(size) },
+    pace: 20,
+    workload: [writeA, readA, writeB, readB],
+  }),
+  requests: [
+    { label: 'Write', create: (count) => [{ client: 'c1', op: 'write', key: 'x', value: count }] },
+    { label: 'Read', create: () => [{ client: 'c2', op: 'read', key: 'x' }] },
+  ],
+  traffic: ['Write', 'Read'],
+  tasks: [
+    {
+      text: 'Click Write, then click Read. Find a replica that is in both quorums.',
+      steps: [click('Write'), succeeds('write'), click('Read'), succeeds('read')],
+      shows: showsOverlap,
+      answer: 'R + W > N, so every read quorum overlaps every write quorum.',
+    },
+    {
+      text: 'Kill one replica. Click Write, then click Read. Wait for both: a far replica is slow.',
+      steps: [crash(anyServer), click('Write'), succeeds('write'), click('Read'), succeeds('read')],
+      answer: 'Both requests succeed, because the remaining replicas still form a quorum.',
+    },
+    {
+      text: 'Set R and W to 1. Draw a Partition line to cut off S1 and Ana. Click Write, then Read.',
+      knobs: { readQuorum: 1, writeQuorum: 1 },
+      steps: [cutOff('n1', 'c1'), click('Write'), succeeds('write'), click('Read')],
+      violates: 'linearizable',
+      answer: 'The quorums no longer overlap, so a read can miss an acknowledged write.',
+    },
+  ],
+  exploration: {
+    size: 3,
+    // Only Ana writes, so her own counter gives correct versions and saves a phase.
+    knobs: { versionsFrom: 'own-count' },
+    workload: [writeA, readA, readB],
+    more: [
+      { workload: [writeA, writeB, readB] },
+      { knobs: { versionsFrom: 'quorum' }, workload: [writeA, { ...writeB, client: 'c2' }, readB, readB] },
+    ],
+    without: {
+      'newest-stays': { workload: [writeA, writeB] },
+      'count-replicas-once': { workload: [writeA, readA], bounds: { duplicates: 1 } },
+      'stored-before-ack': { workload: [writeA, readA], bounds: { restarts: 1 } },
+      'serve-once': {
+        knobs: { coordination: 'server', versionsFrom: 'quorum' },
+        workload: [writeA, writeB, readB],
+        bounds: { duplicates: 1 },
+      },
+    },
+  },
+}

@@ -1,0 +1,80 @@
+import type { WorldSnapshot } from '#kit'
+import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import { click, crashDuring, crashWhileSending, cutOff, note } from '#content/sandbox-kit/tasks.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Three-phase commit',
+  family: 'Atomic commit',
+  keywords: '3PC, termination protocol',
+  summary:
+    'A pre-commit phase lets the participants decide without the coordinator, unless the network is partitioned.',
+  scenarios: ['I13', 'I14'],
+  aliases: ['3PC', 'non-blocking commit', 'Skeen'],
+  terms: {
+    'three-phase commit':
+      'an atomic commit protocol that adds a pre-commit phase to two-phase commit, so that a coordinator crash does not block the participants',
+    'pre-committed':
+      'the state of a three-phase commit participant that knows that all votes were yes, but has not committed yet',
+  },
+}
+
+/** More money than all banks have together, so the payer votes no. */
+const EXCESSIVE_AMOUNT = 9000
+
+/** Returns a transfer in which one bank pays all the others. The banks take turns. */
+function createTransfer(banks: readonly string[], turn: number, value: number) {
+  const payer = turn % banks.length
+  return {
+    op: 'transfer',
+    client: 'c1',
+    to: 'n1',
+    key: [...banks.slice(payer), ...banks.slice(0, payer)].join('>'),
+    value,
+  }
+}
+
+const getBanks = ({ nodes }: WorldSnapshot) =>
+  nodes.flatMap(({ state, client }) => (client || state.role === 'newcomer' ? [] : state.id)).slice(1)
+
+export const sandbox: AlgorithmSandbox = {
+  source: 'Skeen, 1981',
+  figure: { diagram: 'causal', clientLanes: false },
+  sizes: [3, 4, 5],
+  defaultSize: 4,
+  setup(size) {
+    const banks = Array.from({ length: size - 1 }, (_, i) => `n${i + 2}`)
+    return {
+      protocol: 'two-phase-commit',
+      nodes: size,
+      clients: 1,
+      knobs: { algorithm: 'three-phase', voteTimeoutMs: 300, inDoubtMs: 1000, resendMs: 600, clientTimeoutMs: 3000 },
+      network: { delayMs: [100, 140], clientDelayMs: [80, 100], fifo: true },
+      pace: 180,
+      workload: [{ atMs: 0, ...createTransfer(banks, 0, 50) }],
+    }
+  },
+  requests: [
+    { label: 'Transfer', create: (count, world) => [createTransfer(getBanks(world), count + 1, 50)] },
+    { label: 'Overdraw', create: (count, world) => [createTransfer(getBanks(world), count + 1, EXCESSIVE_AMOUNT)] },
+  ],
+  faultMaps: ['crash', 'drop'],
+  tasks: [
+    {
+      text: 'Click Transfer. Find the phase that two-phase commit does not have.',
+      steps: [click('Transfer'), note('preCommits'), note('commitsAcked')],
+      answer: 'PRE-COMMIT tells every participant that all voted yes, before any commits.',
+    },
+    {
+      text: 'Kill the coordinator while the yes votes are in flight. Do the banks block?',
+      setUp: [click('Transfer')],
+      steps: [crashDuring({ type: 'vote' }, 'n1'), note('terminatesUncertain')],
+      answer: 'The banks do not block. {node} takes over, finds none pre-committed and aborts.',
+    },
+    {
+      text: 'Crash S1 while sending, so only S2 gets PRE-COMMIT. Draw a Partition line to cut off S2.',
+      setUp: [click('Transfer'), note('preCommits')],
+      steps: [crashWhileSending('n1', ['n2']), note('entersPreDecision'), cutOff('n2')],
+      violates: 'all-or-nothing',
+    },
+  ],
+}

@@ -1,0 +1,113 @@
+import type { WorldSnapshot } from '#kit'
+import type { Algorithm, AlgorithmSandbox, TrafficRound } from '#content/sandbox-kit/definition.ts'
+import { atStart, click, crash, crashDuring, follower, note } from '#content/sandbox-kit/tasks.ts'
+import { findFaultTarget, isHealOrRestart } from '#content/sandbox-kit/fault-traffic.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Two-phase commit',
+  family: 'Atomic commit',
+  keywords: '2PC, atomic commit',
+  summary: 'A coordinator collects votes, so that all participants commit or all abort.',
+  scenarios: ['I7', 'I6'],
+  aliases: ['2PC', 'atomic commit', 'atomic commitment', 'distributed transactions'],
+  terms: {
+    'two-phase commit':
+      'an atomic commit protocol in which a coordinator collects votes from all participants and then sends them its decision',
+    'in doubt': 'the state of a two-phase commit participant that has voted yes but does not know the decision yet',
+  },
+}
+
+/** More money than all banks have together, so the payer votes no. */
+const EXCESSIVE_AMOUNT = 9000
+
+const TRANSFER = { atMs: 0, client: 'c1', op: 'transfer', key: 'n2>n3', value: 100, to: 'n1' }
+
+/** Returns the banks in turn. */
+function getBank(count: number, { nodes }: WorldSnapshot): string {
+  const banks = nodes.filter(({ state, client }) => !client && state.role !== 'newcomer').slice(1)
+  return banks[count % banks.length]?.state.id ?? 'n2'
+}
+
+const createTransfer = (value: number) => (count: number, world: WorldSnapshot) => [
+  { op: 'transfer', client: 'c1', to: 'n1', key: `${getBank(count, world)}>${getBank(count + 1, world)}`, value },
+]
+
+/** A transfer with the bank that the fault affects. After a repair, a bank that is in doubt must learn the decision first. */
+const transferWithTarget: TrafficRound = (count, world, action) => {
+  if (isHealOrRestart(action) && world.nodes.some(({ state }) => state.leaf.path === 'inDoubt')) return []
+  const banks = world.nodes.map((_, index) => getBank(index, world))
+  const target = findFaultTarget(banks, world, action)
+  return createTransfer(100)(target === undefined ? count : banks.indexOf(target), world)
+}
+
+const isBlocked = ({ nodes }: WorldSnapshot): boolean =>
+  nodes.some(({ state }) => state.id === 'n1' && state.up === 'down') &&
+  nodes.some(({ state }) => state.leaf.path === 'inDoubt' && state.up === 'up')
+
+export const sandbox: AlgorithmSandbox = {
+  source: 'Gray, 1978',
+  figure: { diagram: 'causal' },
+  sizes: [3, 4, 5],
+  defaultSize: 3,
+  setup: (size) => ({
+    protocol: 'two-phase-commit',
+    nodes: size,
+    clients: 2,
+    knobs: { voteTimeoutMs: 500, inDoubtMs: 700, resendMs: 600, clientTimeoutMs: 1500 },
+    network: { delayMs: [100, 140], clientDelayMs: [80, 100], fifo: true },
+    pace: 160,
+    workload: [TRANSFER],
+  }),
+  requests: [
+    { label: 'Transfer', create: createTransfer(100) },
+    { label: 'Overdraw', create: createTransfer(EXCESSIVE_AMOUNT) },
+    {
+      label: 'Read',
+      // Prefers a locked account, which shows that the read has to wait.
+      create(count, world) {
+        const locked = world.nodes.find(({ state }) => state.leaf.path === 'inDoubt' && state.up === 'up')
+        const bank = locked?.state.id ?? getBank(count, world)
+        return [{ op: 'read', client: 'c2', key: bank, to: bank }]
+      },
+    },
+  ],
+  traffic: [transferWithTarget],
+  faultMaps: ['crash', 'drop'],
+  tasks: [
+    {
+      text: 'Click Transfer, then click Overdraw. Compare the votes.',
+      steps: [click('Transfer'), note('commits'), note('obeysCommit'), click('Overdraw'), note('abortsRefused')],
+      answer: 'A commit needs a yes from every participant. One no aborts the transaction.',
+    },
+    {
+      text: 'Kill a participant before it votes. What does the coordinator decide?',
+      setUp: [click('Transfer')],
+      steps: [crash(follower), note('abortsUnanswered')],
+      solution: [crashDuring({ type: 'prepare' }, follower)],
+      answer: 'The coordinator times out and aborts. That is safe, because it has not committed.',
+    },
+    {
+      text: 'Kill the coordinator on its line, and drag the crash. Where do the banks block?',
+      setUp: atStart,
+      steps: [crash('n1'), note('wonders')],
+      solution: [crashDuring({ type: 'vote' }, 'n1')],
+      settleMs: 300,
+      shows: isBlocked,
+      answer: 'A bank that voted yes and has no decision is blocked until the coordinator returns.',
+    },
+  ],
+  exploration: {
+    size: 3,
+    timers: ['votes', 'doubt', 'resend'],
+    more: [
+      // Each bank votes no once.
+      { workload: [{ ...TRANSFER, value: EXCESSIVE_AMOUNT }] },
+      { workload: [{ ...TRANSFER, key: 'n3>n2', value: EXCESSIVE_AMOUNT }] },
+      { workload: [TRANSFER, { ...TRANSFER, client: 'c2', key: 'n3>n2' }], bounds: { crashes: 0 } },
+    ],
+    without: {
+      'vote-is-durable': { bounds: { crashes: 0, restarts: 1 } },
+      'verdict-is-durable': { bounds: { crashes: 0, restarts: 1, drops: 1 } },
+    },
+  },
+}

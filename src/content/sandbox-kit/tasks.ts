@@ -1,0 +1,154 @@
+import type { InterventionKind, InterventionOf } from '#core/engine/faults/interventions.ts'
+import type { NodeId, NodeRoleDisplay, NodeState } from '#core/engine/protocol.ts'
+import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
+import type { WorldSnapshot } from '#core/engine/world.ts'
+
+/** The tasks of “Try this”, and the steps that they are written with. */
+
+export interface SandboxTask {
+  /** The instruction, in at most 90 characters. It names buttons and settings as the page does. */
+  readonly text: string
+  /**
+   * Replaces the text once the task is done, so it must be true of every run that completes the task with the sandbox's
+   * own settings. It can use the placeholders of the last note among the steps, and `{measure}`.
+   */
+  readonly answer?: string
+  /** The cluster size, the settings and the disabled rules that the task needs. */
+  readonly size?: number
+  readonly knobs?: Readonly<Record<string, unknown>>
+  readonly rulesOff?: readonly string[]
+  /** The lead-up to the steps. **Set up** performs it and pauses. The user may get there in another way. */
+  readonly setUp?: readonly TaskStep[]
+  /**
+   * The user's actions and the events that the run must show, in order. **Show me** performs the actions and waits for the
+   * events. The user need not wait: an action only has to follow the previous action.
+   */
+  readonly steps: readonly TaskStep[] | ((servers: number) => readonly TaskStep[])
+  /** The steps that **Show me** performs, if `steps` leaves too much open. It stops as soon as the task is done. */
+  readonly solution?: readonly TaskStep[]
+  /** How long the run must go on after the last step, unless nothing more can happen. */
+  readonly settleMs?: number
+  /** The notes that must not occur between the last action and the end of `settleMs`. No fault may be repaired. */
+  readonly never?: readonly string[]
+  /** A condition on the moment at which the task is ticked off. No setting may have changed since the first action. */
+  readonly shows?: (world: WorldSnapshot) => boolean
+  /** The check that must be violated. Without it, the steps must violate no guarantee. */
+  readonly violates?: string
+  readonly measure?: { readonly id: string; readonly min?: number; readonly max?: number }
+  /** The selection that the user must make in the space-time diagram, and the names of the events that **Show me** selects. */
+  readonly selection?: {
+    readonly is: 'concurrentEvents' | 'consistentCut' | 'cutWithMessageInTransit' | 'smallestCut'
+    readonly events: readonly string[]
+  }
+}
+
+export type TaskStep = TaskAction | TaskEvent | { readonly waitMs: number }
+
+/** Tests an event of the run. `action` is the event of the user's previous action. */
+export type TaskEvent = (event: TraceEvent, action: TraceEvent | undefined, trace: readonly TraceEvent[]) => boolean
+
+/** One node, or any server that passes a test. **Show me** takes the last such server. */
+export type NodeSelector = NodeId | ((node: NodeState, role: NodeRoleDisplay) => boolean)
+
+export interface MessageSelector {
+  readonly type?: string
+  readonly from?: NodeId
+  readonly to?: NodeId
+}
+
+type Untimed<Kind extends InterventionKind> = Kind extends unknown ? Omit<InterventionOf<Kind>, 'atMs' | 'node'> : never
+type NodeFault = Untimed<'crash' | 'restart' | 'pause' | 'resume' | 'skew' | 'drift' | 'slow' | 'byzantine'>
+
+/** An action of the user. Amounts, links and the sides of a partition apply only to **Show me**. */
+export type TaskAction = (
+  | { readonly do: 'click'; readonly label: string }
+  | (NodeFault & { readonly node: NodeSelector })
+  | { readonly do: 'drop' | 'hold' | 'release'; readonly message: MessageSelector; readonly forMs?: number }
+  | { readonly do: 'partition'; readonly side: readonly NodeId[] }
+  | Untimed<'cut' | 'slowLink' | 'heal'>
+) & {
+  /** A message that must be in flight at the time. */
+  readonly message?: MessageSelector
+}
+
+// Nodes
+
+export const anyServer: NodeSelector = () => true
+export const leader: NodeSelector = (_node, role) => role.kind === 'leader'
+export const follower: NodeSelector = (_node, role) => role.kind !== 'leader'
+export const except =
+  (...ids: readonly NodeId[]): NodeSelector =>
+  ({ id }) =>
+    !ids.includes(id)
+export const inState =
+  (name: string): NodeSelector =>
+  ({ leaf }) =>
+    leaf.path.split('.').includes(name)
+
+// Actions
+
+/** Clicks one of the sandbox's request buttons. */
+export const click = (label: string): TaskAction => ({ do: 'click', label })
+export const crash = (node: NodeSelector): TaskAction => ({ do: 'crash', node })
+export const crashDuring = (message: MessageSelector, node: NodeSelector): TaskAction => ({
+  do: 'crash',
+  node,
+  message,
+})
+/** Crashes a node so that its messages in flight reach only the given nodes. */
+export const crashWhileSending = (node: NodeId, reaching: readonly NodeId[]): TaskAction => ({
+  do: 'crash',
+  node,
+  reaching,
+  message: { from: node },
+})
+export const restart = (node: NodeSelector): TaskAction => ({ do: 'restart', node })
+export const skew = (node: NodeSelector, offsetMs: number): TaskAction => ({ do: 'skew', node, offsetMs })
+export const makeByzantine = (node: NodeSelector, strategy: string): TaskAction => ({ do: 'byzantine', node, strategy })
+export const drop = (message: MessageSelector): TaskAction => ({ do: 'drop', message })
+export const hold = (message: MessageSelector, forMs: number): TaskAction => ({ do: 'hold', message, forMs })
+/** Partitions the given nodes from all others. */
+export const cutOff = (...side: readonly NodeId[]): TaskAction => ({ do: 'partition', side })
+export const heal: TaskAction = { do: 'heal' }
+
+// Events
+
+type Note = TraceEventOf<'note'>
+
+/** A note with one of the names. `filter` gives its `node` and some of its values, or is a test. */
+export const note =
+  (
+    names: string | readonly string[],
+    filter: Note['values'] | ((event: Note, action: TraceEvent | undefined) => boolean) = {},
+  ): TaskEvent =>
+  (event, action) =>
+    event.kind === 'note' &&
+    [names].flat().includes(event.note) &&
+    (typeof filter === 'function'
+      ? filter(event, action)
+      : Object.entries(filter).every(([key, value]) => (key === 'node' ? event.node : event.values[key]) === value))
+
+/** Tests that a note is from the node that the previous action was aimed at. For a message, that is its receiver. */
+export const atTarget = ({ node }: Note, action: TraceEvent | undefined): boolean =>
+  action?.kind === 'script' && node === action.nodes.at(-1)
+
+/** The success of a request that was sent after the previous action. */
+export const succeeds =
+  (op: string): TaskEvent =>
+  (event, action, trace) =>
+    event.kind === 'return' &&
+    event.outcome === 'ok' &&
+    trace
+      .slice(action?.id, event.id)
+      .some((call) => call.kind === 'call' && call.op.id === event.op && call.op.op === op)
+
+// Timing
+
+/** Makes **Show me** wait. The user need not. */
+export const wait = (waitMs: number): TaskStep => ({ waitMs })
+/** A demonstration that begins with an action waits until the opening requests are over. This one does not. */
+export const atStart: readonly TaskStep[] = [wait(0)]
+
+export const repeat = (count: number, ...steps: readonly TaskStep[]): readonly TaskStep[] =>
+  Array.from({ length: count }, () => steps).flat()
+export const crashMajority = (servers: number) => repeat(Math.floor(servers / 2) + 1, crash(anyServer))
