@@ -12,7 +12,7 @@ on('play', () => post({ type: 'play' }))
 on('pause', () => post({ type: 'pause' }))
 on('cut', () => post({ type: 'seek', ms: 3050 }))
 on('crash', () => post({ type: 'intervene', line: { do: 'crash', node: 'n2' } }))
-on('votes', () => post({ type: 'open', scenario: 'F1' }))
+on('votes', () => post({ type: 'open', scenario: 'raft-leader-election' }))
 
 function log(text) {
   const line = document.createElement('li')

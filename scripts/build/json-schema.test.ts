@@ -39,6 +39,11 @@ test.each(['scenario-format', 'program-api'])('accepts the examples in docs/%s.m
   for (const example of examples) expect(findErrors(example)).toEqual([])
 })
 
+test.each(['chandy-lamport', 'money'])('accepts the protocol %s, and checks its knobs', (protocol) => {
+  expect(findErrors({ protocol, nodes: 3 })).toEqual([])
+  expect(findErrors({ protocol, nodes: 3, knobs: { unknown: 1 } })).not.toEqual([])
+})
+
 test('describes every field', () => {
   expect(JSON.stringify(schema)).not.toContain('"description":""')
 })

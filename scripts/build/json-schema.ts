@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs'
 import { toJsonSchema, type JsonSchema } from '@valibot/to-json-schema'
 import { marked, type Token, type Tokens } from 'marked'
 import type * as v from 'valibot'
-import { loadProtocolById, protocolIds } from '#content/protocol-registry.ts'
+import { getProtocolName, loadProtocolById, protocolIds } from '#content/protocol-registry.ts'
 import type { ProtocolKnob } from '#core/engine/protocol/settings.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import { withFileDefaults } from '#core/engine/scenario/defaults.ts'
@@ -29,13 +29,16 @@ export async function buildJsonSchema(): Promise<JsonSchema> {
       ...schema.properties,
       protocol: {
         ...(schema.properties?.['protocol'] as JsonSchema),
-        enum: [...protocolIds, PROGRAM_PROTOCOL_ID, RECORDED_PROTOCOL_ID],
+        enum: [...protocolIds.flatMap(listSpellings), PROGRAM_PROTOCOL_ID, RECORDED_PROTOCOL_ID],
       },
     },
     required: (schema.required ?? []).filter((field) => !(field in defaults)),
     allOf: protocols.map(toProtocolCondition),
   }
 }
+
+/** Returns a protocol's name, and its id if that differs. */
+const listSpellings = (id: string): string[] => [...new Set([getProtocolName(id), id])]
 
 /** Inputs that together select every branch of the lazy schemas. */
 const lazyInputs = [0, [], {}, { measure: '' }, { words: '' }]
@@ -67,7 +70,7 @@ function toProtocolCondition({ id, knobs, rules }: Protocol): JsonSchema {
   })
   const ruleSchemas = rules.map((rule) => ({ const: rule.id, description: `${rule.title}\n${rule.why}` }))
   return {
-    if: { properties: { protocol: { const: id } }, required: ['protocol'] },
+    if: { properties: { protocol: { enum: listSpellings(id) } }, required: ['protocol'] },
     // oxlint-disable-next-line unicorn/no-thenable -- a keyword of JSON Schema
     then: {
       properties: {

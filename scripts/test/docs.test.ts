@@ -4,7 +4,8 @@ import { join, posix } from 'node:path'
 import { marked, type Token } from 'marked'
 import { describe, expect, test } from 'vitest'
 import { algorithmsInCourseOrder } from '#content/algorithm-groups.ts'
-import { getProtocolFolder, protocolIds, loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
+import { getScenarioReference } from '#content/names.ts'
+import { getProtocolName, protocolIds, loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
 import { scenarioCards } from '#content/scenario-cards.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
 import { interventionKinds } from '#core/engine/faults/interventions.ts'
@@ -156,6 +157,16 @@ describe('the scenario format', () => {
   })
 })
 
+test('every scenario and variant in docs/source-claims.md exists', async () => {
+  const runs = inlineCode('docs/source-claims.md').filter((code) => !code.startsWith('faultline '))
+  for (const run of new Set(runs)) {
+    const [name = '', variant] = run.split(' · ')
+    const { sandbox, variants = [] } = await loadScenario(name)
+    expect(sandbox, run).toBeUndefined()
+    expect([undefined, ...variants.map(({ id }) => id)], run).toContain(variant)
+  }
+})
+
 test('docs/extending.md shows the example protocol as it is tested', () => {
   const files = ['protocol', 'panels'].map((name) => read(`src/testing/fixtures/stop-and-wait/${name}.ts`).trim())
   expect(codeBlocks('docs/extending.md', 'ts').slice(0, 2)).toEqual(files)
@@ -165,14 +176,20 @@ test('docs/extending.md shows the example protocol as it is tested', () => {
 test('docs/protocols.md lists every protocol', async () => {
   const sandboxes = await Promise.all(algorithmsInCourseOrder.map(({ slug }) => loadScenario(slug)))
   const rows = await Promise.all(
-    protocolIds.map(async (id) => {
-      const algorithms = algorithmsInCourseOrder.filter((_, i) => sandboxes[i]?.protocol === id).map(({ name }) => name)
-      const { title, operations } = await loadProtocolById(id)
-      const ops = operations.map(({ op, by }) => (by === 'operator' ? `${op}\\*` : op))
-      const scenarios = [...scenarioCards.values()].flatMap((card) => (card.protocol === id ? card.id : []))
-      const lists = [algorithms, ops, scenarios].map((names) => names.join(', ') || 'none')
-      return `| \`${id}\` | \`${getProtocolFolder(id)}\` | ${title} | ${lists.join(' | ')} |\n`
-    }),
+    protocolIds
+      .toSorted((a, b) => (getProtocolName(a) < getProtocolName(b) ? -1 : 1))
+      .map(async (id) => {
+        const algorithms = algorithmsInCourseOrder
+          .filter((_, i) => sandboxes[i]?.protocol === id)
+          .map(({ name }) => name)
+        const { title, operations } = await loadProtocolById(id)
+        const ops = operations.map(({ op, by }) => (by === 'operator' ? `${op}\\*` : op))
+        const scenarios = [...scenarioCards.values()].flatMap((card) =>
+          card.protocol === id ? `\`${getScenarioReference(card.id)}\`` : [],
+        )
+        const lists = [algorithms, ops, scenarios].map((names) => names.join(', ') || 'none')
+        return `| \`${getProtocolName(id)}\` | \`${id}\` | ${title} | ${lists.join(' | ')} |\n`
+      }),
   )
   const [head] = read('docs/protocols.md').split(/^\| `/m)
   await expect(head + rows.join('')).toMatchFileSnapshot('../../docs/protocols.md')

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { codingChallenges } from '#content/challenges/registry.ts'
-import { findChapter, findTopic } from '#content/course/course.ts'
+import { findChapter, findFirstScenarioId, findTopic } from '#content/course/items.ts'
 import { getProtocolFolder, loadProtocolFor } from '#content/protocol-registry.ts'
 import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
 import { getScenarioName, loadScenario } from '#content/scenario-registry.ts'
@@ -35,7 +35,7 @@ function addDetails(page: SitePage): PrerenderedPage {
   return {
     ...page,
     shownTitle: challenge?.title ?? page.title,
-    picture: page.picture ?? findTopic('code', challenge?.id ?? '')?.watch?.[0],
+    picture: page.picture ?? findFirstScenarioId(findTopic('code', challenge?.id ?? '')),
   }
 }
 

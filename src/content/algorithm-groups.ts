@@ -1,5 +1,5 @@
 import { findAlgorithm, type AlgorithmCatalogEntry } from './algorithms.ts'
-import { groupByChapter } from './course/course.ts'
+import { groupByChapter } from './course/items.ts'
 
 export const algorithmGroups = groupByChapter('experiment', findAlgorithm)
 

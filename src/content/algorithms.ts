@@ -28,7 +28,7 @@ export interface UnsupportedAlgorithm {
   readonly name: string
   /** Other search phrases for this algorithm, such as `Reed-Solomon` for erasure coding. */
   readonly aliases: readonly string[]
-  /** The alternative to suggest: the URL slug of a similar supported algorithm, or the id of a scenario. */
+  /** The alternative to suggest: the name of a similar algorithm's sandbox, or of a scenario. */
   readonly closest: string
 }
 
@@ -39,7 +39,7 @@ const absentRows: readonly (readonly [name: string, closest: string, aliases?: s
   ['Flexible Paxos', 'paxos'],
   ['EPaxos', 'multi-paxos', 'Egalitarian Paxos'],
   ['Zab', 'viewstamped-replication', 'ZooKeeper atomic broadcast'],
-  ['joint consensus', 'F6'],
+  ['joint consensus', 'raft-membership-change'],
   ['HotStuff', 'pbft'],
   ['Tendermint', 'pbft'],
   ['Dolev–Strong', 'signed-messages'],
@@ -54,10 +54,10 @@ const absentRows: readonly (readonly [name: string, closest: string, aliases?: s
   ['virtual synchrony', 'isis', 'view-synchronous'],
   ['Dijkstra–Scholten', 'chandy-lamport'],
   ['the saga pattern', 'two-phase-commit', 'saga, compensating transaction'],
-  ['Percolator', 'I5'],
+  ['Percolator', 'snapshot-isolation-and-write-skew'],
   ['Calvin', 'serial-execution'],
-  ['FaRM', 'I5'],
-  ['Merkle tree synchronization', 'C8', 'Merkle, hash tree'],
+  ['FaRM', 'snapshot-isolation-and-write-skew'],
+  ['Merkle tree synchronization', 'read-repair-and-anti-entropy', 'Merkle, hash tree'],
   ['operational transformation', 'crdts'],
   ['Bayou', 'crdts'],
   ['COPS', 'version-vectors'],

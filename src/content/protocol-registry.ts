@@ -16,19 +16,30 @@ const idsByFile = import.meta.glob<string>('./protocols/*/protocol.ts', {
 
 const protocolFiles = indexFilePathsById(Object.entries(idsByFile))
 
+const filesByName = indexFilePathsById(Object.keys(idsByFile).map((file) => [file, file.split('/')[2] ?? '']))
+
 export const protocolIds: readonly string[] = [...protocolFiles.keys()].sort()
 
 /** Returns the name of a protocol's folder in `src/content/protocols`, which may differ from its id. */
 export const getProtocolFolder = (id: string): string | undefined => protocolFiles.get(id)?.split('/')[2]
 
+/** Returns the name that users see and type, which is the folder's: `chandy-lamport` for `money`. Returns any other id unchanged. */
+export const getProtocolName = (id: string): string => getProtocolFolder(id) ?? id
+
+/** Returns the id of the protocol with this name, and any other text unchanged. An id takes precedence over a name. */
+export function toProtocolId(nameOrId: string): string {
+  const key = nameOrId.toLowerCase()
+  return protocolFiles.has(key) ? nameOrId : (idsByFile[filesByName.get(key) ?? ''] ?? nameOrId)
+}
+
 /** Returns the id of the protocol whose folder has this file. The path starts with `./protocols/`. */
 export const getProtocolIdOfFile = (file: string): string | undefined =>
   idsByFile[`./protocols/${file.split('/')[2]}/protocol.ts`]
 
-/** Loads a protocol by its case-insensitive id. Throws a `ScenarioError` listing the valid ids if it is unknown. */
+/** Loads a protocol by its id or name, in any case. Throws a `ScenarioError` listing the valid names if it is unknown. */
 export async function loadProtocolById(id: string): Promise<Protocol> {
-  const load = protocols[protocolFiles.get(id.toLowerCase()) ?? '']
-  if (load === undefined) throw createUnknownIdError('protocol', id, protocolIds)
+  const load = protocols[protocolFiles.get(toProtocolId(id).toLowerCase()) ?? '']
+  if (load === undefined) throw createUnknownIdError('protocol', id, [...filesByName.keys()])
   return load()
 }
 

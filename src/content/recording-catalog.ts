@@ -3,7 +3,7 @@ export interface RecordingCatalogEntry {
   readonly id: 'etcd-leader-crash' | 'etcd-linearizable-reads' | 'etcd-serializable-reads'
   readonly title: string
   readonly question: string
-  /** The ids of the simulated scenarios that link to the recording. */
+  /** The names of the simulated scenarios that link to the recording. */
   readonly scenarios: readonly string[]
 }
 
@@ -12,18 +12,18 @@ export const recordingCatalog: readonly RecordingCatalogEntry[] = [
     id: 'etcd-leader-crash',
     title: 'etcd: the leader is killed',
     question: 'The leader of a real etcd cluster is killed just after a write. Does the write survive?',
-    scenarios: ['F1', 'F12'],
+    scenarios: ['raft-leader-election', 'raft-normal-operation'],
   },
   {
     id: 'etcd-linearizable-reads',
     title: 'etcd: linearizable reads',
     question: 'A partition separates Ana and the leader from the majority. What does Ana’s read return?',
-    scenarios: ['F2', 'F5'],
+    scenarios: ['raft-log-replication', 'raft-partial-partition'],
   },
   {
     id: 'etcd-serializable-reads',
     title: 'etcd: serializable reads',
     question: 'A partition separates Ana and the leader from the majority. What does a serializable read return?',
-    scenarios: ['F2'],
+    scenarios: ['raft-log-replication'],
   },
 ]

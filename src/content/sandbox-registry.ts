@@ -9,7 +9,8 @@ import { createUnknownIdError, indexFilePathsById } from './protocol-registry.ts
 
 /**
  * Builds the scenarios of the algorithms' sandboxes. A sandbox's scenario id names its cluster: `raft-5` has five
- * servers, `gossip-64-grid` also names a topology, and `raft-from-F3` has the cluster of scenario F3.
+ * servers, `gossip-64-grid` also names a topology, and `raft-from-raft-commit-rule` has that scenario's cluster. In a
+ * link, the last one has the scenario's id instead of its name.
  */
 
 const files = import.meta.glob<AlgorithmSandbox>('./protocols/*/sandboxes/*.ts', { import: 'sandbox' })
@@ -59,9 +60,9 @@ export async function loadSandboxScenario(
   id: string,
   loadScenario: (id: string) => Promise<Scenario>,
 ): Promise<Scenario | undefined> {
-  const [, slug = '', sizeText, suffix, from] = /^([a-z-]+?)(?:-(\d+)(?:-([a-z]+))?|-from-(\w\d+))?$/.exec(id) ?? []
+  const [, slug = '', sizeText, suffix, from] = /^([a-z-]+?)(?:-(\d+)(?:-([a-z]+))?|-from-([\w-]+))?$/.exec(id) ?? []
   if (!sandboxSlugs.includes(slug)) return undefined
-  if (from !== undefined) return convertToSandbox(await loadScenario(from), slug)
+  if (from !== undefined) return convertToSandbox(await loadScenario(`scenarios/${from}`), slug)
 
   const shape = suffix === ID_SUFFIXES[slug] ? undefined : suffix
   const sandbox = await loadAlgorithmSandbox(slug)

@@ -1,4 +1,5 @@
-import { groupByChapter } from './course/course.ts'
+import { groupByChapter } from './course/items.ts'
+import { toScenarioId } from './scenario-registry.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 
 /** The summary of a scenario that the course and the search show. */
@@ -22,8 +23,12 @@ const files = import.meta.glob<ScenarioCard>('./protocols/*/scenarios/*.ts', {
   import: 'card',
 })
 
+const cards = Object.values(files).map((card) =>
+  Object.assign({}, card, card.needs && { needs: card.needs.map(toScenarioId) }),
+)
+
 /** The cards of each chapter, in teaching order. */
-export const scenarioGroups = groupByChapter('watch', (id) => Object.values(files).find((card) => card.id === id))
+export const scenarioGroups = groupByChapter('watch', (id) => cards.find((card) => card.id === id))
 
 export const scenarioCards: ReadonlyMap<string, ScenarioCard> = new Map(
   scenarioGroups.flatMap(({ items }) => items).map((card) => [card.id, card]),

@@ -1,7 +1,9 @@
 import { findClosestMatch } from '#lib/closest-match.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import { formatValueForError, ScenarioError } from '#core/engine/scenario/errors.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { getFileName } from './file-name.ts'
-import { createUnknownIdError, getProtocolIdOfFile, indexFilePathsById } from './protocol-registry.ts'
+import { getProtocolIdOfFile, indexFilePathsById } from './protocol-registry.ts'
 
 /** Discovers the scenarios in the protocols' folders. To add a scenario, add its file. */
 
@@ -17,9 +19,17 @@ export const recordingIds: readonly string[] = Object.keys(recordings).map(getFi
 const filesById = indexFilePathsById(Object.entries(idsByFile))
 const filesByName = indexFilePathsById(Object.keys(scenarios).map((file) => [file, getFileName(file)]))
 
-/** Returns the file of the scenario with this name or id, in any case: `write-concern` or `E3`. */
-const findFile = (nameOrId: string): string | undefined =>
-  filesById.get(nameOrId.toLowerCase()) ?? filesByName.get(nameOrId.toLowerCase())
+/** Returns the file of the scenario with this name, path or id, in any case: `chord`, `scenarios/chord` or `K12`. */
+function findFile(reference: string): string | undefined {
+  const key = reference.toLowerCase().replace(/^\/?scenarios\/([^/]+)\/?$/, '$1')
+  return filesById.get(key) ?? filesByName.get(key)
+}
+
+/** Returns the id of the built-in scenario with this name, path or id. Links and saved work contain only ids. */
+export const findScenarioId = (reference: string): string | undefined => idsByFile[findFile(reference) ?? '']
+
+/** Returns the id of a built-in scenario, and any other text unchanged. */
+export const toScenarioId = (reference: string): string => findScenarioId(reference) ?? reference
 
 /** The ids of all built-in scenarios, sorted by letter and then by number: A1, A2, …, A10, B1. */
 export const scenarioIds: readonly string[] = Object.values(idsByFile).toSorted((a, b) =>
@@ -27,15 +37,35 @@ export const scenarioIds: readonly string[] = Object.values(idsByFile).toSorted(
 )
 
 /**
- * Loads a scenario or recording by its case-insensitive id, or a sandbox by an id such as `raft-5`. Throws a `ScenarioError` listing
- * the valid ids if it is unknown.
+ * Loads a scenario by its name, path or id, a recording by its id, or a sandbox by an id such as `raft-5`. A name that
+ * a scenario shares with a sandbox means the sandbox. Throws a `ScenarioError` if there is no such scenario.
  */
-export async function loadScenario(id: string): Promise<Scenario> {
-  const load = scenarios[filesById.get(id.toLowerCase()) ?? ''] ?? recordings[`./recordings/${id.toLowerCase()}.json`]
-  if (load) return load()
-  const sandbox = await (await import('./sandbox-registry.ts')).loadSandboxScenario(id, loadScenario)
-  if (!sandbox) throw createUnknownIdError('scenario', id, scenarioIds)
-  return sandbox
+export async function loadScenario(reference: string): Promise<Scenario> {
+  const key = reference.toLowerCase()
+  const loadRecording = recordings[`./recordings/${key}.json`]
+  if (loadRecording) return loadRecording()
+
+  if (!filesById.has(key)) {
+    const sandbox = await (await import('./sandbox-registry.ts')).loadSandboxScenario(reference, loadScenario)
+    if (sandbox) return sandbox
+  }
+
+  const load = scenarios[findFile(reference) ?? '']
+  if (!load) throw createUnknownScenarioError(reference)
+  return withPrerequisiteIds(await load())
+}
+
+/** A scenario's file lists its prerequisites by name. */
+const withPrerequisiteIds = memoizeWeak((scenario: Scenario): Scenario => {
+  const { card } = scenario
+  return card ? { ...scenario, card: { ...card, needs: card.needs.map(toScenarioId) } } : scenario
+})
+
+/** The path in the message selects the scenario even if a sandbox has the same name. */
+export function createUnknownScenarioError(reference: string): ScenarioError {
+  const example = getScenarioName(findNearestScenarioId(reference) ?? 'write-concern')
+  const expected = `the name of a built-in scenario or sandbox, such as scenarios/${example}`
+  return new ScenarioError('scenario', formatValueForError(reference), expected)
 }
 
 /** Returns the id of a built-in scenario's protocol, without loading the scenario. */
@@ -50,17 +80,20 @@ export function getScenarioName(id: string): string {
 /** Returns the path of a built-in scenario's page, such as `/scenarios/paxos-two-proposers/` for F7. */
 export const getScenarioPath = (id: string): string => `/scenarios/${getScenarioName(id)}/`
 
-/** Suggests an existing scenario id for an unknown one, such as E6 for E7. */
-export function findNearestScenarioId(id: string): string | undefined {
-  const numberOf = (scenarioId: string) => Number(scenarioId.slice(1))
+/** Suggests a scenario for an unknown name or id, such as E3 for `write-concerns`, or E6 for E7. */
+export function findNearestScenarioId(reference: string): string | undefined {
+  if (!/^\w\d+$/.test(reference)) {
+    const name = reference.replace(/^\/?scenarios\/|\/$/g, '')
+    const names = [...filesByName.keys()]
+    const closest = findClosestMatch(name, [...names, ...scenarioIds]) ?? names.find((other) => other.startsWith(name))
+    return findScenarioId(closest ?? '')
+  }
+
+  const getDistance = (id: string) => Math.abs(Number(id.slice(1)) - Number(reference.slice(1)))
   const sameLetter = scenarioIds
-    .filter((other) => other.startsWith(id.charAt(0).toUpperCase()))
-    .toSorted((a, b) => Math.abs(numberOf(a) - numberOf(id)) - Math.abs(numberOf(b) - numberOf(id)))
-  return (
-    findClosestMatch(id, sameLetter) ??
-    (/^\w\d+$/.test(id) ? sameLetter[0] : undefined) ??
-    findClosestMatch(id, scenarioIds)
-  )
+    .filter((id) => id.startsWith(reference.charAt(0).toUpperCase()))
+    .toSorted((a, b) => getDistance(a) - getDistance(b))
+  return findClosestMatch(reference, sameLetter) ?? sameLetter[0] ?? findClosestMatch(reference, scenarioIds)
 }
 
 /** Pads the digits in an id so that A2 sorts before A10. */

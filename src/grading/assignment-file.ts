@@ -1,4 +1,5 @@
-import { codingChallenges } from '#content/challenges/registry.ts'
+import { resolveNamesInLecture } from '#content/names.ts'
+import { codingChallenges, findChallenge } from '#content/challenges/registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
 import { formatValueForError, isRecord, ScenarioError } from '#core/engine/scenario/errors.ts'
 import { parseJsonSource } from '#core/history/json/scanner.ts'
@@ -28,14 +29,13 @@ export async function parseGradingAssignments(text: string, fileName: string): P
   const json = parseJsonSource({ name: fileName, text: text.replace(/^\uFEFF/, ''), firstLine: 1 })
   const fields = isRecord(json) ? json : {}
   if ('practice' in fields) return [parsePracticeFile(text, fileName)]
-  if ('lecture' in fields) return listExercises(parseLecture(json), fileName)
-  const challenge =
-    'challenge' in fields
-      ? parseChallengeFile(text, fileName)
-      : codingChallenges.find(({ id }) => id === fields['builtInChallenge'])
+  if ('lecture' in fields) return listExercises(parseLecture(resolveNamesInLecture(json)), fileName)
+  const { builtInChallenge } = fields
+  const builtIn = typeof builtInChallenge === 'string' ? findChallenge(builtInChallenge) : undefined
+  const challenge = 'challenge' in fields ? parseChallengeFile(text, fileName) : builtIn
   if (challenge) return [{ kind: 'challenge', title: challenge.title, challenge }]
   if ('builtInChallenge' in fields)
-    throw new ScenarioError(fileName, formatValueForError(fields['builtInChallenge']), 'the id of a built-in challenge')
+    throw new ScenarioError(fileName, formatValueForError(builtInChallenge), 'the name of a built-in challenge')
   throw new ScenarioError(fileName, 'no assignment', 'a lecture, a challenge or a practice assignment')
 }
 

@@ -1,6 +1,7 @@
 /** Vite plugin that reads a sandbox file's `algorithm` without its code, so that listing the algorithms loads none. */
 import { readFile } from 'node:fs/promises'
 import { runInNewContext } from 'node:vm'
+import { readScenarioIds } from './protocol-ids.js'
 
 /** @param {string} file */
 async function readAlgorithm(file) {
@@ -14,7 +15,8 @@ async function readAlgorithm(file) {
 
 /**
  * The default export of `sandboxes/x.ts?algorithm=card` is the algorithm without its `aliases` and `terms`. Those two
- * are the other values of the query, so that only the search and the glossary load them.
+ * are the other values of the query, so that only the search and the glossary load them. The card has the ids of
+ * the scenarios that the file names.
  * @returns {import('vite').Plugin}
  */
 export const algorithmCardsPlugin = () => ({
@@ -26,6 +28,7 @@ export const algorithmCardsPlugin = () => ({
       const [file = '', part = ''] = id.split('?algorithm=')
       this.addWatchFile(file)
       const { aliases = [], terms = {}, ...card } = await readAlgorithm(file)
+      if (part === 'card') card.scenarios = readScenarioIds(card.scenarios)
       /** @type {Record<string, unknown>} */
       const parts = { card, aliases, terms }
       return { code: `export default ${JSON.stringify(parts[part])}`, moduleType: 'js' }

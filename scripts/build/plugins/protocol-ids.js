@@ -3,17 +3,17 @@
  * a file is named after its subject. This module reads the ids from the source text, so that listing them loads nothing.
  */
 import { readdirSync, readFileSync, existsSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 const protocolsFolder = fileURLToPath(new URL('../../../src/content/protocols', import.meta.url))
 
-/** Returns the id of the protocol or scenario in a file. Throws if there is none. @param {string} file */
+/** Returns the id of the protocol, scenario or challenge in a file. Throws if there is none. @param {string} file */
 export function readId(file) {
   const text = readFileSync(file, 'utf8')
 
   // A protocol's machines and invariants come before it, and have ids too.
-  const definition = text.slice(Math.max(0, text.search(/^export const (?:protocol|scenario)\b/m)))
+  const definition = text.slice(Math.max(0, text.search(/^export const (?:protocol|scenario|challenge)\b/m)))
   const id = /^\s*id: '([\w-]+)',/m.exec(definition)?.[1]
   if (id === undefined) throw new Error(`${file} declares no id. Add the line \`id: 'my-id',\`.`)
   return id
@@ -27,6 +27,15 @@ export const listProtocolFiles = (kind) =>
     .flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)))
     .filter((file) => file.endsWith('.ts'))
 
+/** Returns the ids of the scenarios with these names. Leaves any other text unchanged. @param {string[]} names */
+export function readScenarioIds(names) {
+  const files = listProtocolFiles('scenarios')
+  return names.map((name) => {
+    const file = files.find((candidate) => basename(candidate, '.ts') === name)
+    return file === undefined ? name : readId(file)
+  })
+}
+
 /** Returns the absolute path of a protocol's folder. Throws if no protocol has this id. @param {string} id */
 export function findProtocolFolder(id) {
   for (const name of readdirSync(protocolsFolder)) {
@@ -37,7 +46,7 @@ export function findProtocolFolder(id) {
 }
 
 /**
- * A Vite plugin. Importing a scenario with `?id` gives its id as `id`. Any other file of a protocol gives the protocol's.
+ * A Vite plugin. Importing a scenario or challenge with `?id` gives its id as `id`. Any other file of a protocol gives the protocol's.
  * @returns {import('vite').Plugin}
  */
 export const protocolIdsPlugin = () => ({
@@ -46,8 +55,8 @@ export const protocolIdsPlugin = () => ({
   load: {
     filter: { id: /\?id$/ },
     handler(id) {
-      const isScenario = /\/scenarios\/[^/]+$/.test(id)
-      const file = isScenario ? id.replace(/\?.*/, '') : join(id, '../protocol.ts')
+      const hasOwnId = /\/scenarios\/[^/]+$|\/challenge\.ts\?id$/.test(id)
+      const file = hasOwnId ? id.replace(/\?.*/, '') : join(id, '../protocol.ts')
       this.addWatchFile(file)
       return {
         code: `export const id = ${JSON.stringify(readId(file))}`,

@@ -1,4 +1,5 @@
-import { findScenarioChapter, getChapterPath } from '#content/course/course.ts'
+import { getChapterPath } from '#content/course/course.ts'
+import { findScenarioChapter } from '#content/course/items.ts'
 import type { Chapter } from '#content/course/definition.ts'
 import { useSandboxSlug, useWorkspace } from '#ui/state/usePlayer.ts'
 import { Button } from '#ui/components/Button.tsx'

@@ -26,7 +26,7 @@ import { createAnswer, formatReport, toJsonReport, type Searched } from './repor
 
 const usage = `Tries every execution of a small cluster, and checks its guarantees.
 
-  faultline explore <sandbox id | scenario id | file.json | link> [options]
+  faultline explore <sandbox | scenario | file.json | link> [options]
 
 A sandbox has its own small case. For a scenario, the search takes its cluster, settings and requests, but its faults
 only with --from. Unless you set a bound or a limit, it goes on with larger cases for up to half a minute.

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os'
 import { DEFAULT_WEIGHTS } from '#content/challenges/challenge.ts'
-import { codingChallenges } from '#content/challenges/registry.ts'
+import { codingChallenges, getChallengeName } from '#content/challenges/registry.ts'
 import type { GradingAssignment } from '#grading/assignment.ts'
 import { withWeights } from '#grading/challenge/assignment-weights.ts'
 import { DEFAULT_MAX_POINTS } from '#grading/lms/gradebook.ts'
@@ -30,7 +30,7 @@ const usage = `Grades submissions for a challenge, a goal exercise or a practice
   faultline judge <assignment> <submission> …
   faultline judge join <shard file> …
 
-The assignment is a challenge's number or id, the id of a scenario with a goal, or a file or link with a lecture,
+The assignment is a challenge's number or name, the name of a scenario with a goal, or a file or link with a lecture,
 a challenge or a practice assignment. Submissions are files, links, folders, and the ZIP files and tables of an LMS.
 
   --part N            Grade part N of a lecture.
@@ -193,7 +193,11 @@ async function runCommand(args: readonly string[], grade: GradingJobRunner): Pro
   const [name, ...paths] = positionals
   const output = parseOutputOptions(flags)
   if (flags.help || (name === undefined && output.format === 'text')) {
-    const rows = codingChallenges.map(({ number, id, title }) => [`${number}`, id, title])
+    const rows = codingChallenges.map((challenge) => [
+      `${challenge.number}`,
+      getChallengeName(challenge),
+      challenge.title,
+    ])
     printEscapedLines([...usage.split('\n'), ...formatTableSection('Challenges', rows)])
     return 0
   }

@@ -1,7 +1,8 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { codingChallenges } from '#content/challenges/registry.ts'
-import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { codingChallenges, findChallenge, getChallengeName } from '#content/challenges/registry.ts'
+import { getScenarioReference } from '#content/names.ts'
+import { getScenarioName, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
 import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
 import { parseGradingAssignments } from '#grading/assignment-file.ts'
 import type { GradingAssignment } from '#grading/assignment.ts'
@@ -12,6 +13,7 @@ import { readStudentFiles, withoutSystemFiles, type StudentFiles } from '#gradin
 import { createUngradedResult } from '#grading/submission.ts'
 import { formatDidYouMean } from '../shared/arguments.ts'
 import { UsageError } from '../shared/command.ts'
+import { findScenarioArgument, isFile } from '../shared/names.ts'
 
 const isLink = (argument: string): boolean => /(?:#|%23)[A-Z][\w-]{8}/.test(argument) && !existsSync(argument)
 
@@ -27,16 +29,25 @@ export async function loadAssignment(name: string, part: number | undefined): Pr
 }
 
 async function listAssignments(name: string): Promise<readonly GradingAssignment[]> {
-  const challenge = codingChallenges.find(({ id, number }) => id === name || number === Number(name))
+  const challenge =
+    codingChallenges.find(({ id, number }) => id === name || number === Number(name)) ??
+    (isFile(name) ? undefined : findChallenge(name))
   if (challenge) return [{ kind: 'challenge', title: challenge.title, challenge }]
-  const id = scenarioIds.find((known) => known.toLowerCase() === name.toLowerCase())
+
+  const id = findScenarioArgument(name)
   if (id !== undefined) {
     const { title, lesson: { goal, reached } = {} } = await loadScenario(id)
-    if (!reached) throw new UsageError(`${id} has no goal. Add one in the lecture editor, and pass the lecture.`)
+    if (!reached)
+      throw new UsageError(
+        `${getScenarioReference(id)} has no goal. Add one in the lecture editor, and pass the lecture.`,
+      )
     return [{ kind: 'goal', title, part: { scenario: id, goal: { say: goal ?? title, reached } } }]
   }
   if (!isLink(name) && !existsSync(name)) {
-    const hint = formatDidYouMean(name, [...codingChallenges.map((entry) => entry.id), ...scenarioIds])
+    const hint = formatDidYouMean(name, [
+      ...codingChallenges.map(getChallengeName),
+      ...scenarioIds.map(getScenarioName),
+    ])
     throw new UsageError(
       `'${name}' is not a challenge, scenario, file or link${hint || '.'} Run the command without arguments to list the challenges.`,
     )

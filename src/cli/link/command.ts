@@ -5,10 +5,11 @@ import { parseArguments } from '../shared/arguments.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
 import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
 import { loadScenarioArgument } from '../shared/input.ts'
+import { getScenarioLabel } from '../shared/names.ts'
 
 const usage = `Encodes a scenario as a link, or decodes a link into its scenario.
 
-  faultline link encode <scenario id | file.json>
+  faultline link encode <scenario | sandbox | file.json>
   faultline link decode <link>
 
 A link is a full URL, or the part that starts at the #. decode prints the scenario as JSON, which encode and sim accept.`
@@ -47,6 +48,8 @@ async function decode(text: string): Promise<void> {
   const { scenario, origin, variant, isEdited, shared } = await loadScenarioArgument(text)
   printEscapedText(JSON.stringify(isEdited ? { ...scenario, expect: [] } : scenario, null, 2))
   printError(
-    [origin.id, variant && `variant ${variant}`, shared && `checksum ${shared.checksum}`].filter(Boolean).join(', '),
+    [getScenarioLabel(origin), variant && `variant ${variant}`, shared && `checksum ${shared.checksum}`]
+      .filter(Boolean)
+      .join(', '),
   )
 }

@@ -1,7 +1,7 @@
-import { existsSync, statSync } from 'node:fs'
+import { statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import * as v from 'valibot'
-import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { findScenarioId, loadScenario } from '#content/scenario-registry.ts'
 import { impliesIsolationLevel, isolationLevels } from '#core/checkers/isolation/levels.ts'
 import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
 import { idSchema } from '#core/engine/scenario/schema-primitives.ts'
@@ -11,6 +11,7 @@ import { omit } from '#lib/omit.ts'
 import { parseArguments, parseEnumOption, parseIntegerOption } from '../shared/arguments.ts'
 import { UsageError } from '../shared/command.ts'
 import { readJsonFile } from '../shared/input.ts'
+import { isFile } from '../shared/names.ts'
 import { DEFAULT_MAX_LAG_MS } from './clock.ts'
 import { serviceIds } from './maelstrom-services.ts'
 import { latencyDistributions, topologyNames } from './network.ts'
@@ -179,7 +180,8 @@ async function loadScript(
   serverNames?: readonly string[],
 ): Promise<ReturnType<typeof parseFaultScript>> {
   if (name === undefined) return { script: [] }
-  if (scenarioIds.includes(name) && !existsSync(name)) return parseFaultScript(await loadScenario(name), serverNames)
+  const id = isFile(name) ? undefined : findScenarioId(name)
+  if (id !== undefined) return parseFaultScript(await loadScenario(id), serverNames)
   return parseFaultScript(readJsonFile(name, 'a scenario or a script', untrustedInputLimits.workFileBytes), serverNames)
 }
 

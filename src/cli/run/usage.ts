@@ -37,7 +37,7 @@ Limits:
 
 Other options:
   --timeout MS               How long a client waits for a response. Default: 5000, or 1000 for lin-kv.
-  --script SCENARIO          Takes the faults from a scenario (file or id), or from a JSON list of interventions.
+  --script SCENARIO          Takes the faults from a scenario (file or name), or from a JSON list of interventions.
   --recovery S               The time without faults and updates before the final reads. Default: 10.
   --lenient                  Ignores lin-kv requests that return error 20 or 22, as Maelstrom does.
   --init-timeout S           How long a node may take to answer init. Default: 10.

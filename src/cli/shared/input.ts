@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
+import { getScenarioReference, resolveNamesInScenario } from '#content/names.ts'
 import { loadScenario, findNearestScenarioId, scenarioIds } from '#content/scenario-registry.ts'
-import { loadSandboxScenario } from '#content/sandbox-registry.ts'
 import { withFileDefaults } from '#core/engine/scenario/defaults.ts'
 import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
@@ -11,6 +11,7 @@ import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { openShareLink, type RunFingerprint } from '#runtime/link/share-link.ts'
 import { formatDidYouMean } from './arguments.ts'
 import { UsageError } from './command.ts'
+import { getScenarioLabel, loadBuiltInRun } from './names.ts'
 
 export interface LoadedScenario {
   readonly origin: Scenario
@@ -24,13 +25,10 @@ export interface LoadedScenario {
   readonly shared?: RunFingerprint
 }
 
-/** Loads a scenario by id, file name or link. Throws `UsageError`, `ScenarioError` or `ShareLinkError`. */
+/** Loads a scenario by name, id, file name or link. Throws `UsageError`, `ScenarioError` or `ShareLinkError`. */
 export async function loadScenarioArgument(name: string, variant?: string): Promise<LoadedScenario> {
   if (/#|%23/.test(name) && !existsSync(name)) return openLinkInput(name, variant)
-  const isListed = scenarioIds.some((id) => id.toLowerCase() === name.toLowerCase())
-  // A file takes precedence over a sandbox of the same name, such as `raft`.
-  const sandbox = existsSync(name) ? undefined : await loadSandboxScenario(name, loadScenario)
-  const preset = isListed ? await loadScenario(name) : sandbox
+  const preset = await loadBuiltInRun(name)
   const origin = preset ?? parseScenario(withFileDefaults(readScenarioFile(name)))
   return {
     origin,
@@ -55,14 +53,19 @@ function resolveVariantId(origin: Scenario, input: string): string {
   const id = known.find((candidate) => candidate.toLowerCase() === input.toLowerCase())
   if (id !== undefined) return id
   throw new UsageError(
-    `--variant: ${origin.id} has no variant '${input}'. Available variants: ${known.join(', ') || 'none'}${formatDidYouMean(input, known)}`,
+    `--variant: ${getScenarioLabel(origin)} has no variant '${input}'. Available variants: ${known.join(', ') || 'none'}${formatDidYouMean(input, known)}`,
   )
 }
 
 function readScenarioFile(name: string): unknown {
-  if (existsSync(name)) return readJsonFile(name, 'a scenario', untrustedInputLimits.workFileBytes)
+  if (existsSync(name))
+    return resolveNamesInScenario(readJsonFile(name, 'a scenario', untrustedInputLimits.workFileBytes))
   const closest = findNearestScenarioId(name)
-  const hint = closest === undefined ? `Available scenarios: ${scenarioIds.join(', ')}` : `Did you mean ${closest}?`
+  const known = scenarioIds.map(getScenarioReference).toSorted()
+  const hint =
+    closest === undefined
+      ? `Available scenarios: ${known.join(', ')}`
+      : `Did you mean ${getScenarioReference(closest)}?`
   throw new UsageError(`'${name}' is not a scenario, file or link. ${hint}`)
 }
 

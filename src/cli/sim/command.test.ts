@@ -190,7 +190,7 @@ describe('exit status', () => {
 
 describe('bad input gives one error with the found and expected value', () => {
   test.each([
-    [[], 'Expected one scenario id, file or link, but found 0 arguments.'],
+    [[], 'Expected one scenario, file or link, but found 0 arguments.'],
     [['F2', '--variant', 'fixt'], "--variant: F2 has no variant 'fixt'. Available variants: fixed"],
     [['F2', '--seed', '-1'], "Option '--seed' argument is ambiguous."],
     [['F2', '--seed', '1.5'], "--seed: found '1.5'; expected a whole number from 0 to 9007199254740991"],
@@ -205,10 +205,11 @@ describe('bad input gives one error with the found and expected value', () => {
 
   test('suggests the closest id for an unknown scenario, or lists all ids', async () => {
     expect(await catchCliErrorMessage(sim('G22'))).toMatch(
-      /^'G22' is not a scenario, file or link\. Did you mean G2\?$/,
+      /^'G22' is not a scenario, file or link\. Did you mean read-and-write-quorums\?$/,
     )
-    expect(await catchCliErrorMessage(sim('E7'))).toMatch(/Did you mean E6\?$/)
-    expect(await catchCliErrorMessage(sim('cap'))).toMatch(/Available scenarios: A1, A3, A4, /)
+    expect(await catchCliErrorMessage(sim('E7'))).toMatch(/Did you mean cross-region-failover\?$/)
+    expect(await catchCliErrorMessage(sim('two-general'))).toMatch(/Did you mean scenarios\/two-generals\?$/)
+    expect(await catchCliErrorMessage(sim('zab'))).toMatch(/Available scenarios: asynchronous-replication, /)
   })
 
   test('reports the position of a JSON syntax error', async () => {

@@ -1,3 +1,4 @@
+import { getProtocolName } from '#content/protocol-registry.ts'
 import { checkBatchExpectations, type ExpectationResult } from '#core/checkers/expectations.ts'
 import type { Verdict } from '#core/checkers/verdict.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
@@ -29,7 +30,10 @@ import { headlessRunBudget, unlimitedRunBudget, type RunBudget } from '#core/eng
 
 const usage = `Runs a scenario and prints the results.
 
-  faultline sim <scenario id | file.json | link> [options]
+  faultline sim <scenario | sandbox | file.json | link> [options]
+
+A scenario or sandbox has the name that is in its URL, such as write-concern or raft. If both have the same name, it means
+the sandbox. For the scenario, write scenarios/two-generals.
 
   --variant ID   Run one of the scenario’s variants, such as fixed.
   --seed N       Use this random seed.
@@ -74,9 +78,7 @@ export async function runSimCommand(args: readonly string[]): Promise<ExitStatus
   }
   const [name, ...more] = positionals
   if (name === undefined || more.length > 0) {
-    throw new UsageError(
-      `Expected one scenario id, file or link, but found ${positionals.length} arguments.\n\n${usage}`,
-    )
+    throw new UsageError(`Expected one scenario, file or link, but found ${positionals.length} arguments.\n\n${usage}`)
   }
   const options = toSimOptions(values)
   const loaded = await loadScenarioArgument(name, values.variant)
@@ -206,7 +208,7 @@ function warnOnChecksumMismatch({ shared, protocol }: LoadedScenario, run: Headl
   const why =
     shared.protocolVersion === protocol.version
       ? 'the scenario has changed since the link was created'
-      : `the link was created with version ${shared.protocolVersion} of ${protocol.id}, but this is version ${protocol.version}`
+      : `the link was created with version ${shared.protocolVersion} of ${getProtocolName(protocol.id)}, but this is version ${protocol.version}`
   printError(`This run differs from the shared run (checksum ${shared.checksum}, now ${run.checksum}): ${why}.`)
 }
 

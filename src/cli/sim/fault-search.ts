@@ -1,7 +1,9 @@
+import { getScenarioReference } from '#content/names.ts'
+import { getProtocolName } from '#content/protocol-registry.ts'
 import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
 import { scenarioWithSetting } from '#core/engine/scenario/setting-change.ts'
 import { disabledRuleUnderTest } from '#runtime/fault-search/setting-under-test.ts'
-import { isFailure } from '#runtime/fault-search/found-results.ts'
+import { isFailure, type FoundResult } from '#runtime/fault-search/found-results.ts'
 import { searchForResults } from '#runtime/fault-search/result-search.ts'
 import { SIM_STEPS_PER_CPU_SECOND } from '#runtime/fault-search/trial-runner.ts'
 import {
@@ -21,7 +23,8 @@ export function disableSafetyRules(input: LoadedScenario, ruleIds: readonly stri
   if (ruleIds.length === 0) return input
   const { shared: _, protocol, ...rest } = input
   const known = getApplicableRules(createRunPlan(input.scenario, protocol)).map(({ id }) => id)
-  if (known.length === 0) throw new UsageError(`--without: ${protocol.id} has no safety rule that can be turned off`)
+  if (known.length === 0)
+    throw new UsageError(`--without: ${getProtocolName(protocol.id)} has no safety rule that can be turned off`)
   const off = ruleIds.map((rule) => disabledRuleUnderTest(parseEnumOption('without', rule, known)).current)
   const script = input.scenario.script.filter((entry) => entry.do !== 'set' || !ruleIds.includes(entry.rule ?? ''))
   return { ...rest, protocol, scenario: off.reduce(scenarioWithSetting, { ...input.scenario, script }), isEdited: true }
@@ -55,7 +58,10 @@ export async function searchRandomRuns({ scenario, protocol }: LoadedScenario, m
   const progress = searchForResults(request, protocol, { library, maxRuns, patienceSteps: PATIENCE_STEPS })
 
   const { headline, rows } = getRandomAnswer(progress.results ?? [], request, protocol)
-  const results = rows.map((row) => ({ ...row, ...buildCounterexampleReport(row.result, row.request, protocol) }))
+  const results = rows.map((row) => ({
+    ...row,
+    ...buildCounterexampleReport(withOriginName(row.result), row.request, protocol),
+  }))
   return {
     runs: progress.runs,
     headline,
@@ -65,6 +71,12 @@ export async function searchRandomRuns({ scenario, protocol }: LoadedScenario, m
     conditions: describeRandomRuns(request, protocol),
     undecided: progress.undecided?.why,
   }
+}
+
+/** The report names the scenario that a counterexample is based on as the user would type it. */
+function withOriginName(result: FoundResult): FoundResult {
+  const { origin } = result
+  return origin.is === 'library' ? { ...result, origin: { ...origin, id: getScenarioReference(origin.id) } } : result
 }
 
 /** Formats what can go wrong, what the runs assume, and the counterexample of each result in `detailed`. */

@@ -1,3 +1,4 @@
+import { getProtocolName } from '#content/protocol-registry.ts'
 import type { ExpectationResult } from '#core/checkers/expectations.ts'
 import type { Verdict } from '#core/checkers/verdict.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
@@ -11,6 +12,7 @@ import { getListedVerdicts, type HeadlessRunResult, type CostOfFix } from '#runt
 import type { SimJsonReport } from './json-report.ts'
 import type { BatchTotals, VerdictCounts } from '#runtime/batch/totals.ts'
 import { formatNumber } from '#view-model/narration/metrics.ts'
+import { getScenarioLabel } from '../shared/names.ts'
 import { formatVerdictMark, formatCountWithNoun, formatTableSection } from '../shared/output.ts'
 import { planHasClients } from '#core/engine/protocol/applicable-settings.ts'
 
@@ -28,8 +30,8 @@ export function formatSimTextReport(run: HeadlessRunResult, report: SimJsonRepor
     .map(([name, value]) => [name, formatMetric(value)])
   const variant = report.variant === null ? '' : `, variant ${report.variant}`
   return [
-    `${scenario.id} · ${scenario.title}${variant}`,
-    `${report.protocol}, seed ${report.seed}, ${formatExactTime(run.plan.endsAt, run.plan)}, ${formatCountWithNoun(report.events, 'event')}, checksum ${report.checksum}`,
+    `${getScenarioLabel(scenario)} · ${scenario.title}${variant}`,
+    `${getProtocolName(report.protocol)}, seed ${report.seed}, ${formatExactTime(run.plan.endsAt, run.plan)}, ${formatCountWithNoun(report.events, 'event')}, checksum ${report.checksum}`,
     ...formatTableSection(
       'Skipped interventions',
       (report.skipped ?? []).map(({ atMs, intervention, reason }) => [

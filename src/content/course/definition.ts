@@ -7,7 +7,7 @@ export interface Topic {
   readonly summary: string
   /** Comma-separated search terms that have no page of their own, and lead to this topic. */
   readonly keywords?: string
-  /** The ids of scenarios. */
+  /** The names of scenarios. `listTopicItems` returns their ids. */
   readonly watch?: readonly string[]
   /** The slugs of sandboxes. */
   readonly experiment?: readonly string[]
@@ -15,7 +15,7 @@ export interface Topic {
   readonly practice?: readonly string[]
   /** The ids of the worksheets that solve this topic's exercises. They are not steps. */
   readonly worksheet?: readonly string[]
-  /** The ids of challenges. */
+  /** The names of challenges, as in their URLs. */
   readonly code?: readonly string[]
   /** The scenarios, recordings and sandboxes that belong to the topic, but are not on the path. */
   readonly optional?: Pick<Topic, 'watch' | 'experiment'>

@@ -9,7 +9,7 @@
       why: Replicas store only written values.
     - answer: A write never completes.
       why: Writes do not depend on readers.
-  scenario: G3
+  scenario: quorums-and-linearizability
 
 - id: writer-crashes
   question: In ABD with five replicas, a writer crashes after its value has reached one replica. There are no other writes. What can later reads return?
@@ -58,5 +58,5 @@
       why: A replica acknowledges every write.
     - answer: The two clients deadlock.
       why: No operation waits for another client.
-  scenario: G3
+  scenario: quorums-and-linearizability
   variant: cas

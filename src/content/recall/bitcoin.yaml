@@ -21,7 +21,7 @@
       why: No number of confirmations stops a reorganization.
     - answer: Its coins are destroyed.
       why: In the winning chain, the payment simply has not happened.
-  scenario: Q7
+  scenario: blockchain-forks
 
 - id: majority-attacker
   question: An attacker has 60% of Bitcoin’s hash power. What can it do?

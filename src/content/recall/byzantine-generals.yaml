@@ -9,7 +9,7 @@
       why: A second traitor can lie while relaying, so the relayed values must be compared too.
     - answer: 6 generals and 2 rounds
       why: More than two thirds must be loyal.
-  scenario: Q2
+  scenario: oral-messages-with-two-traitors
   variant: fixed
 
 - id: commander-lies
@@ -35,7 +35,7 @@
       why: L2 may be lying about the order.
     - answer: One more round will reveal the traitor.
       why: The traitor can keep lying consistently in any number of rounds.
-  scenario: Q1
+  scenario: three-generals
 
 - id: two-signed-orders
   question: In SM(1), a loyal lieutenant ends with both attack and retreat, each validly signed by the commander. What follows?

@@ -9,7 +9,7 @@
       why: The cache could then return the old value.
     - answer: It is applied only to the reachable caches.
       why: The cache that is cut off would still return the old value.
-  scenario: K15
+  scenario: cache-leases
 
 - id: no-wait-for-ack
   question: A server sends invalidations, and acknowledges a write without waiting for the caches’ ACKs. No message is lost. What can happen?
@@ -22,7 +22,7 @@
       why: The server has stored it.
     - answer: Nothing that violates linearizability.
       why: A read can start after the write has completed, and still be stale.
-  scenario: K6
+  scenario: cache-invalidation
 
 - id: ttl
   question: A cache fetched a DNS record with a TTL of 60 s. The record changes on the server 10 s later. For how much longer may the cache return the old record?
@@ -35,7 +35,7 @@
       why: That is the time that has already passed.
     - answer: Not at all
       why: A DNS server sends no invalidations to caches.
-  scenario: K11
+  scenario: dns-caching-and-ttl
 
 - id: stale-set
   question: A client misses in a look-aside cache and reads x = 1 from the database. Another client writes x = 2 and deletes x from the cache. Then the first client’s SET arrives. What happens without tokens or expiry?
@@ -48,7 +48,7 @@
       why: A look-aside cache never contacts the database.
     - answer: The database goes back to 1.
       why: A SET changes only the cache.
-  scenario: K16
+  scenario: look-aside-cache
 
 - id: server-restarts
   question: A server restarts and has forgotten which caches hold leases. What lets it keep reads linearizable?

@@ -21,7 +21,7 @@
       why: A stale read also violates linearizability.
     - answer: All three servers stop serving requests.
       why: The other two are a majority, and can continue.
-  scenario: H1
+  scenario: cap-theorem
   variant: fixed
 
 - id: both-sides-write
@@ -35,7 +35,7 @@
       why: Only the timestamps count.
     - answer: The replicas differ forever.
       why: The same rule on every replica makes them converge.
-  scenario: H1
+  scenario: cap-theorem
   variant: both-write
 
 - id: one-rejection
@@ -49,7 +49,7 @@
       why: Then any store could be available by rejecting everything.
     - answer: No, because availability requires at least 99.9%.
       why: The theorem has no such threshold.
-  scenario: H4
+  scenario: cap-what-availability-means
 
 - id: pacelc
   question: According to PACELC, what does a replicated store trade off while there is no partition?
@@ -62,4 +62,4 @@
       why: Partitions are a fault, and not an option to choose.
     - answer: Cost against durability
       why: PACELC says nothing about either.
-  scenario: A13
+  scenario: pacelc-latency-and-consistency

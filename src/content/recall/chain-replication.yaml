@@ -21,7 +21,7 @@
       why: Servers in the chain never undo an update.
     - answer: It is lost, because B had acknowledged it.
       why: Acknowledgments start at the tail, which never got the update.
-  scenario: E9
+  scenario: chain-replication
   variant: fixed
 
 - id: tail-crash

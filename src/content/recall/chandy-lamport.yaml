@@ -45,7 +45,7 @@
       why: B does not record messages that arrive after the channel’s marker.
     - answer: It is correct, with 20 euros in B’s balance.
       why: B records its balance before the payment arrives.
-  scenario: D11
+  scenario: chandy-lamport-snapshots
   variant: overtaken
 
 - id: stable-property

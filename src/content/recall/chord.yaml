@@ -33,7 +33,7 @@
       why: Every hop gets closer to the key.
     - answer: They fail until the fingers are fixed.
       why: Successor pointers alone are enough.
-  scenario: K12
+  scenario: chord
 
 - id: join
   question: In Chord, node 30 joins between nodes 20 and 40, and notifies its successor, 40. How does node 20 find its new successor?

@@ -33,7 +33,7 @@
       why: Both replicas keep the write with the higher timestamp.
     - answer: Both store 1 and 2 as a conflict.
       why: Last write wins keeps only one value.
-  scenario: D2
+  scenario: last-write-wins-clock-skew
 
 - id: clock-set-back
   question: A program reads the time-of-day clock before and after a task that takes 100 ms. During the task, the clock is set back by 300 ms. What duration does the program compute?

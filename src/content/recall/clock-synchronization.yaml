@@ -33,7 +33,7 @@
       why: The error is half the difference between the two delays.
     - answer: Within 1 ms of the server’s
       why: Repetition does not remove an error that is the same in every sample.
-  scenario: D15
+  scenario: cristians-algorithm
   variant: hundred
 
 - id: berkeley-adjustment
@@ -71,5 +71,5 @@
       why: The delayed sample could add a large error to the average.
     - answer: The offset that is closer to zero
       why: A small offset does not mean a small error.
-  scenario: D16
+  scenario: ntp
   variant: fixed

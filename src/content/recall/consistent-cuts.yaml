@@ -9,7 +9,7 @@
       why: A lost message does not make a cut inconsistent.
     - answer: One that overtakes an earlier message inside the cut
       why: Consistency does not require FIFO order.
-  scenario: D13
+  scenario: consistent-cuts
 
 - id: vector-test
   question: The frontier events of a cut have the vector timestamps [2,0] at P1 and [3,2] at P2. Is the cut consistent?
@@ -58,5 +58,5 @@
       why: Work since the latest complete set can be lost.
     - answer: They need synchronized clocks to take their checkpoints.
       why: Control messages are enough to make the cut consistent.
-  scenario: D14
+  scenario: checkpoints-and-rollback
   variant: fixed

@@ -9,7 +9,7 @@
       why: A cycle across sites is a real deadlock.
     - answer: All waits will end without an abort.
       why: The transactions in a global cycle wait forever.
-  scenario: I8
+  scenario: distributed-deadlock
 
 - id: wait-die
   question: Under wait-die, T2 with timestamp 20 requests a lock that the older T1 with timestamp 10 holds. What happens?
@@ -22,7 +22,7 @@
       why: That is what happens under wound-wait.
     - answer: T1 aborts, and T2 gets the lock.
       why: Wait-die never aborts the holder.
-  scenario: I12
+  scenario: wait-die-and-wound-wait
 
 - id: wound-wait
   question: Under wound-wait, T1 requests a lock that the younger T2 holds. T2 is still running, and waits for nothing. What happens?
@@ -35,7 +35,7 @@
       why: The older transaction is never the one that aborts.
     - answer: Both are aborted.
       why: Only the younger holder is aborted.
-  scenario: I12
+  scenario: wait-die-and-wound-wait
   variant: fixed
 
 - id: probe-returns
@@ -49,7 +49,7 @@
       why: Probes have no responses and no timeouts.
     - answer: When a probe has visited every site
       why: A cycle can involve any number of the sites.
-  scenario: I11
+  scenario: edge-chasing
 
 - id: phantom
   question: A central detector has an old report of the edge T1 → T2. T1 has since aborted. Another site, which does not know that yet, reports T2 → T1. What happens if the detector trusts both?
@@ -62,4 +62,4 @@
       why: There is no deadlock to miss.
     - answer: It sees no cycle, because T1 has ended.
       why: The detector does not know that yet.
-  scenario: I10
+  scenario: central-deadlock-detection

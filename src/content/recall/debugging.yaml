@@ -9,7 +9,7 @@
       why: One may have caused the other. The timestamps do not show it.
     - answer: A’s event cannot have caused B’s.
       why: With clock skew, an effect can have a lower timestamp than its cause.
-  scenario: L2
+  scenario: distributed-tracing
 
 - id: timed-out-write
   question: In a test of linearizability, a write of x = 5 times out. A later read returns 5. How must the checker treat this?

@@ -33,7 +33,7 @@
       why: That is last write wins. An OR-Set uses no timestamps.
     - answer: They disagree until a client resolves the conflict.
       why: Replicas of a CRDT with the same updates have the same value.
-  scenario: G8
+  scenario: crdt-counters
   variant: cart
 
 - id: duplicate-state
@@ -59,7 +59,7 @@
       why: A merge never undoes an update.
     - answer: 0, because the counter cannot be negative
       why: A PN-Counter can be negative.
-  scenario: G8
+  scenario: crdt-counters
   variant: overdraft
 
 - id: session

@@ -33,7 +33,7 @@
       why: The peers see only that its heartbeats have stopped.
     - answer: They keep trusting it, because its links still work.
       why: A paused node sends no heartbeats, even over working links.
-  scenario: C3
+  scenario: failure-detectors-timeouts
 
 - id: heartbeat-timeout
   question: A node sends a heartbeat every 100 ms over a reliable link whose delay is between 10 and 40 ms. What is the longest possible gap between the arrivals of two consecutive heartbeats?

@@ -9,7 +9,7 @@
       why: The third replica missed the first attempt.
     - answer: Two have it once, and one lacks it.
       why: A successful append is on all replicas.
-  scenario: K8
+  scenario: gfs-record-append
 
 - id: afs-two-writers
   question: Two AFS clients on different machines open the same file and change different parts of it. A closes the file, and then B closes it. What does the server store?

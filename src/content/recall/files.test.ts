@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import * as v from 'valibot'
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
+import { toScenarioId } from '#content/scenario-registry.ts'
 import { topics } from '#content/course/course.ts'
 import { scenarioCards } from '#content/scenario-cards.ts'
 import type { RecallQuestion } from './definition.ts'
@@ -38,12 +39,12 @@ function findProblems(question: RecallQuestion): string[] {
   const { issues } = v.safeParse(questionSchema, question)
   if (issues) return issues.map((issue) => `${v.getDotPath(issue)}: ${issue.message}`)
   const { scenario, variant } = question
-  const card = scenarioCards.get(scenario ?? '')
+  const card = scenarioCards.get(toScenarioId(scenario ?? ''))
   return [
     new Set(getOptions(question)).size < 4 && 'Two options are equal.',
     getOptions(question).some((option) => /\b(all|none|both) of the (above|others)\b/i.test(option)) &&
       'An option refers to the others, but the options are shuffled.',
-    scenario !== undefined && !card && `No scenario has the id ${scenario}.`,
+    scenario !== undefined && !card && `No scenario has the name ${scenario}.`,
     variant !== undefined &&
       !card?.variants.some(({ id }) => id === variant) &&
       `The scenario has no variant ${variant}.`,

@@ -9,7 +9,7 @@
       why: Some run does not decide at all.
     - answer: It terminates unless a message is lost.
       why: The proof assumes reliable links.
-  scenario: P2
+  scenario: flp-impossibility
 
 - id: bivalent
   question: In the FLP proof, when is a configuration bivalent?
@@ -58,5 +58,5 @@
       why: Only proposed values are ever accepted.
     - answer: Both agreement and termination
       why: Paxos uses timing only to make progress.
-  scenario: F7
+  scenario: paxos-two-proposers
   variant: duel

@@ -21,7 +21,7 @@
       why: Concurrent events can have timestamps in either order.
     - answer: Exactly one event lies between a and b.
       why: The events may be concurrent, with no chain between them.
-  scenario: D12
+  scenario: happened-before
 
 - id: equal-timestamps
   question: Two different events have the same Lamport timestamp. What follows?

@@ -21,7 +21,7 @@
       why: Only a node that is not yet a participant replaces the id.
     - answer: Node 7 announces itself as the leader.
       why: A node wins only when its own id returns.
-  scenario: N8
+  scenario: ring-election
 
 - id: bully-best-case
   question: Of n nodes that use the bully algorithm, only the highest has crashed. The second highest detects that, and sends nothing to the crashed node. How many messages does the election take?
@@ -34,7 +34,7 @@
       why: That is the worst case of a ring election with one initiator.
     - answer: n(n − 1) − 2
       why: That is the cost if the lowest node detects the crash.
-  scenario: N10
+  scenario: bully-election
   variant: best-case
 
 - id: bully-answerer-crashes
@@ -48,7 +48,7 @@
       why: Only a COORDINATOR message announces the winner.
     - answer: P1 times out and announces itself without an election.
       why: A higher node may be running by now, so P1 must ask again.
-  scenario: N10
+  scenario: bully-election
   variant: fixed
 
 - id: bully-partition

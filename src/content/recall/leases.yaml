@@ -9,7 +9,7 @@
       why: Without fencing, the storage accepts every write.
     - answer: Its write waits until the lock is free again.
       why: The client believes that it holds the lock, so it does not wait.
-  scenario: E11
+  scenario: locks-and-fencing-tokens
 
 - id: old-token
   question: A storage server uses fencing and has accepted a write with token 34. A write with token 33 arrives. What does it do?
@@ -22,7 +22,7 @@
       why: The storage does not reorder writes.
     - answer: It accepts the write, because 33 is unused.
       why: Only the highest token seen matters.
-  scenario: E11
+  scenario: locks-and-fencing-tokens
   variant: fixed
 
 - id: clock-assumption

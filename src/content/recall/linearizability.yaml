@@ -9,7 +9,7 @@
       why: Real-time order needs no message.
     - answer: Only 0, until the write completes
       why: A write may take effect before its response.
-  scenario: H6
+  scenario: linearizability
 
 - id: concurrent-writes
   question: On a linearizable register, a write of 1 lasts from time 0 to 5, and a write of 2 from time 2 to 7. Two reads follow, one after the other, from time 8 on. Which results are possible?

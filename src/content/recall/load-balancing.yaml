@@ -33,7 +33,7 @@
       why: Each server has its own queue.
     - answer: All four queues grow equally.
       why: The other servers still keep up with their shares.
-  scenario: K1
+  scenario: load-balancing
 
 - id: littles-law
   question: A stable service handles 200 requests per second, with a mean response time of 50 ms. How many requests are in the service on average?

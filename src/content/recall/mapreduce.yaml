@@ -9,7 +9,7 @@
       why: The completed reduce task’s output survives the crash.
     - answer: Neither of the tasks
       why: The other reduce tasks still need the lost map output.
-  scenario: K13
+  scenario: mapreduce-worker-failure
 
 - id: slow-map
   question: All map tasks of a MapReduce job have finished except one. What can the reduce tasks do meanwhile?
@@ -46,7 +46,7 @@
       why: MapReduce does not tolerate Byzantine workers.
     - answer: It runs the task a third time.
       why: One completed execution is enough.
-  scenario: K14
+  scenario: mapreduce-backup-tasks
   variant: fixed
 
 - id: output-files

@@ -9,7 +9,7 @@
       why: Any server can become the leader in Multi-Paxos.
     - answer: Phase 1 is needed only for liveness.
       why: Phase 1 finds values that may be chosen, which safety requires.
-  scenario: F14
+  scenario: multi-paxos-normal-operation
 
 - id: gap-blocks
   question: A Multi-Paxos server knows that slots 1, 2 and 4 are chosen, but knows nothing about slot 3. Which slots may it execute?
@@ -22,7 +22,7 @@
       why: It may execute a no-op only if that is chosen for slot 3.
     - answer: No slot
       why: Nothing is missing before slots 1 and 2.
-  scenario: F15
+  scenario: multi-paxos-leader-change
 
 - id: fill-slots
   question: A new Multi-Paxos leader knows that slot 7 is chosen. Among a majority of promises, one reports X for slot 5, and none reports a value for slot 6. It has no client commands. What does it propose?
@@ -35,7 +35,7 @@
       why: Chosen commands do not move.
     - answer: Nothing until all acceptors respond
       why: A crashed acceptor would then block the log.
-  scenario: F15
+  scenario: multi-paxos-leader-change
   variant: fixed
 
 - id: old-leader

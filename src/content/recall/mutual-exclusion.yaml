@@ -33,7 +33,7 @@
       why: An idle node must reply too.
     - answer: Two nodes may enter.
       why: A crash violates liveness, but not safety.
-  scenario: N6
+  scenario: ricart-agrawala-crashed-node
 
 - id: synchronization-delay
   question: With a central server, one client exits the critical section while another is waiting. How long does it take until the waiting client enters?
@@ -46,7 +46,7 @@
       why: The waiting client has already sent its REQUEST.
     - answer: Up to n − 1 message delays
       why: That holds in a token ring.
-  scenario: N1
+  scenario: central-server-mutual-exclusion
   variant: fixed
 
 - id: maekawa-concurrent
@@ -60,7 +60,7 @@
       why: A voter queues the second request until it gets RELEASE.
     - answer: Nothing, because the lowest node ID gets all the votes.
       why: A voter votes for the first request that arrives.
-  scenario: N7
+  scenario: maekawa-voting-sets
 
 - id: ordering
   question: Which algorithm guarantees that requests are granted in happened-before order?

@@ -9,7 +9,7 @@
       why: It can still abort if all pre-committed nodes crash.
     - answer: The coordinator is suspected of a crash.
       why: PRE-COMMIT is a part of every successful run.
-  scenario: I13
+  scenario: three-phase-commit
 
 - id: all-uncertain
   question: In three-phase commit, timeouts are accurate and there is no partition. The coordinator crashes. All running participants have voted yes, but none has received PRE-COMMIT. What does the termination protocol do?
@@ -34,7 +34,7 @@
       why: The uncertain side sees no pre-committed participant, so it aborts.
     - answer: Both sides abort.
       why: The pre-committed participant finishes the commit.
-  scenario: I14
+  scenario: three-phase-commit-partition
 
 - id: leader-crashes
   question: In two-phase commit over Paxos groups, the decision to commit is chosen in the coordinator’s group. Its leader crashes before it sends the decision. A majority of every group is running. What happens?
@@ -47,7 +47,7 @@
       why: It must keep the decision that was chosen.
     - answer: The participants time out and abort.
       why: A yes vote is still binding.
-  scenario: I15
+  scenario: two-phase-commit-over-paxos
   variant: decision-survives
 
 - id: what-commit-needs

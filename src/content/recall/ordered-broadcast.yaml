@@ -33,7 +33,7 @@
       why: Both replicas deliver both updates.
     - answer: Both have 1,100, because each holds the other update back.
       why: Neither update depends on the other, so neither is held back.
-  scenario: M5
+  scenario: causal-and-total-order
 
 - id: isis-priority
   question: In ISIS, a priority is written as number.node. The proposals for a message are 4.1, 2.2 and 3.3. What is its agreed priority?
@@ -46,7 +46,7 @@
       why: The node ID matters only if the numbers are equal.
     - answer: 5.1, one above the highest proposal
       why: Nodes go higher only in their next proposals.
-  scenario: M8
+  scenario: isis-total-order
   variant: fixed
 
 - id: isis-head
@@ -60,7 +60,7 @@
       why: The other message’s priority can still rise above that of m.
     - answer: It proposes a new, higher priority for m.
       why: An agreed priority never changes.
-  scenario: M8
+  scenario: isis-total-order
 
 - id: lamport-crash
   question: Nodes run total order broadcast with Lamport timestamps and acknowledgments, without a failure detector. A node that never broadcasts crashes. What happens to later broadcasts?
@@ -73,4 +73,4 @@
       why: The algorithm waits for every node.
     - answer: Only their senders deliver them.
       why: A sender waits like every other node.
-  scenario: M7
+  scenario: total-order-with-lamport-timestamps

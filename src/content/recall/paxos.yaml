@@ -33,7 +33,7 @@
       why: That is when the proposer learns it. It was chosen earlier.
     - answer: When the first acceptor accepts it
       why: A later proposer may not hear from that acceptor.
-  scenario: F13
+  scenario: paxos-normal-operation
 
 - id: proposer-crashes
   question: Acceptors A and B, out of three, accept (1, X). The proposer crashes before any server learns this. A new proposer wants Y, and gets promises for number 2 from B and C. What does it do?
@@ -46,7 +46,7 @@
       why: One report is enough.
     - answer: It must wait for a promise from A.
       why: Promises from any majority are enough.
-  scenario: F7
+  scenario: paxos-two-proposers
   variant: fixed
 
 - id: duel
@@ -60,5 +60,5 @@
       why: The other proposer can always pick a higher number.
     - answer: The acceptors time out and choose a value.
       why: Acceptors only respond to proposers.
-  scenario: F7
+  scenario: paxos-two-proposers
   variant: duel

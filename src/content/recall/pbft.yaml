@@ -21,7 +21,7 @@
       why: Among 3f + 1 replicas, they can be disjoint.
     - answer: One of them must be from the primary.
       why: The primary’s reply counts like any other.
-  scenario: Q4
+  scenario: pbft-normal-operation
 
 - id: equivocation
   question: The primary is the only faulty one of four PBFT replicas. It proposes A as number 1 to two backups, and B as number 1 to the third. What can happen in this view?
@@ -34,7 +34,7 @@
       why: It needs a prepared certificate and three COMMITs.
     - answer: Neither request can become prepared.
       why: A has the PRE-PREPARE and two matching PREPAREs.
-  scenario: Q5
+  scenario: pbft-equivocating-primary
 
 - id: no-commit-phase
   question: PBFT is changed so that a replica executes a request for good as soon as it is prepared there. What can go wrong?
@@ -47,7 +47,7 @@
       why: Signatures are still checked.
     - answer: Nothing, apart from slower view changes.
       why: Correct replicas can execute different requests at the same number.
-  scenario: Q6
+  scenario: pbft-commit-phase
 
 - id: lying-new-primary
   question: A faulty new primary in PBFT sends a NEW-VIEW that replaces a committed request with another. What do the correct backups do?
@@ -60,5 +60,5 @@
       why: Clients take no part in a view change.
     - answer: They undo the committed request.
       why: A committed request is never undone.
-  scenario: Q5
+  scenario: pbft-equivocating-primary
   variant: unchecked-new-view

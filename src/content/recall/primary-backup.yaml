@@ -9,7 +9,7 @@
       why: No backup received it.
     - answer: It is in the new primary’s log, but not yet applied.
       why: It never left the old primary.
-  scenario: E1
+  scenario: asynchronous-replication
 
 - id: partition
   question: A backup promotes itself whenever the primary’s heartbeats stop, and a primary acknowledges writes without waiting. A partition separates the two, with clients on both sides. What happens?
@@ -22,7 +22,7 @@
       why: Neither server waits for the other.
     - answer: The backup stays passive, because the primary is running.
       why: The backup cannot know that.
-  scenario: E2
+  scenario: split-brain-and-majorities
 
 - id: servers-needed
   question: Servers elect their primary by majority vote, without an outside service. How many servers are needed to tolerate two crashes?

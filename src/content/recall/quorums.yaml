@@ -33,7 +33,7 @@
       why: A read picks the highest version, and does not vote.
     - answer: Only an error
       why: Any two responses complete the read.
-  scenario: G3
+  scenario: quorums-and-linearizability
 
 - id: sloppy-read
   question: Dynamo runs with N = 3 and R = W = 2. During a partition, two stand-in nodes acknowledge a write. A client on the other side then reads from two of the key’s usual replicas. What happens?

@@ -21,7 +21,7 @@
       why: The consistency check fails, because it lacks entry 80.
     - answer: It takes its own snapshot up to index 80.
       why: It has not applied those entries.
-  scenario: F16
+  scenario: raft-log-compaction
   variant: fixed
 
 - id: matching-suffix
@@ -35,7 +35,7 @@
       why: It does not know that they are committed.
     - answer: The follower renumbers them from 1.
       why: Log indexes never change.
-  scenario: F16
+  scenario: raft-log-compaction
   variant: delayed-snapshot
 
 - id: no-sessions
@@ -49,7 +49,7 @@
       why: Servers that applied the first entry themselves recognize the retry.
     - answer: The follower skips it, because its index is too low.
       why: The retry is a separate entry with a later index.
-  scenario: F16
+  scenario: raft-log-compaction
 
 - id: last-included-term
   question: Why does a Raft snapshot record the index and term of its last entry?

@@ -21,7 +21,7 @@
       why: An entry keeps its term forever.
     - answer: Delete it, because its term is over
       why: A leader never deletes entries from its own log.
-  scenario: F3
+  scenario: raft-commit-rule
 
 - id: minority-leader
   question: A partition leaves the leader of five Raft servers with one follower. A client sends a write to this leader, and to no other server. What happens while the partition lasts?
@@ -34,7 +34,7 @@
       why: A committed entry is never undone.
     - answer: The three other servers commit it.
       why: They never receive it from this leader.
-  scenario: F2
+  scenario: raft-log-replication
   variant: fixed
 
 - id: forgotten-vote
@@ -72,4 +72,4 @@
       why: The comparison of logs does not depend on timeouts.
     - answer: Followers apply uncommitted entries.
       why: Timing affects only Raft’s liveness.
-  scenario: F1
+  scenario: raft-leader-election

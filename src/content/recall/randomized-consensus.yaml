@@ -9,7 +9,7 @@
       why: If all inputs are equal, no coin is flipped.
     - answer: A node that changes its decision
       why: After a decision, all nodes hold that value.
-  scenario: P3
+  scenario: randomized-consensus
 
 - id: equal-inputs
   question: All nodes start Ben-Or’s algorithm with the input 1. At most f of n > 2f nodes crash. What do the correct nodes do?
@@ -46,7 +46,7 @@
       why: Some nodes can adopt 1 while others take 0, in every round.
     - answer: Two nodes can decide different values.
       why: Agreement holds for every outcome of the coins.
-  scenario: P2
+  scenario: flp-impossibility
 
 - id: shared-coin
   question: What does Ben-Or’s algorithm gain from a shared coin that the adversary cannot learn in time?

@@ -9,7 +9,7 @@
       why: A link carries only the messages that were sent on it.
     - answer: No receiver delivers m until the sender restarts.
       why: A receiver delivers a message as soon as it arrives.
-  scenario: M1
+  scenario: best-effort-broadcast
 
 - id: deliver-and-crash
   question: A node broadcasts m, delivers it and crashes. No other node ever delivers m. Which property is violated?
@@ -22,7 +22,7 @@
       why: Validity applies only to a correct sender.
     - answer: Integrity
       why: The message was really broadcast, and was delivered only once.
-  scenario: M2
+  scenario: reliable-broadcast
 
 - id: eager-messages
   question: Five nodes run eager reliable broadcast without faults. Every node sends each new message to all other nodes. How many messages does one broadcast take?

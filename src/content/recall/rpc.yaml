@@ -9,7 +9,7 @@
       why: The request may have been lost.
     - answer: At least once, and possibly more often
       why: Only one copy of the request exists, and it may have been lost.
-  scenario: B2
+  scenario: retries-and-idempotency
   variant: give-up
 
 - id: idempotent
@@ -35,7 +35,7 @@
       why: The client would never learn the result.
     - answer: Execute it again, but discard the result.
       why: The second execution would still have its effect.
-  scenario: B2
+  scenario: retries-and-idempotency
   variant: fixed
 
 - id: keys-in-memory
@@ -49,7 +49,7 @@
       why: The first charge is on disk.
     - answer: TCP discards the retry as a duplicate.
       why: The retry uses a new connection, and TCP removes duplicates only within one connection.
-  scenario: B2
+  scenario: retries-and-idempotency
   variant: key-apart
 
 - id: late-duplicate

@@ -9,7 +9,7 @@
       why: A snapshot alone would allow write skew.
     - answer: It is allowed to read rows, but not to change them.
       why: A single-partition transaction can both read and write its shard.
-  scenario: J1
+  scenario: serial-execution
   variant: fixed
 
 - id: slow-procedure
@@ -35,7 +35,7 @@
       why: More shards do not shorten the time for which all are blocked.
     - answer: It falls to zero through deadlocks.
       why: Multi-partition calls run one at a time, and cannot deadlock.
-  scenario: J2
+  scenario: multi-partition-transactions
 
 - id: k-safety
   question: A VoltDB cluster has K-safety with K = 2. How many replicas does each shard have?
@@ -60,5 +60,5 @@
       why: The replicas receive the call, and not its result.
     - answer: The replicas deadlock.
       why: There are no locks.
-  scenario: J4
+  scenario: state-machine-replication
   variant: now-skewed

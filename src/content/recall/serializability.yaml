@@ -33,7 +33,7 @@
       why: Each missed the other’s write, which no serial order allows.
     - answer: They deadlock on their read locks.
       why: Snapshot reads take no locks.
-  scenario: I5
+  scenario: snapshot-isolation-and-write-skew
 
 - id: two-increments
   question: A counter is 10. Under read committed, two transactions both read it without locking it. Each then writes the value that it read plus 1, and commits. What happens?
@@ -46,7 +46,7 @@
       why: Snapshot isolation would abort it, but read committed does not.
     - answer: Both are rolled back.
       why: Read committed does not detect this conflict.
-  scenario: I4
+  scenario: lost-updates
 
 - id: not-recoverable
   question: What is wrong with the schedule w1(x) r2(x) c2 a1?

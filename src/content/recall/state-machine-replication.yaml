@@ -9,7 +9,7 @@
       why: The clocks still differ, and the replicas execute at different times.
     - answer: The broadcast rejects the command.
       why: The broadcast does not look at what a command does.
-  scenario: J4
+  scenario: state-machine-replication
   variant: now-skewed
 
 - id: random-value

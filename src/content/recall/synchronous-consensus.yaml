@@ -21,7 +21,7 @@
       why: S3 knows 0, and decides the minimum.
     - answer: Neither decides, because no majority is running.
       why: FloodSet does not wait for a majority.
-  scenario: P1
+  scenario: floodset
   variant: two-crashes
 
 - id: late-messages
@@ -35,7 +35,7 @@
       why: The slow node spoils every round, and still decides.
     - answer: That node decides nothing.
       why: It finishes its rounds like every other node.
-  scenario: P1
+  scenario: floodset
   variant: slow-node
 
 - id: crashes-tolerated

@@ -33,7 +33,7 @@
       why: Atomicity comes from two-phase commit, and not from the wait.
     - answer: T2 aborts T1.
       why: T1 has already committed.
-  scenario: D10
+  scenario: truetime-and-commit-wait
 
 - id: lagging-replica
   question: A read-only transaction in Spanner has timestamp 80. It reads from a replica whose safe time is 70. What does the replica do?

@@ -21,7 +21,7 @@
       why: Ben cannot tell that his last message was lost.
     - answer: Both generals attack.
       why: Ana has received only one of her two messages.
-  scenario: B5
+  scenario: two-generals
 
 - id: one-more-ack
   question: Two generals acknowledge each other’s messages in turn over a lossy link, and each attacks only if all expected messages arrive. What happens if they use 101 messages instead of 4?
@@ -34,7 +34,7 @@
       why: They disagree if exactly the first 100 arrive.
     - answer: They become more likely to attack together.
       why: More messages must all arrive, so a joint attack does not become more likely.
-  scenario: B5
+  scenario: two-generals
   variant: five-messages
 
 - id: proof-step

@@ -9,7 +9,7 @@
       why: Another participant may have voted no.
     - answer: Release its locks, but keep its vote
       why: Other transactions could then make the commit impossible, or see the wrong data.
-  scenario: I6
+  scenario: two-phase-commit
   variant: fixed
 
 - id: coordinator-restarts
@@ -23,7 +23,7 @@
       why: The coordinator is never in doubt. Its log decides.
     - answer: Whatever most participants prefer
       why: Two-phase commit does not use majorities.
-  scenario: I6
+  scenario: two-phase-commit
   variant: nobody-told
 
 - id: commit-point
@@ -37,7 +37,7 @@
       why: The decision was already final before Commit was sent.
     - answer: When the last Ack has arrived
       why: The Acks only let the coordinator stop resending.
-  scenario: I7
+  scenario: two-phase-commit-normal-operation
 
 - id: message-count
   question: A coordinator and four other nodes, the participants, commit a transaction by two-phase commit without faults. How many messages do they send, if the final Acks are not counted?

@@ -57,5 +57,5 @@
       why: Arriving later does not make a version newer.
     - answer: It keeps one value and labels it [2,1].
       why: That would silently discard a concurrent write.
-  scenario: D7
+  scenario: vector-clocks
   variant: fixed

@@ -21,7 +21,7 @@
       why: Operation 7 may have been committed.
     - answer: Its own log, whichever of the three it is
       why: Its own log may be behind.
-  scenario: F17
+  scenario: viewstamped-replication-view-change
 
 - id: prepare-oks
   question: Viewstamped Replication runs on seven replicas. From how many backups does the primary need PREPARE-OK to commit an operation?
@@ -46,7 +46,7 @@
       why: The log is kept only in memory.
     - answer: The other backup supplies the write.
       why: It never received the write.
-  scenario: F18
+  scenario: viewstamped-replication-recovery
 
 - id: recovery-nonce
   question: Why does a recovering replica in Viewstamped Replication put a nonce in its RECOVERY message?
@@ -59,5 +59,5 @@
       why: The view-number determines the primary.
     - answer: To detect a client’s repeated requests
       why: The client table does that.
-  scenario: F18
+  scenario: viewstamped-replication-recovery
   variant: old-nonce

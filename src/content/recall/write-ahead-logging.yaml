@@ -57,5 +57,5 @@
       why: The part of the log that reached the disk is replayed.
     - answer: The replicas restore whatever the log lacks.
       why: They have lost their memory too.
-  scenario: J5
+  scenario: snapshots-and-command-logs
   variant: async

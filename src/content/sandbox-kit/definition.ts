@@ -16,7 +16,7 @@ export interface Algorithm {
   /** Other names and subtopics, shown next to the name. */
   readonly keywords: string
   readonly summary: string
-  /** The ids of the scenarios that teach the algorithm, in teaching order. */
+  /** The names of the scenarios that teach the algorithm, in teaching order. `algorithmCatalog` has their ids. */
   readonly scenarios: readonly string[]
   /** Further names under which the search finds the algorithm. They rank as high as its name. */
   readonly aliases?: readonly string[]

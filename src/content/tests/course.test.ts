@@ -3,9 +3,10 @@ import { questionCatalog } from '#practice/questions/catalog.ts'
 import { getFamilyMembers } from '#content/algorithm-groups.ts'
 import { algorithmCatalog } from '#content/algorithms.ts'
 import { codingChallenges } from '#content/challenges/registry.ts'
-import { chapters, findChapter, findScenarioChapter, listTopicItems, topics } from '#content/course/course.ts'
+import { chapters, topics } from '#content/course/course.ts'
+import { findChapter, findScenarioChapter, listTopicItems } from '#content/course/items.ts'
 import type { Activity } from '#content/course/definition.ts'
-import { recordingIds, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { recordingIds, loadScenario, scenarioIds, toScenarioId } from '#content/scenario-registry.ts'
 
 const listItems = (activity: Activity) => topics.flatMap((topic) => listTopicItems(topic, activity))
 const listBefore = (ids: readonly string[], id: string) => ids.slice(0, ids.indexOf(id))
@@ -27,7 +28,7 @@ test.each([
 })
 
 test.each(scenarioIds)('%s needs only earlier scenarios, and no optional one if it is required', async (id) => {
-  const required = topics.flatMap(({ watch = [] }) => watch)
+  const required = topics.flatMap(({ watch = [] }) => watch.map(toScenarioId))
   const taught = listBefore(required.includes(id) ? required : listItems('watch'), id)
   const { card, subtitle, chapter } = await loadScenario(id)
   expect(card?.needs.filter((need) => !taught.includes(need))).toEqual([])
@@ -38,12 +39,16 @@ test('the challenges come in the order of their numbers, so each follows the one
   expect(listItems('code')).toEqual(codingChallenges.map(({ id }) => id))
 })
 
-test.each(questionCatalog)('the questions on $id follow the scenario that teaches them', ({ id, scenario }) => {
-  const findPosition = (activity: Activity, item: string) =>
-    topics.findIndex((topic) => listTopicItems(topic, activity).includes(item))
-  expect(listItems('watch')).toContain(scenario)
-  expect(findPosition('watch', scenario ?? '')).toBeLessThanOrEqual(findPosition('practice', id))
-})
+test.each(questionCatalog)(
+  'the questions on $id follow the scenario that teaches them',
+  ({ id, scenario: name = '' }) => {
+    const scenario = toScenarioId(name)
+    const findPosition = (activity: Activity, item: string) =>
+      topics.findIndex((topic) => listTopicItems(topic, activity).includes(item))
+    expect(listItems('watch')).toContain(scenario)
+    expect(findPosition('watch', scenario)).toBeLessThanOrEqual(findPosition('practice', id))
+  },
+)
 
 test.each(algorithmCatalog)('$slug is in the same chapter as the algorithms that share its page', ({ slug }) => {
   for (const other of getFamilyMembers(slug))

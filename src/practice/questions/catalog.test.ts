@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { scenarioIds } from '#content/scenario-registry.ts'
+import { getScenarioName, scenarioIds } from '#content/scenario-registry.ts'
 import { getQuestionUrlPath, parseQuestionFragment, parseRecallFragment } from './url.ts'
 import { findQuestionTopic, questionCatalog } from './catalog.ts'
 
@@ -13,7 +13,9 @@ test('the catalog lists exactly the types that have a file', () => {
 
 test('every type has a topic and an existing scenario', () => {
   expect(questionCatalog.filter(({ id }) => !findQuestionTopic(id))).toEqual([])
-  expect(scenarioIds).toEqual(expect.arrayContaining(questionCatalog.map(({ scenario }) => scenario)))
+  expect(scenarioIds.map(getScenarioName)).toEqual(
+    expect.arrayContaining(questionCatalog.map(({ scenario }) => scenario)),
+  )
 })
 
 test('a link may name the exam size, or a recall question', () => {

@@ -1,5 +1,5 @@
 /** The list of generated question types. Other pages link to it, so it imports no generator. */
-import { findTopic, getTopicPracticePath, topics } from '#content/course/course.ts'
+import { getTopicPracticePath, topics } from '#content/course/course.ts'
 import type { Topic } from '#content/course/definition.ts'
 
 export interface QuestionEntry {
@@ -8,7 +8,7 @@ export interface QuestionEntry {
   readonly title: string
   /** The marks of a question in a mock exam, in proportion to the time that it takes at exam size. */
   readonly marks: number
-  /** The id of the scenario that teaches the subject, and of its variant. */
+  /** The name of the scenario that teaches the subject, and the id of its variant. */
   readonly scenario?: string | undefined
   readonly variant?: string | undefined
   /** Whether one fixed answer is right for more than a quarter of the questions. */
@@ -22,35 +22,71 @@ export interface QuestionCatalogEntry extends QuestionEntry {
 type Row = readonly [id: string, title: string, marks: number, scenario: string, summary: string]
 
 const rows: readonly Row[] = [
-  ['lamport', 'Lamport timestamps', 3, 'D12', 'Give each event its Lamport timestamp.'],
-  ['vector', 'Vector timestamps', 5, 'D12', 'Compute the vector clocks of events.'],
-  ['concurrent', 'Concurrent events', 3, 'D12', 'Apply the happened-before relation to a diagram.'],
-  ['ntp-offset', 'NTP offset and delay', 4, 'D16', 'Estimate a clock’s offset from four timestamps.'],
-  ['cut', 'Consistent cuts', 2, 'D13', 'Decide whether a cut is consistent.'],
-  ['snapshot', 'Chandy–Lamport snapshots', 4, 'D11', 'Find the messages that a snapshot records.'],
-  ['causal-delivery', 'Causal delivery', 4, 'M4', 'Decide when a node may deliver each message.'],
+  ['lamport', 'Lamport timestamps', 3, 'happened-before', 'Give each event its Lamport timestamp.'],
+  ['vector', 'Vector timestamps', 5, 'happened-before', 'Compute the vector clocks of events.'],
+  ['concurrent', 'Concurrent events', 3, 'happened-before', 'Apply the happened-before relation to a diagram.'],
+  ['ntp-offset', 'NTP offset and delay', 4, 'ntp', 'Estimate a clock’s offset from four timestamps.'],
+  ['cut', 'Consistent cuts', 2, 'consistent-cuts', 'Decide whether a cut is consistent.'],
+  ['snapshot', 'Chandy–Lamport snapshots', 4, 'chandy-lamport-snapshots', 'Find the messages that a snapshot records.'],
+  ['causal-delivery', 'Causal delivery', 4, 'fifo-and-causal-order', 'Decide when a node may deliver each message.'],
   [
     'broadcast-execution',
     'Delivery orders: is it possible?',
     4,
-    'M6',
+    'sequencer',
     'Build an execution with given delivery orders.',
   ],
-  ['mutex-messages', 'Mutual exclusion: message counts', 6, 'N4', 'Count the messages for the critical section.'],
-  ['election-messages', 'Leader election: message counts', 4, 'N8', 'Count the messages of an election.'],
-  ['raft-election', 'Raft: election restriction', 3, 'F2', 'Find the servers that can be elected.'],
-  ['raft-safe', 'Raft: safe entries', 4, 'F3', 'Find the log entries that can never be lost.'],
-  ['raft-execution', 'Raft: is it possible?', 4, 'F3', 'Build an execution with two leaders or a lost entry.'],
-  ['paxos', 'Paxos: the value to propose', 3, 'F7', 'Choose a value from the acceptors’ promises.'],
-  ['paxos-execution', 'Paxos: is it possible?', 5, 'F7', 'Build an execution that leads to given acceptor states.'],
-  ['linearizable', 'Linearizability', 5, 'H6', 'Linearize a history, or show that it is impossible.'],
-  ['sequential', 'Sequential consistency', 6, 'H6', 'Tell sequential consistency from linearizability.'],
-  ['anomaly', 'Isolation anomalies', 3, 'I5', 'Name the anomaly in a transaction schedule.'],
-  ['two-phase-commit', 'Two-phase commit: termination', 2, 'I6', 'Commit, abort or wait after a coordinator crash.'],
-  ['quorum', 'Quorums: stale reads', 3, 'G2', 'Decide whether a read can return an old value.'],
-  ['one-fault', 'Quorums: one lost message', 4, 'G2', 'Make a read stale with a single fault.'],
-  ['quorum-execution', 'Quorums: is it possible?', 5, 'G2', 'Build an execution in which reads return given values.'],
-  ['chord', 'Chord lookups', 5, 'K12', 'Follow the finger tables to a key’s successor.'],
+  [
+    'mutex-messages',
+    'Mutual exclusion: message counts',
+    6,
+    'lamport-mutual-exclusion',
+    'Count the messages for the critical section.',
+  ],
+  ['election-messages', 'Leader election: message counts', 4, 'ring-election', 'Count the messages of an election.'],
+  ['raft-election', 'Raft: election restriction', 3, 'raft-log-replication', 'Find the servers that can be elected.'],
+  ['raft-safe', 'Raft: safe entries', 4, 'raft-commit-rule', 'Find the log entries that can never be lost.'],
+  [
+    'raft-execution',
+    'Raft: is it possible?',
+    4,
+    'raft-commit-rule',
+    'Build an execution with two leaders or a lost entry.',
+  ],
+  ['paxos', 'Paxos: the value to propose', 3, 'paxos-two-proposers', 'Choose a value from the acceptors’ promises.'],
+  [
+    'paxos-execution',
+    'Paxos: is it possible?',
+    5,
+    'paxos-two-proposers',
+    'Build an execution that leads to given acceptor states.',
+  ],
+  ['linearizable', 'Linearizability', 5, 'linearizability', 'Linearize a history, or show that it is impossible.'],
+  ['sequential', 'Sequential consistency', 6, 'linearizability', 'Tell sequential consistency from linearizability.'],
+  [
+    'anomaly',
+    'Isolation anomalies',
+    3,
+    'snapshot-isolation-and-write-skew',
+    'Name the anomaly in a transaction schedule.',
+  ],
+  [
+    'two-phase-commit',
+    'Two-phase commit: termination',
+    2,
+    'two-phase-commit',
+    'Commit, abort or wait after a coordinator crash.',
+  ],
+  ['quorum', 'Quorums: stale reads', 3, 'read-and-write-quorums', 'Decide whether a read can return an old value.'],
+  ['one-fault', 'Quorums: one lost message', 4, 'read-and-write-quorums', 'Make a read stale with a single fault.'],
+  [
+    'quorum-execution',
+    'Quorums: is it possible?',
+    5,
+    'read-and-write-quorums',
+    'Build an execution in which reads return given values.',
+  ],
+  ['chord', 'Chord lookups', 5, 'chord', 'Follow the finger tables to a key’s successor.'],
 ]
 
 /** Returns true for an "Is it possible?" type, whose online form is answered in the simulator. */
@@ -84,7 +120,8 @@ export const isRecallType = (id: string): boolean => parseRecallTypeId(id) !== u
 
 /** Returns the topic of a generated type or a recall question. */
 export const findQuestionTopic = (id: string): Topic | undefined =>
-  findTopic('practice', id) ?? topics.find((topic) => topic.id === parseRecallTypeId(id)?.topicId)
+  topics.find(({ practice }) => practice?.includes(id)) ??
+  topics.find((topic) => topic.id === parseRecallTypeId(id)?.topicId)
 
 /** Returns the page of a question type. Without a fragment, it opens a new question. */
 export function getQuestionTypePath(id: string): string {

@@ -1,6 +1,6 @@
-import { loadScenario } from '#content/scenario-registry.ts'
+import { loadScenario, toScenarioId } from '#content/scenario-registry.ts'
 import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import { InputLimitError, ScenarioError } from '#core/engine/scenario/errors.ts'
+import { InputLimitError, invalidValueError, ScenarioError } from '#core/engine/scenario/errors.ts'
 import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { essayChapters } from './book/chapters.ts'
@@ -40,7 +40,7 @@ export async function compileEssay(markdown: string, pause?: YieldToBrowser): Pr
   return { ...essay, figures }
 }
 
-/** Loads a figure's scenario and protocol. Throws `ScenarioError` for an unknown scenario id. */
+/** Loads a figure's scenario and protocol. Throws `ScenarioError` for an unknown scenario. */
 export async function loadFigureSource({ scenario }: EssayFigure): Promise<FigureSource> {
   const origin = await loadScenario(scenario)
   return { origin, protocol: await loadProtocolFor(origin) }
@@ -72,7 +72,9 @@ async function assertLinkResolves({ link, line }: EssayLinkWithLine): Promise<vo
   }
   if (link.is !== 'scenario') return
   try {
-    const scenario = await loadScenario(link.scenario)
+    // A link opens a scenario's page, even if a sandbox has the same name.
+    const scenario = await loadScenario(toScenarioId(link.scenario))
+    if (scenario.sandbox !== undefined) throw invalidValueError('scenario', link.scenario, 'a scenario, not a sandbox')
     if (link.variant) applyScenarioVariant(scenario, link.variant)
   } catch (error) {
     throw error instanceof ScenarioError ? new EssayError(line, `in a link, ${error.message}.`) : error

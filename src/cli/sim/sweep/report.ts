@@ -1,3 +1,4 @@
+import { getProtocolName } from '#content/protocol-registry.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { getDefaultSweepValues, type SweepParameter } from '#runtime/batch/sweep-parameters.ts'
 import {
@@ -20,6 +21,7 @@ import {
 import { getMetricLabel } from '#view-model/narration/metrics.ts'
 import { parseEnumOption } from '../../shared/arguments.ts'
 import type { ExitStatus } from '../../shared/command.ts'
+import { getScenarioLabel } from '../../shared/names.ts'
 import { printEscapedLines, printEscapedText, formatCountWithNoun, formatTableSection } from '../../shared/output.ts'
 import { listCountRemarks } from '../text-report.ts'
 import type { SweepGridPoint, SweepJob, SweepPointResult } from './job.ts'
@@ -120,7 +122,7 @@ function formatTextReport(
   selected: readonly MetricOrCheckRef[],
 ) {
   const columns = getBatchChecksAndMetrics(plan.protocol, plan.scenario)
-  const { id, title, seed } = job.scenario
+  const { title, seed } = job.scenario
   const parameters = rows[0]?.settings.map(({ parameter }) => parameter) ?? []
   const allOutcomes = rows.flatMap(({ outcomes }) => outcomes)
   const available = getPlottableMetricIds(allOutcomes, columns)
@@ -133,8 +135,8 @@ function formatTextReport(
   )
   const tables = metrics.flatMap((metric) => formatMetricTable(metric, rows, parameters, columns))
   return [
-    `${id} · ${title}`,
-    `${plan.protocol.id}, ${formatCountWithNoun(rows.length, 'point')} with ${formatCountWithNoun(job.seeds, 'run')} each, starting at seed ${seed}`,
+    `${getScenarioLabel(job.scenario)} · ${title}`,
+    `${getProtocolName(plan.protocol.id)}, ${formatCountWithNoun(rows.length, 'point')} with ${formatCountWithNoun(job.seeds, 'run')} each, starting at seed ${seed}`,
     ...parameters.map((parameter) =>
       [`${parameter.id}: ${getSweepParameterName(parameter, plan)}.`, ...getSweepParameterNotes(parameter, plan)].join(
         ' ',
@@ -188,7 +190,7 @@ function formatMetricTable(
 }
 
 export const formatParameters = (parameters: readonly SweepParameter[], plan: RunPlan): readonly string[] => [
-  `${plan.scenario.id} · ${plan.scenario.title}`,
+  `${getScenarioLabel(plan.scenario)} · ${plan.scenario.title}`,
   ...formatTableSection('Parameters', [
     ['', '', 'current', 'default values'],
     ...parameters.map((parameter) => [

@@ -1,4 +1,4 @@
-import type { InvalidKnobReason, NodeId } from '#kit'
+import { splitOneLineDiagram, type InvalidKnobReason, type NodeId } from '#kit'
 
 /**
  * Reads a typed space-time diagram, such as `a b c; d e; f g; b>d e>g`, and gives every event a time. Semicolons separate
@@ -33,17 +33,8 @@ const STAGGER_MS = 60
 const problem = (found: string, expected: string): InvalidKnobReason => ({ knob: 'diagram', found, expected })
 
 function splitDiagram(text: string) {
-  const groups = text
-    .replaceAll(/\s*(?:-?>|→)\s*/g, '>')
-    .split(';')
-    .map((group) => group.split(/[\s,]+/).filter((word) => word !== ''))
-  const lanes = groups.map((words) => words.filter((word) => !word.includes('>')))
-  const arrows = groups.flat().flatMap((word) => (word.includes('>') ? [word.split(/:(.*)/)] : []))
-  return {
-    lanes: lanes.slice(0, lanes.findLastIndex((lane) => lane.length > 0) + 1),
-    arrows: arrows.map(([ends = '']) => ends.split('>')),
-    messages: arrows.map(([, name], i) => name ?? `m${i + 1}`),
-  }
+  const { lanes, arrows } = splitOneLineDiagram(text)
+  return { lanes, arrows: arrows.map(({ ends }) => ends), messages: arrows.map(({ name }, i) => name ?? `m${i + 1}`) }
 }
 
 function findProblem(

@@ -1,6 +1,6 @@
 import { Link } from 'wouter'
 import { recordingCatalog, type RecordingCatalogEntry } from '#content/recording-catalog.ts'
-import { getScenarioPath } from '#content/scenario-registry.ts'
+import { getScenarioName, getScenarioPath } from '#content/scenario-registry.ts'
 import { TitledSection } from '#ui/components/TitledSection.tsx'
 import { useWorkspace } from '#ui/state/usePlayer.ts'
 
@@ -8,7 +8,7 @@ import { useWorkspace } from '#ui/state/usePlayer.ts'
 function useRelatedRecordings(): readonly RecordingCatalogEntry[] {
   const { origin, isPreset } = useWorkspace()
   if (origin.sandbox === 'raft') return recordingCatalog
-  return recordingCatalog.filter(({ scenarios }) => isPreset && scenarios.includes(origin.id))
+  return recordingCatalog.filter(({ scenarios }) => isPreset && scenarios.includes(getScenarioName(origin.id)))
 }
 
 export function RelatedRecordings() {

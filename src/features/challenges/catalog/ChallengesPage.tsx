@@ -1,7 +1,7 @@
 import { Link } from 'wouter'
 import type { CodingChallenge } from '#content/challenges/challenge.ts'
 import { codingChallenges } from '#content/challenges/registry.ts'
-import { groupByChapter } from '#content/course/course.ts'
+import { groupByChapter } from '#content/course/items.ts'
 import { Icon } from '#ui/components/Icon.tsx'
 import { PageHeading } from '#ui/components/PageHeading.tsx'
 import { findPreviousProgram } from '#features/challenges/editor/programs/previous-challenge.ts'

@@ -1,6 +1,7 @@
 import { useEffect } from 'react'
 import { Link } from 'wouter'
-import { chapters, findChapter, getChapterNumber, getChapterPath, getHandoutPath } from '#content/course/course.ts'
+import { chapters, getChapterNumber, getChapterPath, getHandoutPath } from '#content/course/course.ts'
+import { findChapter } from '#content/course/items.ts'
 import type { Chapter } from '#content/course/definition.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { PageHeading } from '#ui/components/PageHeading.tsx'

@@ -1,4 +1,4 @@
-import { listTopicItems } from '#content/course/course.ts'
+import { listTopicItems } from '#content/course/items.ts'
 import type { Topic } from '#content/course/definition.ts'
 import { Icon } from '#ui/components/Icon.tsx'
 import { allSteps } from '#features/course/path/steps.ts'

@@ -1,4 +1,4 @@
-import { loadScenario } from '#content/scenario-registry.ts'
+import { loadScenario, toScenarioId } from '#content/scenario-registry.ts'
 import { loadProtocolById } from '#content/protocol-registry.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
@@ -10,11 +10,11 @@ import { updateLessonState } from '#features/course/lesson/store.ts'
 
 /** The isolation anomalies, each with the id of the scenario that demonstrates it. */
 export const anomalyScenarios = [
-  { id: 'I1', name: 'Dirty read' },
-  { id: 'I2', name: 'Non-repeatable read' },
-  { id: 'I3', name: 'Phantom (write skew)' },
-  { id: 'I4', name: 'Lost update' },
-  { id: 'I5', name: 'Write skew' },
+  { id: toScenarioId('dirty-reads'), name: 'Dirty read' },
+  { id: toScenarioId('non-repeatable-reads'), name: 'Non-repeatable read' },
+  { id: toScenarioId('phantom-reads'), name: 'Phantom (write skew)' },
+  { id: toScenarioId('lost-updates'), name: 'Lost update' },
+  { id: toScenarioId('snapshot-isolation-and-write-skew'), name: 'Write skew' },
 ] as const
 
 /** The isolation levels under their database's names, weakest first. `level` is the protocol's knob value. */

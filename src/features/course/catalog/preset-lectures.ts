@@ -1,6 +1,8 @@
+import { toScenarioId } from '#content/scenario-registry.ts'
 import type { Lecture } from '#runtime/lecture/schema.ts'
 import { scenarioCards } from '#content/scenario-cards.ts'
-import { listTopicItems, topics } from '#content/course/course.ts'
+import { topics } from '#content/course/course.ts'
+import { listTopicItems } from '#content/course/items.ts'
 import { courseSchedules, unscheduledTopics, type UniversityCourse } from './syllabi.ts'
 
 const MAX_SCENARIOS = 6
@@ -34,15 +36,55 @@ export function buildCourseLectures(
 }
 
 export const getPresetLectures = (): readonly Lecture[] => [
-  createLecture('Introduction in one lecture', ['A1', 'B2', 'C1', 'D2', 'E2', 'H1', 'G1']),
-  createLecture('Replication and Raft', ['E1', 'E2', 'E3', 'F12', 'F1', 'F2', 'F3']),
-  createLecture('Real outages', ['E4', 'E5', 'E6', 'F5']),
-  createLecture('Database case study: VoltDB', ['J1', 'J2', 'J3', 'J4', 'J5', 'J6', 'J7', 'J8']),
-  createLecture('Exam review', ['D6', 'D7', 'F2', 'F3', 'F7', 'G3', 'H6', 'I5', 'I6']),
+  createLecture('Introduction in one lecture', [
+    'single-point-of-failure',
+    'retries-and-idempotency',
+    'failure-detectors',
+    'last-write-wins-clock-skew',
+    'split-brain-and-majorities',
+    'cap-theorem',
+    'gossip-and-anti-entropy',
+  ]),
+  createLecture('Replication and Raft', [
+    'asynchronous-replication',
+    'split-brain-and-majorities',
+    'write-concern',
+    'raft-normal-operation',
+    'raft-leader-election',
+    'raft-log-replication',
+    'raft-commit-rule',
+  ]),
+  createLecture('Real outages', [
+    'cascading-failover',
+    'failover-to-a-stale-replica',
+    'cross-region-failover',
+    'raft-partial-partition',
+  ]),
+  createLecture('Database case study: VoltDB', [
+    'serial-execution',
+    'multi-partition-transactions',
+    'k-safety',
+    'state-machine-replication',
+    'snapshots-and-command-logs',
+    'partition-keys',
+    'interactive-transactions',
+    'reads-during-a-partition',
+  ]),
+  createLecture('Exam review', [
+    'lamport-clocks',
+    'vector-clocks',
+    'raft-log-replication',
+    'raft-commit-rule',
+    'paxos-two-proposers',
+    'quorums-and-linearizability',
+    'linearizability',
+    'snapshot-isolation-and-write-skew',
+    'two-phase-commit',
+  ]),
 ]
 
 const createLecture = (title: string, scenarios: readonly string[]): Lecture => ({
   lecture: 1,
   title,
-  parts: scenarios.map((scenario) => ({ scenario })),
+  parts: scenarios.map((name) => ({ scenario: toScenarioId(name) })),
 })

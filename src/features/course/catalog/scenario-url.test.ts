@@ -9,7 +9,12 @@ beforeEach(() => {
 })
 
 test.each([
-  ['E7', undefined, 'E3', 'There is no scenario “E7”. The closest match is E6, “Cross-region failover”.'],
+  [
+    'E7',
+    undefined,
+    'E3',
+    'There is no scenario “E7”. The closest match is cross-region-failover, “Cross-region failover”.',
+  ],
   ['cap', undefined, 'E3', 'There is no scenario “cap”. The Course page lists all scenarios.'],
   ['f1', 'FIXED', 'F1', /^$/],
   ['F1', 'unknown', 'F1', /^“Raft: leader election” has no run named “unknown”, .* A link can name: fixed/],

@@ -1,9 +1,10 @@
 import {
   findNearestScenarioId,
+  findScenarioId,
+  getScenarioName,
   getScenarioPath,
   loadScenario,
   recordingIds,
-  scenarioIds,
 } from '#content/scenario-registry.ts'
 import { navigate } from '#ui/state/navigation.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
@@ -15,17 +16,17 @@ import {
 } from '#ui/state/workspace.ts'
 
 /**
- * Opens the scenario and variant named in the URL, ignoring case. For an unknown id, shows a notice (with the closest
- * scenario id, if any) and falls back to the default scenario or the base variant.
+ * Opens the scenario and variant named in the URL, ignoring case. For an unknown name, shows a notice (with the closest
+ * scenario, if any) and falls back to the default scenario or the base variant.
  */
-export async function openScenarioFromUrl(idOrSlug: string, variant?: string): Promise<Workspace> {
-  const id = scenarioIds.find((known) => getScenarioPath(known) === `/scenarios/${idOrSlug}/`) ?? idOrSlug
-  if ([...scenarioIds, ...recordingIds].every((knownId) => knownId.toLowerCase() !== id.toLowerCase())) {
-    const nearestId = findNearestScenarioId(id)
-    if (nearestId === undefined) showNotice(`There is no scenario “${id}”. The Course page lists all scenarios.`)
+export async function openScenarioFromUrl(name: string, variant?: string): Promise<Workspace> {
+  const id = findScenarioId(name) ?? recordingIds.find((known) => known === name.toLowerCase())
+  if (id === undefined) {
+    const nearestId = findNearestScenarioId(name)
+    if (nearestId === undefined) showNotice(`There is no scenario “${name}”. The Course page lists all scenarios.`)
     else
       showNotice(
-        `There is no scenario “${id}”. The closest match is ${nearestId}, “${(await loadScenario(nearestId)).title}”.`,
+        `There is no scenario “${name}”. The closest match is ${getScenarioName(nearestId)}, “${(await loadScenario(nearestId)).title}”.`,
         getScenarioPath(nearestId),
       )
     return openDefaultScenario()

@@ -11,9 +11,9 @@ import {
   getHandoutPath,
   getNotesPath,
   getTopicPracticePath,
-  listTopicItems,
   topics,
 } from '#content/course/course.ts'
+import { findFirstScenarioId, listTopicItems } from '#content/course/items.ts'
 import { getEssaySummary } from '#view-model/essay/book/summaries.ts'
 import { recordingCatalog } from '#content/recording-catalog.ts'
 
@@ -128,7 +128,7 @@ export const getSitePages = (): readonly SitePage[] => [
   ),
   ...chapters.flatMap((item) => {
     const { question } = getEssaySummary(item)
-    const picture = item.topics[0]?.watch?.[0]
+    const picture = findFirstScenarioId(item.topics[0])
     return [
       createPage('chapter', getChapterPath(item), item.title, question, picture),
       createPage('essay', getEssayPath(item), `${item.title}: overview`, question, picture),
@@ -158,7 +158,13 @@ export const getSitePages = (): readonly SitePage[] => [
     createPage('challenge', path, `Challenge ${number}: ${title}`, intro),
   ),
   ...topics.map((topic) =>
-    createPage('question', getTopicPracticePath(topic), `${topic.title}: questions`, topic.summary, topic.watch?.[0]),
+    createPage(
+      'question',
+      getTopicPracticePath(topic),
+      `${topic.title}: questions`,
+      topic.summary,
+      findFirstScenarioId(topic),
+    ),
   ),
   ...questionCatalog.map(({ id, title, summary, scenario }) =>
     createPage('question', getQuestionTypePath(id), `Practice: ${title}`, summary, scenario),

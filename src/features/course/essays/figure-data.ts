@@ -5,7 +5,7 @@ import type { EssayFigure } from '#view-model/essay/figure/types.ts'
 /** Data for hydrating an essay's figures. Embedded in the page as JSON, so that no scenario has to be fetched. */
 export interface FigureData {
   readonly figures: readonly EssayFigure[]
-  /** The built-in scenarios that the figures are based on, by scenario id. */
+  /** The built-in scenarios that the figures are based on, by the figures' `scenario`. */
   readonly origins: Readonly<Record<string, Scenario>>
 }
 

@@ -6,7 +6,7 @@ import { useLearnerProgress, type ScenarioProgress } from './progress.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
-import { findChapter } from '#content/course/course.ts'
+import { findChapter } from '#content/course/items.ts'
 import { hasEditedPausePoints } from './edited-pause-points.ts'
 import { getCurrentGoal, isGoalAttemptRun } from './goal/current-goal.ts'
 

@@ -1,6 +1,6 @@
 import { getNotesPath, topics } from '#content/course/course.ts'
 import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
-import { getScenarioPath, loadScenario } from '#content/scenario-registry.ts'
+import { getScenarioPath, loadScenario, toScenarioId } from '#content/scenario-registry.ts'
 import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { worksheetKindIds } from '#practice/cases/kind-ids.ts'
@@ -10,9 +10,9 @@ import { toPageHref } from '#ui/browser/page-url.ts'
 
 /** Returns the run that a `scenario:` or `sandbox:` target names, and the page that opens it. */
 export async function resolveRun(target: string): Promise<{ scenario: Scenario; page: string }> {
-  const [, id, variant] = /^scenario:([\w-]+)(?:\?variant=([\w-]+))?$/.exec(target) ?? []
+  const [, id, variant] = /^scenario:([\w/-]+)(?:\?variant=([\w-]+))?$/.exec(target) ?? []
   if (id !== undefined) {
-    const scenario = await loadScenario(id)
+    const scenario = await loadScenario(toScenarioId(id))
     if (scenario.sandbox !== undefined) throw new Error(`“${id}” is a sandbox. Write “sandbox:${scenario.sandbox}”.`)
     const page = getScenarioPath(id)
     if (variant === undefined) return { scenario, page }
@@ -21,7 +21,7 @@ export async function resolveRun(target: string): Promise<{ scenario: Scenario; 
   const [, slug, task = ''] = /^sandbox:([\w-]+)(\?task=[1-3])?$/.exec(target) ?? []
   if (slug === undefined)
     throw new Error(
-      `Found “${target}”. Expected a target such as “scenario:E1?variant=fixed” or “sandbox:raft?task=3”.`,
+      `Found “${target}”. Expected a target such as “scenario:write-concern?variant=fixed” or “sandbox:raft?task=3”.`,
     )
   await loadAlgorithmSandbox(slug)
   return { scenario: await loadScenario(slug), page: `/algorithms/${slug}/${task}` }

@@ -1,4 +1,5 @@
 /** The course as one list of steps. A step is identified by the path of its page. */
+import { toItemId } from '#content/course/items.ts'
 import { findAlgorithm, getAlgorithmPath } from '#content/algorithms.ts'
 import { chapters, getChapterNumber, getEssayPath, getNotesPath, getTopicPracticePath } from '#content/course/course.ts'
 import type { Chapter, Topic } from '#content/course/definition.ts'
@@ -71,7 +72,7 @@ const listRunSteps = (
   { watch = [], experiment = [] }: Pick<Topic, 'watch' | 'experiment'>,
   topic: Topic,
 ): readonly Step[] => [
-  ...watch.map((id) => createWatchStep(id, topic)),
+  ...watch.map((name) => createWatchStep(toItemId('watch', name), topic)),
   ...experiment.map((slug) => createExperimentStep(slug, topic)),
 ]
 
@@ -87,7 +88,7 @@ function listTopicSteps(chapter: Chapter, topic: Topic): readonly Step[] {
       label: 'Questions',
       minutes: practice,
     },
-    ...(topic.code ?? []).map((id) => createCodeStep(id, topic)),
+    ...(topic.code ?? []).map((name) => createCodeStep(toItemId('code', name), topic)),
   ]
   const place = (isOptional: boolean) => (step: Step) => ({ ...step, chapter, topic, isOptional })
   return [...required.map(place(false)), ...listRunSteps(topic.optional ?? {}, topic).map(place(true))]

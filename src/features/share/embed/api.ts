@@ -32,7 +32,7 @@ const commandSchema = v.variant(
     messageSchema('seek', { ms: v.pipe(v.number(expectedMs), v.finite(expectedMs), v.minValue(0, expectedMs)) }),
     /** Applies an intervention such as `{ do: 'crash', node: 'n2' }` at the playhead. In the past, this forks the run. */
     messageSchema('intervene', { line: v.record(v.string(), v.unknown(), 'a fault or action of the form { do, … }') }),
-    /** Opens a scenario by id, or a link (full URL or hash), replacing the workspace without confirmation. */
+    /** Opens a scenario by name or id, or a link (full URL or hash), replacing the workspace without confirmation. */
     messageSchema('open', { scenario: text, variant: v.optional(text) }),
     messageSchema('open', { link: text }),
   ],

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { resolveNamesInScenario } from '#content/names.ts'
 import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
 import { MAX_NODE_COORDINATE } from '#core/engine/scenario/node-position.ts'
 import { isRecord, ScenarioError, formatValueForError } from '#core/engine/scenario/errors.ts'
@@ -84,7 +85,9 @@ export function parseWorkspaceOrScenario(content: string, fileName: string): Wor
   const json = parseJsonFile(content, fileName)
   return isRecord(json) && 'faultline' in json
     ? parseWorkspaceFile(json, fileName)
-    : withFileErrors(fileName, () => parseWithSchema(scenarioSchema, withFileDefaults(json), ''))
+    : withFileErrors(fileName, () =>
+        parseWithSchema(scenarioSchema, withFileDefaults(resolveNamesInScenario(json)), ''),
+      )
 }
 
 export function parseJsonFile(content: string, fileName: string): unknown {

@@ -1,3 +1,4 @@
+import { resolveNamesInLecture } from '#content/names.ts'
 import { isRecord } from '#core/engine/scenario/errors.ts'
 import { parseLecture, type Lecture, type LecturePart } from '#runtime/lecture/schema.ts'
 import { ShareLinkError } from '#runtime/link/error.ts'
@@ -21,7 +22,7 @@ export async function readLectureFile(content: string, file: string): Promise<Le
   }
   let path = ''
   try {
-    const lecture = parseLecture(json)
+    const lecture = parseLecture(resolveNamesInLecture(json))
     await forEachWithProgress(lecture.parts, (part, index, task) => {
       path = `parts[${index}]`
       return validateLecturePart(part, task)

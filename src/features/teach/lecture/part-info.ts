@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react'
-import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import { ScenarioError, formatValueForError } from '#core/engine/scenario/errors.ts'
+import { createUnknownScenarioError, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { ScenarioError } from '#core/engine/scenario/errors.ts'
 import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
@@ -83,8 +83,7 @@ interface PartScenario {
 
 export async function loadPartScenario({ scenario: id = '', variant, run }: LecturePart): Promise<PartScenario> {
   if (run === undefined) {
-    if (!findPartCard(id))
-      throw new ScenarioError('scenario', formatValueForError(id), 'the id of a built-in scenario or sandbox')
+    if (!findPartCard(id)) throw createUnknownScenarioError(id)
     const origin = await loadScenario(id)
     return { id, scenario: variant === undefined ? origin : applyScenarioVariant(origin, variant) }
   }

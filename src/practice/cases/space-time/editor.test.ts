@@ -43,6 +43,20 @@ describe.each(['wide', 'narrow'] as const)('gestures in the %s layout', (layout)
     expect(changedLines(action)).toEqual(lines)
   })
 
+  it('reads the notation of the sandboxes, and rewrites it as rows for an edit', () => {
+    const oneLine = 'space-time\na * b; c d; a>c b>d:ping # typed\ncut 1 1\n'
+    const rows = 'space-time\nP1: a | b\nP2: c d\na -> c\nb -> d ping # typed\ncut 1 1\n'
+    expect(caseKind.print(parse(oneLine))).toBe('space-time\nP1: a | b\nP2: c d\na -> c, b -> d ping\ncut 1 1\n')
+
+    const edit = caseEditor.applyAction(
+      oneLine,
+      parse(oneLine),
+      { type: 'control', id: 'process' },
+      { layout, view: {} },
+    )
+    expect(edit.text).toBe(rows.replace('c d\n', 'c d\nP3:\n').replace('cut 1 1', 'cut 1 1 0'))
+  })
+
   it('refuses a cycle, names it and draws it', () => {
     const { text: edited, message, view = {} } = apply(drag('event e', [3, 1], [1, 0]))
     expect([edited, message]).toEqual([undefined, expect.stringContaining('a → e → a')])

@@ -1,7 +1,7 @@
 import { omit } from '#lib/omit.ts'
 import type { FigureGesture, FigurePoint } from '#practice/figure/figure.ts'
 import type { WorksheetAction, WorksheetDisplayOptions, WorksheetEdit } from '../case-kind.ts'
-import { NotationError } from '../notation.ts'
+import { editNotationLines, NotationError, splitNotationLines } from '../notation.ts'
 import {
   countCutEventsPerProcess,
   DIAGRAM_CONVENTIONS,
@@ -26,7 +26,7 @@ import {
 } from './edits.ts'
 import type { DiagramDraft, ProcessLinePosition } from './edits.ts'
 import { createSpaceTimeGrid } from './grid.ts'
-import { CausalCycleError, validateSpaceTimeCase } from './parse.ts'
+import { CausalCycleError, parseSpaceTimeCase, translateOneLineDiagram, validateSpaceTimeCase } from './parse.ts'
 import { serializeSpaceTimeLines } from './serialize.ts'
 import { getDiagramSelection } from './selection.ts'
 
@@ -200,6 +200,13 @@ export function applySpaceTimeAction(
   action: WorksheetAction,
   display: WorksheetDisplayOptions,
 ): WorksheetEdit {
+  // An edit rewrites whole lines, so each process needs a line of its own.
+  const translated = [...translateOneLineDiagram(splitNotationLines(text).lines)]
+  if (translated.length > 0) {
+    const rows = editNotationLines(text, new Map(translated.map(([line, parts]) => [line, parts.join('\n')])))
+    return applySpaceTimeAction(rows, parseSpaceTimeCase(splitNotationLines(rows)), action, display)
+  }
+
   const context = createEditContext(text, diagram, display)
   return action.type === 'control' ? applyControl(context, action.id, action.value) : applyGesture(context, action)
 }

@@ -1,4 +1,5 @@
 import { partitionPoint } from '#lib/lists.ts'
+import { splitOneLineDiagram } from '#lib/one-line-diagram.ts'
 import {
   NOTATION_NAME_PATTERN,
   NotationError,
@@ -241,7 +242,32 @@ export function validateSpaceTimeCase(diagram: SpaceTimeCase): void {
   throw new CausalCycleError(upTo(index), diagram.messages[index] as ParsedDiagramMessage)
 }
 
-export function parseSpaceTimeCase({ kindLine, lines }: NotationSource): SpaceTimeCase {
+/**
+ * Translates a diagram in the notation of the sandboxes, such as `a b c; d e; b>d`, into rows and arrows. Returns them
+ * by the number of the line that they replace. A case that has rows of its own is not in that notation.
+ */
+export function translateOneLineDiagram(lines: readonly NotationLine[]): ReadonlyMap<number, readonly string[]> {
+  const typeOf = (line: NotationLine) => parseNotationLine(line, KEYWORDS).type
+  if (lines.some((line) => typeOf(line) === 'row')) return new Map()
+
+  const candidates = lines.filter((line) => typeOf(line) === 'other' && /;|(?<!-)>/.test(line.text))
+  const translated = new Map<number, readonly string[]>()
+  for (const { number, text } of candidates) {
+    const { lanes, arrows } = splitOneLineDiagram(text)
+    // Only the first line lists the processes. In a later one, a word may be the label of `b -> d m1`.
+    if (translated.size > 0 && lanes.length > 0) continue
+
+    const rows = lanes.map((events, i) => [`P${i + 1}:`, ...events].join(' ').replaceAll('*', '|'))
+    const messages = arrows.map(({ ends, name = '' }) => `${ends.join(' -> ')} ${name}`.trim())
+    translated.set(number, [...rows, ...messages])
+  }
+  return translated
+}
+
+export function parseSpaceTimeCase({ kindLine, lines: written }: NotationSource): SpaceTimeCase {
+  const translated = translateOneLineDiagram(written)
+  const lines = written.flatMap((line) => translated.get(line.number)?.map((text) => ({ ...line, text })) ?? line)
+
   const processes: ParsedDiagramProcess[] = []
   const messages: ParsedDiagramMessage[][] = []
   const cutLines: (readonly [NotationLine, string[]])[] = []

@@ -14,10 +14,13 @@ function printProcess({ name, events, checkpoints }: ParsedDiagramProcess): stri
 
 /** Returns the content of each line of a diagram, by line number. */
 export function serializeSpaceTimeLines(diagram: SpaceTimeCase): Map<number, string> {
-  const lines = new Map(diagram.processes.map((process) => [process.line, printProcess(process)]))
+  const lines = new Map<number, string>()
+  // A diagram in the notation of the sandboxes has its processes and messages on the same line.
+  const append = (line: number, text: string) => lines.set(line, lines.has(line) ? `${lines.get(line)}\n${text}` : text)
+  for (const process of diagram.processes) append(process.line, printProcess(process))
   const arrows = diagram.messages.filter(({ isInline }) => !isInline)
   for (const [line, group] of groupBy(arrows, (arrow) => arrow.line))
-    lines.set(line, group.map(({ from, to, label }) => `${from} -> ${to}${label ? ` ${label}` : ''}`).join(', '))
+    append(line, group.map(({ from, to, label }) => `${from} -> ${to}${label ? ` ${label}` : ''}`).join(', '))
   for (const cut of diagram.cuts)
     lines.set(cut.line, ['cut', ...(cut.isNumeric ? countCutEventsPerProcess(diagram, cut) : cut.events)].join(' '))
   for (const { line, events } of diagram.orders) lines.set(line, `order ${events.join(' ')}`)

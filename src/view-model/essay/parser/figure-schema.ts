@@ -136,7 +136,8 @@ const strip = objectSchema({
 
 /** Schema of an essay's figure block. Authors' files use these keys, so they must not be renamed. */
 export const figureSchema = objectSchema({
-  scenario: idSchema,
+  /** The name of a scenario or sandbox, or a path such as `scenarios/chord`. The compiler checks that it exists. */
+  scenario: textSchema,
   variant: v.optional(idSchema),
   /** `live` animates the run and describes its current state. `whole` simulates it all and describes the result. */
   runs: v.picklist(['live', 'whole'], '"live" or "whole"'),

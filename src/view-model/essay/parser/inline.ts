@@ -81,7 +81,7 @@ const webUrlSchema = v.pipe(v.string(), v.regex(/^https?:\/\/[^\s/]/), v.url())
 function parseLink(href: string, words: RichText): EssayLinkNode | undefined {
   const [, chapter] = /^essay:([\w-]{1,60})$/.exec(href) ?? []
   if (chapter) return { is: 'essay', chapter: toChapterId(chapter), words }
-  const [, scenario, variant] = /^\?scenario=(\w+)(?:&variant=([\w-]+))?$/.exec(href) ?? []
+  const [, scenario, variant] = /^\?scenario=([\w/-]+)(?:&variant=([\w-]+))?$/.exec(href) ?? []
   if (scenario) return { is: 'scenario', scenario, ...(variant && { variant }), words }
   return v.is(webUrlSchema, href) ? { is: 'web', url: href, words } : undefined
 }
@@ -108,7 +108,7 @@ function parseControl(href: string, words: RichText, { line, figures }: InlineMa
   if (kind === 'node' && !option) return { is: 'node', figure: findFigure('node', () => [name]), node: name, words }
   throw new EssayError(
     line,
-    `the link target “${href.slice(0, 60)}” is invalid. Use act:name, set:name, set:name=option, node:id, essay:consensus, ?scenario=E3 or https://….`,
+    `the link target “${href.slice(0, 60)}” is invalid. Use act:name, set:name, set:name=option, node:id, essay:consensus, ?scenario=write-concern or https://….`,
   )
 }
 

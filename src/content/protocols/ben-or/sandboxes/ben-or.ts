@@ -6,7 +6,7 @@ export const algorithm: Algorithm = {
   keywords: 'randomized consensus',
   summary:
     'A node that receives no proposed value flips a coin, so the nodes decide with probability 1 without any timeout.',
-  scenarios: ['P3'],
+  scenarios: ['randomized-consensus'],
   aliases: ['BenOr', 'randomized consensus', 'randomised consensus', 'common coin'],
   terms: {
     'randomized consensus': 'consensus in which nodes flip coins, so that they decide with probability 1',

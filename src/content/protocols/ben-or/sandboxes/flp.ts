@@ -5,7 +5,7 @@ export const algorithm: Algorithm = {
   name: 'FLP impossibility',
   keywords: 'bivalence, you are the scheduler',
   summary: 'You choose the order of the messages, and can keep a deterministic consensus protocol from ever deciding.',
-  scenarios: ['P2'],
+  scenarios: ['flp-impossibility'],
   aliases: ['FLP', 'Fischer–Lynch–Paterson', 'bivalent', 'valency'],
   terms: {
     'FLP impossibility':

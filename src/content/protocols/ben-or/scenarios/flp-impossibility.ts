@@ -41,7 +41,7 @@ export const scenario: Scenario = {
     'The protocol is Ben-Or’s algorithm for n = 3 and f = 1, with a coin that always gives 0. It is deterministic and never violates agreement, so the theorem applies. The run must be fair: here, all messages of a round must be delivered before any proposal of the next round. This game shows one protocol and is not a proof. The theorem covers every deterministic protocol.',
   card: {
     minutes: 10,
-    needs: ['P1'],
+    needs: ['floodset'],
     terms: ['FLP impossibility', 'bivalent', 'univalent', 'fair run', 'asynchronous system'],
   },
   protocol: 'ben-or',

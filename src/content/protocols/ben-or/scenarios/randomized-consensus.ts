@@ -43,7 +43,7 @@ export const scenario: Scenario = {
     'n = 3 and f = 1. The link delays repeat the schedule of “The FLP impossibility” in every round: the message that counts takes 10 ms, and the late one 14 ms. A node that decides sends its messages for one more round and then halts.',
   card: {
     minutes: 7,
-    needs: ['P2'],
+    needs: ['flp-impossibility'],
     terms: ['randomized consensus', 'FLP impossibility', 'asynchronous system'],
   },
   protocol: 'ben-or',

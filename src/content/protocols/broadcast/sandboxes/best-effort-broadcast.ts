@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   family: 'Reliable broadcast',
   keywords: 'basic multicast',
   summary: 'The sender sends one copy to each node. If it crashes, only some nodes may deliver the message.',
-  scenarios: ['M1'],
+  scenarios: ['best-effort-broadcast'],
   aliases: ['basic multicast', 'B-multicast', 'BEB'],
   terms: {
     'best-effort broadcast':

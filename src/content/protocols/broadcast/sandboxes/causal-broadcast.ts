@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   family: 'Ordered broadcast',
   keywords: 'Birman–Schiper–Stephenson',
   summary: 'A vector in each message lets a node hold it back until its causes are delivered.',
-  scenarios: ['M5', 'M4'],
+  scenarios: ['causal-and-total-order', 'fifo-and-causal-order'],
   aliases: ['causal multicast', 'causal order broadcast', 'causally ordered multicast', 'CBCAST'],
 }
 

@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   family: 'Ordered broadcast',
   keywords: 'hold-back queue',
   summary: 'Sequence numbers make every node deliver each sender’s messages in the order they were sent.',
-  scenarios: ['M4'],
+  scenarios: ['fifo-and-causal-order'],
   aliases: ['FIFO multicast', 'FIFO ordering'],
 }
 

@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   family: 'Ordered broadcast',
   keywords: 'proposed and agreed priorities',
   summary: 'Every node proposes a priority for a message, and the highest proposal fixes its place in the order.',
-  scenarios: ['M8'],
+  scenarios: ['isis-total-order'],
   aliases: ['ISIS', 'ISIS algorithm', 'ABCAST', 'total order broadcast', 'total order multicast'],
   terms: {
     'ISIS algorithm':

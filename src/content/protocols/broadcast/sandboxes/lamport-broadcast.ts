@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   family: 'Ordered broadcast',
   keywords: 'timestamps, acknowledgements',
   summary: 'Nodes deliver messages in timestamp order, once no earlier message can still arrive.',
-  scenarios: ['M7'],
+  scenarios: ['total-order-with-lamport-timestamps'],
   aliases: ['total order broadcast', 'totally ordered multicast'],
 }
 

@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   family: 'Reliable broadcast',
   keywords: 'eager relaying, agreement',
   summary: 'Every node relays each new message, so that all correct nodes deliver it or none does.',
-  scenarios: ['M2', 'M1'],
+  scenarios: ['reliable-broadcast', 'best-effort-broadcast'],
   aliases: ['reliable multicast', 'R-multicast', 'eager reliable broadcast'],
   terms: {
     'reliable broadcast':

@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   family: 'Ordered broadcast',
   keywords: 'atomic broadcast',
   summary: 'One node numbers all messages, and every node delivers them in that order.',
-  scenarios: ['M6', 'M5'],
+  scenarios: ['sequencer', 'causal-and-total-order'],
   aliases: [
     'sequencer',
     'total order broadcast',

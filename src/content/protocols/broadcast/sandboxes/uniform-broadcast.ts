@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   family: 'Reliable broadcast',
   keywords: 'majority-ack',
   summary: 'A node delivers a message only after a majority has relayed it.',
-  scenarios: ['M3', 'M2'],
+  scenarios: ['uniform-reliable-broadcast', 'reliable-broadcast'],
   aliases: ['uniform broadcast', 'uniform agreement', 'URB'],
   terms: {
     'uniform agreement':

@@ -21,7 +21,7 @@ export const scenario: Scenario = {
     'Each node applies an update to its replica of the account when it delivers the message. Every message takes 100 ms.',
   card: {
     minutes: 5,
-    needs: ['M4'],
+    needs: ['fifo-and-causal-order'],
     terms: ['causal order', 'total order broadcast', 'state machine replication'],
   },
   protocol: 'broadcast',

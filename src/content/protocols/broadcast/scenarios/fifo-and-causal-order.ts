@@ -16,7 +16,7 @@ export const scenario: Scenario = {
     'A message from A to C takes 500 ms, and any other message takes 100 ms. The nodes do not relay. The vectors count only broadcasts, and the sender’s own entry includes the new message. The Cambridge lecture notes leave the new message out, so there the reply carries [1,0,0].',
   card: {
     minutes: 5,
-    needs: ['M1'],
+    needs: ['best-effort-broadcast'],
     terms: ['FIFO order', 'causal order', 'hold-back queue'],
   },
   protocol: 'broadcast',

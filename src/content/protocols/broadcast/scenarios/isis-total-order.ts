@@ -17,7 +17,7 @@ export const scenario: Scenario = {
     'Every message takes 100 ms. The priority 2.3 means number 2, proposed by P3. Lower priorities are delivered first. The sender also proposes a priority, without sending a message to itself.',
   card: {
     minutes: 6,
-    needs: ['M6'],
+    needs: ['sequencer'],
     terms: ['ISIS algorithm', 'hold-back queue', 'total order broadcast'],
   },
   protocol: 'broadcast',

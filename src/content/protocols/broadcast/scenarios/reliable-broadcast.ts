@@ -14,7 +14,7 @@ export const scenario: Scenario = {
   ],
   model:
     'Every message takes 100 ms. A crash in the middle of a broadcast is shown as the loss of the copies that had not left the sender. A crashed node’s deliveries stay visible, because its application has already acted on them.',
-  card: { minutes: 4, needs: ['M1'], terms: ['reliable broadcast', 'uniform agreement'] },
+  card: { minutes: 4, needs: ['best-effort-broadcast'], terms: ['reliable broadcast', 'uniform agreement'] },
   protocol: 'broadcast',
   knobs: { reliability: 'reliable' },
   nodes: [

@@ -14,7 +14,7 @@ export const scenario: Scenario = {
   ],
   model:
     'S is the sequencer. A message from A to S takes 200 ms, and any other message takes 100 ms. Sequence numbers start at 1 (at 0 in Coulouris et al.). In another common variant, the sender sends only to the sequencer, which forwards the message.',
-  card: { minutes: 4, needs: ['M5'], terms: ['sequencer', 'total order broadcast'] },
+  card: { minutes: 4, needs: ['causal-and-total-order'], terms: ['sequencer', 'total order broadcast'] },
   protocol: 'broadcast',
   knobs: { order: 'sequencer' },
   nodes: [

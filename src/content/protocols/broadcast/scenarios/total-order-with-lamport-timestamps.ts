@@ -27,7 +27,7 @@ export const scenario: Scenario = {
     'Links are FIFO, and every message takes 100 ms. P2’s clock starts at 4, and the others start at 0. The timestamp 5.2 means time 5 at P2. Receiving a message and acknowledging it are one event. The sender sends no ACK, and any message with a late enough timestamp counts as one.',
   card: {
     minutes: 5,
-    needs: ['M6'],
+    needs: ['sequencer'],
     terms: ['total order broadcast', 'Lamport clock'],
   },
   protocol: 'broadcast',

@@ -16,7 +16,7 @@ export const scenario: Scenario = {
     'This is the majority-ack algorithm, which needs no failure detector. A relay also serves as an acknowledgement. Every message takes 100 ms, and a node counts its own copy without sending it.',
   card: {
     minutes: 4,
-    needs: ['M2'],
+    needs: ['reliable-broadcast'],
     terms: ['uniform agreement', 'majority', 'hold-back queue'],
   },
   protocol: 'broadcast',

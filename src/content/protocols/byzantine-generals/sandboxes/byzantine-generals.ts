@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   family: 'Byzantine generals',
   keywords: 'oral messages, OM(m)',
   summary: 'With unsigned messages, agreement despite m traitors takes at least 3m\u00A0+\u00A01 generals.',
-  scenarios: ['F11', 'Q1', 'Q2'],
+  scenarios: ['byzantine-generals', 'three-generals', 'oral-messages-with-two-traitors'],
   aliases: [
     'Byzantine agreement',
     'Byzantine fault tolerance',

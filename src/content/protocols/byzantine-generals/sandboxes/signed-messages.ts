@@ -8,7 +8,7 @@ export const algorithm: Algorithm = {
   keywords: 'SM(m)',
   summary:
     'With signatures that cannot be forged, any number of generals tolerate m traitors in m\u00A0+\u00A01 rounds.',
-  scenarios: ['Q3'],
+  scenarios: ['signed-messages'],
   aliases: ['authenticated Byzantine agreement', 'written messages'],
 }
 

@@ -18,7 +18,7 @@ export const scenario: Scenario = {
     'Eli is the commander, and the others are his lieutenants. They run the oral messages algorithm OM(1): Eli sends his order in round 1, and the lieutenants relay it to each other in round 2. A round lasts 1 s, and a message takes 0.9 s. You can see who the traitor is, but the generals cannot. The guarantees do not cover a traitor’s decision.',
   card: {
     minutes: 7,
-    needs: ['F1'],
+    needs: ['raft-leader-election'],
     terms: ['Byzantine fault', 'majority'],
   },
   protocol: 'generals',

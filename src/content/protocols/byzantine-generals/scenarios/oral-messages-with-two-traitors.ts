@@ -18,7 +18,7 @@ export const scenario: Scenario = {
     'A round lasts 100 ms, and every message takes 60 ms. The commander, C, and the lieutenant L6 are traitors. Each says “attack” to the first half of the other lieutenants, rounded down, and “retreat” to the rest.',
   card: {
     minutes: 7,
-    needs: ['Q1'],
+    needs: ['three-generals'],
     terms: ['oral message', 'equivocation', 'interactive consistency'],
   },
   protocol: 'generals',

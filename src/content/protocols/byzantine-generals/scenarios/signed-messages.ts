@@ -26,7 +26,7 @@ export const scenario: Scenario = {
     'The generals run SM(1) in two rounds of 100 ms, and every message takes 60 ms. “attack:C:L1” is the order “attack”, signed by C and then by L1. The paper assumes that a loyal general’s signature cannot be forged. In this run it can.',
   card: {
     minutes: 7,
-    needs: ['Q1'],
+    needs: ['three-generals'],
     terms: ['signature', 'equivocation', 'interactive consistency'],
   },
   protocol: 'generals',

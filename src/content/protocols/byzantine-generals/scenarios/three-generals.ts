@@ -18,7 +18,7 @@ export const scenario: Scenario = {
     'The generals run OM(1) in two rounds of 100 ms, and every message takes 60 ms. C is the commander, and L1 and L2 are its lieutenants. You can see who the traitor is, but the generals cannot.',
   card: {
     minutes: 6,
-    needs: ['F11'],
+    needs: ['byzantine-generals'],
     terms: ['Byzantine fault', 'oral message', 'interactive consistency'],
   },
   protocol: 'generals',

@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   family: 'Cache consistency',
   keywords: 'callbacks, write-through',
   summary: 'The server records which caches hold a value and invalidates their copies before it stores a write.',
-  scenarios: ['K6'],
+  scenarios: ['cache-invalidation'],
   aliases: ['callbacks', 'cache coherence', 'cache consistency', 'write-through cache', 'write-invalidate'],
 }
 

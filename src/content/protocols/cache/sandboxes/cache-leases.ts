@@ -8,7 +8,7 @@ export const algorithm: Algorithm = {
   keywords: 'Gray–Cheriton',
   summary:
     'A cache may use a value until its lease expires, so an unreachable cache delays a write for only a limited time.',
-  scenarios: ['K15'],
+  scenarios: ['cache-leases'],
   aliases: ['Gray and Cheriton', 'read leases', 'cache coherence', 'cache consistency'],
 }
 

@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   family: 'Cache consistency',
   keywords: 'time to live, DNS',
   summary: 'A cache uses a value for a fixed time without asking the server, so a read can be stale for that long.',
-  scenarios: ['K11'],
+  scenarios: ['dns-caching-and-ttl'],
   aliases: ['time to live', 'cache expiration', 'bounded staleness'],
 }
 

@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   keywords: 'memcache, fill tokens',
   summary:
     'Web servers fill the cache after a miss and delete the key after a write. A fill token stops an outdated fill.',
-  scenarios: ['K16'],
+  scenarios: ['look-aside-cache'],
   aliases: ['cache-aside', 'memcache', 'Memcached', 'stale set', 'thundering herd', 'cache stampede'],
   terms: {
     'look-aside cache':

@@ -19,7 +19,7 @@ export const scenario: Scenario = {
     'The caches are write-through and use callbacks, as in the Andrew File System (AFS). AFS caches whole files and sends changes to the server when a file is closed. Here, every write goes to the server at once, and the server keeps its callbacks on disk.',
   card: {
     minutes: 5,
-    needs: ['K11'],
+    needs: ['dns-caching-and-ttl'],
     terms: ['cache', 'callback', 'invalidation', 'write-through', 'stale read'],
   },
   protocol: 'cache',

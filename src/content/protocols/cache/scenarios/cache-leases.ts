@@ -26,7 +26,7 @@ export const scenario: Scenario = {
     'A cache counts its lease from the time when it sent the request. The server counts it from the grant and adds a margin of 0.1 s for clock drift. A cache renews a lease only when a client reads the key after the lease has expired.',
   card: {
     minutes: 6,
-    needs: ['K6'],
+    needs: ['cache-invalidation'],
     terms: ['lease', 'invalidation', 'callback', 'clock drift'],
   },
   protocol: 'cache',

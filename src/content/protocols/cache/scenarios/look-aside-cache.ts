@@ -20,7 +20,7 @@ export const scenario: Scenario = {
     'The cache and the database never communicate, and the web servers use both. The cache has no TTL and never evicts a value. The paper calls a fill token a lease, but it is not the kind of lease that delays a write.',
   card: {
     minutes: 6,
-    needs: ['K6'],
+    needs: ['cache-invalidation'],
     terms: ['look-aside cache', 'fill token', 'stale read'],
   },
   protocol: 'cache',

@@ -6,7 +6,7 @@ export const algorithm: Algorithm = {
   name: 'Chain replication',
   keywords: 'head and tail',
   summary: 'Writes enter at the head of a chain of servers, and the tail answers reads.',
-  scenarios: ['E9'],
+  scenarios: ['chain-replication'],
   terms: {
     'chain replication':
       'a replication method in which writes pass along a chain of servers from the head to the tail, and the tail serves reads',

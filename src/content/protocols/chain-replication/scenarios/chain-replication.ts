@@ -20,7 +20,7 @@ export const scenario: Scenario = {
     'The paper assumes fail-stop servers and reliable links. Here a server can also be cut off, so the tail needs a lease from the master, and lost messages are resent. The master is a single server; in practice it is replicated with a consensus protocol.',
   card: {
     minutes: 8,
-    needs: ['E3'],
+    needs: ['write-concern'],
     terms: ['chain replication', 'head', 'tail', 'master', 'lease', 'reconfiguration'],
   },
   protocol: 'chain-replication',

@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   name: 'Chandy–Lamport',
   keywords: 'distributed snapshots',
   summary: 'Marker messages record a consistent global state while the system keeps running.',
-  scenarios: ['D11'],
+  scenarios: ['chandy-lamport-snapshots'],
   aliases: ['distributed snapshots', 'global snapshots', 'global state'],
   terms: {
     'distributed snapshot':

@@ -8,7 +8,7 @@ export const algorithm: Algorithm = {
   name: 'Chord',
   keywords: 'distributed hash table',
   summary: 'Finger tables find the owner of a key in O(log n) hops.',
-  scenarios: ['K12'],
+  scenarios: ['chord'],
   aliases: ['DHT', 'distributed hash table', 'finger table', 'peer-to-peer', 'P2P'],
   terms: {
     'distributed hash table':

@@ -24,7 +24,7 @@ export const scenario: Scenario = {
     'The peers are evenly spaced on the ring. In the paper, a hash of each peer’s address determines its position, and lookups take slightly longer. No peer joins during these few seconds, so stabilization does not run. Data storage is not modeled: we assume that the successor of a crashed peer also has its songs.',
   card: {
     minutes: 7,
-    needs: ['K3'],
+    needs: ['consistent-hashing'],
     terms: ['peer-to-peer', 'distributed hash table'],
   },
   protocol: 'chord',

@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   family: 'Clock synchronization',
   keywords: 'internal synchronization',
   summary: 'A coordinator averages the clocks that nearly agree and sends each node an adjustment.',
-  scenarios: ['D17'],
+  scenarios: ['berkeley-algorithm'],
   aliases: ['Berkeley', 'clock synchronization', 'fault-tolerant average'],
   terms: {
     'Berkeley algorithm':

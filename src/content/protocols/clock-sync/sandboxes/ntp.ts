@@ -8,7 +8,7 @@ export const algorithm: Algorithm = {
   keywords: 'offset and delay, slewing',
   summary:
     'Four timestamps give a clock’s offset and an error bound. The client uses the recent sample with the least delay.',
-  scenarios: ['D16'],
+  scenarios: ['ntp'],
   aliases: ['Network Time Protocol', 'SNTP', 'clock synchronization', 'clock filter'],
   terms: {
     NTP: 'the Network Time Protocol, which estimates a clock’s offset and the network delay from four timestamps',

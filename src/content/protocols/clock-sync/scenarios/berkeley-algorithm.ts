@@ -17,7 +17,7 @@ export const scenario: Scenario = {
     'Each link has the same delay in both directions, so the coordinator’s estimates are exact. The clocks do not drift, and they are stepped so that the result is visible at once. The real system slews its clocks, and elects a new coordinator if the old one fails.',
   card: {
     minutes: 6,
-    needs: ['D15'],
+    needs: ['cristians-algorithm'],
     terms: ['Berkeley algorithm', 'internal synchronization', 'external synchronization', 'clock skew'],
   },
   protocol: 'clock-sync',

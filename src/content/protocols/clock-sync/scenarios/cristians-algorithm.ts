@@ -23,7 +23,7 @@ export const scenario: Scenario = {
     'The server’s clock is correct, the clocks do not drift, and the delays never change. The client uses every response. In the paper, it rejects a response whose round trip was too long for the precision that it needs, and tries again.',
   card: {
     minutes: 5,
-    needs: ['D2'],
+    needs: ['last-write-wins-clock-skew'],
     terms: ['clock skew', 'round-trip time', 'Cristian’s algorithm'],
   },
   protocol: 'clock-sync',

@@ -21,7 +21,7 @@ export const scenario: Scenario = {
     'The client has one server and corrects its clock after every sample. A real NTP client polls about once a minute or less often, compares several servers, and also corrects its clock’s rate. It slews small offsets and steps only large ones.',
   card: {
     minutes: 6,
-    needs: ['D15'],
+    needs: ['cristians-algorithm'],
     terms: ['NTP', 'clock filter', 'slewing'],
   },
   protocol: 'clock-sync',

@@ -6,7 +6,7 @@ export const algorithm: Algorithm = {
   name: 'Copysets',
   keywords: 'replica placement',
   summary: 'Using fewer distinct replica sets makes data loss rarer, but each loss is larger.',
-  scenarios: ['A8'],
+  scenarios: ['copysets'],
   terms: {
     copyset: 'a set of servers that together hold all replicas of a piece of data',
   },

@@ -26,7 +26,7 @@ export const scenario: Scenario = {
     'Each server sends a message to all others ten times a second, even if it has no updates. Forwarding every update to all other servers is called flooding. Gossip scales to hundreds of servers: each server contacts only a few random peers at a time, so an update takes more rounds to spread.',
   card: {
     minutes: 6,
-    needs: ['B1'],
+    needs: ['message-loss-and-sequence-numbers'],
     terms: ['replica', 'flooding', 'gossip', 'convergence'],
   },
   protocol: 'crdt',

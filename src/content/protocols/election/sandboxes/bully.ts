@@ -6,7 +6,7 @@ export const algorithm: Algorithm = {
   name: 'Bully algorithm',
   keywords: 'election by timeouts',
   summary: 'A node sends ELECTION to all higher ids. If none of them answers in time, it becomes the coordinator.',
-  scenarios: ['N10', 'N11'],
+  scenarios: ['bully-election', 'bully-election-with-slow-links'],
   aliases: ['bully', 'bully election', 'Garcia-Molina'],
   terms: {
     'bully algorithm':

@@ -6,7 +6,7 @@ export const algorithm: Algorithm = {
   name: 'Chang–Roberts',
   keywords: 'ring election',
   summary: 'Ids travel around a one-way ring. Only the highest id returns to its node, which becomes the leader.',
-  scenarios: ['N8', 'N9'],
+  scenarios: ['ring-election', 'ring-election-with-a-crash'],
   aliases: ['ring election', 'ring algorithm', 'ring-based election', 'LCR'],
   terms: {
     'ring election':

@@ -25,7 +25,7 @@ export const scenario: Scenario = {
     'A message to or from P6 takes 60 ms, and any other message takes 10 ms. A node waits 25 ms for an ANSWER. P6 is the coordinator at the start, and no node crashes.',
   card: {
     minutes: 5,
-    needs: ['N10'],
+    needs: ['bully-election'],
     terms: ['bully algorithm', 'synchronous system', 'false suspicion'],
   },
   protocol: 'election',

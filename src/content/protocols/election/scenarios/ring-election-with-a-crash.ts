@@ -26,7 +26,7 @@ export const scenario: Scenario = {
     'The algorithm assumes that no node crashes. Here it is extended: every message is acknowledged, and a node that gets no ACK within 25 ms skips its successor. Every message takes 10 ms.',
   card: {
     minutes: 6,
-    needs: ['N8'],
+    needs: ['ring-election'],
     terms: ['ring election', 'liveness', 'false suspicion'],
   },
   protocol: 'election',

@@ -6,7 +6,7 @@ export const algorithm: Algorithm = {
   name: 'Gossip',
   keywords: 'anti-entropy',
   summary: 'Nodes pass updates to random peers until every node has them.',
-  scenarios: ['G1'],
+  scenarios: ['gossip-and-anti-entropy'],
   aliases: ['epidemic protocols', 'anti-entropy'],
   terms: {
     gossip: 'a protocol in which each server periodically sends its information to a few randomly chosen servers',

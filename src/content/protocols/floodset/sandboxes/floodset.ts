@@ -6,7 +6,7 @@ export const algorithm: Algorithm = {
   keywords: 'synchronous consensus, f + 1 rounds',
   summary:
     'Nodes exchange all the values they know for f\u00A0+\u00A01 synchronous rounds, and then decide the minimum.',
-  scenarios: ['P1'],
+  scenarios: ['floodset'],
   aliases: ['flood set', 'flooding consensus', 'synchronous consensus', 'round lower bound'],
   terms: {
     FloodSet: 'a consensus algorithm in which nodes exchange all known values for f + 1 synchronous rounds',

@@ -22,7 +22,7 @@ export const scenario: Scenario = {
     'A round takes 20 ms and a message 15 ms. A node that crashes while sending may reach any subset of the others. Nodes decide the minimum of W. Lynch decides a default value if W has several elements, and some texts send only new values.',
   card: {
     minutes: 6,
-    needs: ['B5'],
+    needs: ['two-generals'],
     terms: ['FloodSet', 'consensus', 'synchronous system'],
   },
   protocol: 'floodset',

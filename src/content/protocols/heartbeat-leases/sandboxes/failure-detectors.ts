@@ -6,7 +6,7 @@ export const algorithm: Algorithm = {
   name: 'Failure detectors',
   keywords: 'heartbeats, leases',
   summary: 'A node suspects a peer whose heartbeats stop. The peer may only be slow.',
-  scenarios: ['C1', 'C2', 'C3'],
+  scenarios: ['failure-detectors', 'partial-partitions', 'failure-detectors-timeouts'],
   aliases: ['failure detection', 'heartbeats'],
 }
 

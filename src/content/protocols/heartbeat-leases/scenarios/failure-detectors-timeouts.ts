@@ -28,7 +28,7 @@ export const scenario: Scenario = {
     'Three servers send heartbeats once a second. One server pauses for six seconds and then resumes, as a program can during garbage collection. Bailis and Kingsbury describe clusters that elected a second leader during such a pause.',
   card: {
     minutes: 6,
-    needs: ['C1'],
+    needs: ['failure-detectors'],
     terms: ['heartbeat', 'timeout', 'failure detector', 'crash'],
   },
   protocol: 'heartbeat',

@@ -31,7 +31,7 @@ export const scenario: Scenario = {
     'Workers send heartbeats to one monitor, which declares a worker dead after two seconds without a heartbeat. There is one spare worker. A crashed, paused or disconnected node produces no error message. A paused node resumes exactly where it stopped.',
   card: {
     minutes: 8,
-    needs: ['B1'],
+    needs: ['message-loss-and-sequence-numbers'],
     terms: ['failure detector', 'heartbeat', 'timeout', 'crash', 'pause', 'lease'],
   },
   protocol: 'heartbeat',

@@ -6,7 +6,7 @@ export const algorithm: Algorithm = {
   name: 'Locks and fencing tokens',
   keywords: 'leases',
   summary: 'The storage server rejects a write whose token is lower than one it has already seen.',
-  scenarios: ['E11'],
+  scenarios: ['locks-and-fencing-tokens'],
   aliases: ['distributed locks', 'lock service'],
   terms: {
     'fencing token':

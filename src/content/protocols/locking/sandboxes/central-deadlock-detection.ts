@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   family: 'Locking and deadlock',
   keywords: 'global wait-for graph',
   summary: 'One site merges the wait-for graphs of all sites and aborts a transaction in each cycle.',
-  scenarios: ['I10'],
+  scenarios: ['central-deadlock-detection'],
   aliases: ['centralized deadlock detection', 'phantom deadlock', 'false deadlock'],
   terms: {
     'phantom deadlock':

@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   family: 'Locking and deadlock',
   keywords: 'lock wait timeout',
   summary: 'A transaction that waits too long for a lock is aborted, whether or not it is deadlocked.',
-  scenarios: ['I9'],
+  scenarios: ['deadlock-timeouts'],
 }
 
 export const sandbox: AlgorithmSandbox = {

@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   family: 'Locking and deadlock',
   keywords: 'Chandy–Misra–Haas',
   summary: 'Probes follow the edges of the wait-for graph. A probe that returns to its initiator has found a cycle.',
-  scenarios: ['I11'],
+  scenarios: ['edge-chasing'],
   aliases: ['Chandy–Misra–Haas', 'Chandy-Misra', 'CMH', 'distributed deadlock detection'],
   terms: {
     'edge chasing':

@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   family: 'Locking and deadlock',
   keywords: '2PL, wait-for graph',
   summary: 'A transaction locks each key before it uses it, and keeps its locks until it ends. Deadlocks are possible.',
-  scenarios: ['I8'],
+  scenarios: ['distributed-deadlock'],
   aliases: ['2PL', 'strict two-phase locking', 'conflict serializability', 'deadlock'],
   terms: {
     'two-phase locking':

@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   family: 'Locking and deadlock',
   keywords: 'deadlock prevention',
   summary: 'An older transaction waits for a younger one. A younger one aborts instead of waiting for an older one.',
-  scenarios: ['I12'],
+  scenarios: ['wait-die-and-wound-wait'],
   terms: {
     'wait-die':
       'a rule that prevents deadlocks: an older transaction waits for a younger one, but a younger one aborts instead of waiting',

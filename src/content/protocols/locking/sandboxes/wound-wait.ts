@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   family: 'Locking and deadlock',
   keywords: 'deadlock prevention',
   summary: 'An older transaction aborts a younger one that blocks it. A younger one waits for an older one.',
-  scenarios: ['I12'],
+  scenarios: ['wait-die-and-wound-wait'],
   terms: {
     'wound-wait':
       'a rule that prevents deadlocks: an older transaction aborts a younger one that blocks it, and a younger one waits',

@@ -21,7 +21,7 @@ export const scenario: Scenario = {
     'T1 and x are on S1, T2 and y are on S2, and S3 is the detector. A site reports its whole wait-for graph whenever the graph changes. A message takes 40 ms, except for one delayed report.',
   card: {
     minutes: 6,
-    needs: ['I8'],
+    needs: ['distributed-deadlock'],
     terms: ['wait-for graph', 'phantom deadlock', 'victim', 'deadlock'],
   },
   protocol: 'locking',

@@ -16,7 +16,7 @@ export const scenario: Scenario = {
     'T1, T3 and x are on S1, and T2, T4 and y are on S2. A message takes 40 ms. A transaction’s home site starts the timer when it learns that the transaction has to wait.',
   card: {
     minutes: 5,
-    needs: ['I8'],
+    needs: ['distributed-deadlock'],
     terms: ['deadlock', 'timeout', 'shared lock', 'lock upgrade', 'wait-for graph'],
   },
   protocol: 'locking',

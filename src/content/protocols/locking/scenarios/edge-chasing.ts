@@ -18,7 +18,7 @@ export const scenario: Scenario = {
     'The probes follow the paper’s algorithm for the AND model, in which a transaction needs every lock that it requests. The paper only detects the deadlock. Here a probe also records its path, so that a victim can be chosen. Probes travel between the transactions’ home sites. Coulouris et al. send them between the sites of the keys, through the transactions’ coordinators, so their count differs. A message takes 40 ms, and an aborted transaction is not restarted.',
   card: {
     minutes: 6,
-    needs: ['I8'],
+    needs: ['distributed-deadlock'],
     terms: ['edge chasing', 'distributed deadlock', 'victim', 'wait-for graph'],
   },
   protocol: 'locking',

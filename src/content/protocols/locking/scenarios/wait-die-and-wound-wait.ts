@@ -17,7 +17,7 @@ export const scenario: Scenario = {
     'A transaction’s number is its timestamp, so T1 is the oldest. T1 and x are on S1, T2 is on S2, and T3 and z are on S3. A message takes 40 ms. An aborted transaction restarts after 200 ms with its original timestamp. A request is compared with the holders and with the conflicting requests ahead of it in the queue. Many textbooks mention only the holder.',
   card: {
     minutes: 6,
-    needs: ['I8'],
+    needs: ['distributed-deadlock'],
     terms: ['wait-die', 'wound-wait', 'deadlock', 'timestamp', 'starvation'],
   },
   protocol: 'locking',

@@ -12,7 +12,7 @@ export const algorithm: Algorithm = {
   name: 'Checkpointing',
   keywords: 'rollback recovery',
   summary: 'Processes save their states, and roll back to a consistent set of checkpoints after a crash.',
-  scenarios: ['D14'],
+  scenarios: ['checkpoints-and-rollback'],
   aliases: ['domino effect', 'recovery line', 'coordinated checkpointing', 'uncoordinated checkpointing'],
   terms: {
     'domino effect':

@@ -11,7 +11,7 @@ export const algorithm: Algorithm = {
   family: 'Logical clocks',
   keywords: 'global states',
   summary: 'A cut is consistent if it contains the send of every message whose receipt it contains.',
-  scenarios: ['D13'],
+  scenarios: ['consistent-cuts'],
   aliases: ['inconsistent cut', 'consistent global state', 'orphan message'],
   terms: {
     'consistent cut':

@@ -12,7 +12,7 @@ export const algorithm: Algorithm = {
   family: 'Logical clocks',
   keywords: 'happened-before',
   summary: 'A counter on each node gives every event a higher timestamp than its causes.',
-  scenarios: ['D12', 'D6'],
+  scenarios: ['happened-before', 'lamport-clocks'],
   aliases: ['Lamport timestamps', 'logical clocks', 'logical time', 'happens-before', 'happened-before'],
   terms: {
     'Lamport clock':

@@ -12,7 +12,7 @@ export const algorithm: Algorithm = {
   family: 'Logical clocks',
   keywords: 'concurrent events',
   summary: 'With one counter per process, two timestamps show whether their events are ordered or concurrent.',
-  scenarios: ['D12'],
+  scenarios: ['happened-before'],
   aliases: ['vector timestamps', 'vector time', 'logical clocks', 'Fidge', 'Mattern'],
   terms: {
     'vector clock':

@@ -26,7 +26,7 @@ export const scenario: Scenario = {
     'A process that rolls back announces which of its events are undone. It does not execute them again. A message whose receipt is undone is lost; a real system would log it and replay it.',
   card: {
     minutes: 7,
-    needs: ['D13'],
+    needs: ['consistent-cuts'],
     terms: ['checkpoint', 'domino effect', 'orphan message', 'recovery line'],
   },
   protocol: 'logical-clocks',

@@ -17,7 +17,7 @@ export const scenario: Scenario = {
     'Each process records its state in a checkpoint, C1. The cut is drawn by an observer who sees the whole run. No process crashes.',
   card: {
     minutes: 5,
-    needs: ['D12'],
+    needs: ['happened-before'],
     terms: ['consistent cut', 'orphan message', 'checkpoint', 'vector clock'],
   },
   protocol: 'logical-clocks',

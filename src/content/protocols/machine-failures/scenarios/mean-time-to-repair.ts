@@ -18,7 +18,7 @@ export const scenario: Scenario = {
     'The run lasts one week and is measured in days. The cited study counted link failures in a large network. There were 41 per day. Half of them ended within five minutes, and a few lasted a week. Here, services fail at the same rate and for the same durations. They fail independently at random, whereas real failures are correlated.',
   card: {
     minutes: 7,
-    needs: ['A6'],
+    needs: ['availability-mttf-and-mttr'],
     terms: ['availability', 'MTTR', 'redundancy', 'correlated failure'],
   },
   protocol: 'fleet',

@@ -6,7 +6,7 @@ export const algorithm: Algorithm = {
   keywords: 'shuffle, backup tasks',
   summary:
     'Map tasks turn input splits into key-value pairs, and reduce tasks combine the values of each key. Lost work runs again.',
-  scenarios: ['K13', 'K14'],
+  scenarios: ['mapreduce-worker-failure', 'mapreduce-backup-tasks'],
   aliases: ['map reduce', 'word count', 'combiner', 'speculative execution'],
   terms: {
     MapReduce:

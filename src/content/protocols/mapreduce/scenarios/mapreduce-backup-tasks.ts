@@ -17,7 +17,7 @@ export const scenario: Scenario = {
     'The job counts the words in four splits: “a b a”, “b c”, “a c c” and “d a”. A task takes 100 ms, but 250 ms on W3. A backup task starts as soon as a worker is free and no task is idle. The paper starts backup tasks when the job is close to completion.',
   card: {
     minutes: 5,
-    needs: ['K13'],
+    needs: ['mapreduce-worker-failure'],
     terms: ['MapReduce', 'straggler', 'backup tasks', 'idempotence'],
   },
   protocol: 'mapreduce',

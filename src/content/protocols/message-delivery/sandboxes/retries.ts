@@ -5,7 +5,7 @@ export const algorithm: Algorithm = {
   name: 'Retries and idempotency',
   keywords: 'RPC',
   summary: 'A sender retries until it gets a response, so the receiver must handle duplicates.',
-  scenarios: ['B1', 'B2', 'B6'],
+  scenarios: ['message-loss-and-sequence-numbers', 'retries-and-idempotency', 'fallacies-of-distributed-computing'],
   aliases: ['RPC', 'remote procedure call', 'idempotence'],
 }
 

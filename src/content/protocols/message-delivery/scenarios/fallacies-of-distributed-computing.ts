@@ -42,7 +42,7 @@ export const scenario: Scenario = {
     'Each purchase illustrates one false assumption about networks. A middlebox that strips unknown fields from messages causes a problem only if a response is also lost.',
   card: {
     minutes: 8,
-    needs: ['B2'],
+    needs: ['retries-and-idempotency'],
     terms: ['timeout', 'retry', 'idempotency key', 'signature'],
   },
   protocol: 'channel',

@@ -46,7 +46,7 @@ export const scenario: Scenario = {
     'The bank has a single ledger and records each charge of 100 in one atomic step. The app stores its request, including any idempotency key, before sending it.',
   card: {
     minutes: 7,
-    needs: ['B1'],
+    needs: ['message-loss-and-sequence-numbers'],
     terms: ['timeout', 'retry', 'at most once', 'at least once', 'idempotence', 'idempotency key'],
   },
   protocol: 'channel',

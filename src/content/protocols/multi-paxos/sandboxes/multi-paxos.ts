@@ -5,7 +5,7 @@ export const algorithm: Algorithm = {
   name: 'Multi-Paxos',
   keywords: 'stable leader, replicated log',
   summary: 'A leader runs phase 1 of Paxos once for all slots of a log, and then only phase 2 for each command.',
-  scenarios: ['F14', 'F15'],
+  scenarios: ['multi-paxos-normal-operation', 'multi-paxos-leader-change'],
   aliases: ['MultiPaxos', 'multi-decree Paxos'],
   terms: {
     'Multi-Paxos':

@@ -6,7 +6,7 @@ export const algorithm: Algorithm = {
   name: 'Two-phase commit over Paxos',
   keywords: 'replicated coordinator, as in Spanner',
   summary: 'The coordinator and the participants are Paxos groups, so one crashed server does not block a transaction.',
-  scenarios: ['I15'],
+  scenarios: ['two-phase-commit-over-paxos'],
   aliases: ['replicated two-phase commit', '2PC over Paxos', 'Paxos groups'],
   terms: {
     'Paxos group': 'the replicas of one shard, which agree on their own log with Multi-Paxos and have their own leader',

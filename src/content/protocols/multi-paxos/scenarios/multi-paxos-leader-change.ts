@@ -26,7 +26,7 @@ export const scenario: Scenario = {
     'This is the paper’s example with smaller numbers: its slots 135 to 140 are slots 4 to 9 here. The run starts from the disks that S1 left behind as the leader of ballot 1, after several of its messages were lost. Every message takes 10 ms.',
   card: {
     minutes: 9,
-    needs: ['F14', 'F7'],
+    needs: ['multi-paxos-normal-operation', 'paxos-two-proposers'],
     terms: ['Multi-Paxos', 'ballot', 'no-op entry', 'liveness'],
   },
   protocol: 'multi-paxos',

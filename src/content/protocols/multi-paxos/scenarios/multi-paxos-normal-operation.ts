@@ -18,7 +18,7 @@ export const scenario: Scenario = {
     'Every message takes 10 ms, and none is lost. Each server is a proposer, an acceptor and a learner, and it sends no message to itself. The paper leaves open how a leader is elected and how it announces chosen values. Here S1 starts phase 1 first.',
   card: {
     minutes: 5,
-    needs: ['F13'],
+    needs: ['paxos-normal-operation'],
     terms: ['Multi-Paxos', 'ballot', 'leader', 'replicated log', 'state machine replication'],
   },
   protocol: 'multi-paxos',

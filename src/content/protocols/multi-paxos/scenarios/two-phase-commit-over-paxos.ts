@@ -22,7 +22,7 @@ export const scenario: Scenario = {
     'Three Paxos groups store one account each, and every message takes 20 ms. The first group of a transfer coordinates it. Unlike in Spanner, the coordinator sends the Prepare messages instead of the client, there are no timestamps, and a timeout ends a deadlock. Each group proposes one record at a time.',
   card: {
     minutes: 10,
-    needs: ['I6', 'F14'],
+    needs: ['two-phase-commit', 'multi-paxos-normal-operation'],
     terms: ['two-phase commit', 'Paxos group', 'shard', 'coordinator', 'in doubt', 'blocking'],
   },
   protocol: 'multi-paxos',

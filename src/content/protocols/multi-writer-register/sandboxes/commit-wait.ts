@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   name: 'Commit wait',
   keywords: 'TrueTime, Spanner',
   summary: 'A server delays acknowledging a write until its clock uncertainty interval has passed.',
-  scenarios: ['D10'],
+  scenarios: ['truetime-and-commit-wait'],
   aliases: ['TrueTime'],
   terms: {
     'commit wait': 'delaying the acknowledgement of a write until its timestamp is guaranteed to be in the past',

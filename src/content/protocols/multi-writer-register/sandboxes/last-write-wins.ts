@@ -7,7 +7,13 @@ export const algorithm: Algorithm = {
   family: 'Conflicting writes',
   keywords: 'clock skew, tombstones',
   summary: 'Each replica keeps the write with the highest timestamp and discards the others.',
-  scenarios: ['D1', 'D2', 'D3', 'A3', 'D6'],
+  scenarios: [
+    'last-write-wins-ties',
+    'last-write-wins-clock-skew',
+    'tombstones',
+    'replication-conflicts',
+    'lamport-clocks',
+  ],
   aliases: ['LWW', 'last writer wins'],
   terms: {
     'last write wins': 'a conflict resolution rule that keeps the write with the highest timestamp',

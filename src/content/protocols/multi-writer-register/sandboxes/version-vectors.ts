@@ -8,7 +8,7 @@ export const algorithm: Algorithm = {
   keywords: 'siblings',
   summary:
     'A version vector is a vector clock that counts only writes. It shows whether two writes are ordered or concurrent.',
-  scenarios: ['D7'],
+  scenarios: ['vector-clocks'],
   aliases: ['dotted version vectors'],
   terms: {
     'version vector':

@@ -29,7 +29,7 @@ export const scenario: Scenario = {
     'The servers do not use physical clocks. Following Lamport’s rule, each server numbers its writes and advances its counter to any higher timestamp that it receives. Keeping only the write with the higher timestamp is this store’s policy, not part of Lamport’s algorithm.',
   card: {
     minutes: 7,
-    needs: ['D1'],
+    needs: ['last-write-wins-ties'],
     terms: ['happened-before', 'concurrent', 'partition'],
   },
   protocol: 'register',

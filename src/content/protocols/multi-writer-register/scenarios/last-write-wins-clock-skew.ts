@@ -31,7 +31,7 @@ export const scenario: Scenario = {
     'The two servers are 100 ms apart. Each acknowledges a write on its own and replicates it asynchronously. A skew of 5 s is more than NTP allows on a healthy machine, but a machine without NTP can drift that far in a few days. All that matters is that the skew exceeds the time between the writes.',
   card: {
     minutes: 8,
-    needs: ['D1'],
+    needs: ['last-write-wins-ties'],
     terms: ['clock skew', 'last write wins', 'Lamport clock', 'hybrid logical clock', 'lost write'],
   },
   protocol: 'register',

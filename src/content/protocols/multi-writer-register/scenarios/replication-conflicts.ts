@@ -28,7 +28,7 @@ export const scenario: Scenario = {
     'The write with the higher timestamp wins, as in many systems. Windows DFS Replication compares other fields first and moves the overwritten version to a conflict folder that users rarely check.',
   card: {
     minutes: 7,
-    needs: ['A1'],
+    needs: ['single-point-of-failure'],
     terms: ['replica', 'partition', 'last write wins', 'concurrent'],
   },
   protocol: 'register',

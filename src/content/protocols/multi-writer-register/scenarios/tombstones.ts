@@ -24,7 +24,7 @@ export const scenario: Scenario = {
     'As in Cassandra, a delete writes a tombstone: a timestamped record that the row is gone. S1’s clock is five seconds fast. If two timestamps are equal, Cassandra prefers the tombstone. Here, the value that sorts last as text wins, and the tombstone (“nothing”) sorts after every number.',
   card: {
     minutes: 7,
-    needs: ['D2'],
+    needs: ['last-write-wins-clock-skew'],
     terms: ['clock skew', 'last write wins', 'timestamp'],
   },
   protocol: 'register',

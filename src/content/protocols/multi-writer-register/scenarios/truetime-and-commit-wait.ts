@@ -29,7 +29,7 @@ export const scenario: Scenario = {
     '“Later” means later in real time, whether or not one write depends on the other. The servers use ordinary clocks with an error of at most 250 ms. Spanner uses GPS receivers and atomic clocks to keep the error within a few milliseconds, so its commit wait is equally short.',
   card: {
     minutes: 7,
-    needs: ['D2'],
+    needs: ['last-write-wins-clock-skew'],
     terms: ['clock skew', 'last write wins', 'timestamp', 'commit wait'],
   },
   protocol: 'register',

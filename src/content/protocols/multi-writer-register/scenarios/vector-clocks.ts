@@ -47,7 +47,7 @@ export const scenario: Scenario = {
     'A version vector counts the writes to one key, with one entry per server. As in Riak since version 2, each write also carries its own ID (a dot), which distinguishes two clients of the same server. Clients track the versions that they have read and written.',
   card: {
     minutes: 9,
-    needs: ['D1', 'D2'],
+    needs: ['last-write-wins-ties', 'last-write-wins-clock-skew'],
     terms: ['version vector', 'vector clock', 'concurrent', 'happened-before', 'siblings', 'partition'],
   },
   protocol: 'register',

@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   family: 'Mutual exclusion',
   keywords: 'coordinator, lock queue',
   summary: 'A coordinator grants the critical section to one node at a time and queues the other requests.',
-  scenarios: ['N1'],
+  scenarios: ['central-server-mutual-exclusion'],
   aliases: [
     'mutual exclusion',
     'distributed mutual exclusion',

@@ -14,7 +14,7 @@ export const algorithm: Algorithm = {
   family: 'Mutual exclusion',
   keywords: 'request queue',
   summary: 'Every node keeps a copy of the request queue, sorted by Lamport timestamp.',
-  scenarios: ['N4'],
+  scenarios: ['lamport-mutual-exclusion'],
   aliases: ['Lamport mutual exclusion', 'Lamport mutex'],
 }
 

@@ -13,7 +13,7 @@ export const algorithm: Algorithm = {
   family: 'Mutual exclusion',
   keywords: 'voting sets',
   summary: 'A node needs the votes of only about √n nodes, because any two voting sets intersect.',
-  scenarios: ['N7'],
+  scenarios: ['maekawa-voting-sets'],
   aliases: ['Maekawa’s algorithm', 'quorum-based mutual exclusion', 'voting sets'],
   terms: {
     'voting set':

@@ -14,7 +14,7 @@ export const algorithm: Algorithm = {
   family: 'Mutual exclusion',
   keywords: 'mutual exclusion',
   summary: 'A node enters once all other nodes have replied. A node with an older request defers its reply.',
-  scenarios: ['N5', 'N6'],
+  scenarios: ['ricart-agrawala-equal-timestamps', 'ricart-agrawala-crashed-node'],
   aliases: ['Ricart and Agrawala', 'Ricart–Agarwala'],
 }
 

@@ -14,7 +14,7 @@ export const algorithm: Algorithm = {
   family: 'Mutual exclusion',
   keywords: 'mutual exclusion',
   summary: 'One token circulates around a ring, and only its holder may enter the critical section.',
-  scenarios: ['N2', 'N3'],
+  scenarios: ['token-ring-lost-token', 'token-regeneration'],
   aliases: ['token ring algorithm', 'ring-based mutual exclusion', 'token-based mutual exclusion'],
   terms: {
     'token ring':

@@ -16,7 +16,11 @@ export const scenario: Scenario = {
   ],
   model:
     'Every message takes 10 ms, except for one that is delayed. The paper assumes FIFO links, and this run does not have them. Every REQUEST is acknowledged.',
-  card: { minutes: 6, needs: ['N1'], terms: ['mutual exclusion', 'Lamport clock', 'FIFO'] },
+  card: {
+    minutes: 6,
+    needs: ['central-server-mutual-exclusion'],
+    terms: ['mutual exclusion', 'Lamport clock', 'FIFO'],
+  },
   protocol: 'mutex',
   knobs: { algorithm: 'lamport', initialClocks: '0 1 0' },
   rulesOff: ['fifo-links'],

@@ -25,7 +25,11 @@ export const scenario: Scenario = {
   ],
   model:
     'Every message takes 10 ms, and no fault occurs. The voting set of node i is {i, i + 1, i + 3}, wrapping from 7 to 1. A node handles its own vote without messages. This is the basic form that textbooks teach first. The fix adds the paper’s other three messages, with Sanders’ correction.',
-  card: { minutes: 7, needs: ['N5'], terms: ['voting set', 'deadlock', 'mutual exclusion'] },
+  card: {
+    minutes: 7,
+    needs: ['ricart-agrawala-equal-timestamps'],
+    terms: ['voting set', 'deadlock', 'mutual exclusion'],
+  },
   protocol: 'mutex',
   knobs: { algorithm: 'maekawa' },
   nodes: 7,

@@ -20,7 +20,7 @@ export const scenario: Scenario = {
   model: 'Every message takes 10 ms. The algorithm assumes that no node crashes. Here S4 crashes and never restarts.',
   card: {
     minutes: 4,
-    needs: ['N5'],
+    needs: ['ricart-agrawala-equal-timestamps'],
     terms: ['single point of failure', 'liveness', 'synchronization delay'],
   },
   protocol: 'mutex',

@@ -16,7 +16,7 @@ export const scenario: Scenario = {
     'Every message takes 10 ms, and no fault occurs. A safety rule is off: nodes compare only the timestamps of two requests. Every send and receive advances the Lamport clock, as in most textbooks. The paper counts only requests.',
   card: {
     minutes: 5,
-    needs: ['N1'],
+    needs: ['central-server-mutual-exclusion'],
     terms: ['mutual exclusion', 'Lamport clock', 'critical section'],
   },
   protocol: 'mutex',

@@ -20,7 +20,7 @@ export const scenario: Scenario = {
   ],
   model:
     'Every message takes 10 ms, except for one that is delayed. A node writes to the storage once, when it enters. Tokens are numbered by generation, but only the fix checks the numbers.',
-  card: { minutes: 6, needs: ['N2'], terms: ['token ring', 'fencing token', 'timeout'] },
+  card: { minutes: 6, needs: ['token-ring-lost-token'], terms: ['token ring', 'fencing token', 'timeout'] },
   protocol: 'mutex',
   knobs: { algorithm: 'token-ring', regenerate: true, tokenTimeoutMs: 150, resource: 'S6' },
   nodes: [

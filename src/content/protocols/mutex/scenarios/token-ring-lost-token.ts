@@ -14,7 +14,7 @@ export const scenario: Scenario = {
     },
   ],
   model: 'Every message takes 10 ms. The algorithm assumes reliable links. Here one message is dropped.',
-  card: { minutes: 4, needs: ['N1'], terms: ['token ring', 'token', 'liveness'] },
+  card: { minutes: 4, needs: ['central-server-mutual-exclusion'], terms: ['token ring', 'token', 'liveness'] },
   protocol: 'mutex',
   knobs: { algorithm: 'token-ring' },
   nodes: 5,

@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   keywords: 'Bitcoin, proof of work',
   summary:
     'Miners add blocks at random times and follow the longest chain. A payment gets safer with each block, but is never final.',
-  scenarios: ['Q7', 'Q8', 'Q9'],
+  scenarios: ['blockchain-forks', 'double-spending', 'selfish-mining'],
   aliases: ['Bitcoin', 'blockchain', 'Nakamoto', 'proof of work', 'longest chain', 'mining', '51% attack'],
   terms: {
     blockchain: 'a sequence of blocks of transactions, in which each block contains the hash of the one before it',

@@ -26,7 +26,7 @@ export const scenario: Scenario = {
     'No hashes are computed: each miner finds blocks at random times, at a rate proportional to its hash power. The difficulty is fixed. A block takes 60 ms on average instead of ten minutes. The probabilities in the text assume that messages take no time, and that the attacker finds one block before she pays and gives up only when she is 20 blocks behind.',
   card: {
     minutes: 9,
-    needs: ['Q7'],
+    needs: ['blockchain-forks'],
     terms: ['double spending', 'hash power', 'longest-chain rule', 'reorganization'],
   },
   protocol: 'nakamoto',

@@ -20,7 +20,7 @@ export const scenario: Scenario = {
     'No hashes are computed: each miner finds blocks at random times, at a rate proportional to its hash power. The difficulty is fixed. In a tie, honest miners never take Ana’s block (γ = 0). The long-run shares in the text assume that messages take no time.',
   card: {
     minutes: 8,
-    needs: ['Q7'],
+    needs: ['blockchain-forks'],
     terms: ['selfish mining', 'hash power', 'stale block'],
   },
   protocol: 'nakamoto',

@@ -6,7 +6,17 @@ export const algorithm: Algorithm = {
   name: 'Serial execution',
   keywords: 'VoltDB',
   summary: 'Each shard runs one transaction at a time, so it needs no locks.',
-  scenarios: ['J1', 'J2', 'J3', 'J4', 'J5', 'J6', 'J8', 'H2', 'H3'],
+  scenarios: [
+    'serial-execution',
+    'multi-partition-transactions',
+    'k-safety',
+    'state-machine-replication',
+    'snapshots-and-command-logs',
+    'partition-keys',
+    'reads-during-a-partition',
+    'partition-detection',
+    'partition-detection-even-splits',
+  ],
   terms: {
     VoltDB: 'an in-memory database that runs one transaction at a time on each shard',
     'K-safety': 'a cluster is K-safe if any K servers can fail without data being lost',

@@ -20,7 +20,7 @@ export const scenario: Scenario = {
     'Nine shards are stored on nine servers, in memory only, so a server that crashes loses its data. The paper does the same calculation for thousands of servers with disks, a few of which never restart after a power outage.',
   card: {
     minutes: 7,
-    needs: ['A6'],
+    needs: ['availability-mttf-and-mttr'],
     terms: ['replica', 'K-safety', 'correlated failure', 'copyset'],
   },
   protocol: 'partitioned-store',

@@ -32,7 +32,7 @@ export const scenario: Scenario = {
     'A message between servers takes 100 ms, five times as long as a call (20 ms). In a real data center, both times are about a thousand times shorter. Each shard is stored on only one server, and calls that need all shards run one at a time. Many other databases lock only the rows that such a call uses, or read older versions of them, and keep processing other calls.',
   card: {
     minutes: 7,
-    needs: ['J1'],
+    needs: ['serial-execution'],
     terms: ['shard', 'stored procedure', 'VoltDB'],
   },
   protocol: 'partitioned-store',

@@ -26,7 +26,7 @@ export const scenario: Scenario = {
     'The number of remaining servers is compared with the cluster size before the failure. If they form a majority, they continue. In an even split, only the half with the lowest server id continues. This rule comes from VoltDB’s documentation. The simulated servers decide within a second.',
   card: {
     minutes: 6,
-    needs: ['H2'],
+    needs: ['partition-detection'],
     terms: ['partition detection', 'majority', 'split brain', 'availability'],
   },
   protocol: 'partitioned-store',

@@ -40,7 +40,7 @@ export const scenario: Scenario = {
     'Each of the two servers stores a full replica (K = 1) in memory. To make the run easy to follow, a message takes 0.1 s and the failure detection timeout is 1.5 s. In VoltDB, partition detection is on by default.',
   card: {
     minutes: 8,
-    needs: ['H1'],
+    needs: ['cap-theorem'],
     terms: ['split brain', 'partition detection', 'K-safety', 'replica', 'failure detector', 'VoltDB'],
   },
   protocol: 'partitioned-store',

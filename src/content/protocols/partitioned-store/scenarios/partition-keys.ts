@@ -31,7 +31,7 @@ export const scenario: Scenario = {
     'To make the run easy to follow, a server takes 20 ms per order. Each shard is stored on only one server. Here the four towns happen to map to four different servers and have equally many orders. In a real shop, some servers get more load than others. Some databases, such as DynamoDB and CockroachDB, automatically split a shard that is too busy.',
   card: {
     minutes: 5,
-    needs: ['J1'],
+    needs: ['serial-execution'],
     terms: ['shard', 'hot key', 'VoltDB'],
   },
   protocol: 'partitioned-store',

@@ -35,7 +35,7 @@ export const scenario: Scenario = {
     'Up to version 6.3, VoltDB served every read from a single replica, as in the original run. Since then, reads wait for all replicas by default. These reads are called safe reads. The old ones are called fast reads and were deprecated in 2017. In etcd, the leader confirms with a majority that it is still the leader before it serves a read. This scenario scripts the exact timing, which a Jepsen test found by trying many times.',
   card: {
     minutes: 6,
-    needs: ['J3'],
+    needs: ['k-safety'],
     terms: ['dirty read', 'replica', 'VoltDB'],
   },
   protocol: 'partitioned-store',

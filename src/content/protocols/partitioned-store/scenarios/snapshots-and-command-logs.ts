@@ -33,7 +33,7 @@ export const scenario: Scenario = {
     'VoltDB runs in memory and can write two things to disk: periodic snapshots of all data, and a command log of all calls. The original run uses only snapshots, one every 3 s. All servers restart at the same time, and VoltDB also waits for all of them before it recovers. By default, databases such as PostgreSQL and MySQL log every commit on disk before they acknowledge it.',
   card: {
     minutes: 6,
-    needs: ['E1'],
+    needs: ['asynchronous-replication'],
     terms: ['replica', 'snapshot', 'durability', 'VoltDB'],
   },
   protocol: 'partitioned-store',

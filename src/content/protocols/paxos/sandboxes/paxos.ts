@@ -6,7 +6,7 @@ export const algorithm: Algorithm = {
   name: 'Paxos',
   keywords: 'single-decree',
   summary: 'Proposers and acceptors choose one value in two phases: Prepare and Accept.',
-  scenarios: ['F13', 'F7'],
+  scenarios: ['paxos-normal-operation', 'paxos-two-proposers'],
   aliases: ['consensus', 'Synod', 'basic Paxos', 'single-decree Paxos'],
   terms: {
     Paxos: 'a consensus protocol that lets servers agree on one value despite crashes and lost messages',

@@ -28,7 +28,7 @@ export const scenario: Scenario = {
     'This is single-decree Paxos: a value is chosen when a majority accepts the same numbered proposal. A proposer first needs promises from a majority, and no two proposers use the same number. Each server is a proposer, an acceptor and a learner. A proposer that times out retries with a higher number. If the promises report several accepted values, it uses the one with the highest proposal number.',
   card: {
     minutes: 8,
-    needs: ['E2', 'F13'],
+    needs: ['split-brain-and-majorities', 'paxos-normal-operation'],
     terms: ['majority', 'quorum', 'Paxos'],
   },
   protocol: 'paxos',

@@ -5,7 +5,7 @@ export const algorithm: Algorithm = {
   name: 'PBFT',
   keywords: 'practical Byzantine fault tolerance',
   summary: 'Three phases of signed votes let 3f\u00A0+\u00A01 replicas order requests, even if f of them lie.',
-  scenarios: ['Q4', 'Q5', 'Q6'],
+  scenarios: ['pbft-normal-operation', 'pbft-equivocating-primary', 'pbft-commit-phase'],
   aliases: ['practical BFT', 'Castro and Liskov', 'water marks'],
   terms: {
     PBFT: 'Practical Byzantine Fault Tolerance, a protocol in which 3f + 1 replicas order requests even if f of them are Byzantine',

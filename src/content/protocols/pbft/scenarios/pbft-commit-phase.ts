@@ -16,7 +16,7 @@ export const scenario: Scenario = {
     'Every message takes 10 ms, and all four replicas are correct. The replicas’ retransmission timeout is longer than the run, so the three lost messages are not resent.',
   card: {
     minutes: 7,
-    needs: ['Q5'],
+    needs: ['pbft-equivocating-primary'],
     terms: ['prepared certificate', 'view change', 'commit'],
   },
   protocol: 'pbft',

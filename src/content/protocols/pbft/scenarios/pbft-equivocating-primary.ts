@@ -45,7 +45,7 @@ export const scenario: Scenario = {
     'Every message takes 10 ms. S1 sends only the messages in the script, and cannot forge a signature. The replicas’ retransmission timeout is longer than the run. Unlike in the paper, the primary also has a view-change timer.',
   card: {
     minutes: 10,
-    needs: ['Q4'],
+    needs: ['pbft-normal-operation'],
     terms: ['equivocation', 'view change', 'prepared certificate'],
   },
   protocol: 'pbft',

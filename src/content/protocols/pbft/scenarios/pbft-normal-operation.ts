@@ -16,7 +16,7 @@ export const scenario: Scenario = {
     'Every message is signed and takes 10 ms. A replica counts its own vote without sending it. The service numbers the requests that it executes, and returns that number as the result. Labels show the view, the sequence number and the request.',
   card: {
     minutes: 6,
-    needs: ['F11'],
+    needs: ['byzantine-generals'],
     terms: ['PBFT', 'pre-prepare', 'prepared certificate', 'quorum'],
   },
   protocol: 'pbft',

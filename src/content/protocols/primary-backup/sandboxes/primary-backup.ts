@@ -6,7 +6,16 @@ export const algorithm: Algorithm = {
   name: 'Primary-backup',
   keywords: 'failover, split brain',
   summary: 'One primary accepts writes and copies them to backups, which can take over.',
-  scenarios: ['E1', 'E2', 'E3', 'E4', 'E5', 'E6', 'C4', 'A7'],
+  scenarios: [
+    'asynchronous-replication',
+    'split-brain-and-majorities',
+    'write-concern',
+    'cascading-failover',
+    'failover-to-a-stale-replica',
+    'cross-region-failover',
+    'gray-failure',
+    'replication-and-backups',
+  ],
   aliases: ['primary-backup replication', 'passive replication', 'single-leader replication', 'master-slave'],
 }
 

@@ -31,7 +31,7 @@ export const scenario: Scenario = {
     'At GitHub, a database migration made the primary too slow to pass its health check, and the server that took over had a cold cache. GitHub’s health check measured the primary’s load; here the replicas time out because heartbeats arrive late. S1 is overloaded until 6.6 s. If S2 has taken over by then, its cold cache makes it slow until 9.5 s.',
   card: {
     minutes: 8,
-    needs: ['E1'],
+    needs: ['asynchronous-replication'],
     terms: ['failover', 'heartbeat', 'primary', 'load'],
   },
   protocol: 'primary-backup',

@@ -35,7 +35,7 @@ export const scenario: Scenario = {
     'The run is ten times faster than the real incident. In the simulation, the old primary rolls back its unreplicated writes when it reconnects, whereas GitHub’s kept them. According to GitHub’s report, no user data was lost, and the last writes were still being reconciled by hand when the report was published.',
   card: {
     minutes: 8,
-    needs: ['E3'],
+    needs: ['write-concern'],
     terms: ['partition', 'failover', 'asynchronous replication', 'rollback'],
   },
   protocol: 'primary-backup',

@@ -23,7 +23,7 @@ export const scenario: Scenario = {
     'As in Dapper, every message carries the request that it belongs to and the event that caused it. Real systems do this only if they are instrumented for it, and they usually record only a sample of the requests.',
   card: {
     minutes: 6,
-    needs: ['D1', 'E1'],
+    needs: ['last-write-wins-ties', 'asynchronous-replication'],
     terms: ['primary', 'failover', 'clock skew', 'happened-before', 'tracing'],
   },
   protocol: 'primary-backup',

@@ -35,7 +35,7 @@ export const scenario: Scenario = {
     'On September 11, 2012, a MySQL server that had not been replicating became GitHub’s primary. For seven minutes, 16 private repositories were shown to the wrong users, because Redis referred to rows by their database-generated ids. The report gives no further detail. The reuse of ids is our interpretation, and the three rows, two users and timings are invented.',
   card: {
     minutes: 10,
-    needs: ['E1'],
+    needs: ['asynchronous-replication'],
     terms: ['primary', 'replica', 'replication lag', 'failover', 'stale leader', 'majority', 'auto-increment id'],
   },
   protocol: 'primary-backup',

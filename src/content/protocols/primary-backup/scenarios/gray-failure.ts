@@ -25,7 +25,7 @@ export const scenario: Scenario = {
     'In the real incident, a network card dropped all incoming packets but kept sending outgoing ones. The standby received heartbeats for five hours and never took over.',
   card: {
     minutes: 6,
-    needs: ['E1'],
+    needs: ['asynchronous-replication'],
     terms: ['heartbeat', 'failure detector', 'failover', 'partial partition'],
   },
   protocol: 'primary-backup',

@@ -28,7 +28,7 @@ export const scenario: Scenario = {
     'One simulated second represents a few hours of writing. A snapshot is a copy of all the data at one point in time.',
   card: {
     minutes: 6,
-    needs: ['A6'],
+    needs: ['availability-mttf-and-mttr'],
     terms: ['replica', 'backup', 'snapshot', 'redundancy'],
   },
   protocol: 'primary-backup',

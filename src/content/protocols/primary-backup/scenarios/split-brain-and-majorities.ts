@@ -47,7 +47,7 @@ export const scenario: Scenario = {
     'With the majority rule off, a server that gets no heartbeat for half a second promotes itself without a vote. With the rule on, each election starts with a pre-vote (MongoDB’s dry run), so that a server that cannot win does not disrupt a healthy primary when it reconnects.',
   card: {
     minutes: 9,
-    needs: ['E1'],
+    needs: ['asynchronous-replication'],
     terms: ['leader election', 'majority', 'vote', 'epoch', 'split brain', 'partition', 'quorum'],
   },
   protocol: 'primary-backup',

@@ -24,7 +24,7 @@ export const scenario: Scenario = {
     'This models MongoDB before version 5.0, or with w: 1, at ten times the real speed: a real primary steps down after 10 s without a majority. The network, the log and the election are simplified. The pre-vote (dry run) and the new primary’s no-op entry follow MongoDB.',
   card: {
     minutes: 10,
-    needs: ['E1'],
+    needs: ['asynchronous-replication'],
     terms: ['partition', 'acknowledgement', 'majority', 'write concern', 'stale leader', 'rollback'],
   },
   protocol: 'primary-backup',

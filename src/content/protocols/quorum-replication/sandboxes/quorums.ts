@@ -7,7 +7,17 @@ export const algorithm: Algorithm = {
   name: 'Quorums',
   keywords: 'Dynamo, N/R/W, CAP',
   summary: 'A write waits for W of N replicas and a read for R. If R + W > N, the two sets overlap.',
-  scenarios: ['G2', 'G3', 'G4', 'G6', 'H1', 'H4', 'H6', 'A13', 'C8'],
+  scenarios: [
+    'read-and-write-quorums',
+    'quorums-and-linearizability',
+    'sloppy-quorums',
+    'concurrent-updates-without-a-leader',
+    'cap-theorem',
+    'cap-what-availability-means',
+    'linearizability',
+    'pacelc-latency-and-consistency',
+    'read-repair-and-anti-entropy',
+  ],
   aliases: ['quorum replication', 'leaderless replication', 'Dynamo'],
 }
 

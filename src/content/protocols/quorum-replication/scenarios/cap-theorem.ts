@@ -33,7 +33,7 @@ export const scenario: Scenario = {
     'Each server waits up to 100 ms for a majority. Only then does “Behavior without a quorum” apply: the server either rejects the request or responds from its local copy. In both modes, reads write back, and servers hand off missed writes after the partition heals. If two versions conflict, the higher one wins. In the CAP theorem, an error does not count as a response, however fast it is.',
   card: {
     minutes: 8,
-    needs: ['G2'],
+    needs: ['read-and-write-quorums'],
     terms: ['partition', 'consistency', 'availability', 'CAP', 'linearizability', 'majority'],
   },
   protocol: 'quorum',

@@ -39,7 +39,7 @@ export const scenario: Scenario = {
     'A server that cannot reach a majority rejects every request. In this scenario, only one of the 50 requests goes to that server. A different distribution of requests would give a different success rate.',
   card: {
     minutes: 6,
-    needs: ['H1'],
+    needs: ['cap-theorem'],
     terms: ['availability', 'CAP', 'majority', 'partition'],
   },
   protocol: 'quorum',

@@ -29,7 +29,7 @@ export const scenario: Scenario = {
     'To add a guest, a client reads the list, appends a name and writes the whole list back. In the original Riak test, 2,000 numbers were added to a healthy cluster. All of them were acknowledged, but only 566 survived.',
   card: {
     minutes: 6,
-    needs: ['G2'],
+    needs: ['read-and-write-quorums'],
     terms: ['concurrent', 'last write wins', 'lost update', 'CRDT'],
   },
   protocol: 'quorum',

@@ -29,7 +29,7 @@ export const scenario: Scenario = {
     'A write is acknowledged once all three servers have stored it, and a read uses one server. The write to S3 is delayed by two seconds so that you have time to judge each read. The C in CAP means linearizability. The C in ACID is different: it means that the data satisfies its integrity constraints.',
   card: {
     minutes: 7,
-    needs: ['G2'],
+    needs: ['read-and-write-quorums'],
     terms: ['linearizability', 'concurrent', 'stale', 'quorum'],
   },
   protocol: 'quorum',

@@ -27,7 +27,7 @@ export const scenario: Scenario = {
     'Light in optical fiber takes 28 ms to travel from London to New York, so no message sent by cable can be faster. The delays from both cities to Sydney are also close to the physical limit. Real links are slower because cables do not run in straight lines.',
   card: {
     minutes: 7,
-    needs: ['A1'],
+    needs: ['single-point-of-failure'],
     terms: ['replica', 'quorum', 'majority', 'partition', 'stale'],
   },
   protocol: 'quorum',

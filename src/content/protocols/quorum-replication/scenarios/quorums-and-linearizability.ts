@@ -38,7 +38,7 @@ export const scenario: Scenario = {
     'Two of Ana’s messages are delayed by 600 ms, and two links are slow. Random delays almost never produce this case. There is only one writer, so a write takes one round trip. With several writers, each would first have to query the highest version.',
   card: {
     minutes: 10,
-    needs: ['G2'],
+    needs: ['read-and-write-quorums'],
     terms: ['quorum', 'majority', 'linearizability', 'read repair', 'write-back', 'compare-and-set'],
   },
   protocol: 'quorum',

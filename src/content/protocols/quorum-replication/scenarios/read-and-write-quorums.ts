@@ -50,7 +50,7 @@ export const scenario: Scenario = {
     'Ana and Ben contact the replicas directly, as Dynamo’s clients can. Every request goes to all three replicas, and the client waits for the first R or W responses. A single writer numbers the versions, and there is no read repair. We chose the network delays.',
   card: {
     minutes: 9,
-    needs: ['E1'],
+    needs: ['asynchronous-replication'],
     terms: ['replica', 'quorum', 'stale read', 'overlap', 'eventual consistency'],
   },
   protocol: 'quorum',

@@ -29,7 +29,7 @@ export const scenario: Scenario = {
     'One photo is stored on three replicas. As in Dynamo, a read compares the replicas and updates any that are stale (read repair). There is no background repair, so a photo is repaired only when a client happens to read it.',
   card: {
     minutes: 7,
-    needs: ['G2'],
+    needs: ['read-and-write-quorums'],
     terms: ['replica', 'read repair', 'redundancy'],
   },
   protocol: 'quorum',

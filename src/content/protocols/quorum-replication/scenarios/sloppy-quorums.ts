@@ -22,7 +22,7 @@ export const scenario: Scenario = {
     'Dynamo assigns each key to three servers and uses substitutes for any that are unreachable. In effect, any two servers form a quorum, which we model with five servers. Dynamo keeps both conflicting versions for the client to merge. Here, the write from the server with the higher ID wins.',
   card: {
     minutes: 6,
-    needs: ['G2'],
+    needs: ['read-and-write-quorums'],
     terms: ['quorum', 'sloppy quorum', 'hinted handoff', 'overlap', 'last write wins'],
   },
   protocol: 'quorum',

@@ -6,7 +6,7 @@ export const algorithm: Algorithm = {
   keywords: 'log compaction, InstallSnapshot',
   summary:
     'Each server replaces its applied log entries with a snapshot. The leader sends its snapshot to a follower that is far behind.',
-  scenarios: ['F16'],
+  scenarios: ['raft-log-compaction'],
   aliases: ['log compaction', 'InstallSnapshot'],
   terms: {
     InstallSnapshot:

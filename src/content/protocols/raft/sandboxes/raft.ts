@@ -5,7 +5,14 @@ export const algorithm: Algorithm = {
   name: 'Raft',
   keywords: 'leader election, log replication',
   summary: 'Servers elect a leader, and the leader replicates a log to a majority.',
-  scenarios: ['F12', 'F1', 'F2', 'F3', 'F5', 'F6'],
+  scenarios: [
+    'raft-normal-operation',
+    'raft-leader-election',
+    'raft-log-replication',
+    'raft-commit-rule',
+    'raft-partial-partition',
+    'raft-membership-change',
+  ],
   aliases: ['Raft consensus', 'AppendEntries', 'RequestVote', 'election restriction'],
   terms: {
     Raft: 'a consensus protocol in which an elected leader replicates a log to the other servers',

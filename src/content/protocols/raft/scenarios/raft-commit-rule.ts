@@ -48,7 +48,7 @@ export const scenario: Scenario = {
     'Figure 8 of the paper uses five servers, but three are enough. Where the paper’s leaders crash and restart, ours are cut off and reconnected. The five-server variant follows the figure.',
   card: {
     minutes: 12,
-    needs: ['F2'],
+    needs: ['raft-log-replication'],
     terms: ['commit rule', 'term', 'majority', 'leader completeness', 'state machine safety', 'no-op entry'],
   },
   protocol: 'raft',

@@ -30,7 +30,7 @@ export const scenario: Scenario = {
     'Every message between servers takes exactly 10 ms, so identical timeouts expire in the same microsecond. Real delays vary slightly, but the outcome is the same as long as the variation is smaller than the message delay.',
   card: {
     minutes: 8,
-    needs: ['E1', 'F12'],
+    needs: ['asynchronous-replication', 'raft-normal-operation'],
     terms: ['leader election', 'split vote', 'election timeout', 'term', 'randomization', 'jitter'],
   },
   protocol: 'raft',

@@ -41,7 +41,7 @@ export const scenario: Scenario = {
     'Each server takes a snapshot every 40 entries, which takes no time. A snapshot is sent in one message, not in chunks. The message has 200 bytes, plus 100 for each value and each client session. The links to S3 take 20 ms, and all others take 0.5 ms.',
   card: {
     minutes: 8,
-    needs: ['F2'],
+    needs: ['raft-log-replication'],
     terms: ['log compaction', 'snapshot', 'InstallSnapshot', 'replicated log'],
   },
   protocol: 'raft',

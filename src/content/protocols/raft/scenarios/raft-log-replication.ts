@@ -37,7 +37,7 @@ export const scenario: Scenario = {
     'In the original run, the leader acknowledges a write as soon as it has stored it locally. Real Raft never does this. The run shows why the leader must wait for a majority.',
   card: {
     minutes: 10,
-    needs: ['F1'],
+    needs: ['raft-leader-election'],
     terms: ['replicated log', 'commit index', 'quorum', 'log matching', 'no-op entry', 'partition'],
   },
   protocol: 'raft',

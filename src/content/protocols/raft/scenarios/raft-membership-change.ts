@@ -48,7 +48,7 @@ export const scenario: Scenario = {
     'In Ongaro’s thesis, a new server catches up on the log before it can vote. The logs here are so short that a new server can vote immediately. All five servers start with the three-server configuration on disk. Here, the operator specifies the final membership and the leader determines the steps; in the thesis, each step is a separate request.',
   card: {
     minutes: 10,
-    needs: ['F1'],
+    needs: ['raft-leader-election'],
     terms: ['membership', 'majority', 'term', 'leader', 'candidate'],
   },
   protocol: 'raft',

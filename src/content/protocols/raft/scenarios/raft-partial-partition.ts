@@ -31,7 +31,7 @@ export const scenario: Scenario = {
     'At Cloudflare in 2020, a partially failed switch caused an incident of more than six hours, with repeated leader elections. Our five servers get stuck instead, because PreVote is on and CheckQuorum is off: a leader never checks that it still has a majority. With three servers and one failed link, PreVote alone is enough.',
   card: {
     minutes: 8,
-    needs: ['F1'],
+    needs: ['raft-leader-election'],
     terms: ['partial partition', 'leader', 'majority', 'election timeout', 'heartbeat', 'pre-vote'],
   },
   protocol: 'raft',

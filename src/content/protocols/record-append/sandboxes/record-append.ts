@@ -5,7 +5,7 @@ export const algorithm: Algorithm = {
   name: 'Record append',
   keywords: 'GFS',
   summary: 'Clients append records at least once, so replicas can contain duplicates and padding.',
-  scenarios: ['K8'],
+  scenarios: ['gfs-record-append'],
   aliases: ['GFS', 'Google File System'],
   terms: {
     'record append':

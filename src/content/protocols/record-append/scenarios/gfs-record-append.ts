@@ -19,7 +19,7 @@ export const scenario: Scenario = {
     'The file has one chunk with three replicas. In the paper, the primary reports a replica’s failure to the writer. Here, the writer gets no response and retries after one second. Readers can recognize a gap directly, whereas GFS readers use checksums.',
   card: {
     minutes: 6,
-    needs: ['B2'],
+    needs: ['retries-and-idempotency'],
     terms: ['at least once', 'record append', 'primary', 'replica'],
   },
   protocol: 'record-append',

@@ -5,7 +5,7 @@ export const algorithm: Algorithm = {
   name: 'Load balancing',
   keywords: 'queues, tail latency',
   summary: 'A load balancer spreads requests over servers. Its policy affects queue lengths and latency.',
-  scenarios: ['K1', 'K2', 'K7', 'A11'],
+  scenarios: ['load-balancing', 'session-state', 'stragglers-and-hedged-requests', 'queueing-and-pooled-capacity'],
   aliases: ['load balancer', 'round robin', 'least connections'],
   terms: {
     'load balancing': 'distributing requests across several servers that can all handle them',

@@ -21,7 +21,7 @@ export const scenario: Scenario = {
     'Four servers handle 25 page requests per second. A request takes 20 ms on S1, S2 or S3 and 200 ms on S4, which is an old machine. The cited paper sends each request to the less busy of two random servers. Here, the load balancer knows the load of all four.',
   card: {
     minutes: 6,
-    needs: ['A11'],
+    needs: ['queueing-and-pooled-capacity'],
     terms: ['load balancing', 'load', 'queue', 'utilisation'],
   },
   protocol: 'services',

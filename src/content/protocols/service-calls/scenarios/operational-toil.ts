@@ -53,7 +53,7 @@ export const scenario: Scenario = {
     'One second represents a 40-hour workweek. Each server needs 20 minutes of the operator’s time per week, and a repair takes another 20 minutes. All the numbers are illustrative.',
   card: {
     minutes: 6,
-    needs: ['A11'],
+    needs: ['queueing-and-pooled-capacity'],
     terms: ['load', 'queue', 'utilisation', 'toil'],
   },
   protocol: 'services',

@@ -37,7 +37,7 @@ export const scenario: Scenario = {
     'An efficient single-machine program ranks web pages in 20 rounds of 15 ms. A cluster worker takes four times as long for the same work, and each message takes 5 ms. The slowdown and the message delay are our own numbers. The cited paper found that cluster systems can need many times as much CPU time as a single thread for the same job.',
   card: {
     minutes: 6,
-    needs: ['A1'],
+    needs: ['single-point-of-failure'],
     terms: ['scalability', 'straggler'],
   },
   protocol: 'services',

@@ -22,7 +22,7 @@ export const scenario: Scenario = {
     'A payment server (a cashier) charges the customer and sends its response in the same instant. The response is lost when the server is destroyed.',
   card: {
     minutes: 7,
-    needs: ['A1'],
+    needs: ['single-point-of-failure'],
     terms: ['partial failure', 'timeout', 'retry', 'idempotency key'],
   },
   protocol: 'services',

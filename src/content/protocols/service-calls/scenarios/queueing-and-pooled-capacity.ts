@@ -27,7 +27,7 @@ export const scenario: Scenario = {
     'Four companies each rent one server. Each company submits 8 jobs per second at random times. A job takes 100 ms on average, but some are much shorter and a few are much longer.',
   card: {
     minutes: 8,
-    needs: ['A1'],
+    needs: ['single-point-of-failure'],
     terms: ['load', 'queue', 'utilisation', 'load balancing'],
   },
   protocol: 'services',

@@ -60,7 +60,7 @@ export const scenario: Scenario = {
     'Several online shops share one server, and the number of shops doubles every ten seconds. Each shop uses 10% of the server’s capacity. Migrating a shop temporarily uses another 20%. The real outage showed that migration needs spare capacity, but the numbers here are illustrative.',
   card: {
     minutes: 7,
-    needs: ['A1'],
+    needs: ['single-point-of-failure'],
     terms: ['load', 'queue', 'scalability', 'shard'],
   },
   protocol: 'services',

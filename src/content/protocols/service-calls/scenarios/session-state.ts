@@ -38,7 +38,7 @@ export const scenario: Scenario = {
     'Each server stores baskets on its own disk, and the load balancer uses strict round robin. Real servers often keep baskets only in memory and lose them on every restart.',
   card: {
     minutes: 6,
-    needs: ['K1'],
+    needs: ['load-balancing'],
     terms: ['load balancing', 'stateless', 'sticky sessions'],
   },
   protocol: 'services',

@@ -37,7 +37,7 @@ export const scenario: Scenario = {
     'Serving a page requires one of the two databases and a check with the license server. Both databases read from the same storage server. Real systems have dozens of such dependencies, and most of them do not appear in any diagram.',
   card: {
     minutes: 7,
-    needs: ['A1'],
+    needs: ['single-point-of-failure'],
     terms: ['single point of failure', 'dependency', 'redundancy', 'failover'],
   },
   protocol: 'services',

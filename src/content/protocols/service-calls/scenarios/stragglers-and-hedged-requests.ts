@@ -26,7 +26,7 @@ export const scenario: Scenario = {
     'Each task takes one second, except on W4, whose failing disk makes a task take ten seconds. In the MapReduce paper, a large sort took 44% longer without backup tasks. The effect is larger here, because one of only four workers is this slow.',
   card: {
     minutes: 6,
-    needs: ['A9'],
+    needs: ['parallel-speedup-and-cost'],
     terms: ['straggler', 'tail latency', 'timeout', 'idempotence'],
   },
   protocol: 'services',

@@ -9,7 +9,7 @@ export const algorithm: Algorithm = {
   name: 'Consistent hashing',
   keywords: 'sharding',
   summary: 'Keys and servers hash onto a ring, so adding a server moves only a small share of the keys.',
-  scenarios: ['K3', 'K5'],
+  scenarios: ['consistent-hashing', 'shard-map-caching'],
   aliases: ['hash ring', 'virtual nodes'],
   terms: {
     'consistent hashing': 'a way to assign keys to servers so that few keys move when a server joins or leaves',

@@ -34,7 +34,7 @@ export const scenario: Scenario = {
     'Clients cache a map of which shard owns each key, and that map can become stale. In both cited systems, a server that no longer owns a key says so, and the client retries elsewhere. That safety rule is off in the original run.',
   card: {
     minutes: 6,
-    needs: ['K3'],
+    needs: ['consistent-hashing'],
     terms: ['shard', 'rebalancing', 'consistent hashing', 'stale'],
   },
   protocol: 'sharding',

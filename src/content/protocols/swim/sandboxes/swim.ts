@@ -7,7 +7,7 @@ export const algorithm: Algorithm = {
   name: 'SWIM',
   keywords: 'membership',
   summary: 'Members probe each other, directly and indirectly, and spread the results by gossip.',
-  scenarios: ['C5'],
+  scenarios: ['swim-membership'],
   terms: {
     'indirect probe': 'asking other servers to ping a server that did not respond to a direct ping',
   },

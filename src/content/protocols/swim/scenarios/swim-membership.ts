@@ -28,7 +28,7 @@ export const scenario: Scenario = {
     'The network loses one message in five. Each server pings one other server per second. If it gets no ack, it asks three more servers to try. Membership updates are piggybacked on these probe messages.',
   card: {
     minutes: 8,
-    needs: ['C3'],
+    needs: ['failure-detectors-timeouts'],
     terms: ['failure detector', 'gossip', 'timeout'],
   },
   protocol: 'swim',

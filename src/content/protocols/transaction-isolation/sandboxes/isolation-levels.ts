@@ -6,7 +6,14 @@ export const algorithm: Algorithm = {
   name: 'Isolation levels',
   keywords: 'write skew, phantoms',
   summary: 'Each isolation level prevents some anomalies of concurrent transactions and allows others.',
-  scenarios: ['I1', 'I2', 'I3', 'I4', 'I5', 'J7'],
+  scenarios: [
+    'dirty-reads',
+    'non-repeatable-reads',
+    'phantom-reads',
+    'lost-updates',
+    'snapshot-isolation-and-write-skew',
+    'interactive-transactions',
+  ],
 }
 
 type Steps = NonNullable<Op['txn']>

@@ -5,7 +5,7 @@ export const algorithm: Algorithm = {
   name: 'Two Generals problem',
   keywords: 'coordinated attack',
   summary: 'If any message can be lost, no number of acknowledgements guarantees that two nodes act together.',
-  scenarios: ['B5'],
+  scenarios: ['two-generals'],
   aliases: ['two generals', 'two armies', 'two-army problem', 'coordinated attack'],
   terms: {
     'two generals':

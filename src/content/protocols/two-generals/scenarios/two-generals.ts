@@ -25,7 +25,7 @@ export const scenario: Scenario = {
     'Both generals are loyal, but any message can be lost. Each message takes 10 ms, and dawn is at 60 ms. The run shows one protocol. The impossibility holds for every deterministic protocol that must decide by a deadline.',
   card: {
     minutes: 6,
-    needs: ['B1'],
+    needs: ['message-loss-and-sequence-numbers'],
     terms: ['two generals', 'message loss', 'acknowledgement', 'common knowledge'],
   },
   protocol: 'two-generals',

@@ -8,7 +8,7 @@ export const algorithm: Algorithm = {
   keywords: '3PC, termination protocol',
   summary:
     'A pre-commit phase lets the participants decide without the coordinator, unless the network is partitioned.',
-  scenarios: ['I13', 'I14'],
+  scenarios: ['three-phase-commit', 'three-phase-commit-partition'],
   aliases: ['3PC', 'non-blocking commit', 'Skeen'],
   terms: {
     'three-phase commit':

@@ -8,7 +8,7 @@ export const algorithm: Algorithm = {
   family: 'Atomic commit',
   keywords: '2PC, atomic commit',
   summary: 'A coordinator collects votes, so that all participants commit or all abort.',
-  scenarios: ['I7', 'I6'],
+  scenarios: ['two-phase-commit-normal-operation', 'two-phase-commit'],
   aliases: ['2PC', 'atomic commit', 'atomic commitment', 'distributed transactions'],
   terms: {
     'two-phase commit':

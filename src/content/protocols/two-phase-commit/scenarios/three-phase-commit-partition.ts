@@ -19,7 +19,7 @@ export const scenario: Scenario = {
     'There are three banks with one account each. Every message between servers takes 0.3 s. The banks replace the coordinator in the order A, B, C, one per timeout. A majority is counted among the banks only.',
   card: {
     minutes: 8,
-    needs: ['I13'],
+    needs: ['three-phase-commit'],
     terms: ['three-phase commit', 'termination protocol', 'partition', 'majority', 'blocking'],
   },
   protocol: 'two-phase-commit',

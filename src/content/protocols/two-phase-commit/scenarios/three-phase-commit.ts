@@ -13,7 +13,7 @@ export const scenario: Scenario = {
     'There are two banks with one account each. Every message between servers takes 0.3 s, so the system is synchronous. The banks replace the coordinator in a fixed order, one per timeout.',
   card: {
     minutes: 8,
-    needs: ['I6'],
+    needs: ['two-phase-commit'],
     terms: ['three-phase commit', 'pre-committed', 'termination protocol', 'blocking', 'synchronous system'],
   },
   protocol: 'two-phase-commit',

@@ -28,7 +28,7 @@ export const scenario: Scenario = {
     'There are two banks with one account each, and a coordinator that runs one transfer at a time. To make the run easy to follow, a message takes 0.3 s. Forced writes to disk take no time.',
   card: {
     minutes: 10,
-    needs: ['I7'],
+    needs: ['two-phase-commit-normal-operation'],
     terms: ['two-phase commit', 'atomic commit', 'coordinator', 'prepare', 'vote', 'in doubt', 'blocking', 'lock'],
   },
   protocol: 'two-phase-commit',

@@ -17,7 +17,7 @@ export const algorithm: Algorithm = {
   keywords: 'view change, recovery',
   summary:
     'Replicas take turns as the primary. The log stays in memory, and a restarted replica recovers it from the others.',
-  scenarios: ['F17', 'F18'],
+  scenarios: ['viewstamped-replication-view-change', 'viewstamped-replication-recovery'],
   aliases: ['viewstamped', 'VR', 'VSR', 'VR Revisited'],
   terms: {
     'Viewstamped Replication':

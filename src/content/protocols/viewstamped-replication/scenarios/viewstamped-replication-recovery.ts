@@ -39,7 +39,7 @@ export const scenario: Scenario = {
     'The log is kept only in memory. With all safety rules on, the simulation corrects two errors that were reported in the paper. A replica writes its view-number to disk, so that it cannot recover into a view that it has left (Michael et al.). In a state transfer, it keeps its log until the new state has arrived (Vanlightly). The nonce is a counter on disk.',
   card: {
     minutes: 8,
-    needs: ['F17'],
+    needs: ['viewstamped-replication-view-change'],
     terms: ['Viewstamped Replication', 'view change', 'nonce', 'majority'],
   },
   protocol: 'viewstamped-replication',

@@ -20,7 +20,7 @@ export const scenario: Scenario = {
     'There are 2f + 1 = 3 replicas, and every message takes 10 ms. S1 is replica 0. A backup refers a client to the primary, whereas the paper’s client resends its request to all replicas. One safety rule of the view change is off in the original run.',
   card: {
     minutes: 8,
-    needs: ['F12'],
+    needs: ['raft-normal-operation'],
     terms: ['Viewstamped Replication', 'view change', 'view-number', 'op-number', 'commit-number', 'primary'],
   },
   protocol: 'viewstamped-replication',

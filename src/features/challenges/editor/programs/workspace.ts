@@ -5,7 +5,7 @@ import { ProgramLoadError, toProgramFields } from '#core/engine/program/user-pro
 import { parseScenario } from '#core/engine/scenario/parser.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { omit } from '#lib/omit.ts'
-import { codingChallenges } from '#content/challenges/registry.ts'
+import { codingChallenges, findChallenge } from '#content/challenges/registry.ts'
 import type { CodingChallenge } from '#content/challenges/challenge.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { createPlayer } from '#runtime/player/player.ts'
@@ -165,7 +165,7 @@ export const openAsNewProgram = async (scenario: Scenario): Promise<Workspace> =
     initialText: scenario.program?.text ?? '',
   })
 
-/** Opens a challenge by id or path, or a stored program by key. The target `new` opens a blank program. */
+/** Opens a challenge by id, path or name, or a stored program by key. The target `new` opens a blank program. */
 export function openProgram(target: string): Promise<Workspace> {
   if (target === 'new') return openAsNewProgram(createBlankProgramScenario())
   const challenge =
@@ -173,6 +173,9 @@ export function openProgram(target: string): Promise<Workspace> {
   if (challenge) return openChallenge(challenge)
   const stored = getStoredProgram(target)
   if (stored) return openStoredProgram(stored)
+  // A custom challenge may have a built-in one's name as its id.
+  const named = findChallenge(target)
+  if (named) return openChallenge(named)
   throw new ScenarioError('workshop', formatValueForError(target), 'a challenge, or a program saved in this browser')
 }
 

@@ -1,7 +1,7 @@
 import { algorithmAliases } from '#content/algorithm-aliases.ts'
 
 /**
- * Search aliases: textbook names for a page's subject, by scenario id or page path. They rank as high as its title.
+ * Search aliases: textbook names for a page's subject, by the page's path. They rank as high as its title.
  * An algorithm's aliases are in its sandbox file.
  * Names of things that the site does not show belong in `unsupportedAlgorithms` or in a course topic's `keywords`.
  */
@@ -21,19 +21,21 @@ export const pageSearchAliases: Readonly<Record<string, string>> = {
   '/notes/write-ahead-logging/': 'WAL, crash recovery',
   '/practice/exam/': 'past papers, sample exam, practice test',
   '/recordings/': 'Maelstrom, Gossip Glomers, etcd',
-  B2: 'idempotence, exactly once, at least once, at most once',
-  C3: 'timeout, phi accrual detector (in Setup)',
-  D2: 'hybrid logical clocks, HLC',
-  D11: 'snapshot',
-  F5: 'CheckQuorum, pre-vote',
-  G1: 'flooding',
-  G3: 'ABD, Attiya–Bar-Noy–Dolev, atomic register',
-  G4: 'hinted handoff',
-  H1: 'Brewer’s theorem',
-  I2: 'read skew, MVCC, multiversion concurrency control, multi-version concurrency control',
-  I5: 'write skew, serializable snapshot isolation, SSI, MVCC, OCC, optimistic concurrency control',
-  I8: 'deadlock',
-  J4: 'SMR, replicated state machine',
+  '/scenarios/retries-and-idempotency/': 'idempotence, exactly once, at least once, at most once',
+  '/scenarios/failure-detectors-timeouts/': 'timeout, phi accrual detector (in Setup)',
+  '/scenarios/last-write-wins-clock-skew/': 'hybrid logical clocks, HLC',
+  '/scenarios/chandy-lamport-snapshots/': 'snapshot',
+  '/scenarios/raft-partial-partition/': 'CheckQuorum, pre-vote',
+  '/scenarios/gossip-and-anti-entropy/': 'flooding',
+  '/scenarios/quorums-and-linearizability/': 'ABD, Attiya–Bar-Noy–Dolev, atomic register',
+  '/scenarios/sloppy-quorums/': 'hinted handoff',
+  '/scenarios/cap-theorem/': 'Brewer’s theorem',
+  '/scenarios/non-repeatable-reads/':
+    'read skew, MVCC, multiversion concurrency control, multi-version concurrency control',
+  '/scenarios/snapshot-isolation-and-write-skew/':
+    'write skew, serializable snapshot isolation, SSI, MVCC, OCC, optimistic concurrency control',
+  '/scenarios/distributed-deadlock/': 'deadlock',
+  '/scenarios/state-machine-replication/': 'SMR, replicated state machine',
   '/algorithms/': 'sandboxes, visualizations, animations',
   '/challenges/': 'exercises, labs, programming assignments',
   '/challenges/quorum-register/': 'ABD, Attiya–Bar-Noy–Dolev, atomic register',

@@ -1,8 +1,6 @@
 import { algorithmCatalog, getAlgorithmPath } from '#content/algorithms.ts'
 import {
   chapters,
-  findChapter,
-  findTopic,
   getChapterNumber,
   getChapterPath,
   getEssayPath,
@@ -12,6 +10,7 @@ import {
   getWorksheetPath,
   topics,
 } from '#content/course/course.ts'
+import { findChapter, findTopic } from '#content/course/items.ts'
 import type { Chapter, Topic } from '#content/course/definition.ts'
 import { scenarioCards, type ScenarioCard } from '#content/scenario-cards.ts'
 import { getScenarioPath } from '#content/scenario-registry.ts'
@@ -64,7 +63,7 @@ function describeScenario(card: ScenarioCard): Partial<SiteSearchEntry> {
   }
 }
 
-const getAliases = (id: string): readonly string[] => pageSearchAliases[id]?.split(', ') ?? []
+const getAliases = (path: string): readonly string[] => pageSearchAliases[path]?.split(', ') ?? []
 
 function describeNotes(topic: Topic): Partial<SiteSearchEntry> {
   const { defined, mentioned } = getNotesTerms(topic.id)
@@ -105,7 +104,7 @@ function getPageEntries(): readonly SiteSearchEntry[] {
       const id = extra?.id ?? page.path
       // A challenge's path names its subject.
       const text = page.kind === 'challenge' ? { synonyms: page.path } : {}
-      return Object.assign({ id, text, aliases: getAliases(id) }, page, extra)
+      return Object.assign({ id, text, aliases: getAliases(page.path) }, page, extra)
     })
 }
 

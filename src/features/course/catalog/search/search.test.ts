@@ -3,6 +3,7 @@ import { findGlossaryTerm } from '#features/course/lesson/glossary/terms.ts'
 import { glossary, glossaryAliases } from '#features/course/lesson/glossary/glossary.ts'
 import { searchSite } from './search.ts'
 import { topics } from '#content/course/course.ts'
+import { getScenarioName, scenarioIds } from '#content/scenario-registry.ts'
 import { universityCourses } from '../syllabi.ts'
 import { getTopicKeywords } from './entries.ts'
 
@@ -147,4 +148,9 @@ test.each([
   expect(ids).toContain(expected)
   expect(ids.length).toBeLessThan(12)
   expect(searchScenarios('leader election').isApproximate).toBe(false)
+})
+
+test('the name of a scenario finds it', () => {
+  const isFound = (id: string) => searchSite(getScenarioName(id)).hits.some((hit) => hit.id === id)
+  expect(scenarioIds.filter((id) => !isFound(id))).toEqual([])
 })

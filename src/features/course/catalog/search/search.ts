@@ -1,7 +1,13 @@
 import MiniSearch, { type SearchOptions } from 'minisearch'
-import { unsupportedAlgorithms, getAlgorithmPath, type UnsupportedAlgorithm } from '#content/algorithms.ts'
+import {
+  findAlgorithm,
+  unsupportedAlgorithms,
+  getAlgorithmPath,
+  type UnsupportedAlgorithm,
+} from '#content/algorithms.ts'
 import { algorithmsInCourseOrder } from '#content/algorithm-groups.ts'
 import { scenarioCards } from '#content/scenario-cards.ts'
+import { findScenarioId, toScenarioId } from '#content/scenario-registry.ts'
 import { chapters, getChapterPath, topics } from '#content/course/course.ts'
 import { getTopicKeywords, getSiteSearchEntries, listTopicPaths, type SiteSearchEntry } from './entries.ts'
 import { groupKinds, kindWords, type PageKind } from './page-kinds.ts'
@@ -198,7 +204,8 @@ function findNotes({ name, aliases }: UnsupportedAlgorithm): readonly SiteSearch
 
 function reportAbsence(algorithm: UnsupportedAlgorithm): SiteSearchResults {
   const { name, closest } = algorithm
-  const [hit] = getHit(scenarioCards.has(closest) ? closest : getAlgorithmPath({ slug: closest }), 'name')
+  const id = findAlgorithm(closest) ? getAlgorithmPath({ slug: closest }) : toScenarioId(closest)
+  const [hit] = getHit(id, 'name')
   if (!hit) throw new Error(`“${closest}” is neither an algorithm nor a scenario.`)
   const notes = findNotes(algorithm)
   if (notes.length > 0)
@@ -285,9 +292,19 @@ function searchPages(query: string): SiteSearchResults {
   }
 }
 
+/** Adds the scenario whose name is the query, as in `raft-commit-rule`, if its words have not found it. */
+function withNamedScenario(results: SiteSearchResults, query: string): SiteSearchResults {
+  const id = findScenarioId(query.trim())
+  if (id === undefined) return results
+  if (results.isApproximate) return { hits: withTopics(getHit(id, 'name'), 'main'), isApproximate: false }
+  return results.hits.some((hit) => hit.id === id)
+    ? results
+    : { ...results, hits: [...getHit(id, 'name'), ...results.hits] }
+}
+
 /** Searches the site. For a comparison, such as "Raft vs Paxos", it adds the results for each side. */
 export function searchSite(query: string): SiteSearchResults {
-  const whole = searchPages(query)
+  const whole = withNamedScenario(searchPages(query), query)
   const sides = query.split(/\bdifferences? between\b/i.test(query) ? / and /i : / (?:vs\.?|versus) /i)
   if (sides.length !== 2) return whole
   const results = sides.map(searchPages)

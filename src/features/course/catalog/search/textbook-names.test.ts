@@ -170,7 +170,7 @@ test('every page and essay section is found by its title', () => {
 })
 
 test('every alias belongs to a page', () => {
-  expect(getSiteSearchEntries().map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(pageSearchAliases)))
+  expect(getSiteSearchEntries().map(({ path }) => path)).toEqual(expect.arrayContaining(Object.keys(pageSearchAliases)))
 })
 
 test('ABD finds the challenge that implements it', () => {

@@ -1,6 +1,7 @@
 import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { listTopicItems, topics } from '#content/course/course.ts'
+import { topics } from '#content/course/course.ts'
+import { listTopicItems } from '#content/course/items.ts'
 import { figureToSvgElements } from '#practice/figure/svg.ts'
 import type { FigureBlock } from '#view-model/notes/parser.ts'
 import { loadNotes } from '#view-model/notes/sources.ts'

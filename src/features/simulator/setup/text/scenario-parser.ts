@@ -1,4 +1,5 @@
 import type { Node } from 'jsonc-parser'
+import { resolveNamesInScenario } from '#content/names.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { assertXmlSafeText } from '#core/engine/primitives/xml-safe-text.ts'
 import { ScenarioError } from '#core/engine/scenario/errors.ts'
@@ -44,7 +45,7 @@ export async function parseScenarioText(
 /** Validates a scenario with its solution and variants. Throws a `ScenarioError` for the first problem. */
 async function validateScenario(value: unknown, root: Node): Promise<Scenario> {
   assertXmlSafeText(value)
-  const scenario = parseScenario(withFileDefaults(value))
+  const scenario = parseScenario(withFileDefaults(resolveNamesInScenario(value)))
   const protocol = await loadProtocolFor(scenario)
   createRunPlan(scenario, protocol)
   assertKnownCheckIds(scenario, protocol)
