@@ -191,7 +191,7 @@ describe('exit status', () => {
 describe('bad input gives one error with the found and expected value', () => {
   test.each([
     [[], 'Expected one scenario, file or link, but found 0 arguments.'],
-    [['F2', '--variant', 'fixt'], "--variant: F2 has no variant 'fixt'. Available variants: fixed"],
+    [['F2', '--variant', 'fixt'], "--variant: raft-log-replication has no variant 'fixt'. Available variants: fixed"],
     [['F2', '--seed', '-1'], "Option '--seed' argument is ambiguous."],
     [['F2', '--seed', '1.5'], "--seed: found '1.5'; expected a whole number from 0 to 9007199254740991"],
     [['F2', '--seeds', '0'], "--seeds: found '0'; expected a whole number from 1 to 10000"],
@@ -277,7 +277,7 @@ describe('link', () => {
     err = ''
     await sim(makeLink(1))
     await link('decode', makeLink(1))
-    expect(err).toBe('F2\n')
+    expect(err).toBe('raft-log-replication\n')
   })
 
   test('round-trips a scenario file through encode and decode', async () => {

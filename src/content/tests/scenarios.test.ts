@@ -27,7 +27,9 @@ describe('scenario and protocol registries', () => {
   it('looks up ids case-insensitively and lists the valid ones for an unknown id', async () => {
     expect((await loadScenario('e3')).id).toBe('E3')
     expect((await loadProtocolById('RAFT')).id).toBe('raft')
-    await expect(loadScenario('E99')).rejects.toThrow(/^scenario: found "E99"; expected one of .*E3/)
+    await expect(loadScenario('E99')).rejects.toThrow(
+      /^scenario: found "E99"; expected the name of .* scenarios\/locks-and-fencing-tokens$/,
+    )
     await expect(loadProtocolById('zab')).rejects.toThrow(/^protocol: found "zab"; expected one of .*raft/)
   })
 

@@ -15,7 +15,7 @@ test.each([
     'E3',
     'There is no scenario “E7”. The closest match is cross-region-failover, “Cross-region failover”.',
   ],
-  ['cap', undefined, 'E3', 'There is no scenario “cap”. The Course page lists all scenarios.'],
+  ['zab', undefined, 'E3', 'There is no scenario “zab”. The Course page lists all scenarios.'],
   ['f1', 'FIXED', 'F1', /^$/],
   ['F1', 'unknown', 'F1', /^“Raft: leader election” has no run named “unknown”, .* A link can name: fixed/],
 ])('scenario %s with variant %s opens %s and reports any unknown id', async (id, variant, expectedId, notice) => {
