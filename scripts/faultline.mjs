@@ -1,26 +1,6 @@
 #!/usr/bin/env node
-/** The `faultline` executable. Builds `src/cli` if it has changed, and runs it. Only the command writes to stdout. */
-import { relative } from 'node:path'
-import { pathToFileURL } from 'node:url'
-import { root } from './process.mjs'
+/** The `faultline` executable. A clone runs its sources, and the npm package has the tool already built. */
+import { existsSync } from 'node:fs'
 
-async function buildProgram() {
-  // In this process, because starting Node again takes longer than many commands.
-  await import('./install.mjs')
-  const { buildCli } = await import('./build/node-bundle.mjs')
-  return buildCli()
-}
-
-const program = await buildProgram().catch((error) => {
-  // The bundler's errors have no code.
-  const isDiskFull = /no space left|quota exceeded|not enough space/i.test(String(error))
-  console.error(isDiskFull ? `The command cannot be built in ${root}.cache: the disk is full. Free some space.` : error)
-  // Status 1 would mean that the command ran and a check failed.
-  process.exit(2)
-})
-
-// `npm run sim` starts in the project root. Go back, so that relative paths resolve as the user expects.
-const { INIT_CWD, npm_lifecycle_event: script } = process.env
-if (INIT_CWD && script === process.argv[2] && relative(root, '.') === '') process.chdir(INIT_CWD)
-process.argv[1] = program
-await import(pathToFileURL(program).href)
+const isClone = existsSync(new URL('../src', import.meta.url))
+await import(isClone ? './build/run-cli.mjs' : '../pkg/cli.mjs')

@@ -139,6 +139,7 @@ export {
 } from '#core/engine/primitives/random.ts'
 
 // Invariants, metrics and Explore
+export { always } from '#core/protocol-kit/always.ts'
 export { getMessagesSentInStep, getNotesEmittedInStep } from '#core/protocol-kit/step-effects.ts'
 export { conditionalInvariant } from '#core/protocol-kit/conditional-invariant.ts'
 export {

@@ -37,6 +37,7 @@ jobs:
           fi
           echo "NAME=faultline-$version" >> "$GITHUB_ENV"
       - run: npm run build
+      - run: npm pack
       - name: Pack the site, the single HTML file and the command-line tool
         run: |
           cp dist/faultline.html "$NAME.html"
@@ -50,12 +51,13 @@ jobs:
           path: |
             ${{ env.NAME }}.zip
             ${{ env.NAME }}.html
+            ${{ env.NAME }}.tgz
             faultline.mjs
       # A tag that was made on GitHub's release page already has a release.
       - name: Create the release, and attach the files
         if: github.event_name == 'push'
         run: |
           gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes
-          gh release upload "$GITHUB_REF_NAME" "$NAME.zip" "$NAME.html" faultline.mjs --clobber
+          gh release upload "$GITHUB_REF_NAME" "$NAME.zip" "$NAME.html" "$NAME.tgz" faultline.mjs --clobber
         env:
           GH_TOKEN: ${{ github.token }}

@@ -1,5 +1,5 @@
 /** Bundles the command-line tools and other code that runs in Node. */
-import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs'
+import { chmodSync, copyFileSync, existsSync, readdirSync, renameSync, rmSync } from 'node:fs'
 import { join, parse } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { algorithmCardsPlugin } from './plugins/algorithm-cards.js'
@@ -94,4 +94,28 @@ export async function buildCli() {
     rmSync(tempFolder, { recursive: true, force: true })
   }
   return entry
+}
+
+/** @type {import('vite').Plugin} */
+const withoutRepositoryCommands = {
+  name: 'without-repository-commands',
+  config: () => ({ define: { 'import.meta.env.FAULTLINE_SINGLE_FILE': 'true' } }),
+}
+
+/** Builds the command-line tool as one file that runs with Node.js alone. @param {string} file */
+export async function buildSingleFileCli(file) {
+  // Links point to the site that the file was built for.
+  const banner = `#!/usr/bin/env node
+process.env.FAULTLINE_URL ||= ${JSON.stringify(process.env['FAULTLINE_URL']?.trim() ?? '')};`
+
+  const folder = join(cache, `single-cli.${process.pid}`)
+  await buildForNode([join(root, 'src/cli/main.ts')], folder, [withoutRepositoryCommands], {
+    codeSplitting: false,
+    banner,
+    minify: true,
+  })
+
+  copyFileSync(join(folder, 'main.js'), file)
+  chmodSync(file, 0o755)
+  rmSync(folder, { recursive: true })
 }

@@ -1,4 +1,4 @@
-import { budgetNames, type Bounds } from '#core/engine/protocol/exploration.ts'
+import { budgetNames, MAX_BOUND, MAX_STATES, type Bounds } from '#core/engine/protocol/exploration.ts'
 import { listChecks } from '#runtime/explore/checks.ts'
 import { fitToRun, type Fit } from '#runtime/explore/fit.ts'
 import { checkFurtherCases } from '#runtime/explore/further-cases.ts'
@@ -18,7 +18,7 @@ import { getScenarioCase } from '#runtime/program-tests/challenge-case.ts'
 import { assertKnownCheckIds } from '#runtime/verdicts.ts'
 import { parseArguments, parseEnumOption, parseIntegerOption } from '../shared/arguments.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
-import { loadScenarioArgument, type LoadedScenario } from '../shared/input.ts'
+import { loadOwnProtocol, loadScenarioArgument, type LoadedScenario } from '../shared/input.ts'
 import { printEscapedLines, printEscapedText } from '../shared/output.ts'
 import { disableSafetyRules, searchRandomRuns } from '../sim/fault-search.ts'
 import { formatRandomReport, toRandomJsonReport, type RandomReport } from './random-report.ts'
@@ -27,10 +27,12 @@ import { createAnswer, formatReport, toJsonReport, type Searched } from './repor
 const usage = `Tries every execution of a small cluster, and checks its guarantees.
 
   faultline explore <sandbox id | scenario id | file.json | link> [options]
+  faultline explore --protocol ./mine.mjs [file.json] [options]
 
 A sandbox has its own small case. For a scenario, the search takes its cluster, settings and requests, but its faults
 only with --from. Unless you set a bound or a limit, it goes on with larger cases for up to half a minute.
 
+  --protocol F    Explore the protocol that the module F exports. See docs/library.md.
   --from MS       Continue the scenario's run from this time, with the faults that are active then.
   --heal          With --from: first heal the network, and resume the paused nodes.
   --without RULE  Turn off this safety rule. Can be repeated.
@@ -55,9 +57,6 @@ const boundNames = [...budgetNames, 'rounds'] as const
 /** With one of these options, the search keeps to the one case that they describe. */
 const limitOptions: readonly string[] = [...boundNames, 'check', 'max-states']
 const MAX_FROM_MS = 3_600_000
-const MAX_BOUND = 1000
-/** The store's offsets have 32 bits. */
-const MAX_STATES = 20_000_000
 const RANDOM_RUNS = 500
 /** Each rule of a sandbox is known to have a counterexample, so it is worth searching for longer. */
 const RANDOM_RUNS_PER_RULE = 2500
@@ -65,6 +64,7 @@ const RANDOM_RUNS_PER_RULE = 2500
 const number = { type: 'string' } as const
 const parseExploreArgs = (args: readonly string[]) =>
   parseArguments(usage, args, {
+    protocol: { type: 'string' },
     from: number,
     heal: { type: 'boolean' },
     without: { type: 'string', multiple: true },
@@ -88,17 +88,21 @@ export async function runExploreCommand(args: readonly string[]): Promise<ExitSt
     return 0
   }
   const [name, ...more] = positionals
-  if (name === undefined || more.length > 0)
+  if ((name ?? values.protocol) === undefined || more.length > 0)
     throw new UsageError(
       `Expected one sandbox, scenario or link, but found ${positionals.length} arguments.\n\n${usage}`,
     )
   const bounds = parseBounds(values)
   const maxStates = values['max-states'] ?? String(DEFAULT_MAX_STATES)
   const limit = { maxStates: parseIntegerOption('max-states', maxStates, 1, MAX_STATES) }
-  const input = disableSafetyRules(await loadScenarioArgument(name), values.without ?? [])
+  const named =
+    values.protocol === undefined
+      ? await loadScenarioArgument(name ?? '')
+      : await loadOwnProtocol(values.protocol, name)
+  const input = disableSafetyRules(named, values.without ?? [])
   assertKnownCheckIds(input.scenario, input.protocol)
   const moment = parseMoment(values)
-  const sandboxCases = moment ? undefined : await loadNamedCases(name, input)
+  const sandboxCases = moment ? undefined : await loadNamedCases(name ?? '', input)
   const [first, ...variants] = sandboxCases ?? [{ ...(await loadScenarioCase(input, bounds)), ...moment }]
   const loaded = await loadProblem(first as ProblemRequest)
   if ('whyUnsupported' in loaded) {
@@ -181,7 +185,10 @@ async function loadNamedCases(name: string, { scenario, isPreset }: LoadedScenar
 }
 
 /** Without bounds from the user, a rule that is off gets the faults that it protects against, such as a restart. */
-async function loadScenarioCase({ scenario }: LoadedScenario, chosen: Partial<Bounds>): Promise<ProblemRequest> {
+async function loadScenarioCase(input: LoadedScenario, chosen: Partial<Bounds>): Promise<ProblemRequest> {
+  const { scenario, protocol, hasOwnProtocol } = input
+  if (hasOwnProtocol) return { scenario, ownProtocol: protocol }
+
   const { bounds, ...timers } = await loadRuleCase(scenario)
   return { ...getScenarioCase(scenario), ...timers, ...(bounds && Object.keys(chosen).length === 0 && { bounds }) }
 }

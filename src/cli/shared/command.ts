@@ -1,4 +1,5 @@
 import { fstatSync, writeFileSync } from 'node:fs'
+import { ProtocolError } from '#core/engine/protocol/error.ts'
 import { ScenarioError } from '#core/engine/scenario/errors.ts'
 import { HistoryParseError } from '#core/history/parse-error.ts'
 import { ShareLinkError } from '#runtime/link/error.ts'
@@ -16,6 +17,18 @@ export type Command = (args: readonly string[]) => Promise<ExitStatus>
 
 const isBadInput = (error: unknown): error is Error =>
   [UsageError, OutputFileError, ScenarioError, ShareLinkError, HistoryParseError].some((kind) => error instanceof kind)
+
+/** Returns the first place in the error's stack that is outside this program, as ` (mine.mjs:12:5)`. */
+function findSourceLine(error: ProtocolError): string {
+  const { stack = '' } = error.cause instanceof Error ? error.cause : error
+  const places = stack.match(/file:\/\/\S+:\d+:\d+/g) ?? []
+
+  // This program is one file, or one folder of chunks.
+  const isOneFile = import.meta.env.FAULTLINE_SINGLE_FILE === true
+  const program = isOneFile ? import.meta.url : new URL('.', import.meta.url).href
+  const place = places.find((url) => !url.startsWith(program) && !url.includes('/node_modules/'))
+  return place === undefined ? '' : ` (${decodeURI(place.slice(place.lastIndexOf('/') + 1))})`
+}
 
 /** Ends the command if stdout cannot be written, as after `> file` on a full disk. */
 function exitOnStdoutError(): void {
@@ -47,6 +60,7 @@ export async function runCli(main: Command): Promise<void> {
     process.exitCode = 2
     // Keep the newlines, because usage errors include the help text.
     if (error instanceof UsageError) console.error(escapeControlChars(error.message))
+    else if (error instanceof ProtocolError) printError(error.message + findSourceLine(error))
     else if (isBadInput(error)) printError(error.message)
     else if (isDiskFull(error)) printError(new OutputFileError('A temporary file', error).message)
     else console.error(error)

@@ -8,6 +8,7 @@ import { applyScenarioVariant, parseScenario } from '#core/engine/scenario/parse
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { parseJsonSource } from '#core/history/json/scanner.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { createScenario } from '#runtime/library/scenario.ts'
 import { openShareLink, type RunFingerprint } from '#runtime/link/share-link.ts'
 import { formatDidYouMean } from './arguments.ts'
 import { UsageError } from './command.ts'
@@ -19,6 +20,8 @@ export interface LoadedScenario {
   /** The scenario with its variant and any edits from the link applied. */
   readonly scenario: Scenario
   readonly protocol: Protocol
+  /** True if the protocol comes from `--protocol`, and so is in no registry. */
+  readonly hasOwnProtocol?: true
   readonly isEdited: boolean
   /** The checksum and protocol version recorded in the link. */
   readonly shared?: RunFingerprint
@@ -33,14 +36,35 @@ export async function loadScenarioArgument(name: string, variant?: string): Prom
   const preset = isListed ? await loadScenario(name) : sandbox
   const origin = preset ?? parseScenario(withFileDefaults(readScenarioFile(name)))
   return {
-    origin,
+    ...withVariant(origin, variant),
     isPreset: preset !== undefined,
-    ...(variant !== undefined && { variant: resolveVariantId(origin, variant) }),
-    scenario: variant === undefined ? origin : applyScenarioVariant(origin, variant),
     protocol: await loadProtocolFor(origin),
     isEdited: false,
   }
 }
+
+/**
+ * Loads the protocol that `--protocol` names, with a scenario file or else the module's own scenario. Throws as
+ * `loadScenarioArgument` does, or a `ProtocolError`.
+ */
+export async function loadOwnProtocol(file: string, scenarioFile?: string, variant?: string): Promise<LoadedScenario> {
+  const { loadProtocolFile } = await import('./protocol-file.ts')
+  const { protocol, scenario: fields } = await loadProtocolFile(file)
+
+  const json =
+    scenarioFile === undefined
+      ? fields
+      : readJsonFile(scenarioFile, 'a scenario for --protocol', untrustedInputLimits.workFileBytes)
+  const origin = createScenario(protocol, json)
+
+  return { ...withVariant(origin, variant), isPreset: false, protocol, hasOwnProtocol: true, isEdited: false }
+}
+
+const withVariant = (origin: Scenario, variant: string | undefined) => ({
+  origin,
+  ...(variant !== undefined && { variant: resolveVariantId(origin, variant) }),
+  scenario: variant === undefined ? origin : applyScenarioVariant(origin, variant),
+})
 
 async function openLinkInput(text: string, variant?: string): Promise<LoadedScenario> {
   if (variant !== undefined)

@@ -15,7 +15,7 @@ import { parseEnumOption, parseArguments, parseIntegerOption } from '../shared/a
 import { UsageError, type ExitStatus } from '../shared/command.ts'
 import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
 import { buildSimJsonReport } from './json-report.ts'
-import { loadScenarioArgument, type LoadedScenario } from '../shared/input.ts'
+import { loadOwnProtocol, loadScenarioArgument, type LoadedScenario } from '../shared/input.ts'
 import { runJoinCommand } from './sweep/shards.ts'
 import { isSweepRequested, runSweepCommand, sweepOptions, sweepHelpText } from './sweep/command.ts'
 import {
@@ -30,7 +30,9 @@ import { headlessRunBudget, unlimitedRunBudget, type RunBudget } from '#core/eng
 const usage = `Runs a scenario and prints the results.
 
   faultline sim <scenario id | file.json | link> [options]
+  faultline sim --protocol ./mine.mjs [file.json] [options]
 
+  --protocol F   Run the protocol that the module F exports. See docs/library.md.
   --variant ID   Run one of the scenario’s variants, such as fixed.
   --seed N       Use this random seed.
   --seeds N      Run N times, with consecutive seeds starting at the scenario’s seed.
@@ -73,13 +75,16 @@ export async function runSimCommand(args: readonly string[]): Promise<ExitStatus
     return 0
   }
   const [name, ...more] = positionals
-  if (name === undefined || more.length > 0) {
+  if ((name ?? values.protocol) === undefined || more.length > 0) {
     throw new UsageError(
       `Expected one scenario id, file or link, but found ${positionals.length} arguments.\n\n${usage}`,
     )
   }
   const options = toSimOptions(values)
-  const loaded = await loadScenarioArgument(name, values.variant)
+  const loaded =
+    values.protocol === undefined
+      ? await loadScenarioArgument(name ?? '', values.variant)
+      : await loadOwnProtocol(values.protocol, name, values.variant)
   const input = applyOverrides(disableSafetyRules(loaded, values.without ?? []), options)
   if (isSweepRequested(values)) return runSweepCommand(input, values, options)
   if (options.find !== undefined) return runFaultSearchCommand(input, options.find, options.json)
@@ -88,6 +93,7 @@ export async function runSimCommand(args: readonly string[]): Promise<ExitStatus
 
 const parseSimArgs = (args: readonly string[]) =>
   parseArguments(usage, args, {
+    protocol: { type: 'string' },
     variant: { type: 'string' },
     seed: { type: 'string' },
     seeds: { type: 'string' },
@@ -103,6 +109,8 @@ const parseSimArgs = (args: readonly string[]) =>
 function toSimOptions(values: ReturnType<typeof parseSimArgs>['values']): SimOptions {
   const { seed, seeds, until, trace, json, history } = values
   if (seed !== undefined && seeds !== undefined) throw new UsageError('--seeds cannot be combined with --seed')
+  if (values.protocol !== undefined && values.shard !== undefined)
+    throw new UsageError('--shard cannot be combined with --protocol, because sim join does not load code')
   if (trace && seeds !== undefined) throw new UsageError('--trace cannot be combined with --seeds')
   if (history !== undefined && (trace || json || seeds !== undefined))
     throw new UsageError('--history cannot be combined with --seeds, --trace or --json')

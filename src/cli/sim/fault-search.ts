@@ -48,10 +48,11 @@ export interface RandomSearch {
 const PATIENCE_STEPS = SIM_STEPS_PER_CPU_SECOND
 
 /** Tries runs with random faults. If rules are off, it also searches for a violation that the last one causes. */
-export async function searchRandomRuns({ scenario, protocol }: LoadedScenario, maxRuns: number): Promise<RandomSearch> {
+export async function searchRandomRuns(input: LoadedScenario, maxRuns: number): Promise<RandomSearch> {
+  const { scenario, protocol, hasOwnProtocol } = input
   const rule = scenario.rulesOff?.at(-1)
   const request = { scenario, shown: scenario, underTest: rule === undefined ? undefined : disabledRuleUnderTest(rule) }
-  const library = await Promise.all(scenarioIds.map((id) => loadScenario(id)))
+  const library = hasOwnProtocol ? [] : await Promise.all(scenarioIds.map((id) => loadScenario(id)))
   const progress = searchForResults(request, protocol, { library, maxRuns, patienceSteps: PATIENCE_STEPS })
 
   const { headline, rows } = getRandomAnswer(progress.results ?? [], request, protocol)

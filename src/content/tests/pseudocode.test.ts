@@ -8,7 +8,7 @@ import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { DispatchedEvent } from '#core/engine/run/simulation-state.ts'
 import { Simulation } from '#core/engine/simulation.ts'
 import { getDescendantStates } from '#core/engine/statechart/traversal.ts'
-import { replayStrictly } from '#core/protocol-kit/testing/strict-replay.ts'
+import { toStrictProtocol } from '#core/protocol-kit/strict/protocol.ts'
 import { withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
 import { evaluatePseudocodeStep, replayPseudocodeStep } from '#view-model/scene/pseudocode/executed-lines.ts'
 import { getPseudocodeLines, parseSettingCondition } from '#view-model/scene/pseudocode/parser.ts'
@@ -62,7 +62,6 @@ describe.each(loaded.map((one) => [one.id, one] as const))('%s:', (id, { protoco
   const seen = { lines: new Set<unknown>(), facts: new Set(['client']), explainedActions: new Set<string>() }
   const reportedNames = new Set<string>()
   const unexplainedSteps = new Set<string>()
-  const impureSteps = new Set<string>()
   const brokenValues = new Set<string>()
   const tableProblems = new Set<string>()
 
@@ -70,11 +69,6 @@ describe.each(loaded.map((one) => [one.id, one] as const))('%s:', (id, { protoco
     const isEffect = (fact: string) =>
       /^(send|note|to):/.test(fact) || (fact.startsWith('set:') && !runs.hiddenFields?.includes(fact.slice(4)))
     const observe = (dispatched: DispatchedEvent) => {
-      try {
-        if (dispatched.verification !== 'failed') replayStrictly(dispatched.before, dispatched.event)
-      } catch (error) {
-        impureSteps.add(`${dispatched.event.type}: ${String(error)}`)
-      }
       const replayed = replayPseudocodeStep(dispatched)
       const firing = evaluatePseudocodeStep(pseudocode, dispatched, replayed)
       const facts = [...replayed.facts]
@@ -109,8 +103,9 @@ describe.each(loaded.map((one) => [one.id, one] as const))('%s:', (id, { protoco
     }
   }
 
-  it('no guard assigns, and no action changes an earlier state', () => {
-    expect([...impureSteps]).toEqual([])
+  it('every action and guard is pure, and uses only what the spec declares', () => {
+    const strict = toStrictProtocol(protocol)
+    for (const scenario of scenarios) expect(() => simulate(scenario, strict), scenario.id).not.toThrow()
   })
 
   it('every action of the server chart lights a line', () => {
@@ -174,12 +169,12 @@ describe.each(loaded.map((one) => [one.id, one] as const))('%s:', (id, { protoco
 function simulate(
   scenario: Scenario,
   protocol: Protocol,
-  onDispatch: (event: DispatchedEvent) => void,
+  onDispatch?: (event: DispatchedEvent) => void,
   onStep?: (simulation: Simulation) => void,
 ): void {
   const simulation = new Simulation(createRunPlan(scenario, protocol), {
     onDispatch: (event) => {
-      if (!event.isOverridden) onDispatch(event)
+      if (!event.isOverridden) onDispatch?.(event)
     },
   })
   do onStep?.(simulation)

@@ -22,6 +22,176 @@ import type { Config, Message, Micros, NodeId, NodeState, Op, SendMessageParams,
 
 export type { Config, Message, Micros, NodeId, NodeState, Op, SendMessageParams, Value }
 
+/**
+ * An algorithm, as the engine, the checkers and the page see it. `defineProtocol` builds one, and has a default for all
+ * but the id.
+ */
+export interface Protocol extends ProtocolBehavior, ProtocolChecks, ProtocolDisplay {}
+
+/** What the nodes do, and what a scenario may ask of them. */
+export interface ProtocolBehavior {
+  // Identity
+  /** Links and scenario files name the protocol by it, so it never changes. */
+  readonly id: string
+  /** Incremented whenever a change makes an existing scenario run differently. */
+  readonly version: number
+  /** The user program that defines the protocol. Undefined for built-in protocols. */
+  readonly source?: ProgramSource
+  /** The recorded output of real processes, which replaces the servers' decisions. Undefined for simulated protocols. */
+  readonly tape?: Tape
+
+  // Nodes and settings
+  /** Node roles. The first is the servers' default; `client` and `newcomer` (not yet joined) are special. */
+  readonly roles: Readonly<Record<string, NodeKind>>
+  /** The timer `election` fires the event `electionTimeout`. */
+  readonly timers: readonly string[]
+  /** The requests that clients and operators can make. */
+  readonly operations: readonly ProtocolOperationSpec[]
+  /** The settings, by name. */
+  readonly knobs: Readonly<Record<string, ProtocolKnob>>
+  /** The safety rules, which a user can turn off. */
+  readonly rules: readonly SafetyRule[]
+  /** Returns why a run cannot start with these fixed settings and servers, or undefined if it can. */
+  validateSetup?(config: Config, servers: readonly NodeId[]): InvalidKnobReason | undefined
+  /** Which servers added mid-run may join the cluster: those with a `new` id, or `all`. Default: none. */
+  readonly admitsServers?: 'new' | 'all'
+  /** The nodes set their wall clocks, so clock skew matters even without one of `wallClockOps`. */
+  readonly adjustsClocks?: true
+  /** Returns true if clients choose the server themselves and ignore a request's `to`. Default: false. */
+  clientsPickServer?(config: Config): boolean
+  /** Returns true if a busy client queues only the newest request of the workload. Default: it queues all. */
+  clientsSkipRequests?(config: Config): boolean
+  /**
+   * Estimates the time and memory of a server's steps, as a multiple of a Raft heartbeat's. Define it only if that cost
+   * does not grow with the size of the cluster. Runs of large clusters may then be longer.
+   */
+  estimateStepCost?(this: void, server: NodeState): number
+
+  // Byzantine servers and altered messages
+  /** The messages and strategies of a Byzantine server. Default: it can change any simple field of a message. */
+  readonly byzantine?: ByzantineCapabilities
+  /**
+   * Returns what the receiver of this message verifies, or undefined if an alteration would go unnoticed. If the message
+   * was altered in flight, the engine then discards it before the receiver's statechart sees it.
+   */
+  verifies?(this: void, message: Message, config: Config): 'signature' | 'proof of work' | undefined
+  /**
+   * The message fields that cost time or memory in proportion to their value, such as a slot of a log. A tampered or
+   * forged message cannot change them by much. Each is the end of a path, such as `slot` or `accept.chosen.upTo`.
+   */
+  readonly positionFields?: readonly string[]
+  /** The paths of the message fields that `tamper` may delete. Default: none. */
+  readonly optionalFields?: readonly string[]
+  /** The values that a tampered or forged message may have in a field that the receiver looks up in a table. */
+  readonly choiceFields?: Readonly<Record<string, readonly string[]>>
+}
+
+/** What must be true of a run, and under which assumptions. */
+export interface ProtocolChecks {
+  // Guarantees and metrics
+  /** The protocol's own guarantees. The shared checks, such as linearizability, need no declaration. */
+  // oxlint-disable-next-line no-explicit-any -- each invariant has its own state type
+  readonly invariants: readonly Invariant<any>[]
+  // oxlint-disable-next-line no-explicit-any
+  readonly metrics: readonly Metric<any>[]
+  /** The shared checks that a scenario can turn on with `checks.also`. */
+  readonly optionalChecks?: readonly OptionalCheckSpec[]
+  /** Like an invariant's `whyNotGuaranteed`, for the shared checks by id. `consistency` covers all consistency models. */
+  disclaimers?(this: void, config: Config, setup: RunSetup): Readonly<Record<string, Disclaimer>>
+
+  // The system model, within which the guarantees must hold
+  /** The faults under which, in any combination, the invariants hold if all safety rules are on. */
+  readonly tolerates: SystemAssumptions['tolerates']
+  /** Returns the system model for these settings and this number of servers. Its `tolerates` replaces the protocol's. */
+  assumes?(this: void, config: Config, servers: number): Partial<SystemAssumptions> | undefined
+  /** Returns true if a restarted server still counts as crashed for `maxCrashes`. Default: false. */
+  isRecovering?(this: void, node: NodeState): boolean
+  /** Returns the cluster sizes and the requests of random runs. Default: generic client requests. */
+  typicalCluster?(this: void, config: Config): WorkloadGenerator
+
+  // Stored data, for the shared checks of durability and convergence
+  /** Returns the writes that a node stores. */
+  replica(node: NodeState): readonly ReplicaEntry[]
+  /**
+   * Returns `replica` of both states of a running node without a common prefix, or undefined if nothing changed. This
+   * spares the checkers from reading a long log after every change. See `createLogReplicaAccessors`.
+   */
+  replicaChange?(before: NodeState, after: NodeState): ReplicaChange | undefined
+  /** True if `replica` is a log. A later write then replaces no entry, so an acknowledged entry that is erased is lost. */
+  readonly keepsLog?: boolean
+  /** False if servers do not replicate each other's data, so they are not expected to converge. Default: true. */
+  readonly replicates?: boolean
+  /** Returns true if the node is meant to store `key`, or any client data if `key` is omitted. Default: true. */
+  isReplica?(node: NodeState, key?: string, servers?: readonly NodeState[]): boolean
+  /** Returns how many replicas `key` should have, according to `node`. Default: all servers that store data. */
+  replicationFactor?(node: NodeState, key: string): number
+  /** Returns the peers to which the node is still resending updates. Omit if replicas sync within one timer period. */
+  pendingPeers?(node: NodeState): readonly NodeId[]
+  /**
+   * Returns true if the node accepts writes without its peers, or a key if it accepts writes only for that key.
+   * Omit if all nodes always do, or if none ever does.
+   */
+  acceptsWrites?(node: NodeState): boolean | string
+  /** Returns the id of the server's cluster, once a split brain has left several independent clusters. */
+  clusterOf?(node: NodeState): string | undefined
+  /** Returns the ids of writes that read repair would overwrite, because another server has a higher version. */
+  repairOverwrites?(servers: readonly NodeState[], config: Config): readonly string[]
+  /** Returns true if a server has shut itself down, so that it is not expected to converge. Default: false. */
+  hasShutDown?(this: void, node: NodeState): boolean
+}
+
+/** How a run is drawn and described. */
+export interface ProtocolDisplay {
+  // Text
+  readonly title: string
+  /** The protocol's word for its leader, such as `primary`. Null if the leader is fixed and there is no failover. */
+  readonly leaderTitle?: string | null
+  /** Display names of message types, timers, states (also machines) and guards. Default: the id, split into words. */
+  readonly idLabels?: Readonly<Partial<Record<'messages' | 'timers' | 'states' | 'guards', DisplayNamesById>>>
+  /** Returns the label of a message. */
+  label(message: Message): MessageLabel
+  /** A sentence template for each note, cause first: `{node} did not hear from {leader} for {silentMs} ms …`. */
+  readonly noteTemplates: Readonly<Record<string, string>>
+  /** Returns one-sentence warnings about unsafe or useless settings. `disks` has the servers' initial disks. */
+  configWarnings?(config: Config, servers: number, disks?: ReadonlyMap<NodeId, unknown>): readonly string[]
+  /** If set, one virtual second represents one day, and times are displayed in days. */
+  readonly timeUnit?: 'day'
+
+  // The graph
+  /** Returns how the graph draws a node. */
+  view(node: NodeState): NodeRoleDisplay
+  /** Returns the data that is drawn beside a node, such as its log. */
+  visuals?(node: NodeState): readonly ProtocolVisual[]
+  /** The default of `stage.figure`. It must be a figure that is drawn with the graph's nodes. */
+  readonly figure?: FigureKind
+  /**
+   * Returns true if the server `from`, in its current state, regularly sends to the server `to`. The graph draws other
+   * links only while they carry a message or have a fault. Default: every server sends to every other.
+   */
+  usesLink?(from: NodeState, to: NodeState): boolean
+
+  // The space-time diagram
+  /** Short labels for the space-time diagram, by note: `deliver {text}`. If set, other notes get no label. */
+  readonly laneLabels?: Readonly<Record<string, LaneLabelSpec>>
+  /** Intervals that the space-time diagram draws as bars on a node's lane. A crash of the node ends them. */
+  readonly laneBars?: readonly LaneBarSpec[]
+  /** Returns the rounds of a synchronous algorithm, which the timeline draws. */
+  rounds?(this: void, config: Config): RoundSchedule | undefined
+
+  // The faults that the page offers
+  /** Returns false if the server never writes to its disk. Default: true if its state has a `disk` field. */
+  usesDisk?(server: NodeState): boolean
+  /** The operations that depend on the wall clock. If omitted, clock skew has no effect on the protocol. */
+  wallClockOps?(config: Config): readonly string[]
+  /** Returns the clock faults that affect a client's behaviour, apart from its timeouts. Default: none. */
+  clientClockFaults?(config: Config): readonly ('skew' | 'drift')[]
+  /**
+   * Returns true if a server's timers do harm when they fire late, because it sends heartbeats or holds a lease. Skew
+   * clock then offers a slow clock first. Default: false.
+   */
+  isHarmedBySlowClock?(this: void, server: NodeState): boolean
+}
+
 export const msToMicros = (ms: number): Micros => Math.round(ms * 1000)
 export const microsToMs = (us: Micros): number => us / 1000
 
@@ -261,130 +431,4 @@ export interface NodeRoleDisplay {
   readonly successor?: NodeId
   /** The nodes to highlight while this node is selected, such as the caches that hold a copy. */
   readonly related?: readonly NodeId[]
-}
-
-export interface Protocol {
-  readonly id: string
-  /** Incremented whenever a change makes an existing scenario run differently. */
-  readonly version: number
-  readonly title: string
-  /** The user program that defines the protocol. Undefined for built-in protocols. */
-  readonly source?: ProgramSource
-  /** The recorded output of real processes, which replaces the servers' decisions. Undefined for simulated protocols. */
-  readonly tape?: Tape
-  /**
-   * Estimates the time and memory of a server's steps, as a multiple of a Raft heartbeat's. Define it only if that cost
-   * does not grow with the size of the cluster. Runs of large clusters may then be longer.
-   */
-  estimateStepCost?(this: void, server: NodeState): number
-  /** If set, one virtual second represents one day, and times are displayed in days. */
-  readonly timeUnit?: 'day'
-  /** The operations that depend on the wall clock. If omitted, clock skew has no effect on the protocol. */
-  wallClockOps?(config: Config): readonly string[]
-  /** The nodes set their wall clocks, so clock skew matters even without one of `wallClockOps`. */
-  readonly adjustsClocks?: true
-  /** Returns the clock faults that affect a client's behaviour, apart from its timeouts. Default: none. */
-  clientClockFaults?(config: Config): readonly ('skew' | 'drift')[]
-  /**
-   * Returns true if a server's timers do harm when they fire late, because it sends heartbeats or holds a lease. Skew
-   * clock then offers a slow clock first. Default: false.
-   */
-  isHarmedBySlowClock?(this: void, server: NodeState): boolean
-  /** Returns true if clients choose the server themselves and ignore a request's `to`. Default: false. */
-  clientsPickServer?(config: Config): boolean
-  /** Returns true if a busy client queues only the newest request of the workload. Default: it queues all. */
-  clientsSkipRequests?(config: Config): boolean
-  /** The protocol's word for its leader, such as `primary`. Null if the leader is fixed and there is no failover. */
-  readonly leaderTitle?: string | null
-  /** Returns true if a restarted server still counts as crashed for `maxCrashes`. Default: false. */
-  isRecovering?(this: void, node: NodeState): boolean
-  /** Returns true if a server has shut itself down, so that it is not expected to converge. Default: false. */
-  hasShutDown?(this: void, node: NodeState): boolean
-  /** Node roles. The first is the servers' default; `client` and `newcomer` (not yet joined) are special. */
-  readonly roles: Readonly<Record<string, NodeKind>>
-  /** Which servers added mid-run may join the cluster: those with a `new` id, or `all`. Default: none. */
-  readonly admitsServers?: 'new' | 'all'
-  readonly knobs: Readonly<Record<string, ProtocolKnob>>
-  readonly rules: readonly SafetyRule[]
-  /** Returns one-sentence warnings about unsafe or useless settings. `disks` has the servers' initial disks. */
-  configWarnings?(config: Config, servers: number, disks?: ReadonlyMap<NodeId, unknown>): readonly string[]
-  /** Returns why a run cannot start with these fixed settings and servers, or undefined if it can. */
-  validateSetup?(config: Config, servers: readonly NodeId[]): InvalidKnobReason | undefined
-  /** Returns the system model for these settings and this number of servers. Its `tolerates` replaces the protocol's. */
-  assumes?(this: void, config: Config, servers: number): Partial<SystemAssumptions> | undefined
-  typicalCluster?(this: void, config: Config): WorkloadGenerator
-  /** The messages and strategies of a Byzantine server. Default: it can change any simple field of a message. */
-  readonly byzantine?: ByzantineCapabilities
-  /**
-   * Returns what the receiver of this message verifies, or undefined if an alteration would go unnoticed. If the message
-   * was altered in flight, the engine then discards it before the receiver's statechart sees it.
-   */
-  verifies?(this: void, message: Message, config: Config): 'signature' | 'proof of work' | undefined
-  /**
-   * The message fields that cost time or memory in proportion to their value, such as a slot of a log. A tampered or
-   * forged message cannot change them by much. Each is the end of a path, such as `slot` or `accept.chosen.upTo`.
-   */
-  readonly positionFields?: readonly string[]
-  /** The paths of the message fields that `tamper` may delete. Default: none. */
-  readonly optionalFields?: readonly string[]
-  /** The values that a tampered or forged message may have in a field that the receiver looks up in a table. */
-  readonly choiceFields?: Readonly<Record<string, readonly string[]>>
-  /** Returns the rounds of a synchronous algorithm, which the timeline draws. */
-  rounds?(this: void, config: Config): RoundSchedule | undefined
-  readonly timers: readonly string[]
-  /** Display names of message types, timers, states (also machines) and guards. Default: the id, split into words. */
-  readonly idLabels?: Readonly<Partial<Record<'messages' | 'timers' | 'states' | 'guards', DisplayNamesById>>>
-  readonly operations: readonly ProtocolOperationSpec[]
-  /** The faults under which, in any combination, the invariants hold if all safety rules are on. */
-  readonly tolerates: SystemAssumptions['tolerates']
-  // oxlint-disable-next-line no-explicit-any -- each invariant has its own state type
-  readonly invariants: readonly Invariant<any>[]
-  // oxlint-disable-next-line no-explicit-any
-  readonly metrics: readonly Metric<any>[]
-  /** Returns false if the server never writes to its disk. Default: true if its state has a `disk` field. */
-  usesDisk?(server: NodeState): boolean
-  view(node: NodeState): NodeRoleDisplay
-  /** The default of `stage.figure`. It must be a figure that is drawn with the graph's nodes. */
-  readonly figure?: FigureKind
-  visuals?(node: NodeState): readonly ProtocolVisual[]
-  replica(node: NodeState): readonly ReplicaEntry[]
-  /**
-   * Returns `replica` of both states of a running node without a common prefix, or undefined if nothing changed. This
-   * spares the checkers from reading a long log after every change. See `createLogReplicaAccessors`.
-   */
-  replicaChange?(before: NodeState, after: NodeState): ReplicaChange | undefined
-  /** True if `replica` is a log. A later write then replaces no entry, so an acknowledged entry that is erased is lost. */
-  readonly keepsLog?: boolean
-  readonly optionalChecks?: readonly OptionalCheckSpec[]
-  /** False if servers do not replicate each other's data, so they are not expected to converge. Default: true. */
-  readonly replicates?: boolean
-  /** Like an invariant's `whyNotGuaranteed`, for the shared checks by id. `consistency` covers all consistency models. */
-  disclaimers?(this: void, config: Config, setup: RunSetup): Readonly<Record<string, Disclaimer>>
-  /** Returns true if the node is meant to store `key`, or any client data if `key` is omitted. Default: true. */
-  isReplica?(node: NodeState, key?: string, servers?: readonly NodeState[]): boolean
-  /** Returns how many replicas `key` should have, according to `node`. Default: all servers that store data. */
-  replicationFactor?(node: NodeState, key: string): number
-  /** Returns the peers to which the node is still resending updates. Omit if replicas sync within one timer period. */
-  pendingPeers?(node: NodeState): readonly NodeId[]
-  /**
-   * Returns true if the node accepts writes without its peers, or a key if it accepts writes only for that key.
-   * Omit if all nodes always do, or if none ever does.
-   */
-  acceptsWrites?(node: NodeState): boolean | string
-  /** Returns the id of the server's cluster, once a split brain has left several independent clusters. */
-  clusterOf?(node: NodeState): string | undefined
-  /** Returns the ids of writes that read repair would overwrite, because another server has a higher version. */
-  repairOverwrites?(servers: readonly NodeState[], config: Config): readonly string[]
-  /**
-   * Returns true if the server `from`, in its current state, regularly sends to the server `to`. The graph draws other
-   * links only while they carry a message or have a fault. Default: every server sends to every other.
-   */
-  usesLink?(from: NodeState, to: NodeState): boolean
-  label(message: Message): MessageLabel
-  /** A sentence template for each note, cause first: `{node} did not hear from {leader} for {silentMs} ms …`. */
-  readonly noteTemplates: Readonly<Record<string, string>>
-  /** Short labels for the space-time diagram, by note: `deliver {text}`. If set, other notes get no label. */
-  readonly laneLabels?: Readonly<Record<string, LaneLabelSpec>>
-  /** Intervals that the space-time diagram draws as bars on a node's lane. A crash of the node ends them. */
-  readonly laneBars?: readonly LaneBarSpec[]
 }

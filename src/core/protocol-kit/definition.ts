@@ -1,4 +1,15 @@
-import type { Invariant, Metric, NodeState, Protocol, NodeKind, NodeRoleDisplay } from '#core/engine/protocol.ts'
+import type {
+  Invariant,
+  Metric,
+  NodeKind,
+  NodeRoleDisplay,
+  NodeState,
+  Protocol,
+  ProtocolBehavior,
+  ProtocolChecks,
+  ProtocolDisplay,
+} from '#core/engine/protocol.ts'
+import type { ProtocolOperationSpec } from '#core/engine/protocol/operations.ts'
 import type { MessageLabel } from '#core/engine/protocol/visuals.ts'
 import type { AssumptionMonitor } from '#core/engine/protocol/assumption-monitor.ts'
 import type { ByzantineCapabilities } from '#core/engine/byzantine/types.ts'
@@ -17,78 +28,63 @@ import { createNodeKind, type DiskOptions, type Machines } from './node-kind.ts'
 import type { Machine, StateOf } from './node.ts'
 import { labelMessage, type ConfigOf, type MessageOf, type Spec } from './spec.ts'
 
-type PassThroughKey =
-  | 'id'
-  | 'version'
-  | 'title'
-  | 'idLabels'
-  | 'timeUnit'
-  | 'wallClockOps'
-  | 'adjustsClocks'
-  | 'clientClockFaults'
-  | 'clientsPickServer'
-  | 'leaderTitle'
-  | 'isRecovering'
-  | 'hasShutDown'
-  | 'operations'
-  | 'admitsServers'
-  | 'figure'
-  | 'laneLabels'
-  | 'positionFields'
-  | 'optionalFields'
-  | 'choiceFields'
-  | 'laneBars'
-  | 'optionalChecks'
-  | 'repairOverwrites'
-type NodeQueryKey =
-  | 'visuals'
-  | 'replicaChange'
-  | 'estimateStepCost'
-  | 'isReplica'
-  | 'replicationFactor'
-  | 'pendingPeers'
-  | 'acceptsWrites'
-  | 'clusterOf'
-  | 'replicates'
-  | 'keepsLog'
+/** The last argument of `defineProtocol`. Only `id` is required. */
+export type ProtocolDefinition<S extends Spec, State> = Typed<ProtocolBehavior, BehaviorDefinition<S, State>> &
+  Typed<ProtocolChecks, ChecksDefinition<S, State>> &
+  Typed<ProtocolDisplay, DisplayDefinition<S, State>>
 
-interface ProtocolDefinition<S extends Spec, State> extends Pick<Protocol, PassThroughKey | NodeQueryKey>, DiskOptions {
-  /** The role id that scenarios use for non-client nodes. Defaults to `server`. */
+/** One group of a protocol's members, all optional. Those in `Own` replace them, and know the protocol's own types. */
+type Typed<Group, Own> = Partial<Omit<Group, keyof Own | DerivedKey>> & Own
+
+/** The members that come from the spec and the machines, or that only programs and recordings have. */
+type DerivedKey = 'roles' | 'timers' | 'knobs' | 'rules' | 'noteTemplates' | 'source' | 'tape'
+
+// oxlint-disable no-explicit-any -- each client, reducer and strategy has its own type of state
+
+interface BehaviorDefinition<S extends Spec, State> extends DiskOptions {
+  /** Lower-case words with hyphens, such as `token-ring`. Scenario files name the protocol by it. */
+  readonly id: string
+  /** The role id that scenarios use for non-client nodes. Default: `server`. */
   readonly role?: string
-  /** The faults that the protocol is designed to tolerate. Defaults to all but storage loss and forged messages. */
-  readonly tolerates?: Protocol['tolerates']
   /**
-   * A custom client from `createNodeKind`, or an extension of the default client. If omitted, the default client is used, and client
-   * nodes are not passed to invariants, metrics or `view`.
+   * A custom client from `createNodeKind`, or an extension of the default client. If omitted, the default client is
+   * used, and client nodes are not passed to invariants, metrics or `view`.
    */
-  // oxlint-disable-next-line no-explicit-any -- each protocol has its own state type
   readonly client?: NodeKind | DefaultClientHooks<any, any, any>
-  /** Returns how to display a custom client. If defined, `view`, `visuals` and `replica` get only servers. */
-  // oxlint-disable-next-line no-explicit-any
-  clientView?(this: void, node: NodeState<any>): NodeRoleDisplay
-  // oxlint-disable-next-line no-explicit-any -- each reducer has its own state type
-  readonly invariants: readonly Invariant<any>[]
-  // oxlint-disable-next-line no-explicit-any
-  readonly metrics: readonly Metric<any>[]
-  configWarnings?(config: ConfigOf<S>, servers: number, disks?: ReadonlyMap<string, unknown>): readonly string[]
-  disclaimers?(this: void, config: ConfigOf<S>, setup: RunSetup): Readonly<Record<string, Disclaimer>>
+  /** The requests that a scenario can make. `{ op: 'send' }` is a command to a server, which gets the event `op`. */
+  readonly operations?: readonly (Partial<ProtocolOperationSpec> & Pick<ProtocolOperationSpec, 'op'>)[]
+  readonly byzantine?: ByzantineCapabilities<State, any, ConfigOf<S>>
   validateSetup?(config: ConfigOf<S>, servers: readonly string[]): InvalidKnobReason | undefined
+  verifies?(this: void, message: MessageOf<S>, config: ConfigOf<S>): ReturnType<NonNullable<Protocol['verifies']>>
+}
+
+interface ChecksDefinition<S extends Spec, State> {
+  /** The guarantees. `always` declares one about the current state of all servers. */
+  readonly invariants?: readonly Invariant<any, State>[]
+  /** The faults that the protocol is designed to tolerate. Default: all but storage loss and forged messages. */
+  readonly tolerates?: Protocol['tolerates']
+  /** Returns the system model, such as `{ fifo: true }`. Default: links can lose, duplicate and reorder messages. */
   assumes?(this: void, config: ConfigOf<S>, servers: number): Partial<SystemAssumptions> | undefined
   createAssumptionMonitor?(this: void): AssumptionMonitor<ConfigOf<S>>
+  disclaimers?(this: void, config: ConfigOf<S>, setup: RunSetup): Readonly<Record<string, Disclaimer>>
   typicalCluster?(this: void, config: ConfigOf<S>): WorkloadGenerator
-  // oxlint-disable-next-line no-explicit-any -- each protocol has its own type of memory
-  readonly byzantine?: ByzantineCapabilities<State, any, ConfigOf<S>>
-  verifies?(this: void, message: MessageOf<S>, config: ConfigOf<S>): ReturnType<NonNullable<Protocol['verifies']>>
+}
+
+interface DisplayDefinition<S extends Spec, State> {
+  /** Returns how the graph draws a server. Default: with the name of its state. */
+  view?(this: void, node: NodeState<State>): NodeRoleDisplay
+  /** Returns how the graph draws a custom client. If defined, `view`, `visuals` and `replica` get only servers. */
+  clientView?(this: void, node: NodeState<any>): NodeRoleDisplay
+  /** Returns a message's label, or `undefined` for the label from the spec or the default client. */
+  label?(this: void, message: MessageOf<S> | ClientServerMessage): MessageLabel | undefined
+  configWarnings?(config: ConfigOf<S>, servers: number, disks?: ReadonlyMap<string, unknown>): readonly string[]
   rounds?(this: void, config: ConfigOf<S>): RoundSchedule | undefined
   usesLink?(this: void, from: NodeState<State>, to: NodeState<State>): boolean
   usesDisk?(server: NodeState<State>): boolean
   isHarmedBySlowClock?(this: void, server: NodeState<State>): boolean
-  view(this: void, node: NodeState<State>): ReturnType<Protocol['view']>
-  /** Returns a message's label in the graph, or `undefined` for the label from the spec or the default client. */
-  label?(this: void, message: MessageOf<S> | ClientServerMessage): MessageLabel | undefined
-  /** Returns the data that a node stores. If omitted, no node stores any. */
-  replica?: Protocol['replica']
 }
+
+// oxlint-enable no-explicit-any
 
 /** Type-checks each setting separately, so that the compiler reports an error at the wrong setting. */
 type CheckedSettings<Settings> = {
@@ -104,56 +100,92 @@ export function defineProtocol<S extends Spec, M extends Machine>(
   machines: Machines<M, NoInfer<ConfigOf<S>>>,
   definition: NoInfer<ProtocolDefinition<S, StateOf<M>>>,
 ): Protocol {
-  const { messages, timers, settings, safety, sentences }: Spec = spec
-  const {
-    role: roleId = 'server',
-    client,
-    clientView = getClientRoleDisplay,
-    diskSchema,
-    whenDiskIsFull,
-    ...rest
-  } = definition as unknown as ProtocolDefinition<Spec, unknown>
-  const messageNames = Object.fromEntries(Object.entries(messages).map(([type, { name }]) => [type, name]))
-  const customClient = client !== undefined && 'machines' in client ? client : undefined
-  const { view, label } = rest
-  const isOwnNode = client === undefined || definition.clientView ? isNotClient : () => true
-  // A program without client operations keeps the client's settings, because its links and its code can name them.
-  const hasOnlyNodeOperations = 'typicalCluster' in rest && rest.operations.every(({ by }) => by !== 'client')
-  const usesDefaultClient = !customClient && !hasOnlyNodeOperations
-  const isChecked = client ? hasJoinedCluster : isServer
+  const untyped = definition as unknown as Definition
+  const { role: _role, client, clientView, diskSchema: _schema, whenDiskIsFull: _reaction, ...members } = untyped
+  const isOwnNode = client === undefined || clientView ? isNotClient : () => true
+
   const protocol: Protocol = {
-    tolerates: DEFAULT_TOLERATED_FAULTS,
-    ...rest,
+    ...members,
+    ...getBehavior(spec, machines, untyped),
+    ...getChecks(untyped),
+    ...getDisplay(spec, untyped, isOwnNode),
+  }
+
+  // A custom client may be able to write on its own, for example while it holds a lock.
+  return withUnjoinedDefaults(
+    protocol,
+    (node, query) => isOwnNode(node) || (query === 'acceptsWrites' && isCustom(client)),
+  )
+}
+
+type Definition = ProtocolDefinition<Spec, unknown>
+
+const isCustom = (client: Definition['client']): client is NodeKind => client !== undefined && 'machines' in client
+
+function getBehavior(spec: Spec, machines: Machines<Machine, never>, definition: Definition): ProtocolBehavior {
+  const { id, version = 1, role = 'server', client, typicalCluster } = definition
+  const operations = (definition.operations ?? []).map(withOperationDefaults)
+
+  // A program without client operations keeps the client's settings, because its links and its code can name them.
+  const hasOnlyNodeOperations = typicalCluster !== undefined && operations.every(({ by }) => by !== 'client')
+  const usesDefaultClient = !isCustom(client) && !hasOnlyNodeOperations
+
+  return {
+    id,
+    version,
+    operations,
     roles: {
-      [roleId]: createNodeKind(machines, { diskSchema, whenDiskIsFull }),
-      client: customClient ?? createDefaultClientKind(client as DefaultClientHooks<unknown, never> | undefined),
+      [role]: createNodeKind(machines, definition),
+      client: isCustom(client) ? client : createDefaultClientKind(client),
       newcomer: unjoinedNodeKind,
     },
-    idLabels: { ...rest.idLabels, messages: { ...messageNames, ...rest.idLabels?.messages } },
-    knobs: { ...(settings as Protocol['knobs']), ...(usesDefaultClient && defaultClientSpec.settings) },
-    rules: Object.entries(safety).map(([id, rule]) => ({ id, ...rule })),
-    timers: customClient ? timers : [...timers, ...defaultClientSpec.timers],
+    knobs: { ...(spec.settings as Protocol['knobs']), ...(usesDefaultClient && defaultClientSpec.settings) },
+    rules: Object.entries(spec.safety).map(([ruleId, rule]) => ({ id: ruleId, ...rule })),
+    timers: isCustom(client) ? spec.timers : [...spec.timers, ...defaultClientSpec.timers],
+  }
+}
+
+const withOperationDefaults = (operation: NonNullable<Definition['operations']>[number]): ProtocolOperationSpec => ({
+  label: operation.op,
+  by: 'operator',
+  takes: [],
+  ...operation,
+})
+
+function getChecks(definition: Definition): ProtocolChecks {
+  const { client, invariants = [], metrics = [], tolerates = DEFAULT_TOLERATED_FAULTS, replica } = definition
+  const isChecked = client ? hasJoinedCluster : isServer
+
+  return {
+    tolerates,
+    invariants: invariants.map((invariant) => serverOnlyInvariant(invariant, isChecked)),
+    metrics: metrics.map((metric) => serverOnlyMetric(metric, isChecked)),
+    replica: replica ?? (() => []),
+    ...(!replica && { replicaChange: () => undefined }),
+  }
+}
+
+function getDisplay(spec: Spec, definition: Definition, isOwnNode: (node: NodeState) => boolean): ProtocolDisplay {
+  const { id, title = id, client, idLabels, label, view = viewState, clientView = getClientRoleDisplay } = definition
+  const messageNames = Object.fromEntries(Object.entries(spec.messages).map(([type, { name }]) => [type, name]))
+
+  return {
+    title,
+    idLabels: { ...idLabels, messages: { ...messageNames, ...idLabels?.messages } },
     noteTemplates: {
       ...unjoinedNodeSpec.sentences,
-      ...(!customClient && defaultClientSpec.sentences),
-      ...sentences,
+      ...(!isCustom(client) && defaultClientSpec.sentences),
+      ...spec.sentences,
     },
-    invariants: rest.invariants.map((invariant) => serverOnlyInvariant(invariant, isChecked)),
-    metrics: rest.metrics.map((metric) => serverOnlyMetric(metric, isChecked)),
     view: (node) => (isOwnNode(node) ? view(node) : clientView(node)),
-    replica: rest.replica ?? (() => []),
-    ...(!rest.replica && { replicaChange: () => undefined }),
     label: (message) =>
       label?.(message as ClientServerMessage) ??
       labelMessage(spec, message) ??
       labelClientMessage(message as ClientServerMessage),
   }
-  // A custom client may be able to write on its own, for example while it holds a lock.
-  return withUnjoinedDefaults(
-    protocol,
-    (node, query) => isOwnNode(node) || (query === 'acceptsWrites' && customClient !== undefined),
-  )
 }
+
+const viewState = ({ leaf }: NodeState): NodeRoleDisplay => ({ kind: 'other', label: leaf.path })
 
 const isNotClient = (node: NodeState): boolean => node.role !== 'client'
 const isServer = (node: NodeState): boolean => isNotClient(node) && hasJoinedCluster(node)

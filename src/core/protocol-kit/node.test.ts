@@ -1,10 +1,9 @@
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { transition } from 'xstate'
 import { compileStatechart } from '#core/engine/statechart/compiler.ts'
 import { defineProtocol } from './definition.ts'
 import { bootNode, setup, ProtocolNode, type StateOf } from './node.ts'
 import { defineSpec, message, type EventOf } from './spec.ts'
-import { replayStrictly } from './testing/strict-replay.ts'
 
 const spec = defineSpec({
   messages: { data: message<{ seq: number }>('DATA'), ack: message<{ seq: number }>('ACK') },
@@ -122,39 +121,6 @@ test('a raised message is handled in the same step, after the eventless transiti
     effects: [],
   })
   expect(transition(echo, echo.resolveState({ value: 'idle', context }), data(1))[0].value).toBe('done')
-})
-
-describe('a strict replay', () => {
-  class Careless extends StopAndWait {
-    seen: number[] = []
-
-    assigns() {
-      return ++this.sent > 0
-    }
-    sends() {
-      this.transmit()
-      return true
-    }
-    pushes() {
-      this.seen.push(1)
-    }
-  }
-  const replay = (onData: { guard: 'assigns' | 'sends' } | { actions: 'pushes' | 'onData' }) => () => {
-    const careless = setup(spec, Careless).createMachine({
-      id: 'careless',
-      initial: 'idle',
-      states: { idle: { on: { data: onData } } },
-    })
-    const context = bootNode(Careless, { self: 'n1', members: ['n1', 'n2'] })
-    replayStrictly({ leaf: compileStatechart(careless).initial, context }, data(1))
-  }
-
-  test('passes for an action that assigns', () => expect(replay({ actions: 'onData' })).not.toThrow())
-  test('fails for a guard that assigns', () =>
-    expect(replay({ guard: 'assigns' })).toThrow(/read only property 'sent'/))
-  test('fails for a guard that sends', () => expect(replay({ guard: 'sends' })).toThrow(/guard cannot have the effect/))
-  test('fails for an action that changes an earlier state', () =>
-    expect(replay({ actions: 'pushes' })).toThrow(/not extensible/))
 })
 
 test('a duplicate of a rejected request has no effect and lights no line', () => {

@@ -61,6 +61,12 @@ const current = {
   api: undefined as StatechartActionApi | undefined,
 }
 
+/** Returns the event that is being handled. Throws in a field initializer, which has none. */
+function getEvent(): Event {
+  if (current.boot === undefined) return current.event
+  throw new Error('A field initializer has no event, so it can read only `this.boot`. Use an action on `start`.')
+}
+
 /**
  * The base class of a node. Its fields are the node's state, and its public methods are the actions and guards of its
  * XState machine. An action runs on a private copy of the state, so it can assign to a field. It must not change the
@@ -70,6 +76,10 @@ const current = {
 export class ProtocolNode<S extends Spec> {
   /** The node's id, its cluster, its disk and the settings at boot. For field initializers only. */
   protected get boot(): NodeBootInfo<ConfigOf<S>> {
+    if (current.boot === undefined)
+      throw new Error(
+        'Only field initializers can read `this.boot`. Keep what you need in a field: `self = this.boot.self`.',
+      )
     return current.boot as NodeBootInfo<ConfigOf<S>>
   }
 
@@ -80,27 +90,27 @@ export class ProtocolNode<S extends Spec> {
 
   /** The current settings. For actions and guards only. */
   protected get config(): ConfigOf<S> {
-    return current.event.config as ConfigOf<S>
+    return getEvent().config as ConfigOf<S>
   }
 
   /** The time on the node's monotonic clock. */
   protected get now(): Micros {
-    return current.event.mono
+    return getEvent().mono
   }
 
   /** The time on the node's wall clock, which includes its skew. */
   protected get wallTime(): Micros {
-    return current.event.wall
+    return getEvent().wall
   }
 
   /** Returns a number in [0, 1) that is fixed for the current event. `random.ts` derives several choices from it. */
   protected random(): number {
-    return current.event.random()
+    return getEvent().random()
   }
 
   /** Returns true if the safety rule is on. */
   protected rule(id: keyof S['safety'] & string): boolean {
-    return current.event.config.rules[id] !== false
+    return getEvent().config.rules[id] !== false
   }
 
   /**
@@ -122,11 +132,16 @@ export class ProtocolNode<S extends Spec> {
     current.report?.(name, { result: 'ran', values: values() }, true)
   }
 
+  /** Requests an effect from the engine. The other methods cover the usual ones. */
   protected emit(effect: EngineEffect): void {
-    if (!current.effects) throw new Error(`A guard cannot have the effect '${effect.type}'. Move it to an action.`)
+    if (!current.effects)
+      throw new Error(
+        `A ${current.boot ? 'field initializer' : 'guard'} cannot have the effect '${effect.type}'. Move it to an action.`,
+      )
     current.effects.push(effect)
   }
 
+  /** Sends a message over the network. The sender never learns whether it arrives. */
   protected send(
     to: NodeId,
     message: MessageOf<S> | ClientServerMessage,
@@ -137,6 +152,9 @@ export class ProtocolNode<S extends Spec> {
 
   /** Sends a message to the other servers. The node needs the fields `self` and `members`. */
   protected sendToOthers(this: this & ClusterMember, message: MessageOf<S>): void {
+    if (!this.self || !this.members)
+      throw new Error('`sendToOthers` needs the fields `self = this.boot.self` and `members = this.boot.members`.')
+
     for (const to of getOtherMembers(this)) this.send(to, message)
   }
 
@@ -177,6 +195,7 @@ export class ProtocolNode<S extends Spec> {
     this.emit({ type: 'startTimer', params: { name: 'round', range: [us, us], isDeadline: true } })
   }
 
+  /** Stops a timer, if it is running. */
   protected stopTimer(name: S['timers'][number]): void {
     this.emit({ type: 'stopTimer', params: { name } })
   }
@@ -208,14 +227,18 @@ type Loose<T> = { readonly [Name in keyof T]: T[Name] | (undefined extends T[Nam
 /** An XState machine, with the class that implements its actions and guards. */
 export type Machine<Node extends object = object> = NodeMachine & { readonly Node: new () => Node }
 
-/** Like XState's `setup`, with the methods of `Node` as the actions and guards. */
+/**
+ * Like XState's `setup`, with the methods of `Node` as the actions and guards. The machine can have nested states, `on`,
+ * `always`, `entry` and `exit`, and names its actions and guards. `_spec` gives the events their types.
+ */
 export const setup = <S extends Spec, Node extends ProtocolNode<S>>(_spec: S, Node: new () => Node) => ({
   createMachine(config: MachineConfig<S, Node>): Machine<Node> {
     const getDraft = createDraftCache(Node)
     const methods = [...getMethods(Node.prototype)]
-    const actions = methods.map(([name, method]) => [name, toAction(method, getDraft)])
-    const guards = methods.map(([name, method]) => [name, toGuard(method, getDraft)])
-    return Object.assign(buildXStateMachine(config, Object.fromEntries(actions), Object.fromEntries(guards)), { Node })
+    const actions = Object.fromEntries(methods.map(([name, method]) => [name, toAction(method, getDraft)]))
+    const guards = Object.fromEntries(methods.map(([name, method]) => [name, toGuard(method, getDraft)]))
+
+    return Object.assign(buildXStateMachine(config, actions, guards), { Node })
   },
 })
 
@@ -225,17 +248,23 @@ export function bootNode<Node extends object>(
   boot: Partial<NodeBootInfo<unknown>>,
 ): FieldsOf<Node> {
   current.boot = boot
-  const node = new Node()
-  current.boot = undefined
-  return { ...node, ...keepDedupStateOnRestart(boot.previousContext) }
+  current.effects = undefined
+
+  try {
+    const node = new Node()
+    return { ...node, ...keepDedupStateOnRestart(boot.previousContext) }
+  } finally {
+    current.boot = undefined
+  }
 }
 
 type Fields = Record<string, unknown>
-type Method = (this: object, event: object) => unknown
+export type Method = (this: object, event: object) => unknown
 
 /** Returns the methods of a subclass of `ProtocolNode` by name, including the inherited ones. */
-function getMethods(prototype: object): Map<string, Method> {
+export function getMethods(prototype: object): Map<string, Method> {
   if (prototype === ProtocolNode.prototype) return new Map()
+
   const methods = getMethods(Object.getPrototypeOf(prototype) as object)
   for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(prototype))) {
     if (typeof value === 'function' && name !== 'constructor') methods.set(name, value as Method)
@@ -255,27 +284,38 @@ const MAX_DRAFTS = 32
 function createDraftCache(Node: new () => object): (context: object) => Draft {
   const drafts: Draft[] = []
   let oldest = 0
+
   return (context) => {
     for (let i = 0; i < drafts.length; i++) if (drafts[i]?.context === context) return drafts[i] as Draft
+
     // Creates an instance without running the field initializers.
     const node = Object.assign(Reflect.construct(ProtocolNode, [], Node), context) as unknown as Draft['node']
-    return (drafts[oldest++ % MAX_DRAFTS] = { node, context })
+    const draft = { node, context }
+    drafts[oldest++ % MAX_DRAFTS] = draft
+    return draft
   }
 }
 
-const toGuard = (method: Method, getDraft: (context: object) => Draft) => (context: object, event: object) => {
+const toGuard = (method: Method, getDraft: (context: object) => Draft) => (context: object, event: object) =>
+  callGuard(method, getDraft(context).node, context, event)
+
+/** Calls a guard on `node`, an instance whose fields equal those of `context`. */
+export function callGuard(method: Method, node: object, context: object, event: object): unknown {
   current.before = context
   current.event = event as Event
   current.report = current.event.report
   current.effects = undefined
-  return method.call(getDraft(context).node, event)
+
+  return method.call(node, event)
 }
 
 function toAction(method: Method, getDraft: (context: object) => Draft): StatechartAction {
   // An action tends to change the same field each time, so that field is compared first.
   let likelyField = ''
+
   function differs(node: Fields, context: Fields): boolean {
     if (likelyField !== '' && node[likelyField] !== context[likelyField]) return true
+
     for (const name in node) {
       if (node[name] === context[name]) continue
       likelyField = name
@@ -288,31 +328,40 @@ function toAction(method: Method, getDraft: (context: object) => Draft): Statech
     const draft = getDraft(context)
     const { node } = draft
     const effects: EngineEffect[] = []
-    const { report } = event as Event
+
     // The lines of an action that is discarded must stay dark, so they are reported afterwards.
+    const { report } = event as Event
     const lines = report && ([] as Parameters<PseudocodeReporter>[])
+
     current.before = context
     current.event = event as Event
     current.report = lines && ((...line) => lines.push(line))
     current.effects = effects
     current.api = api
+
     // If the action throws or is discarded, its draft must not be used again.
     draft.context = undefined
     method.call(node, event)
+
     const hasChanged = differs(node, context as Fields)
     const recorded = deduplicateRequests(context, event, effects, hasChanged)
     if (recorded === 'duplicate') return context
     if (recorded) node['attempts'] = recorded.attempts
-    if (hasChanged || recorded) persist(node, context as Fields, api)
+
+    const isNewState = hasChanged || Boolean(recorded)
+    if (isNewState) persist(node, context as Fields, api)
     api.emit(recorded?.effects ?? effects)
     if (lines) for (const line of lines) report(...line)
-    return (draft.context = hasChanged || recorded ? { ...node } : context)
+
+    draft.context = isNewState ? { ...node } : context
+    return draft.context
   }
 }
 
 function persist(node: Draft['node'], before: Fields, api: StatechartActionApi): void {
   const disk = node.durableState()
   if (disk === undefined || disk === before['disk']) return
+
   node['disk'] = disk
   api.emit([{ type: 'persist', params: { disk } }])
 }

@@ -18,7 +18,13 @@ export interface Spec {
   readonly sentences: Readonly<Record<string, string>>
 }
 
-export const defineSpec = <const S extends Spec>(spec: S): S => spec
+const EMPTY_SPEC = { messages: {}, timers: [], settings: {}, safety: {}, sentences: {} } as const
+
+/** Declares a protocol's messages, timers, settings, safety rules and notes. A part that is omitted is empty. */
+export const defineSpec = <const S extends Partial<Spec>>(spec: S): S & Omit<typeof EMPTY_SPEC, keyof S> => ({
+  ...EMPTY_SPEC,
+  ...spec,
+})
 
 export interface MessageKind<Fields> {
   readonly name: string
@@ -38,13 +44,21 @@ export const message = <Fields extends object = object>(
 export function labelMessage({ messages }: Spec, sent: Message): MessageLabel | undefined {
   const kind = Object.hasOwn(messages, sent.type) ? messages[sent.type] : undefined
   if (!kind) return undefined
+
   const label = kind.label?.(sent as never) ?? `${kind.name}${formatFields(sent)}`
   return typeof label === 'string' ? { text: label, routine: false } : label
 }
 
 function formatFields(sent: Message): string {
-  const values = Object.entries(sent).flatMap(([name, value]) => (name === 'type' ? [] : String(value)))
+  const values = Object.entries(sent).flatMap(([name, value]) => (name === 'type' ? [] : formatField(value)))
   return values.length > 0 ? `(${values.join(', ')})` : ''
+}
+
+/** An object has no text of its own, and would appear as `[object Object]`. */
+function formatField(value: unknown): string {
+  if (Array.isArray(value))
+    return value.map((item) => (item === null || item === undefined ? '' : formatField(item))).join()
+  return typeof value === 'object' && value !== null ? JSON.stringify(value) : String(value)
 }
 
 /** The spec's messages of these types. By default, all of them. */

@@ -9,13 +9,14 @@ import {
 import type { ExplorationCase } from '#content/sandbox-kit/definition.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
 import { createRunPlan, resolveInitialConfig } from '#core/engine/plan.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import type { Bounds } from '#core/engine/protocol/exploration.ts'
+import { msToMicros, type Protocol } from '#core/engine/protocol.ts'
+import { NO_BUDGETS, type Bounds, type ExplorationSpec } from '#core/engine/protocol/exploration.ts'
 import { ignoreScenarioError, invalidValueError } from '#core/engine/scenario/errors.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { withSettingChange } from '#core/engine/scenario/setting-change.ts'
 import { Simulation } from '#core/engine/simulation.ts'
 import { omit } from '#lib/omit.ts'
+import { createDefaultExploration } from './default-spec.ts'
 import type { Problem } from './problem.ts'
 import { createProgramExploration } from './program-spec.ts'
 
@@ -24,6 +25,8 @@ export interface ProblemRequest
   extends Pick<ExplorationCase, 'bounds' | 'timers'>, Omit<Problem, 'protocol' | 'spec' | 'bounds'> {
   /** The ways in which further cases may be larger. By default, those that the protocol's system model allows. */
   readonly raises?: readonly Raise[]
+  /** A protocol that is in no registry. Only the command line has one, so a request for a worker stays plain data. */
+  readonly ownProtocol?: Protocol | undefined
 }
 
 /** One more step of some kind, or the freedom to send each request to any server. */
@@ -37,33 +40,39 @@ export interface Unsupported {
 const NO_SPEC: Unsupported = { whyUnsupported: 'this algorithm has not been set up for one' }
 export const NO_CASE: Unsupported = { whyUnsupported: 'no small case has been set up for this sandbox' }
 
-const NO_BUDGETS: Bounds = { timeouts: 0, crashes: 0, restarts: 0, drops: 0, duplicates: 0 }
-
 /** Throws a `ScenarioError` if the scenario names an unknown protocol or setting. */
 export async function loadProblem(request: ProblemRequest): Promise<Problem | Unsupported> {
-  const { scenario, bounds, timers, fromMs } = request
-  const protocol = await loadProtocolFor(scenario)
-  const spec = protocol.source ? createProgramExploration(protocol) : await loadExplorationSpec(protocol.id)
+  const { scenario, bounds, timers, fromMs, ownProtocol } = request
+  const protocol = ownProtocol ?? (await loadProtocolFor(scenario))
+  const spec = ownProtocol ? createDefaultExploration(ownProtocol) : await loadSpec(protocol)
   if (!spec) return NO_SPEC
+
   const settings = scenario.script.flatMap((entry) => (entry.do === 'set' && entry.atMs <= (fromMs ?? 0) ? entry : []))
   const config = settings.reduce(withSettingChange, resolveInitialConfig(scenario, protocol))
   const whyUnsupported = spec.whyUnsupported?.(config)
   if (whyUnsupported) return { whyUnsupported }
+
   const problem = {
-    ...omit(request, 'bounds', 'timers', 'raises'),
+    ...omit(request, 'bounds', 'timers', 'raises', 'ownProtocol'),
     protocol,
     spec: { ...spec, ...(timers && { timers }) },
   }
+
   const defaults = { ...NO_BUDGETS, ...(typeof spec.bounds === 'function' ? spec.bounds(config) : spec.bounds) }
   const rounds = defaults.rounds && Math.max(defaults.rounds, findLatestRound(problem))
   return { ...problem, bounds: { ...defaults, ...(rounds && { rounds }), ...bounds } }
 }
 
+const loadSpec = async (protocol: Protocol): Promise<ExplorationSpec | undefined> =>
+  protocol.source ? createProgramExploration(protocol) : loadExplorationSpec(protocol.id)
+
 /** Returns the highest round that a server is in when the executions start. */
 function findLatestRound({ scenario, protocol, spec, fromMs = 0 }: Omit<Problem, 'bounds'>): number {
   const simulation = new Simulation(createRunPlan(scenario, protocol))
   simulation.runTo(msToMicros(fromMs))
-  return Math.max(...simulation.world().nodes.map(({ state, client }) => (client ? 0 : (spec.roundOf?.(state) ?? 0))))
+
+  const servers = simulation.world().nodes.filter(({ client }) => !client)
+  return Math.max(0, ...servers.map(({ state }) => spec.roundOf?.(state) ?? 0))
 }
 
 /** Returns the bounds and timers with which the sandboxes show the effect of the rules that a scenario turns off. */
@@ -105,11 +114,14 @@ export async function listVariants(slug: string): Promise<readonly Partial<Explo
 export async function loadSandboxCase(slug: string, changes: SandboxChanges = {}): Promise<ProblemRequest | undefined> {
   const { exploration, sizes } = await loadAlgorithmSandbox(slug)
   if (!exploration) return undefined
+
   const { rulesOff = [], keepsRequests } = changes
   const variant = changes.variant ?? rulesOff.map((rule) => exploration.without?.[rule]).findLast(Boolean)
   const { size, clients, workload, timers, fromMs, choosesServers } = { ...exploration, ...variant }
+
   const sandbox = await loadSandboxScenario(getSandboxScenarioId(slug, changes.size ?? size), loadScenario)
   if (!sandbox) throw invalidValueError('size', changes.size ?? size, sizes.map(String))
+
   const cluster: Scenario = {
     ...sandbox,
     ...(rulesOff.length > 0 && { rulesOff }),
@@ -117,9 +129,11 @@ export async function loadSandboxCase(slug: string, changes: SandboxChanges = {}
     script: [],
   }
   const withRequests = { ...cluster, ...(clients !== undefined && { clients }), ...(workload && { workload }) }
-  const protocol = await loadProtocolFor(sandbox)
+
   // The case's requests may name a node that a smaller cluster does not have.
+  const protocol = await loadProtocolFor(sandbox)
   const scenario = ignoreScenarioError(() => createRunPlan(withRequests, protocol)) ? withRequests : cluster
+
   const bounds = { ...exploration.bounds, ...variant?.bounds }
   return { scenario, bounds, ...(timers && { timers }), fromMs, choosesServers }
 }

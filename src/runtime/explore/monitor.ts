@@ -1,4 +1,5 @@
 import type { Config, Invariant } from '#core/engine/protocol.ts'
+import { ProtocolError } from '#core/engine/protocol/error.ts'
 import { Interner, Table } from './interner.ts'
 import type { LocalStep, Observation } from './nodes.ts'
 
@@ -67,7 +68,9 @@ export class Monitor {
         if (invariant.filter && !invariant.filter(event, before, after)) return states[i]
         const { state, violation } = invariant.step(states[i], event, before, after, this.config, effects)
         return violation ? VIOLATED : state
-      } catch {
+      } catch (error) {
+        const isMistake = error instanceof ProtocolError && !(error.cause instanceof RangeError)
+        if (isMistake) throw error
         this.undecided.add(invariant)
         return states[i]
       }

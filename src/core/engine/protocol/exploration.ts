@@ -10,6 +10,13 @@ export type BudgetName = (typeof budgetNames)[number]
  */
 export type Bounds = Readonly<Record<BudgetName, number>> & { readonly rounds?: number }
 
+export const NO_BUDGETS: Bounds = { timeouts: 0, crashes: 0, restarts: 0, drops: 0, duplicates: 0 }
+
+/** The highest bound that a user can set. */
+export const MAX_BOUND = 1000
+/** The most states that a user can allow, because the store's offsets have 32 bits. */
+export const MAX_STATES = 20_000_000
+
 /** The `to` of a request whose server the search chooses. */
 export const ANY_SERVER = '@any'
 

@@ -1,0 +1,78 @@
+import type { Invariant, NodeKind, Protocol } from '#core/engine/protocol.ts'
+import { ProtocolNode, type Machine } from '../node.ts'
+import { bootsByState, toStrictMachine } from './machine.ts'
+import { runAt } from './mistakes.ts'
+import { freezePlainData, isSameData } from './plain-data.ts'
+import { checkStatechart } from './statechart.ts'
+
+/**
+ * Returns a protocol that runs like `protocol`, but reports the usual mistakes with a `ProtocolError`. The simulator
+ * and the model checker rely on pure steps, and would otherwise give wrong verdicts. The public entry applies this to
+ * every protocol, and a test applies it to the built-in ones.
+ */
+export function toStrictProtocol(protocol: Protocol): Protocol {
+  const roles = Object.entries(protocol.roles).map(([role, kind]) => [role, toStrictKind(kind, protocol)] as const)
+  return { ...protocol, roles: Object.fromEntries(roles), invariants: protocol.invariants.map(toStrictInvariant) }
+}
+
+function toStrictKind(kind: NodeKind, protocol: Protocol): NodeKind {
+  const machines = kind.machines as readonly Machine[]
+  for (const machine of machines) checkStatechart(machine, protocol)
+  const strictMachines = machines.map((machine) => toStrictMachine(machine, protocol))
+
+  const start: NodeKind['start'] = (boot) =>
+    runAt(`The field initializers of ${boot.self}`, () => {
+      freezePlainData(boot.members, 'this.boot.members')
+      const { machine, context } = kind.start(boot)
+      freezePlainData(context, 'this')
+      if (boot.previousContext === undefined) checkFieldNames(context as object)
+
+      if (!isSameData(context, kind.start(boot).context))
+        throw new Error(
+          'They give different results each time. Draw random numbers in an action, with `this.random()`.',
+        )
+
+      const strictMachine = strictMachines[kind.machines.indexOf(machine)]
+      if (!strictMachine) throw new TypeError('`select` must return one of the `machines`.')
+
+      bootsByState.set(context as object, boot)
+      return { machine: strictMachine, context }
+    })
+
+  return { ...kind, machines: strictMachines, start }
+}
+
+/** The simulator keeps a server's record of client requests in the field `attempts`, even across a crash. */
+function checkFieldNames(context: object): void {
+  const taken = Object.keys(context).find((name) => name === 'attempts' || Object.hasOwn(ProtocolNode.prototype, name))
+  if (taken !== undefined) throw new TypeError(`Every node already has \`${taken}\`. Give the field another name.`)
+}
+
+const MUTATION_REMEDY = 'It changes an array or an object in place. Make a copy instead.'
+
+function toStrictInvariant(invariant: Invariant<unknown>): Invariant<unknown> {
+  const place = `The invariant '${invariant.id}'`
+
+  return {
+    ...invariant,
+    start: (nodes, config) => runAt(place, () => invariant.start(nodes, config), MUTATION_REMEDY),
+    step: (state, ...step) => runAt(place, () => invariant.step(freezeState(state), ...step), MUTATION_REMEDY),
+  }
+}
+
+/** An invariant's state may contain the states of nodes, which are not plain data. It must not be changed in place either. */
+function freezeState(state: unknown): unknown {
+  if (typeof state !== 'object' || state === null || Object.isFrozen(state)) return state
+
+  if (state instanceof Map || state instanceof Set) {
+    const reject = () => {
+      throw new TypeError(MUTATION_REMEDY)
+    }
+    for (const name of ['set', 'add', 'delete', 'clear']) Object.defineProperty(state, name, { value: reject })
+    for (const item of Object.freeze(state).values()) freezeState(item)
+    return state
+  }
+
+  for (const child of Object.values(Object.freeze(state))) freezeState(child)
+  return state
+}

@@ -1,0 +1,18 @@
+import type { NodeState, Protocol } from '#core/engine/protocol.ts'
+import type { ExplorationSpec } from '#core/engine/protocol/exploration.ts'
+import { joinWithAnd } from '#lib/format-text.ts'
+
+/** The fewest with which two nodes can time out, as when both become candidates. */
+export const DEFAULT_TIMEOUTS = 2
+
+/** Returns how to explore a protocol from outside the repository: every timer can fire at any moment. */
+export const createDefaultExploration = (
+  protocol: Protocol,
+): ExplorationSpec => ({
+  timers: protocol.timers,
+  bounds: { timeouts: DEFAULT_TIMEOUTS },
+  describeEnd: ({ servers }) => joinWithAnd(servers.map((server) => describeServer(server, protocol))),
+})
+
+const describeServer = (server: NodeState, protocol: Protocol): string =>
+  server.up === 'down' ? `${server.id} has crashed` : `${server.id} is “${protocol.view(server).label}”`

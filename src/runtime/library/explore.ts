@@ -1,0 +1,119 @@
+import type { Verdict } from '#core/checkers/verdict.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import { budgetNames, MAX_BOUND, MAX_STATES, NO_BUDGETS, type Bounds } from '#core/engine/protocol/exploration.ts'
+import { invalidValueError } from '#core/engine/scenario/errors.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { createDefaultExploration, DEFAULT_TIMEOUTS } from '#runtime/explore/default-spec.ts'
+import type { Counterexample as FoundCounterexample } from '#runtime/explore/guarantee-report.ts'
+import { checkGuarantees } from '#runtime/explore/guarantees.ts'
+import type { WitnessStep } from '#runtime/explore/witness.ts'
+import { assertKnownCheckIds } from '#runtime/verdicts.ts'
+import { createScenario } from './scenario.ts'
+
+/** The most steps of each kind in one execution, and the limit of the search. */
+export interface ExploreOptions {
+  /** Any running timer can fire at any moment, and counts as one timeout. Default: 2. */
+  readonly timeouts?: number
+  /** Crashes from which a server does not return. A crash can lose the messages that the server has sent. Default: 0. */
+  readonly crashes?: number
+  /** A restart is a crash and a reboot, which only the field `disk` survives. Default: 0. */
+  readonly restarts?: number
+  /** Lost messages. Default: 0. */
+  readonly drops?: number
+  /** Duplicated messages. Default: 0. */
+  readonly duplicates?: number
+  /** The search gives up at this many states. The default takes up to 1 GB of memory. */
+  readonly maxStates?: number
+}
+
+export interface Counterexample {
+  /** The violated property, and why it is violated. */
+  readonly verdict: Verdict
+  readonly steps: readonly WitnessStep[]
+  /** True if no execution within the bounds violates the property in fewer steps. */
+  readonly isShortest: boolean
+  /** Performs the steps. Pass it to `simulate`, or save it as JSON for `faultline sim`. */
+  readonly scenario: Scenario
+}
+
+export interface ExploreResult {
+  /** `holds` is about the guarantees in `checked`, within `bounds` and under `assumptions`. `incomplete` proves nothing. */
+  readonly outcome: 'holds' | 'violated' | 'incomplete'
+  /** Set if the outcome is `violated`. */
+  readonly counterexample?: Counterexample
+  /** Set if the outcome is `incomplete`: a sentence. */
+  readonly whyIncomplete?: string
+  /** The number of distinct states that the search has visited. */
+  readonly states: number
+  readonly bounds: Bounds
+  /** The ids of the guarantees that the search has checked. */
+  readonly checked: readonly string[]
+  /** The ids of the other guarantees. They need times or an unbounded run, or nothing here puts them at risk. */
+  readonly unchecked: readonly string[]
+  /** The violations of properties that the protocol's settings do not guarantee. */
+  readonly notGuaranteed: readonly Counterexample[]
+  /** Sentences on what the search has held fixed or left out, such as random numbers. */
+  readonly assumptions: readonly string[]
+  /** Sentences on why `holds` may say little, such as a request that no execution completes. */
+  readonly warnings: readonly string[]
+}
+
+/**
+ * Tries every order of messages, requests, timeouts and faults within the bounds, and checks the guarantees after every
+ * step (explicit-state model checking). The simulator has reproduced any counterexample.
+ *
+ * ```ts
+ * const { outcome, counterexample } = explore(protocol, { nodes: 3 }, { restarts: 1 })
+ * ```
+ *
+ * @param scenario the cluster, its settings and its requests, as for `simulate`. Its times and faults are left out.
+ * @throws {ScenarioError} if the scenario or an option is invalid
+ * @throws {ProtocolError} if the protocol's code has a mistake, such as an action that mutates its state
+ */
+export function explore(protocol: Protocol, scenario?: Partial<Scenario>, options: ExploreOptions = {}): ExploreResult {
+  const parsed = createScenario(protocol, scenario)
+  assertKnownCheckIds(parsed, protocol)
+
+  const { maxStates, ...chosen } = parseOptions(options)
+  const spec = createDefaultExploration(protocol)
+  const bounds = { ...NO_BUDGETS, timeouts: DEFAULT_TIMEOUTS, ...chosen }
+
+  const report = checkGuarantees({ protocol, scenario: parsed, spec, bounds }, { maxStates })
+  const { outcome, counterexample, whyIncomplete, states, assumptions, warnings } = report
+
+  return {
+    outcome,
+    ...(counterexample && { counterexample: toCounterexample(counterexample) }),
+    ...(whyIncomplete !== undefined && { whyIncomplete }),
+    states,
+    bounds,
+    checked: report.checked.map(({ id }) => id),
+    unchecked: report.unchecked.map(({ id }) => id),
+    notGuaranteed: report.notGuaranteed.map(toCounterexample),
+    assumptions,
+    warnings,
+  }
+}
+
+/** Rejects a misspelled bound, because the search would hold without trying that fault. */
+function parseOptions(options: ExploreOptions): ExploreOptions {
+  const entries = Object.entries(options).filter(([, value]) => value !== undefined)
+  const names = [...budgetNames, 'maxStates']
+
+  for (const [name, value] of entries) {
+    if (!names.includes(name)) throw invalidValueError('options', name, names)
+
+    const [min, max] = name === 'maxStates' ? [1, MAX_STATES] : [0, MAX_BOUND]
+    const isValid = Number.isInteger(value) && value >= min && value <= max
+    if (!isValid) throw invalidValueError(`options.${name}`, value, `a whole number from ${min} to ${max}`)
+  }
+
+  return Object.fromEntries(entries)
+}
+
+const toCounterexample = ({ verdict, steps, isShortest, scenario }: FoundCounterexample): Counterexample => ({
+  verdict,
+  steps,
+  isShortest,
+  scenario,
+})

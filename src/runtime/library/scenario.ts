@@ -1,0 +1,38 @@
+import type { Protocol } from '#core/engine/protocol.ts'
+import { withFileDefaults } from '#core/engine/scenario/defaults.ts'
+import { formatValueForError, isRecord, ScenarioError } from '#core/engine/scenario/errors.ts'
+import { parseScenario } from '#core/engine/scenario/parser.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+
+/** The smallest cluster in which a majority can survive a crash. */
+const DEFAULT_SERVERS = 3
+
+/**
+ * Returns a scenario for a protocol that is in no registry. `fields` is a scenario file in which every field is optional.
+ * Throws a `ScenarioError` if it is invalid, or was written for another protocol.
+ */
+export function createScenario(protocol: Protocol, fields: unknown = {}): Scenario {
+  if (!isProtocol(protocol)) throw new TypeError('The first argument must be a protocol from `defineProtocol`.')
+  if (!isRecord(fields))
+    throw new ScenarioError('scenario', formatValueForError(fields), 'an object, such as { nodes: 3 }')
+
+  const hasClients = protocol.operations.some(({ by }) => by === 'client')
+  const defaults = {
+    id: protocol.id,
+    title: protocol.title,
+    protocol: protocol.id,
+    nodes: DEFAULT_SERVERS,
+    clients: hasClients ? 1 : 0,
+  }
+  const scenario = parseScenario(withFileDefaults({ ...defaults, ...fields }))
+
+  if (scenario.protocol !== protocol.id)
+    throw new ScenarioError('protocol', formatValueForError(scenario.protocol), `"${protocol.id}", or no such field`)
+  for (const field of ['program', 'recording', 'challenge'] as const)
+    if (scenario[field]) throw new ScenarioError(field, 'an object', `nothing, because the protocol is ${protocol.id}`)
+
+  return scenario
+}
+
+export const isProtocol = (value: unknown): value is Protocol =>
+  isRecord(value) && 'roles' in value && 'invariants' in value

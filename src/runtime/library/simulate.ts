@@ -1,0 +1,70 @@
+import { checkRunExpectations, type ExpectationResult } from '#core/checkers/expectations.ts'
+import type { Verdict } from '#core/checkers/verdict.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { NodeState, Protocol } from '#core/engine/protocol.ts'
+import { ProtocolError } from '#core/engine/protocol/error.ts'
+import { headlessRunBudget } from '#core/engine/run/budget.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
+import { Run } from '#runtime/run.ts'
+import { assertKnownCheckIds, isVerdictListed, metricsAt, verdictsAt } from '#runtime/verdicts.ts'
+import { createScenario } from './scenario.ts'
+
+export interface SimulateResult {
+  /** One for each property that applies to the run. `holds` is `null` if the run does not decide it. */
+  readonly verdicts: readonly Verdict[]
+  /** The value of each metric by its id, or `null` if there was nothing to measure. */
+  readonly metrics: Readonly<Record<string, number | null>>
+  /** The servers and then the clients, at the end of the run. */
+  readonly nodes: readonly NodeState<Readonly<Record<string, unknown>>>[]
+  /** Every event, in order. `at` is in microseconds. */
+  readonly trace: readonly TraceEvent[]
+  /** The result of each entry of the scenario's `expect`. */
+  readonly expectations: readonly ExpectationResult[]
+  /** The entries of the scenario's `script` that had no effect, such as the restart of a running server. */
+  readonly skipped: readonly { readonly intervention: Intervention; readonly reason: string }[]
+}
+
+/**
+ * Runs one execution in virtual time, and checks it. The same arguments always give the same result.
+ *
+ * ```ts
+ * const { verdicts } = simulate(protocol, { nodes: 5, script: [{ atMs: 100, do: 'crash', node: 'n1' }] })
+ * ```
+ *
+ * @param scenario the fields of a scenario file, all optional. By default, the servers `n1` to `n3` run for 5,000 ms
+ * without faults.
+ * @throws {ScenarioError} if the scenario is invalid, or if the run takes too many steps
+ * @throws {ProtocolError} if the protocol's code has a mistake, such as an action that mutates its state
+ */
+export function simulate(protocol: Protocol, scenario?: Partial<Scenario>): SimulateResult {
+  const parsed = createScenario(protocol, scenario)
+  assertKnownCheckIds(parsed, protocol)
+
+  const run = Run.create(parsed, protocol, undefined, headlessRunBudget)
+  run.timeline.advanceTo(run.plan.endsAt)
+  const { frontier: end, trace } = run.timeline
+
+  const verdicts = verdictsAt(run, end)
+  assertInvariantsRan(verdicts, protocol)
+  const metrics = metricsAt(run, end)
+
+  return {
+    verdicts: verdicts.filter((verdict) => isVerdictListed(verdict, parsed)),
+    metrics,
+    nodes: run.timeline.worldAt(end).nodes.map(({ state }) => state as SimulateResult['nodes'][number]),
+    trace,
+    expectations: checkRunExpectations(parsed.expect, { verdicts, measures: metrics }),
+    skipped: trace.flatMap((event) =>
+      event.kind === 'script' && !event.applied
+        ? { intervention: run.plan.script[event.line] as Intervention, reason: event.reason ?? '' }
+        : [],
+    ),
+  }
+}
+
+/** The simulator turns an invariant that throws into an undecided verdict, which a caller could take for a pass. */
+function assertInvariantsRan(verdicts: readonly Verdict[], { invariants }: Protocol): void {
+  const failed = verdicts.find(({ check, lacksData }) => lacksData && invariants.some(({ id }) => id === check))
+  if (failed) throw new ProtocolError(failed.why)
+}
