@@ -36,12 +36,21 @@ export function toProtocolId(nameOrId: string): string {
 export const getProtocolIdOfFile = (file: string): string | undefined =>
   idsByFile[`./protocols/${file.split('/')[2]}/protocol.ts`]
 
+const builtInProtocols = new WeakSet<Protocol>()
+
 /** Loads a protocol by its id or name, in any case. Throws a `ScenarioError` listing the valid names if it is unknown. */
 export async function loadProtocolById(id: string): Promise<Protocol> {
   const load = protocols[protocolFiles.get(toProtocolId(id).toLowerCase()) ?? '']
   if (load === undefined) throw createUnknownIdError('protocol', id, [...filesByName.keys()])
-  return load()
+
+  const protocol = await load()
+  builtInProtocols.add(protocol)
+  return protocol
 }
+
+/** Returns what a report calls a protocol. A user's protocol keeps its id, even if a built-in one has the same. */
+export const getProtocolLabel = (protocol: Protocol): string =>
+  builtInProtocols.has(protocol) ? getProtocolName(protocol.id) : protocol.id
 
 /**
  * Loads a scenario's protocol: a built-in one, a recording's, or one compiled from the scenario's program. The

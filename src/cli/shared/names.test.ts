@@ -3,7 +3,13 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { codingChallenges, getChallengeName } from '#content/challenges/registry.ts'
 import { getScenarioReference } from '#content/names.ts'
-import { getProtocolName, protocolIds, toProtocolId } from '#content/protocol-registry.ts'
+import {
+  getProtocolLabel,
+  getProtocolName,
+  loadProtocolById,
+  protocolIds,
+  toProtocolId,
+} from '#content/protocol-registry.ts'
 import { sandboxSlugs } from '#content/sandbox-registry.ts'
 import { getScenarioPath, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
 import { parseGradingAssignments } from '#grading/assignment-file.ts'
@@ -55,6 +61,11 @@ test('a loaded scenario has the ids of its prerequisites', async () => {
 
 test('no protocol has the id of another as its name', () => {
   expect(protocolIds.map((id) => toProtocolId(getProtocolName(id)))).toEqual(protocolIds)
+})
+
+test('a user’s protocol does not get the name of a built-in one with the same id', async () => {
+  const builtIn = await loadProtocolById('multi-writer-register')
+  expect([builtIn, { ...builtIn }].map(getProtocolLabel)).toEqual(['multi-writer-register', 'register'])
 })
 
 test('a scenario file with names has the same link as one with ids', async () => {

@@ -1,4 +1,4 @@
-import { getProtocolName } from '#content/protocol-registry.ts'
+import { getProtocolLabel } from '#content/protocol-registry.ts'
 import { checkBatchExpectations, type ExpectationResult } from '#core/checkers/expectations.ts'
 import type { Verdict } from '#core/checkers/verdict.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
@@ -216,7 +216,7 @@ function warnOnChecksumMismatch({ shared, protocol }: LoadedScenario, run: Headl
   const why =
     shared.protocolVersion === protocol.version
       ? 'the scenario has changed since the link was created'
-      : `the link was created with version ${shared.protocolVersion} of ${getProtocolName(protocol.id)}, but this is version ${protocol.version}`
+      : `the link was created with version ${shared.protocolVersion} of ${getProtocolLabel(protocol)}, but this is version ${protocol.version}`
   printError(`This run differs from the shared run (checksum ${shared.checksum}, now ${run.checksum}): ${why}.`)
 }
 

@@ -1,5 +1,5 @@
 import { getScenarioReference } from '#content/names.ts'
-import { getProtocolName } from '#content/protocol-registry.ts'
+import { getProtocolLabel } from '#content/protocol-registry.ts'
 import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
 import { scenarioWithSetting } from '#core/engine/scenario/setting-change.ts'
 import { disabledRuleUnderTest } from '#runtime/fault-search/setting-under-test.ts'
@@ -24,7 +24,7 @@ export function disableSafetyRules(input: LoadedScenario, ruleIds: readonly stri
   const { shared: _, protocol, ...rest } = input
   const known = getApplicableRules(createRunPlan(input.scenario, protocol)).map(({ id }) => id)
   if (known.length === 0)
-    throw new UsageError(`--without: ${getProtocolName(protocol.id)} has no safety rule that can be turned off`)
+    throw new UsageError(`--without: ${getProtocolLabel(protocol)} has no safety rule that can be turned off`)
   const off = ruleIds.map((rule) => disabledRuleUnderTest(parseEnumOption('without', rule, known)).current)
   const script = input.scenario.script.filter((entry) => entry.do !== 'set' || !ruleIds.includes(entry.rule ?? ''))
   return { ...rest, protocol, scenario: off.reduce(scenarioWithSetting, { ...input.scenario, script }), isEdited: true }

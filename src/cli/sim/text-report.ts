@@ -1,4 +1,4 @@
-import { getProtocolName } from '#content/protocol-registry.ts'
+import { getProtocolLabel } from '#content/protocol-registry.ts'
 import type { ExpectationResult } from '#core/checkers/expectations.ts'
 import type { Verdict } from '#core/checkers/verdict.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
@@ -31,7 +31,7 @@ export function formatSimTextReport(run: HeadlessRunResult, report: SimJsonRepor
   const variant = report.variant === null ? '' : `, variant ${report.variant}`
   return [
     `${getScenarioLabel(scenario)} · ${scenario.title}${variant}`,
-    `${getProtocolName(report.protocol)}, seed ${report.seed}, ${formatExactTime(run.plan.endsAt, run.plan)}, ${formatCountWithNoun(report.events, 'event')}, checksum ${report.checksum}`,
+    `${getProtocolLabel(run.plan.protocol)}, seed ${report.seed}, ${formatExactTime(run.plan.endsAt, run.plan)}, ${formatCountWithNoun(report.events, 'event')}, checksum ${report.checksum}`,
     ...formatTableSection(
       'Skipped interventions',
       (report.skipped ?? []).map(({ atMs, intervention, reason }) => [

@@ -1,4 +1,4 @@
-import { getProtocolName } from '#content/protocol-registry.ts'
+import { getProtocolLabel } from '#content/protocol-registry.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { getDefaultSweepValues, type SweepParameter } from '#runtime/batch/sweep-parameters.ts'
 import {
@@ -136,7 +136,7 @@ function formatTextReport(
   const tables = metrics.flatMap((metric) => formatMetricTable(metric, rows, parameters, columns))
   return [
     `${getScenarioLabel(job.scenario)} · ${title}`,
-    `${getProtocolName(plan.protocol.id)}, ${formatCountWithNoun(rows.length, 'point')} with ${formatCountWithNoun(job.seeds, 'run')} each, starting at seed ${seed}`,
+    `${getProtocolLabel(plan.protocol)}, ${formatCountWithNoun(rows.length, 'point')} with ${formatCountWithNoun(job.seeds, 'run')} each, starting at seed ${seed}`,
     ...parameters.map((parameter) =>
       [`${parameter.id}: ${getSweepParameterName(parameter, plan)}.`, ...getSweepParameterNotes(parameter, plan)].join(
         ' ',
