@@ -44,6 +44,7 @@ export const slowTests = [
 
   // Real processes and sockets
   'scripts/serve/*server.test.ts',
+  'scripts/test/package.test.ts',
   'src/cli/main.test.ts',
   'src/cli/run/{recorder,recording,maelstrom-rules}.test.ts',
 ]

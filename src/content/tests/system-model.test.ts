@@ -62,6 +62,7 @@ describe.each(protocolIds)('%s', (id) => {
       const departure = describeBrokenAssumption(input)
       return departure === undefined || UNAVOIDABLE[id]?.test(departure) ? [] : `seed ${seed}: ${departure}`
     })
-    expect(departures).toEqual([])
+    const remedy = 'If a partition loses messages, let `assumes` return `reliable: true`, or tolerate `drop`'
+    expect(departures, remedy).toEqual([])
   })
 })

@@ -50,7 +50,7 @@ class RaisedEvent implements Event {
   }
 }
 
-/** The initializer, action or guard that is running. They do not nest, so all nodes share this object. */
+/** The initializer, action or guard that is running. All nodes share this object, because only one runs at a time. */
 const current = {
   boot: undefined as unknown,
   before: undefined as unknown,
@@ -247,6 +247,8 @@ export function bootNode<Node extends object>(
   Node: new () => Node,
   boot: Partial<NodeBootInfo<unknown>>,
 ): FieldsOf<Node> {
+  // An action can boot a node too, to reset its own state.
+  const { effects } = current
   current.boot = boot
   current.effects = undefined
 
@@ -255,6 +257,7 @@ export function bootNode<Node extends object>(
     return { ...node, ...keepDedupStateOnRestart(boot.previousContext) }
   } finally {
     current.boot = undefined
+    current.effects = effects
   }
 }
 

@@ -6,9 +6,7 @@ import { joinWithAnd } from '#lib/format-text.ts'
 export const DEFAULT_TIMEOUTS = 2
 
 /** Returns how to explore a protocol from outside the repository: every timer can fire at any moment. */
-export const createDefaultExploration = (
-  protocol: Protocol,
-): ExplorationSpec => ({
+export const createDefaultExploration = (protocol: Protocol): ExplorationSpec => ({
   timers: protocol.timers,
   bounds: { timeouts: DEFAULT_TIMEOUTS },
   describeEnd: ({ servers }) => joinWithAnd(servers.map((server) => describeServer(server, protocol))),

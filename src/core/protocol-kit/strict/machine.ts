@@ -1,4 +1,4 @@
-import type { EngineEffect, NodeBootInfo, Protocol } from '#core/engine/protocol.ts'
+import type { EngineEffect, Message, NodeBootInfo, Protocol } from '#core/engine/protocol.ts'
 import { buildXStateMachine } from '#core/engine/statechart/xstate-machine.ts'
 import type { StatechartAction, StatechartEffect, StatechartEvent } from '#core/engine/statechart/xstate-machine.ts'
 import { callGuard, getMethods, type Machine, type Method } from '../node.ts'
@@ -67,7 +67,11 @@ const toStrictAction =
       if (boot) bootsByState.set(step.next, boot)
 
       freezePlainData(step.next, 'this')
-      for (const effect of step.effects) checkEffect(effect as EngineEffect, event, protocol, boot)
+      for (const effect of step.effects as EngineEffect[]) {
+        checkEffect(effect, protocol)
+        if (boot && effect.type === 'send') checkReceiver(effect.params.to, event, protocol, boot)
+      }
+
       if (!isSameData(step, record(action, context, event))) throw new Error(IMPURE)
 
       api.emit(step.effects)
@@ -86,41 +90,54 @@ function record(action: StatechartAction, context: object, event: StatechartEven
   return { next, effects, raised }
 }
 
-/** The replies of a server to the default client, which no spec declares. */
+/** The messages between a server and the default client, which no spec declares. */
 const CLIENT_MESSAGES = ['request', 'response', 'redirect']
 
-function checkEffect(
-  { type, params }: EngineEffect,
-  event: StatechartEvent,
-  protocol: Protocol,
-  boot?: NodeBootInfo,
-): void {
-  if (type === 'send') {
-    const messages = [...Object.keys(protocol.idLabels?.messages ?? {}), ...CLIENT_MESSAGES]
-    if (typeof params.message?.type !== 'string')
-      throw new TypeError("A message needs a type, as in `this.send(to, { type: 'ping' })`.")
-    assertKnown('message', params.message.type, messages, 'Declare it in the `messages` of the spec.')
-    freezePlainData(params.message, 'message')
-
-    // Nodes that join during a run are in no list of the boot.
-    const mayHaveJoined =
-      protocol.admitsServers !== undefined || params.to === Reflect.get(event, 'from') || /^c\d+$/.test(params.to)
-    if (boot && !(mayHaveJoined && typeof params.to === 'string'))
-      assertKnown('node', params.to, [...boot.members, ...boot.clients])
-  }
-
-  if (type === 'startTimer' || type === 'stopTimer')
-    assertKnown('timer', params.name, protocol.timers, 'Declare it in the `timers` of the spec.')
-
-  if (type === 'startTimer') {
-    const [minUs, maxUs] = params.range
-    const isValid = minUs >= 0 && maxUs >= minUs && Number.isFinite(maxUs)
-    if (!isValid)
-      throw new TypeError(
-        `The timer '${params.name}' needs a duration of at least 0 ms, as in \`this.startTimer('${params.name}', 50)\`.`,
+function checkEffect({ type, params }: EngineEffect, protocol: Protocol): void {
+  switch (type) {
+    case 'send':
+      return checkMessage(params.message, protocol)
+    case 'startTimer':
+      checkTimerName(params.name, protocol)
+      return checkDuration(params.name, ...params.range)
+    case 'stopTimer':
+      return checkTimerName(params.name, protocol)
+    case 'note':
+      return assertKnown(
+        'note',
+        params.note,
+        Object.keys(protocol.noteTemplates),
+        'Declare it in the `sentences` of the spec.',
       )
+    default:
   }
+}
 
-  if (type === 'note')
-    assertKnown('note', params.note, Object.keys(protocol.noteTemplates), 'Declare it in the `sentences` of the spec.')
+function checkMessage(message: Message | undefined, { idLabels }: Protocol): void {
+  if (typeof message?.type !== 'string')
+    throw new TypeError("A message needs a type, as in `this.send(to, { type: 'ping' })`.")
+
+  const types = [...Object.keys(idLabels?.messages ?? {}), ...CLIENT_MESSAGES]
+  assertKnown('message', message.type, types, 'Declare it in the `messages` of the spec.')
+  freezePlainData(message, 'message')
+}
+
+/** The network silently discards a message to a node that does not exist. A protocol asks for that with the id `''`. */
+function checkReceiver(to: unknown, event: StatechartEvent, { admitsServers }: Protocol, boot: NodeBootInfo): void {
+  if (to === '') return
+
+  // A node that was added during the run is in no list of the boot.
+  const mayBeAdded = typeof to === 'string' && (admitsServers || to === Reflect.get(event, 'from') || /^c\d+$/.test(to))
+  if (!mayBeAdded) assertKnown('node', to, [...boot.members, ...boot.clients])
+}
+
+const checkTimerName = (name: string, { timers }: Protocol): void =>
+  assertKnown('timer', name, timers, 'Declare it in the `timers` of the spec.')
+
+function checkDuration(name: string, minUs: number, maxUs: number): void {
+  const isValid = minUs >= 0 && maxUs >= minUs && Number.isFinite(maxUs)
+  if (!isValid)
+    throw new TypeError(
+      `The timer '${name}' needs a duration of at least 0 ms, as in \`this.startTimer('${name}', 50)\`.`,
+    )
 }

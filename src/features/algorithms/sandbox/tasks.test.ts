@@ -84,21 +84,29 @@ describe.each(sandboxSlugs)('the tasks of %s', async (slug) => {
     const settings = [...Object.values(knobs), ...(sandbox.settings ?? [])].map(({ label }) =>
       label.replace(/ \(.*/, ''),
     )
-    expect(tasks.filter(({ text, rulesOff }) => rulesOff && !text.includes('Set up'))).toEqual([])
-    expect(tasks.filter(({ text }) => /(?<!Partition line to )\bcut (\w+ )*off\b/i.test(text))).toEqual([])
+    expect(
+      tasks.filter(({ text, rulesOff }) => rulesOff && !text.includes('Set up')),
+      'A task with rulesOff must mention Set up, which turns them off',
+    ).toEqual([])
+    expect(
+      tasks.filter(({ text }) => /(?<!Partition line to )\bcut (\w+ )*off\b/i.test(text)),
+      'Name the tool: “Draw a Partition line to cut … off”',
+    ).toEqual([])
     for (const { text, answer = '' } of tasks) {
       // The tool is named Kill. Only a node's menu has “Crash while sending”.
-      expect(text).not.toMatch(/(?<!Click )\bcrash (?!\w+ while sending)/i)
-      expect(Math.max(text.length, answer.length), text).toBeLessThanOrEqual(90)
+      expect(text, 'Name the tool: Kill').not.toMatch(/(?<!Click )\bcrash (?!\w+ while sending)/i)
+      expect(Math.max(text.length, answer.length), `The task or its answer is too long: ${text}`).toBeLessThanOrEqual(
+        90,
+      )
       for (const [, rest = ''] of text.matchAll(/[Cc]lick (?=(.*))/g))
         expect(
           requests.filter(({ label }) => rest.startsWith(label)),
-          text,
+          `“Click” must be followed by the label of a request: ${text}`,
         ).not.toEqual([])
       for (const [, rest = ''] of text.matchAll(/(?:Set|Turn on|Turn off) (?!S\d)(?=([A-Z].*))/g))
         expect(
           settings.filter((label) => rest.startsWith(label)),
-          text,
+          `“Set” and “Turn on” must be followed by the label of a setting: ${text}`,
         ).not.toEqual([])
     }
   })

@@ -1,0 +1,121 @@
+/** Installs the npm package in an empty folder, and follows docs/library.md there. */
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { marked } from 'marked'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { root, runNpm } from '../process.mjs'
+
+const project = mkdtempSync(join(tmpdir(), 'faultline-package-'))
+const read = (...path: string[]): string => readFileSync(join(...path), 'utf8')
+
+const codeBlocks = (page: string, language: string): string[] =>
+  marked
+    .lexer(read(root, page))
+    .flatMap((token) => (token.type === 'code' && token.lang === language ? [`${token.text}\n`] : []))
+
+const [tokenRing = '', script = '', actors = ''] = codeBlocks('docs/library.md', 'js')
+const [election = ''] = codeBlocks('docs/library.md', 'ts')
+const [readme = ''] = codeBlocks('README.md', 'js')
+const outputs = codeBlocks('docs/library.md', 'text')
+
+const files = {
+  'package.json': '{ "type": "module" }',
+  'token-ring.mjs': tokenRing,
+  'script.mjs': script,
+  'actors.mjs': actors,
+  'readme.mjs': readme,
+  'election.ts': election,
+}
+
+/** Runs Node.js in the project. Its output has standard error too, so that a failure shows the reason. */
+function node(...args: string[]) {
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: project, encoding: 'utf8' })
+  return { status, output: stdout + stderr }
+}
+
+const faultline = (...args: string[]) => node('node_modules/faultline/scripts/faultline.mjs', ...args)
+const tsc = (...args: string[]) =>
+  node(join(root, 'node_modules/typescript/bin/tsc'), '--strict', '--module', 'nodenext', '--target', 'es2022', ...args)
+
+beforeAll(async () => {
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(project, name), text)
+
+  const npm = async (...args: string[]) => {
+    const problem = await runNpm([...args, '--loglevel=error'], { limitMinutes: 10, onStdout: () => undefined })
+    if (problem) throw new Error(`npm ${args[0]}: ${problem}`)
+  }
+  await npm('pack', '--pack-destination', project)
+
+  // The two dependencies are the repository's copies, so that the test needs no network.
+  const tarballs = readdirSync(project).filter((name) => name.endsWith('.tgz'))
+  const dependencies = ['xstate', 'valibot'].map((name) => join(root, 'node_modules', name))
+  const packages = [...tarballs.map((name) => join(project, name)), ...dependencies]
+  await npm('install', '--prefix', project, '--offline', '--install-links', '--ignore-scripts', ...packages)
+})
+afterAll(() => rmSync(project, { recursive: true }))
+
+test('the package has the command, and none of the site’s dependencies', () => {
+  const installed = readdirSync(join(project, 'node_modules')).filter((name) => !name.startsWith('.'))
+  expect(installed).toEqual(['faultline', 'valibot', 'xstate'])
+  expect(readdirSync(join(project, 'node_modules/.bin'))).toContain('faultline')
+  expect(faultline('sim', 'write-concern')).toMatchObject({ status: 0 })
+})
+
+test('the guide shows the example file', () => {
+  expect(tokenRing).toBe(read(root, 'docs/examples/token-ring.mjs'))
+})
+
+test('the examples in JavaScript type-check, and print what the guide says', () => {
+  const javaScript = Object.keys(files).filter((name) => name.endsWith('.mjs'))
+  expect(tsc('--allowJs', '--checkJs', '--noImplicitAny', 'false', '--noEmit', ...javaScript)).toEqual({
+    status: 0,
+    output: '',
+  })
+
+  expect(node('script.mjs').output).toBe(outputs[0])
+  expect(node('actors.mjs').output).toBe(outputs[2])
+  expect(node('readme.mjs').output).toBe('violated\n')
+})
+
+test('the example in TypeScript compiles, and prints what the guide says', () => {
+  expect(tsc('election.ts')).toEqual({ status: 0, output: '' })
+  expect(node('election.js').output).toBe(outputs[1])
+})
+
+test('the types reject a misspelled message, method and field', () => {
+  const misspelled = election
+    .replace("sendToOthers({ type: 'ask' })", "sendToOthers({ type: 'aks' })")
+    .replace("actions: 'countVote'", "actions: 'countVotes'")
+    .replace('context: { votes }', 'context: { voets: votes }')
+  writeFileSync(join(project, 'misspelled.ts'), misspelled)
+
+  const { output } = tsc('--noEmit', 'misspelled.ts')
+  for (const name of ['aks', 'countVotes', 'voets']) expect(output).toContain(name)
+})
+
+test('the guide’s commands draw a run and a counterexample', () => {
+  const commands = codeBlocks('docs/library.md', 'sh').flatMap((text) => text.match(/^faultline .*/gm) ?? [])
+  const results = commands.map((command) => faultline(...command.split(' ').slice(1)))
+
+  expect(results).toMatchObject([{ status: 0 }, { status: 1, output: expect.stringContaining('crashes and restarts') }])
+  for (const file of ['run.svg', 'counterexample.svg']) expect(read(project, file)).toContain('TOKEN')
+})
+
+test('a mistake in a protocol file is one line that names the place', () => {
+  writeFileSync(
+    join(project, 'mutating.mjs'),
+    tokenRing.replace("this.startTimer('work', 20)", 'this.seen.push(1)').replace('  next =', '  seen = []\n  next ='),
+  )
+
+  expect(faultline('sim', '--protocol', 'mutating.mjs')).toEqual({
+    status: 2,
+    output: expect.stringMatching(/^The action 'startWork'.* in place.*\(mutating\.mjs:\d+:\d+\)\n$/),
+  })
+})
+
+test('a scenario file cannot name a module', () => {
+  writeFileSync(join(project, 'scenario.json'), '{ "protocol": "./token-ring.mjs", "nodes": 3 }')
+  expect(faultline('sim', 'scenario.json')).toMatchObject({ status: 2 })
+})
