@@ -28,7 +28,7 @@ describe('scenario and protocol registries', () => {
     expect((await loadScenario('e3')).id).toBe('E3')
     expect((await loadProtocolById('RAFT')).id).toBe('raft')
     await expect(loadScenario('E99')).rejects.toThrow(
-      /^scenario: found "E99"; expected the name of .* scenarios\/locks-and-fencing-tokens$/,
+      /^scenario: found "E99"; expected the name of .* scenarios\/chain-replication$/,
     )
     await expect(loadProtocolById('zab')).rejects.toThrow(/^protocol: found "zab"; expected one of .*raft/)
   })
