@@ -6,7 +6,7 @@ import {
   type CheckerReducers,
 } from '#core/checkers/checker-reducers.ts'
 import type { RunBudget } from '#core/engine/run/budget.ts'
-import { microsToMs, type Micros, type Protocol } from '#core/engine/protocol.ts'
+import { microsToMs, msToMicros, type Micros, type Protocol } from '#core/engine/protocol.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import {
@@ -31,6 +31,7 @@ export class Run {
   /** The earlier end times of a run that was extended. Up to each of them, it is checked as a finished run. */
   private readonly earlierEnds: readonly Micros[]
   private readonly trace: TraceSource
+
   private readonly inputsAtEnds = new Map<Micros, CheckerInput>()
   private lastInput: { readonly moment: RunMoment; readonly input: CheckerInput } | undefined
   /** The result of `extend`, cached so that an interrupted call continues where it stopped. */
@@ -49,10 +50,8 @@ export class Run {
    */
   static create(scenario: Scenario, protocol: Protocol, authored?: Scenario, budget?: RunBudget): Run {
     const plan = createRunPlan(scenario, protocol, authored, budget)
-    const suite = getScenarioCheckerReducers(
-      createCheckerReducers(protocol, getRoleChangeReducer(protocol)),
-      plan.scenario,
-    )
+    const protocolReducers = createCheckerReducers(protocol, getRoleChangeReducer(protocol))
+    const suite = getScenarioCheckerReducers(protocolReducers, plan.scenario)
     return new Run(new Timeline(plan, suite.reducers), suite)
   }
 
@@ -77,19 +76,23 @@ export class Run {
   /** Returns a new run with `intervention` added at `at`, after any others at that time. Throws `ScenarioError`. */
   intervene({ at }: RunMoment, intervention: Intervention): Run {
     const { script } = this.plan
-    const later = script.findIndex((other) => other.atMs > microsToMs(at))
-    const index = later < 0 ? script.length : later
-    return this.forkAt(at, script.toSpliced(index, 0, { ...intervention, atMs: microsToMs(at) }))
+    const atMs = microsToMs(at)
+
+    const firstLater = script.findIndex((other) => other.atMs > atMs)
+    const index = firstLater < 0 ? script.length : firstLater
+    return this.forkAt(at, script.toSpliced(index, 0, { ...intervention, atMs }))
   }
 
   /** Returns a run with a new script. Pass the same objects for unchanged entries. Throws `ScenarioError`. */
   edit(interventions: readonly Intervention[]): Run {
     const script = sortInterventionsByTime(interventions)
     const before = this.plan.script
+
     let commonLength = 0
     while (commonLength < before.length && before[commonLength] === script[commonLength]) commonLength++
+
     const firstChangeMs = Math.min(before[commonLength]?.atMs ?? Infinity, script[commonLength]?.atMs ?? Infinity)
-    return firstChangeMs === Infinity ? this : this.forkAt(Math.round(firstChangeMs * 1000), script)
+    return firstChangeMs === Infinity ? this : this.forkAt(msToMicros(firstChangeMs), script)
   }
 
   /**
@@ -98,9 +101,10 @@ export class Run {
    */
   extend(): Run {
     const { timeline, plan } = this
-    const [from, endsAt] = isEndlessRun(plan)
-      ? [timeline.frontier.at, getNextEndlessRunEnd(plan)]
-      : [0, getExtendedRunEnd(plan)]
+    const isEndless = isEndlessRun(plan)
+    const from = isEndless ? timeline.frontier.at : 0
+    const endsAt = isEndless ? getNextEndlessRunEnd(plan) : getExtendedRunEnd(plan)
+
     this.extended ??= new Run(timeline.fork(from, plan.script, endsAt), this.suite)
     this.extended.timeline.advanceTo(this.timeline.frontier.at)
     return this.extended
@@ -125,7 +129,9 @@ export class Run {
   /** Returns the data that checkers need at `moment`. Repeated calls for one moment return the same object. */
   checkInputAt(moment: RunMoment): CheckerInput {
     const { lastInput } = this
-    if (lastInput && lastInput.moment.step === moment.step && lastInput.moment.at === moment.at) return lastInput.input
+    const isSameMoment = lastInput?.moment.step === moment.step && lastInput.moment.at === moment.at
+    if (isSameMoment) return lastInput.input
+
     const input = this.buildInputAt(moment)
     this.lastInput = { moment, input }
     return input
@@ -133,11 +139,13 @@ export class Run {
 
   private buildInputAt(moment: RunMoment): CheckerInput {
     const { timeline, plan, inputAt } = this
-    const input = buildCheckerInput(plan, timeline.worldAt(moment), (reducer) =>
-      timeline.reducerStateAt(reducer, moment),
-    )
-    const endsAt = isEndlessRun(plan) ? Infinity : (this.earlierEnds.find((end) => end >= moment.at) ?? plan.endsAt)
+    const world = timeline.worldAt(moment)
+    const input = buildCheckerInput(plan, world, (reducer) => timeline.reducerStateAt(reducer, moment))
+
+    const nextEnd = this.earlierEnds.find((end) => end >= moment.at) ?? plan.endsAt
+    const endsAt = isEndlessRun(plan) ? Infinity : nextEnd
     const lastEnd = this.earlierEnds.findLast((end) => end < moment.at)
+
     return {
       ...input,
       endsAt,

@@ -43,14 +43,12 @@ export function verdictsAt(run: Run, moment: RunMoment): readonly Verdict[] {
 const cachedVerdicts = memoizeWeak((input: CheckerInput, suite: CheckerReducers): readonly Verdict[] => {
   const { atPlannedEnd } = input
   const verdicts = runCheckers(filterRelevant(cachedCheckers(suite), input), input)
+  if (!atPlannedEnd || !isIdleSince(atPlannedEnd, input, suite)) return verdicts
+
   // A liveness guarantee is open again as soon as something new waits.
   const isLiveness = (check: string) => suite.invariants.some(({ id, findWaiting }) => id === check && findWaiting)
-  return atPlannedEnd && isIdleSince(atPlannedEnd, input, suite)
-    ? keepDecided(
-        verdicts,
-        cachedVerdicts(atPlannedEnd, suite).filter(({ check }) => !isLiveness(check)),
-      )
-    : verdicts
+  const verdictsAtEnd = cachedVerdicts(atPlannedEnd, suite).filter(({ check }) => !isLiveness(check))
+  return keepDecided(verdicts, verdictsAtEnd)
 })
 
 export function runSelectedCheckers(
@@ -60,6 +58,7 @@ export function runSelectedCheckers(
 ): readonly Verdict[] {
   const all = cachedCheckers(suite)
   const selected = { ...all, checkers: all.checkers.filter(({ id }) => isSelected(id)), metrics: [] }
+
   // A write at risk is not a violation, so skip the recovery simulation that an active fault would trigger.
   const faultFree = { ...input, hasActiveFault: false }
   return runCheckers(filterRelevant(selected, faultFree), faultFree)
@@ -70,7 +69,8 @@ const keepDecided = (verdicts: readonly Verdict[], before: readonly Verdict[]): 
   verdicts.map((verdict) => {
     const earlier = before.find(({ check }) => check === verdict.check)
     const isPending = verdict.holds === null && !verdict.isAtRisk && !verdict.lacksData
-    return isPending && earlier && earlier.holds !== null ? earlier : verdict
+    const wasDecided = earlier !== undefined && earlier.holds !== null
+    return isPending && wasDecided ? earlier : verdict
   })
 
 /** Returns true if no operation has started or completed, and no replica's data has changed, since `ended`. */
@@ -93,11 +93,15 @@ type OperationFilter = { readonly op?: string | undefined; readonly client?: str
 export function metricAt(run: Run, moment: RunMoment, id: string, { op, client }: OperationFilter = {}): number | null {
   const metric = cachedCheckers(run.suite).metrics.find((candidate) => candidate.id === id)
   const input = run.checkInputAt(moment)
+
   if (!metric) return null
   if (op === undefined && client === undefined) return readMetric(metric, input)
-  const operations = input.operations.filter(
-    (operation) => (op ?? operation.op.op) === operation.op.op && (client ?? operation.client) === operation.client,
-  )
+
+  const operations = input.operations.filter((operation) => {
+    const matchesOp = op === undefined || op === operation.op.op
+    const matchesClient = client === undefined || client === operation.client
+    return matchesOp && matchesClient
+  })
   return readMetric(metric, { ...input, operations })
 }
 
@@ -115,7 +119,9 @@ function filterRelevant({ checkers, metrics, ...rest }: CheckersAndMetrics, inpu
 export function getHistoryForExport(run: Run, faults: OperationHistory['faults']): OperationHistory {
   const input = run.checkInputAt(run.timeline.frontier)
   const history = runToOperationHistory(input.operations, input.protocol, faults)
-  return input.stateOf(run.suite.initialData).length > 0 ? { ...history, initial: 'any' } : history
+
+  const hasInitialData = input.stateOf(run.suite.initialData).length > 0
+  return hasInitialData ? { ...history, initial: 'any' } : history
 }
 
 /** Returns the client history at `moment` with a linearization of it, or the reason why none exists. */
@@ -125,8 +131,11 @@ export function linearizationAt(
 ): { readonly history: OperationHistory; readonly result: LinearizabilityResult } {
   const input = run.checkInputAt(moment)
   const history = runToOperationHistory(input.operations, input.protocol)
-  if (input.protocol.tape?.isExcerpt)
+
+  if (input.protocol.tape?.isExcerpt) {
     return { history, result: { holds: null, why: 'This excerpt has only some of the requests of the run.' } }
+  }
+
   try {
     return { history, result: cachedCheckers(run.suite).linearizability(input) }
   } catch (error) {
@@ -166,6 +175,7 @@ const planCache = new WeakMap<Scenario, RunPlan>()
 function getCachedPlan(scenario: Scenario, protocol: Protocol): RunPlan {
   const cached = planCache.get(scenario)
   if (cached?.protocol === protocol) return cached
+
   assertKnownCheckIds(scenario, protocol)
   const plan = createRunPlan(scenario, protocol)
   planCache.set(scenario, plan)
@@ -181,25 +191,29 @@ export function runScenarioHeadless(
 ): HeadlessRunResult {
   const plan = { ...planWithSeed(getCachedPlan(scenario, protocol), seed), budget }
   const suite = getScenarioCheckerReducers(createCheckerReducers(protocol), plan.scenario)
+
   const simulation = new Simulation(plan, { reducers: suite.reducers })
   simulation.runTo(plan.endsAt)
+
   const world = simulation.world()
   const input = buildFinalCheckerInput(plan, suite, simulation)
   const checkerSet = cachedCheckers(suite)
   const result = { verdicts: runCheckers(checkerSet, input), measures: readMetrics(checkerSet, input) }
+
   return {
     ...result,
     plan,
     world,
     censored: readCensoredMetrics(checkerSet, input),
-    inapplicableIds: [...checkerSet.checkers, ...checkerSet.metrics].flatMap(({ id, appliesTo }) =>
-      appliesTo?.(input) === false ? id : [],
-    ),
+    inapplicableIds: findInapplicableIds(checkerSet, input),
     events: simulation.steps,
     checksum: simulation.checksum(),
     expectationResults: checkRunExpectations(plan.scenario.expect, result),
   }
 }
+
+const findInapplicableIds = ({ checkers, metrics }: CheckersAndMetrics, input: CheckerInput): readonly string[] =>
+  [...checkers, ...metrics].filter(({ appliesTo }) => appliesTo?.(input) === false).map(({ id }) => id)
 
 /** The cost of a fix: a metric's value in the broken and the fixed run, or a description. */
 export type CostOfFix =
@@ -218,9 +232,10 @@ export function getCostOfFix(
   fixed: RunVerdictsAndMetrics['measures'],
 ): CostOfFix | undefined {
   if (price === undefined || 'words' in price) return price
+
   const { measure: name } = price
-  const unit =
-    createCheckersAndMetrics(createCheckerReducers(protocol)).metrics.find(({ id }) => id === name)?.unit ?? ''
+  const { metrics } = createCheckersAndMetrics(createCheckerReducers(protocol))
+  const unit = metrics.find(({ id }) => id === name)?.unit ?? ''
   return { name, unit, broken: broken[name] ?? null, fixed: fixed[name] ?? null }
 }
 
@@ -229,11 +244,14 @@ export function assertKnownCheckIds(scenario: Scenario, protocol: Protocol): voi
   const { expect, lesson, variants = [] } = scenario
   const suite = getScenarioCheckerReducers(createCheckerReducers(protocol), scenario)
   const { checkers, metrics } = createCheckersAndMetrics(suite)
+
   const assertOneOf = (name: string, names: readonly string[], path: string): void => {
     if (!names.includes(name)) throw new ScenarioError(path, formatValueForError(name), formatAllowedValues(names))
   }
+
   const optionalIds = (protocol.optionalChecks ?? []).map(({ check }) => check)
   for (const [i, id] of (scenario.checks?.also ?? []).entries()) assertOneOf(id, optionalIds, `checks.also[${i}]`)
+
   const checkIds = checkers.map(({ id }) => id)
   const metricIds = metrics.map(({ id }) => id)
   const assertExpectations = (list: readonly ScenarioExpectation[], path: string): void => {
@@ -244,10 +262,13 @@ export function assertKnownCheckIds(scenario: Scenario, protocol: Protocol): voi
   }
   assertExpectations(expect, 'expect')
   assertExpectations(lesson?.reached?.expect ?? [], 'lesson.reached.expect')
+
   for (const [i, { expect: list, price, patch }] of variants.entries()) {
     // A run and its fix are compared check by check, so both need the same checkers.
-    if ('checks' in patch)
+    if ('checks' in patch) {
       throw new ScenarioError(`variants[${i}].patch`, '"checks"', 'only the checks already defined in the scenario')
+    }
+
     assertExpectations(list, `variants[${i}].expect`)
     if (price && 'measure' in price) assertOneOf(price.measure, metricIds, `variants[${i}].price.measure`)
   }
@@ -260,20 +281,23 @@ const runCheckers = ({ checkers }: CheckersAndMetrics, input: CheckerInput): rea
 /** Runs one checker. A pass becomes undecided if nothing happened that could have violated the property. */
 function runChecker(checker: Checker, input: CheckerInput): CheckerFinding {
   const verdict = checker.check(input)
-  const why = verdict.holds === false || verdict.lacksData ? undefined : checker.whyVacuous?.(input)
+  if (verdict.holds === false || verdict.lacksData) return verdict
+
+  const why = checker.whyVacuous?.(input)
   return why === undefined ? verdict : { ...verdict, holds: null, isVacuous: true, why }
 }
 
 const readMetrics = ({ metrics }: CheckersAndMetrics, input: CheckerInput): RunVerdictsAndMetrics['measures'] =>
   Object.fromEntries(metrics.map((metric) => [metric.id, readMetric(metric, input)]))
 
-const readCensoredMetrics = ({ metrics }: CheckersAndMetrics, input: CheckerInput): HeadlessRunResult['censored'] =>
-  Object.fromEntries(
-    metrics.flatMap(({ id, lowerBound: read }) => {
-      const lowerBound = read ? readMetric({ read }, input) : null
-      return lowerBound === null ? [] : [[id, lowerBound]]
-    }),
-  )
+function readCensoredMetrics({ metrics }: CheckersAndMetrics, input: CheckerInput): HeadlessRunResult['censored'] {
+  const censored: Record<string, number> = {}
+  for (const { id, lowerBound: read } of metrics) {
+    const lowerBound = read ? readMetric({ read }, input) : null
+    if (lowerBound !== null) censored[id] = lowerBound
+  }
+  return censored
+}
 
 function readMetric(metric: Pick<CheckersAndMetrics['metrics'][number], 'read'>, input: CheckerInput): number | null {
   try {

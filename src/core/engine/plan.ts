@@ -1,7 +1,7 @@
 import type { AnyStateMachine } from 'xstate'
 import { indexNodesByDisplayName, toNodeSpecs, getNodeDisplayName } from './scenario/node-names.ts'
 import { compileStatechart, type CompiledStatechart } from './statechart/compiler.ts'
-import { msToMicros, type Config, type Micros, type NodeId, type Protocol } from './protocol.ts'
+import { microsToMs, msToMicros, type Config, type Micros, type NodeId, type Protocol } from './protocol.ts'
 import { invalidValueError, ScenarioError } from './scenario/errors.ts'
 import type { Intervention } from './faults/interventions.ts'
 import { validateKnob } from './scenario/knob-validation.ts'
@@ -86,19 +86,25 @@ export function createRunPlan(
   if (scenario.protocol.toLowerCase() !== protocol.id.toLowerCase()) {
     throw invalidValueError('protocol', scenario.protocol, [protocol.id])
   }
+
   const nodes = planNodes(scenario, protocol)
   const scope = createReferenceScope(nodes, scenario.script, protocol)
   const workload = (scenario.workload ?? []).map((op, i) => validateWorkloadOp(op, `workload[${i}]`, scope))
   const script = sortInterventionsByTime(
     scenario.script.map((intervention, i) => resolveInterventionRefs(intervention, `script[${i}]`, scope)),
   )
+
   validateNetwork(scenario, scope)
   validateCaptions(scenario, scope)
   validateGoal(scenario, scope)
+
   const config = resolveInitialConfig(scenario, protocol)
   const problem = protocol.validateSetup?.(config, getInitialServerIds(nodes))
-  if (problem)
-    throw new ScenarioError(problem.knob ? `knobs.${problem.knob}` : 'nodes', problem.found, problem.expected)
+  if (problem) {
+    const path = problem.knob ? `knobs.${problem.knob}` : 'nodes'
+    throw new ScenarioError(path, problem.found, problem.expected)
+  }
+
   const resolved = { ...scenario, script }
   return {
     scenario: resolved,
@@ -129,15 +135,19 @@ export function planWithInterventions(plan: RunPlan, script: readonly Interventi
       known.has(intervention) ? intervention : validateIntervention(intervention, `script[${i}]`, scope),
     ),
   )
-  return { ...plan, script: checked, endsAt, scenario: { ...plan.scenario, script: checked, endMs: endsAt / 1000 } }
+
+  const scenario = { ...plan.scenario, script: checked, endMs: microsToMs(endsAt) }
+  return { ...plan, script: checked, endsAt, scenario }
 }
 
 /** Returns the plan with a different seed, without validating the scenario again. */
 export function planWithSeed(plan: RunPlan, seed: number): RunPlan {
   if (seed === plan.seed) return plan
+
   const scenario = { ...plan.scenario, seed }
   const script = applyFaultJitter(scenario.script, seed)
-  return { ...plan, seed, scenario, script, authored: plan.authored === plan.scenario ? scenario : plan.authored }
+  const authored = plan.authored === plan.scenario ? scenario : plan.authored
+  return { ...plan, seed, scenario, script, authored }
 }
 
 /** A run's title and pause points. `isDifferentRun` is true if the authored lesson no longer applies. */
@@ -147,14 +157,15 @@ export type RunAnnotations = Partial<Pick<Scenario, 'title' | 'stops'>> & { read
 export function withAnnotations(plan: RunPlan, { isDifferentRun = false, ...annotations }: RunAnnotations): RunPlan {
   const { title, stops } = parseScenario({ ...plan.scenario, ...annotations })
   if (annotations.stops === undefined) return { ...plan, scenario: { ...plan.scenario, title } }
+
   const scenario = { ...withoutCaptions(plan.scenario), title, ...(stops && { stops }) }
+
   const { endMs, question, lesson } = plan.authored
-  const annotated = isDifferentRun || !lesson ? scenarioWithoutLesson(scenario) : { ...scenario, question, lesson }
-  return {
-    ...plan,
-    scenario,
-    authored: { ...annotated, endMs, stops: plan.authored.stops?.filter(createPausePointMatcher(stops)) },
-  }
+  const keepsLesson = !isDifferentRun && lesson
+  const annotated = keepsLesson ? { ...scenario, question, lesson } : scenarioWithoutLesson(scenario)
+  const keptStops = plan.authored.stops?.filter(createPausePointMatcher(stops))
+
+  return { ...plan, scenario, authored: { ...annotated, endMs, stops: keptStops } }
 }
 
 const validateIntervention = (intervention: Intervention, path: string, scope: ReferenceScope): Intervention =>
@@ -204,14 +215,17 @@ export function getAddedNodeKind({ roles, admitsServers }: Protocol, requested: 
 
 /** Lists a scenario's servers and clients, without validating their disks. */
 export function buildPlanNodes(scenario: Scenario, protocol: Protocol): readonly RunPlanNode[] {
-  const seen = new Map<string, string>()
+  const pathsById = new Map<string, string>()
+
   const planNode = (spec: ScenarioNodeSpec, path: string, client: boolean): RunPlanNode => {
-    const earlier = seen.get(spec.id.toLowerCase())
+    const earlier = pathsById.get(spec.id.toLowerCase())
     if (earlier) throw invalidValueError(`${path}.id`, spec.id, `an id that is not already used by ${earlier}`)
     if (spec.id.startsWith('@')) throw invalidValueError(`${path}.id`, spec.id, 'an id without @')
-    seen.set(spec.id.toLowerCase(), path)
+    pathsById.set(spec.id.toLowerCase(), path)
+
     const role = spec.role ?? (client ? 'client' : getDefaultServerKind(protocol))
     assertValidNodeKind(role, `${path}.role`, protocol)
+
     return {
       id: spec.id,
       name: getNodeDisplayName(spec, client),
@@ -226,23 +240,27 @@ export function buildPlanNodes(scenario: Scenario, protocol: Protocol): readonly
       driftPpm: spec.clock?.driftPpm ?? 0,
     }
   }
-  return [
-    ...toNodeSpecs('n', scenario.nodes).map((spec, i) => planNode(spec, `nodes[${i}]`, false)),
-    ...toNodeSpecs('c', scenario.clients ?? 1).map((spec, i) => planNode(spec, `clients[${i}]`, true)),
-  ]
+
+  const servers = toNodeSpecs('n', scenario.nodes).map((spec, i) => planNode(spec, `nodes[${i}]`, false))
+  const clients = toNodeSpecs('c', scenario.clients ?? 1).map((spec, i) => planNode(spec, `clients[${i}]`, true))
+  return [...servers, ...clients]
 }
 
 function planNodes(scenario: Scenario, protocol: Protocol): readonly RunPlanNode[] {
   const nodes = buildPlanNodes(scenario, protocol)
   const deleted = new Set(scenario.deletedServers)
+
   // A disk may refer to nodes that are listed later.
   const scope = createReferenceScope(nodes, scenario.script, protocol)
   const members = getInitialServerIds(nodes)
+
   return nodes.map((node, i) => {
     const role = protocol.roles[node.role]
     if (node.disk === undefined || !role) return node
+
     const path = node.client ? `clients[${i - members.length}].disk` : `nodes[${i}].disk`
-    return { ...node, disk: parseInitialDisk(node.disk, role, { self: node.id, members }, path, scope, deleted) }
+    const disk = parseInitialDisk(node.disk, role, { self: node.id, members }, path, scope, deleted)
+    return { ...node, disk }
   })
 }
 
@@ -254,6 +272,7 @@ export function createReferenceScope(
   const added = script.flatMap((intervention) =>
     intervention.do === 'add' ? [{ id: intervention.node, client: intervention.role === 'client' }] : [],
   )
+
   const ids = new Map<string, NodeId>()
   const clients: NodeId[] = []
   for (const { id, client } of [...nodes, ...added]) {
@@ -262,10 +281,12 @@ export function createReferenceScope(
     ids.set(id.toLowerCase(), id)
     if (client) clients.push(id)
   }
+
   if (ids.size > MAX_NODES_PER_RUN) {
     const found = `${ids.size} nodes, including those added during the run`
     throw new ScenarioError('script', found, `at most ${MAX_NODES_PER_RUN}`)
   }
+
   return { ids, idsByName: indexNodesByDisplayName(nodes, ids.values()), clients, protocol }
 }
 
@@ -284,22 +305,30 @@ export const getSystemAssumptions = (protocol: Protocol, config: Config, servers
 export function resolveInitialConfig(scenario: Pick<Scenario, 'knobs' | 'rulesOff'>, protocol: Protocol): Config {
   const config: Record<string, unknown> = {}
   for (const [name, knob] of Object.entries(protocol.knobs)) config[name] = knob.default
-  for (const [name, value] of Object.entries(scenario.knobs ?? {}))
+  for (const [name, value] of Object.entries(scenario.knobs ?? {})) {
     config[name] = validateKnob(protocol, name, value, `knobs.${name}`)
-  const off = scenario.rulesOff ?? []
-  for (const [i, rule] of off.entries()) assertValidSafetyRule(rule, `rulesOff[${i}]`, protocol)
-  const rules = Object.fromEntries(protocol.rules.map((rule) => [rule.id, !off.includes(rule.id)]))
+  }
+
+  const rulesOff = scenario.rulesOff ?? []
+  for (const [i, rule] of rulesOff.entries()) assertValidSafetyRule(rule, `rulesOff[${i}]`, protocol)
+  const rules = Object.fromEntries(protocol.rules.map((rule) => [rule.id, !rulesOff.includes(rule.id)]))
+
   return { ...config, rules }
 }
 
 function validateGoal({ lesson }: Scenario, scope: ReferenceScope): void {
   const { protocol } = scope
   assertNodesExist(lesson?.reached?.keepsApart, 'lesson.reached.keepsApart', scope)
+
   for (const [name, value] of Object.entries(lesson?.reached?.settings ?? {})) {
     const path = `lesson.reached.settings.${name}`
     const isRule = protocol.rules.some(({ id }) => id === name)
-    if (!isRule) validateKnob(protocol, name, value ?? protocol.knobs[name]?.default, path)
-    else if (value !== null && typeof value !== 'boolean') throw invalidValueError(path, value, 'true, false or null')
+
+    if (!isRule) {
+      validateKnob(protocol, name, value ?? protocol.knobs[name]?.default, path)
+    } else if (value !== null && typeof value !== 'boolean') {
+      throw invalidValueError(path, value, 'true, false or null')
+    }
   }
 }
 
@@ -307,20 +336,26 @@ function validateGoal({ lesson }: Scenario, scope: ReferenceScope): void {
 function validateExtraDelays(link: NetworkSpec | NetworkLinkSpec, path: string, protocol: Protocol): void {
   for (const [i, { type }] of (link.extraDelays ?? []).entries()) {
     if (type === undefined) continue
+
     const handled = new Set(getMachines(protocol).flatMap(({ events }) => events))
-    const types = [...handled].filter((candidate) => candidate !== 'start' && !candidate.endsWith('Timeout'))
-    if (!handled.has(type) && !handled.has('*')) throw invalidValueError(`${path}.extraDelays[${i}].type`, type, types)
+    if (handled.has(type) || handled.has('*')) continue
+
+    const messageTypes = [...handled].filter((event) => event !== 'start' && !event.endsWith('Timeout'))
+    throw invalidValueError(`${path}.extraDelays[${i}].type`, type, messageTypes)
   }
 }
 
 function validateNetwork({ network = {} }: Scenario, scope: ReferenceScope): void {
   const { links = [], topology = [] } = network
+
   validateExtraDelays(network, 'network', scope.protocol)
   for (const [i, link] of links.entries()) validateExtraDelays(link, `network.links[${i}]`, scope.protocol)
+
   for (const [i, link] of links.entries()) {
     assertNodeExists(link.from, `network.links[${i}].from`, scope)
     assertNodeExists(link.to, `network.links[${i}].to`, scope)
   }
+
   for (const [i, pair] of topology.entries()) assertNodesExist(pair, `network.topology[${i}]`, scope)
 }
 
@@ -341,18 +376,26 @@ function assertNodeExists(id: string, path: string, scope: ReferenceScope): void
 
 /** The number of servers sampled for the median delay. 1,000 servers would have a million links. */
 const PACE_SAMPLE_SIZE = 64
+/** The delay that sets the pace of a run with only one node, and so no link. */
+const FALLBACK_DELAY_MS = 10
+/** Keeps the pace above zero if the links have no delay. */
+const MIN_DELAY_MS = 0.001
 
 /** Returns the playback speed at which a typical message takes `HOP_PLAYBACK_MS` of real time to arrive. */
 function getDefaultPace(scenario: Scenario, nodes: readonly RunPlanNode[]): number {
   const servers = nodes.filter((node) => !node.client).slice(0, PACE_SAMPLE_SIZE)
-  const delays: number[] = []
-  for (const from of servers.length > 1 ? servers : nodes) {
-    for (const to of servers.length > 1 ? servers : nodes) {
+  const sampled = servers.length > 1 ? servers : nodes
+
+  const delaysMs: number[] = []
+  for (const from of sampled) {
+    for (const to of sampled) {
       if (from === to) continue
-      delays.push(getTypicalLinkDelay(getNetworkLinkParams(scenario.network ?? {}, from, to)) / 1000)
+      const link = getNetworkLinkParams(scenario.network ?? {}, from, to)
+      delaysMs.push(microsToMs(getTypicalLinkDelay(link)))
     }
   }
-  delays.sort((a, b) => a - b)
-  const median = delays[Math.floor(delays.length / 2)] ?? 10
-  return (Math.max(median, 0.001) * 1000) / HOP_PLAYBACK_MS
+
+  delaysMs.sort((a, b) => a - b)
+  const medianMs = delaysMs[Math.floor(delaysMs.length / 2)] ?? FALLBACK_DELAY_MS
+  return (Math.max(medianMs, MIN_DELAY_MS) * 1000) / HOP_PLAYBACK_MS
 }

@@ -7,6 +7,7 @@ import {
 import { msToMicros, microsToMs, type RunStepReducer, type Micros, type NodeState, type Op } from './protocol.ts'
 import {
   cloneNodeRuntime,
+  NO_CAUSE,
   SimulationState,
   ReducerErrorState,
   ScheduledEvent,
@@ -56,6 +57,7 @@ const STEPS_PER_USAGE_CHECK = 512
 
 /** Guards against runs in which time never advances. No protocol needs this many steps in one instant. */
 const MAX_STEPS_PER_INSTANT = 100_000
+
 function createLivelockError(at: Micros): Error {
   const found = `more than ${MAX_STEPS_PER_INSTANT} steps at ${microsToMs(at)} ms`
   return new InputLimitError('', found, 'a run in which time advances')
@@ -118,10 +120,13 @@ export class Simulation {
     this.plan = plan
     this.tape = plan.protocol.tape
     this.tape?.assertRecorded(plan)
+
     this.stepLimit = getStepLimit(plan, plan.budget)
     this.mayBeLarge = mayExceedStepLimit(plan, plan.budget)
+
     this.sim = new SimulationState(plan, options.reducers ?? [], options.trace ?? null, snapshot?.events)
     this.sim.onDispatch = options.onDispatch
+
     if (snapshot) this.restore(snapshot)
     else this.initialize()
   }
@@ -195,13 +200,17 @@ export class Simulation {
   step(until: Micros = Infinity): boolean {
     const { tape } = this
     if (tape) return this.takeRecordedStep(tape, Math.min(until, this.plan.endsAt))
+
     const fuelUsage = this.plan.protocol.source?.fuelUsage
     if (!fuelUsage) return this.takeStep(until)
+
+    // The protocol is a user's program, so the scheduler must know how much it computes.
     const { scheduler } = this.plan.budget
     scheduler.beforeProgramStep()
-    const before = fuelUsage.computed
+    const fuelBefore = fuelUsage.computed
     const hasStepped = this.takeStep(until)
-    scheduler.chargeFuel(fuelUsage.computed - before)
+    scheduler.chargeFuel(fuelUsage.computed - fuelBefore)
+
     if (hasStepped) this.plan.protocol.source?.afterStep?.()
     return hasStepped
   }
@@ -210,8 +219,10 @@ export class Simulation {
   private takeRecordedStep(tape: Tape, until: Micros): boolean {
     const { sim, nextOutputAt: at } = this
     if (this.takeStep(Math.min(until, at - 1))) return true
+
     if (at > until) return false
     if (sim.steps > this.stepLimit) this.assertLargeRunRoom()
+
     this.beginInstant(at)
     sim.steps++
     sim.lastStepAt = at
@@ -219,37 +230,54 @@ export class Simulation {
     return true
   }
 
+  /** Takes one step. The loop passes over what does not count as a step, such as the event of a stopped timer. */
   private takeStep(until: Micros): boolean {
     const { sim } = this
     const { eventQueue } = sim
+
     for (;;) {
       const { next } = eventQueue
       const { nextInterventionAt } = this
-      const at = next && next.at <= nextInterventionAt ? next.at : nextInterventionAt
+      const isEventNext = next !== undefined && next.at <= nextInterventionAt
+      const at = isEventNext ? next.at : nextInterventionAt
       if (at > until || at === Infinity) return false
+
       if (sim.steps > this.stepLimit) this.assertLargeRunRoom()
-      if (at > sim.at || sim.steps === 0) this.beginInstant(at)
+
+      const isNewInstant = at > sim.at || sim.steps === 0
+      if (isNewInstant) this.beginInstant(at)
       else if (sim.steps - this.stepsAtInstantStart > MAX_STEPS_PER_INSTANT) throw createLivelockError(at)
-      if (next && next.at <= nextInterventionAt) {
+
+      if (isEventNext) {
         eventQueue.pop()
         if (this.processEventSafely(next)) return true
-      } else {
-        const intervention = this.plan.script[this.scriptIndex++] as Intervention
-        const skipReason = this.skipReasons.get(intervention)
-        if (skipReason === undefined && awaitsMessage(intervention)) continue
-        sim.steps++
-        sim.lastStepAt = at
-        if (skipReason === undefined) applyIntervention(sim, intervention)
-        else skipIntervention(sim, intervention, skipReason)
+      } else if (this.processNextIntervention(at)) {
         return true
       }
     }
   }
 
+  /** Applies or skips the script's next intervention. Returns false if it is a fault that waits for a message. */
+  private processNextIntervention(at: Micros): boolean {
+    const { sim } = this
+    const intervention = this.plan.script[this.scriptIndex++] as Intervention
+    const skipReason = this.skipReasons.get(intervention)
+    if (skipReason === undefined && awaitsMessage(intervention)) return false
+
+    sim.steps++
+    sim.lastStepAt = at
+
+    if (skipReason === undefined) applyIntervention(sim, intervention)
+    else skipIntervention(sim, intervention, skipReason)
+    return true
+  }
+
   /** Runs every step up to and including `until`, then advances the time to `until`. */
   runTo(until: Micros): void {
     while (this.step(until));
-    this.sim.at = Math.max(this.sim.at, this.tape ? Math.min(until, this.plan.endsAt) : until)
+
+    const reachedAt = this.tape ? Math.min(until, this.plan.endsAt) : until
+    this.sim.at = Math.max(this.sim.at, reachedAt)
   }
 
   /** Returns the current state, with clocks read at `at`, which may be later than the last event. */
@@ -262,6 +290,7 @@ export class Simulation {
     const { reducers, reducerStates } = this.sim
     const index = reducers.indexOf(reducer)
     if (index < 0) throw new RangeError(`this simulation does not track ${reducer.id}`)
+
     const state = reducerStates[index]
     if (state instanceof ReducerErrorState) throw state.error
     return state as State
@@ -277,44 +306,54 @@ export class Simulation {
     const { sim } = this
     const events = sim.eventQueue.items.slice()
     const nodes = sim.nodes.map(cloneNodeRuntime)
+
     return Object.assign(copyProgress(sim), { events, nodes, links: sim.links.snapshot() })
   }
 
   private assertLargeRunRoom(): void {
     const { sim, plan } = this
     if (!this.mayBeLarge) throw createStepLimitError(plan, this.stepLimit)
-    if (sim.steps % STEPS_PER_USAGE_CHECK === 0 && !isWithinLargeRunLimits(plan, sim))
-      throw createStepLimitError(plan, sim.steps)
+
+    const isCheckDue = sim.steps % STEPS_PER_USAGE_CHECK === 0
+    if (isCheckDue && !isWithinLargeRunLimits(plan, sim)) throw createStepLimitError(plan, sim.steps)
   }
 
   private initialize(): void {
     const { sim, plan } = this
+
+    // A node that boots can see the other nodes, so all of them must exist first.
     for (const planned of plan.nodes) lifecycle.createNodeRuntime(sim, planned)
     for (const node of sim.nodes) lifecycle.bootInitialNode(sim, node)
     sim.startReducers()
-    for (const node of sim.nodes) sim.eventQueue.push(new ScheduledEvent(0, sim.seq++, 'start', node.index, -1))
+
+    for (const node of sim.nodes) sim.eventQueue.push(new ScheduledEvent(0, sim.seq++, 'start', node.index, NO_CAUSE))
     scheduleWorkload(sim)
   }
 
   private restore(snapshot: SimulationSnapshot): void {
     const { sim } = this
     Object.assign(sim, copyProgress(snapshot))
+
     sim.nodes.push(...snapshot.nodes.map(cloneNodeRuntime))
     for (const node of sim.nodes) sim.indexById.set(node.planned.id, node.index)
     sim.links.restore(snapshot.links, sim.nodes)
-    const first = this.plan.script.findIndex((intervention) => msToMicros(intervention.atMs) > snapshot.at)
-    this.scriptIndex = first < 0 ? this.plan.script.length : first
+
+    const firstPending = this.plan.script.findIndex((intervention) => msToMicros(intervention.atMs) > snapshot.at)
+    this.scriptIndex = firstPending < 0 ? this.plan.script.length : firstPending
     this.armedUpTo = this.scriptIndex
   }
 
+  /** Advances the time, and activates the message faults that are due before any message of the instant is sent. */
   private beginInstant(at: Micros): void {
     const { sim, skipReasons } = this
     sim.at = at
     this.stepsAtInstantStart = sim.steps
     if (skipReasons.size > 0) skipReasons.clear()
+
     for (;;) {
       const intervention = this.plan.script[this.armedUpTo]
       if (!intervention || msToMicros(intervention.atMs) > at) return
+
       this.armedUpTo++
       const skipReason = awaitsMessage(intervention) ? armNthMessageFault(sim, intervention) : null
       if (skipReason !== null) skipReasons.set(intervention, skipReason)
@@ -336,16 +375,20 @@ export class Simulation {
   private processEvent(event: ScheduledEvent): boolean {
     const { sim } = this
     const node = sim.nodes[event.nodeIndex] as NodeRuntime
+
     const timer = event.kind === 'timer' ? getExpiredTimer(sim, node, event) : null
     if (event.kind === 'timer' && !timer) return false
     if (timer && sim.isManual) {
       timer.queued = null
       return false
     }
+
     sim.steps++
     sim.lastStepAt = sim.at
+
     if (sim.isManual && queueForManualDelivery(sim, event)) return true
     if (this.deferIfBusy(node, event)) return true
+
     switch (event.kind) {
       case 'timer':
         this.fireTimer(node, timer as NodeTimerState)
@@ -379,11 +422,16 @@ export class Simulation {
     const { sim } = this
     const { up } = node.state
     const isPaused = up === 'paused'
+
     // An earlier message on a FIFO link may be waiting for the end of the busy period, which is this instant.
     const mayOvertake = node.busyUntil === sim.at && sim.at > 0 && isFifoMessage(sim, event)
-    const isBusy = up === 'up' && !event.slowed && (node.slowUs > 0 || node.busyUntil > sim.at || mayOvertake)
+    const mayBeSlowed = up === 'up' && !event.slowed
+    const isBusy = mayBeSlowed && (node.slowUs > 0 || node.busyUntil > sim.at || mayOvertake)
     if (!isPaused && !isBusy) return false
-    if (event.kind === 'workload' || event.kind === 'release' || event.envelope?.loss) return false
+
+    const bypassesNode = event.kind === 'workload' || event.kind === 'release' || event.envelope?.loss
+    if (bypassesNode) return false
+
     if (isPaused) {
       node.deferred.push(event)
     } else {
@@ -396,6 +444,7 @@ export class Simulation {
   private fireTimer(node: NodeRuntime, timer: NodeTimerState): void {
     timer.queued = null
     timer.running = false
+
     dispatchTimer(this.sim, node, timer, timer.cause, false)
   }
 }

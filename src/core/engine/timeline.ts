@@ -31,21 +31,25 @@ const CHECKPOINT_FUEL = 6_000_000
 export class Timeline {
   readonly plan: RunPlan
   private readonly reducers: Reducers
+
   private readonly events: TraceEvent[]
   /** Entry s − 1 holds the time of step s, and the length of the trace after it. */
   private readonly stepTimes: Micros[]
   private readonly traceCounts: number[]
   private readonly checkpoints: SimulationSnapshot[]
+
   /** The live simulation, which is at the latest simulated moment and records new steps. */
   private readonly head: Simulation
   /** Cursors that replay earlier moments. `worldCursor` skips the reducers, which makes it faster. */
   private readonly worldCursor: ReplayCursor
   private readonly reducerCursor: ReplayCursor
   private cachedWorld: { readonly step: number; readonly at: Micros; readonly world: WorldSnapshot } | null = null
+
   /** A separate simulation that runs ahead to the end to compute the checksum. */
   private lookahead: Simulation | null = null
   private finalChecksum: string | null = null
   private totalSteps = 0
+
   private fuelSinceCheckpoint = 0
   /** The step at which the last checkpoint was taken or skipped. */
   private lastDueStep: number
@@ -56,12 +60,15 @@ export class Timeline {
   constructor(plan: RunPlan, reducers: Reducers, shared?: SharedPrefix) {
     this.plan = plan
     this.reducers = reducers
+
     this.events = shared?.events ?? []
     this.stepTimes = shared?.stepTimes ?? []
     this.traceCounts = shared?.traceCounts ?? []
     this.checkpoints = shared?.checkpoints ?? []
+
     this.lastDueStep = this.checkpoints.at(-1)?.steps ?? 0
     if (isEndlessRun(plan)) this.limitCheckpoint = this.checkpoints.find(isEndlessRunAtLimit)
+
     this.worldCursor = new ReplayCursor(plan, [])
     this.reducerCursor = new ReplayCursor(plan, reducers)
     this.head = new Simulation(plan, { reducers, trace: this.events }, this.checkpoints.at(-1))
@@ -89,7 +96,8 @@ export class Timeline {
 
   /** Simulates one more step and returns the moment after it, or undefined if the run has ended. */
   advanceStep(): RunMoment | undefined {
-    return this.recordStep(Math.max(this.plan.endsAt, this.head.at)) ? this.frontier : undefined
+    const hasStepped = this.recordStep(Math.max(this.plan.endsAt, this.head.at))
+    return hasStepped ? this.frontier : undefined
   }
 
   /** Returns the last moment at or before `at`, but no later than the run has been simulated. */
@@ -101,16 +109,21 @@ export class Timeline {
   /** Returns the moment just after a step, or after the last simulated one. Step 0 is the start of the run. */
   momentOfStep(step: number): RunMoment {
     const clamped = Math.max(0, Math.min(step, this.stepTimes.length))
-    return { at: clamped === 0 ? 0 : (this.stepTimes[clamped - 1] as Micros), step: clamped }
+    const at = clamped === 0 ? 0 : (this.stepTimes[clamped - 1] as Micros)
+    return { at, step: clamped }
   }
 
   traceCount(moment: RunMoment): number {
-    return moment.step === 0 ? 0 : (this.traceCounts[Math.min(moment.step, this.traceCounts.length) - 1] ?? 0)
+    if (moment.step === 0) return 0
+
+    const step = Math.min(moment.step, this.traceCounts.length)
+    return this.traceCounts[step - 1] ?? 0
   }
 
   worldAt(moment: RunMoment): WorldSnapshot {
     const { cachedWorld } = this
     if (cachedWorld && cachedWorld.step === moment.step && cachedWorld.at === moment.at) return cachedWorld.world
+
     const world = this.simulationAt(moment, this.worldCursor).world(moment.at)
     this.cachedWorld = { step: moment.step, at: moment.at, world }
     return world
@@ -140,24 +153,34 @@ export class Timeline {
   /** Works toward the run's checksum by simulating up to `steps` steps. Returns true once it is known. */
   advanceChecksum(steps: number): boolean {
     if (this.finalChecksum !== null) return true
-    const { endsAt } = this.plan
+
     // A search for the consequences of a fault may have simulated a sandbox beyond its end.
-    if (isEndlessRun(this.plan) && this.head.at <= endsAt) {
-      // Only the recording simulation stops at the step limit.
-      for (let step = 0; step < steps; step++) {
-        // Links contain the checksum at the ordinary limit, unless the script goes on.
-        const { limitCheckpoint: limit } = this
-        if (limit && msToMicros(this.plan.script.at(-1)?.atMs ?? 0) <= limit.at)
-          return this.completeChecksum(new Simulation(this.plan, {}, limit))
-        if (!this.recordStep(endsAt)) return this.completeChecksum(this.head)
-      }
-      return false
+    const isSandboxBeforeEnd = isEndlessRun(this.plan) && this.head.at <= this.plan.endsAt
+    return isSandboxBeforeEnd ? this.advanceChecksumByRecording(steps) : this.advanceChecksumByLookahead(steps)
+  }
+
+  /** A sandbox cannot use the lookahead, because only the recording simulation stops at the step limit. */
+  private advanceChecksumByRecording(steps: number): boolean {
+    const { endsAt, script } = this.plan
+    const scriptEndsAt = msToMicros(script.at(-1)?.atMs ?? 0)
+
+    for (let step = 0; step < steps; step++) {
+      // Links contain the checksum at the ordinary limit, unless the script goes on.
+      const limit = this.limitCheckpoint
+      if (limit && scriptEndsAt <= limit.at) return this.completeChecksum(new Simulation(this.plan, {}, limit))
+
+      if (!this.recordStep(endsAt)) return this.completeChecksum(this.head)
     }
-    this.lookahead ??= new Simulation(
-      this.plan,
-      {},
-      this.checkpoints.findLast(({ at }) => at <= endsAt),
-    )
+    return false
+  }
+
+  private advanceChecksumByLookahead(steps: number): boolean {
+    const { endsAt } = this.plan
+    if (!this.lookahead) {
+      const lastCheckpoint = this.checkpoints.findLast(({ at }) => at <= endsAt)
+      this.lookahead = new Simulation(this.plan, {}, lastCheckpoint)
+    }
+
     for (let step = 0; step < steps; step++) {
       if (!this.lookahead.step(endsAt)) return this.completeChecksum(this.lookahead)
       this.plan.budget.scheduler.afterRecordedStep()
@@ -187,8 +210,10 @@ export class Timeline {
    * `at`. Pass the same objects for unchanged interventions. A later `endsAt` raises the step limit.
    */
   fork(at: Micros, script: readonly Intervention[], endsAt = this.plan.endsAt): Timeline {
-    const budget = extendStepBudget(this.plan.budget, endsAt > this.plan.endsAt ? endsAt / this.plan.endsAt : 1)
-    return this.forkWithPlan(at, { ...planWithInterventions(this.plan, script, endsAt), budget })
+    const lengthFactor = endsAt > this.plan.endsAt ? endsAt / this.plan.endsAt : 1
+    const budget = extendStepBudget(this.plan.budget, lengthFactor)
+    const plan = planWithInterventions(this.plan, script, endsAt)
+    return this.forkWithPlan(at, { ...plan, budget })
   }
 
   /** Returns a timeline of the same run with a new title or stops. Throws a `ScenarioError` if they are invalid. */
@@ -199,12 +224,14 @@ export class Timeline {
   private forkWithPlan(at: Micros, plan: RunPlan): Timeline {
     const kept = this.checkpoints.filter((snapshot) => snapshot.at < at)
     const { traceCount, steps } = kept.at(-1) ?? { traceCount: 0, steps: 0 }
+
     const forked = new Timeline(plan, this.reducers, {
       events: this.events.slice(0, traceCount),
       stepTimes: this.stepTimes.slice(0, steps),
       traceCounts: this.traceCounts.slice(0, steps),
       checkpoints: kept,
     })
+
     // An interrupted fork would be lost, and might never finish. It replays only the steps since a checkpoint.
     plan.budget.scheduler.outsideAttempt(() => forked.advanceTo(at))
     return forked
@@ -215,10 +242,12 @@ export class Timeline {
     const isDue = head.steps >= this.lastDueStep + CHECKPOINT_STEPS || this.fuelSinceCheckpoint >= CHECKPOINT_FUEL
     if (isDue && head.isInstantDone) this.takeDueCheckpoint()
     if (this.isFull) return false
+
     const fuelUsage = this.plan.protocol.source?.fuelUsage
-    const before = fuelUsage?.total ?? 0
+    const fuelBefore = fuelUsage?.total ?? 0
     if (!head.step(until)) return false
-    this.fuelSinceCheckpoint += (fuelUsage?.total ?? 0) - before
+    this.fuelSinceCheckpoint += (fuelUsage?.total ?? 0) - fuelBefore
+
     this.stepTimes.push(head.at)
     this.traceCounts.push(this.events.length)
     this.plan.budget.scheduler.afterRecordedStep()
@@ -228,9 +257,13 @@ export class Timeline {
   private takeDueCheckpoint(): void {
     const { head, plan } = this
     const isAtLimit = isEndlessRun(plan) && isEndlessRunAtLimit(head.usage)
-    const isLate = head.steps >= (this.checkpoints.at(-1)?.steps ?? 0) + CHECKPOINT_STEPS_PER_NODE * plan.nodes.length
-    if (isLate || plan.protocol.source || (isAtLimit && !this.limitCheckpoint)) this.checkpoints.push(head.snapshot())
+    const reachesLimit = isAtLimit && !this.limitCheckpoint
+    const lastCheckpointStep = this.checkpoints.at(-1)?.steps ?? 0
+    const isWorthCopying = head.steps >= lastCheckpointStep + CHECKPOINT_STEPS_PER_NODE * plan.nodes.length
+
+    if (isWorthCopying || plan.protocol.source || reachesLimit) this.checkpoints.push(head.snapshot())
     if (isAtLimit) this.limitCheckpoint ??= this.checkpoints.at(-1)
+
     this.isFull = isAtLimit && !isWithinLargeRunLimits(plan, head.usage)
     this.lastDueStep = head.steps
     this.fuelSinceCheckpoint = 0
@@ -239,11 +272,13 @@ export class Timeline {
   private simulationAt(moment: RunMoment, cursor: ReplayCursor): Simulation {
     const step = Math.min(moment.step, this.head.steps)
     if (step === this.head.steps) return this.head
+
     return cursor.seek(step, this.checkpointBefore(step))
   }
 
   private checkpointBefore(step: number): SimulationSnapshot | undefined {
-    return this.checkpoints[partitionPoint(this.checkpoints, ({ steps }) => steps <= step) - 1]
+    const countUpToStep = partitionPoint(this.checkpoints, ({ steps }) => steps <= step)
+    return this.checkpoints[countUpToStep - 1]
   }
 }
 
@@ -260,15 +295,18 @@ class ReplayCursor {
 
   seek(step: number, nearest: SimulationSnapshot | undefined): Simulation {
     let { simulation } = this
-    if (!simulation || simulation.steps > step || simulation.steps < (nearest?.steps ?? 0)) {
+    const checkpointStep = nearest?.steps ?? 0
+    if (!simulation || simulation.steps > step || simulation.steps < checkpointStep) {
       simulation = new Simulation(this.plan, { reducers: this.reducers }, nearest)
       this.simulation = simulation
     }
+
     while (simulation.steps < step && simulation.step());
     return simulation
   }
 }
 
+/** The start of a recording, which a fork takes over from the original timeline. */
 interface SharedPrefix {
   readonly events: TraceEvent[]
   readonly stepTimes: Micros[]

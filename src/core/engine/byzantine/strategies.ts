@@ -14,21 +14,32 @@ import type { Config, Message, NodeId, Protocol, SendMessageParams } from '../pr
 
 /** The strategies and message forms that a Byzantine server has in every protocol. */
 
-const getScalarParts = (message: Message): ForgedMessageFields =>
-  Object.fromEntries(
-    Object.entries(message).filter(
-      ([name, value]) => name !== 'type' && !['object', 'undefined'].includes(typeof value),
-    ),
-  )
+/** The chance that the `random` strategy lies to a given node in every message. */
+const DECEIVE_CHANCE = 0.4
+/** Any other message gets a roll from 0 to 1. It is withheld below the first bound, and altered below the second. */
+const WITHHOLD_BELOW = 0.1
+const ALTER_BELOW = 0.25
+/** The chance that a step also sends an invented message, and the chance that a given node receives it. */
+const INVENT_CHANCE = 0.25
+const INVENTED_RECIPIENT_CHANCE = 0.6
 
-const getNearbyValues = (value: ForgedFieldValue): readonly ForgedFieldValue[] =>
-  typeof value === 'number' ? [value, value + 1, value - 1] : typeof value === 'boolean' ? [value, !value] : [value]
+const isScalar = (value: unknown): boolean => typeof value !== 'object' && value !== undefined
+
+const getScalarParts = (message: Message): ForgedMessageFields =>
+  Object.fromEntries(Object.entries(message).filter(([name, value]) => name !== 'type' && isScalar(value)))
+
+function getNearbyValues(value: ForgedFieldValue): readonly ForgedFieldValue[] {
+  if (typeof value === 'number') return [value, value + 1, value - 1]
+  if (typeof value === 'boolean') return [value, !value]
+  return [value]
+}
 
 type MessageExamples = Readonly<Record<string, { readonly message: Message; readonly isForClient: boolean }>>
 
 /** Without signatures, a server can change any simple field of a message that it has seen, and quote the rest. */
 const getUnsignedCapabilities = memoizeWeak((protocol: Protocol): ByzantineCapabilities<unknown, MessageExamples> => ({
   start: () => ({}),
+
   observe({ memory, received, intended, clients }) {
     const fromServer = received && !clients.includes(received.from) ? [{ ...received, to: received.from }] : []
     const examples = [...fromServer, ...intended].map(
@@ -36,6 +47,7 @@ const getUnsignedCapabilities = memoizeWeak((protocol: Protocol): ByzantineCapab
     )
     return { ...memory, ...Object.fromEntries(examples) }
   },
+
   getForms: ({ memory, peers, clients }) =>
     Object.values(memory).map(({ message, isForClient }) => ({
       type: message.type,
@@ -51,6 +63,7 @@ const getUnsignedCapabilities = memoizeWeak((protocol: Protocol): ByzantineCapab
         return whyForgeryRefused(protocol, message, forged) ?? forged
       },
     })),
+
   toParts: getScalarParts,
 }))
 
@@ -65,13 +78,19 @@ export function buildByzantineMessage(
   withheld?: Message,
 ): Message | string {
   if (!form.recipients.includes(to)) return `${to} cannot receive this message`
+
   const unknown = Object.keys(parts).find((name) => form.fields.every((field) => field.name !== name))
   if (unknown !== undefined) return `the message has no part “${unknown}”`
+
   for (const { name, choices, isOpen } of form.fields) {
     const chosen = parts[name]
-    if (!choices.some(({ value }) => value === chosen || (isOpen && typeof value === typeof chosen)))
-      return `“${name}” must be ${isOpen ? `a ${typeof choices[0]?.value}` : choices.map(({ value }) => value).join(' or ')}`
+    const isAllowed = choices.some(({ value }) => value === chosen || (isOpen && typeof value === typeof chosen))
+    if (isAllowed) continue
+
+    const expected = isOpen ? `a ${typeof choices[0]?.value}` : choices.map(({ value }) => value).join(' or ')
+    return `“${name}” must be ${expected}`
   }
+
   return form.build(parts, to, withheld)
 }
 
@@ -95,18 +114,23 @@ function alterMessage(
   const { to, message } = send
   const form = forms.find(({ type }) => type === message.type)
   const parts = toParts(message as never)
-  const fields = form?.fields.filter(({ name, choices }) => choices.some(({ value }) => value !== parts[name])) ?? []
-  if (!form || fields.length === 0) return [send]
-  const { name, choices } = rng.pick('part', fields)
-  const others = choices.filter(({ value }) => value !== parts[name])
-  return buildSends(form, { ...parts, [name]: rng.pick(`${name}/${parts[name]}`, others).value }, to, message)
+  const changeableFields =
+    form?.fields.filter(({ name, choices }) => choices.some((choice) => choice.value !== parts[name])) ?? []
+  if (!form || changeableFields.length === 0) return [send]
+
+  const { name, choices } = rng.pick('part', changeableFields)
+  const others = choices.filter((choice) => choice.value !== parts[name])
+  const { value } = rng.pick(`${name}/${parts[name]}`, others)
+  return buildSends(form, { ...parts, [name]: value }, to, message)
 }
 
 function inventMessages(forms: readonly ForgeableMessageSpec[], rng: KeyedRng): readonly SendMessageParams[] {
   if (forms.length === 0) return []
+
   const form = rng.pick('form', forms)
   const parts = Object.fromEntries(form.fields.map(({ name, choices }) => [name, rng.pick(name, choices).value]))
-  return form.recipients.flatMap((to) => (rng.chance(`to/${to}`, 0.6) ? buildSends(form, parts, to) : []))
+  const recipients = form.recipients.filter((to) => rng.chance(`to/${to}`, INVENTED_RECIPIENT_CHANCE))
+  return recipients.flatMap((to) => buildSends(form, parts, to))
 }
 
 const createRandomStrategy = (capabilities: ByzantineCapabilities): ByzantineStrategy => ({
@@ -114,15 +138,21 @@ const createRandomStrategy = (capabilities: ByzantineCapabilities): ByzantineStr
   help: 'Alters, withholds and invents messages at random.',
   getSends(step, { rng, stepRng }) {
     if (step.intended.length === 0) return []
+
     const forms = capabilities.getForms(step)
     const sends = step.intended.flatMap((send, i) => {
       // A fixed group of nodes always gets the same lie, which splits the cluster more often than independent lies do.
-      if (rng.chance(`deceives/${send.to}`, 0.4)) return alterMessage(capabilities, forms, send, rng)
+      if (rng.chance(`deceives/${send.to}`, DECEIVE_CHANCE)) return alterMessage(capabilities, forms, send, rng)
+
       // The key is hashed, so renaming it would change the runs of existing links.
       const roll = stepRng.fraction(`fate/${i}`)
-      return roll < 0.1 ? [] : roll < 0.25 ? alterMessage(capabilities, forms, send, stepRng.scope(i)) : [send]
+      if (roll < WITHHOLD_BELOW) return []
+      if (roll < ALTER_BELOW) return alterMessage(capabilities, forms, send, stepRng.scope(i))
+      return [send]
     })
-    return stepRng.chance('invents', 0.25) ? [...sends, ...inventMessages(forms, stepRng.scope('invented'))] : sends
+
+    if (!stepRng.chance('invents', INVENT_CHANCE)) return sends
+    return [...sends, ...inventMessages(forms, stepRng.scope('invented'))]
   },
 })
 
@@ -136,7 +166,9 @@ export function getByzantineStrategies(protocol: Protocol, config?: Config): Rea
     random: createRandomStrategy(capabilities),
     honest: { label: 'Follow the protocol', help: 'Behaves correctly for now, but still counts as faulty.' },
   }
-  return new Map(Object.entries(strategies).filter(([, entry]) => !config || appliesWithSettings(entry, config)))
+
+  const applicable = Object.entries(strategies).filter(([, entry]) => !config || appliesWithSettings(entry, config))
+  return new Map(applicable)
 }
 
 /** Returns the knowledge of a Byzantine server, given the states of all present nodes. */
@@ -145,5 +177,6 @@ export function getByzantineKnowledge(
   nodes: readonly { readonly id: NodeId; readonly role: string }[],
 ): ByzantineKnowledge {
   const peers = nodes.flatMap(({ id, role }) => (role === 'client' || id === node.id ? [] : id))
-  return { node, memory, config, peers, clients: nodes.flatMap(({ id, role }) => (role === 'client' ? id : [])) }
+  const clients = nodes.flatMap(({ id, role }) => (role === 'client' ? id : []))
+  return { node, memory, config, peers, clients }
 }

@@ -17,8 +17,12 @@ export function recordInterventionResult(
   reason: string | null,
   nodes: readonly string[],
 ): void {
-  if (reason !== null) sim.statuses.set(intervention, { state: 'skipped', reason })
-  else if (sim.statuses.get(intervention)?.state !== 'applied') sim.statuses.set(intervention, { state: 'applied' })
+  if (reason !== null) {
+    sim.statuses.set(intervention, { state: 'skipped', reason })
+  } else if (sim.statuses.get(intervention)?.state !== 'applied') {
+    sim.statuses.set(intervention, { state: 'applied' })
+  }
+
   const { trace } = sim
   const event = trace?.[id]
   if (trace && event?.kind === 'script') {

@@ -26,6 +26,7 @@ import {
  */
 
 const indexSchema = integerRangeSchema(0, Number.MAX_SAFE_INTEGER)
+
 /** Fields that pick one message: exactly, by `sentAtMs`, or as the `nth` match sent from `atMs` on. */
 const messageFields = {
   from: nodeRefSchema,
@@ -36,10 +37,12 @@ const messageFields = {
   copy: v.optional(indexSchema),
   nth: v.optional(integerRangeSchema(1, Number.MAX_SAFE_INTEGER)),
 }
+
 const nodeFields = { node: nodeRefSchema }
 const linkFields = { from: nodeRefSchema, to: nodeRefSchema, oneWay: v.optional(booleanSchema) }
 /** `cut`, `lossy` and `slowLink` can be restricted to one message type. */
 const linkFaultFields = { ...linkFields, type: v.optional(textSchema) }
+
 const sidesMessage = 'at least two sides, each a list of nodes'
 const sidesSchema = v.pipe(
   v.array(v.array(nodeRefSchema, 'a list of nodes'), sidesMessage),
@@ -50,6 +53,7 @@ const messagePartsSchema = v.pipe(
   v.record(textSchema, v.union([textSchema, numberSchema, booleanSchema], 'a string, number or boolean'), 'an object'),
   v.maxEntries(32, 'at most 32 parts'),
 )
+
 const recipientsSchema = v.pipe(v.array(nodeRefSchema, 'a list of nodes'), v.minLength(1, 'at least one node'))
 
 /** The points of a partition line that the user drew, in percent of the stage's width and height. */
@@ -230,6 +234,7 @@ export const NO_ON_OFF_NODE_FAULTS = Object.fromEntries(
 
 export const isOnOffNodeFaultKind = (kind: InterventionKind): kind is OnOffNodeFaultKind =>
   Object.hasOwn(NO_ON_OFF_NODE_FAULTS, kind)
+
 export const isOnOffNodeFault = (intervention: Intervention): intervention is OnOffNodeFault =>
   isOnOffNodeFaultKind(intervention.do)
 
@@ -245,9 +250,12 @@ export function isFault(intervention: Intervention): boolean {
 const REPAIR_KINDS: readonly InterventionKind[] = ['heal', 'restart', 'resume', 'release']
 
 /** Returns true if the intervention ends a fault. */
-export const isRepair = (intervention: Intervention): boolean =>
-  REPAIR_KINDS.includes(intervention.do) ||
-  getInterventionTraits(intervention.do).lasting?.isActive(intervention) === false
+export function isRepair(intervention: Intervention): boolean {
+  if (REPAIR_KINDS.includes(intervention.do)) return true
+
+  const { lasting } = getInterventionTraits(intervention.do)
+  return lasting?.isActive(intervention) === false
+}
 
 export const isFaultOrRepair = (intervention: Intervention): boolean => isFault(intervention) || isRepair(intervention)
 

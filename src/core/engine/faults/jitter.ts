@@ -8,22 +8,28 @@ import { scaleToIntegerRange, randomFromKey, hashId, randomStreamIds } from '../
  */
 export function applyFaultJitter(script: readonly Intervention[], seed: number): readonly Intervention[] {
   if (!script.some(({ withinMs }) => withinMs !== undefined)) return script
+
   const jittered = script.map((intervention): Intervention => {
     const { withinMs, ...fixed } = intervention
     if (withinMs === undefined) return intervention
-    const [a = 0, b = 0] = getTargetNodes(intervention)
-      .map(hashId)
-      .toSorted((x, y) => x - y)
-    const random = randomFromKey(seed, randomStreamIds.fault, a, b, 0, msToMicros(withinMs), 0, 0)
-    const delay = scaleToIntegerRange(random, 0, msToMicros(withinMs))
+
+    // The hashes are sorted, so that both directions of a link get the same delay.
+    const nodeHashes = getTargetNodes(intervention).map(hashId)
+    const [lowHash = 0, highHash = 0] = nodeHashes.toSorted((a, b) => a - b)
+
+    const withinUs = msToMicros(withinMs)
+    const random = randomFromKey(seed, randomStreamIds.fault, lowHash, highHash, 0, withinUs, 0, 0)
+    const delay = scaleToIntegerRange(random, 0, withinUs)
     return { ...fixed, atMs: microsToMs(msToMicros(intervention.atMs) + delay) }
   })
+
   return jittered.toSorted((a, b) => a.atMs - b.atMs)
 }
 
 function getTargetNodes(intervention: Intervention): readonly string[] {
   if ('node' in intervention && intervention.node !== undefined) return [intervention.node]
-  return 'from' in intervention && intervention.from !== undefined && intervention.to !== undefined
-    ? [intervention.from, intervention.to]
-    : []
+  if (!('from' in intervention)) return []
+
+  const { from, to } = intervention
+  return from !== undefined && to !== undefined ? [from, to] : []
 }

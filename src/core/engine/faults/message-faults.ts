@@ -18,6 +18,8 @@ import { isMessageDuplicated } from '../network/links.ts'
 import { recordMessageLoss, getHeldProgress, sendDuplicateMessage, getFlightProgress } from '../network/transmission.ts'
 import { applyJsonMergePatch } from '../scenario/parser.ts'
 
+const LINK_IS_CUT = 'the link carrying the message is cut'
+
 /** Applies the faults that were waiting for this newly sent message, such as "drop the third vote". */
 export function applyPendingMessageFaults(sim: SimulationState, envelope: MessageEnvelope): void {
   const matches = (selector: PendingMessageFault): boolean =>
@@ -26,12 +28,15 @@ export function applyPendingMessageFaults(sim: SimulationState, envelope: Messag
     (selector.type === null || selector.type === envelope.message.type)
   const matching = sim.armedSelectors.filter(matches)
   if (matching.length === 0) return
+
   sim.armedSelectors = sim.armedSelectors.flatMap((selector) => {
     if (!matches(selector)) return [selector]
     return selector.skip > 0 ? [{ ...selector, skip: selector.skip - 1 }] : []
   })
+
   for (const { intervention, skip } of matching) {
     if (skip > 0) continue
+
     const nodes = [sim.nodeAt(envelope.from).planned.id, sim.nodeAt(envelope.to).planned.id]
     const id = recordInterventionStart(sim, intervention, envelope.sendId)
     const reason = applyToSentMessage(sim, intervention as MessageIntervention, envelope, id)
@@ -49,6 +54,7 @@ function applyToSentMessage(
 ): string | null {
   const held = sim.heldMessages.find((other) => other.event.cause === sendId)
   if (held) return applyFaultToHeldMessage(sim, intervention, held, cause)
+
   const event = sim.eventQueue.items.find((other) => other.kind === 'message' && other.cause === sendId)
   return event ? applyMessageFault(sim, intervention, event, cause) : 'the message has already been dropped'
 }
@@ -62,31 +68,36 @@ export function applyMessageFault(
 ): string | null {
   const { envelope } = event
   if (!envelope) return 'the event is not a message'
-  if (envelope.loss && intervention.do !== 'drop')
-    return envelope.loss === 'blocked'
-      ? 'the link carrying the message is cut'
-      : 'the message is going to be lost anyway'
+  if (envelope.loss && intervention.do !== 'drop') {
+    return envelope.loss === 'blocked' ? LINK_IS_CUT : 'the message is going to be lost anyway'
+  }
+
   switch (intervention.do) {
     case 'drop':
       sim.eventQueue.remove((other) => other === event)
       recordMessageLoss(sim, envelope, 'dropped', getFlightProgress(sim, event), cause)
       return null
+
     case 'duplicate':
       duplicateMessage(sim, envelope, cause)
       return null
+
     case 'tamper': {
       const altered = tamperWith(sim, event, envelope, intervention.patch)
       if (typeof altered === 'string') return altered
       replaceEvent(sim, event, altered)
       return null
     }
+
     case 'release': {
       if (sim.isManual) return releaseByHand(sim, event, envelope)
+
       const isAhead = (other: ScheduledEvent) => other.kind === 'message' && isAheadOnFifoLink(sim, other, event)
       const earlier = sim.eventQueue.items.filter(isAhead).sort((a, b) => a.cause - b.cause)
       for (const due of [...earlier, event]) replaceEvent(sim, due, due.reschedule(sim.at, sim.seq++))
       return null
     }
+
     case 'hold':
       sim.eventQueue.remove((other) => other === event)
       holdMessage(sim, { event, heldAt: sim.at, remainingUs: event.at - sim.at }, intervention.forMs)
@@ -95,7 +106,8 @@ export function applyMessageFault(
 }
 
 function releaseByHand(sim: SimulationState, event: ScheduledEvent, envelope: MessageEnvelope): string | null {
-  if (isMessageBlocked(sim, envelope)) return 'the link carrying the message is cut'
+  if (isMessageBlocked(sim, envelope)) return LINK_IS_CUT
+
   deliverManually(sim, event)
   return null
 }
@@ -103,8 +115,10 @@ function releaseByHand(sim: SimulationState, event: ScheduledEvent, envelope: Me
 function holdMessage(sim: SimulationState, held: HeldMessage, forMs: number | undefined): void {
   sim.heldMessages = [...sim.heldMessages, held]
   if (forMs === undefined) return
+
   const { nodeIndex, cause, envelope } = held.event
-  sim.eventQueue.push(new ScheduledEvent(sim.at + msToMicros(forMs), sim.seq++, 'release', nodeIndex, cause, envelope))
+  const releaseAt = sim.at + msToMicros(forMs)
+  sim.eventQueue.push(new ScheduledEvent(releaseAt, sim.seq++, 'release', nodeIndex, cause, envelope))
 }
 
 /** Returns true if `other` is still travelling and must be delivered before `event`. */
@@ -124,31 +138,39 @@ export function applyFaultToHeldMessage(
 ): string | null {
   const { envelope } = held.event
   if (!envelope) return 'the event is not a message'
+
   switch (intervention.do) {
     case 'release': {
       if (sim.isManual) return releaseByHand(sim, held.event, envelope)
+
       const released = sim.heldMessages.filter(
         (other) => other === held || isAheadOnFifoLink(sim, other.event, held.event),
       )
-      if (released.every(({ waitsFor }) => waitsFor)) return 'the link carrying the message is cut'
+      if (released.every(({ waitsFor }) => waitsFor)) return LINK_IS_CUT
+
       for (const other of released) releaseHeldMessage(sim, other)
       return null
     }
+
     case 'drop':
       removeHold(sim, held)
       recordMessageLoss(sim, envelope, 'dropped', getHeldProgress(held), cause)
       return null
+
     case 'duplicate':
       duplicateMessage(sim, envelope, cause)
       return null
+
     case 'tamper': {
       const event = tamperWith(sim, held.event, envelope, intervention.patch)
       if (typeof event === 'string') return event
       sim.heldMessages = sim.heldMessages.map((other) => (other === held ? { ...held, event } : other))
       return null
     }
+
     case 'hold':
       if (!held.waitsFor) return 'the message is already being held'
+
       removeHold(sim, held)
       holdMessage(sim, omit(held, 'waitsFor'), intervention.forMs)
       return null
@@ -174,10 +196,13 @@ function tamperWith(
   envelope: MessageEnvelope,
   patch: object,
 ): ScheduledEvent | string {
-  const message = { ...(applyJsonMergePatch(envelope.message, patch) as object), type: envelope.message.type }
+  const patched = applyJsonMergePatch(envelope.message, patch) as object
+  const message = { ...patched, type: envelope.message.type }
+
   const sent = envelope.original ?? envelope.message
   const refusal = whyMalformed(sim.plan.protocol, sent, message) ?? whyForgeryRefused(sim.plan.protocol, sent, message)
   if (refusal) return refusal
+
   sim.wasTampered = true
   const original = isSameJsonValue(message, sent) ? undefined : sent
   return event.reschedule(event.at, event.seq, event.slowed, { ...envelope, message, original })
@@ -191,7 +216,10 @@ function replaceEvent(sim: SimulationState, event: ScheduledEvent, replacement: 
 /** Sends another copy of a message, with a copy number that the message has never had. */
 export function duplicateMessage(sim: SimulationState, envelope: MessageEnvelope, cause: number, isLate = false): void {
   const { params } = sim.links.get(envelope.from, envelope.to, sim.nodes)
-  const last = sim.duplicateCounts.get(envelope.key) ?? (isMessageDuplicated(params, envelope.key) ? 1 : 0)
-  sim.duplicateCounts = new Map(sim.duplicateCounts).set(envelope.key, last + 1)
-  sendDuplicateMessage(sim, envelope, last + 1, isLate ? null : envelope.key.sentAt, cause)
+  const lastCopy = sim.duplicateCounts.get(envelope.key) ?? (isMessageDuplicated(params, envelope.key) ? 1 : 0)
+  const copy = lastCopy + 1
+  sim.duplicateCounts = new Map(sim.duplicateCounts).set(envelope.key, copy)
+
+  const leavesAt = isLate ? null : envelope.key.sentAt
+  sendDuplicateMessage(sim, envelope, copy, leavesAt, cause)
 }

@@ -25,7 +25,10 @@ function listPastMessages(sim: SimulationState): readonly MessageHistoryEntry[] 
 }
 
 function isStillLost(sim: SimulationState, { envelope: { from, to, key }, isLost }: MessageHistoryEntry): boolean {
-  return isLost && !sim.duplicateCounts.has(key) && !isMessageDuplicated(sim.links.get(from, to, sim.nodes).params, key)
+  if (!isLost || sim.duplicateCounts.has(key)) return false
+
+  const { params } = sim.links.get(from, to, sim.nodes)
+  return !isMessageDuplicated(params, key)
 }
 
 export const listReplayableMessages = (sim: SimulationState): readonly ReplayableMessage[] =>
@@ -45,14 +48,18 @@ export function replayMessage(
   cause: number,
 ): string | null {
   if (!sim.plan.protocol.source) return 'only the messages of a program can be replayed'
+
   let last: MessageHistoryEntry | undefined
   for (let past = sim.pastMessages; past; past = past.earlier) {
     const { envelope } = past
     const matches = envelope.from === from && envelope.to === to && envelope.message.type === type
-    if (!matches || envelope.key.sentAt > msToMicros(sentByMs) || (lostOnly && !isStillLost(sim, past))) continue
-    if (envelope.sendId > (last?.envelope.sendId ?? -1)) last = past
+    if (!matches || envelope.key.sentAt > msToMicros(sentByMs)) continue
+    if (lostOnly && !isStillLost(sim, past)) continue
+
+    if (!last || envelope.sendId > last.envelope.sendId) last = past
   }
   if (!last) return lostOnly ? 'no such message has been lost' : 'no such message has arrived or been lost'
+
   duplicateMessage(sim, last.envelope, cause, true)
   return null
 }

@@ -18,27 +18,38 @@ export function whyMalformed({ optionalFields = [] }: Protocol, real: Message, a
     if (before === after) return undefined
     if (before === undefined) return `the message has no field “${name}”`
     if (after === undefined) return optionalFields.includes(name) ? undefined : `“${name}” cannot be deleted`
-    if (path.at(-1) === 'value' && isPlainValue(before) && isPlainValue(after)) return undefined
+
+    const isPlainPayload = path.at(-1) === 'value' && isPlainValue(before) && isPlainValue(after)
+    if (isPlainPayload) return undefined
     if (getKind(before) !== getKind(after)) return `“${name}” must be ${getKind(before)}`
+
     if (typeof before !== 'object') return undefined
     if (Array.isArray(before)) return compareLists(before, after as unknown[], path)
-    const old = new Map(Object.entries(before as object))
-    const now = new Map(Object.entries(after as object))
-    return [...new Set([...old.keys(), ...now.keys()])]
-      .map((key) => compare(old.get(key), now.get(key), [...path, key]))
-      .find(Boolean)
+    return compareObjects(before as object, after as object, path)
+  }
+
+  function compareObjects(before: object, after: object, path: readonly string[]): string | undefined {
+    const fieldsBefore = new Map(Object.entries(before))
+    const fieldsAfter = new Map(Object.entries(after))
+    const keys = new Set([...fieldsBefore.keys(), ...fieldsAfter.keys()])
+
+    const problems = [...keys].map((key) => compare(fieldsBefore.get(key), fieldsAfter.get(key), [...path, key]))
+    return problems.find(Boolean)
   }
 
   function compareLists(before: readonly unknown[], after: readonly unknown[], path: readonly string[]) {
     if (before.length === 0 && after.length > 0) return `“${path.join('.')}” must stay empty`
-    return after
-      .map((item, i) => {
-        const compareWith = (model: unknown) => compare(model, item, [...path, `${i}`])
-        // In a list of another length, the items may have moved.
-        if (before.length !== after.length && before.some((model) => !compareWith(model))) return undefined
-        return compareWith(before[Math.min(i, before.length - 1)])
-      })
-      .find(Boolean)
+
+    const problems = after.map((item, i) => {
+      const compareWith = (model: unknown) => compare(model, item, [...path, `${i}`])
+
+      // In a list of another length, the items may have moved.
+      const fitsAnotherPlace = before.length !== after.length && before.some((model) => !compareWith(model))
+      if (fitsAnotherPlace) return undefined
+
+      return compareWith(before[Math.min(i, before.length - 1)])
+    })
+    return problems.find(Boolean)
   }
 
   return compare(real, altered, [])

@@ -30,6 +30,23 @@ export interface FaultTimeAndTarget {
   readonly selector: { readonly nth?: number; readonly type?: string }
 }
 
+/** The ranges from which the strength of a fault is drawn. Both ends are included. */
+const NODE_DELAY_RANGE_MS = [1, 30] as const
+const SKEW_RANGE_MS = [-5000, 5000] as const
+const DRIFT_RANGE_PPM = [-100_000, 100_000] as const
+const LINK_DELAY_RANGE_MS = [1, 400] as const
+const LOSS_RANGE_PCT = [5, 90] as const
+const BANDWIDTH_RANGE_KBPS = [10, 500] as const
+const BYZANTINE_SEED_RANGE = [0, 9999] as const
+
+const ONE_WAY_CHANCE = 0.5
+/** Most attacks need a server that is faulty from the first message on. */
+const BYZANTINE_FROM_START_CHANCE = 0.7
+/** The chance that a crash interrupts no broadcast. */
+const CLEAN_CRASH_CHANCE = 0.4
+/** The chance that an interrupted broadcast still reaches a given node. */
+const REACH_CHANCE = 0.4
+
 /** Returns the interventions for one fault and its repair at `recoverAtMs`. Clock faults are not repaired. */
 export function buildRandomFault(
   kind: Protocol['tolerates'][number],
@@ -39,8 +56,9 @@ export function buildRandomFault(
 ): readonly Intervention[] {
   const { atMs, recoverAtMs, node, from, to } = placement
   const { timers } = targets
-  const oneWay = rng.chance('oneWay', 0.5)
+  const oneWay = rng.chance('oneWay', ONE_WAY_CHANCE)
   const message = { from, to, ...placement.selector }
+
   switch (kind) {
     case 'restart':
       return [{ atMs, do: 'restart', node }]
@@ -57,13 +75,14 @@ export function buildRandomFault(
       ]
     case 'slow':
       return [
-        { atMs, do: 'slow', node, delayMs: rng.integer('delay', 1, 30) },
+        { atMs, do: 'slow', node, delayMs: rng.integer('delay', ...NODE_DELAY_RANGE_MS) },
         { atMs: recoverAtMs, do: 'slow', node, delayMs: 0 },
       ]
     case 'skew':
-      return [{ atMs, do: 'skew', node, offsetMs: rng.integer('offset', -5000, 5000) }]
+      return [{ atMs, do: 'skew', node, offsetMs: rng.integer('offset', ...SKEW_RANGE_MS) }]
     case 'drift':
-      return [{ atMs, do: 'drift', node, driftPpm: rng.integer('drift', -100_000, 100_000) }]
+      return [{ atMs, do: 'drift', node, driftPpm: rng.integer('drift', ...DRIFT_RANGE_PPM) }]
+
     case 'partition':
       return [
         { atMs, do: 'partition', sides: drawPartitionSides(targets, placement.isolated, rng) },
@@ -76,30 +95,31 @@ export function buildRandomFault(
       ]
     case 'slowLink':
       return [
-        { atMs, do: 'slowLink', from, to, oneWay, delayMs: rng.integer('delay', 1, 400) },
+        { atMs, do: 'slowLink', from, to, oneWay, delayMs: rng.integer('delay', ...LINK_DELAY_RANGE_MS) },
         { atMs: recoverAtMs, do: 'slowLink', from, to, delayMs: 0 },
       ]
     case 'lossy':
       return [
-        { atMs, do: 'lossy', from, to, oneWay, pct: rng.integer('loss', 5, 90) },
+        { atMs, do: 'lossy', from, to, oneWay, pct: rng.integer('loss', ...LOSS_RANGE_PCT) },
         { atMs: recoverAtMs, do: 'lossy', from, to, pct: 0 },
       ]
     case 'bandwidth':
       return [
-        { atMs, do: 'bandwidth', from, to, oneWay, kbps: rng.integer('kbps', 10, 500) },
+        { atMs, do: 'bandwidth', from, to, oneWay, kbps: rng.integer('kbps', ...BANDWIDTH_RANGE_KBPS) },
         { atMs: recoverAtMs, do: 'bandwidth', from, to, kbps: null },
       ]
+
     case 'drop':
     case 'duplicate':
       return [{ atMs, do: kind, ...message }]
     case 'hold':
       return [{ atMs, do: 'hold', ...message, forMs: placement.holdMs }]
+
     case 'byzantine': {
       const strategy = rng.pick('strategy', targets.strategies ?? ['random'])
-      // Most attacks need a server that is faulty from the first message on.
-      return [
-        { atMs: rng.chance('early', 0.7) ? 0 : atMs, do: kind, node, strategy, seed: rng.integer('lies', 0, 9999) },
-      ]
+      const startsAtMs = rng.chance('early', BYZANTINE_FROM_START_CHANCE) ? 0 : atMs
+      const seed = rng.integer('lies', ...BYZANTINE_SEED_RANGE)
+      return [{ atMs: startsAtMs, do: kind, node, strategy, seed }]
     }
     case 'tamper':
       return [] // a meaningful patch would depend on the protocol
@@ -143,11 +163,16 @@ export function getRandomByzantineStrategies(protocol: Protocol, config: Config)
 
 function restrictClockFault(fault: Intervention, { maxDriftPpm, maxSkewMs }: Partial<SystemAssumptions>): Intervention {
   const clamp = (value: number, max = Infinity) => Math.min(max, Math.max(0 - max, value))
+
   if (fault.do === 'drift') return { ...fault, driftPpm: clamp(fault.driftPpm, maxDriftPpm) }
-  return fault.do === 'skew' ? { ...fault, offsetMs: clamp(fault.offsetMs, maxSkewMs) } : fault
+  if (fault.do === 'skew') return { ...fault, offsetMs: clamp(fault.offsetMs, maxSkewMs) }
+  return fault
 }
 
-/** Removes the restarts, crashes and Byzantine faults that the model does not allow, and makes some crashes interrupt a broadcast. The faults in `existing` count against the model's limits. */
+/**
+ * Removes the restarts, crashes and Byzantine faults that the model does not allow, and makes some crashes interrupt a
+ * broadcast. The faults in `existing` count against the model's limits.
+ */
 export function restrictFaultsToSystemModel(
   faults: readonly Intervention[],
   { tolerates, maxCrashes = Infinity, maxFaulty = Infinity, ...clockBounds }: Partial<SystemAssumptions>,
@@ -156,21 +181,31 @@ export function restrictFaultsToSystemModel(
   existing: readonly Intervention[] = [],
 ): readonly Intervention[] {
   const bounded = faults.map((fault) => restrictClockFault(fault, clockBounds))
+
   if (!tolerates) return bounded
+
   const crashed = new Set(
     existing.flatMap((entry) => (entry.do === 'crash' && servers.includes(entry.node) ? entry.node : [])),
   )
-  const faulty = new Set([...crashed, ...existing.flatMap((entry) => (entry.do === 'byzantine' ? entry.node : []))])
+  const byzantine = existing.flatMap((entry) => (entry.do === 'byzantine' ? entry.node : []))
+  const faulty = new Set([...crashed, ...byzantine])
+
   return bounded.flatMap((fault, i): readonly Intervention[] => {
     if (fault.do === 'restart') return tolerates.includes('restart') ? [fault] : []
     if (fault.do !== 'crash' && fault.do !== 'byzantine') return [fault]
-    if (!faulty.has(fault.node) && faulty.size >= maxFaulty) return []
-    if (fault.do === 'crash' && !crashed.has(fault.node) && crashed.size >= maxCrashes) return []
+
+    const exceedsMaxFaulty = !faulty.has(fault.node) && faulty.size >= maxFaulty
+    const exceedsMaxCrashes = fault.do === 'crash' && !crashed.has(fault.node) && crashed.size >= maxCrashes
+    if (exceedsMaxFaulty || exceedsMaxCrashes) return []
+
     faulty.add(fault.node)
     if (fault.do === 'byzantine') return [fault]
+
     crashed.add(fault.node)
-    if (rng.chance(`clean/${i}`, 0.4)) return [fault]
-    const reaching = [...servers, ...clients].filter((id) => id !== fault.node && rng.chance(`reaches/${i}/${id}`, 0.4))
+    if (rng.chance(`clean/${i}`, CLEAN_CRASH_CHANCE)) return [fault]
+
+    const others = [...servers, ...clients].filter((id) => id !== fault.node)
+    const reaching = others.filter((id) => rng.chance(`reaches/${i}/${id}`, REACH_CHANCE))
     return [{ ...fault, reaching }]
   })
 }
@@ -181,9 +216,11 @@ export function restrictNetworkToSystemModel(
   { tolerates, maxDelayMs }: Partial<SystemAssumptions>,
 ): NetworkSpec {
   if (!tolerates) return network
+
   let fitted = network
   if (!tolerates.includes('drop')) fitted = omit(fitted, 'lossPct')
   if (!tolerates.includes('duplicate')) fitted = omit(fitted, 'duplicatePct')
+
   if (maxDelayMs === undefined) return fitted
   const [min = 1, max = maxDelayMs] = network.delayMs ?? []
   return { ...omit(fitted, 'tail'), delayMs: [Math.min(min, maxDelayMs), Math.min(max, maxDelayMs)] }

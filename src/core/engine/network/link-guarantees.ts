@@ -13,6 +13,7 @@ const getAssumptions = memoizeWeak((config: Config, { protocol, nodes }: RunPlan
   protocol.assumes?.(config, getInitialServerIds(nodes).length),
 )
 
+/** Creates the test for one guarantee. A link's own setting overrides the protocol's system model. */
 const hasGuarantee =
   (guarantee: 'fifo' | 'reliable') =>
   ({ plan, config }: SimulationState, { params }: MutableLinkState): boolean =>
@@ -33,11 +34,11 @@ export const isMessageOnLink = ({ envelope }: ScheduledEvent, { from, to }: Rout
 
 /** Returns true if a partition or a cut link stops the message. */
 export function isMessageBlocked(sim: SimulationState, envelope: Route & Pick<MessageEnvelope, 'message'>): boolean {
-  const a = sim.partition?.sideOf.get(envelope.from)
-  const b = sim.partition?.sideOf.get(envelope.to)
-  return (
-    (a !== undefined && b !== undefined && a !== b) || isLinkCut(getLink(sim, envelope).fault, envelope.message.type)
-  )
+  const senderSide = sim.partition?.sideOf.get(envelope.from)
+  const receiverSide = sim.partition?.sideOf.get(envelope.to)
+  const isPartitioned = senderSide !== undefined && receiverSide !== undefined && senderSide !== receiverSide
+
+  return isPartitioned || isLinkCut(getLink(sim, envelope).fault, envelope.message.type)
 }
 
 function getWaitReason(
@@ -47,7 +48,8 @@ function getWaitReason(
 ): MessageWaitReason | undefined {
   const link = getLink(sim, envelope)
   if (isReliableLink(sim, link) && isMessageBlocked(sim, envelope)) return 'link'
-  return isBehindHeldMessage && isFifoLink(sim, link) ? 'earlierMessage' : undefined
+  if (isBehindHeldMessage && isFifoLink(sim, link)) return 'earlierMessage'
+  return undefined
 }
 
 export function stallMessage(
@@ -59,42 +61,59 @@ export function stallMessage(
   const { at, steps: step } = sim
   const id = sim.traceCount++
   sim.heldMessages = [...sim.heldMessages, { event, heldAt: at, remainingUs: event.at - at, waitsFor }]
+
   if (!sim.trace || !event.envelope) return
   const messageId = getMessageId(sim, event.envelope)
   sim.trace.push({ id, at, step, cause, kind: 'stall', node: messageId.to, messageId, send: event.cause })
 }
 
+/** Returns true if a message is held on the link, other than for manual delivery. */
+const hasHeldMessage = (sim: SimulationState, route: Route): boolean =>
+  sim.heldMessages.some((held) => held.waitsFor !== 'scheduler' && isMessageOnLink(held.event, route))
+
 /** Schedules the arrival of a message that was just sent, unless its link holds it back. */
 export function enqueueOrStallMessage(sim: SimulationState, event: ScheduledEvent): void {
   const { envelope } = event
-  const waitsFor =
-    envelope?.loss === null &&
-    getWaitReason(
-      sim,
-      envelope,
-      sim.heldMessages.some((held) => held.waitsFor !== 'scheduler' && isMessageOnLink(held.event, envelope)),
-    )
+  const waitsFor = envelope?.loss === null && getWaitReason(sim, envelope, hasHeldMessage(sim, envelope))
+
   if (waitsFor) stallMessage(sim, event, waitsFor, event.cause)
   else sim.eventQueue.push(event)
 }
 
+/** A message that has not reached its receiver. It is moving, unless it is `held`. */
+interface UnfinishedMessage {
+  readonly event: ScheduledEvent
+  readonly held?: HeldMessage
+}
+
+/** Lists the held messages and the messages that are moving on a FIFO or reliable link, in send order. */
+function listUnfinishedMessages(sim: SimulationState): readonly UnfinishedMessage[] {
+  const moving = sim.eventQueue.items.filter(({ kind, slowed, envelope }) => {
+    if (kind !== 'message' || slowed || envelope?.loss !== null) return false
+
+    const link = getLink(sim, envelope)
+    return isFifoLink(sim, link) || isReliableLink(sim, link)
+  })
+  const holds = sim.heldMessages.filter(({ waitsFor }) => waitsFor !== 'scheduler')
+
+  const messages = [...moving.map((event) => ({ event })), ...holds.map((held) => ({ event: held.event, held }))]
+  return messages.sort((a, b) => a.event.cause - b.event.cause)
+}
+
 /** Stops the messages that must wait, and restarts those that no longer must. Call it after every fault or repair. */
 export function enforceLinkGuarantees(sim: SimulationState, cause: number): void {
-  const moving = sim.eventQueue.items.filter(({ kind, slowed, envelope }) => {
-    const link = kind === 'message' && !slowed && envelope?.loss === null && getLink(sim, envelope)
-    return link && (isFifoLink(sim, link) || isReliableLink(sim, link))
-  })
-  const inSendOrder = [
-    ...moving.map((event): { event: ScheduledEvent; held?: HeldMessage } => ({ event })),
-    ...sim.heldMessages.flatMap((held) => (held.waitsFor === 'scheduler' ? [] : { event: held.event, held })),
-  ].sort((a, b) => a.event.cause - b.event.cause)
   const previousOnLink = new Map<MutableLinkState, ScheduledEvent | 'held'>()
-  for (const { event, held } of inSendOrder) {
+
+  for (const { event, held } of listUnfinishedMessages(sim)) {
     if (!event.envelope) continue
+
     const link = getLink(sim, event.envelope)
     const previous = previousOnLink.get(link)
     previousOnLink.set(link, 'held')
-    if (held && !held.waitsFor) continue
+
+    const isHeldByFault = held && !held.waitsFor
+    if (isHeldByFault) continue
+
     const waitsFor = getWaitReason(sim, event.envelope, previous === 'held')
     if (!waitsFor) {
       const ahead = previous !== 'held' && isFifoLink(sim, link) ? previous : undefined
@@ -117,10 +136,16 @@ function scheduleAfter(
   held: HeldMessage | undefined,
   ahead: ScheduledEvent | undefined,
 ): ScheduledEvent {
-  if (held) sim.heldMessages = sim.heldMessages.filter((other) => other !== held)
-  else if (!ahead || (ahead.at - event.at || ahead.seq - event.seq) < 0) return event
-  else sim.eventQueue.remove((other) => other === event)
-  const scheduled = event.reschedule(Math.max(held ? sim.at + held.remainingUs : event.at, ahead?.at ?? 0), sim.seq++)
+  if (held) {
+    sim.heldMessages = sim.heldMessages.filter((other) => other !== held)
+  } else {
+    const isInOrder = !ahead || ahead.at < event.at || (ahead.at === event.at && ahead.seq < event.seq)
+    if (isInOrder) return event
+    sim.eventQueue.remove((other) => other === event)
+  }
+
+  const ownArrival = held ? sim.at + held.remainingUs : event.at
+  const scheduled = event.reschedule(Math.max(ownArrival, ahead?.at ?? 0), sim.seq++)
   sim.eventQueue.push(scheduled)
   return scheduled
 }

@@ -24,6 +24,7 @@ export function getMessageSequence(
   to: RunPlanNode,
 ): MessageSequence {
   for (let flow = link.flows; flow; flow = flow.sibling) if (flow.type === type) return flow
+
   link.flows = new MessageSequence(type, seed, from.hash, to.hash, link.flows)
   return link.flows
 }
@@ -45,10 +46,12 @@ export class NetworkLinkTable {
     const row = (this.rows[from] ??= [])
     const cached = row[to]
     if (cached) return cached
-    const a = nodes[from]?.planned
-    const b = nodes[to]?.planned
-    if (!a || !b) throw new RangeError(`no link ${from} → ${to}`)
-    const params = getPlanLinkParams(this.plan, a, b)
+
+    const sender = nodes[from]?.planned
+    const receiver = nodes[to]?.planned
+    if (!sender || !receiver) throw new RangeError(`no link ${from} → ${to}`)
+
+    const params = getPlanLinkParams(this.plan, sender, receiver)
     const link: MutableLinkState = { from, to, params, fault: null, lastArrival: 0, wireFreeAt: 0, flows: null }
     row[to] = link
     return link
@@ -73,7 +76,10 @@ export class NetworkLinkTable {
   }
 
   restore(snapshots: readonly NetworkLinkCheckpoint[], nodes: readonly { readonly planned: RunPlanNode }[]): void {
-    for (const saved of snapshots) Object.assign(this.edit(this.get(saved.from, saved.to, nodes)), saved)
+    for (const saved of snapshots) {
+      const link = this.get(saved.from, saved.to, nodes)
+      Object.assign(this.edit(link), saved)
+    }
   }
 
   /** Returns the links that have a fault, ordered by sender and then by receiver. */
@@ -84,6 +90,8 @@ export class NetworkLinkTable {
   }
 
   heal(shouldHeal: (from: number, to: number) => boolean): void {
-    for (const link of this.changed) if (link.fault && shouldHeal(link.from, link.to)) this.edit(link).fault = null
+    for (const link of this.changed) {
+      if (link.fault && shouldHeal(link.from, link.to)) this.edit(link).fault = null
+    }
   }
 }

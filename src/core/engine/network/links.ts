@@ -54,44 +54,51 @@ interface NetworkIndex {
   /** The shared parameters of the links between servers and of those with a client, if no link differs. */
   readonly uniform: NetworkLinkParams[]
 }
+
 const indexNetwork = memoizeWeak((network: NetworkSpec): NetworkIndex => {
   const links = new Map<string, Partial<NetworkLinkSpec>>()
   for (const link of network.links ?? []) {
     const { from, to, both } = link
+    const keys = new Set([linkKey(from, to)])
+    if (both) keys.add(linkKey(to, from))
+
     // Later entries for the same link override earlier ones.
-    for (const key of new Set([linkKey(from, to), ...(both ? [linkKey(to, from)] : [])])) {
-      links.set(key, Object.assign(links.get(key) ?? {}, link))
-    }
+    for (const key of keys) links.set(key, Object.assign(links.get(key) ?? {}, link))
   }
+
   const regions = new Map<string, readonly [number, number]>()
   for (const { a, b, delayMs } of network.regions?.toReversed() ?? []) {
     regions.set(regionsKey(a, b), delayMs).set(regionsKey(b, a), delayMs)
   }
-  return {
-    links,
-    linked: network.topology && new Set(network.topology.flatMap(([a, b]) => [linkKey(a, b), linkKey(b, a)])),
-    regions,
-    uniform: [],
-  }
+
+  const linked = network.topology && new Set(network.topology.flatMap(([a, b]) => [linkKey(a, b), linkKey(b, a)]))
+  return { links, linked, regions, uniform: [] }
 })
 
 /** Resolves a link's parameters. Per-link settings override region delays, which override the defaults. */
 export function getNetworkLinkParams(network: NetworkSpec, from: Endpoint, to: Endpoint): NetworkLinkParams {
   const { links, linked, regions, uniform } = indexNetwork(network)
-  if (links.size > 0 || linked || regions.size > 0) return resolveLinkParams(network, from, to)
-  return (uniform[Number(from.client || to.client)] ??= resolveLinkParams(network, from, to))
+  const mayLinksDiffer = links.size > 0 || linked || regions.size > 0
+  if (mayLinksDiffer) return resolveLinkParams(network, from, to)
+
+  const index = Number(from.client || to.client)
+  uniform[index] ??= resolveLinkParams(network, from, to)
+  return uniform[index]
 }
 
 function resolveLinkParams(network: NetworkSpec, from: Endpoint, to: Endpoint): NetworkLinkParams {
   const { links, linked, regions } = indexNetwork(network)
   const override = links.get(linkKey(from.id, to.id))
   const merged = { ...network, ...override }
+
   const tail = merged.tail && { pct: merged.tail.pct, delay: toMicrosRange(merged.tail.delayMs) }
   const regionDelayMs =
     from.region !== undefined && to.region !== undefined ? regions.get(regionsKey(from.region, to.region)) : undefined
+
+  const delayMs = override?.delayMs ?? regionDelayMs ?? defaultDelay(network, from.client || to.client)
   return {
     exists: linked === undefined || linked.has(linkKey(from.id, to.id)),
-    delay: toMicrosRange(override?.delayMs ?? regionDelayMs ?? defaultDelay(network, from.client || to.client)),
+    delay: toMicrosRange(delayMs),
     ...(tail && { tail }),
     extraDelays: merged.extraDelays,
     lossPct: merged.lossPct ?? 0,
@@ -112,10 +119,15 @@ function defaultDelay(network: NetworkSpec, withClient: boolean): readonly [numb
 export const getTypicalLinkDelay = ({ delay: [min, max], extraDelays }: NetworkLinkParams): Micros =>
   (min + max) / 2 + (extraDelays ? getTypicalExtraDelay(extraDelays) : 0)
 
+const SAMPLED_QUANTILES = [0.1, 0.3, 0.5, 0.7, 0.9]
+
 /** Estimates the median extra delay from five quantiles of each distribution. */
 const getTypicalExtraDelay = memoizeWeak((extraDelays: NonNullable<NetworkLinkParams['extraDelays']>): Micros => {
-  const samples = extraDelays.flatMap(({ mix }) => [0.1, 0.3, 0.5, 0.7, 0.9].map((u) => sampleDelayMs(mix, u)))
-  return msToMicros(samples.sort((a, b) => a - b)[samples.length >> 1] ?? 0)
+  const samples = extraDelays.flatMap(({ mix }) => SAMPLED_QUANTILES.map((u) => sampleDelayMs(mix, u)))
+  samples.sort((a, b) => a - b)
+
+  const medianMs = samples[Math.floor(samples.length / 2)] ?? 0
+  return msToMicros(medianMs)
 })
 
 /** The messages of one type on one directed link. Numbers them and draws their random values. */
@@ -151,11 +163,14 @@ export class MessageSequence {
   }
 
   draw(purpose: number, { sentAt, k }: MessageRandomKey, copy: number): number {
-    const prefix =
-      purpose === randomStreamIds.delay
-        ? (this.delayPrefix ??= this.prefixFor(purpose))
-        : ((this.otherPrefixes ??= [])[purpose] ??= this.prefixFor(purpose))
-    return randomFromKeyPrefix(prefix, sentAt, k, copy)
+    return randomFromKeyPrefix(this.cachedPrefixFor(purpose), sentAt, k, copy)
+  }
+
+  private cachedPrefixFor(purpose: number): RandomKeyPrefixHash {
+    if (purpose === randomStreamIds.delay) return (this.delayPrefix ??= this.prefixFor(purpose))
+
+    this.otherPrefixes ??= []
+    return (this.otherPrefixes[purpose] ??= this.prefixFor(purpose))
   }
 
   private prefixFor(purpose: number): RandomKeyPrefixHash {
@@ -187,9 +202,9 @@ function drawBaseDelay({ delay, tail }: NetworkLinkParams, key: MessageRandomKey
   if (tail && drawForKey(randomStreamIds.tail, key, copy) * 100 < tail.pct) {
     return scaleToIntegerRange(drawForKey(randomStreamIds.tailDelay, key, copy), tail.delay[0], tail.delay[1])
   }
-  return delay[0] === delay[1]
-    ? delay[0]
-    : scaleToIntegerRange(drawForKey(randomStreamIds.delay, key, copy), delay[0], delay[1])
+
+  if (delay[0] === delay[1]) return delay[0]
+  return scaleToIntegerRange(drawForKey(randomStreamIds.delay, key, copy), delay[0], delay[1])
 }
 
 const matchesType = (type: string | null, messageType: string): boolean => type === null || type === messageType
@@ -204,17 +219,26 @@ export function getSlowLinkDelay(fault: ActiveLinkFaults | null, type: string): 
 
 /** Returns true if a message is randomly lost, given the link's loss rate and its `lossy` faults. */
 export function isMessageLost(link: NetworkLinkParams, fault: ActiveLinkFaults | null, key: MessageRandomKey): boolean {
-  if (link.lossPct === 0 && (fault === null || fault.loss.length === 0)) return false
+  const isLossless = link.lossPct === 0 && (fault === null || fault.loss.length === 0)
+  if (isLossless) return false
+
   let deliveryChance = 1 - link.lossPct / 100
-  for (const loss of fault?.loss ?? []) if (matchesType(loss.type, key.flow.type)) deliveryChance *= 1 - loss.pct / 100
+  for (const loss of fault?.loss ?? []) {
+    if (matchesType(loss.type, key.flow.type)) deliveryChance *= 1 - loss.pct / 100
+  }
+
   return deliveryChance < 1 && drawForKey(randomStreamIds.loss, key, 0) >= deliveryChance
 }
 
 export const isMessageDuplicated = (link: NetworkLinkParams, key: MessageRandomKey): boolean =>
   link.duplicatePct > 0 && drawForKey(randomStreamIds.duplicate, key, 0) * 100 < link.duplicatePct
 
+const BITS_PER_BYTE = 8
+const MICROS_PER_MS = 1000
+
 /** Returns the time to transmit `bytes` at the given bandwidth. 1 kbit/s is one bit per millisecond. */
-export const getTransmissionTime = (bytes: number, kbps: number): Micros => Math.ceil((bytes * 8 * 1000) / kbps)
+export const getTransmissionTime = (bytes: number, kbps: number): Micros =>
+  Math.ceil((bytes * BITS_PER_BYTE * MICROS_PER_MS) / kbps)
 
 const NO_FAULT: ActiveLinkFaults = { cut: [], loss: [], slow: [], since: 0 }
 
@@ -231,14 +255,25 @@ export function withLinkFaultChange(
   change: LinkFaultChange,
 ): ActiveLinkFaults | null {
   let { cut, loss, slow, kbps } = fault ?? NO_FAULT
-  if (change.do === 'cut') cut = [...cut.filter((type) => type !== change.type), change.type]
-  else if (change.do === 'lossy') {
-    loss = loss.filter(({ type }) => type !== change.type)
-    if (change.pct > 0) loss = [...loss, { type: change.type, pct: change.pct }]
-  } else if (change.do === 'slowLink') {
-    slow = slow.filter(({ type }) => type !== change.type)
-    if (change.delayUs > 0) slow = [...slow, { type: change.type, delayUs: change.delayUs }]
-  } else kbps = change.kbps ?? undefined
-  if (cut.length + loss.length + slow.length === 0 && kbps === undefined) return null
+
+  switch (change.do) {
+    case 'cut':
+      cut = [...cut.filter((type) => type !== change.type), change.type]
+      break
+    case 'lossy':
+      loss = loss.filter(({ type }) => type !== change.type)
+      if (change.pct > 0) loss = [...loss, { type: change.type, pct: change.pct }]
+      break
+    case 'slowLink':
+      slow = slow.filter(({ type }) => type !== change.type)
+      if (change.delayUs > 0) slow = [...slow, { type: change.type, delayUs: change.delayUs }]
+      break
+    case 'bandwidth':
+      kbps = change.kbps ?? undefined
+      break
+  }
+
+  const isHealthy = cut.length + loss.length + slow.length === 0 && kbps === undefined
+  if (isHealthy) return null
   return { cut, loss, slow, since: at, ...(kbps !== undefined && { kbps }) }
 }

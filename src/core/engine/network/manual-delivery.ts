@@ -10,29 +10,36 @@ import { resumeOverdueTimers } from '../nodes/timers.ts'
 /** Queues a message that has just arrived, unless it was already released. Returns true if it now waits. */
 export function queueForManualDelivery(sim: SimulationState, event: ScheduledEvent): boolean {
   const { kind, envelope, slowed } = event
-  if (kind !== 'message' || slowed || !envelope || envelope.loss || envelope.isReleased) return false
+  const hasArrived = kind === 'message' && !slowed && envelope && !envelope.loss
+  if (!hasArrived || envelope.isReleased) return false
+
   stallMessage(sim, event, 'scheduler', event.cause)
   return true
 }
 
 /** Returns the messages that a `release` can deliver, in the order in which they were sent. */
-export const getDeliverableMessages = (sim: SimulationState): readonly ScheduledEvent[] =>
-  [
-    ...sim.heldMessages.map(({ event }) => event),
-    ...sim.eventQueue.items.filter(({ kind, slowed, envelope }) => kind === 'message' && !slowed && !envelope?.loss),
-  ].sort((a, b) => a.cause - b.cause)
+export function getDeliverableMessages(sim: SimulationState): readonly ScheduledEvent[] {
+  const held = sim.heldMessages.map(({ event }) => event)
+  const inFlight = sim.eventQueue.items.filter(
+    ({ kind, slowed, envelope }) => kind === 'message' && !slowed && !envelope?.loss,
+  )
+  return [...held, ...inFlight].sort((a, b) => a.cause - b.cause)
+}
 
 /** Delivers a message at once. On a FIFO link, the earlier messages are delivered first. */
 export function deliverManually(sim: SimulationState, event: ScheduledEvent): void {
   const isAhead = (other: ScheduledEvent) =>
     other.cause < event.cause && other.envelope && isMessageOnLink(event, other.envelope) && isFifoMessage(sim, event)
-  deliverAtOnce(sim, [...getDeliverableMessages(sim).filter(isAhead), event])
+
+  const ahead = getDeliverableMessages(sim).filter(isAhead)
+  deliverAtOnce(sim, [...ahead, event])
 }
 
 function deliverAtOnce(sim: SimulationState, events: readonly ScheduledEvent[]): void {
   const sendIds = new Set(events.map(({ cause }) => cause))
   sim.heldMessages = sim.heldMessages.filter(({ event }) => !sendIds.has(event.cause))
   sim.eventQueue.remove(({ envelope, cause }) => envelope !== null && sendIds.has(cause))
+
   for (const event of events) {
     const envelope = event.envelope && { ...event.envelope, isReleased: true as const }
     sim.eventQueue.push(event.reschedule(sim.at, sim.seq++, false, envelope))
@@ -42,12 +49,12 @@ function deliverAtOnce(sim: SimulationState, events: readonly ScheduledEvent[]):
 /** Switches manual delivery on or off. Switching it off delivers the waiting messages, then fires the overdue timers. */
 export function setManualDelivery(sim: SimulationState, on: boolean): string | null {
   if (sim.isManual === on) return `delivery is already ${on ? 'manual' : 'automatic'}`
+
   sim.isManual = on
   if (on) return null
-  deliverAtOnce(
-    sim,
-    sim.heldMessages.flatMap(({ event, waitsFor }) => (waitsFor === 'scheduler' ? event : [])),
-  )
+
+  const waiting = sim.heldMessages.filter(({ waitsFor }) => waitsFor === 'scheduler').map(({ event }) => event)
+  deliverAtOnce(sim, waiting)
   resumeOverdueTimers(sim)
   return null
 }

@@ -14,7 +14,7 @@ export function areConnected({ sides, links }: Network, a: NodeId, b: NodeId): b
 }
 
 /** Returns those of `ids` that are running and connected to `from`. That includes `from` itself, if it is among them. */
-export const getReachableNodes = (world: WorldSnapshot, from: NodeId, ids: readonly NodeId[]): readonly NodeId[] =>
-  ids.filter(
-    (id) => world.nodes.some(({ state }) => state.id === id && state.up === 'up') && areConnected(world, from, id),
-  )
+export function getReachableNodes(world: WorldSnapshot, from: NodeId, ids: readonly NodeId[]): readonly NodeId[] {
+  const isRunning = (id: NodeId) => world.nodes.some(({ state }) => state.id === id && state.up === 'up')
+  return ids.filter((id) => isRunning(id) && areConnected(world, from, id))
+}

@@ -37,9 +37,10 @@ const namesSendTime = (entry: Intervention): boolean => 'sentAtMs' in entry && e
 /** Returns the scenario without manual delivery, its moves, and its faults on messages that depend on those moves. */
 export function withAutomaticDelivery(scenario: Scenario): Scenario {
   if (!usesManualDelivery(scenario)) return scenario
-  const dependent = new Set(
-    listEntriesDuringManualDelivery(scenario).filter((entry) => isReleaseOrTimeout(entry) || namesSendTime(entry)),
-  )
+
+  const entries = listEntriesDuringManualDelivery(scenario)
+  const dependent = new Set(entries.filter((entry) => isReleaseOrTimeout(entry) || namesSendTime(entry)))
+
   return {
     ...scenario,
     ...(scenario.network && { network: omit(scenario.network, 'manual') }),

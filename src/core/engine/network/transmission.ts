@@ -1,4 +1,4 @@
-import { msToMicros, type SendMessageParams } from '../protocol.ts'
+import { msToMicros, type Message, type SendMessageParams } from '../protocol.ts'
 import {
   ScheduledEvent,
   type SimulationState,
@@ -13,12 +13,17 @@ import {
   getSlowLinkDelay,
   sampleMessageDelay,
   getTransmissionTime,
+  type MessageRandomKey,
 } from './links.ts'
 import { enqueueOrStallMessage, isFifoLink, isMessageBlocked, isReliableLink } from './link-guarantees.ts'
 import { createMessageId, getMessageId } from './message-id.ts'
 import type { MessageLossReason } from '../trace.ts'
 
 const DEFAULT_MESSAGE_BYTES = 200
+
+/** How far a message gets along its link, from 0 to 1. A message that the network loses vanishes halfway. */
+export const PROGRESS_AT_LOSS = 0.5
+export const PROGRESS_AT_RECEIVER = 1
 
 /** Sends a message and returns its envelope, or null if the receiver does not exist. Senders never learn of a loss. */
 export function transmitMessage(
@@ -30,15 +35,15 @@ export function transmitMessage(
   const { message, bytes = DEFAULT_MESSAGE_BYTES } = params
   const to = sim.indexById.get(params.to)
   if (to === undefined) return null
+
   sim.messagesSent++
   sim.bytesSent += bytes
   sim.sentByType.set(message.type, (sim.sentByType.get(message.type) ?? 0) + 1)
+
   const link = sim.links.get(node.index, to, sim.nodes)
   const flow = getMessageSequence(link, message.type, sim.plan.seed, node.planned, sim.nodeAt(to).planned)
   const key = flow.next(sim.at)
-  const isBlocked =
-    !link.params.exists || (isMessageBlocked(sim, { from: node.index, to, message }) && !isReliableLink(sim, link))
-  const loss = isBlocked ? 'blocked' : isMessageLost(link.params, link.fault, key) ? 'lost' : null
+  const loss = decideLoss(sim, link, message, key)
   const envelope: MessageEnvelope = {
     from: node.index,
     to,
@@ -49,11 +54,29 @@ export function transmitMessage(
     sentInStep: sim.steps,
     loss,
   }
+
   const leavesAt = reserveBandwidth(sim, link, bytes)
   const arrivesAt = computeArrival(sim, link, envelope, leavesAt, params.delayMs)
-  enqueueMessage(sim, envelope, loss ? midpoint(sim.at, arrivesAt) : arrivesAt, arrivesAt, cause)
+  const endsAt = loss ? midpoint(sim.at, arrivesAt) : arrivesAt
+  enqueueMessage(sim, envelope, endsAt, arrivesAt, cause)
+
   if (!loss && isMessageDuplicated(link.params, key)) sendDuplicateMessage(sim, envelope, 1, leavesAt, cause)
   return envelope
+}
+
+/** Returns why a message that is sent now will not arrive, or null. A reliable link holds a blocked message instead. */
+function decideLoss(
+  sim: SimulationState,
+  link: MutableLinkState,
+  message: Message,
+  key: MessageRandomKey,
+): MessageEnvelope['loss'] {
+  if (!link.params.exists) return 'blocked'
+
+  const isBlocked = isMessageBlocked(sim, { from: link.from, to: link.to, message })
+  if (isBlocked && !isReliableLink(sim, link)) return 'blocked'
+
+  return isMessageLost(link.params, link.fault, key) ? 'lost' : null
 }
 
 /** Sends another copy of a message. The copy departs at `leavesAt` and draws its own delay. With null, it arrives now. */
@@ -66,10 +89,12 @@ export function sendDuplicateMessage(
 ): void {
   const link = sim.links.get(original.from, original.to, sim.nodes)
   const envelope: MessageEnvelope = { ...original, copy, sendId: sim.traceCount, loss: null }
+
   const arrivesAt = leavesAt === null ? sim.at : Math.max(sim.at, computeArrival(sim, link, envelope, leavesAt))
   enqueueMessage(sim, envelope, arrivesAt, arrivesAt, cause)
 }
 
+/** Traces a send and schedules the end of the flight. `endsAt` is before `arrivesAt` if the message will be lost. */
 function enqueueMessage(
   sim: SimulationState,
   envelope: MessageEnvelope,
@@ -79,11 +104,13 @@ function enqueueMessage(
 ): void {
   const id = sim.traceCount++
   const { at, steps: step } = sim
+
   if (sim.trace) {
     const messageId = createMessageId(sim, envelope)
     const { message } = envelope
     sim.trace.push({ id, at, step, cause, kind: 'send', node: messageId.from, messageId, message, arrivesAt })
   }
+
   enqueueOrStallMessage(sim, new ScheduledEvent(endsAt, sim.seq++, 'message', envelope.to, envelope.sendId, envelope))
 }
 
@@ -93,7 +120,9 @@ const midpoint = (from: number, to: number): number => from + Math.floor((to - f
 function reserveBandwidth(sim: SimulationState, link: MutableLinkState, bytes: number): number {
   const kbps = link.fault?.kbps ?? link.params.kbps
   if (kbps === undefined) return sim.at
-  sim.links.edit(link).wireFreeAt = Math.max(sim.at, link.wireFreeAt) + getTransmissionTime(bytes, kbps)
+
+  const startsAt = Math.max(sim.at, link.wireFreeAt)
+  sim.links.edit(link).wireFreeAt = startsAt + getTransmissionTime(bytes, kbps)
   return link.wireFreeAt
 }
 
@@ -106,7 +135,10 @@ function computeArrival(
 ): number {
   const delay = delayMs === undefined ? sampleMessageDelay(link.params, key, copy) : msToMicros(delayMs)
   const arrivesAt = leavesAt + delay + getSlowLinkDelay(link.fault, message.type)
+
   if (!isFifoLink(sim, link)) return arrivesAt
+
+  // On a FIFO link, a message cannot overtake the previous one.
   sim.links.edit(link).lastArrival = Math.max(arrivesAt, link.lastArrival)
   return link.lastArrival
 }
@@ -119,8 +151,10 @@ export function recordMessageLoss(
   cause: number,
 ): void {
   sim.rememberMessage(envelope, true)
+
   const id = sim.traceCount++
   if (!sim.trace) return
+
   const { at, steps: step } = sim
   const { message, sendId: send } = envelope
   const messageId = getMessageId(sim, envelope)
@@ -139,21 +173,22 @@ export function recordMessageLoss(
   })
 }
 
-export const getFlightProgress = (sim: SimulationState, event: ScheduledEvent): number => {
+/** Returns how far a moving message is along its link, from 0 to 1. */
+export function getFlightProgress(sim: SimulationState, event: ScheduledEvent): number {
   const sentAt = event.envelope?.key.sentAt ?? sim.at
-  const end = event.envelope?.loss ? 0.5 : 1
-  return event.at > sentAt ? Math.min(end, (end * (sim.at - sentAt)) / (event.at - sentAt)) : end
+  const end = event.envelope?.loss ? PROGRESS_AT_LOSS : PROGRESS_AT_RECEIVER
+  if (event.at <= sentAt) return end
+
+  const elapsed = sim.at - sentAt
+  const duration = event.at - sentAt
+  return Math.min(end, (end * elapsed) / duration)
 }
 
 /** Drops the messages on cut links, unless the link is reliable. */
-export const dropBlockedMessages = (sim: SimulationState, cause: number): void =>
-  dropMessagesWhere(
-    sim,
-    (envelope) =>
-      isMessageBlocked(sim, envelope) && !isReliableLink(sim, sim.links.get(envelope.from, envelope.to, sim.nodes)),
-    'blocked',
-    cause,
-  )
+export function dropBlockedMessages(sim: SimulationState, cause: number): void {
+  const isReliable = ({ from, to }: MessageEnvelope) => isReliableLink(sim, sim.links.get(from, to, sim.nodes))
+  dropMessagesWhere(sim, (envelope) => isMessageBlocked(sim, envelope) && !isReliable(envelope), 'blocked', cause)
+}
 
 /** Drops the in-flight and held messages that match, except those already queued at a slow node or about to be lost. */
 export function dropMessagesWhere(
@@ -164,17 +199,25 @@ export function dropMessagesWhere(
 ): void {
   const isDropped = ({ envelope, slowed }: ScheduledEvent): boolean =>
     envelope !== null && envelope.loss === null && !slowed && matches(envelope)
-  for (const event of sim.eventQueue.remove((queued) => queued.kind === 'message' && isDropped(queued))) {
+
+  const droppedInFlight = sim.eventQueue.remove((queued) => queued.kind === 'message' && isDropped(queued))
+  for (const event of droppedInFlight) {
     if (event.envelope) recordMessageLoss(sim, event.envelope, why, getFlightProgress(sim, event), cause)
   }
-  const dropped = sim.heldMessages.filter((held) => isDropped(held.event))
-  if (dropped.length === 0) return
+
+  const droppedHeld = sim.heldMessages.filter((held) => isDropped(held.event))
+  if (droppedHeld.length === 0) return
+
   sim.heldMessages = sim.heldMessages.filter((held) => !isDropped(held.event))
-  for (const held of dropped)
+  for (const held of droppedHeld) {
     if (held.event.envelope) recordMessageLoss(sim, held.event.envelope, why, getHeldProgress(held), cause)
+  }
 }
 
-export const getHeldProgress = ({ event, heldAt, remainingUs }: HeldMessage): number => {
+/** Returns how far a held message was along its link when it stopped, from 0 to 1. */
+export function getHeldProgress({ event, heldAt, remainingUs }: HeldMessage): number {
   const sentAt = event.envelope?.key.sentAt ?? heldAt
-  return heldAt + remainingUs > sentAt ? (heldAt - sentAt) / (heldAt - sentAt + remainingUs) : 0
+  const elapsed = heldAt - sentAt
+  const duration = elapsed + remainingUs
+  return duration > 0 ? elapsed / duration : 0
 }

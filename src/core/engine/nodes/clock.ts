@@ -23,9 +23,14 @@ export interface ClockAdjustment {
   readonly slewPpm?: number
 }
 
+/** Drift and slew rates are in parts per million. */
+const MILLION = 1_000_000
+
 /** Returns the part of a slew that is done after `elapsed` on the monotonic clock. */
-const getSlewProgress = ({ byUs, slewPpm = 0 }: ClockAdjustment, elapsed: Micros): Micros =>
-  Math.sign(byUs) * Math.min(Math.abs(byUs), Math.floor((elapsed * slewPpm) / 1_000_000))
+function getSlewProgress({ byUs, slewPpm = 0 }: ClockAdjustment, elapsed: Micros): Micros {
+  const slewed = Math.floor((elapsed * slewPpm) / MILLION)
+  return Math.sign(byUs) * Math.min(Math.abs(byUs), slewed)
+}
 
 export const createNodeClock = (offset: Micros, driftPpm: number): NodeClock => ({
   since: 0,
@@ -37,7 +42,9 @@ export const createNodeClock = (offset: Micros, driftPpm: number): NodeClock => 
 export function readMonotonicClock(clock: NodeClock, at: Micros): Micros {
   const elapsed = at - clock.since
   if (clock.driftPpm === 0) return clock.mono + elapsed
-  return clock.mono + elapsed + Math.floor((elapsed * clock.driftPpm) / 1_000_000)
+
+  const drift = Math.floor((elapsed * clock.driftPpm) / MILLION)
+  return clock.mono + elapsed + drift
 }
 
 export const monotonicToWallTime = ({ offset, slew }: NodeClock, mono: Micros): Micros =>
@@ -50,7 +57,9 @@ export const readWallClock = (clock: NodeClock, at: Micros): Micros =>
 export function monotonicToTrueTime(clock: NodeClock, mono: Micros): Micros {
   const remaining = mono - clock.mono
   if (clock.driftPpm === 0) return clock.since + remaining
-  let at = clock.since + Math.ceil((remaining * 1_000_000) / (1_000_000 + clock.driftPpm))
+
+  // The estimate is rounded differently from a reading of the clock, so the loops correct it.
+  let at = clock.since + Math.ceil((remaining * MILLION) / (MILLION + clock.driftPpm))
   while (readMonotonicClock(clock, at) < mono) at++
   while (at > clock.since && readMonotonicClock(clock, at - 1) >= mono) at--
   return at
@@ -71,7 +80,9 @@ export function withClockAdjustment(clock: NodeClock, at: Micros, { byUs, slewPp
   const mono = readMonotonicClock(clock, at)
   const offset = monotonicToWallTime(clock, mono) - mono
   const { slew: _, ...steady } = clock
-  return slewPpm ? { ...steady, offset, slew: { byUs, slewPpm, mono } } : { ...steady, offset: offset + byUs }
+
+  if (slewPpm) return { ...steady, offset, slew: { byUs, slewPpm, mono } }
+  return { ...steady, offset: offset + byUs }
 }
 
 /** Returns a clock that continues from the readings of a snapshot that was taken at `since`. */

@@ -13,7 +13,7 @@ import { addToChecksum } from '../run/checksum.ts'
 import { hashEventTypeName } from '../statechart/events.ts'
 import { getInitialServerIds, type RunPlan } from '../plan.ts'
 import type { NetworkSpec } from '../scenario/schema.ts'
-import { recordMessageLoss } from '../network/transmission.ts'
+import { PROGRESS_AT_RECEIVER, recordMessageLoss } from '../network/transmission.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import type { EngineNoteName } from '../trace.ts'
 import { startNodeTimer } from './timers.ts'
@@ -22,14 +22,16 @@ import { startNodeTimer } from './timers.ts'
 export function crashNode(sim: SimulationState, node: NodeRuntime, causeId: number, isRemoval = false): void {
   const arrivals = sim.eventQueue.remove((event) => event.nodeIndex === node.index && event.slowed)
   for (const { envelope } of [...arrivals, ...node.deferred]) {
-    if (envelope) recordMessageLoss(sim, envelope, 'refused', 1, causeId)
+    if (envelope) recordMessageLoss(sim, envelope, 'refused', PROGRESS_AT_RECEIVER, causeId)
   }
   node.deferred = []
+
   // Keep the timer slots, so that two starts in the same instant draw different durations even across a crash.
   for (const timer of node.timers) {
     timer.running = false
     timer.queued = null
   }
+
   node.busyUntil = sim.at
   if (node.planned.client) abandonClientRequest(sim, node, causeId)
   node.disk = node.syncedDisk
@@ -44,6 +46,7 @@ export function crashOnTamperedMessage(sim: SimulationState, node: NodeRuntime):
 /** Adds an engine note to the trace and returns its trace id. */
 function recordEngineNote(sim: SimulationState, node: NodeRuntime, note: EngineNoteName, cause: number): number {
   const { traceCount: id, at, steps: step } = sim
+
   sim.trace?.push({
     id,
     at,
@@ -62,10 +65,12 @@ function recordEngineNote(sim: SimulationState, node: NodeRuntime, note: EngineN
 const indexNeighbors = memoizeWeak((nodes: RunPlan['nodes'], topology: NonNullable<NetworkSpec['topology']>) => {
   const ids = new Map(nodes.map(({ id }) => [id.toLowerCase(), id]))
   const neighbors = new Map<string, Set<NodeId>>()
+
   const link = (from: string, to: string) => {
     const known = neighbors.get(from.toLowerCase()) ?? new Set()
     neighbors.set(from.toLowerCase(), known.add(ids.get(to.toLowerCase()) ?? to))
   }
+
   for (const [a, b] of topology) {
     link(a, b)
     link(b, a)
@@ -75,13 +80,17 @@ const indexNeighbors = memoizeWeak((nodes: RunPlan['nodes'], topology: NonNullab
 
 export function getNeighbors({ nodes, scenario }: RunPlan, id: NodeId): readonly NodeId[] | undefined {
   const topology = scenario.network?.topology
-  return topology && [...(indexNeighbors(nodes, topology).get(id.toLowerCase()) ?? [])]
+  if (!topology) return undefined
+
+  const neighbors = indexNeighbors(nodes, topology).get(id.toLowerCase())
+  return [...(neighbors ?? [])]
 }
 
 /** Gives a node the stepper of its machine, and returns the state that it has after booting from its current disk. */
 export function createNodeBootState(sim: SimulationState, node: NodeRuntime, up: NodeState['up']): NodeState {
   const role = sim.plan.protocol.roles[node.planned.role]
   if (!role) throw new RangeError(`no role ${node.planned.role}`)
+
   const boot: NodeBootInfo = {
     self: node.planned.id,
     members: getInitialServerIds(sim.plan.nodes),
@@ -94,8 +103,10 @@ export function createNodeBootState(sim: SimulationState, node: NodeRuntime, up:
     run: sim.plan,
     config: sim.config,
   }
+
   const { machine, context } = role.start(boot as NodeBootInfo<never>)
   node.stepper = sim.plan.steppers.get(machine) as NodeRuntime['stepper']
+
   const state = { id: node.planned.id, role: node.planned.role, up, leaf: node.stepper.initial, context }
   return node.byzantine ? { ...state, byzantine: node.byzantine.strategy } : state
 }
@@ -112,6 +123,7 @@ export function applyLifecycleChange(
   const before = node.state
   node.state = after
   addToChecksum(sim, node, hashEventTypeName(type))
+
   const mono = readMonotonicClock(node.clock, sim.at)
   const wall = monotonicToWallTime(node.clock, mono)
   const event: HandledNodeEvent = { at: sim.at, mono, wall, step: sim.steps, node: after.id, type, traceId }
@@ -133,6 +145,7 @@ export function handleDiskFull(sim: SimulationState, node: NodeRuntime, eventTyp
     crashNode(sim, node, recordEngineNote(sim, node, 'outOfDisk', causeId))
     return
   }
+
   const noteId = recordEngineNote(sim, node, 'notStored', causeId)
   const timer = node.timers.find((slot) => slot.eventType === eventType)
   if (timer) startNodeTimer(sim, node, timer.name, TIMER_RETRY_US, TIMER_RETRY_US, noteId)

@@ -22,6 +22,7 @@ const FRESH_NODE = {
 export function createNodeRuntime(sim: SimulationState, planned: RunPlanNode): NodeRuntime {
   // A placeholder: the node gets its own machine when it boots.
   const stepper = sim.plan.steppers.values().next().value as NodeRuntime['stepper']
+
   const node: NodeRuntime = {
     index: sim.nodes.length,
     planned,
@@ -42,6 +43,7 @@ export function createNodeRuntime(sim: SimulationState, planned: RunPlanNode): N
     lastRequestAt: -1,
     requestSeq: 0,
   }
+
   sim.nodes.push(node)
   sim.indexById.set(planned.id, node.index)
   return node
@@ -51,7 +53,9 @@ export function createNodeRuntime(sim: SimulationState, planned: RunPlanNode): N
 export function bootInitialNode(sim: SimulationState, node: NodeRuntime): void {
   node.state = createNodeBootState(sim, node, 'up')
   if (node.disk === undefined) return
-  const { disk = node.disk } = (node.state.context ?? {}) as { readonly disk?: unknown }
+
+  const context = (node.state.context ?? {}) as { readonly disk?: unknown }
+  const { disk = node.disk } = context
   node.disk = disk
   node.syncedDisk = disk
 }
@@ -60,12 +64,15 @@ export function dispatchStart(sim: SimulationState, node: NodeRuntime, cause: nu
   const isRestart = node.bootCount > 0
   node.bootCount++
   node.lastDelivery = null
+
   const id = sim.traceCount++
   const { at } = sim
   sim.trace?.push({ id, at, step: sim.steps, cause, kind: 'start', node: node.planned.id, isRestart })
+
   const { bootCount, planned } = node
   const random = () => randomFromKey(sim.plan.seed, randomStreamIds.randomOfStart, planned.hash, 0, 0, at, bootCount, 0)
-  dispatchEvent(sim, node, createMachineEvent(sim, node, random, 'start'), hashEventTypeName('start'), id)
+  const event = createMachineEvent(sim, node, random, 'start')
+  dispatchEvent(sim, node, event, hashEventTypeName('start'), id)
 }
 
 /** Crashes a node, if it is not already down, and erases its disk. */
@@ -88,6 +95,7 @@ export function addSimNode(sim: SimulationState, planned: RunPlanNode, causeId: 
   const node = sim.findNode(planned.id) ?? createNodeRuntime(sim, planned)
   Object.assign(node, FRESH_NODE, { planned })
   node.clock = createNodeClock(0, 0)
+
   node.state = createNodeBootState(sim, node, 'down')
   restartNode(sim, node, causeId)
 }
@@ -105,10 +113,12 @@ export function pauseNode(sim: SimulationState, node: NodeRuntime, causeId: numb
 /** Resumes a paused node. Its deferred events are handled immediately, in their original order. */
 export function resumeNode(sim: SimulationState, node: NodeRuntime, causeId: number): void {
   applyLifecycleChange(sim, node, { ...node.state, up: 'up' }, 'resume', causeId)
+
   // An event that a slow node delayed arrived before the pause, but may have been deferred after later ones.
   const deferred = node.deferred.some((event) => isFifoMessage(sim, event))
     ? node.deferred.toSorted((a, b) => Number(b.slowed) - Number(a.slowed))
     : node.deferred
+
   node.deferred = []
   for (const event of deferred) requeueNodeEvent(sim, node, event, event.reschedule(sim.at, sim.seq++))
 }

@@ -15,10 +15,12 @@ export function recordOutcome(
 ): void {
   // A response that was tampered with can contain anything.
   const outcome: OpOutcome = claimed === 'ok' || claimed === 'failed' ? claimed : 'unknown'
+
   const open = sim.operations[node.openOpIndex]
   const late = open?.op.id !== id
   const index = late ? findUnknownOp(sim, node, id) : node.openOpIndex
   if (index < 0) return
+
   const returnId = sim.traceCount++
   const result = { outcome, ...(value !== undefined && { value }) }
   sim.trace?.push({
@@ -33,14 +35,18 @@ export function recordOutcome(
     ...(key !== undefined && { key }),
     late,
   })
+
   const record = withKey(sim.operations[index] as OperationRecord, key)
   if (late) {
     sim.operations[index] = { ...record, late: { at: sim.at, ...result } }
     return
   }
-  const other = outcome === 'ok' && responder && responder !== (record.op.to ?? responder) && { responder }
+
+  const isAnsweredByOther = outcome === 'ok' && responder && responder !== (record.op.to ?? responder)
+  const answeredBy = isAnsweredByOther ? { responder } : {}
   // `Object.assign` is faster than a spread, and this runs for every request.
-  sim.operations[index] = Object.assign({}, record, result, { returnId, returnedAt: sim.at }, other || {})
+  sim.operations[index] = Object.assign({}, record, result, { returnId, returnedAt: sim.at }, answeredBy)
+
   node.openOpIndex = -1
   if (outcome === 'unknown') node.generation++
   if (node.pendingOps.length > 0) sim.scheduleNextOp(node, returnId)

@@ -1,5 +1,11 @@
-import { msToMicros, type Op, type Protocol } from '../protocol.ts'
-import { ScheduledEvent, type SimulationState, type WorkloadCursor, type NodeRuntime } from '../run/simulation-state.ts'
+import { microsToMs, msToMicros, type Op, type Protocol } from '../protocol.ts'
+import {
+  NO_CAUSE,
+  ScheduledEvent,
+  type SimulationState,
+  type WorkloadCursor,
+  type NodeRuntime,
+} from '../run/simulation-state.ts'
 import { hashEventTypeName, createMachineEvent } from '../statechart/events.ts'
 import { dispatchEvent } from './dispatch.ts'
 import { isEndlessRun } from '../run/extension.ts'
@@ -11,6 +17,7 @@ import type { WorkloadOpSpec } from '../scenario/schema.ts'
 
 /** Added to a client's Jepsen process id after each `unknown` outcome. Large enough to keep ids unique. */
 const PROCESS_ID_STRIDE = MAX_NODES_PER_RUN
+const MICROS_PER_SECOND = 1_000_000
 
 /** Fills in the arguments that a request omits. A value of null is not an omission. */
 export function withOpDefaults<T extends Pick<WorkloadOpSpec, 'op' | 'key' | 'value'>>(
@@ -19,7 +26,9 @@ export function withOpDefaults<T extends Pick<WorkloadOpSpec, 'op' | 'key' | 'va
 ): T {
   const defaults = operations.find(({ op }) => op === request.op)?.defaults
   const { key = defaults?.key, value = defaults?.value } = request
-  return key === request.key && value === request.value ? request : { ...request, key, value }
+
+  const isUnchanged = key === request.key && value === request.value
+  return isUnchanged ? request : { ...request, key, value }
 }
 
 /** Creates an operation with a unique id. For example, `c1@1000` is client c1's operation at 1,000 ms. */
@@ -32,10 +41,12 @@ export function createOpWithUniqueId(
     node.lastRequestAt = sim.at
     node.requestSeq = 0
   }
-  const k = node.requestSeq++
+  const earlierInInstant = node.requestSeq++
+  const suffix = earlierInInstant > 0 ? `.${earlierInInstant}` : ''
+
   const { op, key, value, to, txn } = withOpDefaults(spec, sim.plan.protocol)
   return {
-    id: `${node.planned.id}@${sim.at / 1000}${k > 0 ? `.${k}` : ''}`,
+    id: `${node.planned.id}@${microsToMs(sim.at)}${suffix}`,
     op,
     ...(key !== undefined && { key }),
     ...(key !== spec.key && { hasDefaultKey: true }),
@@ -49,6 +60,7 @@ export function createOpWithUniqueId(
 export function submitClientOp(sim: SimulationState, node: NodeRuntime, op: Op, cause: number): void {
   const isFirst = node.openOpIndex < 0 && node.pendingOps.length === 0
   if (isFirst && isIdle(sim, node)) return startClientOp(sim, node, op, cause)
+
   node.pendingOps.push(op)
   if (isFirst && node.state.up !== 'down') sim.scheduleNextOp(node, cause)
 }
@@ -60,12 +72,14 @@ const isIdle = (sim: SimulationState, { state, slowUs, busyUntil }: NodeRuntime)
 /** Starts the client's next queued operation, if the client is up and has none open. */
 export function startNextClientOp(sim: SimulationState, node: NodeRuntime, cause: number): void {
   if (node.openOpIndex >= 0 || node.state.up !== 'up') return
+
   const first = node.pendingOps.shift()
   if (first) startClientOp(sim, node, first, cause)
 }
 
 function startClientOp(sim: SimulationState, node: NodeRuntime, op: Op, cause: number): void {
   const traceId = recordCall(sim, node, op, cause, false)
+
   node.openOpIndex = sim.operations.length
   sim.operations.push({
     op,
@@ -75,20 +89,23 @@ function startClientOp(sim: SimulationState, node: NodeRuntime, op: Op, cause: n
     callId: traceId,
     outcome: 'open',
   })
+
   handleOp(sim, node, op, traceId)
 }
 
 /** Runs an operator command on a node. Queued if the node is paused or busy; ignored if it is down. */
 export function submitOperatorCommand(sim: SimulationState, node: NodeRuntime, op: Op, cause: number): void {
-  if (isIdle(sim, node)) runOperatorCommand(sim, node, op, cause)
-  else if (node.state.up !== 'down') {
+  if (isIdle(sim, node)) {
+    runOperatorCommand(sim, node, op, cause)
+  } else if (node.state.up !== 'down') {
     sim.eventQueue.push(new ScheduledEvent(sim.at, sim.seq++, 'op', node.index, cause, null, op))
   }
 }
 
 /** Runs an operator command immediately. It is traced, but is not part of the client history. */
 export function runOperatorCommand(sim: SimulationState, node: NodeRuntime, op: Op, cause: number): void {
-  handleOp(sim, node, op, recordCall(sim, node, op, cause, true))
+  const traceId = recordCall(sim, node, op, cause, true)
+  handleOp(sim, node, op, traceId)
 }
 
 function recordCall(sim: SimulationState, node: NodeRuntime, op: Op, cause: number, operator: boolean): number {
@@ -116,29 +133,38 @@ function scheduleRequest(sim: SimulationState, spec: WorkloadOpSpec, specIndex: 
   const from = round === 0 ? msToMicros(spec.atMs ?? 0) : sim.at
   const waits = round > 0 || spec.poissonPerSecond !== undefined
   const at = waits ? from + getRequestInterval(sim, spec, specIndex, round) : from
+
   const endsAt = isEndlessRun(sim.plan) ? Infinity : sim.plan.endsAt
-  if (isRepeated(spec) && at >= (spec.untilMs === undefined ? endsAt : msToMicros(spec.untilMs))) return
-  sim.eventQueue.push(new ScheduledEvent(at, sim.seq++, 'workload', 0, -1, null, { specIndex, round }))
+  const repeatsUntil = spec.untilMs === undefined ? endsAt : msToMicros(spec.untilMs)
+  if (isRepeated(spec) && at >= repeatsUntil) return
+
+  sim.eventQueue.push(new ScheduledEvent(at, sim.seq++, 'workload', 0, NO_CAUSE, null, { specIndex, round }))
 }
 
 /** Issues a workload request and schedules its next repetition. Repeated writes with no value use 1, 2, 3, … */
 export function issueWorkloadRequest(sim: SimulationState, { specIndex, round }: WorkloadCursor): void {
   const spec = sim.plan.workload[specIndex]
   if (!spec) return
+
   const repeats = isRepeated(spec)
   if (repeats) scheduleRequest(sim, spec, specIndex, round + 1)
+
   const node = sim.findNode(spec.client ?? spec.node ?? '')
   if (!node || node.removed) return
+
   const takesValue = sim.plan.protocol.operations.some(({ op, takes }) => op === spec.op && takes.includes('value'))
   const isNumbered = repeats && spec.value === undefined && takesValue
   const op = createOpWithUniqueId(sim, node, isNumbered ? { ...spec, value: round + 1 } : spec)
+
   if (sim.plan.protocol.clientsSkipRequests?.(sim.config)) node.pendingOps = []
-  if (node.planned.client) submitClientOp(sim, node, op, -1)
-  else submitOperatorCommand(sim, node, op, -1)
+  if (node.planned.client) submitClientOp(sim, node, op, NO_CAUSE)
+  else submitOperatorCommand(sim, node, op, NO_CAUSE)
 }
 
 function getRequestInterval(sim: SimulationState, spec: WorkloadOpSpec, index: number, round: number): number {
   if (spec.every !== undefined) return msToMicros(spec.every)
+
   const random = randomFromKey(sim.plan.seed, randomStreamIds.workload, index, round, 0, 0, 0, 0)
-  return Math.max(1, Math.round((sampleExponential(random, 'gap') * 1_000_000) / (spec.poissonPerSecond ?? 1)))
+  const gapUs = (sampleExponential(random, 'gap') * MICROS_PER_SECOND) / (spec.poissonPerSecond ?? 1)
+  return Math.max(1, Math.round(gapUs))
 }

@@ -1,4 +1,4 @@
-import type { SimulationState } from '../run/simulation-state.ts'
+import { NO_CAUSE, type SimulationState } from '../run/simulation-state.ts'
 import { createMachineEvent, hashEventTypeName } from '../statechart/events.ts'
 import type { Tape, TapeOutput } from '../tape.ts'
 import { dispatchEvent } from './dispatch.ts'
@@ -8,12 +8,18 @@ import { createOpWithUniqueId, submitClientOp } from './requests.ts'
 export function playTapeOutput(sim: SimulationState, tape: Tape): void {
   const output = tape.outputs[sim.tapeIndex++] as TapeOutput
   const node = sim.findNode(output.node)
+
   const { request } = output
-  if (node && request) return submitClientOp(sim, node, { ...createOpWithUniqueId(sim, node, request), ...request }, -1)
+  if (node && request) {
+    const op = { ...createOpWithUniqueId(sim, node, request), ...request }
+    submitClientOp(sim, node, op, NO_CAUSE)
+    return
+  }
+
   if (node?.state.up !== 'up') return
-  const event = Object.assign(
-    createMachineEvent(sim, node, () => 0, 'output'),
-    { output },
-  )
-  dispatchEvent(sim, node, event, hashEventTypeName('output'), tape.findCause(output, node.lastDelivery))
+
+  const machineEvent = createMachineEvent(sim, node, () => 0, 'output')
+  const event = Object.assign(machineEvent, { output })
+  const cause = tape.findCause(output, node.lastDelivery)
+  dispatchEvent(sim, node, event, hashEventTypeName('output'), cause)
 }

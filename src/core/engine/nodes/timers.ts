@@ -1,6 +1,12 @@
 import { readMonotonicClock, monotonicToTrueTime, withClockDrift, type NodeClock } from './clock.ts'
 import type { NodeEventBase, Micros } from '../protocol.ts'
-import { ScheduledEvent, type SimulationState, type NodeRuntime, type NodeTimerState } from '../run/simulation-state.ts'
+import {
+  NO_CAUSE,
+  ScheduledEvent,
+  type SimulationState,
+  type NodeRuntime,
+  type NodeTimerState,
+} from '../run/simulation-state.ts'
 import {
   scaleToIntegerRange,
   randomFromKeyPrefix,
@@ -9,6 +15,7 @@ import {
   randomStreamIds,
 } from '../primitives/random.ts'
 
+/** The value of `dueAt` until the timer's duration has been drawn. */
 const UNDRAWN: Micros = -1
 /** Exceeds the number of events in a run, so that a deadline sorts after the other events of its instant. */
 const DEADLINE_SEQ_OFFSET = 5e8
@@ -29,26 +36,31 @@ export function startNodeTimer(
   timer.running = true
   timer.cause = cause
   timer.seq = sim.seq++ + (isDeadline ? DEADLINE_SEQ_OFFSET : 0)
+
   const mono = readMonotonicClock(node.clock, sim.at)
   timer.minMono = mono + min
   timer.maxMono = mono + max
   timer.dueAt = UNDRAWN
+
   // Most timers are restarted many times before they fire, so draw the duration only when it is needed.
-  if (timer.queued === null || timer.queued.at > monotonicToTrueTime(node.clock, timer.minMono))
-    enqueueTimer(sim, node, timer)
+  const mayFireBeforeQueued = timer.queued === null || timer.queued.at > monotonicToTrueTime(node.clock, timer.minMono)
+  if (mayFireBeforeQueued) enqueueTimer(sim, node, timer)
 }
 
 /** Returns the true time at which a running timer fires. Draws its duration on the first call. */
 export function getTimerDeadline(clock: NodeClock, timer: NodeTimerState): Micros {
   if (timer.dueAt === UNDRAWN) {
-    const { minMono, maxMono } = timer
-    timer.dueMono =
-      minMono >= maxMono
-        ? minMono
-        : scaleToIntegerRange(randomFromKeyPrefix(timer.durationPrefix, timer.startedAt, timer.k, 0), minMono, maxMono)
+    timer.dueMono = drawMonotonicDeadline(timer)
     timer.dueAt = monotonicToTrueTime(clock, timer.dueMono)
   }
   return timer.dueAt
+}
+
+function drawMonotonicDeadline({ minMono, maxMono, durationPrefix, startedAt, k }: NodeTimerState): Micros {
+  if (minMono >= maxMono) return minMono
+
+  const random = randomFromKeyPrefix(durationPrefix, startedAt, k, 0)
+  return scaleToIntegerRange(random, minMono, maxMono)
 }
 
 export function createTimerEventRandom({ randomPrefix, startedAt, k }: NodeTimerState): NodeEventBase['random'] {
@@ -68,10 +80,13 @@ export function stopNodeTimer(node: NodeRuntime, name: string): void {
 export function getExpiredTimer(sim: SimulationState, node: NodeRuntime, event: ScheduledEvent): NodeTimerState | null {
   const timer = findTimerForEvent(node, event)
   if (!timer) return null
+
   if (timer.running) {
     const at = getTimerDeadline(node.clock, timer)
-    if (at < event.at || (at === event.at && timer.seq <= event.seq)) return timer
+    const isDue = at < event.at || (at === event.at && timer.seq <= event.seq)
+    if (isDue) return timer
   }
+
   timer.queued = null
   if (timer.running) enqueueTimer(sim, node, timer)
   return null
@@ -98,8 +113,10 @@ function findTimerForEvent(node: NodeRuntime, event: ScheduledEvent): NodeTimerS
 export function setClockDrift(sim: SimulationState, node: NodeRuntime, driftPpm: number): void {
   const { clock } = node
   node.clock = withClockDrift(clock, sim.at, driftPpm)
+
   for (const timer of node.timers) {
     if (!timer.running || getTimerDeadline(clock, timer) <= sim.at) continue
+
     timer.dueAt = Math.max(sim.at, monotonicToTrueTime(node.clock, timer.dueMono))
     enqueueTimer(sim, node, timer)
   }
@@ -110,7 +127,9 @@ export function resumeOverdueTimers(sim: SimulationState): void {
   const overdue = sim.nodes.flatMap((node) =>
     node.timers.filter(({ running, queued }) => running && !queued).map((timer) => ({ node, timer })),
   )
-  for (const { node, timer } of overdue.sort((a, b) => a.timer.dueAt - b.timer.dueAt)) {
+  overdue.sort((a, b) => a.timer.dueAt - b.timer.dueAt)
+
+  for (const { node, timer } of overdue) {
     timer.seq = sim.seq++
     timer.queued = new ScheduledEvent(sim.at, timer.seq, 'timer', node.index, timer.cause)
     sim.eventQueue.push(timer.queued)
@@ -121,12 +140,14 @@ function enqueueTimer(sim: SimulationState, node: NodeRuntime, timer: NodeTimerS
   const { queued } = timer
   const dueAt = getTimerDeadline(node.clock, timer)
   if (queued && queued.at <= dueAt) return
+
   timer.queued = new ScheduledEvent(dueAt, timer.seq, 'timer', node.index, timer.cause)
   sim.eventQueue.push(timer.queued)
 }
 
 function getOrCreateTimer(sim: SimulationState, node: NodeRuntime, name: string): NodeTimerState {
   for (const timer of node.timers) if (timer.name === name) return timer
+
   const eventType = `${name}Timeout`
   const prefixFor = (purpose: number) => hashRngKeyPrefix(sim.plan.seed, purpose, node.planned.hash, 0, hashId(name))
   const timer: NodeTimerState = {
@@ -143,9 +164,10 @@ function getOrCreateTimer(sim: SimulationState, node: NodeRuntime, name: string)
     maxMono: 0,
     dueMono: 0,
     k: 0,
-    cause: -1,
+    cause: NO_CAUSE,
     queued: null,
   }
+
   node.timers.push(timer)
   return timer
 }

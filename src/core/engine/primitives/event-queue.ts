@@ -6,6 +6,7 @@ export interface EventQueueEntry {
   readonly seq: number
 }
 
+/** A binary min-heap of events. The children of the event at index `i` are at `2i + 1` and `2i + 2`. */
 export class EventQueue<T extends EventQueueEntry> {
   private readonly heap: T[]
   /** The times of the events in `heap`. Comparing them here avoids a cache miss per event in a long queue. */
@@ -28,25 +29,31 @@ export class EventQueue<T extends EventQueueEntry> {
   push(item: T): void {
     const { heap, times } = this
     const { at } = item
+
     let child = heap.length
     heap.push(item)
     times.push(at)
+
+    // Moves parents down until the new event's place is found.
     while (child > 0) {
       const parent = (child - 1) >> 1
       if (this.precedes(parent, at, item)) break
+
       heap[child] = heap[parent] as T
       times[child] = times[parent] as Micros
       child = parent
     }
+
     heap[child] = item
     times[child] = at
   }
 
   pop(): T | undefined {
-    const heap = this.heap
+    const { heap } = this
     const first = heap[0]
     const last = heap.pop()
     this.times.pop()
+
     if (last !== undefined && heap.length > 0) this.siftDown(last)
     return first
   }
@@ -55,10 +62,12 @@ export class EventQueue<T extends EventQueueEntry> {
   remove(predicate: (item: T) => boolean): readonly T[] {
     const removed = this.heap.filter(predicate)
     if (removed.length === 0) return removed
+
     const remaining = this.heap.filter((item) => !predicate(item))
     this.heap.length = 0
     this.times.length = 0
     for (const item of remaining) this.push(item)
+
     return removed.sort((a, b) => a.at - b.at || a.seq - b.seq)
   }
 
@@ -68,21 +77,30 @@ export class EventQueue<T extends EventQueueEntry> {
     return time < at || (time === at && (this.heap[index] as T).seq <= item.seq)
   }
 
+  /** Puts `item` in place of the root, and moves earlier children up until its place is found. */
   private siftDown(item: T): void {
     const { heap, times } = this
     const { at } = item
     const size = heap.length
+
     let parent = 0
     for (;;) {
       let child = 2 * parent + 1
       if (child >= size) break
-      if (child + 1 < size && !this.precedes(child, times[child + 1] as Micros, heap[child + 1] as T)) child++
+
+      const right = child + 1
+      const isRightEarlier = right < size && !this.precedes(child, times[right] as Micros, heap[right] as T)
+      if (isRightEarlier) child = right
+
       const time = times[child] as Micros
-      if (time > at || (time === at && (heap[child] as T).seq >= item.seq)) break
+      const isInPlace = time > at || (time === at && (heap[child] as T).seq >= item.seq)
+      if (isInPlace) break
+
       heap[parent] = heap[child] as T
       times[parent] = time
       parent = child
     }
+
     heap[parent] = item
     times[parent] = at
   }

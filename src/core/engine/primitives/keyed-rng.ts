@@ -1,4 +1,4 @@
-import { hashId, randomFromKey, scaleToIntegerRange, pickRandom, sampleUniform } from './random.ts'
+import { hashId, randomFromKey, scaleToIntegerRange, pickRandom, sampleUniform, TWO_32 } from './random.ts'
 
 /** A seeded random number generator with named draws, so that adding a draw does not change the others. */
 export interface KeyedRng {
@@ -15,8 +15,9 @@ export interface KeyedRng {
 
 /** Creates a `KeyedRng`. `seed` must be an integer below 2³². */
 export function createKeyedRng(seed: number, prefix = ''): KeyedRng {
-  const random = seed / 4_294_967_296
+  const random = seed / TWO_32
   const fraction = (name: string) => sampleUniform(random, prefix + name)
+
   return {
     seed,
     fraction,
@@ -41,14 +42,15 @@ export function createSequentialRng(seed: number, purpose: string): SequentialRn
   let draws = 0
   const next = () => randomFromKey(seed, 0, purposeHash, 0, 0, 0, draws++, 0)
   const integer = (min: number, max: number) => scaleToIntegerRange(next(), min, max)
+
   return {
     integer,
     chance: (probability) => next() < probability,
     pick: <T>(items: readonly T[]) => items[integer(0, items.length - 1)] as T,
-    shuffle: (items) =>
-      items
-        .map((item) => ({ item, rank: next() }))
-        .toSorted((a, b) => a.rank - b.rank)
-        .map(({ item }) => item),
+    shuffle(items) {
+      const ranked = items.map((item) => ({ item, rank: next() }))
+      ranked.sort((a, b) => a.rank - b.rank)
+      return ranked.map(({ item }) => item)
+    },
   }
 }

@@ -34,9 +34,11 @@ export function murmurFinalize(hash: number): number {
 }
 
 const TWO_53 = 9_007_199_254_740_992
-const TWO_32 = 4_294_967_296
+export const TWO_32 = 4_294_967_296
+const TWO_26 = 67_108_864
 
-const toUnitFloat = (a: number, b: number): number => ((a >>> 5) * 67_108_864 + (b >>> 6)) / TWO_53
+/** Joins the top 27 bits of `a` and the top 26 bits of `b` into a number in [0, 1). */
+const toUnitFloat = (a: number, b: number): number => ((a >>> 5) * TWO_26 + (b >>> 6)) / TWO_53
 
 /** Hashes the UTF-16 code units of an id, ignoring case. */
 export function hashId(id: string): number {
@@ -77,9 +79,12 @@ export function hashRngKeyPrefix(
   b: number,
   kind: number,
 ): RandomKeyPrefixHash {
+  // `scramble` keeps only 32 bits of the seed, so its higher bits share a word with the purpose.
+  const purposeWord = purpose ^ ((seed / TWO_32) << 8)
+
   let x = LANE_A
   let y = LANE_B
-  for (const value of [seed, purpose ^ ((seed / TWO_32) << 8), a, b, kind]) {
+  for (const value of [seed, purposeWord, a, b, kind]) {
     const word = scramble(value)
     x = combine(x, word)
     y = combine(y, word)
@@ -92,10 +97,10 @@ export function randomFromKeyPrefix({ x, y }: RandomKeyPrefixHash, at: number, k
   const low = scramble(at)
   const high = scramble((at / TWO_32) ^ (copy << 20))
   const count = scramble(k)
-  return toUnitFloat(
-    murmurFinalize(combine(combine(combine(x, low), high), count)),
-    murmurFinalize(combine(combine(combine(y, low), high), count)),
-  )
+
+  const laneA = combine(combine(combine(x, low), high), count)
+  const laneB = combine(combine(combine(y, low), high), count)
+  return toUnitFloat(murmurFinalize(laneA), murmurFinalize(laneB))
 }
 
 /** Returns the number in [0, 1) for a complete key. Use `randomFromKeyPrefix` for repeated draws. */
@@ -119,7 +124,10 @@ const idHashes = new Map<string, number>()
 export const sampleUniformPerId = (random: number, ids: readonly string[]): readonly number[] =>
   ids.map((id) => {
     let hash = idHashes.get(id)
-    if (hash === undefined) idHashes.set(id, (hash = hashId(id)))
+    if (hash === undefined) {
+      hash = hashId(id)
+      idHashes.set(id, hash)
+    }
     return sampleUniformByHash(random, hash)
   })
 
@@ -128,10 +136,10 @@ function sampleUniformByHash(random: number, labelHash: number): number {
   const low = scramble(bits | 0)
   const high = scramble((bits / TWO_32) | 0)
   const name = scramble(labelHash)
-  return toUnitFloat(
-    murmurFinalize(combine(combine(combine(LANE_A, low), high), name)),
-    murmurFinalize(combine(combine(combine(LANE_B, low), high), name)),
-  )
+
+  const laneA = combine(combine(combine(LANE_A, low), high), name)
+  const laneB = combine(combine(combine(LANE_B, low), high), name)
+  return toUnitFloat(murmurFinalize(laneA), murmurFinalize(laneB))
 }
 
 /** Maps `u` in [0, 1) to an integer from `min` to `max`, inclusive. */
@@ -140,15 +148,22 @@ export const scaleToIntegerRange = (u: number, min: number, max: number): number
 
 export function pickRandom<T>(random: number, label: string, items: readonly T[]): T {
   if (items.length === 0) throw new RangeError(`pickRandom(${label}): nothing to pick from`)
-  return items[scaleToIntegerRange(sampleUniform(random, label), 0, items.length - 1)] as T
+
+  const index = scaleToIntegerRange(sampleUniform(random, label), 0, items.length - 1)
+  return items[index] as T
 }
+
+const MAX_EXPONENTIAL = 64
 
 /**
  * Draws from the exponential distribution with mean 1, by von Neumann's comparison method (1951). This avoids
  * `Math.log`, whose last bit differs between platforms.
  */
 export function sampleExponential(random: number, label: string): number {
-  for (let whole = 0, draws = 0; whole < 64; whole++) {
+  let draws = 0
+
+  for (let whole = 0; whole < MAX_EXPONENTIAL; whole++) {
+    // Draws for as long as the numbers fall. An odd count of falling numbers accepts the first as the fraction.
     const first = sampleUniform(random, `${label}/${draws++}`)
     let last = first
     let length = 1
@@ -158,7 +173,8 @@ export function sampleExponential(random: number, label: string): number {
       last = next
       length++
     }
+
     if (length % 2 === 1) return whole + first
   }
-  return 64
+  return MAX_EXPONENTIAL
 }

@@ -15,8 +15,9 @@ export function assertXmlSafeText(input: unknown, keys: readonly unknown[] = [])
     if (toXmlSafeText(input) === input) return
     throw invalidValueError(formatPropertyPath('', keys), input, 'text without control characters')
   }
+
   if (!isRecord(input) && !Array.isArray(input)) return
-  for (const [key, child] of Array.isArray(input) ? input.entries() : Object.entries(input)) {
-    assertXmlSafeText(child, [...keys, key])
-  }
+
+  const children = Array.isArray(input) ? input.entries() : Object.entries(input)
+  for (const [key, child] of children) assertXmlSafeText(child, [...keys, key])
 }

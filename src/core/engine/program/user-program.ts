@@ -50,6 +50,7 @@ export interface ProgramCrash extends ProgramErrorDetails {
 export const getProgramCrashes = (trace: readonly TraceEvent[]): readonly ProgramCrash[] =>
   trace.flatMap((event) => {
     if (event.kind !== 'note' || event.note !== 'diedOfMistake') return []
+
     const { node, at, id, values } = event
     return [{ node, at, event: id, line: Number(values['line']), text: String(values['text']) }]
   })
@@ -59,6 +60,7 @@ export function getHandlerSourceLine({ handlers }: ProgramSource, event: TraceEv
   if (event.kind === 'start') return handlers['on start']
   if (event.kind === 'timer') return handlers[`timer ${event.name}`]
   if (event.kind !== 'deliver') return undefined
+
   const { type, op } = event.message as Message & { readonly op?: string }
   return handlers[type === 'request' ? `serve ${op}` : `on ${type}`]
 }

@@ -7,19 +7,19 @@ const DEFAULT_CLIENT_KNOBS = new Set(['clientTimeoutMs', 'clientRetries'])
 export const planHasClients = ({ nodes }: Pick<RunPlan, 'nodes'>): boolean => nodes.some(({ client }) => client)
 
 /** Returns the knobs that can affect the run, by name. */
-export const getApplicableKnobs = (plan: RunPlan, config = plan.config): readonly [string, ProtocolKnob][] =>
-  Object.entries(plan.protocol.knobs).filter(
-    ([name, knob]) => appliesWithSettings(knob, config) && (!DEFAULT_CLIENT_KNOBS.has(name) || planHasClients(plan)),
-  )
+export function getApplicableKnobs(plan: RunPlan, config = plan.config): readonly [string, ProtocolKnob][] {
+  const isUsed = (name: string) => !DEFAULT_CLIENT_KNOBS.has(name) || planHasClients(plan)
+  return Object.entries(plan.protocol.knobs).filter(([name, knob]) => appliesWithSettings(knob, config) && isUsed(name))
+}
 
 /** Returns the safety rules whose switch can affect the run. */
-export const getApplicableRules = (
+export function getApplicableRules(
   { protocol, nodes, config: initial }: RunPlan,
   config = initial,
-): readonly SafetyRule[] =>
-  protocol.rules.filter(
-    (rule) => appliesWithSettings(rule, config) && nodes.some(({ disk }) => rule.isUsedBy?.(disk) ?? true),
-  )
+): readonly SafetyRule[] {
+  const isUsed = (rule: SafetyRule) => nodes.some(({ disk }) => rule.isUsedBy?.(disk) ?? true)
+  return protocol.rules.filter((rule) => appliesWithSettings(rule, config) && isUsed(rule))
+}
 
 /** Returns the names of the knobs that can select one of the protocol's algorithms. */
 export const getAlgorithmKnobNames = ({ knobs }: Protocol): readonly string[] =>

@@ -13,6 +13,7 @@ export function getIdLabel(
   id: string,
 ) {
   if (source && kind === 'messages') return id
+
   const labels = idLabels?.[kind] ?? {}
   return Object.hasOwn(labels, id) ? (labels[id] ?? id) : camelCaseToWords(id)
 }
@@ -20,6 +21,7 @@ export function getIdLabel(
 /** Returns the display name of a statechart event, which is a message type or `<timer>Timeout`. */
 export function getStatechartEventLabel(protocol: ProtocolLabelSource, type: string): string {
   if (type === 'op') return 'operation'
+
   const timer = /^(.+)Timeout$/.exec(type)?.[1]
   if (timer === undefined) return getIdLabel(protocol, 'messages', type)
   return `${getIdLabel(protocol, 'timers', timer)} timeout`

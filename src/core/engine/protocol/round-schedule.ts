@@ -6,8 +6,8 @@ export const getRoundStart = ({ startsAtMs, roundMs }: RoundSchedule, round: num
   msToMicros(startsAtMs + (round - 1) * roundMs)
 
 /** Returns the round that is in progress at `at`: 0 before the first, and `count + 1` after the last. */
-export const getRoundAt = (schedule: RoundSchedule, at: Micros): number =>
-  Math.max(
-    0,
-    Math.min(schedule.count + 1, 1 + Math.floor((at - getRoundStart(schedule, 1)) / msToMicros(schedule.roundMs))),
-  )
+export function getRoundAt(schedule: RoundSchedule, at: Micros): number {
+  const elapsed = at - getRoundStart(schedule, 1)
+  const round = 1 + Math.floor(elapsed / msToMicros(schedule.roundMs))
+  return Math.max(0, Math.min(schedule.count + 1, round))
+}

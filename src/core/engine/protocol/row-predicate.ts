@@ -6,9 +6,11 @@ export type RowPredicate = true | readonly ['=', Value] | readonly ['mod', numbe
 export function parseRowPredicate(value: Value): RowPredicate | undefined {
   if (value === true) return true
   if (!Array.isArray(value)) return undefined
+
   const [operator, first, second] = value as readonly Value[]
   if (operator === '=' && value.length === 2 && first !== undefined) return ['=', first]
   if (operator === '>' && value.length === 2 && typeof first === 'number') return ['>', first]
+
   const isModulus = typeof first === 'number' && first > 0 && typeof second === 'number'
   return operator === 'mod' && value.length === 3 && isModulus ? ['mod', first, second] : undefined
 }
@@ -18,6 +20,7 @@ export function matchesRowPredicate(predicate: RowPredicate, value: Value): bool
   if (value === null) return false
   if (predicate === true) return true
   if (predicate[0] === '=') return JSON.stringify(value) === JSON.stringify(predicate[1])
+
   if (typeof value !== 'number') return false
   return predicate[0] === '>' ? value > predicate[1] : value % predicate[1] === predicate[2]
 }

@@ -48,18 +48,21 @@ interface RunSize {
  */
 export function getStepLimit(plan: RunSize, budget: RunBudget): number {
   assertNodeCount(plan, budget.maxNodes)
-  // The timeline of a sandbox stops automatically, so this limit only leaves room to finish the last instant.
-  if (plan.scenario?.sandbox !== undefined)
-    return Math.max(
-      budget.maxSteps,
-      Math.max(untrustedInputLimits.sandboxSteps, getLargeRunStepLimit(plan)) + untrustedInputLimits.sandboxSteps,
-    )
   const { maxSteps } = budget
+
+  // The timeline of a sandbox stops automatically, so this limit only leaves room to finish the last instant.
+  if (plan.scenario?.sandbox !== undefined) {
+    const { sandboxSteps } = untrustedInputLimits
+    const stopsAfterSteps = Math.max(sandboxSteps, getLargeRunStepLimit(plan))
+    return Math.max(maxSteps, stopsAfterSteps + sandboxSteps)
+  }
+
   const scale = Math.max(1, maxSteps / untrustedInputLimits.steps)
   assertRequestCount(plan, Math.floor(scale * untrustedInputLimits.requests))
   if (plan.protocol?.tape) return Math.max(maxSteps, untrustedInputLimits.recordingSteps)
-  const stepsForNodes =
-    (scale * untrustedInputLimits.nodeSteps) / Math.min(plan.nodes.length, untrustedInputLimits.nodes)
+
+  const nodeCount = Math.min(plan.nodes.length, untrustedInputLimits.nodes)
+  const stepsForNodes = (scale * untrustedInputLimits.nodeSteps) / nodeCount
   return Math.floor(Math.min(maxSteps, stepsForNodes))
 }
 
@@ -86,14 +89,15 @@ export interface RunUsage extends SandboxProgress {
 export function isWithinLargeRunLimits(plan: RunSize, usage: RunUsage): boolean {
   const { largeRun } = untrustedInputLimits
   const { steps, eventQueue, heldMessages, nodes } = usage
+
   const costs = nodes.flatMap(({ state }) =>
     state.role === 'client' ? [] : (plan.protocol?.estimateStepCost?.(state) ?? 1),
   )
   const stepCost = costs.reduce((sum, cost) => sum + cost, 0) / costs.length
-  const pending = nodes.reduce(
-    (sum, { deferred }) => sum + deferred.length,
-    eventQueue.items.length + heldMessages.length,
-  )
+
+  const inNetworkOrQueue = eventQueue.items.length + heldMessages.length
+  const pending = nodes.reduce((sum, { deferred }) => sum + deferred.length, inNetworkOrQueue)
+
   return (
     steps * stepCost < getLargeRunStepLimit(plan) &&
     usage.traceCount < largeRun.traceEvents &&
@@ -112,6 +116,9 @@ interface SandboxProgress {
   readonly nodes: readonly { readonly pendingOps: readonly unknown[] }[]
 }
 
+/** How many times the `nodeSteps` of an ordinary run a sandbox may use. */
+const SANDBOX_NODE_STEPS_FACTOR = 5
+
 /**
  * Returns true if a sandbox has used up its steps or requests, unless it `isWithinLargeRunLimits`. Every budget has the same
  * limit, so any link opens.
@@ -119,7 +126,9 @@ interface SandboxProgress {
 export function isEndlessRunAtLimit(progress: SandboxProgress): boolean {
   const { sandboxSteps, nodeSteps, requests } = untrustedInputLimits
   const { steps, nodes } = progress
-  return steps >= sandboxSteps || steps * nodes.length >= 5 * nodeSteps || countRequestsSoFar(progress) >= requests
+  const maxNodeSteps = SANDBOX_NODE_STEPS_FACTOR * nodeSteps
+
+  return steps >= sandboxSteps || steps * nodes.length >= maxNodeSteps || countRequestsSoFar(progress) >= requests
 }
 
 /** Returns true if a run of a plan may exceed its step limit. A budget below the default one is meant literally. */
@@ -131,17 +140,21 @@ export function createStepLimitError({ endsAt }: RunSize, limit: number): InputL
   return new InputLimitError('endMs', found, 'a shorter run')
 }
 
+const MAX_EXTENSION_FACTOR = 2
+
 /** Scales the step limit by `factor` (at most 2), up to `untrustedInputLimits.extendedSteps`. */
 export function extendStepBudget(budget: RunBudget, factor: number): RunBudget {
-  const extended = Math.min(Math.ceil(budget.maxSteps * Math.min(factor, 2)), untrustedInputLimits.extendedSteps)
+  const scaled = Math.ceil(budget.maxSteps * Math.min(factor, MAX_EXTENSION_FACTOR))
+  const extended = Math.min(scaled, untrustedInputLimits.extendedSteps)
   return { ...budget, maxSteps: Math.max(budget.maxSteps, extended) }
 }
 
 /** Counts the requests of a workload entry. For Poisson arrivals, returns the expected number. */
 function countRequests({ atMs = 0, every, poissonPerSecond, untilMs }: WorkloadOpSpec, endMs: number): number {
-  const ms = Math.max(0, (untilMs ?? endMs) - atMs)
-  if (every !== undefined) return Math.ceil(ms / every)
-  return poissonPerSecond === undefined ? 1 : (ms * poissonPerSecond) / 1000
+  const durationMs = Math.max(0, (untilMs ?? endMs) - atMs)
+  if (every !== undefined) return Math.ceil(durationMs / every)
+  if (poissonPerSecond !== undefined) return (durationMs * poissonPerSecond) / 1000
+  return 1
 }
 
 function assertRequestCount({ workload, endsAt }: RunSize, maxRequests: number): void {
@@ -149,6 +162,7 @@ function assertRequestCount({ workload, endsAt }: RunSize, maxRequests: number):
   for (const [i, spec] of workload.entries()) {
     requests += countRequests(spec, microsToMs(endsAt))
     if (requests <= maxRequests) continue
+
     const found = `${Math.ceil(requests)} requests so far`
     throw new InputLimitError(`workload[${i}]`, found, `at most ${maxRequests} per run`)
   }
@@ -158,6 +172,7 @@ function assertNodeCount({ nodes, script }: RunSize, maxNodes: number): void {
   const added = script.flatMap((intervention) => (intervention.do === 'add' ? [intervention.node] : []))
   const { size } = new Set([...nodes.map(({ id }) => id), ...added])
   if (size <= maxNodes) return
+
   const path = nodes.length > maxNodes ? 'nodes' : 'script'
   const found = `${size} nodes, including those added during the run`
   throw new InputLimitError(path, found, `at most ${maxNodes} in the browser`)

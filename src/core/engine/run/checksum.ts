@@ -10,6 +10,8 @@ export function addToChecksum(sim: SimulationState, node: NodeRuntime, typeHash:
 
 /** Crockford's base32 alphabet, which omits the easily confused I, L, O and U. */
 const BASE32 = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
+const BITS_PER_CHARACTER = 5
+const CHECKSUM_BITS = 20
 
 /**
  * Returns a 20-bit checksum of all handled events and client responses, as four characters. It excludes protocol state,
@@ -18,20 +20,16 @@ const BASE32 = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 export function computeChecksum(sim: SimulationState): string {
   let sum = murmurMix(sim.checksumA, sim.checksumB)
   for (const { client, op, outcome, returnedAt, value, late } of sim.operations) {
-    const response = [
-      outcome,
-      returnedAt,
-      op.hasDefaultKey ? null : op.key,
-      value,
-      late?.at,
-      late?.outcome,
-      late?.value,
-    ]
+    const key = op.hasDefaultKey ? null : op.key
+    const response = [outcome, returnedAt, key, value, late?.at, late?.outcome, late?.value]
     const line = `${client.toLowerCase()} ${JSON.stringify(response)}`
     for (let i = 0; i < line.length; i++) sum = murmurMix(sum, line.charCodeAt(i))
   }
-  const bits = murmurFinalize(sum) >>> 12
+
+  const bits = murmurFinalize(sum) >>> (32 - CHECKSUM_BITS)
   let text = ''
-  for (let shift = 15; shift >= 0; shift -= 5) text += BASE32[(bits >>> shift) & 31]
+  for (let shift = CHECKSUM_BITS - BITS_PER_CHARACTER; shift >= 0; shift -= BITS_PER_CHARACTER) {
+    text += BASE32[(bits >>> shift) % BASE32.length]
+  }
   return text
 }

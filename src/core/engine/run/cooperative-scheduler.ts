@@ -75,16 +75,20 @@ export function createCooperativeScheduler(host: SchedulerHost): CooperativeSche
   let isPauseScheduled = false
   let mayYield = true
   let slice: { readonly lengthMs: number; steps: number; endMs?: number } | undefined
+
   return {
     beforeProgramStep() {
       if (!mayYield || fuelUsed <= host.turnFuel) return
+
       // A caller that catches the error and continues with other work gets a new turn.
       fuelUsed = 0
       throw new SimulationInterruptedError(host)
     },
+
     chargeFuel(fuel) {
       if (!mayYield) return
       fuelUsed += fuel
+
       if (isPauseScheduled) return
       isPauseScheduled = true
       host.afterPause(() => {
@@ -92,15 +96,22 @@ export function createCooperativeScheduler(host: SchedulerHost): CooperativeSche
         fuelUsed = 0
       })
     },
+
     afterRecordedStep() {
-      if (!slice || !mayYield || ++slice.steps % STEPS_PER_CLOCK_READ !== 0) return
+      if (!slice || !mayYield) return
+
+      slice.steps++
+      if (slice.steps % STEPS_PER_CLOCK_READ !== 0) return
+
       const nowMs = host.nowMs()
       slice.endMs ??= nowMs + slice.lengthMs
       if (nowMs > slice.endMs) throw new SimulationInterruptedError(host)
     },
+
     attempt(work, sliceMs = DEFAULT_SLICE_MS) {
       const outer = slice
       slice = { lengthMs: sliceMs, steps: 0 }
+
       try {
         work()
         return true
@@ -111,19 +122,24 @@ export function createCooperativeScheduler(host: SchedulerHost): CooperativeSche
         slice = outer
       }
     },
+
     outsideAttempt(work) {
       const outer = slice
       slice = undefined
+
       try {
         work()
       } finally {
         slice = outer
       }
     },
+
     retry: (work, onCancel) => host.retry(work, onCancel),
+
     withoutYielding(work) {
       const before = mayYield
       mayYield = false
+
       try {
         work()
       } finally {

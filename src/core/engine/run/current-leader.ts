@@ -7,7 +7,10 @@ export const getHighestEpochLeader = <L extends Pick<NodeRoleDisplay, 'epoch' | 
 ): L | undefined => {
   let latest: L | undefined
   for (const leader of leaders) {
-    if (leader.group === group && (!latest || (leader.epoch ?? 0) > (latest.epoch ?? 0))) latest = leader
+    if (leader.group !== group) continue
+
+    const isLater = !latest || (leader.epoch ?? 0) > (latest.epoch ?? 0)
+    if (isLater) latest = leader
   }
   return latest
 }

@@ -1,4 +1,4 @@
-import { msToMicros, type Micros } from '../protocol.ts'
+import { microsToMs, msToMicros, type Micros } from '../protocol.ts'
 import type { RunPlan } from '../plan.ts'
 
 const MIN_EXTENSION_SECONDS = 5
@@ -11,12 +11,18 @@ const MAX_SANDBOX_EXTENSION_SECONDS = 600
 export const isEndlessRun = ({ scenario }: Pick<RunPlan, 'scenario'>): boolean => scenario.sandbox !== undefined
 
 /** Returns the new end time when playback passes the end: 25% later, and at least five seconds of playback. */
-export const getExtendedRunEnd = ({ endsAt, pace }: Pick<RunPlan, 'endsAt' | 'pace'>): Micros =>
-  endsAt + Math.max(Math.ceil(endsAt / 4_000) * 1000, Math.round(MIN_EXTENSION_SECONDS * pace) * 1000)
+export function getExtendedRunEnd({ endsAt, pace }: Pick<RunPlan, 'endsAt' | 'pace'>): Micros {
+  const quarterMs = Math.ceil(microsToMs(endsAt) / 4)
+  const minMs = Math.round(MIN_EXTENSION_SECONDS * pace)
+  return endsAt + msToMicros(Math.max(quarterMs, minMs))
+}
 
 /** Returns the next end of a sandbox's timeline: 50% later, and at most ten minutes of playback. */
-export const getNextEndlessRunEnd = ({ endsAt, pace }: Pick<RunPlan, 'endsAt' | 'pace'>): Micros =>
-  endsAt + Math.ceil(Math.min(endsAt / 2_000, MAX_SANDBOX_EXTENSION_SECONDS * pace)) * 1000
+export function getNextEndlessRunEnd({ endsAt, pace }: Pick<RunPlan, 'endsAt' | 'pace'>): Micros {
+  const halfMs = microsToMs(endsAt) / 2
+  const maxMs = MAX_SANDBOX_EXTENSION_SECONDS * pace
+  return endsAt + msToMicros(Math.ceil(Math.min(halfMs, maxMs)))
+}
 
 /**
  * Returns the earlier end times of a run that the user extended by playing past its end. Returns an empty list if the
@@ -25,6 +31,10 @@ export const getNextEndlessRunEnd = ({ endsAt, pace }: Pick<RunPlan, 'endsAt' | 
 export function getEarlierEndTimes({ authored, endsAt, pace }: RunPlan): readonly Micros[] {
   const ends: Micros[] = []
   let end = msToMicros(authored.endMs)
-  for (; end < endsAt; end = getExtendedRunEnd({ endsAt: end, pace })) ends.push(end)
+  while (end < endsAt) {
+    ends.push(end)
+    end = getExtendedRunEnd({ endsAt: end, pace })
+  }
+
   return end === endsAt ? ends : []
 }

@@ -21,12 +21,11 @@ export function groupReducersByFilter(
     ([index, reducer]) =>
       isWorking(index) && reducer.filter !== skipAllStepsFilter && (reducer.isActive?.(config) ?? true),
   )
-  return Array.from(
-    groupBy(active, ([, { filter }]) => filter),
-    ([filter, group]) => ({
-      filter,
-      // oxlint-disable-next-line unbound-method -- the caller passes `reducer` as `this`, which is faster than binding
-      members: group.map(([index, reducer]) => ({ index, reducer, step: reducer.step })),
-    }),
-  )
+  const byFilter = groupBy(active, ([, { filter }]) => filter)
+
+  return Array.from(byFilter, ([filter, group]) => ({
+    filter,
+    // oxlint-disable-next-line unbound-method -- the caller passes `reducer` as `this`, which is faster than binding
+    members: group.map(([index, reducer]) => ({ index, reducer, step: reducer.step })),
+  }))
 }

@@ -1,4 +1,10 @@
-import { emptyChunkedList, chunkedListPush, chunkedListSlice, type ChunkedList } from '../primitives/chunked-list.ts'
+import {
+  emptyChunkedList,
+  chunkedListPush,
+  chunkedListSlice,
+  toChunkedList,
+  type ChunkedList,
+} from '../primitives/chunked-list.ts'
 import type { RunStepReducer, Micros, NodeId, NodeState, Protocol, NodeRoleDisplay } from '../protocol.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import type { RunMoment, Timeline } from '../timeline.ts'
@@ -24,6 +30,7 @@ export const getRoleChangeReducer: (protocol: Protocol) => RoleChangeReducer = m
 /** Returns a faster reducer for batch runs. It checks a node's role only if its statechart state or `up` changed. */
 export function createBatchRoleChangeReducer(protocol: Protocol): RoleChangeReducer {
   const roles = getRoleChangeReducer(protocol)
+
   return {
     ...roles,
     start(nodes, config) {
@@ -36,46 +43,49 @@ export function createBatchRoleChangeReducer(protocol: Protocol): RoleChangeRedu
   }
 }
 
+type When = Pick<RoleChange, 'at' | 'step' | 'event'>
+
+const AT_START: When = { at: 0, step: 0, event: -1 }
+
+function toChange(
+  { id, up, byzantine }: NodeState,
+  { kind, label, epoch, group }: NodeRoleDisplay,
+  { at, step, event }: When,
+): RoleChange {
+  return {
+    at,
+    step,
+    event,
+    node: id,
+    up,
+    kind,
+    label,
+    ...(epoch !== undefined && { epoch }),
+    ...(group && { group }),
+    ...(byzantine && { isByzantine: true }),
+  }
+}
+
 function createRoleReducer(protocol: Protocol): RoleChangeReducer {
   const viewOf = (node: NodeState): NodeRoleDisplay =>
     node.role === 'client' ? { kind: 'client', label: '' } : protocol.view(node)
+
   // A step's `before` is usually the `after` of the node's previous step.
   const lastViews = new Map<NodeId, { readonly node: NodeState; readonly view: NodeRoleDisplay }>()
-  type When = Pick<RoleChange, 'at' | 'step' | 'event'>
-  function toChange(
-    { id, up, byzantine }: NodeState,
-    { kind, label, epoch, group }: NodeRoleDisplay,
-    { at, step, event }: When,
-  ): RoleChange {
-    return {
-      at,
-      step,
-      event,
-      node: id,
-      up,
-      kind,
-      label,
-      ...(epoch !== undefined && { epoch }),
-      ...(group && { group }),
-      ...(byzantine && { isByzantine: true }),
-    }
-  }
+
   return {
     id: 'roles',
-    start: (nodes) =>
-      nodes.reduce(
-        (changes, node) => chunkedListPush(changes, toChange(node, viewOf(node), { at: 0, step: 0, event: -1 })),
-        emptyChunkedList<RoleChange>(),
-      ),
+    start: (nodes) => toChunkedList(nodes.map((node) => toChange(node, viewOf(node), AT_START))),
+
     step(changes, { at, step, traceId: event }, before, after) {
       if (before === after) return changes
+
       const view = viewOf(after)
       const last = lastViews.get(after.id)
       lastViews.set(after.id, { node: after, view })
-      const isUnchanged =
-        before.up === after.up &&
-        !before.byzantine === !after.byzantine &&
-        isSameRole(last?.node === before ? last.view : viewOf(before), view)
+
+      const hasSameFaults = before.up === after.up && !before.byzantine === !after.byzantine
+      const isUnchanged = hasSameFaults && isSameRole(last?.node === before ? last.view : viewOf(before), view)
       return isUnchanged ? changes : chunkedListPush(changes, toChange(after, view, { at, step, event }))
     },
   }
@@ -88,7 +98,9 @@ const isSameRole = (a: NodeRoleDisplay, b: NodeRoleDisplay): boolean =>
 export function getRoleChanges(timeline: Timeline, { step }: RunMoment): readonly RoleChange[] {
   const reducer = getRoleChangeReducer(timeline.plan.protocol)
   const changes = chunkedListSlice(timeline.reducerStateAt(reducer, timeline.frontier))
-  return changes.slice(0, changes.findLastIndex((change) => change.step <= step) + 1)
+
+  const lastIndex = changes.findLastIndex((change) => change.step <= step)
+  return changes.slice(0, lastIndex + 1)
 }
 
 /** Turns start times into consecutive intervals. Drops empty intervals and merges equal neighbours. */
@@ -98,10 +110,13 @@ export function startTimesToIntervals<T extends { readonly from: Micros }>(
 ): readonly (T & { readonly to: Micros })[] {
   const merged: T[] = []
   for (const start of starts) {
-    if (merged.at(-1)?.from === start.from) merged.pop()
+    const endsEmptyInterval = merged.at(-1)?.from === start.from
+    if (endsEmptyInterval) merged.pop()
+
     const last = merged.at(-1)
     if (!last || !isEqual(last, start)) merged.push(start)
   }
+
   return merged.map((start, i) => ({ ...start, to: merged[i + 1]?.from ?? Infinity }))
 }
 
@@ -123,16 +138,20 @@ export const isLeaderlessInterval = ({ leaders, byGroup = [leaders] }: Leadershi
 /** Splits a run into intervals by who is leader, if anyone. Empty if the protocol has no leaders. */
 export function getLeadershipIntervals(changes: readonly RoleChange[]): readonly LeadershipInterval[] {
   if (!hasLeaderRole(changes)) return []
+
   const leading = new Set<NodeId>()
   const groupOf = new Map(changes.flatMap(({ node, group }) => (group ? [[node, group] as const] : [])))
   const groups = [...new Set(groupOf.values())]
+
   const starts = changes.map(({ at, node, up, kind }) => {
     if (up === 'up' && kind === 'leader') leading.add(node)
     else leading.delete(node)
+
     const leaders = [...leading].toSorted()
     const byGroup = groups.map((group) => leaders.filter((id) => groupOf.get(id) === group))
     return { from: at, leaders, ...(groups.length > 0 && { byGroup }) }
   })
+
   return startTimesToIntervals(starts, (a, b) => a.leaders.join() === b.leaders.join())
 }
 
@@ -141,10 +160,11 @@ const hasLeaderRole = (changes: readonly RoleChange[]): boolean =>
 
 /** Returns the total time without a leader up to `at`. Once there is a first leader, startup time is excluded. */
 export function getLeaderlessTime(intervals: readonly LeadershipInterval[], at: Micros): Micros {
-  const startupEnd = intervals.find((interval) => interval.from <= at && !isLeaderlessInterval(interval))?.from ?? 0
-  return intervals
-    .filter((interval) => isLeaderlessInterval(interval) && interval.from >= startupEnd && interval.from <= at)
-    .reduce((sum, { from, to }) => sum + Math.min(to, at) - from, 0)
+  const begun = intervals.filter(({ from }) => from <= at)
+  const startupEnd = begun.find((interval) => !isLeaderlessInterval(interval))?.from ?? 0
+
+  const leaderless = begun.filter((interval) => isLeaderlessInterval(interval) && interval.from >= startupEnd)
+  return leaderless.reduce((sum, { from, to }) => sum + Math.min(to, at) - from, 0)
 }
 
 /** An interval in which `epoch` is the highest epoch among the leaders that are not down. */
@@ -169,14 +189,17 @@ export function* iterateLeadersOverTime(
   }
 }
 
+/** Matches the term at the end of a leader's label, such as `T4`. */
+const TERM_NAME = /\w*\d+$/
+
 /** Returns the terms that had a leader, oldest first. In a protocol with groups, each `group` has its own terms. */
 export function getTermIntervals(changes: readonly RoleChange[], group?: number): readonly TermInterval[] {
   const starts = Array.from(iterateLeadersOverTime(changes), ([{ at }, leaders]) => {
     const latest = getHighestEpochLeader(leaders.values(), group)
-    const name = /\w*\d+$/.exec(latest?.label ?? '')?.[0] ?? `${latest?.epoch}`
+    const name = TERM_NAME.exec(latest?.label ?? '')?.[0] ?? `${latest?.epoch}`
     return { from: at, epoch: latest?.epoch, name }
   })
-  return startTimesToIntervals(starts, (a, b) => a.epoch === b.epoch).filter(
-    (term): term is TermInterval => term.epoch !== undefined,
-  )
+
+  const intervals = startTimesToIntervals(starts, (a, b) => a.epoch === b.epoch)
+  return intervals.filter((term): term is TermInterval => term.epoch !== undefined)
 }

@@ -23,6 +23,9 @@ import { groupReducersByFilter, type ReducerGroup } from './reducer-filters.ts'
 import type { MessageLossReason, TraceEvent } from '../trace.ts'
 import type { InterventionStatus, MessageWaitReason, OperationRecord } from '../world.ts'
 
+/** The `cause` of an event that no trace event caused, such as the start of the run or an entry of the script. */
+export const NO_CAUSE = -1
+
 /** The part of a simulation's state that a checkpoint copies field by field. */
 export class CheckpointedSimState {
   at: Micros = 0
@@ -30,27 +33,33 @@ export class CheckpointedSimState {
   /** The number of trace events so far, even if they are not recorded. Also the id of the next event. */
   traceCount = 0
   seq = 0
+
   /** The number and total size of all sent messages, including undelivered ones. */
   messagesSent = 0
   bytesSent = 0
   sentByType = new Map<string, number>()
   lastStepAt: Micros = 0
+
   config!: Config
   reducerStates: unknown[] = []
   operations: OperationRecord[] = []
+
   heldMessages: readonly HeldMessage[] = []
   armedSelectors: readonly PendingMessageFault[] = []
   /** True once a `tamper` intervention has been applied. State machines may then receive malformed messages. */
   wasTampered = false
   isManual = false
+
   /** For each message copied by a `duplicate` intervention, the number of copies made so far. */
   duplicateCounts: ReadonlyMap<MessageRandomKey, number> = new Map()
   /** The messages that a `replay` can deliver. Only runs of programs keep them, because their length is limited. */
   pastMessages: MessageHistoryEntry | null = null
   /** The number of outputs of the protocol's tape that have been played. */
   tapeIndex = 0
+
   statuses = new Map<Intervention, InterventionStatus>()
   partition: NetworkPartition | null = null
+
   /** The two 32-bit halves of the running checksum of all events. */
   checksumA = 0x2545f491
   checksumB = 0x5bd1e995
@@ -68,10 +77,12 @@ export class SimulationState extends CheckpointedSimState {
   readonly links: NetworkLinkTable
   readonly nodes: NodeRuntime[] = []
   readonly indexById = new Map<string, number>()
+
   readonly reducers: readonly RunStepReducer<unknown>[]
   /** The reducers that are active with the settings `groupedConfig`. */
   private reducerGroups: readonly ReducerGroup[] = []
   private groupedConfig: Config | undefined
+
   readonly trace: TraceEvent[] | null
   onDispatch: ((dispatched: DispatchedEvent) => void) | undefined
 
@@ -105,8 +116,8 @@ export class SimulationState extends CheckpointedSimState {
 
   /** Records a message that was delivered or lost. */
   rememberMessage(envelope: MessageEnvelope, isLost: boolean): void {
-    if (this.plan.protocol.source && envelope.copy === 0)
-      this.pastMessages = { envelope, isLost, earlier: this.pastMessages }
+    const isReplayable = this.plan.protocol.source && envelope.copy === 0
+    if (isReplayable) this.pastMessages = { envelope, isLost, earlier: this.pastMessages }
   }
 
   /** Makes a client start its next queued operation, after the events that are already queued for this instant. */
@@ -128,13 +139,16 @@ export class SimulationState extends CheckpointedSimState {
   /** Passes a step to every reducer. A reducer that throws is marked as failed, and the others continue. */
   stepReducers(event: HandledNodeEvent, before: NodeState, after: NodeState, effects?: readonly EngineEffect[]): void {
     const { reducerStates, config } = this
+
     if (config !== this.groupedConfig) {
       const isWorking = (index: number) => !(reducerStates[index] instanceof ReducerErrorState)
       this.reducerGroups = groupReducersByFilter(this.reducers, config, isWorking)
       this.groupedConfig = config
     }
+
     for (const { filter, members } of this.reducerGroups) {
       if (filter && !filter(event, before, after)) continue
+
       for (const { index, reducer, step } of members) {
         try {
           const state = reducerStates[index]
@@ -142,6 +156,7 @@ export class SimulationState extends CheckpointedSimState {
           if (next !== state) reducerStates[index] = next
         } catch (error) {
           reducerStates[index] = new ReducerErrorState(error)
+          // Makes the next step group the reducers again, without this one.
           this.groupedConfig = undefined
         }
       }
@@ -265,15 +280,18 @@ export interface NodeTimerState {
   /** Partial hashes for drawing the timer's random duration, and the `random` value of its event. */
   readonly durationPrefix: RandomKeyPrefixHash
   readonly randomPrefix: RandomKeyPrefixHash
+
   running: boolean
   seq: number
   startedAt: Micros
+
   /** The range of monotonic clock readings within which the timer fires. */
   minMono: Micros
   maxMono: Micros
   /** The deadline in simulation time and on the node's monotonic clock. Call `getTimerDeadline` before reading. */
   dueAt: Micros
   dueMono: Micros
+
   /** How many times this timer was already started at the same simulated time. */
   k: number
   cause: number
@@ -289,19 +307,23 @@ export interface NodeRuntime {
   state: NodeState
   clock: NodeClock
   timers: NodeTimerState[]
+
   /** The last persisted value, and the value that survives a crash. They differ only under `noFsync`. */
   disk: unknown
   syncedDisk: unknown
   diskFull: boolean
   noFsync: boolean
+
   byzantine: ByzantineServerState | null
   slowUs: Micros
   busyUntil: Micros
   deferred: ScheduledEvent[]
+
   removed: boolean
   bootCount: number
   /** The latest message that the node received since it started. Kept only if the protocol has a tape. */
   lastDelivery: ReceivedMessageEntry | null
+
   /** Client state: queued operations, index of the open one (or -1), and number of `unknown` outcomes. */
   pendingOps: Op[]
   openOpIndex: number

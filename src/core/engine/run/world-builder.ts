@@ -13,29 +13,14 @@ import type { InFlightMessage, InterventionStatus, FaultyLinkSnapshot, NodeSnaps
 export function buildWorldSnapshot(sim: SimulationState, at: Micros): WorldSnapshot {
   const { partition } = sim
   const script = sim.plan.script.map((intervention) => getInterventionStatus(sim, intervention, at))
-  // Sort into handling order, because the heap's internal order depends on earlier removals.
-  const slowed = sim.eventQueue.items.filter((event) => event.slowed).sort((a, b) => a.at - b.at || a.seq - b.seq)
-  const slowedByNode = groupBy(slowed, ({ nodeIndex }) => nodeIndex)
+  const isFinished = !sim.plan.protocol.tape && isIdle(sim) && script.every(({ state }) => state !== 'future')
+
   return {
     at,
     step: sim.steps,
-    nodes: sim.nodes
-      .filter((node) => !node.removed)
-      .map((node) => buildNodeView(node, slowedByNode.get(node.index) ?? [], at)),
+    nodes: buildNodeViews(sim, at),
     inFlight: getInFlightMessages(sim),
-    links: sim.links.listFaulty().map(({ from, to, fault }): FaultyLinkSnapshot => {
-      const { lossPct } = sim.links.get(from, to, sim.nodes).params
-      return {
-        from: sim.nodeAt(from).planned.id,
-        to: sim.nodeAt(to).planned.id,
-        cut: fault.cut.length > 0,
-        ...(fault.cut.length > 0 && !fault.cut.includes(null) && { isPartialCut: true }),
-        lossPct: fault.loss.reduce((max, loss) => Math.max(max, loss.pct), lossPct),
-        slowUs: fault.slow.reduce((sum, slow) => sum + slow.delayUs, 0),
-        ...(fault.kbps !== undefined && { kbps: fault.kbps }),
-        since: fault.since,
-      }
-    }),
+    links: getFaultyLinks(sim),
     sides: partition?.sides ?? [],
     ...(partition && { partitionedAt: partition.since }),
     ...(partition?.path && { partitionPath: partition.path }),
@@ -43,9 +28,7 @@ export function buildWorldSnapshot(sim: SimulationState, at: Micros): WorldSnaps
     messagesSent: sim.messagesSent,
     bytesSent: sim.bytesSent,
     sentByType: new Map(sim.sentByType),
-    ...(!sim.plan.protocol.tape &&
-      isIdle(sim) &&
-      script.every(({ state }) => state !== 'future') && { idleSince: sim.lastStepAt }),
+    ...(isFinished && { idleSince: sim.lastStepAt }),
     ...(sim.isManual && { isManual: true }),
     config: sim.config,
     script,
@@ -58,22 +41,35 @@ const isIdle = ({ eventQueue, heldMessages, nodes }: SimulationState): boolean =
   eventQueue.items.every(({ kind }) => kind === 'timer') &&
   nodes.every(({ deferred, timers }) => deferred.length === 0 && timers.every(({ running }) => !running))
 
+function buildNodeViews(sim: SimulationState, at: Micros): readonly NodeSnapshot[] {
+  // Sort into handling order, because the heap's internal order depends on earlier removals.
+  const slowed = sim.eventQueue.items.filter((event) => event.slowed).sort((a, b) => a.at - b.at || a.seq - b.seq)
+  const slowedByNode = groupBy(slowed, ({ nodeIndex }) => nodeIndex)
+
+  const present = sim.nodes.filter((node) => !node.removed)
+  return present.map((node) => buildNodeView(node, slowedByNode.get(node.index) ?? [], at))
+}
+
 function buildNodeView(node: NodeRuntime, slowed: readonly ScheduledEvent[], at: Micros): NodeSnapshot {
   const { clock, planned } = node
+  const wall = readWallClock(clock, at)
+
+  const timers = node.timers
+    .filter((timer) => timer.running)
+    .map((timer) => ({ name: timer.name, startedAt: timer.startedAt, dueAt: getTimerDeadline(clock, timer) }))
+  timers.sort((a, b) => a.dueAt - b.dueAt)
+
   return {
     state: node.state,
     client: planned.client,
     clock: {
-      wall: readWallClock(clock, at),
+      wall,
       mono: readMonotonicClock(clock, at),
-      offset: readWallClock(clock, at) - at,
+      offset: wall - at,
       driftPpm: clock.driftPpm,
       ...(clock.slew && { slewing: clock }),
     },
-    timers: node.timers
-      .filter((timer) => timer.running)
-      .map((timer) => ({ name: timer.name, startedAt: timer.startedAt, dueAt: getTimerDeadline(clock, timer) }))
-      .sort((a, b) => a.dueAt - b.dueAt),
+    timers,
     slowUs: node.slowUs,
     ...(node.byzantine && { byzantine: node.byzantine }),
     diskFull: node.diskFull,
@@ -82,6 +78,25 @@ function buildNodeView(node: NodeRuntime, slowed: readonly ScheduledEvent[], at:
     deferredCount: node.deferred.length,
     inbox: [...node.deferred, ...slowed].flatMap(({ envelope }) => (envelope ? [envelope.message] : [])),
   }
+}
+
+function getFaultyLinks(sim: SimulationState): readonly FaultyLinkSnapshot[] {
+  return sim.links.listFaulty().map(({ from, to, fault }): FaultyLinkSnapshot => {
+    const { lossPct } = sim.links.get(from, to, sim.nodes).params
+    const cut = fault.cut.length > 0
+    const isPartialCut = cut && !fault.cut.includes(null)
+
+    return {
+      from: sim.nodeAt(from).planned.id,
+      to: sim.nodeAt(to).planned.id,
+      cut,
+      ...(isPartialCut && { isPartialCut }),
+      lossPct: fault.loss.reduce((max, loss) => Math.max(max, loss.pct), lossPct),
+      slowUs: fault.slow.reduce((sum, slow) => sum + slow.delayUs, 0),
+      ...(fault.kbps !== undefined && { kbps: fault.kbps }),
+      since: fault.since,
+    }
+  })
 }
 
 /** Returns the same object in every snapshot, so that views can cache by it. */
@@ -95,23 +110,28 @@ function getInFlightMessages(sim: SimulationState): readonly InFlightMessage[] {
     sendId: envelope.sendId,
     ...(envelope.loss === 'blocked' && { isBlocked: true }),
   })
-  // The event of a message that will be lost is scheduled halfway along the link.
-  const moving = sim.eventQueue.items.flatMap(({ kind, envelope, slowed, at }) =>
-    kind === 'message' && envelope && !slowed
-      ? [describe(envelope, envelope.loss ? 2 * at - envelope.key.sentAt : at)]
-      : [],
-  )
+
+  const moving = sim.eventQueue.items.flatMap(({ kind, envelope, slowed, at }) => {
+    if (kind !== 'message' || !envelope || slowed) return []
+
+    // The event of a message that will be lost is scheduled halfway along the link.
+    const arrivesAt = envelope.loss ? 2 * at - envelope.key.sentAt : at
+    return [describe(envelope, arrivesAt)]
+  })
   const held = sim.heldMessages.flatMap(({ event: { envelope }, heldAt, remainingUs, waitsFor }) =>
     envelope ? [{ ...describe(envelope, heldAt + remainingUs), heldAt, ...(waitsFor && { waitsFor }) }] : [],
   )
+
   return [...moving, ...held].sort((a, b) => a.sendId - b.sendId)
 }
 
 /** Returns an intervention's status. A fault whose message is never sent ends as `skipped`. */
 function getInterventionStatus(sim: SimulationState, intervention: Intervention, at: Micros): InterventionStatus {
   if (msToMicros(intervention.atMs) > at) return { state: 'future' }
+
   const status = sim.statuses.get(intervention)
   if (status && status.state !== 'armed') return status
+
   if (!awaitsMessage(intervention)) return { state: 'future' }
   return at < sim.plan.endsAt ? { state: 'armed' } : { state: 'skipped', reason: 'no such message was sent' }
 }

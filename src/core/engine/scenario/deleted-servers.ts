@@ -16,6 +16,7 @@ export function withDeletedServersListed(input: Scenario, protocol: Protocol): S
   const nodes = buildPlanNodes(scenario, protocol)
   const scope = createReferenceScope(nodes, scenario.script, protocol)
   const members = nodes.flatMap(({ id, client }) => (client ? [] : [id]))
+
   const serverId = v.pipe(
     v.string(),
     v.check((id) => findNodeId(id, scope) !== undefined, UNKNOWN_SERVER),
@@ -25,5 +26,6 @@ export function withDeletedServersListed(input: Scenario, protocol: Protocol): S
     const issues = (schema && v.safeParse(schema, disk).issues) ?? []
     return issues.flatMap((issue) => (issue.message === UNKNOWN_SERVER ? String(issue.input) : []))
   })
+
   return deleted.length === 0 ? input : { ...input, deletedServers: [...new Set(deleted)] }
 }

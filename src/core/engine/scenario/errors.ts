@@ -18,26 +18,32 @@ export class ScenarioError extends Error {
 export class InputLimitError extends ScenarioError {}
 
 /** Appends `keys` to a property path, giving for example `nodes[1].name`. */
-export const formatPropertyPath = (path: string, keys: readonly unknown[]): string =>
-  keys.reduce<string>(
-    (text, key) => (typeof key === 'number' ? `${text}[${key}]` : `${text}${text && '.'}${String(key)}`),
-    path,
-  )
+export function formatPropertyPath(path: string, keys: readonly unknown[]): string {
+  let text = path
+  for (const key of keys) {
+    if (typeof key === 'number') text += `[${key}]`
+    else if (text === '') text = String(key)
+    else text += `.${String(key)}`
+  }
+  return text
+}
 
 const MAX_VALUE_CHARS = 60
+const MAX_LISTED_VALUES = 12
 
 export function formatValueForError(value: unknown): string {
   if (value === undefined) return 'nothing'
   // `JSON.stringify` would print NaN and Infinity as null.
   if (typeof value === 'number' && !Number.isFinite(value)) return String(value)
+
   const text = JSON.stringify(value) ?? typeof value
   return truncate(text, MAX_VALUE_CHARS)
 }
 
 /** Formats allowed values for an error message: `"a", "b" or "c"`. Long lists are truncated. */
 export function formatAllowedValues(names: readonly string[]): string {
-  const quoted = names.slice(0, 12).map((name) => `"${name}"`)
-  if (names.length > 12) return `one of ${quoted.join(', ')}, …`
+  const quoted = names.slice(0, MAX_LISTED_VALUES).map((name) => `"${name}"`)
+  if (names.length > MAX_LISTED_VALUES) return `one of ${quoted.join(', ')}, …`
   if (quoted.length < 2) return quoted[0] ?? 'a valid value, but none are available'
   return `${quoted.slice(0, -1).join(', ')} or ${quoted.at(-1)}`
 }

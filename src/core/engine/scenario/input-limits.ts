@@ -70,8 +70,10 @@ interface PathSegment {
   readonly key: string | number
   readonly parent: PathSegment | undefined
 }
+
 const getPathKeys = (segment: PathSegment | undefined): readonly unknown[] =>
   segment ? [...getPathKeys(segment.parent), segment.key] : []
+
 const isProgramText = (segment: PathSegment | undefined): boolean =>
   segment?.key === 'text' && segment.parent?.key === 'program'
 
@@ -85,19 +87,25 @@ export function assertWithinLimits(
   maxChars: number = untrustedInputLimits.paragraphChars,
 ): void {
   let count = 0
+
   const visit = (value: unknown, segment: PathSegment | undefined, depth: number): void => {
     count += 1
     if (depth > untrustedInputLimits.depth) {
       throw new ScenarioError(path, `more than ${untrustedInputLimits.depth} levels of nesting`, 'fewer')
     }
-    if (count > untrustedInputLimits.values)
+    if (count > untrustedInputLimits.values) {
       throw new ScenarioError(path, `more than ${untrustedInputLimits.values} values`, 'fewer')
+    }
+
     const limit = isProgramText(segment) ? Math.max(maxChars, untrustedInputLimits.programChars) : maxChars
     if (typeof value === 'string' && value.length > limit) {
       throw invalidValueError(formatPropertyPath(path, getPathKeys(segment)), value, `at most ${limit} characters`)
     }
+
     if (!isRecord(value) && !Array.isArray(value)) return
-    for (const [key, child] of Array.isArray(value) ? value.entries() : Object.entries(value)) {
+
+    const children = Array.isArray(value) ? value.entries() : Object.entries(value)
+    for (const [key, child] of children) {
       if (typeof key === 'string' && key.length > maxChars) {
         const found = `a field name of ${key.length} characters`
         throw new ScenarioError(formatPropertyPath(path, getPathKeys(segment)), found, `at most ${maxChars}`)
@@ -105,5 +113,6 @@ export function assertWithinLimits(
       visit(child, { key, parent: segment }, depth + 1)
     }
   }
+
   visit(input, undefined, 0)
 }

@@ -11,6 +11,7 @@ export function validateKnob(protocol: Protocol, name: string, value: unknown, p
     const found = `the unknown setting ${formatValueForError(name)}`
     throw new ScenarioError(path, found, formatAllowedValues(Object.keys(protocol.knobs)))
   }
+
   if (!isValidValue(knob, value)) throw invalidValueError(valuePath, value, describeValidValues(knob))
   return value
 }
@@ -19,10 +20,12 @@ function isValidValue(knob: ProtocolKnob, value: unknown): boolean {
   switch (knob.kind) {
     case 'number':
       return isWithin(value, knob) && (!isCount(knob) || Number.isInteger(value))
-    case 'range':
-      return (
-        Array.isArray(value) && value.length === 2 && value.every((end) => isWithin(end, knob)) && value[0] <= value[1]
-      )
+    case 'range': {
+      if (!Array.isArray(value) || value.length !== 2) return false
+
+      const [min, max] = value
+      return isWithin(min, knob) && isWithin(max, knob) && min <= max
+    }
     case 'choice':
       return typeof value === 'string' && knob.choices.includes(value)
     case 'flag':

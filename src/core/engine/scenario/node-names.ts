@@ -10,7 +10,11 @@ export const getNodeDisplayName = ({ id, name }: Pick<ScenarioNodeSpec, 'id' | '
   name ?? (isClient ? getClientName(id) : id.replace(/^n(\d+)$/i, 'S$1'))
 
 export const CLIENT_NAMES = ['Ana', 'Ben', 'Chi', 'Dana', 'Eli', 'Fay', 'Gus', 'Hana']
-const getClientName = (id: string): string => CLIENT_NAMES[Number(/^c(\d+)$/i.exec(id)?.[1]) - 1] ?? id
+
+function getClientName(id: string): string {
+  const number = Number(/^c(\d+)$/i.exec(id)?.[1])
+  return CLIENT_NAMES[number - 1] ?? id
+}
 
 interface NamedNode {
   readonly id: NodeId
@@ -25,8 +29,12 @@ export function indexNodesByDisplayName(
   const idsByName = new Map<string, NodeId | null>()
   for (const { id, name } of nodes) {
     const key = name.toLowerCase()
-    if (!key.startsWith('@')) idsByName.set(key, idsByName.has(key) ? null : id)
+    if (key.startsWith('@')) continue
+
+    const isShared = idsByName.has(key)
+    idsByName.set(key, isShared ? null : id)
   }
+
   for (const id of ids) idsByName.delete(id.toLowerCase())
   return idsByName
 }
@@ -45,22 +53,29 @@ const NODE_FIELDS = new Set([
   'nodes',
 ])
 
+/** Indexes the display names of a scenario's initial nodes. See `indexNodesByDisplayName`. */
+function indexScenarioNames(scenario: Scenario): ReadonlyMap<string, NodeId | null> {
+  const toNamedNodes = (specs: readonly ScenarioNodeSpec[], isClient: boolean): readonly NamedNode[] =>
+    specs.map((spec) => ({ id: spec.id, name: getNodeDisplayName(spec, isClient) }))
+
+  const servers = toNamedNodes(toNodeSpecs('n', scenario.nodes), false)
+  const clients = toNamedNodes(toNodeSpecs('c', scenario.clients ?? 1), true)
+  const nodes = [...servers, ...clients]
+
+  const added = scenario.script.flatMap((intervention) => (intervention.do === 'add' ? [intervention.node] : []))
+  return indexNodesByDisplayName(nodes, [...nodes.map(({ id }) => id), ...added])
+}
+
 /** Replaces display names with node ids throughout a scenario, except in the keys and values of requests. */
 export function replaceDisplayNamesWithIds(scenario: Scenario): Scenario {
   const { workload, script, network, beats } = scenario
-  const toNamedNodes = (specs: readonly ScenarioNodeSpec[], isClient: boolean): readonly NamedNode[] =>
-    specs.map((spec) => ({ id: spec.id, name: getNodeDisplayName(spec, isClient) }))
-  const nodes = [
-    ...toNamedNodes(toNodeSpecs('n', scenario.nodes), false),
-    ...toNamedNodes(toNodeSpecs('c', scenario.clients ?? 1), true),
-  ]
-  const added = script.flatMap((intervention) => (intervention.do === 'add' ? [intervention.node] : []))
-  const idsByName = indexNodesByDisplayName(nodes, [...nodes.map(({ id }) => id), ...added])
+  const idsByName = indexScenarioNames(scenario)
 
   const resolve = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(resolve)
     return typeof value === 'string' ? (idsByName.get(value.toLowerCase()) ?? value) : value
   }
+
   const resolveFields = <Part extends object>(part: Part): Part =>
     Object.fromEntries(
       Object.entries(part).map(([field, value]) => [field, NODE_FIELDS.has(field) ? resolve(value) : value]),

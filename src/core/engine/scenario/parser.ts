@@ -18,8 +18,9 @@ export function parseScenario(input: unknown): Scenario {
 function replaceRetiredGoal(scenario: Scenario): Scenario {
   const { lesson } = scenario
   const [condition] = lesson?.reached?.expect ?? []
-  if (!lesson || !condition || !('check' in condition) || condition.check !== 'univalent-within-three-rounds')
-    return scenario
+  const hasRetiredGoal = condition && 'check' in condition && condition.check === 'univalent-within-three-rounds'
+  if (!lesson || !hasRetiredGoal) return scenario
+
   const goal = { ...omit(condition, 'check', 'holds'), measure: 'bivalentRounds', min: 3 }
   return { ...scenario, lesson: { ...lesson, reached: { ...lesson.reached, expect: [goal] } } }
 }
@@ -36,8 +37,10 @@ export function parseWithSchema<T>(
   maxChars?: number,
 ): T {
   assertWithinLimits(input, path, maxChars)
+
   const result = v.safeParse(schema, input, { abortEarly: true })
   if (result.success) return result.output
+
   const [issue] = result.issues
   const keys = (issue.path ?? []).map(({ key }) => key)
   const isUnknown = issue.type === 'strict_object' && issue.expected === 'never'
@@ -58,15 +61,16 @@ const UNPATCHABLE_BY_FIX = ['script', 'workload', 'seed']
 function validateVariants({ variants = [] }: Scenario): void {
   const seen = new Set<string>()
   for (const [i, { id, patch }] of variants.entries()) {
-    if (seen.has(id.toLowerCase())) {
-      throw invalidValueError(`variants[${i}].id`, id, 'a unique variant id')
-    }
-    seen.add(id.toLowerCase())
+    const key = id.toLowerCase()
+    if (seen.has(key)) throw invalidValueError(`variants[${i}].id`, id, 'a unique variant id')
+    seen.add(key)
+
     if (Object.hasOwn(patch, 'program')) {
       const expected = 'the same program in every variant (use setting(…) to change its behavior)'
       throw invalidValueError(`variants[${i}].patch.program`, patch['program'], expected)
     }
-    const field = UNPATCHABLE_BY_FIX.find((name) => id.toLowerCase() === 'fixed' && Object.hasOwn(patch, name))
+
+    const field = key === 'fixed' && UNPATCHABLE_BY_FIX.find((name) => Object.hasOwn(patch, name))
     if (field) {
       throw invalidValueError(`variants[${i}].patch.${field}`, patch[field], `a fix that does not change ${field}`)
     }
@@ -76,6 +80,7 @@ function validateVariants({ variants = [] }: Scenario): void {
 /** Applies a JSON merge patch (RFC 7396): objects merge, null deletes, and other values and arrays replace. */
 export function applyJsonMergePatch(target: unknown, patch: unknown): unknown {
   if (!isRecord(patch)) return patch
+
   const result: Record<string, unknown> = isRecord(target) ? { ...target } : {}
   for (const [key, value] of Object.entries(patch)) {
     if (value === null) delete result[key]
@@ -88,8 +93,10 @@ export function applyJsonMergePatch(target: unknown, patch: unknown): unknown {
 export function createMergePatch(base: object, edited: object): Record<string, unknown> {
   const before: Readonly<Record<string, unknown>> = { ...base }
   const after: Readonly<Record<string, unknown>> = { ...edited }
+
   const removedKeys = Object.keys(before).filter((name) => after[name] === undefined)
   const changed = Object.entries(after).filter(([name, value]) => !isSameJsonValue(before[name], value))
+
   return Object.fromEntries([...removedKeys.map((name) => [name, null] as const), ...changed])
 }
 
@@ -145,6 +152,8 @@ export function applyScenarioVariant(scenario: Scenario, id: string): Scenario {
     const names = variants.map((candidate) => candidate.id).join(', ') || 'none'
     throw invalidValueError('variant', id, `one of the variants of ${scenario.id}: ${names}`)
   }
+
   const { variants: _, ...base } = withoutRunText(scenario, variant.title)
-  return parseScenario(applyJsonMergePatch({ ...base, expect: variant.expect }, variant.patch))
+  const patched = applyJsonMergePatch({ ...base, expect: variant.expect }, variant.patch)
+  return parseScenario(patched)
 }

@@ -33,6 +33,7 @@ function resolveNodeRef(
   suggestions: readonly string[] = [...scope.ids.values(), ...ROLE_REFS],
 ): string {
   if (ROLE_REF.test(id)) return id.toLowerCase()
+
   const nodeId = findNodeId(id, scope)
   if (nodeId === undefined) throw createUnknownNodeError(id, path, scope, suggestions)
   return nodeId
@@ -63,6 +64,9 @@ interface OpRequest {
   readonly value?: unknown
 }
 
+/** Matches the text between commas and `>` signs, without the spaces around it. */
+const LIST_PART = /[^\s,>](?:[^,>]*[^\s,>])?/g
+
 /** Replaces server names with ids in an operation's key or value. Other text is left for the protocol. */
 function resolveServerArguments(
   { key, value }: OpRequest,
@@ -74,28 +78,33 @@ function resolveServerArguments(
     return id !== undefined && scope.clients.includes(id) ? undefined : id
   }
   if (valueMayBeServer && typeof value === 'string') return { value: findServerId(value) ?? value }
+
   // A name can contain spaces, and spaces can also separate ids, so try the whole part before its words.
+  const resolveWords = (part: string): string => part.replaceAll(/\S+/g, (word) => findServerId(word) ?? word)
   const resolveText = (text: string): string =>
-    text.replaceAll(
-      /[^\s,>](?:[^,>]*[^\s,>])?/g,
-      (part) => findServerId(part) ?? part.replaceAll(/\S+/g, (word) => findServerId(word) ?? word),
-    )
-  if (serverArgument?.in !== 'value') return serverArgument && key !== undefined ? { key: resolveText(key) } : {}
+    text.replaceAll(LIST_PART, (part) => findServerId(part) ?? resolveWords(part))
+
+  if (!serverArgument) return {}
+  if (serverArgument.in !== 'value') return key === undefined ? {} : { key: resolveText(key) }
+  if (value === undefined) return {}
+
   const resolveItem = (item: unknown): unknown => (typeof item === 'string' ? resolveText(item) : item)
-  return value === undefined ? {} : { value: Array.isArray(value) ? value.map(resolveItem) : resolveItem(value) }
+  return { value: Array.isArray(value) ? value.map(resolveItem) : resolveItem(value) }
 }
 
 /** Validates an operation and its issuer against the protocol, and resolves its node references. */
 function resolveOp<O extends OpRequest>(op: O, path: string, scope: ReferenceScope, roles: readonly string[]): O {
-  const suggestions = [...getServerIds(scope), ...roles]
   const { operations } = scope.protocol
   const names = operations.map((candidate) => candidate.op)
   const operation = operations[names.indexOf(op.op)]
   if (!operation) throw invalidValueError(`${path}.op`, op.op, names)
+
+  const suggestions = [...getServerIds(scope), ...roles]
   const resolved = {
     ...(op.to !== undefined && { to: resolveNodeRef(op.to, `${path}.to`, scope, suggestions) }),
     ...resolveServerArguments(op, operation, scope),
   }
+
   if (operation.by === 'operator') {
     if (op.client !== undefined) {
       const expected = `no client, because "${op.op}" is an operator command that runs on a node`
@@ -106,15 +115,18 @@ function resolveOp<O extends OpRequest>(op: O, path: string, scope: ReferenceSco
     }
     return { ...op, ...resolved, node: resolveNodeRef(op.node, `${path}.node`, scope, suggestions) }
   }
+
   if (op.node !== undefined) {
     throw invalidValueError(`${path}.node`, op.node, `no node, because "${op.op}" is a client request`)
   }
-  return { ...op, ...resolved, client: resolveClientRef(op.client ?? scope.clients[0], `${path}.client`, scope) }
+  const client = resolveClientRef(op.client ?? scope.clients[0], `${path}.client`, scope)
+  return { ...op, ...resolved, client }
 }
 
 function resolveClientRef(id: string | undefined, path: string, scope: ReferenceScope): string {
   const nodeId = id === undefined ? undefined : findNodeId(id, scope)
   if (nodeId !== undefined && scope.clients.includes(nodeId)) return nodeId
+
   const expected = scope.clients.length > 0 ? formatAllowedValues(scope.clients) : 'a client, but the scenario has none'
   throw invalidValueError(path, id, expected)
 }
@@ -126,38 +138,48 @@ export function validateWorkloadOp(spec: WorkloadOpSpec, path: string, scope: Re
       throw invalidValueError(`${path}.${field}`, spec[field], getServerIds(scope))
     }
   }
+
   if (spec.every !== undefined && spec.poissonPerSecond !== undefined) {
     throw invalidValueError(`${path}.poissonPerSecond`, spec.poissonPerSecond, 'either every or poissonPerSecond')
   }
+
   return resolveOp(spec, path, scope, [])
 }
 
 /** Validates an intervention's nodes, timer, knob, rule or operation, and replaces node names with ids. */
 export function resolveInterventionRefs(intervention: Intervention, path: string, scope: ReferenceScope): Intervention {
   const ref = (id: string, field: string): string => resolveNodeRef(id, `${path}.${field}`, scope)
+
   switch (intervention.do) {
     case 'op':
       return resolveOp(intervention, path, scope, ROLE_REFS)
+
     case 'set':
       validateSet(intervention, path, scope.protocol)
       return intervention
+
     case 'timeout':
       if (!scope.protocol.timers.includes(intervention.timer)) {
         throw invalidValueError(`${path}.timer`, intervention.timer, scope.protocol.timers)
       }
       return { ...intervention, node: ref(intervention.node, 'node') }
+
     case 'crash': {
       const reaching = intervention.reaching?.map((id, i) => ref(id, `reaching[${i}]`))
       return { ...intervention, node: ref(intervention.node, 'node'), ...(reaching && { reaching }) }
     }
+
     case 'manual':
       return intervention
+
     case 'byzantine': {
       const strategies = [...getByzantineStrategies(scope.protocol).keys()]
-      if (!strategies.includes(intervention.strategy))
+      if (!strategies.includes(intervention.strategy)) {
         throw invalidValueError(`${path}.strategy`, intervention.strategy, strategies)
+      }
       return { ...intervention, node: ref(intervention.node, 'node') }
     }
+
     case 'send': {
       validateMessageParts(intervention, path, scope.protocol)
       const recipients = intervention.recipients.map((id, i) => ref(id, `recipients[${i}]`))
@@ -165,24 +187,30 @@ export function resolveInterventionRefs(intervention: Intervention, path: string
       if (role !== undefined) throw invalidValueError(`${path}.recipients`, role, [...scope.ids.values()])
       return { ...intervention, node: ref(intervention.node, 'node'), recipients }
     }
+
     case 'partition':
       return { ...intervention, sides: resolveSides(intervention.sides, path, scope) }
+
     case 'heal': {
       const { from, to, all, partitionOnly } = intervention
-      if (partitionOnly && (from !== undefined || to !== undefined || all))
+      const healsMore = from !== undefined || to !== undefined || all
+      if (partitionOnly && healsMore) {
         throw new ScenarioError(`${path}.partitionOnly`, 'true', 'this field only without "from", "to" and "all"')
+      }
       return {
         ...intervention,
         ...(from !== undefined && { from: ref(from, 'from') }),
         ...(to !== undefined && { to: ref(to, 'to') }),
       }
     }
+
     case 'add':
       if (intervention.role !== undefined) assertValidNodeKind(intervention.role, `${path}.role`, scope.protocol)
       if (intervention.node.startsWith('@')) {
         throw invalidValueError(`${path}.node`, intervention.node, 'an id without @')
       }
       return { ...intervention, node: ref(intervention.node, 'node') }
+
     case 'drop':
     case 'duplicate':
     case 'hold':
@@ -192,12 +220,14 @@ export function resolveInterventionRefs(intervention: Intervention, path: string
       validateMessageRef(resolved, path)
       return resolved
     }
+
     case 'cut':
     case 'lossy':
     case 'slowLink':
     case 'bandwidth':
     case 'replay':
       return { ...intervention, from: ref(intervention.from, 'from'), to: ref(intervention.to, 'to') }
+
     default:
       return { ...intervention, node: ref(intervention.node, 'node') }
   }
@@ -216,6 +246,7 @@ function validateMessageRef(intervention: MessageIntervention, path: string): vo
   const fail = (field: keyof MessageIntervention, expected: string): never => {
     throw invalidValueError(`${path}.${field}`, intervention[field], expected)
   }
+
   if (intervention.sentAtMs === undefined) {
     const field = (['k', 'copy'] as const).find((name) => intervention[name] !== undefined)
     if (field) fail('sentAtMs', `the send time, because ${field} identifies a message only together with sentAtMs`)
@@ -229,6 +260,7 @@ function validateMessageRef(intervention: MessageIntervention, path: string): vo
 function validateMessageParts({ type, parts }: InterventionOf<'send'>, path: string, { byzantine }: Protocol): void {
   const types = new Map(Object.entries(byzantine?.partTypes ?? {})).get(type)
   if (!types) return
+
   for (const [name, value] of Object.entries(parts)) {
     const partPath = `${path}.parts.${name}`
     if (!Object.hasOwn(types, name)) {
@@ -242,10 +274,12 @@ function validateMessageParts({ type, parts }: InterventionOf<'send'>, path: str
 function validateSet(intervention: InterventionOf<'set'>, path: string, protocol: Protocol): void {
   const { knob, value, rule, on } = intervention
   const expected = '{ knob, value } or { rule, on }'
-  if ((knob === undefined) === (rule === undefined))
-    throw new ScenarioError(path, knob === undefined ? 'neither knob nor rule' : 'both knob and rule', expected)
+  if (knob === undefined && rule === undefined) throw new ScenarioError(path, 'neither knob nor rule', expected)
+  if (knob !== undefined && rule !== undefined) throw new ScenarioError(path, 'both knob and rule', expected)
+
   const stray = knob === undefined ? 'value' : 'on'
   if (intervention[stray] !== undefined) throw invalidValueError(`${path}.${stray}`, intervention[stray], expected)
+
   if (knob !== undefined) {
     validateKnob(protocol, knob, value, `${path}.knob`, `${path}.value`)
     if (protocol.knobs[knob]?.isFixed) {
@@ -285,6 +319,7 @@ export function parseInitialDisk(
   deleted: ReadonlySet<string>,
 ): unknown {
   if (!createSchema) throw invalidValueError(path, disk, 'no disk, because this role starts with no stored state')
+
   const isServer = (id: NodeId | undefined): boolean => id !== undefined && !scope.clients.includes(id)
   const expected = (): string => `a server: ${formatAllowedValues([...scope.ids.values()].filter(isServer))}`
   const serverId = v.pipe(
@@ -292,5 +327,6 @@ export function parseInitialDisk(
     v.check((id) => isServer(findNodeId(id, scope)) || deleted.has(id), expected),
     v.transform((id) => findNodeId(id, scope) ?? id),
   )
+
   return parseWithSchema(createSchema(serverId, node), disk, path)
 }

@@ -16,6 +16,7 @@ export const boundedTextSchema = (maxChars: number) =>
   v.pipe(v.string('text'), v.maxLength(maxChars, `at most ${maxChars} characters`), v.transform(toXmlSafeText))
 export const textSchema = boundedTextSchema(untrustedInputLimits.lineChars)
 export const linkFragmentSchema = boundedTextSchema(untrustedInputLimits.linkChars)
+
 /** Rejects names such as `constructor`, which a lookup in a plain object would find on the prototype. */
 const isSafeKey = (name: string): boolean => !(name in Object.prototype)
 
@@ -25,6 +26,7 @@ export const idSchema = v.pipe(
   v.regex(/^@?[A-Za-z][A-Za-z0-9_-]{0,47}$/, idMessage),
   v.check(isSafeKey, idMessage),
 )
+
 const nodeRefMessage = 'a node id or name'
 /** Schema for a node id or display name. It does not check that the node exists. */
 export const nodeRefSchema = v.pipe(v.string(nodeRefMessage), v.maxLength(40, nodeRefMessage))
@@ -32,10 +34,12 @@ const keySchema = v.pipe(textSchema, v.check(isSafeKey, 'a key that is not a bui
 
 export const numberSchema = v.pipe(v.number('a number'), v.finite('a finite number'))
 export const positiveNumberSchema = v.pipe(numberSchema, v.gtValue(0, 'a number greater than 0'))
+
 function numberRangeSchema(min: number, max: number) {
   const expectation = `a number from ${min} to ${max}`
   return v.pipe(v.number(expectation), v.minValue(min, expectation), v.maxValue(max, expectation))
 }
+
 export function integerRangeSchema(min: number, max: number, expectation = `a whole number from ${min} to ${max}`) {
   return v.pipe(
     v.number(expectation),
@@ -44,14 +48,17 @@ export function integerRangeSchema(min: number, max: number, expectation = `a wh
     v.maxValue(max, expectation),
   )
 }
+
 export const percentSchema = numberRangeSchema(0, 100)
 export const countSchema = integerRangeSchema(0, 1_000_000)
+
 /** The range of clock drift in parts per million. A clock runs at between a fifth and five times the true rate. */
 export const DRIFT_PPM_RANGE = { min: -800_000, max: 4_000_000 }
 export const driftPpmSchema = numberRangeSchema(DRIFT_PPM_RANGE.min, DRIFT_PPM_RANGE.max)
 
 /** The maximum virtual time, chosen so that it is still an exact integer in microseconds. */
 export const MAX_VIRTUAL_TIME_MS = 1_000_000_000_000
+
 /** Schema for milliseconds with at most three decimals, so that they convert to whole microseconds. */
 export const msSchema = v.pipe(
   numberSchema,
@@ -59,8 +66,10 @@ export const msSchema = v.pipe(
   v.maxValue(MAX_VIRTUAL_TIME_MS, `at most ${MAX_VIRTUAL_TIME_MS} ms`),
   v.check((n) => Math.round(n * 1000) / 1000 === n, 'milliseconds with at most three decimals'),
 )
+
 export const nonNegativeMsSchema = v.pipe(msSchema, v.minValue(0, '0 ms or more'))
 export const positiveMsSchema = v.pipe(msSchema, v.gtValue(0, 'more than 0 ms'))
+
 export const rangeMsSchema = v.pipe(
   v.strictTuple([nonNegativeMsSchema, nonNegativeMsSchema], 'a range [min, max] in ms'),
   v.check(([min, max]) => min <= max, 'a range [min, max] with min ≤ max'),
@@ -70,6 +79,7 @@ export const boundedListSchema = <const Item extends v.GenericSchema>(
   item: Item,
   maxItems: number = untrustedInputLimits.listItems,
 ) => v.pipe(v.array(item, 'a list'), v.maxLength(maxItems, `a list of at most ${maxItems}`))
+
 export const shortListSchema = <const Item extends v.GenericSchema>(item: Item) =>
   boundedListSchema(item, untrustedInputLimits.shortListItems)
 
@@ -87,8 +97,11 @@ export const objectSchema = <const Entries extends v.ObjectEntries>(
 export const strictObjectSchema = <const Entries extends v.ObjectEntries>(entries: Entries) =>
   v.strictObject(entries, ({ expected, path }) => {
     if (expected === 'never') return `one of ${Object.keys(entries).join(', ')}`
+
+    // The message for a missing field is the one that the field's own schema gives for `undefined`.
     const missing = entries[String(path?.[0]?.key)]
-    return (missing && v.safeParse(missing, undefined).issues?.[0].message) ?? 'an object'
+    const message = missing && v.safeParse(missing, undefined).issues?.[0].message
+    return message ?? 'an object'
   })
 
 const describeObject = (entries: v.ObjectEntries): string => `an object { ${Object.keys(entries).join(', ')} }`
@@ -100,13 +113,15 @@ export const uncheckedRecordSchema = v.custom<Readonly<Record<string, unknown>>>
 )
 
 export type OpValue = string | number | boolean | null | readonly OpValue[]
+
 const MAX_VALUE_DEPTH = 16
-const isValue = (value: unknown, depth = 0): boolean =>
-  value === null ||
-  typeof value === 'string' ||
-  typeof value === 'boolean' ||
-  (typeof value === 'number' && Number.isFinite(value)) ||
-  (Array.isArray(value) && depth < MAX_VALUE_DEPTH && value.every((item) => isValue(item, depth + 1)))
+
+function isValue(value: unknown, depth = 0): boolean {
+  if (Array.isArray(value)) return depth < MAX_VALUE_DEPTH && value.every((item) => isValue(item, depth + 1))
+  if (typeof value === 'number') return Number.isFinite(value)
+  return value === null || typeof value === 'string' || typeof value === 'boolean'
+}
+
 const valueSchema = v.pipe(
   v.custom<OpValue>((value) => isValue(value), 'a string, a number, true, false, null or a list of these'),
   v.check(

@@ -48,7 +48,9 @@ const nodeSchema = objectSchema({
   disk: v.optional(v.unknown()),
   clock: v.optional(objectSchema({ offsetMs: v.optional(msSchema), driftPpm: v.optional(driftPpmSchema) })),
 })
+
 const MAX_NODES = untrustedInputLimits.headlessNodes
+
 /** Creates a schema for either a node count or a list of nodes. */
 const nodeListSchema = (min: number) => {
   const expectation = `a whole number from ${min} to ${MAX_NODES}, or a list of that many nodes`
@@ -69,12 +71,14 @@ const linkFields = {
   fifo: v.optional(booleanSchema),
   reliable: v.optional(booleanSchema),
 }
+
 const linkSchema = objectSchema({
   from: nodeRefSchema,
   to: nodeRefSchema,
   both: v.optional(booleanSchema),
   ...linkFields,
 })
+
 const networkSchema = objectSchema({
   ...linkFields,
   /** Starts the run with manual delivery. See `manual-delivery.ts`. */
@@ -101,6 +105,7 @@ const opSchema = objectSchema({
 
 const atNoteSchema = objectSchema({ note: textSchema, nth: v.optional(countSchema) }, 'a time in ms, or { note, nth }')
 export const pausePointTimeSchema = v.lazy((input) => (typeof input === 'number' ? nonNegativeMsSchema : atNoteSchema))
+
 export const pausePointSchema = objectSchema({
   when: pausePointTimeSchema,
   say: longTextSchema,
@@ -189,6 +194,7 @@ const overSeedsSchema = objectSchema({
   mean: v.optional(pairSchema),
   published: v.optional(publishedSchema),
 })
+
 const checkFields = { check: textSchema, holds: booleanSchema, over: v.optional(overSeedsSchema) }
 const metricFields = {
   measure: textSchema,
@@ -196,6 +202,7 @@ const metricFields = {
   max: v.optional(numberSchema),
   over: v.optional(overSeedsSchema),
 }
+
 const hasField = (input: unknown, field: string): boolean => isRecord(input) && Object.hasOwn(input, field)
 const metricExpectation = objectSchema(metricFields)
 const checkExpectation = objectSchema(checkFields)
@@ -207,6 +214,7 @@ const metricCostSchema = objectSchema(
   '{ measure } or { words }',
 )
 const textCostSchema = objectSchema({ words: longTextSchema })
+
 const variantSchema = objectSchema({
   id: idSchema,
   title: textSchema,
@@ -220,6 +228,7 @@ const scriptSchema = boundedListSchema(interventionSchema)
 
 /** `missed` is the message shown if a run fails a goal condition. Its placeholder `{came}` is the measured value. */
 const missedFields = { missed: v.optional(longTextSchema) }
+
 /** A goal condition on a metric. `by` selects one client. The text `nothing` is shown if the metric has no value. */
 const metricCondition = objectSchema({
   ...metricFields,
@@ -227,6 +236,7 @@ const metricCondition = objectSchema({
   nothing: v.optional(longTextSchema),
   by: v.optional(idSchema),
 })
+
 const checkCondition = objectSchema({ ...checkFields, ...missedFields })
 const goalConditionSchema = v.lazy((input) => (hasField(input, 'measure') ? metricCondition : checkCondition))
 

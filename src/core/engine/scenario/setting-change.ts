@@ -4,13 +4,16 @@ import type { Scenario } from './schema.ts'
 
 export type SettingChange = Omit<InterventionOf<'set'>, 'atMs'>
 
-export const withSettingChange = (config: Config, { knob, value, rule = '', on = true }: SettingChange): Config =>
-  knob === undefined ? { ...config, rules: { ...config.rules, [rule]: on } } : { ...config, [knob]: value }
+export function withSettingChange(config: Config, { knob, value, rule = '', on = true }: SettingChange): Config {
+  if (knob !== undefined) return { ...config, [knob]: value }
+  return { ...config, rules: { ...config.rules, [rule]: on } }
+}
 
 /** Returns the scenario with the setting applied from the start. */
 export function scenarioWithSetting(scenario: Scenario, { knob, value, rule, on }: SettingChange): Scenario {
   if (knob !== undefined) return { ...scenario, knobs: { ...scenario.knobs, [knob]: value } }
   if (rule === undefined) return scenario
+
   const { rulesOff = [], ...rest } = scenario
   const others = rulesOff.filter((id) => id !== rule)
   const off = on ? others : [...others, rule]

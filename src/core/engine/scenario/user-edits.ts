@@ -46,21 +46,26 @@ const getAuthoredScript = ({ authored, seed }: RunPlan) => applyFaultJitter(auth
 
 type LinkEdit = InterventionOf<'cut' | 'heal'> & { readonly from: NodeId; readonly to: NodeId }
 
-const isLinkEdit = (intervention: Intervention): intervention is LinkEdit =>
-  (intervention.do === 'cut' && intervention.type === undefined && intervention.oneWay !== true) ||
-  (intervention.do === 'heal' && intervention.from !== undefined && intervention.to !== undefined)
+function isLinkEdit(intervention: Intervention): intervention is LinkEdit {
+  if (intervention.do === 'cut') return intervention.type === undefined && intervention.oneWay !== true
+  if (intervention.do === 'heal') return intervention.from !== undefined && intervention.to !== undefined
+  return false
+}
 
 /** Converts interventions to edits. Links that are cut, or healed, at the same instant form one edit. */
 export function toUserEdits(script: readonly Intervention[]): readonly UserScriptEdit[] {
   const edits: UserScriptEdit[] = []
+
   for (const intervention of script) {
     const isSimultaneous = ({ intervention: first }: UserScriptEdit) =>
       isLinkEdit(first) && first.do === intervention.do && first.atMs === intervention.atMs
     const index = isLinkEdit(intervention) ? edits.findIndex(isSimultaneous) : -1
+
     const group = edits[index]
     if (group) edits[index] = { ...group, grouped: [...(group.grouped ?? []), intervention] }
     else edits.push({ intervention, isRemoved: false })
   }
+
   return edits
 }
 
@@ -76,13 +81,15 @@ export const isLifecycleIntervention = (
 function joinSimultaneous(edits: readonly UserScriptEdit[]): readonly UserScriptEdit[] {
   const groups = groupBy(edits, (edit) => {
     const { intervention, isRemoved, replaced } = edit
-    return isLifecycleIntervention(intervention) && !replaced
-      ? `${intervention.do} ${intervention.atMs} ${isRemoved}`
-      : edit
+    const mayJoin = isLifecycleIntervention(intervention) && !replaced
+    return mayJoin ? `${intervention.do} ${intervention.atMs} ${isRemoved}` : edit
   })
-  return [...groups.values()].flatMap(([first, ...others]) =>
-    first && others.length > 0 ? { ...first, grouped: others.map(({ intervention }) => intervention) } : (first ?? []),
-  )
+
+  return [...groups.values()].flatMap(([first, ...others]) => {
+    if (!first) return []
+    if (others.length === 0) return first
+    return { ...first, grouped: others.map(({ intervention }) => intervention) }
+  })
 }
 
 const differsOnlyInTime = (a: Intervention, b: Intervention): boolean => hasSameJsonText({ ...a, atMs: b.atMs }, b)
@@ -114,14 +121,19 @@ function findReplacements(
 ): ReadonlyMap<Intervention, Intervention> {
   const replacements = new Map<Intervention, Intervention>()
   const unmatched = new Set(removed)
+
   for (const matches of [differsOnlyInTime, isAlteredTo]) {
     for (const entry of added) {
-      const old = replacements.has(entry) ? undefined : [...unmatched].find((other) => matches(other, entry))
+      if (replacements.has(entry)) continue
+
+      const old = [...unmatched].find((other) => matches(other, entry))
       if (!old) continue
+
       replacements.set(entry, old)
       unmatched.delete(old)
     }
   }
+
   return replacements
 }
 
@@ -139,11 +151,12 @@ export const getUserScriptEdits = memoizeWeak((plan: RunPlan): readonly UserScri
   })
 
   const replaced = new Set(replacements.values())
-  return joinSimultaneous([
-    ...removed.filter((entry) => !replaced.has(entry)).map((intervention) => ({ intervention, isRemoved: true })),
-    ...moves,
-    ...toUserEdits(added.filter((entry) => !replacements.has(entry))),
-  ]).toSorted((a, b) => getEditTime(a) - getEditTime(b))
+  const onlyRemoved = removed.filter((entry) => !replaced.has(entry))
+  const onlyAdded = added.filter((entry) => !replacements.has(entry))
+  const removals = onlyRemoved.map((intervention) => ({ intervention, isRemoved: true }))
+
+  const edits = joinSimultaneous([...removals, ...moves, ...toUserEdits(onlyAdded)])
+  return edits.toSorted((a, b) => getEditTime(a) - getEditTime(b))
 })
 
 export const getUserEditsUpTo = (plan: RunPlan, at: Micros): readonly UserScriptEdit[] =>
@@ -181,6 +194,7 @@ export const isUneditedRun = (plan: RunPlan): boolean =>
 /** Returns when the run first differs from the authored run: 0 if settings differ, Infinity if nothing does. */
 export const getFirstEditTime = (plan: RunPlan): Micros => {
   if (!hasAuthoredSettings(plan)) return 0
+
   const [first] = getUserScriptEdits(plan)
   return first ? getEditTime(first) : Infinity
 }

@@ -18,6 +18,7 @@ export function buildFuzzIntervention(numbers: readonly number[], kinds = interv
   const kind = kinds[nextInt(kinds.length)] as InterventionKind
   // Mostly use whole milliseconds, where interventions coincide with timers and deliveries.
   const atMs = nextInt(4) === 0 ? nextInt(600_000) / 1000 : nextInt(601)
+
   const server = (): string => oneOf('n1', 'n2', 'n3', 'n4', '@leader', '@follower1', '@follower2')
   const anyNode = (): string => oneOf(server(), 'c1', 'c2')
   const type = (): string => oneOf('count', 'add', 'added')
@@ -27,6 +28,7 @@ export function buildFuzzIntervention(numbers: readonly number[], kinds = interv
 
   const fields = (): object => {
     if (isOnOffNodeFaultKind(kind)) return { node: anyNode(), on: nextInt(2) === 1 }
+
     switch (kind) {
       case 'crash':
       case 'restart':
@@ -35,6 +37,7 @@ export function buildFuzzIntervention(numbers: readonly number[], kinds = interv
       case 'resume':
       case 'remove':
         return { node: anyNode() }
+
       case 'slow':
         return { node: anyNode(), delayMs: oneOf(0, 0.5, 7) }
       case 'skew':
@@ -51,6 +54,7 @@ export function buildFuzzIntervention(numbers: readonly number[], kinds = interv
         return { on: nextInt(2) === 1 }
       case 'add':
         return { node: oneOf('n1', 'n2', 'n4') }
+
       case 'partition':
         return {
           sides: oneOf([['n1'], ['n2', 'n3', 'c1']], [['@leader', 'c1'], ['n3'], []], [['n2'], ['n1', '@leader']]),
@@ -65,6 +69,7 @@ export function buildFuzzIntervention(numbers: readonly number[], kinds = interv
         return { ...link(), ...maybe('oneWay', true), kbps: oneOf(null, 64, 1000) }
       case 'heal':
         return { ...maybe('from', anyNode()), ...maybe('to', anyNode()), ...maybe('all', true) }
+
       case 'drop':
       case 'duplicate':
       case 'release':
@@ -75,11 +80,13 @@ export function buildFuzzIntervention(numbers: readonly number[], kinds = interv
         return { ...message(), patch: oneOf<object>({ count: 99 }, { id: 'c1@5' }, {}) }
       case 'replay':
         return { ...link(), type: 'add', sentByMs: atMs }
+
       case 'op':
         return { client: oneOf('c1', 'c2'), op: 'add', ...maybe('to', server()) }
       case 'set':
         return { knob: 'beatMs', value: oneOf([2, 3], [4, 9]) }
     }
   }
+
   return { atMs, do: kind, ...fields() } as Intervention
 }

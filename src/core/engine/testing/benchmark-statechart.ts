@@ -145,6 +145,7 @@ export function stepHandwritten(state: BenchmarkState, event: BenchmarkEvent): S
     case 'booting':
       if (event.type === 'start') return transitionTo('follower', context, onStart(context, event))
       break
+
     case 'follower':
       switch (event.type) {
         case 'electionTimeout':
@@ -153,6 +154,7 @@ export function stepHandwritten(state: BenchmarkState, event: BenchmarkEvent): S
           return transitionTo(value, context, onAppendEntries(context, event))
       }
       break
+
     case 'preCandidate':
       switch (event.type) {
         case 'electionTimeout':
@@ -164,6 +166,7 @@ export function stepHandwritten(state: BenchmarkState, event: BenchmarkEvent): S
           return transitionTo('follower', context, onAppendEntries(context, event))
       }
       break
+
     case 'candidate':
       switch (event.type) {
         case 'electionTimeout':
@@ -175,6 +178,7 @@ export function stepHandwritten(state: BenchmarkState, event: BenchmarkEvent): S
           return transitionTo('follower', context, onAppendEntries(context, event))
       }
       break
+
     case 'leader':
       switch (event.type) {
         case 'heartbeatTimeout':
@@ -189,6 +193,7 @@ export function stepHandwritten(state: BenchmarkState, event: BenchmarkEvent): S
           return transitionTo(value, context, onOp(context, event))
       }
   }
+
   if (event.type === 'requestVote') {
     if (isStale(context, event)) return transitionTo(value, context, onRequestVote(context, event))
     if (isNewer(context, event)) return transitionTo('follower', context, onRequestVote(context, event))

@@ -5,9 +5,13 @@ export const getCollectionVisuals = (protocol: Protocol, node: NodeState): reado
   (protocol.visuals?.(node) ?? []).filter((visual) => visual.is === 'collection')
 
 /** Formats the items of a node's collection as strings such as `x: 1 · v1, confirmed`. */
-export const formatCollectionItems = (protocol: Protocol, node: NodeState, key: string): readonly string[] =>
-  (getCollectionVisuals(protocol, node).find((collection) => collection.key === key)?.items ?? []).map((item) => {
+export function formatCollectionItems(protocol: Protocol, node: NodeState, key: string): readonly string[] {
+  const items = getCollectionVisuals(protocol, node).find((collection) => collection.key === key)?.items ?? []
+
+  return items.map((item) => {
     const { at, text, state = 'plain' } = item
     const column = typeof at === 'string' && at !== text ? `${at}: ` : ''
-    return `${column}${formatVersionedItem(item)}${state === 'plain' ? '' : `, ${state}`}`
+    const status = state === 'plain' ? '' : `, ${state}`
+    return `${column}${formatVersionedItem(item)}${status}`
   })
+}

@@ -60,8 +60,10 @@ const serverRules = (context: ServerContext, event: ServerEvent): Decision => {
   switch (event.type) {
     case 'start':
       return { effects: [startBeat(event.config)] }
+
     case 'beatTimeout':
       return { effects: [...broadcastCount(context, context.disk.count), startBeat(event.config)] }
+
     case 'op':
       return {
         effects: [
@@ -69,11 +71,13 @@ const serverRules = (context: ServerContext, event: ServerEvent): Decision => {
           { type: 'stopTimer', params: { name: 'beat' } },
         ],
       }
+
     case 'count': {
       if (event.message.count <= context.disk.count) return {}
       const disk = { count: event.message.count }
       return { patch: { disk }, effects: [{ type: 'persist', params: { disk } }] }
     }
+
     case 'add': {
       const disk = { count: context.disk.count + 1 }
       const added: Added = { type: 'added', id: event.message.id, count: disk.count }
@@ -93,6 +97,7 @@ const clientRules = (context: ClientContext, event: ClientEvent): Decision => {
   switch (event.type) {
     case 'start':
       return {}
+
     case 'op': {
       const message: Add = { type: 'add', id: event.op.id }
       return {
@@ -103,6 +108,7 @@ const clientRules = (context: ClientContext, event: ClientEvent): Decision => {
         ],
       }
     }
+
     case 'added':
       return {
         effects: [
@@ -110,6 +116,7 @@ const clientRules = (context: ClientContext, event: ClientEvent): Decision => {
           { type: 'reply', params: { id: event.message.id, outcome: 'ok', value: event.message.count } },
         ],
       }
+
     case 'patienceTimeout':
       return { effects: [{ type: 'reply', params: { id: context.openOpId, outcome: 'unknown' } }] }
   }
@@ -149,6 +156,11 @@ const client = buildXStateMachine(
 )
 
 const getCount = (node: NodeState): number => (node.context as Partial<ServerContext>).disk?.count ?? 0
+
+function getNodeKind(node: NodeState): 'client' | 'leader' | 'follower' {
+  if (node.role === 'client') return 'client'
+  return (node.context as ServerContext).others.length > 0 ? 'leader' : 'follower'
+}
 
 export const counterProtocol: Protocol = {
   id: 'counter',
@@ -199,10 +211,7 @@ export const counterProtocol: Protocol = {
     },
   ],
   metrics: [],
-  view: (node) => ({
-    kind: node.role === 'client' ? 'client' : (node.context as ServerContext).others.length > 0 ? 'leader' : 'follower',
-    label: node.leaf.path,
-  }),
+  view: (node) => ({ kind: getNodeKind(node), label: node.leaf.path }),
   replica: (node) => [{ key: 'count', value: getCount(node), state: 'stored' }],
   label: (message) => ({ text: message.type, routine: message.type === 'count' }),
   noteTemplates: { ordered: 'An operator ordered {what}.' },

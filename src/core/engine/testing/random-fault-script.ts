@@ -17,6 +17,7 @@ const MAX_DURATION_MS = 1500
 export function createRandomFaultScript(options: FaultScriptOptions): Intervention[] {
   const isAlone = options.servers.length + options.clients.length === 1
   const kinds = options.kinds.filter((kind) => !isAlone || getInterventionTraits(kind).target === 'node')
+
   const faults = Array.from({ length: kinds.length > 0 ? options.faultCount : 0 }, (_, i) => {
     const rng = createKeyedRng(options.seed).scope(i)
     return buildRandomFault(rng.pick('kind', kinds), drawPlacement(options, rng), options, rng)
@@ -29,6 +30,7 @@ function drawPlacement(options: FaultScriptOptions, rng: KeyedRng): FaultTimeAnd
   const atMs = rng.integer('at', 0, untilMs - 2)
   const from = rng.pick('from', [...servers, ...clients])
   const peers = getFaultPeers(from, options)
+
   return {
     atMs,
     recoverAtMs: rng.integer('end', atMs + 1, Math.min(atMs + MAX_DURATION_MS, untilMs)),

@@ -75,12 +75,14 @@ const act: StatechartAction = (context, event, api) => {
   const handlers = { ...(context as ScriptedContext).handlers }
   let { view } = context as ScriptedContext
   const effects: EngineEffect[] = []
+
   for (const command of getCommands(event as IncomingEvent, context as ScriptedContext)) {
     if (command.type === 'onEvent') handlers[command.on] = command.commands
     else if (command.type === 'setRole') view = command.view
     else effects.push(command)
   }
   api.emit(effects)
+
   const seen = [...(context as ScriptedContext).seen.slice(-MAX_SEEN), toHandledEvent(event as IncomingEvent)]
   return { ...context, seen, handlers, view }
 }

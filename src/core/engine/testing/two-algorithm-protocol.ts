@@ -19,9 +19,8 @@ export const twoAlgorithmProtocol: Protocol = {
   ],
   validateSetup({ ids }, servers) {
     const count = ids === '' ? servers.length : String(ids).split(' ').length
-    return count === servers.length
-      ? undefined
-      : { knob: 'ids', found: `${count} ids`, expected: `${servers.length} ids` }
+    if (count === servers.length) return undefined
+    return { knob: 'ids', found: `${count} ids`, expected: `${servers.length} ids` }
   },
   assumes: () => ({ tolerates: ['crash', 'partition', 'hold'], fifo: true, reliable: true }),
   typicalCluster: () => ({
