@@ -5,13 +5,14 @@ import type { FigureInput } from '#core/engine/world.ts'
 export const getDrawnServerIds = ({ servers }: FigureInput): readonly NodeId[] => servers.map(({ id }) => id)
 
 /** Returns the cards of the figure `cards`, for the servers for which `toCard` returns one. */
-export const createCards = <State>(
+export function createCards<State>(
   { servers, nameOf }: FigureInput,
   toCard: (server: NodeState<State>) => Card | undefined,
-): ReadonlyMap<NodeId, Card> =>
-  new Map(
-    servers.flatMap((server) => {
-      const card = toCard(server as NodeState<State>)
-      return card ? [[server.id, { ...card, label: nameOf(server.id) }] as const] : []
-    }),
-  )
+): ReadonlyMap<NodeId, Card> {
+  const cards = new Map<NodeId, Card>()
+  for (const server of servers) {
+    const card = toCard(server as NodeState<State>)
+    if (card) cards.set(server.id, { ...card, label: nameOf(server.id) })
+  }
+  return cards
+}

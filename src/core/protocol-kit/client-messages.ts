@@ -13,6 +13,7 @@ export interface ClientRequestMessage {
   readonly key?: string
   readonly value?: Value
 }
+
 /** A server's response. `failed` guarantees that no copy of the request had, or will have, an effect. */
 export interface ClientResponseMessage {
   readonly type: 'response'
@@ -22,6 +23,7 @@ export interface ClientResponseMessage {
   /** The key that the value was stored under, if the server chose it. */
   readonly key?: string
 }
+
 /** Rejects a request and points the client to the `leader`, if known. */
 export interface RedirectMessage {
   readonly type: 'redirect'
@@ -29,17 +31,16 @@ export interface RedirectMessage {
   readonly attempt?: number
   readonly leader?: NodeId
 }
+
 export type ClientServerMessage = ClientRequestMessage | ClientResponseMessage | RedirectMessage
 
 export function labelClientMessage(message: ClientServerMessage): MessageLabel {
   switch (message.type) {
-    case 'request':
-      return {
-        text: formatRequest(message),
-        routine: false,
-        // Only writes and appends carry their own payload to storage; other operations store just a result.
-        ...((message.op === 'write' || message.op === 'append') && { carries: [message.id] }),
-      }
+    case 'request': {
+      // Only writes and appends carry their own payload to storage; other operations store just a result.
+      const carriesPayload = message.op === 'write' || message.op === 'append'
+      return { text: formatRequest(message), routine: false, ...(carriesPayload && { carries: [message.id] }) }
+    }
     case 'response':
       return { text: formatResponse(message), routine: false }
     case 'redirect':

@@ -20,11 +20,15 @@ export const conditionalInvariant = <H, S>(
   id: invariant.id,
   title: invariant.title,
   start: (nodes, config) => ({ inner: invariant.start(nodes, config), wasExercised: false }),
+
   step(state, event, before, after, config, effects) {
     const { state: inner, violation } = invariant.step(state.inner, event, before, after, config, effects)
     const wasExercised = state.wasExercised || isConditionMet(inner, event, before, after, config)
-    const next = inner === state.inner && wasExercised === state.wasExercised ? state : { inner, wasExercised }
+
+    const isUnchanged = inner === state.inner && wasExercised === state.wasExercised
+    const next = isUnchanged ? state : { inner, wasExercised }
     return violation ? { state: next, violation } : { state: next }
   },
+
   whyVacuous: ({ inner, wasExercised }) => (wasExercised ? undefined : whyVacuous(inner)),
 })

@@ -4,16 +4,18 @@ import { getNotesEmittedInStep } from './step-effects.ts'
 
 /** Single-value consensus with crash-stop failures. A node has an `input`, and emits the note `decides` with a `value`. */
 
-export const parseConsensusInputs = (text: string): readonly number[] =>
-  text
-    .split(/[\s,]+/)
-    .filter((word) => word !== '')
-    .map((word) => (/^\d+$/.test(word) ? Number(word) : Number.NaN))
+/** Splits a text at spaces and commas. A word that is not a whole number becomes NaN. */
+export function parseConsensusInputs(text: string): readonly number[] {
+  const words = text.split(/[\s,]+/).filter((word) => word !== '')
+  return words.map((word) => (/^\d+$/.test(word) ? Number(word) : Number.NaN))
+}
 
 /** Checks the text knob `inputs`, which is empty or has one whole number up to `max` per server. */
 export function validateConsensusInputs(text: string, servers: number, max: number): InvalidKnobReason | undefined {
   const inputs = parseConsensusInputs(text)
-  if (inputs.length === 0 || (inputs.length === servers && inputs.every((input) => input <= max))) return undefined
+  const isComplete = inputs.length === servers && inputs.every((input) => input <= max)
+  if (inputs.length === 0 || isComplete) return undefined
+
   const range = max === 1 ? '0 or 1' : `a whole number from 0 to ${max}`
   return {
     knob: 'inputs',
@@ -33,7 +35,9 @@ function findDecision(
   { id, byzantine }: NodeState,
   effects: readonly EngineEffect[] = [],
 ): ConsensusDecision | undefined {
-  const [note] = byzantine === undefined ? getNotesEmittedInStep({ effects }, 'decides') : []
+  if (byzantine !== undefined) return undefined
+
+  const [note] = getNotesEmittedInStep({ effects }, 'decides')
   return note && { node: id, value: Number(note['value']), round: Number(note['round']) }
 }
 
@@ -43,7 +47,9 @@ export const agreementInvariant: Invariant<ConsensusDecision | null> = {
   start: () => null,
   step(first, { node }, _before, after, _config, effects) {
     const decision = findDecision(after, effects)
-    if (!first || !decision || first.value === decision.value) return { state: first ?? decision ?? null }
+    if (!first) return { state: decision ?? null }
+    if (!decision || decision.value === first.value) return { state: first }
+
     const why = `${first.node} decided ${first.value}, but ${node} decides ${decision.value}.`
     return { state: first, violation: { why, nodes: [first.node, node] } }
   },
@@ -56,6 +62,7 @@ export const validityInvariant: Invariant<readonly number[], { readonly input: n
   step(inputs, { node }, _before, after, _config, effects) {
     const decision = findDecision(after, effects)
     if (!decision || inputs.includes(decision.value)) return { state: inputs }
+
     const why = `${node} decides ${decision.value}, which is not the input of any node.`
     return { state: inputs, violation: { why, nodes: [node] } }
   },
@@ -65,16 +72,16 @@ export const terminationInvariant: Invariant<readonly NodeId[]> = {
   id: 'termination',
   title: 'Termination: every correct node decides',
   start: (nodes) => nodes.map(({ id }) => id),
-  step: (undecided, { node, type }, _before, after, _config, effects) => ({
-    state:
-      type === 'crash' || type === 'byzantine' || findDecision(after, effects)
-        ? undecided.filter((id) => id !== node)
-        : undecided,
-  }),
-  findWaiting: (nodes) =>
-    nodes.length === 0
-      ? undefined
-      : { why: `${nodes.join(', ')} ${nodes.length === 1 ? 'has' : 'have'} not decided yet.`, nodes },
+  step(undecided, { node, type }, _before, after, _config, effects) {
+    const isDone = type === 'crash' || type === 'byzantine' || findDecision(after, effects)
+    return { state: isDone ? undecided.filter((id) => id !== node) : undecided }
+  },
+  findWaiting(nodes) {
+    if (nodes.length === 0) return undefined
+
+    const verb = nodes.length === 1 ? 'has' : 'have'
+    return { why: `${nodes.join(', ')} ${verb} not decided yet.`, nodes }
+  },
 }
 
 const measureFirstDecision = (id: string, title: string, field: 'value' | 'round'): Metric<number | null> => ({

@@ -40,6 +40,7 @@ export interface DefaultClientHooks<Memory, R extends ClientResponseMessage, C =
   onRequest?(memory: Memory, op: Op, event: NodeEventBase<C>): { readonly memory: Memory; readonly extraFields: object }
   onResponse(memory: Memory, op: Op, response: R, event: NodeEventBase<C>): Memory
 }
+
 // oxlint-disable-next-line no-explicit-any -- each protocol has its own state type
 type AnyHooks = DefaultClientHooks<any, any, any>
 
@@ -117,6 +118,7 @@ class DefaultClient extends ProtocolNode<typeof defaultClientSpec> {
     const { op } = event
     const { memory, ...extra } = this.hooks?.onRequest?.(this.memory, op, event) ?? {}
     this.remember(memory)
+
     this.serial += 1
     this.sendAttempt({
       op,
@@ -134,6 +136,7 @@ class DefaultClient extends ProtocolNode<typeof defaultClientSpec> {
   /** Sends the request and starts the timeout. Retries reuse the same id and serial. */
   private sendAttempt(request: PendingRequest) {
     this.pending = { ...request, attempts: request.attempts + 1 }
+
     const { op, server, attempts, extraFields } = this.pending
     this.send(server, {
       type: 'request',
@@ -158,6 +161,7 @@ class DefaultClient extends ProtocolNode<typeof defaultClientSpec> {
   /** Completes the pending operation. Accepts a response to any of its attempts. */
   handleResponse(event: On<'response'>) {
     if (this.pending) this.remember(this.hooks?.onResponse(this.memory, this.pending.op, event.message, event))
+
     this.pending = null
     this.leaderHint = event.from
     this.stopTimer('request')
@@ -180,18 +184,22 @@ class DefaultClient extends ProtocolNode<typeof defaultClientSpec> {
   isCurrentRedirect({ from, message: { id, attempt } }: On<'redirect'>) {
     const { pending } = this
     if (pending?.op.id !== id || from !== pending.server) return false
-    return pending.isInDoubt || attempt === undefined || attempt === pending.attempts
+
+    const isForThisAttempt = attempt === undefined || attempt === pending.attempts
+    return pending.isInDoubt || isForThisAttempt
   }
 
   canFollowRedirect(event: On<'redirect'>) {
     const { leader } = event.message
-    const isUsable = leader !== undefined && leader !== event.from && (this.pending?.redirects ?? 0) < MAX_REDIRECTS
-    return this.isCurrentRedirect(event) && isUsable
+    const namesOtherServer = leader !== undefined && leader !== event.from
+    const hasRedirectsLeft = (this.pending?.redirects ?? 0) < MAX_REDIRECTS
+    return this.isCurrentRedirect(event) && namesOtherServer && hasRedirectsLeft
   }
 
   followRedirect({ from, message: { leader } }: On<'redirect'>) {
     const { pending } = this
     if (!pending || leader === undefined) return
+
     this.leaderHint = leader
     this.sendAttempt({ ...pending, server: leader, sentAt: this.now, redirects: pending.redirects + 1 })
     this.note('clientFollows', { server: from, leader }, 'routine')
@@ -219,7 +227,9 @@ class DefaultClient extends ProtocolNode<typeof defaultClientSpec> {
   retry() {
     const { pending } = this
     if (!pending) return
-    const next = (this.leaderHint = this.serverAfter(pending.server))
+
+    const next = this.serverAfter(pending.server)
+    this.leaderHint = next
     this.sendAttempt({
       ...pending,
       server: next,
@@ -229,6 +239,7 @@ class DefaultClient extends ProtocolNode<typeof defaultClientSpec> {
       isRejected: false,
       isInDoubt: pending.isInDoubt || !pending.isRejected,
     })
+
     const values = { server: pending.server, op: pending.op.op, next }
     if (pending.isRejected) this.note('clientAsksAnother', values)
     else this.note('clientAsksAgain', { ...values, waitedMs: this.waitedMs(pending) })
@@ -242,13 +253,17 @@ class DefaultClient extends ProtocolNode<typeof defaultClientSpec> {
   private abandon(isRejected: boolean) {
     const { pending } = this
     if (!pending) return
+
     const { op, server } = pending
     const hasFailed = isRejected && !pending.isInDoubt
+
     this.pending = null
     this.leaderHint = this.serverAfter(server)
     if (!hasFailed) this.unknownOpIds = [...this.unknownOpIds, op.id].slice(-MAX_UNKNOWN_OPS)
+
     this.stopTimer('request')
     this.complete({ id: op.id, outcome: hasFailed ? 'failed' : 'unknown' })
+
     if (isRejected) this.note(hasFailed ? 'clientTurnedAway' : 'clientInDoubt', { server, op: op.op })
     else this.note('clientGaveUp', { server, op: op.op, waitedMs: this.waitedMs(pending) })
   }
@@ -258,7 +273,8 @@ class DefaultClient extends ProtocolNode<typeof defaultClientSpec> {
   }
 
   private serverAfter(server: NodeId) {
-    return this.servers[(this.servers.indexOf(server) + 1) % this.servers.length] ?? server
+    const nextIndex = (this.servers.indexOf(server) + 1) % this.servers.length
+    return this.servers[nextIndex] ?? server
   }
 }
 
@@ -272,6 +288,7 @@ export function createDefaultClientKind(hooks?: AnyHooks): NodeKind {
       return hooks
     }
   }
+
   const machine = setup(defaultClientSpec, Client).createMachine({
     id: 'client',
     initial: 'idle',
@@ -302,6 +319,7 @@ export function createDefaultClientKind(hooks?: AnyHooks): NodeKind {
       },
     },
   })
+
   return createNodeKind(machine, { diskSchema: serverListSchema })
 }
 

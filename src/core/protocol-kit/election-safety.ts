@@ -28,13 +28,16 @@ export const electionSafetyInvariant = <State>({
 }: ElectionSafetyOptions<State>): Invariant<TermLeader | null, State> => ({
   ...rest,
   start: () => null,
+
   step(state, _event, before, after) {
     const term = getClaimedTerm(before, after)
     if (term === undefined || after.byzantine) return { state }
+
     let record = state
     while (record && record.term !== term) record = record.previous
     if (!record) return { state: { term, leader: after.id, previous: state } }
     if (record.leader === after.id) return { state }
+
     const why = `${record.leader} and ${after.id} have both ${verbPhrase} ${term}.`
     return { state, violation: { why, nodes: [record.leader, after.id], entries: [`${prefix}${term}`] } }
   },

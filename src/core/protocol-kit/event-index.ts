@@ -8,12 +8,17 @@ import type { FigureInput } from '#core/engine/world.ts'
  */
 export function createEventIndex<Event extends TraceEvent>(matches: (event: TraceEvent) => event is Event) {
   const getIndex = memoizeWeak((_trace: FigureInput['trace']) => ({ scanned: 0, positions: [] as number[] }))
+
   return ({ trace, eventCount }: FigureInput, limit: number): readonly Event[] => {
     const index = getIndex(trace)
-    for (; index.scanned < eventCount; index.scanned++)
+    for (; index.scanned < eventCount; index.scanned++) {
       if (matches(trace[index.scanned] as TraceEvent)) index.positions.push(index.scanned)
+    }
+
+    // The index reaches beyond the figure's moment if the user has gone back in time.
     const end = index.positions.findLastIndex((position) => position < eventCount) + 1
-    return index.positions.slice(Math.max(0, end - limit), end).map((position) => trace[position] as Event)
+    const positions = index.positions.slice(Math.max(0, end - limit), end)
+    return positions.map((position) => trace[position] as Event)
   }
 }
 

@@ -23,10 +23,14 @@ export function recordCausalEvent(
   { node, step, from, sentInStep = 0 }: HandledNodeEvent,
 ): LatestEventByNode {
   const previous = history[node]
+
+  // The step in which the sender sent the message that this step receives, if it receives one.
   let send = from === undefined ? undefined : history[from]
   while (send && send.step > sentInStep) send = send.previous
+
   const past: Record<NodeId, number> = { ...previous?.past, [node]: step }
   for (const [id, latest] of Object.entries(send?.past ?? {})) past[id] = Math.max(latest, past[id] ?? 0)
+
   return { ...history, [node]: { node, step, past, previous } }
 }
 

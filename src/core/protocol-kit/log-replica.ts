@@ -18,13 +18,16 @@ export function createLogReplicaAccessors<State, Item>({
   function getEntriesFrom(server: State, from: number): readonly ReplicaEntry[] {
     const log = getLog(server)
     const committed = countCommitted(server)
+
     const entries: ReplicaEntry[] = []
     for (let index = from; index < log.length; index++) {
-      const entry = toEntry(chunkedListAt(log, index) as Item, index < committed ? 'committed' : 'stored', index)
+      const state = index < committed ? 'committed' : 'stored'
+      const entry = toEntry(chunkedListAt(log, index) as Item, state, index)
       if (entry) entries.push(entry)
     }
     return entries
   }
+
   return {
     keepsLog: true,
     replica: ({ context }: NodeState<State>) => getEntriesFrom(context, 0),
@@ -32,10 +35,10 @@ export function createLogReplicaAccessors<State, Item>({
       { context: before }: NodeState<State>,
       { context: after }: NodeState<State>,
     ): ReplicaChange | undefined {
-      const from = Math.min(
-        findFirstLogChange(getLog(before), getLog(after)),
-        findFirstCommitChange(countCommitted(before), countCommitted(after)),
-      )
+      const logChange = findFirstLogChange(getLog(before), getLog(after))
+      const commitChange = findFirstCommitChange(countCommitted(before), countCommitted(after))
+      const from = Math.min(logChange, commitChange)
+
       return from === Infinity ? undefined : [getEntriesFrom(before, from), getEntriesFrom(after, from)]
     },
   }

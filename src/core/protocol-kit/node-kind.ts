@@ -18,6 +18,7 @@ export function createNodeKind<Config>(
   { diskSchema, whenDiskIsFull }: DiskOptions = {},
 ): NodeKind {
   const choice = 'select' in machines ? machines : { machines: [machines], select: () => machines }
+
   return {
     machines: choice.machines,
     start(boot) {

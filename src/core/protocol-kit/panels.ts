@@ -26,7 +26,9 @@ export function listLogIndexes(anchors: readonly number[]): readonly number[] {
   const last = Math.max(MIN_LOG_COLUMNS, ...anchors.map((anchor) => anchor + 1))
   const newest = Array.from({ length: NEWEST_LOG_COLUMNS }, (_, i) => last - i)
   const near = anchors.flatMap((anchor) => [anchor, anchor + 1])
-  return [...new Set([...newest, ...near])].filter((index) => index >= 1).toSorted((a, b) => a - b)
+
+  const indexes = [...new Set([...newest, ...near])]
+  return indexes.filter((index) => index >= 1).toSorted((a, b) => a - b)
 }
 
 /** Returns `messageFields` for these message types. A message of any other type lists its properties as they are. */

@@ -14,6 +14,8 @@ export function getOtherMembers({ self, members }: ClusterMember): readonly Node
 /** Up to this size, scanning a cluster's members is faster than a cache. */
 const SMALL_CLUSTER = 16
 
+/** The entries are reversed, so that the first index of a repeated id wins, as with `indexOf`. */
+
 const indexMembers = memoizeWeak(
   (members: readonly NodeId[]) => new Map([...members.entries()].toReversed().map(([index, id]) => [id, index])),
 )
@@ -25,25 +27,32 @@ export const indexOfMember = (members: readonly NodeId[], id: NodeId): number =>
 export const majorityOf = (clusterSize: number): number => Math.floor(clusterSize / 2) + 1
 
 /** Returns a warning if the cluster size is even: it tolerates no more failures than one server fewer would. */
-export const getEvenClusterWarnings = (clusterSize: number): readonly string[] =>
-  clusterSize % 2 === 1
-    ? []
-    : [
-        `With ${clusterSize} servers, a majority is ${majorityOf(clusterSize)}. A cluster with one fewer server tolerates the same number of failures.`,
-      ]
+export function getEvenClusterWarnings(clusterSize: number): readonly string[] {
+  if (clusterSize % 2 === 1) return []
+
+  return [
+    `With ${clusterSize} servers, a majority is ${majorityOf(clusterSize)}. A cluster with one fewer server tolerates the same number of failures.`,
+  ]
+}
 
 /** Returns the highest value that a majority of `values` has reached: `[5, 3, 1]` gives 3. Empty: `Infinity`. */
 export function highestReachedByMajority(values: readonly number[]): number {
   const needed = majorityOf(values.length)
   let best = values.length === 0 ? Infinity : -Infinity
   let tooHigh: number | undefined
+
   // For a small cluster, counting is faster than sorting and allocates nothing. Index loops are used because the arrays
   // have mixed element kinds, so V8 would allocate an iterator for each value.
   for (let i = 0; i < values.length; i++) {
     const value = values[i] as number
-    if (value <= best || (tooHigh !== undefined && value >= tooHigh)) continue
+    const isRuledOut = value <= best || (tooHigh !== undefined && value >= tooHigh)
+    if (isRuledOut) continue
+
     let reached = 0
-    for (let j = 0; j < values.length; j++) if ((values[j] as number) >= value) reached++
+    for (let j = 0; j < values.length; j++) {
+      if ((values[j] as number) >= value) reached++
+    }
+
     if (reached >= needed) best = value
     else tooHigh = value
   }
@@ -53,7 +62,9 @@ export function highestReachedByMajority(values: readonly number[]): number {
 /** Returns true if `highestReachedByMajority(values)` is above `threshold`, in at most one pass. */
 export function isMajorityAbove(values: readonly number[], threshold: number): boolean {
   let missing = majorityOf(values.length)
-  for (let i = 0; i < values.length && missing > 0; i++) if ((values[i] as number) > threshold) missing--
+  for (let i = 0; i < values.length && missing > 0; i++) {
+    if ((values[i] as number) > threshold) missing--
+  }
   return missing === 0 || values.length === 0
 }
 
@@ -73,6 +84,7 @@ export function countQuorumVotes(votes: readonly QuorumVote[], isGranted: boolea
     }
     tally = { votes, granted, denied }
   }
+
   return isGranted ? tally.granted : tally.denied
 }
 
@@ -82,5 +94,7 @@ export type MajorityVoteResult = 'won' | 'lost' | 'pending'
 export function getMajorityVoteResult(votes: readonly QuorumVote[]): MajorityVoteResult {
   const needed = majorityOf(votes.length)
   if (votes.length === 0 || countQuorumVotes(votes, true) >= needed) return 'won'
-  return votes.length - countQuorumVotes(votes, false) < needed ? 'lost' : 'pending'
+
+  const mostPossible = votes.length - countQuorumVotes(votes, false)
+  return mostPossible < needed ? 'lost' : 'pending'
 }

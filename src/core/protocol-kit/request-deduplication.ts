@@ -49,18 +49,25 @@ export function deduplicateRequests(
   hasChangedState = true,
 ): (Required<DedupState> & { readonly effects: readonly EngineEffect[] }) | 'duplicate' | undefined {
   const request = event.type === 'request' ? (event.message as ClientRequestMessage) : undefined
+
   // Fast path. To reject a request during a later event, an action must remove it from the state.
-  if (!request && !(hasChangedState && server.attempts)) return undefined
+  const mayRejectEarlierRequest = hasChangedState && server.attempts
+  if (!request && !mayRejectEarlierRequest) return undefined
+
   const isRejecting = effects.some(isRejection)
   if (!request && !isRejecting) return undefined
+
   const { attempts = NONE } = server
   const known = request && findAttempt(request, attempts)
   if (known?.isRejected) return 'duplicate'
+
   const history = known ? attempts : recordAttempt(attempts, request)
   if (history.length === 0) return undefined
   if (!isRejecting) return { attempts: history, effects }
+
   const rejectedIds = new Set(effects.filter(isRejection).map(({ params }) => params.message.id))
   if (known && rejectedIds.has(known.id)) return 'duplicate'
+
   return {
     attempts: history.map((attempt) => (rejectedIds.has(attempt.id) ? { ...attempt, isRejected: true } : attempt)),
     effects: effects.map((effect) => (isRejection(effect) ? withAttemptNumber(effect, history) : effect)),
@@ -78,6 +85,7 @@ function findAttempt({ serial, attempt, id }: ClientRequestMessage, attempts: re
 function recordAttempt(attempts: readonly Attempt[], request?: ClientRequestMessage): readonly Attempt[] {
   if (request?.attempt === undefined) return attempts
   const { id, serial, attempt } = request
+
   // Evict half at once: evicting one per request would cost more than the rest of this module.
   const latest = attempts.length < MAX_ATTEMPTS ? attempts : attempts.slice(-MAX_ATTEMPTS / 2)
   return latest.toSpliced(latest.length, 0, { id, serial, attempt, isRejected: false })
@@ -97,6 +105,7 @@ function withAttemptNumber(effect: Rejection, history: readonly Attempt[]): Engi
   const { message } = effect.params
   const attempt = history.findLast(({ id }) => id === message.id)?.attempt
   if (message.type !== 'redirect' || attempt === undefined) return effect
+
   const redirect: ClientServerMessage = { ...message, attempt }
   return { ...effect, params: { ...effect.params, message: redirect } }
 }

@@ -26,23 +26,36 @@ export function appendStep<Step extends LockingStep>(steps: readonly Step[], ste
     if (one.kind === 'requested') return []
     return [one.kind === 'blocked' ? endWait(one) : one]
   })
+
   const old = earlier.slice(0, -MAX_STEPS.ended)
   const forgotten = old.find(({ txn }, i) => earlier.slice(i).some((later) => later.txn === txn && isEndStep(later)))
-  return [...earlier.filter((one) => one !== forgotten), step].slice(-MAX_STEPS.all)
+
+  const kept = earlier.filter((one) => one !== forgotten)
+  return [...kept, step].slice(-MAX_STEPS.all)
 }
 
 /** Returns the locks that the steps acquire. An upgrade ends the shared lock and starts an exclusive one. */
 export function getScheduleLocks(steps: readonly LockingStep[]): readonly ScheduleLock[] {
   let locks: readonly ScheduleLock[] = []
+
   for (const [index, step] of steps.entries()) {
     const { txn, acquires = [], releases } = step
     const isHeld = (lock: ScheduleLock) => lock.txn === txn && lock.to === undefined
+
+    /** Ends the transaction's lock on `key`, or all of its locks. */
     const release = (to: number, key: string | undefined) =>
-      locks.map((lock) => (isHeld(lock) && lock.key === (key ?? lock.key) ? { ...lock, to } : lock))
+      locks.map((lock) => {
+        const isReleased = isHeld(lock) && (key === undefined || lock.key === key)
+        return isReleased ? { ...lock, to } : lock
+      })
+
     if (releases !== undefined || isEndStep(step)) locks = release(index, releases)
+
     for (const { key, isShared } of acquires) {
       const held = locks.find((lock) => isHeld(lock) && lock.key === key)
-      if (held && (isShared || !held.isShared)) continue
+      const isStrongEnough = held && (isShared || !held.isShared)
+      if (isStrongEnough) continue
+
       locks = [...release(index - 1, key), { txn, key, isShared, from: index, to: undefined }]
     }
   }

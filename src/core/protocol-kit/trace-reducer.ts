@@ -10,9 +10,11 @@ const CACHE_INTERVAL = 32
  */
 export function createTraceReducer<State>(initial: State, reduce: (state: State, event: TraceEvent) => State) {
   const cache = new WeakMap<TraceEvent, State>()
+
   return ({ trace, eventCount }: Pick<FigureInput, 'trace' | 'eventCount'>): State => {
     let start = eventCount
     while (start > 0 && !cache.has(trace[start - 1] as TraceEvent)) start--
+
     let state = cache.get(trace[start - 1] as TraceEvent) ?? initial
     for (const event of trace.slice(start, eventCount)) {
       state = reduce(state, event)

@@ -72,34 +72,40 @@ export function withUnjoinedDefaults(
   protocol: Protocol,
   isOwnNode: (node: NodeState, query?: NodeQuery) => boolean,
 ): Protocol {
-  const wrapped = Object.entries(DEFAULT_RESULTS).flatMap(([name, fallback]) => {
+  const isMember = (node: NodeState, query?: NodeQuery) => hasJoinedCluster(node) && isOwnNode(node, query)
+
+  const guardedQueries = Object.entries(DEFAULT_RESULTS).flatMap(([name, fallback]) => {
     const query = name as NodeQuery
     const original = protocol[query] as ((node: NodeState, argument: unknown) => unknown) | undefined
+    if (!original) return []
+
     const guarded = (node: NodeState, argument: unknown) =>
-      hasJoinedCluster(node) && isOwnNode(node, query) ? original?.(node, argument) : fallback
-    return original ? [[name, guarded]] : []
+      isMember(node, query) ? original(node, argument) : fallback
+    return [[name, guarded]]
   })
+
   return {
     ...protocol,
-    ...(Object.fromEntries(wrapped) as Partial<Protocol>),
+    ...(Object.fromEntries(guardedQueries) as Partial<Protocol>),
     view: (node) => (hasJoinedCluster(node) ? protocol.view(node) : unjoinedRoleDisplay),
-    isReplica: (node, key, servers) =>
-      hasJoinedCluster(node) &&
-      isOwnNode(node) &&
-      (protocol.isReplica?.(node, key, servers && getJoinedServers(servers)) ?? true),
-    operations: protocol.operations.map((original) => {
-      const operation: ProtocolOperationSpec = {
-        ...original,
-        ...(original.isOffered && {
-          isOffered: (node) => hasJoinedCluster(node) && original.isOffered?.(node) === true,
-        }),
-      }
-      const { serverArgument } = operation
-      if (!serverArgument?.candidates) return operation
-      const candidates = (node: NodeState) => (hasJoinedCluster(node) ? (serverArgument.candidates?.(node) ?? []) : [])
-      return { ...operation, serverArgument: { ...serverArgument, candidates } }
-    }),
+    isReplica(node, key, servers) {
+      if (!isMember(node)) return false
+      return protocol.isReplica?.(node, key, servers && getJoinedServers(servers)) ?? true
+    },
+    operations: protocol.operations.map(forJoinedNodesOnly),
   }
+}
+
+/** Makes an operation's `isOffered` and `candidates` offer nothing for a node that has not joined. */
+function forJoinedNodesOnly(original: ProtocolOperationSpec): ProtocolOperationSpec {
+  const isOffered = (node: NodeState) => hasJoinedCluster(node) && original.isOffered?.(node) === true
+  const operation: ProtocolOperationSpec = { ...original, ...(original.isOffered && { isOffered }) }
+
+  const { serverArgument } = operation
+  if (!serverArgument?.candidates) return operation
+
+  const candidates = (node: NodeState) => (hasJoinedCluster(node) ? (serverArgument.candidates?.(node) ?? []) : [])
+  return { ...operation, serverArgument: { ...serverArgument, candidates } }
 }
 
 /** Memoized, because `isReplica` is called with the same list for each server. */

@@ -23,6 +23,7 @@ export class VotingNode<S extends VotingSpec> extends ProtocolNode<S> {
       this.line('count-votes-once', () => `${from}’s ${vote} is already counted`)
       return false
     }
+
     this.emit({ type: 'note', params: { note: 'countsAgain', values: { vote, from }, significance: 'surprising' } })
     return true
   }

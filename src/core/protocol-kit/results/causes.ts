@@ -65,6 +65,7 @@ export function describeUnreachable(
 
   const peer = peers.find((id) => !areConnected(world, node, id))
   if (peer === undefined) return undefined
+
   const cuts = world.links.filter((link) => link.cut && isBetween(link, node, peer))
   const direction = cuts.length === 1 ? ' in one direction' : ''
   return `the link between ${names(node, peer)} ${isHealed(peer) ? 'was' : 'is'} cut${direction}`
@@ -78,11 +79,13 @@ export const formatSlowLink = ({ from, to }: LinkEnds, { names }: Context): stri
 
 /** Returns `the link between S1 and S2 is slow` if a message has crossed a slow link since the fault. */
 export function describeSlowLink(at: Micros, context: Context): string | undefined {
+  const { run } = context
   const isUsed = (from: NodeId, to: NodeId) =>
-    context.run.events.some(
+    run.events.some(
       (event) => event.kind === 'send' && event.at <= at && event.node === from && event.messageId.to === to,
     )
-  const link = context.run.worldAt(at).links.find(({ from, to, slowUs }) => slowUs > 0 && isUsed(from, to))
+
+  const link = run.worldAt(at).links.find(({ from, to, slowUs }) => slowUs > 0 && isUsed(from, to))
   return link && formatSlowLink(link, context)
 }
 
@@ -106,6 +109,7 @@ export function describeDelay(at: Micros, { delayed }: Context): string | undefi
 export function describeLossCause(lost: UndeliveredMessage, context: Context): string {
   const { from, to, at, why } = lost
   if (why === 'dropped' || why === 'lost') return describeLoss(lost, context)
+
   return (
     describeStopped([from, to], at, context) ??
     describeUnreachable(from, [to], at, context) ??
@@ -115,13 +119,12 @@ export function describeLossCause(lost: UndeliveredMessage, context: Context): s
 
 /** Returns why `node` lacks a message from `peers`: they are unreachable, or a message was lost or delayed. */
 export function describeObstacle(node: NodeId, peers: readonly NodeId[], at: Micros, context: Context) {
-  const lost = context.run.undelivered.find(
-    ({ from, to, at: lostAt }) =>
-      lostAt <= at && ((from === node && peers.includes(to)) || (to === node && peers.includes(from))),
-  )
+  const isWithPeer = (link: LinkEnds) => peers.some((peer) => isBetween(link, node, peer))
+  const lost = context.run.undelivered.find((message) => message.at <= at && isWithPeer(message))
+
   const { delayed } = context
-  const isDelayed = delayed && peers.some((peer) => isBetween(delayed, node, peer))
-  const delay = isDelayed ? describeDelay(at, context) : undefined
+  const delay = delayed && isWithPeer(delayed) ? describeDelay(at, context) : undefined
+
   return describeUnreachable(node, peers, at, context) ?? (lost ? describeLoss(lost, context) : delay)
 }
 
@@ -130,6 +133,7 @@ export function describeActiveObstacle(node: NodeId, peers: readonly NodeId[], a
   // A peer's own request is not what the node waits for.
   const needed = context.run.undelivered.filter(({ to, message }) => to !== node || message.type !== 'request')
   const affected = peers.filter((peer) => needed.some((lost) => isBetween(lost, node, peer)))
+
   return describeStopped(peers, at, context) ?? describeObstacle(node, affected, at, context)
 }
 
@@ -146,13 +150,18 @@ export function describeTimeoutCause(
 
   const up = getNode(peer)?.state.up
   if (up !== 'up') return `${name} ${up === 'paused' ? 'is paused' : 'crashed'}`
-  if (run.events.some((event) => event.kind === 'start' && event.node === peer && event.at <= at))
-    return `${name} restarted`
-  const isOverdue = delayed?.from === peer && delayed.to === watcher && delayed.dueAt <= at && delayed.at > at
-  if (isOverdue || run.undelivered.some((lost) => lost.from === peer && lost.to === watcher && lost.at <= at))
-    return `${name}’s ${signal} did not reach ${watcherName} in time`
-  if (links.some(({ from, to, slowUs }) => from === peer && to === watcher && slowUs > 0))
-    return `the slow link delayed ${name}’s ${signal}`
+
+  const hasRestarted = run.events.some((event) => event.kind === 'start' && event.node === peer && event.at <= at)
+  if (hasRestarted) return `${name} restarted`
+
+  const isToWatcher = ({ from, to }: LinkEnds) => from === peer && to === watcher
+  const isOverdue = delayed && isToWatcher(delayed) && delayed.dueAt <= at && delayed.at > at
+  const isMissing = isOverdue || run.undelivered.some((lost) => isToWatcher(lost) && lost.at <= at)
+  if (isMissing) return `${name}’s ${signal} did not reach ${watcherName} in time`
+
+  const isLinkSlow = links.some((link) => isToWatcher(link) && link.slowUs > 0)
+  if (isLinkSlow) return `the slow link delayed ${name}’s ${signal}`
+
   if ((getNode(watcher)?.clock.driftPpm ?? 0) > 0) return `${watcherName}’s fast clock made it time out early`
   if ((getNode(peer)?.clock.driftPpm ?? 0) < 0) return `${name}’s slow clock delayed its ${signal}`
   return undefined

@@ -25,6 +25,9 @@ export interface DecisionRules<S> {
   readonly explainWaiting: (node: NodeState<S>, at: Micros) => string | undefined
 }
 
+/** A sentence counts the nodes that decide if there are more than this, and otherwise names them. */
+const MAX_NAMED_NODES = 3
+
 /** Finds every result but a disagreement that begins after the action, which a checker reports. */
 export function findDecisionResults<S extends Decider>(
   {
@@ -38,6 +41,7 @@ export function findDecisionResults<S extends Decider>(
   context: Context<S>,
 ): readonly Result[] {
   const { run, healthy, from, isRepair, names } = context
+
   const isCorrect = ({ up, byzantine, context: node }: NodeState<S>) =>
     up === 'up' && !byzantine && !node.hasCrashed && mustDecide(node)
   const correct = run.serversAt(run.to).filter(isCorrect)
@@ -48,6 +52,7 @@ export function findDecisionResults<S extends Decider>(
     const undecided = correct.flatMap((node) => (getDecision(node.context) === undefined ? node.id : []))
     const describe = (at: Micros) =>
       run.serversAt(at).flatMap((node) => (undecided.includes(node.id) && explainWaiting(node, at)) || [])
+
     const waiting = findLongestLasting(context, describe)
     return waiting ? [{ kind: 'blocked', ...waiting }] : []
   }
@@ -59,24 +64,27 @@ export function findDecisionResults<S extends Decider>(
   }
 
   const [decision] = decisions
-  if (decision === undefined)
+  if (decision === undefined) {
     return [{ kind: 'blocked', at: from, text: `no ${noun} are left running that could decide` }]
+  }
 
   const at = run.notes(...notes).findLast(({ node }) => ids.includes(node))?.at
   if (at === undefined) return [describeFinishedRun(decisions.size === 1, context)]
   if (decisions.size > 1) return []
 
-  const expected = healthy.serversAt(healthy.to).find(isCorrect)
-  const usual = (expected && getDecision(expected.context)) ?? decision
-  const subject = ids.length > 3 ? `all ${ids.length} ${noun}` : names(...ids)
+  const subject = ids.length > MAX_NAMED_NODES ? `all ${ids.length} ${noun}` : names(...ids)
   const fact = `${subject} ${ids.length > 1 ? 'decide' : 'decides'} ${decision}`
   const text = `${fact}, because ${explainAgreement(correct, at)}`
+
+  const expected = healthy.serversAt(healthy.to).find(isCorrect)
+  const usual = (expected && getDecision(expected.context)) ?? decision
   if (usual === decision) return [{ kind: isRepair ? 'recovered' : 'tolerated', at, text }]
   return [{ kind: 'different-result', at, text, detail: `Without your faults, the decision is ${usual}.` }]
 }
 
 function describeFinishedRun(agrees: boolean, { from, isRepair }: Context): Result {
   if (!agrees) return { kind: 'diverged', at: from, text: 'the nodes still disagree, because a decision is final' }
+
   const text = 'the correct nodes have already decided, and a decision is final'
   return { kind: isRepair ? 'no-effect-yet' : 'tolerated', at: from, text }
 }

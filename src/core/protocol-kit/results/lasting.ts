@@ -22,6 +22,7 @@ export function findLasting({ run, from }: Context, describe: (at: Micros) => st
     if (describe(times[middle] ?? run.to) === text) high = middle
     else low = middle
   }
+
   return { at: times[high] ?? run.to, text }
 }
 
@@ -37,10 +38,14 @@ export function findLongestLasting(
   const times = [...new Set([from, ...changes])].toSorted((a, b) => b - a)
 
   let lasting = describe(run.to)
+  if (lasting.length === 0) return undefined
+
+  // Goes back in time until no sentence is left that has been true ever since.
   let found: Lasting | undefined
-  for (const at of lasting.length > 0 ? times : []) {
+  for (const at of times) {
     const current = describe(at)
     lasting = lasting.filter((sentence) => current.includes(sentence))
+
     const [text] = lasting
     if (text === undefined) break
     found = { at, text }

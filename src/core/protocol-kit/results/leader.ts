@@ -48,18 +48,24 @@ export function explainWithLeader<S>(
   switch (result.kind) {
     case 'failover':
       return explainFailover(result, context, algorithm)
+
     case 'blocked':
     case 'rejected':
       return explainCutOffClient(result, context) ?? explainUnavailable(result, context, algorithm)
+
     case 'different-result':
       // A message that one follower lacks is not why a request returns another value.
       return result.fact
+
     case 'delayed':
       return explainDelay(result, context)
+
     case 'tolerated':
       return explainTolerated(result, context, algorithm)
+
     case 'recovered':
       return explainRecovered(result, context, algorithm)
+
     default:
       return undefined
   }
@@ -70,11 +76,10 @@ export const withGuarantee = (rule: string, guarantee: string, rules: Readonly<R
   Object.values(rules).every(Boolean) ? `${rule} ${guarantee}` : rule
 
 /** Returns the leaders, including those that are down, newest first. */
-const getLeaders = <S>(at: Micros, { run }: Context<S>, algorithm: LeaderAlgorithm<S>): readonly NodeState<S>[] =>
-  run
-    .serversAt(at)
-    .filter((server) => algorithm.isLeader(server))
-    .toSorted((a, b) => algorithm.getEpoch(b) - algorithm.getEpoch(a))
+function getLeaders<S>(at: Micros, { run }: Context<S>, algorithm: LeaderAlgorithm<S>): readonly NodeState<S>[] {
+  const leaders = run.serversAt(at).filter((server) => algorithm.isLeader(server))
+  return leaders.toSorted((a, b) => algorithm.getEpoch(b) - algorithm.getEpoch(a))
+}
 
 export const getRunningLeaders = <S>(at: Micros, context: Context<S>, algorithm: LeaderAlgorithm<S>) =>
   getLeaders(at, context, algorithm).filter(({ up }) => up === 'up')
@@ -97,7 +102,8 @@ function explainFailover<S>({ fact, at, nodes }: ComparedResult, context: Contex
   const cause = describeFailoverCause(leader, at, context, algorithm)
   const election = algorithm.describeElection(leader, at)
   if (cause === undefined) return election && `${fact}, because ${election}`
-  return election === undefined ? `${fact}, because ${cause}` : `${fact}, because ${cause}. ${capitalize(election)}`
+  if (election === undefined) return `${fact}, because ${cause}`
+  return `${fact}, because ${cause}. ${capitalize(election)}`
 }
 
 function describeFailoverCause<S>(
@@ -108,25 +114,27 @@ function describeFailoverCause<S>(
 ): string | undefined {
   const { run, from, isRepair, names } = context
   const { words } = algorithm
-  const { voters } = algorithm.getQuorum(successor)
-  const former = getLeaders(from - 1, context, algorithm).find(({ id }) => voters.includes(id))
+  const { voters, need } = algorithm.getQuorum(successor)
+  const beforeAction = from - 1
+  const former = getLeaders(beforeAction, context, algorithm).find(({ id }) => voters.includes(id))
 
   if (isRepair) {
-    const reachedBefore = getReachableNodes(run.worldAt(from - 1), successor.id, voters)
-    if (reachedBefore.length < algorithm.getQuorum(successor).need && former?.up !== 'up')
-      return `${words.quorum} can communicate again`
+    const lackedQuorum = getReachableNodes(run.worldAt(beforeAction), successor.id, voters).length < need
+    if (lackedQuorum && former?.up !== 'up') return `${words.quorum} can communicate again`
 
-    const disrupter = run
-      .serversAt(from - 1)
-      .find((server) => former && voters.includes(server.id) && algorithm.getEpoch(server) > algorithm.getEpoch(former))
-    if (former?.up === 'up' && disrupter)
+    const hasHigherEpoch = (server: NodeState<S>) => former && algorithm.getEpoch(server) > algorithm.getEpoch(former)
+    const disrupter = run.serversAt(beforeAction).find((server) => voters.includes(server.id) && hasHigherEpoch(server))
+    if (former?.up === 'up' && disrupter) {
       return `${names(disrupter.id)} timed out while cut off, and its higher ${words.epoch} deposed ${names(former.id)}`
+    }
   }
 
   const timeouts = getNotesUntil(at, context, ...algorithm.timeoutNotes).filter(({ node }) => voters.includes(node))
   const watchers = [...new Set(timeouts.map(({ node }) => node))]
-  const timeout = timeouts.find(({ node }) => node === watchers[(algorithm.timeoutsNeeded ?? 1) - 1])
+  const decidingWatcher = watchers[(algorithm.timeoutsNeeded ?? 1) - 1]
+  const timeout = timeouts.find(({ node }) => node === decidingWatcher)
   if (!former || !timeout) return undefined
+
   return describeTimeoutCause({ watcher: timeout.node, peer: former.id, signal: words.signal }, timeout.at, context)
 }
 
@@ -134,6 +142,7 @@ function explainUnavailable<S>(result: ComparedResult, context: Context<S>, algo
   const { kind, fact, at } = result
   const { run, names, formatRequest } = context
   const { words } = algorithm
+
   const world = run.worldAt(at)
   const request = result.request ?? world.operations.find(({ outcome }) => outcome === 'open')
   if (!request) return undefined
@@ -141,6 +150,7 @@ function explainUnavailable<S>(result: ComparedResult, context: Context<S>, algo
   const reached = getReachableServers(request.client, at, context)
   const servesClients = (server: NodeState<S>) => algorithm.servesClients?.(server) ?? true
   const leaders = getRunningLeaders(at, context, algorithm).filter(servesClients)
+
   const leader = leaders.find(({ id }) => reached.includes(id))
   if (leader) {
     const purpose = `to ${request.op.op === 'read' ? 'answer' : 'commit'} ${formatRequest(request)}`
@@ -149,39 +159,49 @@ function explainUnavailable<S>(result: ComparedResult, context: Context<S>, algo
   }
 
   // Without a leader, the request is blocked only if none of the client's servers can become the leader.
-  const reasons = run
-    .serversAt(at)
-    .filter((server) => reached.includes(server.id) && servesClients(server))
-    .map((server) => describeMissingQuorum(algorithm.getQuorum(server), words.election, world, context))
+  const candidates = run.serversAt(at).filter((server) => reached.includes(server.id) && servesClients(server))
+  const reasons = candidates.map((server) =>
+    describeMissingQuorum(algorithm.getQuorum(server), words.election, world, context),
+  )
   const [reason] = reasons
   const client = names(request.client)
-  if (reason !== undefined && reasons.every(Boolean))
+  if (reason !== undefined && reasons.every(Boolean)) {
     return { text: `${client} reaches no ${words.leader}. ${reason}`, detail: result.request ? fact : '' }
+  }
 
   const lasting = getRunningLeaders(run.to, context, algorithm).find(servesClients)
   if (!lasting || lasting.id !== leaders[0]?.id) return undefined
   return `${fact}, because only the ${words.leader}, ${names(lasting.id)}, accepts requests, and ${client} is cut off from it`
 }
 
+/** Returns the node of the latest action, or the receiving end of its link. */
+function getFaultTarget({ action }: Context): NodeId | undefined {
+  if ('node' in action) return action.node
+  return 'to' in action ? action.to : undefined
+}
+
 function explainTolerated<S>(result: ComparedResult, context: Context<S>, algorithm: LeaderAlgorithm<S>) {
   const { fact, at } = result
-  const { action, run, names } = context
+  const { run, names } = context
   const { words } = algorithm
+
   if (isClockFault(context)) return undefined
+
   const aboutMessage = explainToleratedMessage(result, context, algorithm)
   if (aboutMessage) return aboutMessage
 
   const leaders = getRunningLeaders(at, context, algorithm)
-  const target = 'node' in action ? action.node : 'to' in action ? action.to : undefined
+  const target = getFaultTarget(context)
   const ofTarget = leaders.filter((leader) => algorithm.getQuorum(leader).voters.some((id) => id === target))
   const quorums = (ofTarget.length > 0 ? ofTarget : leaders).map((leader) => getCommitQuorum(leader, algorithm))
-  const remaining = quorums
-    .map((quorum) => describeRemainingQuorum(quorum, words.quorum, run.worldAt(at)))
-    .find(Boolean)
+
+  const world = run.worldAt(at)
+  const remaining = quorums.map((quorum) => describeRemainingQuorum(quorum, words.quorum, world)).find(Boolean)
   if (remaining !== undefined) return `${remaining}, so ${fact}`
 
   const [quorum] = quorums
   if (!quorum || quorum.need === quorum.voters.length) return undefined
+
   const { node, need, voters, noun = 'servers' } = quorum
   return `${fact}, because the ${words.leader}, ${names(node)}, needs responses from only ${need} of ${voters.length} ${noun}`
 }
@@ -195,22 +215,23 @@ function explainRecovered<S>(
   const { words } = algorithm
   const leaders = getRunningLeaders(at, context, algorithm)
 
-  const client = request && request.calledAt < from ? request.client : undefined
-  const available = client === undefined ? undefined : findAvailableLeader(client, at, context, algorithm)
-  if (client !== undefined && available && !findAvailableLeader(client, from - 1, context, algorithm)) {
+  const waitingClient = request && request.calledAt < from ? request.client : undefined
+  const available = waitingClient === undefined ? undefined : findAvailableLeader(waitingClient, at, context, algorithm)
+  if (waitingClient !== undefined && available && !findAvailableLeader(waitingClient, from - 1, context, algorithm)) {
     const quorum = getCommitQuorum(available, algorithm).need > 1 ? `, that has ${words.quorum}` : ''
-    return `${fact}, because ${names(client)} now reaches a ${words.leader}, ${names(available.id)}${quorum}`
+    return `${fact}, because ${names(waitingClient)} now reaches a ${words.leader}, ${names(available.id)}${quorum}`
   }
 
-  const leader = leaders.find(
-    (server) => !('node' in action) || algorithm.getQuorum(server).voters.some((id) => id === action.node),
-  )
+  const leadsRepairedNode = (server: NodeState<S>) =>
+    !('node' in action) || algorithm.getQuorum(server).voters.some((id) => id === action.node)
+  const leader = leaders.find(leadsRepairedNode)
   if (!leader) return undefined
 
   // A request does not wait for a server that is catching up.
   const catchUp = capitalize(algorithm.describeCatchUp(leader, at))
   const serving = request && action.do === 'heal' && findAvailableLeader(request.client, at, context, algorithm)
   if (!serving) return `${fact}. ${catchUp}`
+
   const text = `${fact}, because the ${words.leader}, ${names(serving.id)}, reaches ${words.quorum}`
   return { text, detail: `${catchUp}. ${detail}`.trim() }
 }
@@ -218,6 +239,7 @@ function explainRecovered<S>(
 /** Returns a leader that the client reaches, and that reaches enough servers to commit a request. */
 function findAvailableLeader<S>(client: NodeId, at: Micros, context: Context<S>, algorithm: LeaderAlgorithm<S>) {
   const reached = getReachableServers(client, at, context)
+
   return getRunningLeaders(at, context, algorithm).find((leader) => {
     const { voters, need } = getCommitQuorum(leader, algorithm)
     const hasQuorum = getReachableNodes(context.run.worldAt(at), leader.id, voters).length >= need

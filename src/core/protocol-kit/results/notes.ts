@@ -41,11 +41,11 @@ export const findNoteAtArrival = ({ run, delayed }: Context, ...names: readonly 
  * `40 ms later than without this fault`. Returns `undefined` if the note is not later.
  */
 export function measureLateness(note: Note, key: string, { previous, second, formatDuration }: Context) {
-  const usual = previous
-    .notes(note.note)
-    .find(({ node, values }) => node === note.node && values[key] === note.values[key])
+  const isSameNote = ({ node, values }: Note) => node === note.node && values[key] === note.values[key]
+  const usual = previous.notes(note.note).find(isSameNote)
   const lateness = note.at - (usual ?? note).at
   if (lateness <= 0) return undefined
+
   const kind: ResultKind = lateness < second ? 'tolerated' : 'delayed'
   return { kind, later: `${formatDuration(lateness)} later than without this fault` }
 }

@@ -29,11 +29,14 @@ export function describeMissingQuorum(
   const isRunning = getReachableNodes(world, node, [node]).length > 0
   if (!isRunning || reached.length >= need) return undefined
 
-  const others = reached.filter((id) => id !== node)
-  const none = voters.includes(node) ? 'no other' : 'none'
   const all = need === 2 ? 'both' : `all ${need}`
   const needed = need === voters.length ? all : `${need} of ${voters.length}`
-  return `${names(node)} needs ${needed} ${noun} ${purpose}, and reaches ${others.length > 0 ? `only ${names(...others)}` : none}`
+
+  const others = reached.filter((id) => id !== node)
+  const none = voters.includes(node) ? 'no other' : 'none'
+  const found = others.length > 0 ? `only ${names(...others)}` : none
+
+  return `${names(node)} needs ${needed} ${noun} ${purpose}, and reaches ${found}`
 }
 
 /**

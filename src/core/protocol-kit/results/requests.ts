@@ -32,30 +32,36 @@ export function explainToleratedMessage(
   { lost, duplicated }: MessageReasons,
 ): Partial<Result> | undefined {
   const { action, run, delayed, names, formatMessage } = context
+
   if (delayed) {
     // Work that is complete before the message arrives would also survive its loss.
     const reason = at < delayed.at ? lost[delayed.message.type] : undefined
     const text = `${delayed.name} is delayed, but ${reason}`
     return reason === undefined ? {} : { text, detail: fact }
   }
-  if (action.do !== 'drop' && action.do !== 'duplicate' && action.do !== 'cut' && action.do !== 'slowLink')
-    return undefined
+
+  const isMessageOrLinkFault =
+    action.do === 'drop' || action.do === 'duplicate' || action.do === 'cut' || action.do === 'slowLink'
+  if (!isMessageOrLinkFault) return undefined
 
   if (action.do === 'drop') {
     const dropped = run.undelivered.find(({ why, to }) => why === 'dropped' && to === action.to)
     const reason = dropped && lost[dropped.message.type]
     if (!dropped || reason === undefined) return undefined
+
     return { text: `${describeLoss(dropped, context)}, but ${reason}`, detail: fact, at: Math.max(at, dropped.at) }
   }
 
   const isTwoWay = action.do !== 'duplicate' && !action.oneWay
   const isOnLink = ({ from, to }: { from: NodeId; to: NodeId }) =>
     (from === action.from && to === action.to) || (isTwoWay && from === action.to && to === action.from)
-  if (!run.events.some((event) => event.kind === 'send' && isOnLink(event.messageId))) {
+  const isLinkUsed = run.events.some((event) => event.kind === 'send' && isOnLink(event.messageId))
+
+  if (!isLinkUsed) {
     // A client's next request may go to another server.
     const servers = getServerIds(at, context)
-    if (!servers.includes(action.from) || !servers.includes(action.to))
-      return { text: `${fact}, because none of this request’s messages uses the faulty link` }
+    const isBetweenServers = servers.includes(action.from) && servers.includes(action.to)
+    if (!isBetweenServers) return { text: `${fact}, because none of this request’s messages uses the faulty link` }
 
     const from = names(action.from)
     const to = names(action.to)
@@ -67,6 +73,7 @@ export function explainToleratedMessage(
     (event) => event.kind === 'deliver' && event.messageId.copy > 0 && isOnLink(event.messageId),
   )
   if (action.do !== 'duplicate' || copy?.kind !== 'deliver' || duplicated === undefined) return undefined
+
   const subject = `${names(action.to)} receives ${names(action.from)}’s ${formatMessage(copy.message)} twice`
   return {
     text: `${subject}, but ${DUPLICATED_CLIENT_MESSAGES[copy.message.type] ?? duplicated}`,
@@ -81,24 +88,20 @@ export function explainDelay(result: ComparedResult, context: Context): string |
   const { run, names } = context
   if (!request) return undefined
 
-  const retry = getNotesOfRequest(result, context, 'clientAsksAgain', 'retries').find(
-    ({ node }) => node === request.client,
-  )
+  const retries = getNotesOfRequest(result, context, 'clientAsksAgain', 'retries')
+  const retry = retries.find(({ node }) => node === request.client)
   if (retry) {
     const { server } = retry.values
     const source = server === undefined ? '' : ` from ${names(String(server))}`
     return `${fact}, because ${names(retry.node)} got no response${source} in time and had to retry`
   }
 
-  const deliveries = run.events.filter((event) => event.kind === 'deliver' && event.at >= request.calledAt)
-  const slowLink = run
-    .worldAt(at)
-    .links.filter(({ slowUs }) => slowUs > 0)
-    .find(({ from, to }) =>
-      deliveries.some(
-        (event) => event.at <= at && 'messageId' in event && event.messageId.from === from && event.node === to,
-      ),
-    )
+  const deliveries = run.events
+    .filter((event) => event.kind === 'deliver')
+    .filter((event) => event.at >= request.calledAt && event.at <= at)
+  const isUsed = (from: NodeId, to: NodeId) =>
+    deliveries.some(({ messageId, node }) => messageId.from === from && node === to)
+  const slowLink = run.worldAt(at).links.find(({ from, to, slowUs }) => slowUs > 0 && isUsed(from, to))
   if (!slowLink || isClockFault(context)) return undefined
   return `${fact}, because ${formatSlowLink(slowLink, context)}`
 }
