@@ -157,11 +157,7 @@ export {
   type LatestEventByNode,
 } from '#core/protocol-kit/happened-before.ts'
 export { counterMetric } from '#core/protocol-kit/counter-metric.ts'
-export {
-  detectionTimeMetric,
-  falseSuspicionMetric,
-  pausedTimeMetric,
-} from '#core/protocol-kit/failure-detection-metrics.ts'
+export { falseSuspicionMetric, pausedTimeMetric } from '#core/protocol-kit/failure-detection-metrics.ts'
 export type { ExplorationSpec, OutcomeInput } from '#core/engine/protocol/exploration.ts'
 
 // Scenarios and runs

@@ -21,40 +21,17 @@ export const falseSuspicionMetric = <State>(
   step(state, _event, before, after) {
     // A Byzantine node is faulty: suspecting it is no mistake, and its own suspicions do not count.
     const isDown = after.up === 'down' || after.byzantine !== undefined
-    if (isDown !== state.down.includes(after.id)) {
-      return { ...state, down: isDown ? [...state.down, after.id] : state.down.filter((node) => node !== after.id) }
+    const wasDown = state.down.includes(after.id)
+    if (isDown !== wasDown) {
+      const down = isDown ? [...state.down, after.id] : state.down.filter((node) => node !== after.id)
+      return { ...state, down }
     }
     if (after.byzantine) return state
+
     const falseSuspects = getNewSuspects(before, after).filter((node) => !state.down.includes(node))
     return falseSuspects.length === 0 ? state : { ...state, count: state.count + falseSuspects.length }
   },
   value: ({ count }) => count,
-})
-
-interface LastCrash {
-  readonly node: NodeId
-  readonly at: Micros
-  readonly detectedAfter: Micros | null
-}
-
-/** Creates a metric: the time from the most recent crash until the last time that a node began to suspect it. */
-export const detectionTimeMetric = <State>(
-  id: string,
-  title: string,
-  getNewSuspects: GetNewSuspects<State>,
-): Metric<LastCrash | null, State> => ({
-  id,
-  title,
-  unit: 'ms',
-  start: () => null,
-  step(state, { at, node, type }, before, after) {
-    if (type === 'crash') return { node, at, detectedAfter: null }
-    return state && getNewSuspects(before, after).includes(state.node)
-      ? { ...state, detectedAfter: at - state.at }
-      : state
-  },
-  value: (state) => (state === null || state.detectedAfter === null ? null : microsToMs(state.detectedAfter)),
-  lowerBound: (state, at) => (state?.detectedAfter === null ? microsToMs(at - state.at) : null),
 })
 
 interface PauseTotals {
@@ -70,9 +47,12 @@ export const pausedTimeMetric = (title: string, isIncluded: (node: NodeState) =>
   step(state, { type, at }, before, after) {
     if (before.up === after.up || !isIncluded(after)) return state
     if (type === 'pause') return { ...state, since: { ...state.since, [after.id]: at } }
+
     const { [after.id]: since, ...others } = state.since
     return since === undefined ? state : { since: others, total: state.total + at - since }
   },
-  value: ({ since, total }, at) =>
-    microsToMs(Object.values(since).reduce((sum, pausedAt) => sum + at - pausedAt, total)),
+  value({ since, total }, at) {
+    const withOpenPauses = Object.values(since).reduce((sum, pausedAt) => sum + at - pausedAt, total)
+    return microsToMs(withOpenPauses)
+  },
 })

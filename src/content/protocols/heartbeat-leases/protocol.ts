@@ -3,7 +3,6 @@ import {
   countWithNoun,
   createRowVisual,
   defineProtocol,
-  detectionTimeMetric,
   falseSuspicionMetric,
   getLeaseDriftBoundPpm,
   microsToMs,
@@ -203,10 +202,32 @@ const tasksUndone: Metric<IdleStats, State> = {
 const getLongestIdle = ({ since, longest }: IdleStats, at: Micros): Micros =>
   Math.max(longest, ...Object.values(since).map((from) => at - from))
 
+interface LastCrash {
+  readonly node: NodeId
+  readonly at: Micros
+  readonly detectedAfter: Micros | null
+}
+
+/** The time from the most recent crash until the last time that a node began to suspect the crashed node. */
+const crashDetectedMs: Metric<LastCrash | null, State> = {
+  id: 'crashDetectedMs',
+  title: 'Crash detection time',
+  unit: 'ms',
+  start: () => null,
+  step(crash, { at, node, type }, before, after) {
+    if (type === 'crash') return { node, at, detectedAfter: null }
+
+    const isDetected = crash && getNewlyDropped(before, after).includes(crash.node)
+    return isDetected ? { ...crash, detectedAfter: at - crash.at } : crash
+  },
+  value: (crash) => (crash === null || crash.detectedAfter === null ? null : microsToMs(crash.detectedAfter)),
+  lowerBound: (crash, at) => (crash?.detectedAfter === null ? microsToMs(at - crash.at) : null),
+}
+
 const metrics = [
   views,
   falseSuspicionMetric('falseSuspicions', 'False suspicions', 'suspicions', getNewlyDropped),
-  detectionTimeMetric('crashDetectedMs', 'Crash detection time', getNewlyDropped),
+  crashDetectedMs,
   probeMsgs,
   ownersAtOnce,
   ownerlessMs,
