@@ -306,7 +306,6 @@ export class Simulation {
     const { sim } = this
     const events = sim.eventQueue.items.slice()
     const nodes = sim.nodes.map(cloneNodeRuntime)
-
     return Object.assign(copyProgress(sim), { events, nodes, links: sim.links.snapshot() })
   }
 

@@ -181,7 +181,6 @@ export function restrictFaultsToSystemModel(
   existing: readonly Intervention[] = [],
 ): readonly Intervention[] {
   const bounded = faults.map((fault) => restrictClockFault(fault, clockBounds))
-
   if (!tolerates) return bounded
 
   const crashed = new Set(
@@ -220,8 +219,8 @@ export function restrictNetworkToSystemModel(
   let fitted = network
   if (!tolerates.includes('drop')) fitted = omit(fitted, 'lossPct')
   if (!tolerates.includes('duplicate')) fitted = omit(fitted, 'duplicatePct')
-
   if (maxDelayMs === undefined) return fitted
+
   const [min = 1, max = maxDelayMs] = network.delayMs ?? []
   return { ...omit(fitted, 'tail'), delayMs: [Math.min(min, maxDelayMs), Math.min(max, maxDelayMs)] }
 }
