@@ -76,16 +76,12 @@ export { matchesRowPredicate, parseRowPredicate, type RowPredicate } from '#core
 
 // Parts of algorithms
 export {
-  countQuorumVotes,
   getEvenClusterWarnings,
-  getMajorityVoteResult,
   getOtherMembers,
   highestReachedByMajority,
   indexOfMember,
-  isMajorityAbove,
   majorityOf,
   type ClusterMember,
-  type QuorumVote,
 } from '#core/protocol-kit/quorum.ts'
 export { REPEATED_VOTE_SENTENCES, VotingNode } from '#core/protocol-kit/voting-node.ts'
 export { createLogReplicaAccessors, findFirstCommitChange, findFirstLogChange } from '#core/protocol-kit/log-replica.ts'

@@ -1,38 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { readEtcdRaftTestTable, testOwnAndThirdPartyCases } from '#testing/third-party-cases.ts'
-import {
-  getMajorityVoteResult,
-  indexOfMember,
-  isMajorityAbove,
-  majorityOf,
-  highestReachedByMajority,
-  type QuorumVote,
-  type MajorityVoteResult,
-} from './quorum.ts'
-
-interface Row {
-  readonly cfg?: string
-  readonly cfgj?: string
-  readonly idx?: string
-  readonly votes?: string
-  readonly result: string
-}
-const loadRows = (...tables: string[]): Row[] => tables.flatMap((table) => readEtcdRaftTestTable(table).rows)
-const parseList = (list: string | undefined) =>
-  list === undefined || list === 'zero' ? [] : list.replace(/[() ]/g, '').split(',')
-
-/** Splits one value per member (in sorted order) into the values of each of the two configurations. */
-function splitByConfig<T>({ cfg, cfgj }: Row, values: readonly T[]): [T[], T[]] {
-  const members = [...new Set([...parseList(cfg), ...parseList(cfgj)])].sort()
-  const valuesFor = (config: string | undefined) => parseList(config).map((id) => values[members.indexOf(id)] as T)
-  return [valuesFor(cfg), valuesFor(cfgj)]
-}
+import { testOwnAndThirdPartyCases } from '#testing/third-party-cases.ts'
+import { indexOfMember, majorityOf, highestReachedByMajority } from './quorum.ts'
+import { loadRows, parseList, splitByConfig, type Row } from '#testing/etcd-quorum-tables.ts'
 
 const parseIndexes = (row: Row) => parseList(row.idx).map((item) => (item === '_' ? 0 : Number(item)))
-const parseVotes = (row: Row) => parseList(row.votes).map((item): QuorumVote => (item === '_' ? null : item === 'y'))
 const parseIndexResult = (result: string) => (result.endsWith('∞') ? Infinity : Number(result))
-const parseVoteResult = (result: string) => result.replace('Vote', '').toLowerCase()
 
 // A joint configuration (Raft §6) needs a majority of each of its two configurations. An empty configuration constrains nothing.
 testOwnAndThirdPartyCases(
@@ -64,48 +37,6 @@ testOwnAndThirdPartyCases(
   },
 )
 
-testOwnAndThirdPartyCases<{ configs: QuorumVote[][]; count: string }>(
-  'an election needs a majority of each configuration',
-  [
-    { configs: [[]], count: 'won' },
-    { configs: [[null]], count: 'pending' },
-    { configs: [[false, true, true]], count: 'won' },
-    { configs: [[true, true, false, null]], count: 'pending' },
-    { configs: [[true, true, false, false]], count: 'lost' },
-    { configs: [[true, false, null, false, true]], count: 'pending' },
-    { configs: [[null, false, null, false, false]], count: 'lost' },
-    { configs: [[true, true, null], [true]], count: 'won' },
-    {
-      configs: [
-        [true, true, true],
-        [true, null],
-      ],
-      count: 'pending',
-    },
-    {
-      configs: [
-        [true, null, null],
-        [true, false],
-      ],
-      count: 'lost',
-    },
-  ],
-  () =>
-    loadRows('quorum_majority_vote', 'quorum_joint_vote').map((row) => ({
-      configs: splitByConfig(row, parseVotes(row)),
-      count: parseVoteResult(row.result),
-    })),
-  ({ configs, count }) => {
-    const results = configs.map(getMajorityVoteResult)
-    const joint: MajorityVoteResult = results.includes('lost')
-      ? 'lost'
-      : results.includes('pending')
-        ? 'pending'
-        : 'won'
-    expect(joint).toBe(count)
-  },
-)
-
 describe('majority', () => {
   test('any two majorities intersect', () => {
     for (let members = 1; members < 20; members++) expect(2 * majorityOf(members)).toBeGreaterThan(members)
@@ -126,7 +57,6 @@ test('the shortcuts for large clusters agree with sorting and searching', () => 
     fc.property(fc.array(fc.nat(20), { minLength: 1, maxLength: 40, size: 'max' }), fc.nat(20), (values, value) => {
       const reached = values.toSorted((a, b) => b - a)[majorityOf(values.length) - 1] ?? NaN
       expect(highestReachedByMajority(values)).toBe(reached)
-      expect(isMajorityAbove(values, value)).toBe(reached > value)
       expect(indexOfMember(values.map(String), String(value))).toBe(values.indexOf(value))
     }),
   )
