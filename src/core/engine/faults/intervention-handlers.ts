@@ -33,7 +33,7 @@ import { withSettingChange } from '../scenario/setting-change.ts'
 import { applyMessageFault, applyFaultToHeldMessage } from './message-faults.ts'
 import { replayMessage } from './message-replay.ts'
 
-/** What a handler returns if it has no reason to skip its intervention. */
+/** The result of a handler that had no reason to skip its intervention. */
 const APPLIED = null
 
 /** Applies an intervention and adds its nodes to `affected`. Returns null, or why it was skipped. */

@@ -17,21 +17,17 @@ type Methods = Record<string, (this: object, event: object) => unknown>
 
 const getStrictStepper = memoizeWeak(({ root, config, Node }: Machine) => {
   class Strict extends Node {}
-
   const transitions = [root, ...getDescendantStates(root)].flatMap((state) => [
     ...(state.always ?? []),
     ...[...state.transitions.values()].flat(),
   ])
-  const guardNames = transitions.flatMap(({ guard }) => (guard as string | undefined) ?? [])
-
-  for (const name of guardNames) {
+  for (const name of transitions.flatMap(({ guard }) => (guard as string | undefined) ?? [])) {
     const methods = Strict.prototype as Methods
     methods[name] = function (event) {
       const frozen = Object.freeze(Object.assign(Object.create(Node.prototype), this) as Methods)
       return frozen[name]?.(event)
     }
   }
-
   return compileStatechart(setup(undefined as never, Strict as never).createMachine(config as never))
 })
 
