@@ -76,16 +76,12 @@ export { matchesRowPredicate, parseRowPredicate, type RowPredicate } from '#core
 
 // Parts of algorithms
 export {
-  countQuorumVotes,
   getEvenClusterWarnings,
-  getMajorityVoteResult,
   getOtherMembers,
   highestReachedByMajority,
   indexOfMember,
-  isMajorityAbove,
   majorityOf,
   type ClusterMember,
-  type QuorumVote,
 } from '#core/protocol-kit/quorum.ts'
 export { REPEATED_VOTE_SENTENCES, VotingNode } from '#core/protocol-kit/voting-node.ts'
 export { createLogReplicaAccessors, findFirstCommitChange, findFirstLogChange } from '#core/protocol-kit/log-replica.ts'
@@ -158,11 +154,7 @@ export {
   type LatestEventByNode,
 } from '#core/protocol-kit/happened-before.ts'
 export { counterMetric } from '#core/protocol-kit/counter-metric.ts'
-export {
-  detectionTimeMetric,
-  falseSuspicionMetric,
-  pausedTimeMetric,
-} from '#core/protocol-kit/failure-detection-metrics.ts'
+export { falseSuspicionMetric, pausedTimeMetric } from '#core/protocol-kit/failure-detection-metrics.ts'
 export type { ExplorationSpec, OutcomeInput } from '#core/engine/protocol/exploration.ts'
 
 // Scenarios and runs
