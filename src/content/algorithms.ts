@@ -12,10 +12,10 @@ const cards = import.meta.glob<Omit<AlgorithmCatalogEntry, 'slug'>>('./protocols
   import: 'default',
 })
 
-/** The algorithms in alphabetical order. `algorithmGroups` has the teaching order, which a sandbox need not load to start. */
+/** The algorithms in the order of their files' names. `algorithmGroups` has the teaching order, which a sandbox need not load to start. */
 export const algorithmCatalog: readonly AlgorithmCatalogEntry[] = Object.entries(cards)
   .map(([file, card]) => Object.assign({ slug: getFileName(file) }, card))
-  .toSorted((a, b) => (a.slug < b.slug ? -1 : 1))
+  .toSorted((a, b) => (`${a.slug}.ts` < `${b.slug}.ts` ? -1 : 1))
 
 export const findAlgorithm = (slug: string): AlgorithmCatalogEntry | undefined =>
   algorithmCatalog.find((algorithm) => algorithm.slug === slug)
