@@ -1,9 +1,8 @@
-import { getScenarioReference } from '#content/names.ts'
 import { getProtocolLabel } from '#content/protocol-registry.ts'
 import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
 import { scenarioWithSetting } from '#core/engine/scenario/setting-change.ts'
 import { disabledRuleUnderTest } from '#runtime/fault-search/setting-under-test.ts'
-import { isFailure, type FoundResult } from '#runtime/fault-search/found-results.ts'
+import { isFailure } from '#runtime/fault-search/found-results.ts'
 import { searchForResults } from '#runtime/fault-search/result-search.ts'
 import { SIM_STEPS_PER_CPU_SECOND } from '#runtime/fault-search/trial-runner.ts'
 import {
@@ -61,7 +60,7 @@ export async function searchRandomRuns(input: LoadedScenario, maxRuns: number): 
   const { headline, rows } = getRandomAnswer(progress.results ?? [], request, protocol)
   const results = rows.map((row) => ({
     ...row,
-    ...buildCounterexampleReport(withOriginName(row.result), row.request, protocol),
+    ...buildCounterexampleReport(row.result, row.request, protocol),
   }))
   return {
     runs: progress.runs,
@@ -72,12 +71,6 @@ export async function searchRandomRuns(input: LoadedScenario, maxRuns: number): 
     conditions: describeRandomRuns(request, protocol),
     undecided: progress.undecided?.why,
   }
-}
-
-/** The report names the scenario that a counterexample is based on as the user would type it. */
-function withOriginName(result: FoundResult): FoundResult {
-  const { origin } = result
-  return origin.is === 'library' ? { ...result, origin: { ...origin, id: getScenarioReference(origin.id) } } : result
 }
 
 /** Formats what can go wrong, what the runs assume, and the counterexample of each result in `detailed`. */

@@ -26,7 +26,7 @@ import { getAlgorithmSelectorKnobs, randomFaultFreeScenario, type LibraryEntry }
 /** The source of a run's configuration: the user's scenario, the run as shown, a library scenario, or random generation. */
 export type ScenarioSource =
   | { readonly is: 'own' | 'shown' | 'random' }
-  | { readonly is: 'library'; readonly id: string }
+  | { readonly is: 'library'; readonly title: string }
 
 export interface SearchRound {
   readonly origin: ScenarioSource
@@ -73,8 +73,8 @@ export function* generateRounds(
   const sameAlgorithm = libraryRuns.filter(({ scenario }) =>
     hasSameJsonText(getAlgorithmSelectorKnobs(protocol, scenario), getAlgorithmSelectorKnobs(protocol, original)),
   )
-  const libraryConfigs = sameAlgorithm.map(({ id, scenario }): BaseConfig => ({
-    origin: { is: 'library', id },
+  const libraryConfigs = sameAlgorithm.map(({ scenario }): BaseConfig => ({
+    origin: { is: 'library', title: scenario.title },
     scenario: truncate(scenario, protocol),
   }))
   const withTestedSetting = ({ origin, scenario }: BaseConfig, otherRulesOff: readonly string[] = []): BaseConfig => ({

@@ -40,10 +40,11 @@ test('reports the faults, the violation and the role of the disabled rule', () =
 
 test('lists differences from the user’s run and other disabled rules', () => {
   const change = { nodes: 5, knobs: { clientRetries: 2 }, rulesOff: ['apply-once', 'vote-once-per-term'] }
-  expect(buildReport(change, { is: 'library', id: 'F1' }).remarks.slice(1, 3)).toMatchInlineSnapshot(`
+  expect(buildReport(change, { is: 'library', title: 'Raft: leader election' }).remarks.slice(1, 3))
+    .toMatchInlineSnapshot(`
     [
       "Another rule is also off: “Apply a retried operation only once”.",
-      "This counterexample is based on scenario F1 and differs from your run: “Client retries” is 2; there are 5 servers.",
+      "This counterexample is based on the scenario “Raft: leader election” and differs from your run: “Client retries” is 2; there are 5 servers.",
     ]
   `)
 })

@@ -200,7 +200,7 @@ function describeSetupDifferences(
 
   const differsFromRun = `differs from your run: ${differences.join('; ')}`
   if (origin.is === 'own') return [`This counterexample ${differsFromRun}.`]
-  const basis = origin.is === 'library' ? `scenario ${origin.id}` : 'a random configuration'
+  const basis = origin.is === 'library' ? `the scenario “${origin.title}”` : 'a random configuration'
   return [`This counterexample is based on ${basis} and ${differsFromRun}.`]
 }
 

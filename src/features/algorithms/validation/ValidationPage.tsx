@@ -88,7 +88,7 @@ function CollapsibleEntry({ entry }: { entry: ExperimentEntry }) {
               {experiment.title}
             </span>
             <span className="block text-14 text-muted">
-              {study ? `${study.source.author}, ${study.source.year}` : `Scenario ${id}`}
+              {study ? `${study.source.author}, ${study.source.year}` : 'A scenario of the course'}
             </span>
           </span>
           <span className="block text-14">

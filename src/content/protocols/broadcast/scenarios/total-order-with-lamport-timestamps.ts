@@ -83,7 +83,7 @@ export const scenario: Scenario = {
     principle:
       'An algorithm that waits for every node stops when any node crashes. Total order broadcast that tolerates a crash of any one node is equivalent to consensus.',
     notes:
-      'Compare the variants. Lamport timestamps and ISIS have n single points of failure, and a sequencer has one. For a replaceable sequencer, continue with Raft’s log replication (F2).',
+      'Compare the variants. Lamport timestamps and ISIS have n single points of failure, and a sequencer has one. For a replaceable sequencer, continue with the scenario “Raft: log replication”.',
   },
   expect: [
     { check: 'validity', holds: false },

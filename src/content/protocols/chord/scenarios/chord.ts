@@ -91,7 +91,7 @@ export const scenario: Scenario = {
     hint: 'Each peer knows its next three successors.',
     solution: crash(700, 'S5', 'S6', 'S7'),
     notes:
-      'Act this out with the class in a circle. First pass a question from neighbor to neighbor. Then let each student also contact the students who are a half, a quarter and an eighth of the way around the circle. Averaged over all sixteen peers, a lookup takes 7.5 hops with the first method and 2.7 with the second. The other extreme is to give every node a full map, as in K3. A lookup then takes one hop, but every change must reach every node. Dynamo works that way. BitTorrent finds peers by halving the distance with each hop.',
+      'Act this out with the class in a circle. First pass a question from neighbor to neighbor. Then let each student also contact the students who are a half, a quarter and an eighth of the way around the circle. Averaged over all sixteen peers, a lookup takes 7.5 hops with the first method and 2.7 with the second. The other extreme is to give every node a full map, as in the scenario “Consistent hashing”. A lookup then takes one hop, but every change must reach every node. Dynamo works that way. BitTorrent finds peers by halving the distance with each hop.',
   },
   expect: [
     { check: 'halves-the-way', holds: false },

@@ -119,7 +119,7 @@ export const scenario: Scenario = {
       },
     ],
     notes:
-      'A telephone company needs machines everywhere because its customers are everywhere. So does any service that promises low latency worldwide. Have the class guess the latency before you show the fix. Then ask which design they would choose for a bank and which for a weather report. A student may ask for fast and fresh reads. If Ana waits for all three replicas (see the variant), Ben reads instantly and never misses a completed write. That does not guarantee linearizability: during a write, one reader can see the new value and a later reader the old one (H6). The trade-off is called PACELC: during a partition, a system chooses between availability and consistency, and otherwise between latency and consistency.',
+      'A telephone company needs machines everywhere because its customers are everywhere. So does any service that promises low latency worldwide. Have the class guess the latency before you show the fix. Then ask which design they would choose for a bank and which for a weather report. A student may ask for fast and fresh reads. If Ana waits for all three replicas (see the variant), Ben reads instantly and never misses a completed write. That does not guarantee linearizability: during a write, one reader can see the new value and a later reader the old one (see the scenario “Linearizability”). The trade-off is called PACELC: during a partition, a system chooses between availability and consistency, and otherwise between latency and consistency.',
   },
   expect: [
     { measure: 'readLatencyMs', max: 1 },

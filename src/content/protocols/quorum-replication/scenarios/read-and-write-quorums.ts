@@ -137,7 +137,7 @@ export const scenario: Scenario = {
       ...script,
     ],
     notes:
-      'Have the class fill in the table of (R, W) first: (1,1), (1,2) and (2,1) allow stale reads, while (2,2), (1,3) and (3,1) do not. Writes tolerate N − W crashed servers, reads tolerate N − R, and an acknowledged write survives W − 1 lost disks. Without the slow links, stale reads would be rarer: a read right after the acknowledgement is stale only if one message is more than three times as slow as another. That never happens with delays of 5 to 15 ms. With 5 to 50 ms, 5% of reads are stale, and with 1 to 100 ms, 11%. R + W > N does not solve everything, because it covers only completed writes (see G3).',
+      'Have the class fill in the table of (R, W) first: (1,1), (1,2) and (2,1) allow stale reads, while (2,2), (1,3) and (3,1) do not. Writes tolerate N − W crashed servers, reads tolerate N − R, and an acknowledged write survives W − 1 lost disks. Without the slow links, stale reads would be rarer: a read right after the acknowledgement is stale only if one message is more than three times as slow as another. That never happens with delays of 5 to 15 ms. With 5 to 50 ms, 5% of reads are stale, and with 1 to 100 ms, 11%. R + W > N does not solve everything, because it covers only completed writes (see the scenario “Quorums and linearizability”).',
   },
   expect: [
     { check: 'linearizable', holds: false },
