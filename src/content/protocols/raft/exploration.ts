@@ -9,10 +9,11 @@ function hasSecondCandidate(servers: readonly NodeState<State>[]): boolean {
 
 /** The outcome is the next server that wins an election. The history lists the winners. */
 export const exploration: ExplorationSpec<State, readonly NodeId[]> = {
-  whyUnsupported: ({ checkQuorum, preVote, readMode, compaction }) =>
-    checkQuorum || preVote || readMode === 'lease'
-      ? 'CheckQuorum, PreVote and leases depend on time'
-      : compaction !== 'none' && 'the search does not model snapshots',
+  whyUnsupported({ checkQuorum, preVote, readMode, compaction }) {
+    const dependsOnTime = checkQuorum || preVote || readMode === 'lease'
+    if (dependsOnTime) return 'CheckQuorum, PreVote and leases depend on time'
+    return compaction !== 'none' && 'the search does not model snapshots'
+  },
   timers: ['election'],
   bounds: { timeouts: 2 },
   risk: {
@@ -25,8 +26,10 @@ export const exploration: ExplorationSpec<State, readonly NodeId[]> = {
   history: {
     id: 'winners',
     start: () => [],
-    step: (winners, _event, before, { id, leaf }) =>
-      leaf.path === 'leader' && before.leaf.path !== 'leader' ? [...winners, id] : winners,
+    step(winners, _event, before, { id, leaf }) {
+      const becameLeader = leaf.path === 'leader' && before.leaf.path !== 'leader'
+      return becameLeader ? [...winners, id] : winners
+    },
   },
   findDecision({ history, initialHistory: { length } }) {
     const winner = history[length]

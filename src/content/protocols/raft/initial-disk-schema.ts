@@ -68,6 +68,7 @@ export type InitialDisk = v.InferOutput<ReturnType<typeof diskSchema>>
 /** Converts a log entry given in a scenario to a Raft entry. Equal terms and indexes get equal ids. */
 export const toEntry = ({ term, key, value, members }: InitialDisk['log'][number], position: number): Entry => {
   if (members) return { term, command: null, members }
+
   const id = `disk-${term}-${position + 1}`
   const command = { id, client: null, session: id, serial: 1, op: 'write', value: value ?? null }
   return { term, command: key === undefined ? null : { ...command, key } }
@@ -81,19 +82,26 @@ export const toEntry = ({ term, key, value, members }: InitialDisk['log'][number
 export function getInitialLogWarnings(disks: ReadonlyMap<string, InitialDisk | undefined>): readonly string[] {
   const logs = [...disks.values()].map((disk) => disk?.log ?? [])
   // If the membership has changed, the configuration before the first configuration entry is unknown.
-  const initial = logs.flat().some(({ members }) => members) ? undefined : [...disks.keys()]
+  const hasReconfigured = logs.flat().some(({ members }) => members)
+  const initial = hasReconfigured ? undefined : [...disks.keys()]
+
   for (const log of logs) {
     let voters = initial
     for (const [i, { term, members }] of log.entries()) {
-      if (voters && term !== log[i - 1]?.term) {
+      const startsTerm = term !== log[i - 1]?.term
+      if (voters && startsTerm) {
         const behind = voters.filter((id) => (disks.get(id)?.term || term) < term).length
-        if (voters.length - behind < majorityOf(voters.length))
-          return [
-            `An initial disk has an entry of term ${term}, but ${behind} of ${voters.length} servers ${behind === 1 ? 'is' : 'are'} in an earlier term, so no majority elected its leader. Raft cannot reach this state without losing data, and may violate its guarantees from here.`,
-          ]
+        const couldBeElected = voters.length - behind >= majorityOf(voters.length)
+        if (!couldBeElected) return [describeImpossibleTerm(term, behind, voters.length)]
       }
       voters = members ?? voters
     }
   }
+
   return []
+}
+
+function describeImpossibleTerm(term: number, behind: number, voters: number): string {
+  const verb = behind === 1 ? 'is' : 'are'
+  return `An initial disk has an entry of term ${term}, but ${behind} of ${voters} servers ${verb} in an earlier term, so no majority elected its leader. Raft cannot reach this state without losing data, and may violate its guarantees from here.`
 }

@@ -60,20 +60,29 @@ export function applyCommand(
   deduplicate: boolean,
 ): CommandApplyResult {
   if (
-    store !== cache?.store ||
-    index !== cache.index ||
-    command !== cache.command ||
-    deduplicate !== cache.deduplicate
+    store === cache?.store &&
+    index === cache.index &&
+    command === cache.command &&
+    deduplicate === cache.deduplicate
   ) {
-    cache = { store, index, command, deduplicate, result: applyUncached(store, index, command, deduplicate) }
+    return cache.result
   }
-  return cache.result
+
+  const result = applyUncached(store, index, command, deduplicate)
+  cache = { store, index, command, deduplicate, result }
+  return result
 }
 
-/** The last result of `applyCommand`. Servers apply the same entry in turn, so they can share it. */
-let cache:
-  | { store: KeyValueStore; index: number; command: Command; deduplicate: boolean; result: CommandApplyResult }
-  | undefined
+interface CachedCall {
+  readonly store: KeyValueStore
+  readonly index: number
+  readonly command: Command
+  readonly deduplicate: boolean
+  readonly result: CommandApplyResult
+}
+
+/** The last call of `applyCommand`. Servers apply the same entry in turn, so they can share its result. */
+let cache: CachedCall | undefined
 
 function applyUncached(
   store: KeyValueStore,
@@ -84,13 +93,16 @@ function applyUncached(
   const { session, serial } = command
   const lastResponse = store.sessions[session]
   const isDuplicate = serial === lastResponse?.serial
-  if (deduplicate && lastResponse && serial <= lastResponse.serial) {
+
+  const wasApplied = lastResponse !== undefined && serial <= lastResponse.serial
+  if (deduplicate && wasApplied) {
     return {
       store: { ...store, noEffectIndexes: [...store.noEffectIndexes, index] },
       response: isDuplicate ? lastResponse : null,
       isDuplicate,
     }
   }
+
   const { response, changed = {} } = execute(store, index, command)
   const { registers = store.registers, lists = store.lists, noEffectIndexes = store.noEffectIndexes } = changed
   const sessions = put(store.sessions, session, response)
@@ -112,18 +124,18 @@ interface Execution {
 function execute(store: KeyValueStore, index: number, { serial, op, key, value }: Command): Execution {
   const { registers, lists, noEffectIndexes } = store
   const ok: CachedSessionResponse = { serial, outcome: 'ok' }
+
   switch (op) {
     case 'write':
       return { changed: { registers: put(registers, key, value) }, response: ok }
-    case 'append':
-      return {
-        changed: { lists: put(lists, key, chunkedListPush(lists[key] ?? emptyChunkedList<Value>(), value)) },
-        response: ok,
-      }
+    case 'append': {
+      const list = chunkedListPush(lists[key] ?? emptyChunkedList<Value>(), value)
+      return { changed: { lists: put(lists, key, list) }, response: ok }
+    }
     case 'cas': {
       const [expected, next] = parseCasArgs(value)
-      if ((registers[key] ?? null) === expected)
-        return { changed: { registers: put(registers, key, next) }, response: ok }
+      const current = registers[key] ?? null
+      if (current === expected) return { changed: { registers: put(registers, key, next) }, response: ok }
       return { changed: { noEffectIndexes: [...noEffectIndexes, index] }, response: { ...ok, value: false } }
     }
     case 'read':

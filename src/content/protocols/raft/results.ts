@@ -11,14 +11,17 @@ import type { State } from './server.ts'
 import type { Config } from './spec.ts'
 
 export const results: ResultRules<State, Config> = {
-  clocks: ({ config }) =>
-    config.readMode === 'lease'
-      ? 'Raft uses clocks for timeouts and for the leader’s read lease, and no read has been stale so far'
-      : withGuarantee(
-          'Raft uses clocks only for timeouts, so a wrong clock can start an election',
-          'but cannot corrupt the log',
-          config.rules,
-        ),
+  clocks({ config }) {
+    if (config.readMode === 'lease') {
+      return 'Raft uses clocks for timeouts and for the leader’s read lease, and no read has been stale so far'
+    }
+
+    return withGuarantee(
+      'Raft uses clocks only for timeouts, so a wrong clock can start an election',
+      'but cannot corrupt the log',
+      config.rules,
+    )
+  },
 
   explain: (result, context) => explainWithLeader(result, context, describeRaft(context)),
 }
@@ -53,7 +56,8 @@ function describeRaft(context: ResultContext<State, Config>): LeaderAlgorithm<St
     getQuorum: ({ id, context: { members } }) => ({ node: id, voters: members, need: majorityOf(members.length) }),
 
     describeElection({ id }, at) {
-      const { granted, size, term } = getNotesUntil(at, context, 'becameLeader').at(-1)?.values ?? {}
+      const election = getNotesUntil(at, context, 'becameLeader').at(-1)
+      const { granted, size, term } = election?.values ?? {}
       return term === undefined ? undefined : `${granted} of ${size} servers voted for ${names(id)} in term ${term}`
     },
 
@@ -64,6 +68,7 @@ function describeRaft(context: ResultContext<State, Config>): LeaderAlgorithm<St
 
       const [erased] = getNotesUntil(at, context, 'conflictErased')
       if (erased) return `${names(erased.node)} replaced its conflicting entries with those of the leader, ${names(id)}`
+
       return `the leader, ${names(id)}, sends each follower the entries that it lacks`
     },
   }

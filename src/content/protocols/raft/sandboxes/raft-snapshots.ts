@@ -52,8 +52,10 @@ export const sandbox: AlgorithmSandbox = {
   ],
   // A follower that is away must miss enough entries to need a snapshot.
   traffic: [
-    (count, _, action) =>
-      action?.do === 'crash' || action?.do === 'partition' ? writeFourValues(count) : [writeValue(10 * count)],
+    (count, _, action) => {
+      const cutsOffServer = action?.do === 'crash' || action?.do === 'partition'
+      return cutsOffServer ? writeFourValues(count) : [writeValue(10 * count)]
+    },
   ],
   tasks: [
     {
