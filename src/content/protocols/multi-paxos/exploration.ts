@@ -27,19 +27,20 @@ export const exploration: ExplorationSpec<ReplicaState, AcceptanceHistory> = {
   history: {
     id: 'acceptances',
     filter: (_event, { role }) => role !== 'client',
-    start: (nodes, config) =>
-      oneValuePerSlot.start(
-        nodes.filter(({ role }) => role !== 'client'),
-        config,
-      ),
+    start(nodes, config) {
+      const servers = nodes.filter(({ role }) => role !== 'client')
+      return oneValuePerSlot.start(servers, config)
+    },
     step: (...step) => oneValuePerSlot.step(...step).state,
   },
   findDecision({ history, initialHistory, config: { rules } }) {
     const slot = findFirstUnchosen(initialHistory)
     const chosen = getChosen(history, slot)
     if (!chosen) return undefined
+
     const isFinal = rules['adopt-accepted'] && rules['promise-is-durable']
-    return `${chosen.id === NO_OP.id ? 'A no-op' : chosen.value} is chosen${isFinal ? '' : ' first'} for slot ${slot}`
+    const value = chosen.id === NO_OP.id ? 'A no-op' : chosen.value
+    return `${value} is chosen${isFinal ? '' : ' first'} for slot ${slot}`
   },
   describeEnd: ({ initialHistory }) => `No value is chosen for slot ${findFirstUnchosen(initialHistory)}`,
 }

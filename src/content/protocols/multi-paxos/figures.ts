@@ -25,10 +25,12 @@ interface Group {
 }
 
 function listGroups(all: readonly Server[]): readonly Group[] {
-  return [...new Set(all.map(({ context }) => context.group))].map((number) => {
+  const numbers = new Set(all.map(({ context }) => context.group))
+  return [...numbers].map((number) => {
     const servers = all.filter(({ context }) => context.group === number)
     const leaders = servers.filter((server) => server.up !== 'down' && isLeader(server))
-    return { number, servers, leader: leaders.toSorted((a, b) => b.context.promised - a.context.promised)[0] }
+    const [leader] = leaders.toSorted((a, b) => b.context.promised - a.context.promised)
+    return { number, servers, leader }
   })
 }
 
@@ -38,18 +40,22 @@ function listGroups(all: readonly Server[]): readonly Group[] {
  */
 function outlineGroup({ number, servers, leader }: Group): OutlinedSet {
   const running = servers.filter(({ up }) => up !== 'down')
-  const [source] = [...(leader ? [leader] : []), ...running].toSorted(
-    (a, b) => b.context.firstUnchosen - a.context.firstUnchosen,
-  )
-  const holder = source && findLockingTxn(source)
-  const isFree = source === leader && leader?.leaf.path === 'leader.serving'
+  const leaderFirst = leader ? [leader, ...running] : running
+  const [source] = leaderFirst.toSorted((a, b) => b.context.firstUnchosen - a.context.firstUnchosen)
   const balances = source ? `: ${formatBalances(source.context.shard.balances).replaceAll('=', ' = ')}` : ''
-  const lock = holder === undefined ? (isFree ? ['not locked'] : []) : [`locked by ${holder}`]
+
+  const holder = source && findLockingTxn(source)
+  const hasCaughtUp = source === leader && leader?.leaf.path === 'leader.serving'
+  const details: string[] = []
+  if (holder !== undefined) details.push(`locked by ${holder}`)
+  else if (hasCaughtUp) details.push('not locked')
+  if (!leader) details.push('no leader')
+
   return {
     series: number - 1,
     name: `G${number}${balances}`,
     members: servers.map(({ id }) => id),
-    details: [...lock, ...(leader ? [] : ['no leader'])],
+    details,
   }
 }
 
@@ -61,11 +67,13 @@ function describeLastRecord({ context: { log } }: Server): readonly MemberNote[]
 /** Returns who talks to whom: each leader with its followers, and the coordinator of the last transfer with the other leaders. */
 function listLinks(groups: readonly Group[], participants: readonly number[]): readonly SetLink[] {
   const [coordinator, ...others] = participants.map((number) => groups.find((group) => group.number === number)?.leader)
+
   const inside = groups.flatMap(({ number, servers, leader }) =>
     servers.flatMap(({ id }) =>
       leader && id !== leader.id ? { from: leader.id, to: id, series: number - 1, label: 'Paxos' } : [],
     ),
   )
+
   const between = others.flatMap((leader) =>
     coordinator && leader ? { from: coordinator.id, to: leader.id, label: '2PC' } : [],
   )
@@ -75,11 +83,12 @@ function listLinks(groups: readonly Group[], participants: readonly number[]): r
 function sets({ world, servers: all }: FigureInput): SetsFigureData {
   const servers = (all as readonly Server[]).filter(({ context }) => context.groups.length > 0)
   const groups = listGroups(servers)
+
   const transfer = world.operations.findLast(({ op }) => op.op === 'transfer')?.op
   const changes = (transfer && parseChanges(transfer.key ?? '', transfer.value, groups.length)) ?? {}
-  const participants = [
-    ...new Set(Object.keys(changes).map((account) => getGroupOfAccount(account, groups.length))),
-  ].toSorted((a, b) => a - b)
+  const involved = new Set(Object.keys(changes).map((account) => getGroupOfAccount(account, groups.length)))
+  const participants = [...involved].toSorted((a, b) => a - b)
+
   return {
     world,
     sets: groups.map(outlineGroup),
@@ -103,13 +112,17 @@ const toPhaseCell = ({ note, values: { slot } }: TraceEventOf<'note'>): CardCell
     : { text: 'Phase 2', detail: `slot ${slot}`, style: 'changed' }
 
 /** Lists the phases that were started last. The latest phase 1 stays in the list, however long ago it was. */
-function cards(input: FigureInput): CardsFigure {
+function listPhaseCells(input: FigureInput): readonly CardCell[] {
   const recent = listPhases(input, SHOWN_PHASES)
   const [prepare] = listPrepares(input, 1)
-  const cells: readonly CardCell[] =
-    !prepare || recent.includes(prepare)
-      ? recent.map(toPhaseCell)
-      : [toPhaseCell(prepare), { text: '…', style: 'bare' }, ...recent.slice(1).map(toPhaseCell)]
+  if (!prepare || recent.includes(prepare)) return recent.map(toPhaseCell)
+
+  return [toPhaseCell(prepare), { text: '…', style: 'bare' }, ...recent.slice(1).map(toPhaseCell)]
+}
+
+function cards(input: FigureInput): CardsFigure {
+  const cells = listPhaseCells(input)
+
   return {
     shape: 'graph',
     servers: getDrawnServerIds(input),

@@ -68,6 +68,17 @@ export interface AcceptanceHistory {
   readonly conflict?: InvariantViolation
 }
 
+function describeConflict(server: State, first: Acceptance, second: Acceptance): InvariantViolation {
+  const describe = ({ value, ballot, by }: Acceptance) => `${value} in ballot ${ballot} (accepted by ${by.join(', ')})`
+  const { slot } = second
+
+  return {
+    why: `Two values are chosen for slot ${slot}${nameGroup(server)}: ${describe(first)} and ${describe(second)}.`,
+    nodes: [...new Set([...first.by, ...second.by])],
+    entries: [`slot ${slot}`],
+  }
+}
+
 function addAcceptance(
   history: AcceptanceHistory,
   server: State,
@@ -76,20 +87,20 @@ function addAcceptance(
 ): AcceptanceHistory {
   const { self, group, members } = server
   const { slot, ballot, id, value } = accepted
+
   const { ballots = [], chosen } = getListItem(history.slots, group, slot) ?? {}
   const earlier = ballots.find((other) => other.ballot === ballot && other.id === id)
-  if (chosen?.id === id || earlier?.by.includes(self)) return history
+  const isKnown = chosen?.id === id || earlier?.by.includes(self)
+  if (isKnown) return history
+
   const current = { slot, ballot, id, value, by: [...(earlier?.by ?? []), self] }
   const isChosen = isGivenAsChosen || current.by.length >= majorityOf(members.length)
-  if (isChosen && chosen) {
-    const describe = (one: Acceptance) => `${one.value} in ballot ${one.ballot} (accepted by ${one.by.join(', ')})`
-    const why = `Two values are chosen for slot ${slot}${nameGroup(server)}: ${describe(chosen)} and ${describe(current)}.`
-    const nodes = [...new Set([...chosen.by, ...current.by])]
-    return { ...history, conflict: history.conflict ?? { why, nodes, entries: [`slot ${slot}`] } }
-  }
+  if (isChosen && chosen) return { ...history, conflict: history.conflict ?? describeConflict(server, chosen, current) }
+
   const updated: SlotHistory = isChosen
     ? { ballots, chosen: current }
     : { ballots: [...ballots.filter((other) => other !== earlier), current], ...(chosen && { chosen }) }
+
   return {
     ...history,
     slots: setListItem(history.slots, group, slot, updated),
@@ -100,9 +111,11 @@ function addAcceptance(
 
 function startAcceptanceHistory(nodes: readonly NodeState<State>[]): AcceptanceHistory {
   let history: AcceptanceHistory = { slots: {}, chosenCount: 0, noOpCount: 0 }
+
   for (const { context } of nodes) {
     for (const [i, entry] of chunkedListSlice(context.log).entries()) {
       if (!entry) continue
+
       const accepted = {
         slot: i + 1,
         ballot: entry.ballot,
@@ -112,6 +125,7 @@ function startAcceptanceHistory(nodes: readonly NodeState<State>[]): AcceptanceH
       history = addAcceptance(history, context, accepted, entry.status === 'chosen')
     }
   }
+
   return history
 }
 
@@ -120,8 +134,8 @@ const ACCEPTANCE_NOTES = ['accepts', 'proposes', 'adopts', 'fillsGap']
 function trackAcceptances(history: AcceptanceHistory, { context }: NodeState<State>, effects: readonly EngineEffect[]) {
   let result = history
   for (const { type, params } of effects) {
-    if (type === 'note' && ACCEPTANCE_NOTES.includes(params.note))
-      result = addAcceptance(result, context, params.values as unknown as Acceptance)
+    if (type !== 'note' || !ACCEPTANCE_NOTES.includes(params.note)) continue
+    result = addAcceptance(result, context, params.values as unknown as Acceptance)
   }
   return result
 }
@@ -143,17 +157,22 @@ const executedPrefixesAgree: Invariant<ListsByGroup<SlotFact>, State> = {
   start: () => ({}),
   step(sequences, _event, before, { id: self, context, byzantine }, _config, effects = []) {
     if (byzantine || context.executedCount === before.context.executedCount) return { state: sequences }
+
+    const executions = getNotesEmittedInStep({ effects }, 'executes', 'executesEarly')
     let state = sequences
-    for (const [i, values] of getNotesEmittedInStep({ effects }, 'executes', 'executesEarly').entries()) {
+    for (const [i, values] of executions.entries()) {
       const { slot, id, value } = values as unknown as SlotFact
       const position = before.context.executedCount + i + 1
       const first = getListItem(state, context.group, position)
-      if (!first) state = setListItem(state, context.group, position, { slot, id, value, by: [self] })
-      else if (first.id !== id) {
+
+      if (!first) {
+        state = setListItem(state, context.group, position, { slot, id, value, by: [self] })
+      } else if (first.id !== id) {
         const why = `As command number ${position}${nameGroup(context)}, ${first.by.join()} executed ${first.value} (slot ${first.slot}), but ${self} later executed ${value} (slot ${slot}).`
         return { state, violation: { why, nodes: [...new Set([...first.by, self])], entries: [`slot ${slot}`] } }
       }
     }
+
     return { state }
   },
 }
@@ -173,22 +192,26 @@ const chosenCommandsAreExecuted: Invariant<ExecutionProgress, State> = {
   start: () => ({ chosen: 0, by: '', executed: 0 }),
   step(progress, _event, before, after, _config, effects = []) {
     const { log, firstUnchosen, nextSlot, proposals, executedCount } = after.context
-    if (after.byzantine || (log === before.context.log && after.leaf === before.leaf)) return { state: progress }
-    const chosen = Math.max(
-      progress.chosen,
-      ...getNotesEmittedInStep({ effects }, 'chosen').map(({ slot }) => Number(slot)),
-    )
+    const isUnchanged = log === before.context.log && after.leaf === before.leaf
+    if (after.byzantine || isUnchanged) return { state: progress }
+
+    const newlyChosen = getNotesEmittedInStep({ effects }, 'chosen').map(({ slot }) => Number(slot))
+    const chosen = Math.max(progress.chosen, ...newlyChosen)
     const by = chosen > progress.chosen ? after.id : progress.by
     const state = { chosen, by, executed: Math.max(progress.executed, firstUnchosen - 1) }
+
     const hasLaterCommand = firstUnchosen < nextSlot && executedCount < nextSlot - 1
-    if (!isLeader(after) || proposals.length > 0 || !hasLaterCommand) return { state }
+    const isStuck = isLeader(after) && proposals.length === 0 && hasLaterCommand
+    if (!isStuck) return { state }
+
     const why = `The leader, ${after.id}, proposes nothing for slot ${firstUnchosen}, so it cannot execute any later slot.`
     return { state, violation: { why, nodes: [after.id], entries: [`slot ${firstUnchosen}`] } }
   },
-  findWaiting: ({ chosen, by, executed }) =>
-    chosen > executed
-      ? { why: `Slot ${chosen} is chosen, but no server has executed slot ${executed + 1} yet.`, nodes: [by] }
-      : undefined,
+  findWaiting({ chosen, by, executed }) {
+    const isWaiting = chosen > executed
+    if (!isWaiting) return undefined
+    return { why: `Slot ${chosen} is chosen, but no server has executed slot ${executed + 1} yet.`, nodes: [by] }
+  },
 }
 
 /** Each group numbers its ballots separately. */
@@ -197,10 +220,10 @@ const oneLeaderPerBallot = electionSafetyInvariant<State>({
   title: 'At most one leader per ballot',
   verbPhrase: 'led ballot',
   prefix: 'ballot ',
-  getClaimedTerm: (before, after) =>
-    before.leaf !== after.leaf && isLeader(after) && !isLeader(before)
-      ? `${after.context.promised}${nameGroup(after.context)}`
-      : undefined,
+  getClaimedTerm(before, after) {
+    const becameLeader = before.leaf !== after.leaf && isLeader(after) && !isLeader(before)
+    return becameLeader ? `${after.context.promised}${nameGroup(after.context)}` : undefined
+  },
 })
 
 const logInvariants = [oneValuePerSlot, executedPrefixesAgree, chosenCommandsAreExecuted, oneLeaderPerBallot]
@@ -222,10 +245,10 @@ const phase1Rounds = counterMetric<State>({
   id: 'phase1Rounds',
   title: 'Rounds of phase 1',
   unit: 'rounds',
-  step: (count, _event, before, after, _config, effects = []) =>
-    before.context.promises === after.context.promises
-      ? count
-      : count + getNotesEmittedInStep({ effects }, 'prepares', 'preparesAgain').length,
+  step(count, _event, before, after, _config, effects = []) {
+    if (before.context.promises === after.context.promises) return count
+    return count + getNotesEmittedInStep({ effects }, 'prepares', 'preparesAgain').length
+  },
 })
 
 const logMetrics = [
@@ -298,20 +321,19 @@ function startTracker(nodes: readonly NodeState<GroupMemberState>[]): TxnTracker
 const isSameTxn = (a: TxnKey, b: TxnKey): boolean => a.serial === b.serial && a.session === b.session
 const hasOutcomeAt = ({ outcomes }: TxnHistory, group: number): boolean => outcomes.some((one) => one.group === group)
 
-const reportViolation = (
-  tracker: TxnTracker,
-  id: TxnCheckId,
-  txn: TxnHistory,
-  why: string,
-  by: NodeId[],
-): TxnTracker => ({
-  ...tracker,
-  violations: { [id]: { why, nodes: [...new Set(by)], entries: [txn.name] }, ...tracker.violations },
-})
+/** Records a violation, unless the check already has one. */
+function reportViolation(tracker: TxnTracker, id: TxnCheckId, txn: TxnHistory, why: string, by: NodeId[]): TxnTracker {
+  const violation = { why, nodes: [...new Set(by)], entries: [txn.name] }
+  return { ...tracker, violations: { [id]: violation, ...tracker.violations } }
+}
+
+const findInDoubt = ({ inDoubt }: TxnTracker, txn: TxnKey, group: number) =>
+  inDoubt.find((one) => one.group === group && isSameTxn(one.txn, txn))
 
 function storeTxn(tracker: TxnTracker, txn: TxnHistory): TxnTracker {
   const isUnfinished = txn.announced?.record === 'COMMIT' && txn.outcomes.length < txn.groups.length
   const others = tracker.unfinished.filter((other) => !isSameTxn(other, txn))
+
   return {
     ...tracker,
     txns: setInTxnMap(tracker.txns, txn, txn),
@@ -323,6 +345,7 @@ function addAnnouncement(tracker: TxnTracker, txn: TxnHistory, by: NodeId, recor
   const { announced } = txn
   if (!announced) return storeTxn(tracker, { ...txn, announced: { by, record } })
   if (announced.record === record) return tracker
+
   const why = `${announced.by} announced ${announced.record} for ${txn.name}, but ${by} later announced ${record}.`
   return reportViolation(tracker, 'decision-never-changes', txn, why, [announced.by, by])
 }
@@ -330,6 +353,7 @@ function addAnnouncement(tracker: TxnTracker, txn: TxnHistory, by: NodeId, recor
 /** Reports a commit that did not take place in every group, or that changed the total balance. */
 function checkOutcomes(before: TxnTracker, txn: TxnHistory, outcomes: readonly GroupOutcome[]): TxnTracker {
   let tracker = before
+
   const committer = outcomes.find((one) => one.record === 'COMMIT')
   const dissenter = outcomes.find((one) => one.record !== 'COMMIT')
   if (committer && dissenter) {
@@ -337,9 +361,12 @@ function checkOutcomes(before: TxnTracker, txn: TxnHistory, outcomes: readonly G
     const why = `${committer.by} in G${committer.group} committed ${txn.name}, but ${dissenter.by}, the leader of G${dissenter.group}, ${outcome}.`
     tracker = reportViolation(tracker, 'all-or-nothing', txn, why, [committer.by, dissenter.by])
   }
-  const sum = outcomes.reduce((total, one) => total + one.change, 0)
-  if (outcomes.length < txn.groups.length || sum === 0) return tracker
-  const why = `${txn.name} has ${sum > 0 ? 'raised' : 'lowered'} the total balance by ${Math.abs(sum)}.`
+
+  const totalChange = outcomes.reduce((total, one) => total + one.change, 0)
+  const isFinished = outcomes.length >= txn.groups.length
+  if (!isFinished || totalChange === 0) return tracker
+
+  const why = `${txn.name} has ${totalChange > 0 ? 'raised' : 'lowered'} the total balance by ${Math.abs(totalChange)}.`
   const nodes = outcomes.map(({ by }) => by)
   return reportViolation(tracker, 'total-balance', txn, why, nodes)
 }
@@ -347,8 +374,9 @@ function checkOutcomes(before: TxnTracker, txn: TxnHistory, outcomes: readonly G
 function addOutcome(before: TxnTracker, old: TxnHistory, outcome: GroupOutcome, at: Micros): TxnTracker {
   const { group, record, change } = outcome
   const txn = { ...old, outcomes: [...old.outcomes, outcome] }
-  const prepared = before.inDoubt.find((one) => one.group === group && isSameTxn(one.txn, txn))
+  const prepared = findInDoubt(before, txn, group)
   const isDecision = group === txn.groups[0]
+
   const tracker: TxnTracker = {
     ...storeTxn(before, txn),
     inDoubt: before.inDoubt.filter((one) => one !== prepared),
@@ -357,6 +385,7 @@ function addOutcome(before: TxnTracker, old: TxnHistory, outcome: GroupOutcome, 
     committed: before.committed + Number(isDecision && record === 'COMMIT'),
     aborted: before.aborted + Number(isDecision && record === 'ABORT'),
   }
+
   return checkOutcomes(tracker, txn, txn.outcomes)
 }
 
@@ -369,10 +398,14 @@ function addNote(tracker: TxnTracker, values: TxnNote, { self: by, group }: Grou
     groups: participants.split(',').map(Number),
     outcomes: [],
   }
-  if (!note.startsWith('applies')) return addAnnouncement(tracker, txn, by, record)
+
+  const isAnnouncement = !note.startsWith('applies')
+  if (isAnnouncement) return addAnnouncement(tracker, txn, by, record)
   if (hasOutcomeAt(txn, group)) return tracker
   if (note === 'appliesOutcome') return addOutcome(tracker, txn, { group, by, record, change }, at)
-  if (tracker.inDoubt.some((one) => one.group === group && isSameTxn(one.txn, txn))) return tracker
+
+  // The server has applied a PREPARE record.
+  if (findInDoubt(tracker, txn, group)) return tracker
   return { ...tracker, inDoubt: [...tracker.inDoubt, { txn, group, by, since: at }] }
 }
 
@@ -386,7 +419,10 @@ function trackHolders(
 ): TxnTracker {
   const last = chunkedListLast(log)
   const txn = last?.status === 'accepted' && 'txn' in last.value ? last.value.txn : undefined
-  if (txn === tracker.holders.find((holder) => holder.by === by)?.txn) return tracker
+
+  const tracked = tracker.holders.find((holder) => holder.by === by)?.txn
+  if (txn === tracked) return tracker
+
   const others = tracker.holders.filter((holder) => holder.by !== by)
   return { ...tracker, holders: txn ? [...others, { by, group, slot: log.length, txn }] : others }
 }
@@ -400,39 +436,53 @@ function trackTxns(
   effects: readonly EngineEffect[],
 ): TxnTracker {
   const { context } = node
-  const { self: by, group, groups, promised } = context
+  const { group, groups, promised } = context
   if (groups.length === 0) return before
+
   let tracker = before
   for (const effect of node.byzantine ? [] : effects) {
     if (effect.type !== 'note' || !TXN_NOTES.includes(effect.params.note)) continue
-    tracker = addNote(
-      tracker,
-      getNotesEmittedInStep({ effects: [effect] }, ...TXN_NOTES)[0] as unknown as TxnNote,
-      context,
-      at,
-    )
+    const [values] = getNotesEmittedInStep({ effects: [effect] }, ...TXN_NOTES)
+    tracker = addNote(tracker, values as unknown as TxnNote, context, at)
   }
-  const highest = tracker.ballots[group] ?? 0
-  if (promised < highest || !isLeader(node)) return tracker
-  if (promised > highest) tracker = { ...tracker, ballots: { ...tracker.ballots, [group]: promised } }
-  if (node.byzantine || !node.leaf.path.endsWith('serving')) return tracker
-  // The latest leader has executed every chosen record, so a transaction that neither it nor a holder knows is lost.
-  // The loss is not stored as an outcome, because the client's retry can still commit a transfer that no group applied.
-  for (const txn of tracker.unfinished) {
-    if (!txn.groups.includes(group) || hasOutcomeAt(txn, group) || knowsTxn(context, txn)) continue
-    if (
-      !tracker.holders.some(
-        (holder) => holder.group === group && holder.slot >= context.firstUnchosen && isSameTxn(holder.txn, txn),
-      )
+
+  const highestBallot = tracker.ballots[group] ?? 0
+  const isLatestLeader = promised >= highestBallot && isLeader(node)
+  if (!isLatestLeader) return tracker
+  if (promised > highestBallot) tracker = { ...tracker, ballots: { ...tracker.ballots, [group]: promised } }
+
+  const hasCaughtUp = !node.byzantine && node.leaf.path.endsWith('serving')
+  return hasCaughtUp ? checkForLostTxns(tracker, context) : tracker
+}
+
+/**
+ * The latest leader has executed every chosen record, so a transaction that neither it nor a holder knows is lost.
+ * The loss is not stored as an outcome, because the client's retry can still commit a transfer that no group applied.
+ */
+function checkForLostTxns(before: TxnTracker, leader: GroupMemberState): TxnTracker {
+  const { self: by, group, firstUnchosen } = leader
+  let tracker = before
+
+  for (const txn of before.unfinished) {
+    const isMissing = txn.groups.includes(group) && !hasOutcomeAt(txn, group) && !knowsTxn(leader, txn)
+    if (!isMissing) continue
+
+    const canBeAdopted = tracker.holders.some(
+      (holder) => holder.group === group && holder.slot >= firstUnchosen && isSameTxn(holder.txn, txn),
     )
-      tracker = checkOutcomes(tracker, txn, [...txn.outcomes, { group, by, record: 'LOST', change: 0 }])
+    if (canBeAdopted) continue
+
+    tracker = checkOutcomes(tracker, txn, [...txn.outcomes, { group, by, record: 'LOST', change: 0 }])
   }
+
   return tracker
 }
 
 function describeUnfinishedCommit({ unfinished: [txn] }: TxnTracker): string | undefined {
-  const group = txn?.groups.find((one) => !hasOutcomeAt(txn, one))
-  return txn && `The commit of ${txn.name} was announced, but G${group} has not applied it yet.`
+  if (!txn) return undefined
+
+  const group = txn.groups.find((one) => !hasOutcomeAt(txn, one))
+  return `The commit of ${txn.name} was announced, but G${group} has not applied it yet.`
 }
 
 const txnInvariant = (id: TxnCheckId | 'locks-released', title: string): Invariant<TxnTracker, GroupMemberState> => ({
@@ -442,7 +492,9 @@ const txnInvariant = (id: TxnCheckId | 'locks-released', title: string): Invaria
   start: startTracker,
   step(tracker, { at }, _before, after, _config, effects = []) {
     const canBeLost = id === 'all-or-nothing' || id === 'total-balance'
-    const state = trackTxns(canBeLost ? trackHolders(tracker, after) : tracker, at, after, effects)
+    const withHolders = canBeLost ? trackHolders(tracker, after) : tracker
+    const state = trackTxns(withHolders, at, after, effects)
+
     const violation = id === 'locks-released' ? undefined : state.violations[id]
     return violation ? { state, violation } : { state }
   },

@@ -49,12 +49,15 @@ export type Log = ChunkedList<Entry | null>
 
 export const getEntry = (log: Log, slot: number): Entry | null => chunkedListAt(log, slot - 1) ?? null
 
-export const isKnownChosen = (log: Log, slot: number): boolean =>
-  (getEntry(log, slot)?.status ?? 'accepted') !== 'accepted'
+export function isKnownChosen(log: Log, slot: number): boolean {
+  const entry = getEntry(log, slot)
+  return entry !== null && entry.status !== 'accepted'
+}
 
 /** Returns the list with `item` at a position that is counted from 1. Skipped positions become `null`. */
 export function setSparseListItem<T>(list: ChunkedList<T | null>, position: number, item: T): ChunkedList<T | null> {
   if (position <= list.length) return chunkedListReplace(list, position - 1, item)
+
   let padded = list
   while (padded.length < position - 1) padded = chunkedListPush(padded, null)
   return chunkedListPush(padded, item)
@@ -88,7 +91,13 @@ export function formatSlotNumbers(slots: readonly number[]): string {
     if (run?.[1] === slot - 1) run[1] = slot
     else runs.push([slot, slot])
   }
-  return runs.map(([a, b]) => (a === b ? `${a}` : `${a}${b === a + 1 ? ', ' : '–'}${b}`)).join(', ')
+
+  return runs.map(([first, last]) => formatRun(first, last)).join(', ')
+}
+
+function formatRun(first: number, last: number): string {
+  if (first === last) return `${first}`
+  return last === first + 1 ? `${first}, ${last}` : `${first}–${last}`
 }
 
 /** Formats ascending slot numbers as `slot 4` or `slots 4, 9`. */
@@ -148,23 +157,20 @@ export interface Shard {
 }
 
 const OPENING_BALANCE = 1000
+const CODE_POINT_OF_A = 65
 
 /** Returns one account per group: A, B, C, … A single group stores both A and B. */
 export const listAccounts = (groupCount: number): readonly string[] =>
-  Array.from({ length: Math.max(2, groupCount) }, (_, i) => String.fromCodePoint(65 + i))
+  Array.from({ length: Math.max(2, groupCount) }, (_, i) => String.fromCodePoint(CODE_POINT_OF_A + i))
 
 export const getGroupOfAccount = (account: string, groupCount: number): number =>
   (listAccounts(groupCount).indexOf(account) % groupCount) + 1
 
-export const createShard = (group: number, groupCount: number): Shard => ({
-  balances: Object.fromEntries(
-    listAccounts(groupCount)
-      .filter((account) => getGroupOfAccount(account, groupCount) === group)
-      .map((account) => [account, OPENING_BALANCE]),
-  ),
-  prepared: [],
-  outcomes: {},
-})
+export function createShard(group: number, groupCount: number): Shard {
+  const accounts = listAccounts(groupCount).filter((account) => getGroupOfAccount(account, groupCount) === group)
+  const balances = Object.fromEntries(accounts.map((account) => [account, OPENING_BALANCE]))
+  return { balances, prepared: [], outcomes: {} }
+}
 
 /**
  * Parses a transfer such as `A>B` or `A>B,C`, in which the payer pays `amount` to each payee. If the key has no `>`, A
@@ -173,13 +179,19 @@ export const createShard = (group: number, groupCount: number): Shard => ({
 export function parseChanges(key: string, amount: unknown, groupCount: number): Amounts | undefined {
   const known = listAccounts(groupCount)
   const accounts = key.includes('>') ? key.split(/[>,]/).map((name) => name.trim().toUpperCase()) : known
-  const areValid = accounts.every((name, i) => known.includes(name) && accounts.indexOf(name) === i)
-  if (!areValid || typeof amount !== 'number' || !Number.isSafeInteger(amount) || amount <= 0) return undefined
-  return Object.fromEntries(accounts.map((name, i) => [name, i === 0 ? -amount * (accounts.length - 1) : amount]))
+
+  const areAccountsValid = accounts.every((name, i) => known.includes(name) && accounts.indexOf(name) === i)
+  const isAmountValid = typeof amount === 'number' && Number.isSafeInteger(amount) && amount > 0
+  if (!areAccountsValid || !isAmountValid) return undefined
+
+  const total = amount * (accounts.length - 1)
+  return Object.fromEntries(accounts.map((name, i) => [name, i === 0 ? -total : amount]))
 }
 
-export const findPayer = ({ changes }: Txn): string =>
-  Object.entries(changes).find(([, change]) => change < 0)?.[0] ?? ''
+export function findPayer({ changes }: Txn): string {
+  const debit = Object.entries(changes).find(([, change]) => change < 0)
+  return debit?.[0] ?? ''
+}
 
 export const sumAmounts = (amounts: Amounts): number => sum(Object.values(amounts))
 

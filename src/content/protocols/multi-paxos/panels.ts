@@ -126,10 +126,16 @@ a leader needs no new ballot                  @ do:refuseNewBallot
 type Step<Type = string> = PseudocodeHandledEvent<State, On<Type>>
 type NoteValues = ReturnType<typeof getNotesEmittedInStep>[number]
 
+/** A longer list of notes or entries is shortened. */
+const MAX_LISTED_ITEMS = 6
+
 /** Returns a function that lists the step's notes with these names. */
 const listNotes = (names: string, format: (values: NoteValues) => string) => (step: Step) => {
-  const texts = [...new Set(getNotesEmittedInStep(step, ...names.split(' ')).map(format))]
-  return (texts.length > 6 ? [...texts.slice(0, 2), '…', texts.at(-1)] : texts).join('; ')
+  const notes = getNotesEmittedInStep(step, ...names.split(' '))
+  const texts = [...new Set(notes.map(format))]
+
+  const shown = texts.length > MAX_LISTED_ITEMS ? [...texts.slice(0, 2), '…', texts.at(-1)] : texts
+  return shown.join('; ')
 }
 
 const formatSlotValue = ({ slot, value }: NoteValues): string => `slot ${slot}: ${value}`
@@ -154,7 +160,10 @@ const values = {
   ballot: ({ before, after }: Step) =>
     `b = ${after.promised}; the highest seen was ${Math.max(before.promised, before.highestSeen)}`,
   firstSlot: listNotes('prepares preparesAgain', ({ slot }) => `every slot from ${slot} on`),
-  reported: (step: Step) => String(getNotesEmittedInStep(step, 'promisesAndReports')[0]?.['slots'] ?? 'no entries'),
+  reported(step: Step) {
+    const [report] = getNotesEmittedInStep(step, 'promisesAndReports')
+    return String(report?.['slots'] ?? 'no entries')
+  },
   learned: listNotes('learns', ({ slots }) => String(slots)),
   nextSlot: (step: Step) => `next = ${step.after.nextSlot - getNotesEmittedInStep(step, 'proposes').length}`,
   proposed: listNotes('proposes adopts fillsGap', formatSlotValue),
@@ -192,9 +201,11 @@ const toSlotColumn = (slot: number) => ({ label: String(slot), isSeries: true as
 function getSlotCell({ log, groups }: State, slot: number): StateTableCell | null {
   const entry = getEntry(log, slot)
   if (!entry) return null
+
   const { ballot, value, status } = entry
   const text = formatValue(value)
   const description = `Slot ${slot}: ${text} (ballot ${ballot}); ${status}.`
+
   return {
     text,
     status: SLOT_STYLES[status],
@@ -208,6 +219,7 @@ function getLogTable(input: Input): StateTable {
   const [leader] = input.servers
     .filter((node) => node.up !== 'down' && isLeader(node))
     .toSorted((a, b) => b.context.promised - a.context.promised)
+
   return {
     title: 'Slots',
     isLog: true,
@@ -223,6 +235,7 @@ function getLogTable(input: Input): StateTable {
 
 function getGroupTable(input: Input): StateTable {
   const slots = listShownSlots(input)
+
   return {
     title: 'Logs of the groups',
     columns: [...slots.map(toSlotColumn), { label: 'balance' }, { label: 'lock' }],
@@ -238,11 +251,18 @@ function getGroupTable(input: Input): StateTable {
   }
 }
 
-const formatChosen = ({ upTo, also }: ChosenSlots): string =>
-  [upTo > 1 ? `1–${upTo}` : upTo === 1 ? '1' : '', formatSlotNumbers(also)].filter(Boolean).join(', ') || 'none'
+function formatChosen({ upTo, also }: ChosenSlots): string {
+  const parts: string[] = []
+  if (upTo > 1) parts.push(`1–${upTo}`)
+  else if (upTo === 1) parts.push('1')
+  if (also.length > 0) parts.push(formatSlotNumbers(also))
+
+  return parts.join(', ') || 'none'
+}
 
 function formatEntries(entries: readonly ReportedSlot[]): string {
-  if (entries.length > 6) return `${entries.length} entries`
+  if (entries.length > MAX_LISTED_ITEMS) return `${entries.length} entries`
+
   const format = ({ slot, ballot, value, isChosen }: ReportedSlot) =>
     `slot ${slot}: ${formatValue(value)} (${isChosen ? 'chosen' : `b = ${ballot}`})`
   return entries.map(format).join('; ') || 'none'
@@ -270,35 +290,46 @@ const messageFields = defineMessageCards<Message>({
   inquiry: ({ txn }) => ({ transaction: txn.name }),
 })
 
-function getMessageCost(
-  { servers: { length: n }, config }: Input,
-  { formula, here }: Notation,
-): MessageComplexity | undefined {
-  const byType = (types: string, count: string) => Object.fromEntries(types.split(' ').map((type) => [type, count]))
-  if (config.algorithm === 'multi-paxos') {
-    const [types, factor] = config.stableLeader ? ['accept accepted', 2] : ['prepare promise accept accepted', 4]
-    return {
-      per: 'per command',
-      byType: byType(types, formula('n − 1', n - 1)),
-      total: formula(`${factor}(n − 1)`, factor * (n - 1)),
-      footnote: `Between servers, without faults or heartbeats. A new leader’s phase 1 takes ${formula('2(n − 1)', 2 * (n - 1))}.`,
-    }
+/** Gives each of these message types the same count. */
+const countEach = (types: readonly string[], count: string) => Object.fromEntries(types.map((type) => [type, count]))
+
+function getCommandCost({ servers: { length: n }, config }: Input, { formula }: Notation): MessageComplexity {
+  const types = config.stableLeader ? ['accept', 'accepted'] : ['prepare', 'promise', 'accept', 'accepted']
+
+  return {
+    per: 'per command',
+    byType: countEach(types, formula('n − 1', n - 1)),
+    total: formula(`${types.length}(n − 1)`, types.length * (n - 1)),
+    footnote: `Between servers, without faults or heartbeats. A new leader’s phase 1 takes ${formula('2(n − 1)', 2 * (n - 1))}.`,
   }
+}
+
+function getTransferCost({ servers, config }: Input, { formula, here }: Notation): MessageComplexity | undefined {
   const { groups } = config
-  const r = n / groups
-  if (!Number.isInteger(r)) return undefined
-  const accepts = (2 * groups - 1) * (r - 1)
-  const commits = 4 * (groups - 1)
+  const groupSize = servers.length / groups
+  if (!Number.isInteger(groupSize)) return undefined
+
+  // The coordinator logs one record, and each other group logs two.
+  const records = 2 * groups - 1
+  const accepts = records * (groupSize - 1)
+  const betweenGroups = 4 * (groups - 1)
+
   return {
     per: 'per transfer',
     byType: {
-      ...byType('accept accepted', formula(here(`${2 * groups - 1} × ${r - 1}`, '(2G − 1)(r − 1)'), accepts)),
-      ...byType('txnPrepare vote decision ack', formula('G − 1', groups - 1)),
+      ...countEach(['accept', 'accepted'], formula(here(`${records} × ${groupSize - 1}`, '(2G − 1)(r − 1)'), accepts)),
+      ...countEach(['txnPrepare', 'vote', 'decision', 'ack'], formula('G − 1', groups - 1)),
     },
-    total: formula(here(`${2 * accepts} + ${commits}`, '2(2G − 1)(r − 1) + 4(G − 1)'), 2 * accepts + commits),
-    footnote: `A commit in ${formula('G', groups)} groups of ${formula('r', r)} servers replicates ${formula('2G − 1')} records at ${formula('2(r − 1)')} messages each.`,
+    total: formula(
+      here(`${2 * accepts} + ${betweenGroups}`, '2(2G − 1)(r − 1) + 4(G − 1)'),
+      2 * accepts + betweenGroups,
+    ),
+    footnote: `A commit in ${formula('G', groups)} groups of ${formula('r', groupSize)} servers replicates ${formula('2G − 1')} records at ${formula('2(r − 1)')} messages each.`,
   }
 }
+
+const getMessageCost = (input: Input, notation: Notation): MessageComplexity | undefined =>
+  input.config.algorithm === 'multi-paxos' ? getCommandCost(input, notation) : getTransferCost(input, notation)
 
 export const stateTables: StateTableDefinition = {
   tables: (input: Input) => [input.config.algorithm === 'multi-paxos' ? getLogTable(input) : getGroupTable(input)],

@@ -29,16 +29,22 @@ export const SLOT_STYLES = { accepted: 'open', chosen: 'plain', executed: 'confi
 /** Returns the transaction that locks the group's accounts: in the leader's lock table, or according to the log. */
 export function findLockingTxn({ up, leaf, context }: Node): string | undefined {
   const hasLockTable = context.kind === 'groupMember' && up !== 'down' && leaf.path === 'leader.serving'
-  return (hasLockTable ? findLockHolder(context.txns) : context.shard.prepared[0]?.txn)?.name
+  const holder = hasLockTable ? findLockHolder(context.txns) : context.shard.prepared[0]?.txn
+  return holder?.name
+}
+
+function getRole(node: Node) {
+  if (isLeader(node)) return 'leader'
+  return node.leaf.path === 'candidate' ? 'candidate' : 'follower'
 }
 
 function view(node: Node): NodeRoleDisplay {
   const { promised, promises, members, groups, group } = node.context
-  const isCandidate = node.leaf.path === 'candidate'
-  const kind = isLeader(node) ? 'leader' : isCandidate ? 'candidate' : 'follower'
+  const kind = getRole(node)
   const label = `${kind === 'leader' ? 'LEADER' : kind} B${promised}`
   const common = { kind, label, epoch: promised, timer: 'election' } as const
-  const votes = isCandidate && { badge: `${promises.length}/${majorityOf(members.length)}` }
+
+  const votes = kind === 'candidate' && { badge: `${promises.length}/${majorityOf(members.length)}` }
   if (groups.length === 0) return { ...common, ...votes, detail: `ballot ${promised}`, isDetailEssential: true }
   return { ...common, ...votes, group, detail: `G${group}` }
 }
@@ -53,6 +59,7 @@ function visuals({ context }: Node): readonly ProtocolVisual[] {
       { is: 'group', key: `group ${group}`, nodeIds: members, description },
     ]
   }
+
   const slots = listSlots(Math.max(1, log.length - MAX_SHOWN_SLOTS + 1), log.length)
   const items = slots.map((slot) => toLogItem(slot, getEntry(log, slot)))
   return [createRowVisual('log', 'Log', items)]
@@ -60,6 +67,7 @@ function visuals({ context }: Node): readonly ProtocolVisual[] {
 
 function toLogItem(slot: number, entry: Entry | null): CollectionItem {
   if (!entry) return { at: slot, text: '', state: 'empty', description: `Slot ${slot}: empty.` }
+
   const { ballot, value, status } = entry
   const text = formatValue(value)
   return {
@@ -76,25 +84,56 @@ const replicaAccessors = createLogReplicaAccessors<State, Entry | null>({
   getLog: ({ groups, log }) => (groups.length > 0 ? emptyChunkedList() : log),
   toEntry(entry) {
     if (entry?.value.kind !== 'write' || entry.hasNoEffect) return undefined
+
     const { key, value, id } = entry.value
     return { key, value, op: id, state: entry.status === 'executed' ? 'committed' : 'stored' }
   },
 })
 
-const createWorkload =
-  ({ algorithm, groups }: Config): WorkloadGenerator['createWorkload'] =>
-  ({ clients }, untilMs, rng) =>
-    Array.from({ length: clients.length === 0 ? 0 : algorithm === 'multi-paxos' ? 24 : 8 }, (_, i) => {
-      const { chance, integer, pick } = rng.scope(i)
-      const when = { atMs: integer('at', 0, untilMs - 1), client: pick('client', clients) }
-      if (algorithm === 'multi-paxos')
-        return { ...when, key: 'x', ...(chance('writes', 0.7) ? { op: 'write', value: i + 1 } : { op: 'read' }) }
-      const accounts = listAccounts(groups)
-      const payer = pick('payer', accounts)
-      const others = accounts.filter((account) => account !== payer)
-      const payees = chance('all', 0.3) ? others.join() : pick('payee', others)
-      return { ...when, op: 'transfer', key: `${payer}>${payees}`, value: chance('overdraws', 0.1) ? 9000 : 10 + i }
-    }).toSorted((a, b) => a.atMs - b.atMs)
+// The random workload of a typical cluster
+
+const COMMAND_COUNT = 24
+const WRITE_PROBABILITY = 0.7
+
+const TRANSFER_COUNT = 8
+const PAY_ALL_PROBABILITY = 0.3
+const OVERDRAFT_PROBABILITY = 0.1
+/** Exceeds the total of all accounts. */
+const OVERDRAFT_AMOUNT = 9000
+
+type Rng = Parameters<WorkloadGenerator['createWorkload']>[2]
+
+function drawCommand({ chance }: Rng, i: number) {
+  const isWrite = chance('writes', WRITE_PROBABILITY)
+  return isWrite ? { key: 'x', op: 'write', value: i + 1 } : { key: 'x', op: 'read' }
+}
+
+function drawTransfer({ chance, pick }: Rng, i: number, groupCount: number) {
+  const accounts = listAccounts(groupCount)
+  const payer = pick('payer', accounts)
+  const others = accounts.filter((account) => account !== payer)
+  const payees = chance('all', PAY_ALL_PROBABILITY) ? others.join() : pick('payee', others)
+
+  const value = chance('overdraws', OVERDRAFT_PROBABILITY) ? OVERDRAFT_AMOUNT : 10 + i
+  return { op: 'transfer', key: `${payer}>${payees}`, value }
+}
+
+function createWorkload({ algorithm, groups }: Config): WorkloadGenerator['createWorkload'] {
+  const isSingleLog = algorithm === 'multi-paxos'
+
+  return ({ clients }, untilMs, rng) => {
+    if (clients.length === 0) return []
+
+    const requests = Array.from({ length: isSingleLog ? COMMAND_COUNT : TRANSFER_COUNT }, (_, i) => {
+      const draws = rng.scope(i)
+      const atMs = draws.integer('at', 0, untilMs - 1)
+      const client = draws.pick('client', clients)
+      const request = isSingleLog ? drawCommand(draws, i) : drawTransfer(draws, i, groups)
+      return { atMs, client, ...request }
+    })
+    return requests.toSorted((a, b) => a.atMs - b.atMs)
+  }
+}
 
 const servers = {
   machines: [replica, groupMember],
@@ -147,22 +186,23 @@ export const protocol = defineProtocol(spec, servers, {
       isOffered: (node: Node) => !isLeader(node),
     },
   ],
-  validateSetup: ({ algorithm, groups }, { length }) =>
-    algorithm === 'two-phase-commit' && length < groups
-      ? { found: String(length), expected: `at least ${groups} servers, one for each group` }
-      : undefined,
+  validateSetup({ algorithm, groups }, { length }) {
+    const hasEmptyGroup = algorithm === 'two-phase-commit' && length < groups
+    if (!hasEmptyGroup) return undefined
+    return { found: String(length), expected: `at least ${groups} servers, one for each group` }
+  },
   assumes: () => ({ tolerates: DEFAULT_TOLERATED_FAULTS }),
   typicalCluster: (config) => ({
     sizes: config.algorithm === 'multi-paxos' ? [3, 5] : [3 * config.groups],
     clients: config.algorithm === 'multi-paxos' ? 3 : 2,
     createWorkload: createWorkload(config),
   }),
-  configWarnings: ({ heartbeatMs, electionTimeoutMs: [minTimeoutMs] }) =>
-    heartbeatMs < minTimeoutMs
-      ? []
-      : [
-          `The heartbeat interval is ${heartbeatMs} ms, but a follower can time out after ${minTimeoutMs} ms, so it may replace a healthy leader.`,
-        ],
+  configWarnings({ heartbeatMs, electionTimeoutMs: [minTimeoutMs] }) {
+    if (heartbeatMs < minTimeoutMs) return []
+    return [
+      `The heartbeat interval is ${heartbeatMs} ms, but a follower can time out after ${minTimeoutMs} ms, so it may replace a healthy leader.`,
+    ]
+  },
   invariants,
   metrics,
   usesLink: (from) => ['leader', 'candidate'].includes(view(from).kind),

@@ -79,10 +79,10 @@ function describeMultiPaxos(context: Context): LeaderAlgorithm<State> {
 
     describeElection({ id, context: { groups, group } }, at) {
       const { count, members, ballot } = getNotesUntil(at, context, 'becameLeader').at(-1)?.values ?? {}
+      if (ballot === undefined) return undefined
+
       const acceptors = groups.length > 1 ? `acceptors of G${group}` : 'acceptors'
-      return ballot === undefined
-        ? undefined
-        : `${count} of ${members} ${acceptors} promised ${names(id)}’s ballot ${ballot}`
+      return `${count} of ${members} ${acceptors} promised ${names(id)}’s ballot ${ballot}`
     },
     describeCatchUp: ({ id }) => `a follower asks its leader, ${names(id)}, for any chosen values that it lacks`,
   }
@@ -92,17 +92,28 @@ function explainTransfer(result: ComparedResult, context: Context) {
   const { kind, fact, at, request } = result
   const { names } = context
 
-  const [timeout] = getNotesOfRequest(result, context, 'abortsUnanswered')
-  if (kind === 'rejected' && timeout)
-    return `${fact}, because a commit needs the vote of every group, and the coordinator timed out waiting for ${timeout.values['groups']}`
-  if (kind === 'rejected' && getNotesOfRequest(result, context, 'abortsUnknown').length > 0)
-    return `${fact}, because the coordinator’s new leader found no decision in its log and aborted the transaction`
+  if (kind === 'rejected') return explainAbort(result, context)
   if (kind === 'recovered') return explainRecoveredTransfer(result, context)
-  if ((kind !== 'blocked' && kind !== 'outcome-unknown') || !request) return undefined
+
+  const isUnanswered = kind === 'blocked' || kind === 'outcome-unknown'
+  if (!isUnanswered || !request) return undefined
 
   const isCutOff = getReachableServers(request.client, at, context).length === 0
   if (isCutOff || reachesFirstGroup(request.client, at, context)) return undefined
   return `${fact}, because G1 coordinates the transaction, and ${names(request.client)} reaches none of its servers`
+}
+
+function explainAbort(result: ComparedResult, context: Context): string | undefined {
+  const { fact } = result
+
+  const [timeout] = getNotesOfRequest(result, context, 'abortsUnanswered')
+  if (timeout) {
+    return `${fact}, because a commit needs the vote of every group, and the coordinator timed out waiting for ${timeout.values['groups']}`
+  }
+
+  const wasUndecided = getNotesOfRequest(result, context, 'abortsUnknown').length > 0
+  if (!wasUndecided) return undefined
+  return `${fact}, because the coordinator’s new leader found no decision in its log and aborted the transaction`
 }
 
 function reachesFirstGroup(client: NodeId, at: Micros, context: Context): boolean {
@@ -116,9 +127,11 @@ function explainRecoveredTransfer(result: ComparedResult, context: Context): str
   if (!request) return undefined
 
   const wasWaiting = request.calledAt < from
-  if (wasWaiting && !reachesFirstGroup(request.client, from - 1, context))
-    return `${fact}, because ${names(request.client)} reaches the coordinating group, G1, again`
-  if (wasWaiting && getNotesOfRequest(result, context, 'decidesCommit').length > 0)
-    return `${fact}, because the coordinator now has the vote of every group`
+  const wasCutOff = wasWaiting && !reachesFirstGroup(request.client, from - 1, context)
+  if (wasCutOff) return `${fact}, because ${names(request.client)} reaches the coordinating group, G1, again`
+
+  const wasMissingVote = wasWaiting && getNotesOfRequest(result, context, 'decidesCommit').length > 0
+  if (wasMissingVote) return `${fact}, because the coordinator now has the vote of every group`
+
   return `${fact}, because each group that it involves has a leader that reaches a majority`
 }

@@ -33,25 +33,23 @@ interface KeyValueStore {
 /** Applies a chosen value to a state machine. Returns false if the value had no effect. */
 type Apply = (value: SlotValue, slot: number) => boolean
 
-const ballotSchema = (min: number) => v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(1e12))
+const MAX_BALLOT = 1e12
+
+const ballotSchema = (min: number) => v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(MAX_BALLOT))
+
+const slotSchema = v.strictObject({
+  ballot: ballotSchema(1),
+  key: v.optional(v.string()),
+  value: v.optional(v.union([v.string(), v.number(), v.boolean()])),
+  chosen: v.optional(v.boolean()),
+})
 
 /** Schema of the initial `disk` that a scenario may give to a Multi-Paxos server. */
 export const diskSchema = () =>
   v.pipe(
     v.strictObject({
       promised: v.optional(ballotSchema(0)),
-      slots: v.optional(
-        v.array(
-          v.nullable(
-            v.strictObject({
-              ballot: ballotSchema(1),
-              key: v.optional(v.string()),
-              value: v.optional(v.union([v.string(), v.number(), v.boolean()])),
-              chosen: v.optional(v.boolean()),
-            }),
-          ),
-        ),
-      ),
+      slots: v.optional(v.array(v.nullable(slotSchema))),
     }),
     v.check(
       ({ promised = Infinity, slots = [] }) => slots.every((entry) => (entry?.ballot ?? 0) <= promised),
@@ -65,18 +63,19 @@ export const diskSchema = () =>
 
 type InitialDisk = v.InferOutput<ReturnType<typeof diskSchema>>
 
+/** A slot without a value holds a no-op. */
+function parseInitialSlot({ ballot, key = 'x', value, chosen }: v.InferOutput<typeof slotSchema>, slot: number): Entry {
+  const status = chosen ? 'chosen' : 'accepted'
+  if (value === undefined) return { ballot, value: NO_OP, status }
+
+  const id = `disk-${slot}-${key}-${String(value)}`
+  return { ballot, value: { kind: 'write', id, client: null, session: id, serial: 1, key, value }, status }
+}
+
 function parseInitialDisk({ promised, slots = [] }: InitialDisk): { promised: number; log: Log } {
-  const entries = slots.map((entry, i): Entry | null => {
-    if (!entry) return null
-    const { ballot, key = 'x', value, chosen } = entry
-    const id = `disk-${i + 1}-${key}-${String(value)}`
-    return {
-      ballot,
-      value: value === undefined ? NO_OP : { kind: 'write', id, client: null, session: id, serial: 1, key, value },
-      status: chosen ? 'chosen' : 'accepted',
-    }
-  })
-  return { promised: promised ?? Math.max(0, ...slots.map((entry) => entry?.ballot ?? 0)), log: toChunkedList(entries) }
+  const entries = slots.map((entry, i) => entry && parseInitialSlot(entry, i + 1))
+  const highestBallot = Math.max(0, ...slots.map((entry) => entry?.ballot ?? 0))
+  return { promised: promised ?? highestBallot, log: toChunkedList(entries) }
 }
 
 /** Divides the servers, in order, into groups whose sizes differ by at most one. A single log has no groups. */
@@ -140,7 +139,9 @@ export class Server extends ProtocolNode<typeof spec> {
   /** Executing a slot also changes the log, so the result is written with it. */
   protected override durableState() {
     const { promised, log, firstUnchosen, executedCount, store, shard, before } = this
-    if (!this.rule('promise-is-durable') || (promised === before.promised && log === before.log)) return undefined
+    const isUnchanged = promised === before.promised && log === before.log
+    if (!this.rule('promise-is-durable') || isUnchanged) return undefined
+
     return { promised, log, firstUnchosen, executedCount, store, shard }
   }
 
@@ -159,7 +160,9 @@ export class Server extends ProtocolNode<typeof spec> {
   }
 
   protected sendToAllExcept(skipped: readonly NodeId[], message: Message) {
-    for (const id of this.members) if (!skipped.includes(id)) this.send(id, message)
+    for (const id of this.members) {
+      if (!skipped.includes(id)) this.send(id, message)
+    }
   }
 
   // Phase 1, once for all slots (§3)
@@ -177,8 +180,10 @@ export class Server extends ProtocolNode<typeof spec> {
   startNewBallot() {
     const { members } = this
     const position = members.indexOf(this.self) + 1
-    const round = Math.floor((Math.max(this.promised, this.highestSeen) - position) / members.length) + 1
+    const highestKnown = Math.max(this.promised, this.highestSeen)
+    const round = Math.floor((highestKnown - position) / members.length) + 1
     const ballot = position + round * members.length
+
     this.promised = ballot
     this.note('prepares', { ballot, slot: this.firstUnchosen }, ballot === 1 ? this.slotTier : 'significant')
     this.requestPromises()
@@ -186,7 +191,8 @@ export class Server extends ProtocolNode<typeof spec> {
 
   protected requestPromises() {
     const { log, promised: ballot, firstUnchosen: from } = this
-    this.promises = [{ from: this.self, entries: reportSlots(log, listSlots(from, log.length)) }]
+    const entries = reportSlots(log, listSlots(from, log.length))
+    this.promises = [{ from: this.self, entries }]
     this.sendToOthers({ type: 'prepare', ballot, from })
   }
 
@@ -208,8 +214,10 @@ export class Server extends ProtocolNode<typeof spec> {
   /** Phase 1b. The length of the proposer's log does not matter, because the promise reports what it lacks. */
   promise({ from, message: { ballot, from: slot } }: On<'prepare'>) {
     this.followBallot(ballot)
+
     const entries = reportSlots(this.log, listSlots(slot, this.log.length))
     this.send(from, { type: 'promise', ballot, from: slot, entries })
+
     if (entries.length === 0) this.note('promises', { ballot, from, slot }, this.slotTier)
     else this.note('promisesAndReports', { ballot, from, slots: formatSlots(entries.map((entry) => entry.slot)) })
   }
@@ -235,12 +243,13 @@ export class Server extends ProtocolNode<typeof spec> {
   /** Ends phase 1. Every open slot up to the last used one gets its highest-ballot value, or else a no-op. */
   recoverOpenSlots() {
     for (const { from, entries } of this.promises) this.learnReportedSlots(from, entries)
+
     const { log, firstUnchosen } = this
     const highest = this.findHighestReports()
-    let last = Math.max(log.length, ...highest.keys())
-    while (last >= firstUnchosen && !highest.has(last) && !isKnownChosen(log, last)) last--
+    let lastUsed = Math.max(log.length, ...highest.keys())
+    while (lastUsed >= firstUnchosen && !highest.has(lastUsed) && !isKnownChosen(log, lastUsed)) lastUsed--
 
-    const open = listSlots(firstUnchosen, last).filter((slot) => !isKnownChosen(log, slot))
+    const open = listSlots(firstUnchosen, lastUsed).filter((slot) => !isKnownChosen(log, slot))
     const adopted = open.filter((slot) => highest.has(slot))
     const gaps = open.filter((slot) => !highest.has(slot))
     if (adopted.length > 0) this.line('adopted', () => formatSlots(adopted))
@@ -248,12 +257,14 @@ export class Server extends ProtocolNode<typeof spec> {
       if (this.rule('fill-gaps')) this.line('gaps', () => formatSlots(gaps))
       else this.note('leavesGaps', { slots: formatSlots(gaps) }, 'surprising')
     }
-    this.recovered = (this.rule('fill-gaps') ? open : adopted).map((slot) => ({
+
+    const toPropose = this.rule('fill-gaps') ? open : adopted
+    this.recovered = toPropose.map((slot) => ({
       slot,
       value: highest.get(slot)?.value ?? NO_OP,
       isGap: !highest.has(slot),
     }))
-    this.nextSlot = last + 1
+    this.nextSlot = lastUsed + 1
     this.hasFreshPromises = this.queue.length > 0
   }
 
@@ -261,11 +272,15 @@ export class Server extends ProtocolNode<typeof spec> {
   private findHighestReports(): ReadonlyMap<number, ReportedSlot> {
     const highest = new Map<number, ReportedSlot>()
     for (const entry of this.promises.flatMap(({ entries }) => entries)) {
-      if (!isKnownChosen(this.log, entry.slot) && entry.ballot > (highest.get(entry.slot)?.ballot ?? 0))
-        highest.set(entry.slot, entry)
+      if (isKnownChosen(this.log, entry.slot)) continue
+      const highestBallot = highest.get(entry.slot)?.ballot ?? 0
+      if (entry.ballot > highestBallot) highest.set(entry.slot, entry)
     }
+
     if (this.rule('adopt-accepted') || highest.size === 0) return highest
-    this.note('ignoresAccepted', { slots: formatSlots([...highest.keys()].toSorted((a, b) => a - b)) }, 'surprising')
+
+    const ignored = [...highest.keys()].toSorted((a, b) => a - b)
+    this.note('ignoresAccepted', { slots: formatSlots(ignored) }, 'surprising')
     return new Map()
   }
 
@@ -286,25 +301,28 @@ export class Server extends ProtocolNode<typeof spec> {
   /** Phase 2a. Returns false if there is nothing that the leader may propose. */
   protected proposeNextSlot() {
     const { promised: ballot, proposals } = this
-    const [old] = this.recovered
-    const slot = old?.slot ?? this.nextSlot
-    const value = old?.value ?? (this.needsOwnPhase1() ? undefined : this.queue[0])
-    if (!value || slot >= this.firstUnchosen + this.alpha) return false
+    const [recovered] = this.recovered
+    const slot = recovered?.slot ?? this.nextSlot
+    const value = recovered?.value ?? (this.needsOwnPhase1() ? undefined : this.queue[0])
+    const isWindowFull = slot >= this.firstUnchosen + this.alpha
+    if (!value || isWindowFull) return false
 
     const values = this.acceptValue(slot, ballot, value)
-    if (old) {
+    if (recovered) {
       this.recovered = this.recovered.slice(1)
-      this.note(old.isGap ? 'fillsGap' : 'adopts', values)
+      this.note(recovered.isGap ? 'fillsGap' : 'adopts', values)
     } else {
       this.queue = this.queue.slice(1)
       this.nextSlot = slot + 1
       this.hasFreshPromises = false
       this.note('proposes', values, this.slotTier)
     }
+
     this.proposals = [...proposals, { slot, acceptedBy: [] }]
     this.sendToOthers({ type: 'accept', ballot, slot, value, chosen: this.getChosenSlots() })
     this.startTimer('heartbeat', this.config.heartbeatMs)
     if (proposals.length === 0) this.startTimer('resend', this.config.resendMs)
+
     this.countAcceptance(slot, this.self)
     return true
   }
@@ -324,10 +342,8 @@ export class Server extends ProtocolNode<typeof spec> {
   }
 
   isNewAcceptance({ from, message }: On<'accepted'>) {
-    return (
-      message.ballot === this.promised &&
-      this.proposals.some(({ slot, acceptedBy }) => slot === message.slot && !acceptedBy.includes(from))
-    )
+    if (message.ballot !== this.promised) return false
+    return this.proposals.some(({ slot, acceptedBy }) => slot === message.slot && !acceptedBy.includes(from))
   }
 
   recordAcceptance({ from, message: { slot } }: On<'accepted'>) {
@@ -339,18 +355,23 @@ export class Server extends ProtocolNode<typeof spec> {
     const index = proposals.findIndex((proposal) => proposal.slot === slot)
     const acceptedBy = [...(proposals[index]?.acceptedBy ?? []), acceptor]
     const count = acceptedBy.length
+
     const entry = getEntry(this.log, slot)
-    const describe = () => `slot ${slot}: ${this.formatCount(count)}`
-    if (!entry || !this.check('acceptMajority', count >= majorityOf(members.length), describe)) {
+    const describeCount = () => `slot ${slot}: ${this.formatCount(count)}`
+    const isChosen = entry !== null && this.check('acceptMajority', count >= majorityOf(members.length), describeCount)
+    if (!isChosen) {
       this.proposals = proposals.with(index, { slot, acceptedBy })
       return
     }
+
     this.proposals = proposals.toSpliced(index, 1)
     this.setEntry(slot, { ...entry, status: 'chosen' })
     this.note('chosen', { count, members: members.length, value: formatValue(entry.value), slot }, this.slotTier)
     if (slot > open && this.rule('execute-in-order')) this.note('waitsForGap', { slot, open })
+
     // As in TCP, the timer measures the wait for the oldest request.
-    if (index !== 0) return
+    const wasOldest = index === 0
+    if (!wasOldest) return
     if (this.proposals.length > 0) this.startTimer('resend', this.config.resendMs)
     else this.stopTimer('resend')
   }
@@ -361,6 +382,7 @@ export class Server extends ProtocolNode<typeof spec> {
       const value = getEntry(this.log, slot)?.value
       if (value) this.sendToAllExcept(acceptedBy, { type: 'accept', ballot: this.promised, slot, value, chosen })
     }
+
     if (this.proposals.length > 0) this.startTimer('resend', this.config.resendMs)
   }
 
@@ -368,7 +390,8 @@ export class Server extends ProtocolNode<typeof spec> {
 
   private getChosenSlots(): ChosenSlots {
     const { log, firstUnchosen } = this
-    const later = listSlots(firstUnchosen, Math.min(log.length, firstUnchosen + MAX_SLOTS_PER_MESSAGE))
+    const last = Math.min(log.length, firstUnchosen + MAX_SLOTS_PER_MESSAGE)
+    const later = listSlots(firstUnchosen, last)
     return { upTo: firstUnchosen - 1, also: later.filter((slot) => isKnownChosen(log, slot)) }
   }
 
@@ -380,16 +403,22 @@ export class Server extends ProtocolNode<typeof spec> {
     const last = Math.min(chosen.upTo, this.firstUnchosen + MAX_SLOTS_PER_MESSAGE - 1)
     const learned: number[] = []
     const missing: number[] = []
+
     for (const slot of [...listSlots(this.firstUnchosen, last), ...chosen.also]) {
       if (isKnownChosen(this.log, slot)) continue
+
       const entry = getEntry(this.log, slot)
       if (entry?.ballot === ballot) {
         this.setEntry(slot, { ballot, value: entry.value, status: 'chosen' })
         learned.push(slot)
-      } else missing.push(slot)
+      } else {
+        missing.push(slot)
+      }
     }
+
     if (learned.length > 0) this.note('learns', { from, slots: formatSlots(learned) }, 'routine')
     if (missing.length === 0 || this.now < this.catchUpAt) return
+
     this.catchUpAt = this.now + msToMicros(this.config.resendMs)
     this.send(from, { type: 'catchUp', slots: missing })
     this.note('catchesUp', { ballot, from, slots: formatSlots(missing) })
@@ -410,6 +439,7 @@ export class Server extends ProtocolNode<typeof spec> {
   private learnReportedSlots(from: NodeId, entries: readonly ReportedSlot[]) {
     const learned = entries.filter(({ slot, isChosen }) => isChosen && !isKnownChosen(this.log, slot))
     if (learned.length === 0) return
+
     for (const { slot, ballot, value } of learned) this.setEntry(slot, { ballot, value, status: 'chosen' })
     this.note('learns', { from, slots: formatSlots(learned.map(({ slot }) => slot)) }, this.slotTier)
   }
@@ -423,12 +453,15 @@ export class Server extends ProtocolNode<typeof spec> {
         if (this.rule('execute-in-order')) return
         continue
       }
+
       if (slot === open) this.firstUnchosen = slot + 1
       if (entry.status === 'executed') continue
+
       const { ballot, value } = entry
       const values = { slot, open, value: formatValue(value), id: value.id }
       if (slot === open) this.note('executes', values, 'routine')
       else this.note('executesEarly', values, 'surprising')
+
       const hasEffect = apply(value, slot)
       this.setEntry(slot, { ballot, value, status: 'executed', ...(!hasEffect && { hasNoEffect: true }) })
       this.executedCount += 1
@@ -445,11 +478,12 @@ export class Server extends ProtocolNode<typeof spec> {
 
   onHeartbeat({ message: { ballot, nextSlot } }: On<'heartbeat'>) {
     this.followBallot(ballot)
+
     // The leader's phase 1 found these slots free, so their older values were not chosen.
     for (const slot of listSlots(nextSlot, this.log.length)) {
       const entry = getEntry(this.log, slot)
-      if (entry?.status === 'accepted' && entry.ballot < ballot && !entry.hasNoEffect)
-        this.setEntry(slot, { ...entry, hasNoEffect: true })
+      const isFromOlderBallot = entry?.status === 'accepted' && entry.ballot < ballot
+      if (isFromOlderBallot && !entry.hasNoEffect) this.setEntry(slot, { ...entry, hasNoEffect: true })
     }
   }
 
@@ -475,14 +509,17 @@ export class Server extends ProtocolNode<typeof spec> {
     this.proposals = []
     this.nextSlot = 0
     this.hasFreshPromises = false
+
     this.note('stepsDown', { higher, from, ballot: this.promised })
     for (const timer of ['heartbeat', 'resend', 'transaction'] as const) this.stopTimer(timer)
   }
 
   /** Redirects a client to the owner of the highest ballot that the server knows, unless that is the server itself. */
   redirectToLeader({ from, message: { id } }: On<'request'>) {
-    const leader = this.members[(Math.max(1, this.promised, this.highestSeen) - 1) % this.members.length]
-    this.send(from, { type: 'redirect', id, ...(leader !== undefined && leader !== this.self && { leader }) })
+    const highestBallot = Math.max(1, this.promised, this.highestSeen)
+    const leader = this.members[(highestBallot - 1) % this.members.length]
+    const isOtherServer = leader !== undefined && leader !== this.self
+    this.send(from, { type: 'redirect', id, ...(isOtherServer && { leader }) })
   }
 
   refuseNewBallot() {
@@ -541,13 +578,19 @@ class Replica extends Server {
   queueCommand({ from: client, message }: On<'request'>) {
     const { id, session, serial, op, key = 'x', value = null } = message
     if (op !== 'write' && op !== 'read') return this.send(client, { type: 'response', id, outcome: 'failed' })
+
     const { queue, alpha, nextSlot: slot, firstUnchosen: open } = this
     const queued = queue.find((other): other is Command => 'session' in other && other.session === session)
     if (queued && queued.serial >= serial) return
-    if (this.proposals.some((proposal) => getEntry(this.log, proposal.slot)?.value.id === id)) return
+    const isProposed = this.proposals.some((proposal) => getEntry(this.log, proposal.slot)?.value.id === id)
+    if (isProposed) return
+
     // A client has one request open at a time, so it has given up on its earlier one.
-    this.queue = [...queue.filter((other) => other !== queued), { kind: op, id, client, session, serial, key, value }]
-    if (slot >= open + alpha) this.note('windowFull', { open, alpha, slot })
+    const others = queue.filter((other) => other !== queued)
+    this.queue = [...others, { kind: op, id, client, session, serial, key, value }]
+
+    const isWindowFull = slot >= open + alpha
+    if (isWindowFull) this.note('windowFull', { open, alpha, slot })
   }
 
   executeChosen() {
@@ -556,19 +599,23 @@ class Replica extends Server {
 
   /** Executes what is chosen, and proposes what fits in the window. */
   executeAndPropose() {
-    do this.executeWith((value, slot) => this.applyAndRespond(value, slot))
-    while (this.proposeNextSlot())
+    do {
+      this.executeWith((value, slot) => this.applyAndRespond(value, slot))
+    } while (this.proposeNextSlot())
   }
 
   private applyCommand(command: SlotValue, slot: number, significance: NoteSignificance) {
     if (!('session' in command)) return true
+
     const { kind, client, session, serial, key, value } = command
     const { registers, sessions } = this.store
     const previous = sessions[session]
-    if (previous && serial <= previous.serial) {
+    const isRepeated = previous && serial <= previous.serial
+    if (isRepeated) {
       this.note('skipsRepeated', { client: client ?? session, slot }, significance)
       return false
     }
+
     const result = Object.hasOwn(registers, key) ? (registers[key] ?? null) : null
     this.store = {
       registers: kind === 'write' ? { ...registers, [key]: value } : registers,
@@ -580,10 +627,12 @@ class Replica extends Server {
   private applyAndRespond(command: SlotValue, slot: number) {
     const hasEffect = this.applyCommand(command, slot, 'significant')
     if (!('session' in command) || command.client === null) return hasEffect
+
     const { kind, id, client, session, serial } = command
     const latest = this.store.sessions[session]
-    if (latest?.serial === serial)
+    if (latest?.serial === serial) {
       this.send(client, { type: 'response', id, outcome: 'ok', ...(kind === 'read' && { value: latest.result }) })
+    }
     return hasEffect
   }
 

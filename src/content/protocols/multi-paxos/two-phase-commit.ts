@@ -7,6 +7,8 @@ import { spec, type Config, type Message, type On } from './spec.ts'
 
 /** Two-phase commit between groups that each run Multi-Paxos (Corbett et al., "Spanner", 2012, §4.2.1). */
 
+const DEFAULT_AMOUNT = 100
+
 /** A transaction that a group's leader is working on. The leader's lock table consists of these. */
 interface ActiveTxn {
   readonly txn: Txn
@@ -66,21 +68,19 @@ class GroupMember extends Server {
 
   private parseTransfer({ from, message }: On<'request'>): Txn | undefined {
     const { groups, clients } = this
-    const { id, session, serial, op, key = '', value = 100 } = message
+    const { id, session, serial, op, key = '', value = DEFAULT_AMOUNT } = message
     const changes = parseChanges(key, value, groups.length)
     if (!changes || op !== 'transfer') return undefined
+
     const involved = new Set(Object.keys(changes).map((account) => getGroupOfAccount(account, groups.length)))
+    const participants = [...involved].toSorted((a, b) => a - b)
+
     // The clients take turns at the numbers, so that no server has to assign them.
-    const number = (serial - 1) * Math.max(1, clients.length) + Math.max(0, clients.indexOf(from)) + 1
-    return {
-      id,
-      client: from,
-      session,
-      serial,
-      name: `T${number}`,
-      changes,
-      groups: [...involved].toSorted((a, b) => a - b),
-    }
+    const clientCount = Math.max(1, clients.length)
+    const clientIndex = Math.max(0, clients.indexOf(from))
+    const number = (serial - 1) * clientCount + clientIndex + 1
+
+    return { id, client: from, session, serial, name: `T${number}`, changes, groups: participants }
   }
 
   isInvalidTransfer(event: On<'request'>) {
@@ -105,6 +105,7 @@ class GroupMember extends Server {
   queueTransfer(event: On<'request'>) {
     const txn = this.parseTransfer(event)
     if (!txn) return
+
     const outcome = this.findOutcome(txn)
     if (outcome) this.resendDecision(txn, outcome, txn.client)
     else if (!this.findActive(txn)) this.waitForLock(txn)
@@ -117,6 +118,7 @@ class GroupMember extends Server {
     const writes = this.computeWrites(txn)
     const values = this.describe(txn)
     const others = txn.groups.slice(1)
+
     if (!writes) {
       this.note('abortsOverdraft', { ...values, accounts: findPayer(txn) })
       this.decide({ txn, holdsLock: false, writes: {} }, 'abort')
@@ -124,8 +126,9 @@ class GroupMember extends Server {
       this.note('commitsAlone', values)
       this.decide({ txn, holdsLock: true, writes }, 'commit')
     } else {
-      const times = { retryAt: this.nextRetryAt, abortAt: this.now + msToMicros(this.config.voteTimeoutMs) }
-      this.setActive({ txn, phase: 'voting', holdsLock: true, writes, waitingFor: others, ...times })
+      const retryAt = this.nextRetryAt
+      const abortAt = this.now + msToMicros(this.config.voteTimeoutMs)
+      this.setActive({ txn, phase: 'voting', holdsLock: true, writes, waitingFor: others, retryAt, abortAt })
       this.note('coordinates', { ...values, groups: formatGroups(others) })
       this.sendToLeaders(others, { type: 'txnPrepare', txn })
     }
@@ -135,6 +138,7 @@ class GroupMember extends Server {
     const voter = this.rememberLeader(from)
     const active = this.findActive(txn)
     if (active?.phase !== 'voting') return
+
     const waitingFor = active.waitingFor.filter((group) => group !== voter)
     const values = { ...this.describe(txn), groups: formatGroups([voter]) }
     if (!yes) {
@@ -143,12 +147,15 @@ class GroupMember extends Server {
     } else if (this.check('allVotedYes', waitingFor.length === 0)) {
       this.note('decidesCommit', values)
       this.decide(active, 'commit')
-    } else this.setActive({ ...active, waitingFor })
+    } else {
+      this.setActive({ ...active, waitingFor })
+    }
   }
 
   private decide(active: Pick<ActiveTxn, 'txn' | 'holdsLock' | 'writes'>, outcome: Outcome) {
     this.replicate(outcome, { ...active, phase: 'deciding' })
     if (this.rule('replicate-before-announcing')) return
+
     this.note('announcesEarly', this.describe(active.txn, outcome), 'surprising')
     this.announce(active.txn, outcome)
   }
@@ -159,10 +166,10 @@ class GroupMember extends Server {
       this.note('announces', this.describe(txn, outcome))
       this.announce(txn, outcome)
     }
+
     const waitingFor = outcome === 'commit' ? txn.groups.slice(1) : []
-    if (waitingFor.length === 0) this.removeActive(txn)
-    else
-      this.setActive({ txn, phase: 'announcing', holdsLock: false, writes: {}, waitingFor, retryAt: this.nextRetryAt })
+    if (waitingFor.length === 0) return this.removeActive(txn)
+    this.setActive({ txn, phase: 'announcing', holdsLock: false, writes: {}, waitingFor, retryAt: this.nextRetryAt })
   }
 
   private announce(txn: Txn, outcome: Outcome) {
@@ -178,6 +185,7 @@ class GroupMember extends Server {
     const sender = this.rememberLeader(from)
     const active = this.findActive(txn)
     if (active?.phase !== 'announcing') return
+
     const waitingFor = active.waitingFor.filter((group) => group !== sender)
     if (waitingFor.length === 0) this.removeActive(txn)
     else this.setActive({ ...active, waitingFor })
@@ -186,12 +194,16 @@ class GroupMember extends Server {
   /** Aborts a transaction that an earlier leader left undecided. The abort must be chosen too: this leader may be stale. */
   onDecisionRequest({ from, message: { txn } }: On<'inquiry'>) {
     this.rememberLeader(from)
+
     const outcome = this.findOutcome(txn)
-    if (outcome) this.resendDecision(txn, outcome, from)
-    else if ((this.findActive(txn)?.phase ?? 'waiting') === 'waiting') {
-      this.note('abortsUnknown', { ...this.describe(txn), from })
-      this.decide({ txn, holdsLock: false, writes: {} }, 'abort')
-    }
+    if (outcome) return this.resendDecision(txn, outcome, from)
+
+    const active = this.findActive(txn)
+    const isInProgress = active !== undefined && active.phase !== 'waiting'
+    if (isInProgress) return
+
+    this.note('abortsUnknown', { ...this.describe(txn), from })
+    this.decide({ txn, holdsLock: false, writes: {} }, 'abort')
   }
 
   private resendDecision(txn: Txn, outcome: Outcome, to: NodeId) {
@@ -213,15 +225,18 @@ class GroupMember extends Server {
   private prepare(txn: Txn) {
     const writes = this.computeWrites(txn)
     const values = this.describe(txn)
+
     if (!writes) {
       this.removeActive(txn)
       this.note('votesNo', values)
       this.vote(txn, false)
       return
     }
+
     this.note('locks', values)
     this.replicate('prepare', { txn, phase: 'preparing', holdsLock: true, writes })
     if (this.rule('replicate-before-voting')) return
+
     this.note('votesEarly', values, 'surprising')
     this.vote(txn, true)
   }
@@ -230,6 +245,7 @@ class GroupMember extends Server {
   private finishPreparing(record: TxnRecord) {
     if (this.findActive(record.txn)?.phase !== 'preparing') return
     this.awaitDecision(record, true)
+
     if (!this.rule('replicate-before-voting')) return
     this.note('votesYes', this.describe(record.txn))
     this.vote(record.txn, true)
@@ -248,14 +264,18 @@ class GroupMember extends Server {
     this.rememberLeader(from)
     const active = this.findActive(txn)
     const values = this.describe(txn, outcome)
+
     if (active?.phase === 'preparing' || active?.phase === 'prepared') {
       this.note('logsOutcome', values)
       this.replicate(outcome, { ...active, phase: 'finishing' })
     } else if (outcome === 'abort') {
       if (active?.phase === 'waiting') this.removeActive(txn)
-    } else if (this.findOutcome(txn)) this.send(from, { type: 'ack', txn })
-    // A stale leader may lack the record, so it must not acknowledge.
-    else if (active?.phase !== 'finishing') this.note('hasNoRecord', values)
+    } else if (this.findOutcome(txn)) {
+      this.send(from, { type: 'ack', txn })
+    } else if (active?.phase !== 'finishing') {
+      // A stale leader may lack the record, so it must not acknowledge.
+      this.note('hasNoRecord', values)
+    }
   }
 
   /** Releases the lock and acknowledges a commit, once the outcome is chosen in the group's log. */
@@ -274,16 +294,20 @@ class GroupMember extends Server {
   /** Applies a record. The first outcome of a transaction in the log is final. */
   private applyRecord(record: SlotValue) {
     if (!('txn' in record) || this.findOutcome(record.txn)) return false
+
     const { kind, txn, writes } = record
     const { shard } = this
     const others = shard.prepared.filter((other) => other.txn.id !== txn.id)
+
     if (kind === 'prepare') {
       this.shard = { ...shard, prepared: [...others, record] }
       this.note('appliesPrepare', this.describe(txn), 'routine')
       return true
     }
+
     const balances = kind === 'commit' ? { ...shard.balances, ...writes } : shard.balances
     this.shard = { balances, prepared: others, outcomes: setInTxnMap(shard.outcomes, txn, kind) }
+
     const change = sumAmounts(balances) - sumAmounts(shard.balances)
     const values = { ...this.describe(txn, kind), balances: formatBalances(balances), change }
     this.note('appliesOutcome', values, 'routine')
@@ -293,8 +317,9 @@ class GroupMember extends Server {
   // A new leader
 
   recoverRecords() {
-    do this.executeChosen()
-    while (this.proposeNextSlot())
+    do {
+      this.executeChosen()
+    } while (this.proposeNextSlot())
   }
 
   /** A new leader knows its group's prepared transactions and decisions only after it has executed the open slots. */
@@ -320,6 +345,7 @@ class GroupMember extends Server {
       this.executeWith((record) => this.applyAndContinue(record))
       this.grantLock()
     } while (this.proposeNextSlot())
+
     const deadline = this.nextDeadline
     if (deadline === Infinity) this.stopTimer('transaction')
     else this.startTimerUntil('transaction', deadline)
@@ -329,20 +355,22 @@ class GroupMember extends Server {
   private applyAndContinue(record: SlotValue) {
     const hasEffect = this.applyRecord(record)
     if (!('txn' in record)) return hasEffect
+
     const { txn } = record
     const outcome = this.findOutcome(txn)
     if (!outcome) this.finishPreparing(record)
-    else if (txn.groups[0] === this.group) this.finishCoordinating(txn, outcome)
+    else if (this.isCoordinatorOf(txn)) this.finishCoordinating(txn, outcome)
     else this.finishParticipating(txn, outcome)
     return hasEffect
   }
 
   /** Adds a transaction to the lock's queue. It replaces the client's earlier one there, which the client has given up. */
   private waitForLock(txn: Txn) {
-    const kept = this.txns.filter(
-      (other) => other.phase !== 'waiting' || other.txn.session !== txn.session || other.txn.serial > txn.serial,
-    )
+    const isReplaced = (other: ActiveTxn) =>
+      other.phase === 'waiting' && other.txn.session === txn.session && other.txn.serial <= txn.serial
+    const kept = this.txns.filter((other) => !isReplaced(other))
     this.txns = [...kept, { txn, phase: 'waiting', holdsLock: false, writes: {}, waitingFor: [] }]
+
     const holder = findLockHolder(this.txns)
     if (holder) this.note('waitsForLock', { ...this.describe(txn), holder: holder.name })
   }
@@ -350,13 +378,14 @@ class GroupMember extends Server {
   private grantLock() {
     for (const { txn, phase } of this.txns) {
       if (phase !== 'waiting') continue
+
       // A retried transfer may have been decided in a slot that the leader recovered in the meantime.
       const outcome = this.findOutcome(txn)
       if (outcome) {
         this.removeActive(txn)
         this.resendDecision(txn, outcome, txn.client)
       } else if (!findLockHolder(this.txns)) {
-        if (txn.groups[0] === this.group) this.coordinate(txn)
+        if (this.isCoordinatorOf(txn)) this.coordinate(txn)
         else this.prepare(txn)
       }
     }
@@ -366,13 +395,18 @@ class GroupMember extends Server {
   retryOrAbort() {
     // The user can fire the timer early.
     const now = Math.max(this.now, this.nextDeadline)
+
     for (const active of this.txns) {
       const { txn, phase, waitingFor, retryAt, abortAt } = active
       const values = { ...this.describe(txn), groups: formatGroups(waitingFor) }
-      if (abortAt !== undefined && abortAt <= now) {
+
+      const isVoteOverdue = abortAt !== undefined && abortAt <= now
+      const isRetryDue = retryAt !== undefined && retryAt <= now
+
+      if (isVoteOverdue) {
         this.note('abortsUnanswered', values)
         this.decide(active, 'abort')
-      } else if (retryAt !== undefined && retryAt <= now) {
+      } else if (isRetryDue) {
         this.setActive({ ...active, retryAt: this.nextRetryAt })
         if (phase === 'prepared') this.note('inquires', values)
         const receivers = waitingFor.flatMap((group) => this.groups[group - 1] ?? [])
@@ -388,7 +422,12 @@ class GroupMember extends Server {
   }
 
   private get nextDeadline() {
-    return Math.min(...this.txns.map(({ retryAt = Infinity, abortAt = Infinity }) => Math.min(retryAt, abortAt)))
+    const deadlines = this.txns.map(({ retryAt = Infinity, abortAt = Infinity }) => Math.min(retryAt, abortAt))
+    return Math.min(...deadlines)
+  }
+
+  private isCoordinatorOf(txn: Txn) {
+    return txn.groups[0] === this.group
   }
 
   private findOutcome(txn: Txn) {
@@ -420,10 +459,11 @@ class GroupMember extends Server {
 
   /** Returns the new balances of the group's accounts, or `undefined` if one of them would be negative. */
   private computeWrites(txn: Txn): Amounts | undefined {
-    const writes = this.listOwnAccounts(txn).map(
-      (account) => [account, (this.shard.balances[account] ?? 0) + (txn.changes[account] ?? 0)] as const,
-    )
-    return writes.every(([, balance]) => balance >= 0) ? Object.fromEntries(writes) : undefined
+    const getNewBalance = (account: string) => (this.shard.balances[account] ?? 0) + (txn.changes[account] ?? 0)
+    const writes = this.listOwnAccounts(txn).map((account) => [account, getNewBalance(account)] as const)
+
+    const isCovered = writes.every(([, balance]) => balance >= 0)
+    return isCovered ? Object.fromEntries(writes) : undefined
   }
 
   /** Returns the values for a note about a transaction. The invariants identify it by `session` and `serial`. */

@@ -55,6 +55,7 @@ function explainBlocked({ request, at }: ComparedResult, context: Context): stri
   const reached = request ? getReachableServers(request.client, at, context) : []
   const proposer = reached.find((id) => id === request?.op.to) ?? reached[0]
   if (proposer === undefined) return undefined
+
   return describeMissingQuorum(getQuorum(proposer, context), 'to get a value chosen', context.run.worldAt(at), context)
 }
 
@@ -70,6 +71,7 @@ function explainRetries(result: ComparedResult, context: Context): Partial<Resul
 function explainOtherValue({ fact, at }: ComparedResult, context: Context): Partial<Result> | undefined {
   const [chosen] = getNotesUntil(at, context, 'chosen')
   if (!chosen) return undefined
+
   const { value, n } = chosen.values
   return {
     text: `${fact}, because proposal ${n}, with ${value}, is now the first that a majority accepts`,
@@ -85,13 +87,16 @@ function explainNewProposal(result: ComparedResult, context: Context): string | 
 
   const learned = getNotesOfRequest(result, context, 'learns').find(({ node }) => node === request?.op.to)
   if (!learned) return undefined
-  return `${fact}, because ${names(learned.node)} got no majority for its own proposal, and learned the chosen value from ${names(String(learned.values['from']))}`
+
+  const announcer = names(String(learned.values['from']))
+  return `${fact}, because ${names(learned.node)} got no majority for its own proposal, and learned the chosen value from ${announcer}`
 }
 
 function explainTolerated(result: ComparedResult, context: Context) {
   const { fact, at, request } = result
   const quorum = getQuorum(request?.responder ?? request?.op.to ?? '', context)
   const majority = `a proposer needs responses from only ${quorum.need} of ${quorum.voters.length} acceptors`
+
   const aboutMessage = explainToleratedMessage(result, context, {
     lost: {
       prepare: majority,
@@ -114,6 +119,7 @@ function explainTolerated(result: ComparedResult, context: Context) {
 function explainRecovered({ fact, at, request }: ComparedResult, context: Context): string | undefined {
   const chosen = getNotesUntil(at, context, 'chosen').at(-1)
   if (!chosen || !request) return undefined
+
   const { count, members, value } = chosen.values
   return `${fact}, because ${count} of ${members} acceptors have now accepted ${context.names(chosen.node)}’s proposal of ${value}`
 }
@@ -126,11 +132,15 @@ function followUpRepair({ run, from, names }: Context): readonly Result[] {
     return [{ kind: 'recovered', at: chosen.at, text }]
   }
 
-  const running = run.serversAt(run.to).filter(({ up }) => up === 'up')
   const known = run.serversAt(from).find(({ context }) => context.chosen)?.context.chosen
-  const unaware = running.flatMap(({ id, context }) => (context.chosen ? [] : id))
   if (!known) return []
-  const learning = `${names(...unaware)} ${plural(unaware.length, 'learns', 'learn')} that only with the next proposal`
-  const text = `${String(known.value)} is already chosen, and ${unaware.length > 0 ? learning : 'every running server knows it'}`
+
+  const running = run.serversAt(run.to).filter(({ up }) => up === 'up')
+  const unaware = running.flatMap(({ id, context }) => (context.chosen ? [] : id))
+  const learning =
+    unaware.length > 0
+      ? `${names(...unaware)} ${plural(unaware.length, 'learns', 'learn')} that only with the next proposal`
+      : 'every running server knows it'
+  const text = `${String(known.value)} is already chosen, and ${learning}`
   return [{ kind: 'no-effect-yet', at: from, text }]
 }
