@@ -16,10 +16,13 @@ interface Cue {
 
 /** Returns a run's captions with their times, or none if the user has edited the run. */
 export const getCaptionCues = memoizeWeak((plan: RunPlan): readonly Cue[] => {
+  if (!isUneditedRun(plan)) return []
+
   const cues: Cue[] = []
-  for (const { atMs, say: text, isBroken = false, eye: focus } of (isUneditedRun(plan) && plan.scenario.beats) || []) {
+  for (const { atMs, say: text, isBroken = false, eye: focus } of plan.scenario.beats ?? []) {
     // Cues with the same time are spaced 1 µs apart, so that each one is shown.
-    cues.push({ at: Math.max(msToMicros(atMs), (cues.at(-1)?.at ?? -1) + 1), text, isBroken, focus })
+    const earliest = (cues.at(-1)?.at ?? -1) + 1
+    cues.push({ at: Math.max(msToMicros(atMs), earliest), text, isBroken, focus })
   }
   return cues
 })
@@ -59,42 +62,54 @@ interface Segment {
   readonly usPerMs: number
 }
 
+/** Returns the times at which something new appears, each with the real time that it needs. */
+function listReadingMarks(plan: RunPlan): readonly { readonly at: Micros; readonly durationMs: number }[] {
+  const start = { at: 0, durationMs: BRIEF_MS }
+  const questions = (plan.scenario.stops ?? []).flatMap(({ when, ask }) =>
+    ask !== undefined && typeof when === 'number' ? { at: msToMicros(when), durationMs: BRIEF_MS } : [],
+  )
+  const captions = getCaptionCues(plan).map(({ at, text, isBroken }) => ({
+    at,
+    durationMs: getReadingMs(text) + (isBroken ? VIOLATION_EXTRA_MS : 0),
+  }))
+
+  return [start, ...questions, ...captions].toSorted((a, b) => a.at - b.at)
+}
+
+/** Splits off the end of a segment that takes `durationMs`, and slows it down. The rest makes up for the time. */
+function slowDownEnd({ from, to, usPerMs }: Segment, durationMs: number): readonly Segment[] {
+  const slowFrom = to - BEFORE_VIOLATION.durationMs * BEFORE_VIOLATION.speedFactor * usPerMs
+  return [
+    { from, to: slowFrom, usPerMs: (slowFrom - from) / (durationMs - BEFORE_VIOLATION.durationMs) },
+    { from: slowFrom, to, usPerMs: usPerMs * BEFORE_VIOLATION.speedFactor },
+  ]
+}
+
 /** Splits a run at its captions and questions, and gives each part a speed that leaves time to read. */
 const getSegments = memoizeWeak((plan: RunPlan): readonly Segment[] => {
   const cues = getCaptionCues(plan)
-  const questionTimes = (plan.scenario.stops ?? []).flatMap(({ when, ask }) =>
-    ask !== undefined && typeof when === 'number' ? [msToMicros(when)] : [],
-  )
-  const marks = [
-    { at: 0, durationMs: BRIEF_MS },
-    ...questionTimes.map((at) => ({ at, durationMs: BRIEF_MS })),
-    ...cues.map(({ at, text, isBroken }) => ({
-      at,
-      durationMs: getReadingMs(text) + (isBroken ? VIOLATION_EXTRA_MS : 0),
-    })),
-  ].toSorted((a, b) => a.at - b.at)
+  const marks = listReadingMarks(plan)
+
   return marks.flatMap(({ at, durationMs }, i): readonly Segment[] => {
     const next = marks[i + 1]
     const to = next?.at ?? plan.endsAt
     if (to <= at) return []
-    const heldMs = getEventSlowMotion(plan).reduce(
-      (sum, { from, minDurationMs }) => sum + (from >= at && from < to ? minDurationMs : 0),
-      next ? 0 : -BRIEF_MS,
-    )
-    const movingMs = Math.max(durationMs - heldMs, durationMs * MIN_MOVING_FRACTION)
-    const usPerMs = (to - at) / movingMs
-    if (!cues.some((cue) => cue.at === to && cue.isBroken)) return [{ from: at, to, usPerMs }]
-    const slowFrom = to - BEFORE_VIOLATION.durationMs * BEFORE_VIOLATION.speedFactor * usPerMs
-    return [
-      { from: at, to: slowFrom, usPerMs: (slowFrom - at) / (movingMs - BEFORE_VIOLATION.durationMs) },
-      { from: slowFrom, to, usPerMs: usPerMs * BEFORE_VIOLATION.speedFactor },
-    ]
+
+    const extraMs = next ? 0 : BRIEF_MS
+    const holds = getEventSlowMotion(plan).filter(({ from }) => from >= at && from < to)
+    const heldMs = holds.reduce((sum, { minDurationMs }) => sum + minDurationMs, 0)
+    const movingMs = Math.max(durationMs - (heldMs - extraMs), durationMs * MIN_MOVING_FRACTION)
+    const segment = { from: at, to, usPerMs: (to - at) / movingMs }
+
+    const endsInViolation = cues.some((cue) => cue.at === to && cue.isBroken)
+    return endsInViolation ? slowDownEnd(segment, movingMs) : [segment]
   })
 })
 
 /** Returns the playback speed in simulated µs per real ms, and the simulated time until which it applies. */
 function paceAt(plan: RunPlan, at: number): { readonly usPerMs: number; readonly until: number } {
   if (getCaptionCues(plan).length === 0) return { usPerMs: plan.pace, until: Infinity }
+
   const segment = getSegments(plan).find(({ to }) => to > at)
   return segment ? { usPerMs: segment.usPerMs, until: segment.to } : { usPerMs: plan.pace, until: Infinity }
 }
@@ -119,17 +134,22 @@ export function getPlayheadAdvanceUs(
     const pace = paceAt(plan, now)
     let { until } = pace
     let usPerMs = pace.usPerMs * speed
+
     for (const { from, to, minDurationMs } of slowIntervals) {
-      if (from > now) until = Math.min(until, from)
-      else if (to > now) {
+      if (from > now) {
+        until = Math.min(until, from)
+      } else if (to > now) {
         until = Math.min(until, to)
-        usPerMs = Math.min(usPerMs, ((to - from) / minDurationMs) * Math.max(speed, 1))
+        const slowUsPerMs = (to - from) / minDurationMs
+        usPerMs = Math.min(usPerMs, slowUsPerMs * Math.max(speed, 1))
       }
     }
 
     const fast = fastIntervals.find(({ from, to }) => from <= now && now < to)
     if (fast) usPerMs = Math.max(usPerMs, plan.pace * fast.factor * speed)
-    for (const { from, to } of fastIntervals) if (to > now) until = Math.min(until, from > now ? from : to)
+    for (const { from, to } of fastIntervals) {
+      if (to > now) until = Math.min(until, from > now ? from : to)
+    }
 
     const target = Math.min(until, now + remainingMs * usPerMs)
     remainingMs -= (target - now) / usPerMs

@@ -19,9 +19,16 @@ export class PlayerCommandQueue<Event> {
   }
 
   send(event: Event): void {
-    if (this.hasPending) return void this.#pending.push(event)
-    if (this.#scheduler.attempt(() => this.#prepare(event))) return this.#deliver(event)
-    const pending = (this.#pending = [event])
+    if (this.hasPending) {
+      this.#pending.push(event)
+      return
+    }
+
+    const isPrepared = this.#scheduler.attempt(() => this.#prepare(event))
+    if (isPrepared) return this.#deliver(event)
+
+    const pending = [event]
+    this.#pending = pending
     this.#scheduler.retry(
       () => this.#drain(pending),
       () => void pending.splice(0),

@@ -13,6 +13,7 @@ function countSharedEvents(a: Timeline, b: Timeline): number {
   const cache = getPrefixCache(a)
   let shared = cache.get(b) ?? 0
   const count = Math.min(a.trace.length, b.trace.length)
+
   while (shared < count) {
     const eventA = a.trace[shared]
     const eventB = b.trace[shared]
@@ -20,6 +21,7 @@ function countSharedEvents(a: Timeline, b: Timeline): number {
     if (eventA !== eventB && serializeEvent(eventA, a) !== serializeEvent(eventB, b)) break
     shared++
   }
+
   cache.set(b, shared)
   return shared
 }
@@ -29,8 +31,10 @@ export function findFirstDifferingEvent(a: Timeline, b: Timeline): number | unde
   const shared = countSharedEvents(a, b)
   const eventA = a.trace[shared]
   const eventB = b.trace[shared]
+  if (eventA && eventB) return shared
+
   // If one trace ends here, the runs differ only if it was simulated past the other's next event.
-  const hasDiverged = eventA && eventB ? true : isSimulatedPast(eventA, b) || isSimulatedPast(eventB, a)
+  const hasDiverged = isSimulatedPast(eventA, b) || isSimulatedPast(eventB, a)
   return hasDiverged ? shared : undefined
 }
 
@@ -39,7 +43,9 @@ const isSimulatedPast = (event: TraceEvent | undefined, { frontier }: Timeline):
 
 export function countStepsBeforeDivergence(a: Timeline, b: Timeline): number {
   const shared = countSharedEvents(a, b)
-  const steps = [a.trace[shared]?.step, b.trace[shared]?.step].filter((step) => step !== undefined)
-  if (steps.length === 2) return Math.min(...steps) - 1
+  const stepA = a.trace[shared]?.step
+  const stepB = b.trace[shared]?.step
+
+  if (stepA !== undefined && stepB !== undefined) return Math.min(stepA, stepB) - 1
   return Math.min(a.frontier.step, b.frontier.step)
 }

@@ -23,10 +23,13 @@ import { isMomentAfter } from './stepping.ts'
 import { simulateToTime, updatePausePointAfterSeek, seekToTime, type UndoEntry, type PlayerSession } from './session.ts'
 import { getUserPausePoints } from './pause-points.ts'
 
+const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ'
+
 /** Returns the letter of the run at `index`: A to Z, then AA, AB, … */
 export function getRunLetter(index: number): string {
-  const last = String.fromCharCode(65 + (index % 26))
-  return index < 26 ? last : getRunLetter(Math.floor(index / 26) - 1) + last
+  const last = LETTERS.charAt(index % LETTERS.length)
+  if (index < LETTERS.length) return last
+  return getRunLetter(Math.floor(index / LETTERS.length) - 1) + last
 }
 
 function toUndoEntry({ runs, shown, exactAt, moment, stop }: PlayerSession): UndoEntry {
@@ -36,16 +39,11 @@ function toUndoEntry({ runs, shown, exactAt, moment, stop }: PlayerSession): Und
 /** The undo steps that a sandbox keeps. Each holds a copy of the run's event list, which grows for hours. */
 const ENDLESS_UNDO_STEPS = 20
 
-const pushUndo = (session: PlayerSession): PlayerSession => ({
-  ...session,
-  isPreparedDemo: false,
-  placed: null,
-  past: [
-    ...session.past.slice(isEndlessRun(getShownRunEntry(session).run.plan) ? 1 - ENDLESS_UNDO_STEPS : 0),
-    toUndoEntry(session),
-  ],
-  future: [],
-})
+function pushUndo(session: PlayerSession): PlayerSession {
+  const isEndless = isEndlessRun(getShownRunEntry(session).run.plan)
+  const kept = isEndless ? session.past.slice(1 - ENDLESS_UNDO_STEPS) : session.past
+  return { ...session, isPreparedDemo: false, placed: null, past: [...kept, toUndoEntry(session)], future: [] }
+}
 
 /** Shows `run`, which differs from the current run after `at`. Replaces that run if `isUnseen`, otherwise forks it. */
 function showFork(
@@ -61,11 +59,9 @@ function showFork(
   const placed = { ...pushUndo(session), exactAt: at, moment: frontier }
   const entry = { ...current, run, frontier, ...overrides }
   if (isUnseen) return replaceRunListEntry(placed, entry)
-  return {
-    ...placed,
-    runs: [...runs, { ...entry, id: getRunLetter(runs.length), name: '', parent: current.id, forkedAt: at }],
-    shown: runs.length,
-  }
+
+  const fork = { ...entry, id: getRunLetter(runs.length), name: '', parent: current.id, forkedAt: at }
+  return { ...placed, runs: [...runs, fork], shown: runs.length }
 }
 
 /** Hides the current lesson stop if the run has been edited, because its text may no longer be true. */
@@ -82,29 +78,37 @@ export function getNewInterventionTime({ runs, shown, moment }: UndoablePlayerSt
 /** Shows `run`, which has a new intervention at the playhead. An intervention in the past creates a fork. */
 export function showRunWithIntervention(session: PlayerSession, run: Run): PlayerSession {
   const { frontier } = getShownRunEntry(session)
-  const next = hideStaleStop(
-    showFork(session, run, getNewInterventionTime(session), !isMomentAfter(frontier, session.moment)),
-  )
+  const isUnseen = !isMomentAfter(frontier, session.moment)
+  const next = hideStaleStop(showFork(session, run, getNewInterventionTime(session), isUnseen))
+
   // A move that replaces a stale move leaves the number of edits unchanged, but is its own undo step.
-  return !usesManualDelivery(run.plan.scenario) && mergesWithLastEdit(session, run)
-    ? { ...next, past: session.past }
-    : next
+  const joinsLastUndoStep = !usesManualDelivery(run.plan.scenario) && mergesWithLastEdit(session, run)
+  return joinsLastUndoStep ? { ...next, past: session.past } : next
+}
+
+function countEdits({ plan }: Run): number {
+  let count = 0
+  for (const edit of getUserScriptEdits(plan)) {
+    if (edit.replaced) {
+      // A replacement is a deletion and an addition.
+      count += 2
+    } else if (isLifecycleIntervention(edit.intervention)) {
+      // Each crash or restart is undone separately.
+      count += getEditInterventions(edit).length
+    } else {
+      count += 1
+    }
+  }
+  return count
 }
 
 /** Returns true if the new intervention joins the previous undo step, as with links cut in one gesture. */
 function mergesWithLastEdit(session: PlayerSession, run: Run): boolean {
   const last = session.past.at(-1)
-  // A replacement counts as two edits: a deletion and an addition.
-  const countEdits = ({ plan }: Run): number =>
-    getUserScriptEdits(plan).reduce(
-      // Each crash or restart is undone separately.
-      (count, edit) =>
-        count +
-        (edit.replaced ? 2 : isLifecycleIntervention(edit.intervention) ? getEditInterventions(edit).length : 1),
-      0,
-    )
+  if (last === undefined) return false
+
   const current = countEdits(getShownRunEntry(session).run)
-  return last !== undefined && countEdits(run) === current && countEdits(getShownRunEntry(last).run) < current
+  return countEdits(run) === current && countEdits(getShownRunEntry(last).run) < current
 }
 
 /** Shows `run` after a script edit, at the same playhead. Forks if the user has already watched the edited time. */
@@ -112,12 +116,14 @@ export function showRunAfterScriptEdit(session: PlayerSession, run: Run): Player
   const entry = getShownRunEntry(session)
   const before = entry.run.plan.script
   const after = run.plan.script
-  const first = Array.from({ length: Math.max(before.length, after.length) }).findIndex(
-    (_, i) => before[i] !== after[i],
-  )
+  const length = Math.max(before.length, after.length)
+  const first = Array.from({ length }).findIndex((_, i) => before[i] !== after[i])
   if (first === -1) return session
+
   const at = msToMicros(Math.min(before[first]?.atMs ?? Infinity, after[first]?.atMs ?? Infinity))
-  if (at > entry.frontier.at) return hideStaleStop(replaceRunListEntry(pushUndo(session), { ...entry, run }))
+  const isUnseen = at > entry.frontier.at
+  if (isUnseen) return hideStaleStop(replaceRunListEntry(pushUndo(session), { ...entry, run }))
+
   const forked = showFork(session, run, Math.min(at, session.moment.at), false)
   return seekToTime({ ...forked, stop: null }, session.exactAt)
 }
@@ -134,15 +140,19 @@ export function showRunWithPlacedFault(
 ): PlayerSession {
   const parent = session.runs.find(({ id }) => id === getShownRunEntry(session).parent)
   const overrides = parent ? { forkedAt: findFirstDifference(parent.run.plan, run.plan) ?? changedAt } : {}
-  return { ...showFork(session, run, changedAt, !keepsOriginal, overrides), stop: null }
+
+  const forked = showFork(session, run, changedAt, !keepsOriginal, overrides)
+  return { ...forked, stop: null }
 }
 
 /** Returns the time from which two runs differ, or undefined if they are the same. */
 function findFirstDifference(a: RunPlan, b: RunPlan): Micros | undefined {
-  if (!scenariosProduceSameRun({ ...a.scenario, script: [] }, { ...b.scenario, script: [] })) return 0
+  const hasSameSetup = scenariosProduceSameRun({ ...a.scenario, script: [] }, { ...b.scenario, script: [] })
+  if (!hasSameSetup) return 0
 
   const changed = [...subtractInterventions(a.script, b.script), ...subtractInterventions(b.script, a.script)]
-  return changed.length === 0 ? undefined : msToMicros(Math.min(...changed.map(({ atMs }) => atMs)))
+  if (changed.length === 0) return undefined
+  return msToMicros(Math.min(...changed.map(({ atMs }) => atMs)))
 }
 
 /** Replaces the shown run with a copy that has a new title or lesson stops, and hides the current stop. */
@@ -154,24 +164,29 @@ export function addRunToSession(session: PlayerSession, run: Run, added: RunList
   const { title, source } = added
   const isUnseen = title === undefined && getShownRunEntry(session).frontier.at === 0
   const overrides = { ...added, ...(source && { variant: source.variant }) }
-  return seekToTime({ ...showFork(session, run, 0, isUnseen, overrides), stop: null }, session.exactAt)
+
+  const forked = showFork(session, run, 0, isUnseen, overrides)
+  return seekToTime({ ...forked, stop: null }, session.exactAt)
 }
 
 /** Shows `run` from its start. A run that the user has watched stays in the list, unless it is a sandbox. */
 export function showRunWithNewSetup(session: PlayerSession, run: Run): PlayerSession {
   const replaces = isEndlessRun(run.plan) || getShownRunEntry(session).frontier.at === 0
-  return updatePausePointAfterSeek({ ...showFork(session, run, 0, replaces), loop: null, beside: null })
+  const forked = showFork(session, run, 0, replaces)
+  return updatePausePointAfterSeek({ ...forked, loop: null, beside: null })
 }
 
 /** Shows the run at `index`, no later than the user has watched it. If it is the compared run, the two runs swap. */
 export function switchShownRun(session: PlayerSession, index: number): PlayerSession {
   const entry = session.runs[index]
   if (!entry || entry.isHidden || index === session.shown) return session
-  const current = getComparedMoment(session, session.beside)
-  if (current?.index === index) {
-    const { moment } = current
+
+  const compared = getComparedMoment(session, session.beside)
+  if (compared?.index === index) {
+    const { moment } = compared
     return updatePausePointAfterSeek({ ...session, shown: index, moment, beside: getShownRunEntry(session).id })
   }
+
   const exactAt = Math.min(session.exactAt, entry.frontier.at)
   const moment = simulateToTime(entry.run.timeline, Math.floor(exactAt))
   return updatePausePointAfterSeek({ ...session, shown: index, exactAt, moment })
@@ -191,10 +206,13 @@ export const renameRun = (session: PlayerSession, index: number, name: string): 
 /** Hides a run, unless it is the last visible one. If it is the shown run, switches to its parent. */
 export function hideRunListEntry(session: PlayerSession, index: number): PlayerSession {
   const visible = session.runs.flatMap((entry, i) => (entry.isHidden || i === index ? [] : [i]))
-  const next = visible.find((i) => session.runs[i]?.id === session.runs[index]?.parent) ?? visible[0]
+  const parent = visible.find((i) => session.runs[i]?.id === session.runs[index]?.parent)
+  const next = parent ?? visible[0]
   if (next === undefined || session.runs[index]?.isHidden) return session
+
   const hidden = updateEntry(session, index, { isHidden: true })
   if (index !== session.shown) return hidden
+
   const beside = hidden.beside === session.runs[next]?.id ? null : hidden.beside
   return { ...switchShownRun({ ...hidden, beside: null }, next), beside }
 }
@@ -211,6 +229,7 @@ function updateEntry(session: PlayerSession, index: number, change: Partial<RunL
 export function undoEdit(session: PlayerSession): PlayerSession {
   const last = session.past.at(-1)
   if (!last) return session
+
   const past = session.past.slice(0, -1)
   return restoreUndoEntry(session, last, { past, future: [...session.future, toUndoEntry(session)] })
 }
@@ -218,6 +237,7 @@ export function undoEdit(session: PlayerSession): PlayerSession {
 export function redoEdit(session: PlayerSession): PlayerSession {
   const next = session.future.at(-1)
   if (!next) return session
+
   const future = session.future.slice(0, -1)
   return restoreUndoEntry(session, next, { past: [...session.past, toUndoEntry(session)], future })
 }
@@ -232,9 +252,12 @@ function restoreUndoEntry(
   history: Pick<PlayerSession, 'past' | 'future'>,
 ): PlayerSession {
   const restored = { ...session, ...to, ...history, placed: null }
+
   const before = getShownRunEntry(session).run
   const now = getShownRunEntry(restored).run
   const isAnnotationChange = before !== now && before.plan.script === now.plan.script
   if (isAnnotationChange) return { ...restored, stop: null }
-  return to.stop?.answer === undefined ? updatePausePointAfterSeek(restored) : restored
+
+  const wasAnswered = to.stop?.answer !== undefined
+  return wasAnswered ? restored : updatePausePointAfterSeek(restored)
 }

@@ -40,19 +40,24 @@ class ActivityScanner {
   private isAfterFault = false
 
   scan({ trace, plan }: Timeline): void {
-    for (let event = trace[this.followsTimer.length]; event; event = trace[event.id + 1]) this.add(event, plan)
+    const scannedCount = this.followsTimer.length
+    for (let event = trace[scannedCount]; event; event = trace[event.id + 1]) {
+      this.add(event, plan)
+    }
   }
 
   private add(event: TraceEvent, plan: RunPlan): void {
     const followsTimer = event.kind === 'timer' || (event.kind !== 'call' && this.followsTimer[event.cause] === true)
     const isAwaitedTimeout = followsTimer && (this.isAfterFault || this.pendingOps.size > 0)
     this.followsTimer.push(followsTimer)
+
     if (event.kind === 'script') this.isAfterFault = plan.script[event.line]?.do !== 'op'
     if (event.kind === 'call' && !event.operator) this.pendingOps.add(event.op.id)
     if (event.kind === 'return') this.pendingOps.delete(event.op)
 
     const isFlight = event.kind === 'send' && !followsTimer
-    if (!isFlight && event.kind !== 'call' && !isCaptionWorthy(event)) return
+    const isWorthWatching = isFlight || event.kind === 'call' || isCaptionWorthy(event)
+    if (!isWorthWatching) return
 
     const to = event.kind === 'send' ? event.arrivesAt : event.at + EVENT_MS * plan.pace
     const last = this.activities.at(-1)
@@ -72,7 +77,8 @@ function getActivities(timeline: Timeline): readonly Activity[] {
 
 /** Returns true if a note begins the activity, and the same note has begun one of the activities just before it. */
 function isRepetition({ first }: Activity, before: readonly Activity[]): boolean {
-  return first.kind === 'note' && before.some((other) => other.first.kind === 'note' && other.first.note === first.note)
+  if (first.kind !== 'note') return false
+  return before.some((other) => other.first.kind === 'note' && other.first.note === first.note)
 }
 
 /** A periodic round, such as a clock synchronization, has at most this many activities. */
@@ -88,7 +94,8 @@ export function findActivitiesAround(timeline: Timeline, at: Micros) {
   const before = activities.slice(Math.max(index - MAX_ROUND_ACTIVITIES, 0), index)
   const next = activities[index]
 
-  const sinceScript = before.slice(before.findLastIndex(({ first }) => first.kind === 'script') + 1)
+  const lastScripted = before.findLastIndex(({ first }) => first.kind === 'script')
+  const sinceScript = before.slice(lastScripted + 1)
   const isWaiting = next !== undefined && next.isAwaitedTimeout && !isRepetition(next, sinceScript)
   return { last: before.at(-1), next, isWaiting }
 }
@@ -118,6 +125,9 @@ export function fitIntervals(
   const quietMs = (to - from) / pace - busyMs
 
   const busyFactor = Math.max(1, (busyMs + quietMs / QUIET_SPEEDUP) / durationMs)
-  const quietFactor = Math.max(1, quietMs / Math.max(durationMs - busyMs / busyFactor, 1))
-  return [...busy.map((activity) => ({ ...activity, factor: busyFactor })), { from, to, factor: quietFactor }]
+  const timeLeftForQuietMs = Math.max(durationMs - busyMs / busyFactor, 1)
+  const quietFactor = Math.max(1, quietMs / timeLeftForQuietMs)
+
+  const busyIntervals = busy.map((activity) => ({ ...activity, factor: busyFactor }))
+  return [...busyIntervals, { from, to, factor: quietFactor }]
 }

@@ -25,21 +25,31 @@ const isScheduling = (plan: RunPlan, entry: Intervention): boolean =>
   entry.do === 'manual' || isSchedulerMove(plan, entry)
 
 /** Returns when the last moving message arrives, or a slow node handles its next one. At least `world.at`. */
-const getLastArrival = ({ at, inFlight, nodes }: WorldSnapshot): Micros =>
-  [
-    ...inFlight.flatMap(({ arrivesAt, heldAt }) => (heldAt === undefined ? arrivesAt : [])),
-    ...nodes.flatMap(({ state, inbox, slowUs }) => (state.up === 'up' && inbox.length > 0 ? at + slowUs : [])),
-  ].reduce((a, b) => Math.max(a, b), at)
+function getLastArrival({ at, inFlight, nodes }: WorldSnapshot): Micros {
+  let last = at
+  for (const { arrivesAt, heldAt } of inFlight) {
+    if (heldAt === undefined) last = Math.max(last, arrivesAt)
+  }
+  for (const { state, inbox, slowUs } of nodes) {
+    if (state.up === 'up' && inbox.length > 0) last = Math.max(last, at + slowUs)
+  }
+  return last
+}
 
 /** Returns when the run comes to rest after its last move, or `undefined` if delivery is automatic then. */
 const getRestAfterLastMove = memoizeWeak(({ plan, timeline }: Run): Micros | undefined => {
   const userEntries = getUserEntries(plan)
-  const last = plan.script.findLast((entry) => userEntries.has(entry) || isScheduling(plan, entry))
+  const lastMove = plan.script.findLast((entry) => userEntries.has(entry) || isScheduling(plan, entry))
+  const minMoveUs = Math.ceil(plan.pace * MIN_MOVE_SECONDS * 1000)
+
   const worldAt = (at: Micros) => timeline.worldAt(simulateToTime(timeline, at))
-  let world = worldAt(msToMicros(last?.atMs ?? 0) + Math.ceil(plan.pace * MIN_MOVE_SECONDS * 1000))
-  for (let wave = 0; wave < MAX_WAVES && world.isManual; wave++) world = worldAt(getLastArrival(world))
+  let world = worldAt(msToMicros(lastMove?.atMs ?? 0) + minMoveUs)
+  for (let wave = 0; wave < MAX_WAVES && world.isManual; wave++) {
+    world = worldAt(getLastArrival(world))
+  }
+
   const hasChoices = world.inFlight.length > 0 || world.nodes.some(({ timers }) => timers.length > 0)
-  return world.isManual && (last || hasChoices) ? world.at : undefined
+  return world.isManual && (lastMove || hasChoices) ? world.at : undefined
 })
 
 /** Returns when playback from `at` must pause for the user's next move, or `undefined` if that is not known yet. */
@@ -50,11 +60,14 @@ export function findManualDeliveryPause(
 ): Micros | undefined {
   const { scenario } = run.plan
   if (!usesManualDelivery(scenario) || kind === 'solution') return undefined
+
   // A lesson has its own pause points.
   const isLesson = [scenario.stops, scenario.beats].some((list) => list?.length)
   if (isLesson && kind !== 'attempt' && isUneditedRun(run.plan)) return undefined
+
   const rest = getRestAfterLastMove(run)
   if (rest !== undefined && at < rest) return rest
+
   const world = getWorld()
   const arrival = world.isManual ? getLastArrival(world) : at
   return arrival > at ? arrival : undefined
@@ -72,13 +85,18 @@ export function withoutStaleDeliveries(
   const { plan } = run
   const switches = added.some((entry) => entry.do === 'manual')
   if (!switches && !usesManualDelivery(plan.scenario)) return run
+
   const userEntries = getUserEntries(plan)
   const later = new Set(plan.script.filter((_, i) => world.script[i]?.state === 'future'))
+
   const takesOver = switches || (world.isManual === true && added.some(isReleaseOrTimeout))
-  const leavesSchedule =
-    takesOver || world.isManual || [...later].some((entry) => userEntries.has(entry) && isScheduling(plan, entry))
-  const isStale = (entry: Intervention) =>
-    later.has(entry) && (userEntries.has(entry) ? leavesSchedule : takesOver && isScheduling(plan, entry))
+  const isUserMove = (entry: Intervention) => userEntries.has(entry) && isScheduling(plan, entry)
+  const leavesSchedule = takesOver || world.isManual || [...later].some(isUserMove)
+
+  const isStale = (entry: Intervention) => {
+    if (!later.has(entry)) return false
+    return userEntries.has(entry) ? leavesSchedule : takesOver && isScheduling(plan, entry)
+  }
   return run.edit(plan.script.filter((entry) => !isStale(entry)))
 }
 

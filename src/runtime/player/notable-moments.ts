@@ -14,12 +14,15 @@ export function findNotableMoments(run: Run): readonly RunMoment[] {
   const { timeline } = run
   const { endsAt, pace } = timeline.plan
   timeline.advanceTo(endsAt)
+
   const notableTimes = timeline.trace.flatMap((event) => (isNotable(event) ? event.at : []))
   const times = [...getLeaderChanges(run), ...notableTimes]
     .filter((at) => at > 0 && at < endsAt)
     .toSorted((a, b) => a - b)
-  const isLast = (at: Micros, i: number) => (times[i + 1] ?? Infinity) - at > msToMicros(pace * MERGE_SECONDS)
-  return times.filter(isLast).map((at) => timeline.momentAt(at))
+
+  const mergeUs = msToMicros(pace * MERGE_SECONDS)
+  const isLastOfGroup = (at: Micros, i: number) => (times[i + 1] ?? Infinity) - at > mergeUs
+  return times.filter(isLastOfGroup).map((at) => timeline.momentAt(at))
 }
 
 /**
@@ -31,7 +34,9 @@ export const findLastNotableTime = memoizeWeak((run: Run): Micros => {
   const seenNotes = new Set<string>()
   let lastEventAt = 0
   for (const event of timeline.trace.filter(isNotable)) {
-    if (event.kind !== 'note' || !seenNotes.has(event.note)) lastEventAt = event.at
+    const isRepeated = event.kind === 'note' && seenNotes.has(event.note)
+    if (!isRepeated) lastEventAt = event.at
+
     if (event.kind === 'note') seenNotes.add(event.note)
     else seenNotes.clear()
   }
@@ -43,7 +48,10 @@ export const findLastNotableTime = memoizeWeak((run: Run): Micros => {
 const isNotable = (event: TraceEvent): boolean =>
   event.kind === 'script' || (event.kind === 'note' && event.significance === 'surprising')
 
-const getLeaderChanges = ({ timeline }: Run): readonly Micros[] =>
-  getLeadershipIntervals(getRoleChanges(timeline, timeline.frontier)).flatMap(({ from, leaders }, i, periods) =>
-    leaders.some((id) => !periods[i - 1]?.leaders.includes(id)) ? from : [],
-  )
+function getLeaderChanges({ timeline }: Run): readonly Micros[] {
+  const intervals = getLeadershipIntervals(getRoleChanges(timeline, timeline.frontier))
+  return intervals.flatMap(({ from, leaders }, i) => {
+    const hasNewLeader = leaders.some((id) => !intervals[i - 1]?.leaders.includes(id))
+    return hasNewLeader ? from : []
+  })
+}

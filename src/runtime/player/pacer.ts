@@ -44,7 +44,8 @@ export class Pacer {
   }
 
   expect(at: Micros | undefined): void {
-    if (at !== this.expected?.at) this.expected = at === undefined ? undefined : { at, playedMs: 0 }
+    if (at === this.expected?.at) return
+    this.expected = at === undefined ? undefined : { at, playedMs: 0 }
   }
 
   /** Returns the motion in the next `elapsedMs` of real time. It changes nothing, because it may be interrupted. */
@@ -62,7 +63,9 @@ export class Pacer {
 
     const slowIntervals = [...getEventSlowMotion(plan), ...getMessageSlowMotion(timeline)]
     const us = getPlayheadAdvanceUs(plan, exactAt, elapsedMs, { speed, slowIntervals, fastIntervals })
-    const current = fastIntervals.find(({ from, to }) => from <= exactAt + us && exactAt + us < to)
+
+    const end = exactAt + us
+    const current = fastIntervals.find(({ from, to }) => from <= end && end < to)
     return { us, elapsedMs, fastForward: current?.factor ?? 1 }
   }
 
@@ -77,7 +80,9 @@ export class Pacer {
   follow(previous: PlayerSession, session: PlayerSession, isContinuous: boolean): void {
     const isSameRun = hasSameEvents(getShownRunEntry(previous).run.plan, getShownRunEntry(session).run.plan)
     const isOnCourse = isSameRun && session.exactAt >= previous.exactAt
-    if (!isOnCourse || session.exactAt >= (this.expected?.at ?? 0)) this.expected = undefined
+    const isExpectationMet = session.exactAt >= (this.expected?.at ?? 0)
+
+    if (!isOnCourse || isExpectationMet) this.expected = undefined
     if (!isOnCourse || !isContinuous) this.playback = startPlayback(session)
   }
 
@@ -85,7 +90,8 @@ export class Pacer {
   private planExpected({ plan, timeline }: Run, now: number): readonly FastForwardInterval[] {
     const { at = 0, playedMs = 0 } = this.expected ?? {}
     const remainingMs = EXPECTATION.totalMs - playedMs
-    if (now + getPlayheadAdvanceUs(plan, now, remainingMs) >= at) return []
+    const arrivesInTime = now + getPlayheadAdvanceUs(plan, now, remainingMs) >= at
+    if (arrivesInTime) return []
 
     const unhurriedMs = Math.max(EXPECTATION.unhurriedMs - playedMs, 0)
     const from = now + getPlayheadAdvanceUs(plan, now, unhurriedMs)
@@ -98,6 +104,8 @@ export class Pacer {
 const startPlayback = ({ moment }: PlayerSession): Playback => ({ start: { ...moment }, elapsedMs: 0, fastForward: 1 })
 
 /** Returns true if two plans differ at most in their end or their annotations. */
-const hasSameEvents = (a: RunPlan, b: RunPlan): boolean =>
-  a === b ||
-  (a.config === b.config && a.script.length === b.script.length && a.script.every((entry, i) => entry === b.script[i]))
+function hasSameEvents(a: RunPlan, b: RunPlan): boolean {
+  if (a === b) return true
+  if (a.config !== b.config || a.script.length !== b.script.length) return false
+  return a.script.every((entry, i) => entry === b.script[i])
+}

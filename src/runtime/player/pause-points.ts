@@ -31,10 +31,12 @@ function getNoteSteps(timeline: Timeline, note: string): readonly number[] {
   for (; index.scannedCount < timeline.trace.length; index.scannedCount++) {
     const event = timeline.trace[index.scannedCount]
     if (event?.kind !== 'note') continue
+
     const steps = index.steps.get(event.note)
     if (steps) steps.push(event.step)
     else index.steps.set(event.note, [event.step])
   }
+
   return index.steps.get(note) ?? []
 }
 
@@ -43,7 +45,9 @@ function findStopMoment(stop: PausePoint, timeline: Timeline): RunMoment | undef
     const at = msToMicros(stop.when)
     return at <= timeline.frontier.at ? { ...timeline.momentAt(at), at } : undefined
   }
-  const step = getNoteSteps(timeline, stop.when.note)[(stop.when.nth ?? 1) - 1]
+
+  const { note, nth = 1 } = stop.when
+  const step = getNoteSteps(timeline, note)[nth - 1]
   return step === undefined ? undefined : timeline.momentOfStep(step)
 }
 
@@ -71,44 +75,53 @@ export function getPausePointsForExport(timeline: Timeline): readonly PausePoint
   const stops = getApplicablePausePoints(plan)
   const firstEditAt = getFirstEditTime(plan)
   if (stops.length === 0 || firstEditAt === Infinity) return stops
+
   timeline.advanceTo(Math.min(firstEditAt, plan.endsAt))
   const times = new Map(locatePausePoints(stops, timeline).map(({ index, moment }) => [index, moment.at]))
-  return stops.map((stop, index) =>
-    !stop.mayBeUntrue && isPausePointAfterEdit(plan, { stop, at: times.get(index) ?? Infinity })
-      ? { ...stop, mayBeUntrue: true }
-      : stop,
-  )
+
+  return stops.map((stop, index) => {
+    const at = times.get(index) ?? Infinity
+    const needsMark = !stop.mayBeUntrue && isPausePointAfterEdit(plan, { stop, at })
+    return needsMark ? { ...stop, mayBeUntrue: true } : stop
+  })
 }
 
 /** Returns the stops at which playback pauses. A run with captions normally pauses only at questions. */
 export function getActivePausePoints(plan: RunPlan, narration: PausingMode): readonly PausePoint[] {
   const stops = narration === 'none' ? NO_STOPS : getApplicablePausePoints(plan)
   if (narration === 'each') return stops
-  if (isUneditedRun(plan) && plan.scenario.beats) return stops.filter(({ ask }) => ask !== undefined)
+
+  const hasCaptions = isUneditedRun(plan) && plan.scenario.beats
+  if (hasCaptions) return stops.filter(({ ask }) => ask !== undefined)
+
   if (narration === 'full') return stops
   return stops.filter((stop, i) => stop.ask !== undefined || stops[i - 1]?.ask !== undefined)
 }
 
 /** Returns the unanswered questions. The UI hides anything that would reveal their answers. */
-export const getUnansweredQuestions = (
+export function getUnansweredQuestions(
   { scenario }: RunPlan,
   { answers, narration }: { readonly answers: ReadonlyMap<string, unknown>; readonly narration: PausingMode },
-): readonly PausePoint[] =>
-  (narration === 'none' ? NO_STOPS : (scenario.stops ?? NO_STOPS)).filter(
-    (stop) => stop.ask !== undefined && stop.options && !answers.has(getPausePointAnswerKey(stop)),
-  )
+): readonly PausePoint[] {
+  const stops = narration === 'none' ? NO_STOPS : (scenario.stops ?? NO_STOPS)
+  return stops.filter((stop) => stop.ask !== undefined && stop.options && !answers.has(getPausePointAnswerKey(stop)))
+}
 
 export const getReachedPausePoints = (timeline: Timeline): readonly LocatedPausePoint[] =>
   locatePausePoints(getApplicablePausePoints(timeline.plan), timeline)
 
 /** Finds the moments of the given stops and sorts by them. Omits stops that have not been reached yet. */
 export function locatePausePoints(stops: readonly PausePoint[], timeline: Timeline): readonly LocatedPausePoint[] {
-  return stops
-    .flatMap((stop, index) => {
-      const moment = findStopMoment(stop, timeline)
-      return moment ? [{ index, stop, moment }] : []
-    })
-    .toSorted((a, b) => (isMomentAfter(a.moment, b.moment) ? 1 : isMomentAfter(b.moment, a.moment) ? -1 : 0))
+  const located = stops.flatMap((stop, index) => {
+    const moment = findStopMoment(stop, timeline)
+    return moment ? [{ index, stop, moment }] : []
+  })
+  return located.toSorted((a, b) => compareMoments(a.moment, b.moment))
+}
+
+function compareMoments(a: RunMoment, b: RunMoment): number {
+  if (isMomentAfter(a, b)) return 1
+  return isMomentAfter(b, a) ? -1 : 0
 }
 
 /**
@@ -126,6 +139,7 @@ export function findAdjacentPausePoint(
     (located) => located.index === shownIndex && located.moment.at === at && located.moment.step === step,
   )
   if (current >= 0) return stops[current + direction]
+
   return direction === 1
     ? stops.find((located) => isMomentAfter(located.moment, moment))
     : stops.findLast((located) => isMomentAfter(moment, located.moment))

@@ -163,37 +163,53 @@ export function createPlayer(options: PlayerOptions): Player {
   const { scheduler } = options.run.plan.budget
   const listeners = new Set<() => void>()
   const frameListeners = new Set<(at: Micros) => void>()
+
+  const getSession = () => actor.getSnapshot().context
   // The `resolving` state is transient, so it is never observed here.
   const getStatus = () => actor.getSnapshot().value as PlayerStatus
-  const shownRun = () => getShownRunEntry(actor.getSnapshot().context).run
-  let state = toPlayerState(actor.getSnapshot().context, getStatus(), 0, false)
-  const pacer = new Pacer(actor.getSnapshot().context)
+  const shownRun = () => getShownRunEntry(getSession()).run
+
+  let state = toPlayerState(getSession(), getStatus(), 0, false)
+  const pacer = new Pacer(getSession())
   /** The time at which playback pauses for the user's next move, under manual delivery. */
   let pauseAt: Micros | undefined
   let worldCache: { readonly timeline: Timeline; readonly world: WorldSnapshot } | undefined
 
   /** Runs the simulation that `event` needs in advance, because an error inside the state machine would stop it. */
   function prepare(event: PlayerMachineEvent): void {
-    const session = previewEvent(actor.getSnapshot().context, state.status, event)
+    const session = previewEvent(getSession(), state.status, event)
     getComparedMoment(session, session.beside)
   }
+
   const events = new PlayerCommandQueue(scheduler, prepare, deliver)
   const send = (event: PlayerMachineEvent) => events.send(event)
 
   function deliver(event: PlayerMachineEvent): void {
     const before = state
-    const previous = actor.getSnapshot().context
+    const previous = getSession()
     scheduler.withoutYielding(() => actor.send(event))
-    const session = actor.getSnapshot().context
+
+    const session = getSession()
     const status = getStatus()
     const isPreview = event.type === 'move' && event.isPreview === true
-    if (session === previous && status === before.status && isPreview === before.isPreview) return
-    pacer.follow(previous, session, status === 'playing' && before.status === 'playing')
+    const isUnchanged = session === previous && status === before.status && isPreview === before.isPreview
+    if (isUnchanged) return
+
+    const keepsPlaying = status === 'playing' && before.status === 'playing'
+    pacer.follow(previous, session, keepsPlaying)
+
     const isSameRun = getShownRunEntry(session).run === getShownRunEntry(previous).run
     const isPlayback = event.type === 'tick' && status === before.status && session.stop === previous.stop && isSameRun
     const isMotion = isPlayback || isPreview
     const version = isMotion ? before.version : before.version + 1
     scheduler.withoutYielding(() => (state = toPlayerState(session, status, version, isPreview)))
+
+    const isNewFrame = state.at !== before.at || state.moment !== before.moment || session.runs !== previous.runs
+    publish(isNewFrame, isMotion)
+  }
+
+  /** Calls the listeners. Any change other than motion also ends a hold and a pending pause. */
+  function publish(isNewFrame: boolean, isMotion: boolean): void {
     const errors: unknown[] = []
     const notify = (listener: (at: Micros) => void) => {
       try {
@@ -202,14 +218,14 @@ export function createPlayer(options: PlayerOptions): Player {
         errors.push(error)
       }
     }
-    if (state.at !== before.at || state.moment !== before.moment || session.runs !== previous.runs) {
-      frameListeners.forEach(notify)
-    }
+
+    if (isNewFrame) frameListeners.forEach(notify)
     if (!isMotion) {
       pacer.hold(0)
       pauseAt = undefined
       listeners.forEach(notify)
     }
+
     // Rethrow only now, so that one failing listener does not block the others.
     if (errors.length > 0) throw errors[0]
   }
@@ -220,15 +236,90 @@ export function createPlayer(options: PlayerOptions): Player {
 
   function world(): WorldSnapshot {
     const { timeline } = shownRun()
-    if (worldCache?.timeline !== timeline || worldCache.world.step !== state.moment.step)
+
+    if (worldCache?.timeline !== timeline || worldCache.world.step !== state.moment.step) {
       worldCache = { timeline, world: timeline.worldAt(state.moment) }
+    }
+
     return worldCache.world
   }
 
   /** Returns the shown run and drops pending commands, so that an edit applies to the visible playhead. */
-  const getRunForEdit = () => {
+  function getRunForEdit(): Run {
     events.clear()
     return shownRun()
+  }
+
+  /** Returns the time, up to `until`, at which playback stops for the user's next move. */
+  function findUserTurn(until: Micros): Micros | undefined {
+    const session = getSession()
+    const entry = getShownRunEntry(session)
+    const { plan, timeline } = entry.run
+
+    // A lesson plays through, and the user's own run waits for each move of a traitor.
+    const waitsForTraitor = isEndlessRun(plan) || !isUneditedRun(plan)
+    const traitorAt = waitsForTraitor ? findNextByzantineTurn(timeline, state.moment, until) : undefined
+    const turnAt = traitorAt ?? findSyncSandboxEndTime(plan, state.at, until)
+
+    if (!session.loop) pauseAt ??= findManualDeliveryPause(entry, state.at, world)
+    const pausesFirst = pauseAt !== undefined && pauseAt <= Math.min(until, turnAt ?? until)
+    return pausesFirst ? pauseAt : turnAt
+  }
+
+  function tick(elapsedMs: number): void {
+    if (state.status !== 'playing' || events.hasPending) return
+
+    const event = { type: 'tick' as const, us: 0 }
+    let frame: FrameAdvance | undefined
+    let turnAt: Micros | undefined
+    const playAhead = () => {
+      frame = pacer.planFrame(getSession(), elapsedMs)
+      event.us = frame.us
+      turnAt = findUserTurn(Math.floor(getSession().exactAt + frame.us))
+      if (turnAt === undefined) prepare(event)
+    }
+
+    // If the simulation is interrupted, the playhead waits and the next frame continues it.
+    if (!scheduler.attempt(playAhead) || !frame) return
+
+    pacer.countFrame(frame, state.speed)
+    if (turnAt === undefined) deliver(event)
+    else move((session) => seekToTime(session, turnAt ?? 0))
+  }
+
+  function expect(at: Micros | undefined): void {
+    const placed = getPlacedFault(getSession())
+    if (!placed || state.status === 'playing') return pacer.expect(at)
+    if (at === undefined || at <= state.at) return
+
+    const seek = (session: PlayerSession) => seekToResult(session, { ...placed, resultAt: at })
+    send({ type: 'move', change: seek, isPlaying: false, isPreview: state.isPreview })
+  }
+
+  function intervene(...interventions: readonly UntimedIntervention[]): void {
+    const at = getNewInterventionTime(getSession())
+    const placed = interventions.map((intervention) => ({ ...intervention, atMs: microsToMs(at) }))
+    const original = withoutStaleDeliveries(getRunForEdit(), world(), interventions)
+    const run = placed.reduce((before, entry) => before.intervene({ ...state.moment, at }, entry), original)
+
+    const isManual = world().isManual === true || placed.some((entry) => entry.do === 'manual')
+    if (!isManual) return change((session) => showRunWithIntervention(session, run))
+
+    const extended = extendRunForManualDelivery(run)
+    move((session) => showRunWithIntervention(session, extended), true)
+  }
+
+  function editSetup(scenario: Scenario): void {
+    const before = getRunForEdit()
+    const { authored } = before.plan
+    const isEndless = isEndlessRun(before.plan)
+
+    // The timeline of a sandbox has grown during playback, and can start short again.
+    const endMs = isEndless ? Math.max(authored.endMs, scenario.script.at(-1)?.atMs ?? 0) : scenario.endMs
+    const run = before.derive({ ...scenario, endMs }, authored)
+
+    const keepsPlaying = isEndless && state.status === 'playing'
+    move((session) => showRunWithNewSetup(session, run), keepsPlaying)
   }
 
   return {
@@ -243,41 +334,11 @@ export function createPlayer(options: PlayerOptions): Player {
     },
     run: shownRun,
     world,
-    tick: (elapsedMs) => {
-      if (state.status !== 'playing' || events.hasPending) return
-      const tick = { type: 'tick' as const, us: 0 }
-      let frame: FrameAdvance | undefined
-      /** The time within this frame at which playback stops for the user's next move. */
-      let turnAt: Micros | undefined
-      const playAhead = () => {
-        frame = pacer.planFrame(actor.getSnapshot().context, elapsedMs)
-        tick.us = frame.us
-        const { plan, timeline } = shownRun()
-        // A lesson plays through, and the user's own run waits for each move of a traitor.
-        const waitsForTraitor = isEndlessRun(plan) || !isUneditedRun(plan)
-        const until = Math.floor(actor.getSnapshot().context.exactAt + tick.us)
-        turnAt = waitsForTraitor ? findNextByzantineTurn(timeline, state.moment, until) : undefined
-        turnAt ??= findSyncSandboxEndTime(plan, state.at, until)
-        const session = actor.getSnapshot().context
-        if (!session.loop) pauseAt ??= findManualDeliveryPause(getShownRunEntry(session), state.at, world)
-        if (pauseAt !== undefined && pauseAt <= Math.min(until, turnAt ?? until)) turnAt = pauseAt
-        if (turnAt === undefined) prepare(tick)
-      }
-      // If the simulation is interrupted, the playhead waits and the next frame continues it.
-      if (!scheduler.attempt(playAhead) || !frame) return
-      pacer.countFrame(frame, state.speed)
-      if (turnAt === undefined) deliver(tick)
-      else move((session) => seekToTime(session, turnAt ?? 0))
-    },
+    tick,
     holdPlayback: (durationMs) => pacer.hold(durationMs),
-    expect: (at) => {
-      const placed = getPlacedFault(actor.getSnapshot().context)
-      if (!placed || state.status === 'playing') return pacer.expect(at)
-      if (at === undefined || at <= state.at) return
-      const seek = (session: PlayerSession) => seekToResult(session, { ...placed, resultAt: at })
-      send({ type: 'move', change: seek, isPlaying: false, isPreview: state.isPreview })
-    },
+    expect,
     playback: () => pacer.playback,
+
     play: () => send({ type: 'play' }),
     pause: () => send({ type: 'pause' }),
     toggle: () => send({ type: state.status === 'playing' ? 'pause' : 'play' }),
@@ -290,45 +351,31 @@ export function createPlayer(options: PlayerOptions): Player {
     seekToStart: () => move((session) => seekToTime(session, 0)),
     seekToEnd: () => move((session) => seekToTime(session, Infinity)),
     setSpeed: (speed) => change((session) => ({ ...session, speed: Math.min(Math.max(speed, MIN_SPEED), MAX_SPEED) })),
-    intervene: (...interventions) => {
-      const at = getNewInterventionTime(actor.getSnapshot().context)
-      const placed = interventions.map((intervention) => ({ ...intervention, atMs: microsToMs(at) }))
-      const run = placed.reduce(
-        (before, intervention) => before.intervene({ ...state.moment, at }, intervention),
-        withoutStaleDeliveries(getRunForEdit(), world(), interventions),
-      )
-      const isManual = world().isManual === true || placed.some((entry) => entry.do === 'manual')
-      if (!isManual) return change((session) => showRunWithIntervention(session, run))
-      const extended = extendRunForManualDelivery(run)
-      move((session) => showRunWithIntervention(session, extended), true)
-    },
+
+    intervene,
     editScript: (interventions) => {
       const run = getRunForEdit().edit(interventions)
       move((session) => showRunAfterScriptEdit(session, run))
     },
-    editSetup: (scenario) => {
-      const before = getRunForEdit()
-      const { authored } = before.plan
-      const isEndless = isEndlessRun(before.plan)
-      // The timeline of a sandbox has grown during playback, and can start short again.
-      const endMs = isEndless ? Math.max(authored.endMs, scenario.script.at(-1)?.atMs ?? 0) : scenario.endMs
-      const run = before.derive({ ...scenario, endMs }, authored)
-      move((session) => showRunWithNewSetup(session, run), isEndless && state.status === 'playing')
-    },
+    editSetup,
     annotate: (annotations) => {
       const run = getRunForEdit().annotate(annotations)
       move((session) => applyTitleOrStopsEdit(session, run))
     },
     undo: () => move(undoEdit),
     redo: () => move(redoEdit),
+
     addRun: (run, added) => move((session) => addRunToSession(session, run, added)),
-    // Switching between two compared runs keeps playing.
-    show: (index) =>
-      move((session) => switchShownRun(session, index), state.status === 'playing' && state.beside?.index === index),
+    show: (index) => {
+      // Switching between two compared runs keeps playing.
+      const keepsPlaying = state.status === 'playing' && state.beside?.index === index
+      move((session) => switchShownRun(session, index), keepsPlaying)
+    },
     compare: (index) => move((session) => setSideBySideRun(session, index)),
     rename: (index, name) => change((session) => renameRun(session, index, name)),
     hide: (index) => move((session) => hideRunListEntry(session, index)),
     restore: (index) => change((session) => unhideRunListEntry(session, index)),
+
     loop: (loop) => change((session) => ({ ...session, loop })),
     moveNodes: (movedNodes) => change((session) => ({ ...session, movedNodes })),
     answer: (answer) => send({ type: 'answer', answer }),
@@ -339,7 +386,8 @@ export function createPlayer(options: PlayerOptions): Player {
       })),
     continueFromStop: () => send({ type: 'leaveStop' }),
     setNarration: (narration) => change((session) => ({ ...session, narration })),
-    session: () => actor.getSnapshot().context,
+
+    session: getSession,
     setSession: (session, isPlaying) => move(() => session, isPlaying),
     preview: (session) => send({ type: 'move', change: () => session, isPlaying: false, isPreview: true }),
   }
@@ -348,7 +396,8 @@ export function createPlayer(options: PlayerOptions): Player {
 function previewEvent(session: PlayerSession, status: PlayerStatus, event: PlayerMachineEvent): PlayerSession {
   if (event.type === 'move' || event.type === 'change') return event.change(session)
   if (event.type === 'tick') return advancePlayhead(session, event.us)
-  return event.type === 'play' && status === 'ended' ? continueAfterRunEnd(session) : session
+  if (event.type === 'play' && status === 'ended') return continueAfterRunEnd(session)
+  return session
 }
 
 function toPlayerState(session: PlayerSession, status: PlayerStatus, version: number, isPreview: boolean): PlayerState {

@@ -20,6 +20,7 @@ export function getPlayerPosition(session: PlayerSession): PlayerPosition {
 export function applyPlayerPosition(session: PlayerSession, { answers, ...position }: PlayerPosition): PlayerSession {
   const synced = { ...session, ...position, answers: new Map(answers) }
   const { moment, exactAt } = position
+
   // This player may not have simulated the run that far yet.
   simulateToTime(getShownRunEntry(synced).run.timeline, moment.at)
   return setPlayhead(synced, moment, exactAt)

@@ -69,14 +69,17 @@ export function getComparedMoment(session: UndoablePlayerState, id: string | nul
   const index = session.runs.findIndex((entry) => entry.id === id && !entry.isHidden)
   const entry = session.runs[index]
   if (!entry || index === session.shown) return undefined
+
   const { timeline } = entry.run
   const { moment } = session
   timeline.advanceTo(Math.min(moment.at, timeline.plan.endsAt))
+
   const shown = getShownRunEntry(session).run.timeline
   // The last step of an instant is known only once the timeline has been simulated through it.
   shown.advanceTo(moment.at)
-  const isSharedStep =
-    moment.step < shown.momentAt(moment.at).step && moment.step <= countStepsBeforeDivergence(timeline, shown)
+
+  const isWithinInstant = moment.step < shown.momentAt(moment.at).step
+  const isSharedStep = isWithinInstant && moment.step <= countStepsBeforeDivergence(timeline, shown)
   const step = isSharedStep ? moment.step : timeline.momentAt(moment.at).step
   return { index, moment: { at: moment.at, step } }
 }

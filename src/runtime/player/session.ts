@@ -95,6 +95,7 @@ export interface PlayerOptions {
 export function createPlayerSession(options: PlayerOptions): PlayerSession {
   const { run, variant, at, steps, runs, answers = new Map(), isPreparedDemo = false } = options
   const moment = simulateToTimeAndStep(run.timeline, at, steps)
+
   const fresh: PlayerSession = {
     runs: runs ?? [{ id: 'A', run, name: '', isHidden: false, frontier: START, variant }],
     shown: Math.max(0, runs?.findIndex((entry) => entry.run === run) ?? 0),
@@ -112,10 +113,12 @@ export function createPlayerSession(options: PlayerOptions): PlayerSession {
     past: [],
     future: [],
   }
+
   let session = moveForward(fresh, moment)
   while (session.stop && isWaitingAtPausePoint(session) && session.stop.at < at) {
     session = moveForward(dismissPausePoint(session), moment)
   }
+
   // Do not record the skipped stops as answered, so that they are asked if the user rewinds.
   return session === fresh ? session : { ...session, answers }
 }
@@ -124,8 +127,10 @@ const timelineOf = (session: UndoablePlayerState) => getShownRunEntry(session).r
 
 export const isWaitingAtPausePoint = ({ stop }: PlayerSession): boolean => stop !== null && stop.answer === undefined
 
-export const isPlayheadAtEnd = (session: PlayerSession): boolean =>
-  session.exactAt >= timelineOf(session).plan.endsAt && !isEndlessRun(timelineOf(session).plan)
+export function isPlayheadAtEnd(session: PlayerSession): boolean {
+  const { plan } = timelineOf(session)
+  return session.exactAt >= plan.endsAt && !isEndlessRun(plan)
+}
 
 /** Returns the fault that the last edit has placed, as long as the playhead stays at its result. */
 export const getPlacedFault = ({ placed, exactAt }: PlayerSession): PlacedFault | undefined =>
@@ -141,8 +146,10 @@ export function seekToResult(session: PlayerSession, { at, resultAt }: PlacedFau
 
 /** Moves the playhead to an already simulated moment, ignoring any stops in between. */
 export function setPlayhead(session: PlayerSession, moment: RunMoment, exactAt: number = moment.at): PlayerSession {
-  const extended = exactAt < timelineOf(session).plan.endsAt ? session : extendEndlessRun(session, exactAt)
+  const isBeforeEnd = exactAt < timelineOf(session).plan.endsAt
+  const extended = isBeforeEnd ? session : extendEndlessRun(session, exactAt)
   const moved = markSeen({ ...extended, moment, exactAt }, session.shown, moment)
+
   const beside = getComparedMoment(moved, moved.beside)
   return beside ? markSeen(moved, beside.index, beside.moment) : moved
 }
@@ -151,6 +158,7 @@ export function setPlayhead(session: PlayerSession, moment: RunMoment, exactAt: 
 function markSeen(session: PlayerSession, index: number, moment: RunMoment): PlayerSession {
   const entry = session.runs[index]
   if (!entry) return session
+
   const frontier = laterMoment(entry.frontier, moment)
   return frontier === entry.frontier ? session : replaceRunListEntry(session, { ...entry, frontier }, index)
 }
@@ -163,8 +171,12 @@ function withoutLaterStop(session: PlayerSession): PlayerSession {
 
 export function showPausePoint(session: PlayerSession, { index, stop, moment }: LocatedPausePoint): PlayerSession {
   const answer = session.answers.get(getPausePointAnswerKey(stop))
+
+  // A stop without a question reveals the outcome of the question before it.
   const before = session.stop
-  const question = stop.ask === undefined && before?.stop.ask !== undefined ? before : undefined
+  const followsQuestion = stop.ask === undefined && before?.stop.ask !== undefined
+  const question = followsQuestion ? before : undefined
+
   return {
     ...setPlayhead(session, moment),
     stop: {
@@ -188,21 +200,28 @@ function moveForward(
   includesCurrent = session.moment.at === 0 || session.stop !== null,
 ): PlayerSession {
   if (isWaitingAtPausePoint(session)) return moveFromStop(session, moment, exactAt)
+
   const timeline = timelineOf(session)
   const pausing = getActivePausePoints(timeline.plan, session.narration)
+  const isOnTheWay = (stopMoment: RunMoment) => {
+    const isAhead = includesCurrent
+      ? !isMomentAfter(session.moment, stopMoment)
+      : isMomentAfter(stopMoment, session.moment)
+    return isAhead && !isMomentAfter(stopMoment, moment)
+  }
   const blocking = getReachedPausePoints(timeline).find(
     ({ stop, moment: stopMoment }) =>
-      pausing.includes(stop) &&
-      (includesCurrent ? !isMomentAfter(session.moment, stopMoment) : isMomentAfter(stopMoment, session.moment)) &&
-      !isMomentAfter(stopMoment, moment) &&
-      !session.answers.has(getPausePointAnswerKey(stop)),
+      pausing.includes(stop) && isOnTheWay(stopMoment) && !session.answers.has(getPausePointAnswerKey(stop)),
   )
+
   return blocking ? showPausePoint(session, blocking) : setPlayhead(session, moment, exactAt)
 }
 
 /** Moves the playhead on from a lesson stop, unless the stop asks a question that is still unanswered. */
 function moveFromStop(session: PlayerSession, moment: RunMoment, exactAt: number | undefined): PlayerSession {
-  if (session.stop?.stop.ask !== undefined || !isMomentAfter(moment, session.moment)) return session
+  const asksQuestion = session.stop?.stop.ask !== undefined
+  if (asksQuestion || !isMomentAfter(moment, session.moment)) return session
+
   const dismissed = dismissPausePoint(session)
   return isWaitingAtPausePoint(dismissed) ? dismissed : moveForward(dismissed, moment, exactAt)
 }
@@ -221,6 +240,7 @@ export function simulateToTime(timeline: Timeline, at: Micros): RunMoment {
 export function simulateToTimeAndStep(timeline: Timeline, at: Micros, steps?: number): RunMoment {
   const instantEnd = simulateToTime(timeline, at)
   if (steps === undefined) return instantEnd
+
   const before = at === 0 ? 0 : timeline.momentAt(at - 1).step
   return { at, step: Math.min(before + steps, instantEnd.step) }
 }
@@ -229,34 +249,45 @@ export function simulateToTimeAndStep(timeline: Timeline, at: Micros, steps?: nu
 export function seekToTime(session: PlayerSession, exactAt: number): PlayerSession {
   const timeline = timelineOf(session)
   const { plan } = timeline
+
   // The playhead of a sandbox stays before `endsAt`, so that no view treats the run as finished.
-  const wanted = Math.min(Math.max(exactAt, 0), plan.endsAt - (isEndlessRun(plan) ? 1 : 0))
+  const latest = isEndlessRun(plan) ? plan.endsAt - 1 : plan.endsAt
+  const wanted = Math.min(Math.max(exactAt, 0), latest)
+
   timeline.advanceTo(Math.floor(wanted))
   const target = Math.min(wanted, timeline.limitAt)
-  return seekToMoment(session, simulateToTime(timeline, Math.floor(target)), target)
+  const moment = simulateToTime(timeline, Math.floor(target))
+  return seekToMoment(session, moment, target)
 }
 
 /** Advances the playhead by `us` microseconds, and wraps around at the end of the loop. */
 export function advancePlayhead(session: PlayerSession, us: number): PlayerSession {
   const { exactAt, loop } = session
-  const wraps = loop !== null && exactAt < loop.to && exactAt + us >= loop.to
-  return wraps ? seekToTime(session, loop.from) : seekToTime(extendEndlessRun(session, exactAt + us), exactAt + us)
+  const target = exactAt + us
+
+  const wraps = loop !== null && exactAt < loop.to && target >= loop.to
+  if (wraps) return seekToTime(session, loop.from)
+  return seekToTime(extendEndlessRun(session, target), target)
 }
 
 /** The seconds of playback that the timeline of a sandbox keeps ahead of the playhead. */
 const ENDLESS_MARGIN_SECONDS = 4
 
+function needsExtension({ plan, timeline }: Run, at: number): boolean {
+  const canGrow = isEndlessRun(plan) && timeline.limitAt === Infinity
+  return canGrow && at + msToMicros(plan.pace * ENDLESS_MARGIN_SECONDS) >= plan.endsAt
+}
+
 /** Extends the shown run and the compared run, if they are sandboxes whose end is close to the time `at`. */
 function extendEndlessRun(session: PlayerSession, at: number): PlayerSession {
-  const index = session.runs.findIndex(
-    ({ id, run: { plan, timeline } }, i) =>
-      (i === session.shown || id === session.beside) &&
-      isEndlessRun(plan) &&
-      timeline.limitAt === Infinity &&
-      at + msToMicros(plan.pace * ENDLESS_MARGIN_SECONDS) >= plan.endsAt,
-  )
+  const index = session.runs.findIndex(({ id, run }, i) => {
+    const isOnScreen = i === session.shown || id === session.beside
+    return isOnScreen && needsExtension(run, at)
+  })
   const entry = session.runs[index]
-  return entry ? replaceRunListEntry(session, { ...entry, run: entry.run.extend() }, index) : session
+  if (!entry) return session
+
+  return replaceRunListEntry(session, { ...entry, run: entry.run.extend() }, index)
 }
 
 /** Returns true if the shown run is a sandbox that cannot play on, because it has reached its step limit. */
@@ -264,19 +295,21 @@ export const isPlayheadAtStepLimit = (session: PlayerSession): boolean => sessio
 
 /** Moves the playhead to an already simulated moment. Going forward, it halts at the first unanswered stop. */
 export function seekToMoment(session: PlayerSession, moment: RunMoment, exactAt?: number): PlayerSession {
-  return isMomentAfter(session.moment, moment)
-    ? withoutLaterStop(setPlayhead(session, moment, exactAt))
-    : moveForward(session, moment, exactAt)
+  const isRewind = isMomentAfter(session.moment, moment)
+  if (isRewind) return withoutLaterStop(setPlayhead(session, moment, exactAt))
+  return moveForward(session, moment, exactAt)
 }
 
 export function stepPlayhead(current: PlayerSession, direction: 1 | -1, filter: SteppingEventFilter): PlayerSession {
   const session = direction === 1 ? extendEndlessRun(current, current.exactAt) : current
   const timeline = timelineOf(session)
   const at = Math.floor(session.exactAt)
+
   if (direction === -1) {
     const moment = findPreviousEventMoment(timeline, at, session.moment, filter)
     return moment ? withoutLaterStop(setPlayhead(session, moment)) : seekToTime(session, 0)
   }
+
   const moment = findNextEventMoment(timeline, session.moment, filter)
   if (!moment) return seekToTime(session, timeline.plan.endsAt)
   return moveForward(session, moment)
@@ -289,30 +322,43 @@ export function stepPlayhead(current: PlayerSession, direction: 1 | -1, filter: 
 export function stepToPausePoint(session: PlayerSession, direction: 1 | -1): PlayerSession {
   const timeline = timelineOf(session)
   const { stop: shown } = session
+
   if (shown?.stop.options && shown.at === session.exactAt) {
     if (direction === 1 && isWaitingAtPausePoint(session)) return answerPausePoint(session, 'skip')
     if (direction === -1 && !isWaitingAtPausePoint(session)) return askAgain(session, shown)
   }
-  if (getApplicablePausePoints(timeline.plan).length === 0) {
-    const autoStops = findNotableMoments(getShownRunEntry(session).run)
-    const next =
-      direction === 1
-        ? autoStops.find((moment) => isMomentAfter(moment, session.moment))
-        : autoStops.findLast((moment) => isMomentAfter(session.moment, moment))
-    return seekToTime(session, next?.at ?? (direction === 1 ? timeline.plan.endsAt : 0))
-  }
+
+  if (getApplicablePausePoints(timeline.plan).length === 0) return stepToNotableMoment(session, direction)
+
   const { frontier } = getShownRunEntry(session)
   const reached = getReachedPausePoints(timeline).filter(({ moment }) => !isMomentAfter(moment, frontier))
   const adjacent = findAdjacentPausePoint(reached, direction, session.moment, session.stop?.index)
   if (direction === -1) return adjacent ? showPausePoint(session, adjacent) : seekToTime(session, 0)
+
   const dismissed = isWaitingAtPausePoint(session) ? dismissPausePoint(session) : session
   if (adjacent) return showPausePoint(dismissed, adjacent)
-  const { narration } = session
-  return { ...seekToTime({ ...dismissed, narration: 'each' }, timeline.plan.endsAt), narration }
+
+  // Every stop counts on the way to the end, whatever the narration mode.
+  const moved = seekToTime({ ...dismissed, narration: 'each' }, timeline.plan.endsAt)
+  return { ...moved, narration: session.narration }
+}
+
+function stepToNotableMoment(session: PlayerSession, direction: 1 | -1): PlayerSession {
+  const { run } = getShownRunEntry(session)
+  const moments = findNotableMoments(run)
+
+  if (direction === 1) {
+    const next = moments.find((moment) => isMomentAfter(moment, session.moment))
+    return seekToTime(session, next?.at ?? run.timeline.plan.endsAt)
+  }
+
+  const previous = moments.findLast((moment) => isMomentAfter(session.moment, moment))
+  return seekToTime(session, previous?.at ?? 0)
 }
 
 export function answerPausePoint(session: PlayerSession, answer: PausePointAnswer): PlayerSession {
   if (!session.stop) return session
+
   const answers = new Map(session.answers).set(getPausePointAnswerKey(session.stop.stop), answer)
   return { ...session, answers, stop: { ...session.stop, answer } }
 }
@@ -320,7 +366,9 @@ export function answerPausePoint(session: PlayerSession, answer: PausePointAnswe
 /** Dismisses the current stop, and shows the next one if it is at the same moment. */
 export function dismissPausePoint(session: PlayerSession): PlayerSession {
   const dismissed = answerPausePoint(session, session.stop?.answer ?? 'skip')
-  const stop = dismissed.stop?.stop.ask === undefined ? null : dismissed.stop
+  // A question stays, so that the next stop can reveal its outcome.
+  const isQuestion = dismissed.stop?.stop.ask !== undefined
+  const stop = isQuestion ? dismissed.stop : null
   return moveForward({ ...dismissed, stop }, dismissed.moment, dismissed.exactAt, true)
 }
 
@@ -332,8 +380,10 @@ function askAgain(session: PlayerSession, { index, stop, at }: ShownPausePoint):
 }
 
 /** Prepares to play on from the end of the shown run. A recording cannot continue, so it starts again. */
-export const continueAfterRunEnd = (session: PlayerSession): PlayerSession =>
-  getShownRunEntry(session).run.plan.protocol.tape ? seekToTime(session, 0) : extendShownRun(session)
+export function continueAfterRunEnd(session: PlayerSession): PlayerSession {
+  const { tape } = getShownRunEntry(session).run.plan.protocol
+  return tape ? seekToTime(session, 0) : extendShownRun(session)
+}
 
 export function extendShownRun(session: PlayerSession): PlayerSession {
   const entry = getShownRunEntry(session)

@@ -22,12 +22,16 @@ const HOLD_MS_BY_KIND: Partial<Record<InterventionKind, number>> = {
   heal: FAULT_ANIMATION_MS.cut,
   crash: FAULT_ANIMATION_MS.crash,
 }
+
 /** Playback pauses briefly to animate a crash, partition or heal, but only this many times for each kind. */
 const MAX_HOLDS_PER_KIND = 3
+
 /** The minimum real time that a slowed message takes from sender to receiver. */
 const FLIGHT_MS = 500
+
 /** Playback runs at quarter speed for this long after a user edit. */
 const AFTER_EDIT = { durationMs: 1500, speedFactor: 1 / 4 }
+
 /** Playback speed during an animation, in simulated µs per real ms. It is above 0 so that views keep updating. */
 export const SPEED_DURING_ANIMATION = 0.1
 
@@ -37,27 +41,43 @@ const holdAt = (at: Micros, minDurationMs: number): SlowMotionInterval => ({
   minDurationMs,
 })
 
-/** Returns when playback slows down for scripted faults, captions about violations, and user edits. */
-export const getEventSlowMotion = memoizeWeak((plan: RunPlan): readonly SlowMotionInterval[] => {
+function getFaultHolds({ script }: RunPlan): readonly SlowMotionInterval[] {
   const counts = new Map<InterventionKind, number>()
-  const faults = plan.script.flatMap(({ atMs, do: kind }): readonly SlowMotionInterval[] => {
-    const minDurationMs = HOLD_MS_BY_KIND[kind]
+  return script.flatMap(({ atMs, do: kind }) => {
     const count = (counts.get(kind) ?? 0) + 1
     counts.set(kind, count)
-    return minDurationMs === undefined || count > MAX_HOLDS_PER_KIND ? [] : [holdAt(msToMicros(atMs), minDurationMs)]
+
+    const minDurationMs = HOLD_MS_BY_KIND[kind]
+    if (minDurationMs === undefined || count > MAX_HOLDS_PER_KIND) return []
+    return holdAt(msToMicros(atMs), minDurationMs)
   })
-  const violations = ((isUneditedRun(plan) && plan.scenario.beats) || []).flatMap(({ atMs, isBroken }) =>
-    isBroken ? holdAt(msToMicros(atMs), FAULT_ANIMATION_MS.conflict) : [],
-  )
-  const afterEdits = getUserScriptEdits(plan).flatMap(({ intervention, isRemoved }): readonly SlowMotionInterval[] => {
-    const { durationMs, speedFactor } = AFTER_EDIT
+}
+
+function getViolationHolds(plan: RunPlan): readonly SlowMotionInterval[] {
+  if (!isUneditedRun(plan)) return []
+
+  const violations = (plan.scenario.beats ?? []).filter(({ isBroken }) => isBroken)
+  return violations.map(({ atMs }) => holdAt(msToMicros(atMs), FAULT_ANIMATION_MS.conflict))
+}
+
+function getSlowMotionAfterEdits(plan: RunPlan): readonly SlowMotionInterval[] {
+  const { durationMs, speedFactor } = AFTER_EDIT
+  const durationUs = Math.ceil(durationMs * speedFactor * plan.pace)
+
+  return getUserScriptEdits(plan).flatMap(({ intervention, isRemoved }) => {
+    if (isRemoved || intervention.do === 'manual' || isSchedulerMove(plan, intervention)) return []
+
     const from = msToMicros(intervention.atMs)
-    return isRemoved || intervention.do === 'manual' || isSchedulerMove(plan, intervention)
-      ? []
-      : [{ from, to: from + Math.ceil(durationMs * speedFactor * plan.pace), minDurationMs: durationMs }]
+    return { from, to: from + durationUs, minDurationMs: durationMs }
   })
-  return [...faults, ...violations, ...afterEdits]
-})
+}
+
+/** Returns when playback slows down for scripted faults, captions about violations, and user edits. */
+export const getEventSlowMotion = memoizeWeak((plan: RunPlan): readonly SlowMotionInterval[] => [
+  ...getFaultHolds(plan),
+  ...getViolationHolds(plan),
+  ...getSlowMotionAfterEdits(plan),
+])
 
 const getMessageCache = memoizeWeak((_timeline: Timeline) => ({
   scannedCount: 0,
@@ -74,18 +94,24 @@ const NO_INTERVALS: readonly SlowMotionInterval[] = []
 export function getMessageSlowMotion(timeline: Timeline): readonly SlowMotionInterval[] {
   const { trace, plan } = timeline
   if (!isUneditedRun(plan) || !plan.scenario.beats) return NO_INTERVALS
+
   const cache = getMessageCache(timeline)
   for (; cache.scannedCount < trace.length; cache.scannedCount++) {
     const event = trace[cache.scannedCount]
     if (event?.kind !== 'send') continue
+
     const { type, sentAt } = event.messageId
     if (cache.seenTypes.has(type) && !arrivesAtCue(event, plan)) continue
+
     cache.seenTypes.add(type)
     cache.intervals.push({ from: sentAt, to: event.arrivesAt, minDurationMs: FLIGHT_MS })
   }
+
   return cache.intervals
 }
 
-/** Returns true if a message arrives within 1 ms of the time at which a caption appears. */
+const CUE_TOLERANCE_US = 1000
+
+/** Returns true if a message arrives at about the time at which a caption appears. */
 const arrivesAtCue = ({ arrivesAt }: TraceEventOf<'send'>, plan: RunPlan): boolean =>
-  (plan.scenario.beats ?? []).some(({ atMs }) => Math.abs(msToMicros(atMs) - arrivesAt) < 1000)
+  (plan.scenario.beats ?? []).some(({ atMs }) => Math.abs(msToMicros(atMs) - arrivesAt) < CUE_TOLERANCE_US)

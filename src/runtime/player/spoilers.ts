@@ -1,23 +1,32 @@
 import { msToMicros, type Micros, type NodeId } from '#core/engine/protocol.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import type { Run } from '#runtime/run.ts'
 import type { Player } from './player.ts'
+import type { PlayerSession } from './session.ts'
 import { isMomentAfter } from './stepping.ts'
 import { getPausePointAnswerKey, getReachedPausePoints, getActivePausePoints } from './pause-points.ts'
 
+/** Ignores the questions before `moment`: the user has either skipped them or just written them. */
+function hasOpenQuestion({ plan, timeline }: Run, { answers, narration }: PlayerSession, moment: RunMoment): boolean {
+  const passed = getReachedPausePoints(timeline).filter((located) => isMomentAfter(moment, located.moment))
+
+  return getActivePausePoints(plan, narration).some((stop) => {
+    const isUnanswered = stop.ask !== undefined && !answers.has(getPausePointAnswerKey(stop))
+    return isUnanswered && passed.every((located) => located.stop !== stop)
+  })
+}
+
 /** Returns true if violations must be hidden, because they would give away the answer to the first question. */
 export function isOutcomeHidden(player: Player): boolean {
-  const { answers, narration } = player.session()
-  if (answers.size > 0) return false
+  const session = player.session()
+  if (session.answers.size > 0) return false
+
   const { runs, beside, moment } = player.getState()
   const compared = beside && runs[beside.index]
-  return [player.run(), ...(compared ? [compared.run] : [])].some(({ plan, timeline }) => {
-    // Ignore questions behind the playhead: the user has either skipped them or just written them.
-    const passed = getReachedPausePoints(timeline).filter((located) => isMomentAfter(moment, located.moment))
-    return getActivePausePoints(plan, narration).some(
-      (stop) => stop.ask !== undefined && passed.every((located) => located.stop !== stop),
-    )
-  })
+  const onScreen = compared ? [player.run(), compared.run] : [player.run()]
+  return onScreen.some((run) => hasOpenQuestion(run, session, moment))
 }
 
 /** The nodes whose state is hidden from time `since`, because a question asks about it. */
@@ -47,13 +56,6 @@ export function getQuestionHiddenNodes(plan: RunPlan, at: Micros): ReadonlySet<N
 
 /** Returns true if playback will still stop at an unanswered question, or is waiting at one. */
 export function hasQuestionAhead(player: Player): boolean {
-  const { answers, narration, moment } = player.session()
-  const { plan, timeline } = player.run()
-  const passed = getReachedPausePoints(timeline).filter((located) => isMomentAfter(moment, located.moment))
-  return getActivePausePoints(plan, narration).some(
-    (stop) =>
-      stop.ask !== undefined &&
-      !answers.has(getPausePointAnswerKey(stop)) &&
-      passed.every((located) => located.stop !== stop),
-  )
+  const session = player.session()
+  return hasOpenQuestion(player.run(), session, session.moment)
 }

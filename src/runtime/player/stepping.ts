@@ -17,6 +17,7 @@ function matchesFilter(event: TraceEvent, filter: SteppingEventFilter, { plan }:
   if (typeof filter === 'object') {
     return event.kind === 'script' ? event.nodes.includes(filter.node) : event.node === filter.node
   }
+
   const isClientState = event.kind === 'state' && plan.nodes.some(({ id, client }) => client && id === event.node)
   return isSignificantEvent(event) && !isClientState
 }
@@ -33,6 +34,7 @@ export function findNextEventMoment(
       const event = timeline.trace[id]
       if (event && matchesFilter(event, filter, timeline)) return timeline.momentOfStep(event.step)
     }
+
     if (!timeline.advanceStep()) return undefined
   }
 }
@@ -47,7 +49,9 @@ export function findPreviousEventMoment(
   for (let id = timeline.traceCount(moment) - 1; id >= 0; id--) {
     const event = timeline.trace[id]
     if (!event || !matchesFilter(event, filter, timeline)) continue
-    if (event.step < moment.step || event.at < at) return timeline.momentOfStep(event.step)
+
+    const isEarlier = event.step < moment.step || event.at < at
+    if (isEarlier) return timeline.momentOfStep(event.step)
   }
   return undefined
 }
@@ -63,11 +67,13 @@ export const getQuietPeriodUs = ({ pace }: RunPlan): Micros => msToMicros(QUIET_
 export function findNextQuietMoment(timeline: Timeline, now: RunMoment): RunMoment | undefined {
   const { endsAt } = timeline.plan
   const quietUs = getQuietPeriodUs(timeline.plan)
+
   let last = findNextEventMoment(timeline, now, 'significant')
   while (last && last.at + quietUs <= endsAt) {
     const next = findNextEventMoment(timeline, last, 'significant')
     const until = last.at + quietUs
-    if ((next === undefined || next.at > until) && !hasOpenRequest(timeline, until)) return last
+    const isFollowedByQuiet = next === undefined || next.at > until
+    if (isFollowedByQuiet && !hasOpenRequest(timeline, until)) return last
     last = next
   }
   return undefined
@@ -75,5 +81,6 @@ export function findNextQuietMoment(timeline: Timeline, now: RunMoment): RunMome
 
 function hasOpenRequest(timeline: Timeline, at: number): boolean {
   timeline.advanceTo(at)
-  return timeline.worldAt(timeline.momentAt(at)).operations.some(({ outcome }) => outcome === 'open')
+  const { operations } = timeline.worldAt(timeline.momentAt(at))
+  return operations.some(({ outcome }) => outcome === 'open')
 }

@@ -44,8 +44,11 @@ function findWaitsInRun(run: Run, { exactAt, isPreparedDemo }: PlayerSession, ea
   if (isEndlessRun(plan)) return [findWaitForTimeout(run, exactAt, earliest)]
 
   // A user who plays past the end wants to see what follows.
-  if (plan.endsAt !== msToMicros(plan.authored.endMs)) return []
-  if (isPreparedDemo && getApplicablePausePoints(plan).length > 0) return [findUneventfulTail(run, 0, DEMO_TAIL)]
+  const isExtended = plan.endsAt !== msToMicros(plan.authored.endMs)
+  if (isExtended) return []
+
+  const isGuidedDemo = isPreparedDemo && getApplicablePausePoints(plan).length > 0
+  if (isGuidedDemo) return [findUneventfulTail(run, 0, DEMO_TAIL)]
   if (exactAt < getFirstEditTime(plan)) return []
 
   const waits = [findUneventfulTail(run, earliest, EDITED_TAIL), findQuietStretch(run, exactAt, earliest)]
@@ -58,9 +61,13 @@ function findWaitForTimeout(run: Run, at: Micros, earliest: Micros): FastForward
   const { last, next, isWaiting } = findActivitiesAround(timeline, at)
   if (next) return isWaiting ? findQuietStretch(run, at, earliest) : undefined
 
-  const horizon = (last?.to ?? 0) + MAX_WAIT_MS * plan.pace
-  const mayBeWaiting = timeline.frontier.at < horizon && at >= (last?.to ?? 0)
-  if (!mayBeWaiting || !simulateBatch(run) || plan.endsAt >= horizon) return undefined
+  const quietSince = last?.to ?? 0
+  const horizon = quietSince + MAX_WAIT_MS * plan.pace
+  const mayBeWaiting = timeline.frontier.at < horizon && at >= quietSince
+  if (!mayBeWaiting) return undefined
+
+  const hasReachedEnd = simulateBatch(run)
+  if (!hasReachedEnd || plan.endsAt >= horizon) return undefined
   return findWaitForTimeout(run.extend(), at, earliest)
 }
 
@@ -68,7 +75,9 @@ function findWaitForTimeout(run: Run, at: Micros, earliest: Micros): FastForward
 function findQuietStretch({ plan, timeline }: Run, at: Micros, earliest: Micros): FastForwardInterval | undefined {
   const { last, next } = findActivitiesAround(timeline, at)
   const from = Math.max((last?.to ?? 0) + TIME_TO_ACT_MS * plan.pace, earliest)
-  const until = next?.from ?? (timeline.frontier.at >= plan.endsAt ? plan.endsAt : from)
+
+  const isSimulatedToEnd = timeline.frontier.at >= plan.endsAt
+  const until = next?.from ?? (isSimulatedToEnd ? plan.endsAt : from)
   return fitInterval(plan, from, until - LEAD_IN_MS * plan.pace, WAIT_MS)
 }
 
