@@ -1,4 +1,5 @@
 import { getInitialServerIds, getSystemAssumptions } from '#core/engine/plan.ts'
+import type { NodeState, Protocol } from '#core/engine/protocol.ts'
 import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
 import { getIdLabel } from '#core/engine/protocol/labels.ts'
 import { DURABILITY_CHECK } from '#lib/durability-status.ts'
@@ -21,41 +22,62 @@ function describeTimers({ problem }: Model, timers: readonly string[], one: stri
   return labels.length > 0 && `The ${joinWithAnd(labels)} ${plural(labels.length, one, several)}.`
 }
 
-const listCrashed = ({ problem, first }: Model): readonly string[] =>
-  problem.bounds.restarts > 0 ? [] : first.nodes.flatMap(({ state }) => (state.up === 'down' ? state.id : []))
+/** Returns the servers that are crashed at the start, and that the bounds do not allow to restart. */
+function listCrashed({ problem, first }: Model): readonly string[] {
+  if (problem.bounds.restarts > 0) return []
+  return first.nodes.flatMap(({ state }) => (state.up === 'down' ? state.id : []))
+}
 
 /** Returns the sentences that an answer must show: the faults that last, and how the executions differ from a run. */
 export function listConditions(model: Model): readonly string[] {
-  const { problem, opening, first, nodes } = model
-  const { protocol, spec } = problem
+  const { problem, opening, first } = model
+  const { freeTimers } = problem.spec
   const crashed = listCrashed(model)
-  const idle = listStartedTimers(model).filter((name) => !canTimeOut(model, name) && !spec.freeTimers?.includes(name))
-  const orderRule = getApplicableRules(opening.plan, first.config).find(
-    ({ id, ordersMessages }) => ordersMessages && first.config.rules[id],
-  )
-  const needsFifo =
-    getSystemAssumptions(protocol, first.config, getInitialServerIds(opening.plan.nodes).length).fifo === true
-  const ordering = nodes.advancesClock ? ' and where the protocol compares times to order two events' : ''
-  const effect = spec.stoppedClockEffect === undefined ? '' : ` ${spec.stoppedClockEffect}`
-  // A program is given the time and a random number in every event, whether or not it uses them.
-  const mayUse = (name: RegExp) => protocol.source === undefined || name.test(protocol.source.text)
+  const idle = listStartedTimers(model).filter((name) => !canTimeOut(model, name) && !freeTimers?.includes(name))
+
   return [
     ...first.faults.sentences,
     crashed.length > 0 && `${joinWithAnd(crashed)} ${plural(crashed.length, 'stays', 'stay')} crashed.`,
     ...opening.changes,
-    needsFifo &&
-      opening.plan.scenario.network?.fifo === false &&
-      'The links are not FIFO, although the algorithm assumes that.',
+    ...describeMessageOrder(model),
+    describeTimers(model, idle, 'timer never fires', 'timers never fire'),
+    describeClocks(model),
+    describeRandomNumbers(model),
+  ].filter((sentence) => sentence !== false)
+}
+
+function describeMessageOrder({ problem, opening: { plan }, first: { config }, nodes }: Model): (string | false)[] {
+  const { fifo } = getSystemAssumptions(problem.protocol, config, getInitialServerIds(plan.nodes).length)
+  const lacksFifo = fifo === true && plan.scenario.network?.fifo === false
+  const orderRule = getApplicableRules(plan, config).find(
+    ({ id, ordersMessages }) => ordersMessages && config.rules[id],
+  )
+
+  return [
+    lacksFifo && 'The links are not FIFO, although the algorithm assumes that.',
     nodes.usesFifo && 'A FIFO link delivers its messages in the order in which they were sent.',
     orderRule !== undefined &&
       `The rule “${orderRule.title.split(':')[0]}” restores the order in which the messages were sent.`,
-    describeTimers(model, idle, 'timer never fires', 'timers never fire'),
-    ((nodes.reads.has('clock') && mayUse(/\bDate\b/)) || effect !== '') &&
-      `The clocks do not advance, except during a restart${ordering}.${effect}`,
-    nodes.reads.has('random') &&
-      mayUse(/\brandom\b/) &&
-      (protocol.source ? 'Math.random() gives the same numbers in every event.' : 'Every random number is 0.5.'),
-  ].filter((sentence) => sentence !== false)
+  ]
+}
+
+/** A program is given the time and a random number in every event, whether or not it uses them. */
+const mayUse = ({ source }: Protocol, name: RegExp): boolean => source === undefined || name.test(source.text)
+
+function describeClocks({ problem: { protocol, spec }, nodes }: Model): string | false {
+  const usesClock = nodes.reads.has('clock') && mayUse(protocol, /\bDate\b/)
+  if (!usesClock && spec.stoppedClockEffect === undefined) return false
+
+  const ordering = nodes.advancesClock ? ' and where the protocol compares times to order two events' : ''
+  const effect = spec.stoppedClockEffect === undefined ? '' : ` ${spec.stoppedClockEffect}`
+  return `The clocks do not advance, except during a restart${ordering}.${effect}`
+}
+
+function describeRandomNumbers({ problem: { protocol }, nodes }: Model): string | false {
+  const usesRandom = nodes.reads.has('random') && mayUse(protocol, /\brandom\b/)
+  if (!usesRandom) return false
+
+  return protocol.source ? 'Math.random() gives the same numbers in every event.' : 'Every random number is 0.5.'
 }
 
 /** Returns the sentences on how the search works, which an answer may fold away. */
@@ -66,19 +88,22 @@ export function listAssumptions(model: Model, checked: readonly Pick<Check, 'id'
   const failed = first.nodes.filter(({ state }) => hasFailed(protocol, state))
   const ignored = first.ops.flat().flatMap(({ op, request }) => (request && nodes.ignored.has(op.id) ? request : []))
   const hasChecked = (check: string) => checked.some(({ id }) => id === check)
+
+  const maxFailures = bounds.crashes + bounds.restarts
+  const hasCrashes = maxFailures > 0 || listCrashed(model).length > 0
+  const limitsFailures = maxFailures > Math.max(0, maxRecovering - failed.length)
+  const repeatsTimeouts = spec.maxTicks !== undefined && bounds.timeouts > 0
+
   return [
     opening.requests.length > 1 && 'Each node makes its requests in order, but at any moment.',
     ignored.length > 0 &&
       `In some executions, the ${listRequests(ignored)} ${plural(ignored.length, 'has', 'have')} no effect.`,
-    (bounds.crashes + bounds.restarts > 0 || listCrashed(model).length > 0) &&
-      'A crash can lose the messages that the server has sent.',
-    bounds.crashes + bounds.restarts > Math.max(0, maxRecovering - failed.length) &&
+    hasCrashes && 'A crash can lose the messages that the server has sent.',
+    limitsFailures &&
       `No server crashes while ${countWithNoun(maxRecovering, 'other is', 'others are')} crashed or recovering.`,
     describeTimers(model, firing, 'timer can fire at any moment', 'timers can fire at any moment'),
     bounds.timeouts > 0 && firing.length === 0 && 'There is no timer to which the bound on timeouts applies.',
-    spec.maxTicks !== undefined &&
-      bounds.timeouts > 0 &&
-      'If a server only counts a timeout, the timer fires again at once until the server acts.',
+    repeatsTimeouts && 'If a server only counts a timeout, the timer fires again at once until the server acts.',
     spec.hasExactClientLinks === true && bounds.duplicates > 0 && 'Only messages between servers are duplicated.',
     hasChecked(DURABILITY_CHECK) &&
       'A write counts as lost once no server stores it, or a write that replaces it. A message in flight does not count.',
@@ -91,27 +116,30 @@ const MAX_NAMED_REQUESTS = 3
 function listRequests(requests: readonly Request[]): string {
   const names = requests.map((request) => `“${describeRequest(request)}” by ${getRequester(request)}`)
   const more = names.length - MAX_NAMED_REQUESTS
+
   const list = joinWithAnd(more > 0 ? [...names.slice(0, MAX_NAMED_REQUESTS), `${more} more`] : names)
   return `${plural(names.length, 'request', 'requests')} ${list}`
 }
 
 /** Returns sentences on why “holds” says less than it seems to, after a search of all `states`. */
 export function listWarnings({ problem: { spec, bounds }, first, nodes }: Model, states: number): string[] {
-  const unserved = first.ops
-    .flat()
-    .flatMap(({ request, op }) => (request && !nodes.succeeded.has(op.id) ? request : []))
-  const finished = first.nodes.flatMap(({ state }) =>
-    state.role !== 'client' && (spec.roundOf?.(state) ?? 0) > (bounds.rounds ?? Infinity) ? state.id : [],
-  )
+  const ops = first.ops.flat()
+  const unserved = ops.flatMap(({ request, op }) => (request && !nodes.succeeded.has(op.id) ? request : []))
+
+  const isPastLastRound = (state: NodeState) =>
+    state.role !== 'client' && (spec.roundOf?.(state) ?? 0) > (bounds.rounds ?? Infinity)
+  const finished = first.nodes.flatMap(({ state }) => (isPastLastRound(state) ? state.id : []))
+
   const isSilent = states === 1 || (nodes.envelopes.values.length === 0 && nodes.succeeded.size === 0)
   const mayNeedTimeout = bounds.timeouts === 0 && spec.timers.length > 0
+  const hasRuleOff = Object.values(first.config.rules).includes(false)
+
   return [
     isSilent && 'No message has an effect in any execution, so there was little to check.',
     unserved.length > 0 && `No execution completes the ${listRequests(unserved)}.`,
     (isSilent || unserved.length > 0) && mayNeedTimeout && 'No timeout is allowed, which may be the reason.',
     finished.length > 0 &&
       `${joinWithAnd(finished)} ${plural(finished.length, 'is', 'are')} already past round ${bounds.rounds}. Allow more rounds.`,
-    Object.values(first.config.rules).includes(false) &&
-      'A rule is off, so a violation may exist with more servers, requests, timeouts or faults.',
+    hasRuleOff && 'A rule is off, so a violation may exist with more servers, requests, timeouts or faults.',
   ].filter((sentence) => sentence !== false)
 }

@@ -47,9 +47,12 @@ export function listChecks({ plan, at, requests }: Opening, wanted?: readonly st
   const standard = createCheckerReducers(plan.protocol)
   // A program has no invariants of its own about its log.
   const suite = plan.protocol.source ? getScenarioCheckerReducers(standard, plan.scenario) : standard
+
   const simulation = new Simulation(plan, { reducers: suite.reducers })
   simulation.runTo(at)
   const opening = { ...buildFinalCheckerInput(plan, suite, simulation), trace: undefined }
+
+  // The later requests decide which checks apply. What is guaranteed is judged with all rules on.
   const { config = plan.config } = opening
   const rules = Object.fromEntries(plan.protocol.rules.map(({ id }) => [id, true]))
   const later = requests.map((request) => ({ ...request, atMs: 0, do: 'op' }) as const)
@@ -59,10 +62,12 @@ export function listChecks({ plan, at, requests }: Opening, wanted?: readonly st
     plan: { ...plan, config: { ...config, rules }, script: [...plan.script, ...later] },
     operations: [...opening.operations, ...toOperations(calls.filter(({ client }) => client))],
   }
+
   const kindOf = createOpKindLookup(plan.protocol)
   const hasReads = withRequests.operations.some((record) => opKindObservesState(kindOf(record)))
   const findViolated = createHistoryChecker(suite, opening, isWanted)
   const isUntested = ({ id }: Checker) => !hasReads && HISTORY_CHECKS.has(id)
+
   const toInvariant = (checker: Checker) => {
     if (isUntested(checker)) return createUntestedInvariant(checker)
     if (HISTORY_CHECKS.has(checker.id)) return createHistoryInvariant(checker, opening, findViolated)
@@ -72,17 +77,20 @@ export function listChecks({ plan, at, requests }: Opening, wanted?: readonly st
     if (checker.id === 'sure-entries-agree') return createCommitsInvariant(checker, plan.protocol)
     return plan.protocol.invariants.find(({ id }) => id === checker.id)
   }
-  return createCheckersAndMetrics(suite)
+
+  const checkers = createCheckersAndMetrics(suite)
     .checkers.filter(isWanted)
     .filter(({ appliesTo }) => appliesTo?.(withRequests) !== false)
     .filter((checker) => checker.id === 'linearizable' || !isUntested(checker))
-    .map((checker) => ({
-      id: checker.id,
-      title: checker.title,
-      isGuaranteed:
-        wanted !== undefined || isUntested(checker) || findDisclaimer(checker.id, withRequests) === undefined,
-      invariant: toInvariant(checker) as Check['invariant'],
-    }))
+  const isGuaranteed = (checker: Checker) =>
+    wanted !== undefined || isUntested(checker) || findDisclaimer(checker.id, withRequests) === undefined
+
+  return checkers.map((checker) => ({
+    id: checker.id,
+    title: checker.title,
+    isGuaranteed: isGuaranteed(checker),
+    invariant: toInvariant(checker) as Check['invariant'],
+  }))
 }
 
 /** The search needs only to know that there is a violation. The simulator explains it. */
@@ -114,7 +122,9 @@ const createCommitsInvariant = ({ id, title }: Checker, protocol: Protocol): Inv
   start: () => [],
   step(longest, _event, _before, after) {
     const committed = protocol.replica(after).flatMap(({ op, state }) => (state === 'committed' ? [op] : []))
-    if (committed.some((op, i) => op !== (longest[i] ?? op))) return { state: longest, violation }
+
+    const disagrees = committed.some((op, i) => op !== (longest[i] ?? op))
+    if (disagrees) return { state: longest, violation }
     return { state: committed.length > longest.length ? committed : longest }
   },
 })
@@ -135,11 +145,14 @@ const createHistoryInvariant = (
     const responses = effects.flatMap(({ type, params }) => (type === 'reply' ? params : []))
     const events = [...(op ? [{ client: node, op }] : []), ...responses]
     const state = events.length === 0 ? history : [...history, ...events]
-    return responses.length > 0 && findViolated(state).includes(id) ? { state, violation } : { state }
+
+    const isViolated = responses.length > 0 && findViolated(state).includes(id)
+    return isViolated ? { state, violation } : { state }
   },
   whyVacuous(history) {
     const operations = toOperations(history)
     const successes = operations.filter(({ outcome }) => outcome === 'ok')
+
     if (id === 'answers-differ' && successes.length < 2) return 'Fewer than two IDs are generated.'
     return whyVacuous?.({ ...opening, operations })
   },
@@ -160,16 +173,19 @@ function createHistoryChecker(
   isWanted: (checker: Checker) => boolean,
 ): (history: History) => readonly string[] {
   const results = new Map<string, readonly string[]>()
+
   return (history) => {
     const key = JSON.stringify(history)
     const known = results.get(key)
     if (known) return known
+
     const input = { ...opening, operations: toOperations(history) }
     // The checkers are created again, because they expect each history to extend the one before.
     const checkers = createCheckersAndMetrics(suite).checkers.filter(
       (checker) => HISTORY_CHECKS.has(checker.id) && isWanted(checker),
     )
     const violated = checkers.flatMap((checker) => (checker.check(input).holds === false ? checker.id : []))
+
     results.set(key, violated)
     return violated
   }
@@ -181,22 +197,17 @@ function toOperations(history: History): readonly OperationRecord[] {
   for (const [at, event] of history.entries()) {
     if ('op' in event) {
       // As in Jepsen, a client is a new process after each unknown outcome.
-      const unknown = [...records.values()].filter(
-        ({ client, outcome }) => client === event.client && outcome === 'unknown',
-      )
-      records.set(event.op.id || `${at}`, {
-        ...event,
-        process: unknown.length,
-        calledAt: at,
-        callId: at,
-        outcome: 'open',
-      })
+      const isUnknown = ({ client, outcome }: OperationRecord) => client === event.client && outcome === 'unknown'
+      const process = [...records.values()].filter(isUnknown).length
+      records.set(event.op.id || `${at}`, { ...event, process, calledAt: at, callId: at, outcome: 'open' })
       continue
     }
+
     const { id, outcome, value } = event
     const call = records.get(id)
-    if (call?.outcome === 'open')
-      records.set(id, { ...call, outcome, ...(value !== undefined && { value }), returnedAt: at, returnId: at })
+    if (call?.outcome !== 'open') continue
+    records.set(id, { ...call, outcome, ...(value !== undefined && { value }), returnedAt: at, returnId: at })
   }
+
   return [...records.values()]
 }

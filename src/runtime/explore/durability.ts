@@ -21,9 +21,12 @@ interface Durability {
 
 function hasLostWrite({ writes, stored }: Durability): boolean {
   const copies = Object.values(stored).flat()
+
   return Object.entries(writes).some(([id, { key, isAcknowledged }]) => {
+    if (!isAcknowledged) return false
+
     const replaces = (other: Write | undefined) => other?.key === key && other?.cannotReplace?.includes(id) === false
-    return isAcknowledged && !copies.some((copy) => copy === id || replaces(writes[copy]))
+    return !copies.some((copy) => copy === id || replaces(writes[copy]))
   })
 }
 
@@ -42,9 +45,11 @@ export function createDurabilityInvariant({ id, title }: Checker, protocol: Prot
     if (kind === undefined || kind === 'read' || kind === 'txn') return writes
 
     const earlier = Object.entries(writes).map(([other, write]) => {
-      const isOver = write.isAcknowledged && write.cannotReplace
-      return [other, isOver ? { ...write, cannotReplace: [...isOver, op.id].sort() } : write] as const
+      const { isAcknowledged, cannotReplace } = write
+      if (!isAcknowledged || !cannotReplace) return [other, write] as const
+      return [other, { ...write, cannotReplace: [...cannotReplace, op.id].sort() }] as const
     })
+
     const canReplace = !protocol.keepsLog && isOverwritingOpKind(kind)
     const write = { key: op.key, isAcknowledged: false, ...(canReplace && { cannotReplace: [] }) }
     return { ...Object.fromEntries(earlier), [op.id]: write }
@@ -52,20 +57,24 @@ export function createDurabilityInvariant({ id, title }: Checker, protocol: Prot
 
   function acknowledge(writes: Durability['writes'], { type, params }: EngineEffect): Durability['writes'] {
     // A compare-and-set that returns false has written nothing.
-    if (type !== 'reply' || params.outcome !== 'ok' || params.value === false) return writes
+    const hasSucceeded = type === 'reply' && params.outcome === 'ok' && params.value !== false
+    if (!hasSucceeded) return writes
+
     const write = writes[params.id]
-    return write && !write.isAcknowledged ? { ...writes, [params.id]: { ...write, isAcknowledged: true } } : writes
+    if (!write || write.isAcknowledged) return writes
+    return { ...writes, [params.id]: { ...write, isAcknowledged: true } }
   }
 
   function observe(state: Durability, node: NodeState, op: Op | undefined, effects: readonly EngineEffect[]) {
     if (node.role === 'client') {
-      const writes = effects.reduce(acknowledge, op ? begin(state.writes, op) : state.writes)
+      const begun = op ? begin(state.writes, op) : state.writes
+      const writes = effects.reduce(acknowledge, begun)
       return writes === state.writes ? state : { ...state, writes }
     }
+
     const ids = listStored(node)
-    return isSameList(ids, state.stored[node.id] ?? [])
-      ? state
-      : { ...state, stored: { ...state.stored, [node.id]: ids } }
+    if (isSameList(ids, state.stored[node.id] ?? [])) return state
+    return { ...state, stored: { ...state.stored, [node.id]: ids } }
   }
 
   return {
@@ -78,7 +87,8 @@ export function createDurabilityInvariant({ id, title }: Checker, protocol: Prot
     },
     step(previous, { op }, _before, after, _config, effects = []) {
       const state = observe(previous, after, op, effects)
-      return state !== previous && hasLostWrite(state) ? { state, violation: { why: '', nodes: [] } } : { state }
+      const isViolated = state !== previous && hasLostWrite(state)
+      return isViolated ? { state, violation: { why: '', nodes: [] } } : { state }
     },
     whyVacuous: ({ writes }) =>
       Object.values(writes).some(({ isAcknowledged }) => isAcknowledged) ? undefined : 'No write is acknowledged.',

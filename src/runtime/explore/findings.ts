@@ -34,11 +34,11 @@ export function combineReports(
     ...(counterexample ? [{ counterexample, isGuaranteed: true, caseIndex }] : []),
     ...notGuaranteed.map((other) => ({ counterexample: other, isGuaranteed: false, caseIndex })),
   ])
+
   const isNew = ({ counterexample: { verdict } }: Violation) =>
     !found.some(({ counterexample }) => counterexample.verdict.check === verdict.check)
-  const all = [...found, ...listOwnViolations(run).filter(isNew)].toSorted(
-    (a, b) => Number(b.isGuaranteed) - Number(a.isGuaranteed),
-  )
+  const own = listOwnViolations(run).filter(isNew)
+  const all = [...found, ...own].toSorted((a, b) => Number(b.isGuaranteed) - Number(a.isGuaranteed))
 
   // One wait for a fault to end stands for all.
   const firstWait = all.find(({ counterexample }) => counterexample.isHeldBack)
@@ -53,6 +53,7 @@ export function combineReports(
     ...first.checked.map((check) => ({ ...check, isFurther: false })),
     ...first.unchecked.filter(holdsFurther).map(({ id, title }) => ({ id, title, isFurther: true })),
   ]
+
   return {
     violations,
     isViolated,
@@ -62,16 +63,13 @@ export function combineReports(
   }
 }
 
-const listOwnViolations = (run: ContinuedRun | undefined): readonly Violation[] =>
-  run?.violated.map((verdict) => ({
-    counterexample: {
-      scenario: run.scenario,
-      steps: [],
-      verdict,
-      isOwnRun: true,
-      isHeldBack: false,
-      isShortest: false,
-    },
+function listOwnViolations(run: ContinuedRun | undefined): readonly Violation[] {
+  if (!run) return []
+
+  const { scenario, violated } = run
+  return violated.map((verdict) => ({
+    counterexample: { scenario, steps: [], verdict, isOwnRun: true, isHeldBack: false, isShortest: false },
     isGuaranteed: !verdict.isNotGuaranteed,
     caseIndex: 0,
-  })) ?? []
+  }))
+}

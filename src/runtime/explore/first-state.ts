@@ -1,7 +1,7 @@
 import { createInvariantMonitor } from '#core/checkers/reducers/invariant-monitor.ts'
 import { readMonotonicClock, readWallClock } from '#core/engine/nodes/clock.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
-import { microsToMs, type Config, type Invariant, type Message, type Op } from '#core/engine/protocol.ts'
+import { microsToMs, type Config, type Invariant, type Message, type Micros, type Op } from '#core/engine/protocol.ts'
 import type { NodeRuntime, ScheduledEvent } from '#core/engine/run/simulation-state.ts'
 import { Simulation, type SimulationSnapshot } from '#core/engine/simulation.ts'
 import type { MessageId } from '#core/engine/trace.ts'
@@ -42,47 +42,65 @@ export function getFirstState(opening: Opening, invariants: readonly Invariant<u
   const monitors = invariants.map(createInvariantMonitor)
   const simulation = new Simulation(plan, { reducers: monitors })
   simulation.runTo(at)
+
   const snapshot = simulation.snapshot()
   const reason = whyUnsupported(snapshot, plan.nodes.length)
   if (reason) throw new UnsupportedMomentError(reason)
-  const isLost = new Set(snapshot.events.flatMap(({ envelope }) => (envelope?.loss ? envelope.sendId : [])))
-  const indexOf = (id: string) => plan.nodes.findIndex((node) => node.id === id)
+
   const heldMessages = snapshot.heldMessages.filter(({ event }) => !isReleased(event, healing, plan))
   const faults = getLastingFaults({ ...snapshot, heldMessages })
+
   return {
     config: snapshot.config,
     faults,
     checksum: simulation.checksum(),
-    nodes: snapshot.nodes.map(({ state, disk, timers, clock, openOpIndex }) => ({
-      state,
-      disk,
-      timers: timers.flatMap(({ name, running }) => (running ? name : [])).sort(),
-      mono: readMonotonicClock(clock, at),
-      wall: readWallClock(clock, at),
-      requestsMade: openOpIndex < 0 ? 0 : 1,
-      isBusy: openOpIndex >= 0,
-      isHalted: false,
-    })),
+    nodes: snapshot.nodes.map((node) => toNodeData(node, at)),
     ops: snapshot.nodes.map((node) => listOps(node, snapshot, requests)),
     invariantStates: monitors.map((monitor) => {
       const { state, violation } = simulation.getReducerState(monitor)
       return violation ? VIOLATED : state
     }),
-    inFlight: simulation
-      .world()
-      .inFlight.filter(({ sendId }) => !isLost.has(sendId))
-      .map(({ messageId, message, sendId }) => ({
-        from: indexOf(messageId.from),
-        to: indexOf(messageId.to),
-        message,
-        messageId,
-        isHeld: faults.held.has(sendId),
-      })),
+    inFlight: listInFlight(simulation, snapshot, faults),
   }
 }
 
+function toNodeData({ state, disk, timers, clock, openOpIndex }: NodeRuntime, at: Micros): NodeData {
+  const isBusy = openOpIndex >= 0
+  return {
+    state,
+    disk,
+    timers: timers.flatMap(({ name, running }) => (running ? name : [])).sort(),
+    mono: readMonotonicClock(clock, at),
+    wall: readWallClock(clock, at),
+    requestsMade: isBusy ? 1 : 0,
+    isBusy,
+    isHalted: false,
+  }
+}
+
+/** Leaves out the messages that the simulator has already decided to lose. */
+function listInFlight(
+  simulation: Simulation,
+  { events }: SimulationSnapshot,
+  faults: LastingFaults,
+): FirstState['inFlight'] {
+  const indexOf = (id: string) => simulation.plan.nodes.findIndex((node) => node.id === id)
+  const lost = new Set(events.flatMap(({ envelope }) => (envelope?.loss ? envelope.sendId : [])))
+  const arriving = simulation.world().inFlight.filter(({ sendId }) => !lost.has(sendId))
+
+  return arriving.map(({ messageId, message, sendId }) => ({
+    from: indexOf(messageId.from),
+    to: indexOf(messageId.to),
+    message,
+    messageId,
+    isHeld: faults.held.has(sendId),
+  }))
+}
+
 function isReleased({ envelope }: ScheduledEvent, healing: Healing | undefined, { nodes }: RunPlan): boolean {
-  if (healing?.kind !== 'scripted' || !envelope) return healing?.kind === 'all'
+  if (healing?.kind === 'all') return true
+  if (healing?.kind !== 'scripted' || !envelope) return false
+
   const from = nodes[envelope.from]?.id
   const to = nodes[envelope.to]?.id
   return healing.scripted.some((entry) => entry.do === 'release' && entry.from === from && entry.to === to)
@@ -91,22 +109,33 @@ function isReleased({ envelope }: ScheduledEvent, healing: Healing | undefined, 
 function listOps(node: NodeRuntime, { operations, at }: SimulationSnapshot, requests: readonly Request[]): PlannedOp[] {
   const { id } = node.planned
   const open = operations[node.openOpIndex]
+  const made = open ? [open.op, ...node.pendingOps] : node.pendingOps
+
   // As in a run, an id is a node and a time. The checks recognize a request in a program's data by that form.
   const createId = (i: number) => `${id}@${Math.floor(microsToMs(at)) + i + 1}`
+  const later = requests.filter((request) => getRequester(request) === id)
+
   return [
-    ...[...(open ? [open.op] : []), ...node.pendingOps].map((op) => ({ op })),
-    ...requests
-      .filter((request) => getRequester(request) === id)
-      .map((request, i) => ({ request, op: { id: createId(i), ...omit(request, 'client', 'node') } as Op })),
+    ...made.map((op) => ({ op })),
+    ...later.map((request, i) => ({ request, op: { id: createId(i), ...omit(request, 'client', 'node') } as Op })),
   ]
 }
 
 function whyUnsupported(snapshot: SimulationSnapshot, plannedNodes: number): string | false {
   const { nodes, events, armedSelectors, wasTampered } = snapshot
-  if (nodes.length !== plannedNodes || nodes.some(({ removed, state }) => removed || state.role === 'newcomer'))
-    return 'nodes were added or removed'
-  if (wasTampered || nodes.some(({ byzantine }) => byzantine)) return 'a node is Byzantine or a message was altered'
-  if (nodes.some((node) => node.diskFull || node.noFsync || node.disk !== node.syncedDisk)) return 'a disk is faulty'
-  if (nodes.some(({ slowUs }) => slowUs > 0) || events.some(({ slowed }) => slowed)) return 'a node is slow'
+
+  const hasOtherNodes =
+    nodes.length !== plannedNodes || nodes.some(({ removed, state }) => removed || state.role === 'newcomer')
+  if (hasOtherNodes) return 'nodes were added or removed'
+
+  const isByzantine = wasTampered || nodes.some(({ byzantine }) => byzantine)
+  if (isByzantine) return 'a node is Byzantine or a message was altered'
+
+  const hasFaultyDisk = nodes.some((node) => node.diskFull || node.noFsync || node.disk !== node.syncedDisk)
+  if (hasFaultyDisk) return 'a disk is faulty'
+
+  const hasSlowNode = nodes.some(({ slowUs }) => slowUs > 0) || events.some(({ slowed }) => slowed)
+  if (hasSlowNode) return 'a node is slow'
+
   return armedSelectors.length > 0 && 'a fault is waiting for its message'
 }

@@ -18,6 +18,8 @@ const MAX_TIMEOUTS = 5
 const RETRIES = 2
 /** The most faults of one kind that are allowed because the run has them. */
 const MAX_FAULTS = 2
+/** A case that is too large is tried again with at most this many requests. */
+const MAX_REDUCED_REQUESTS = 3
 
 /**
  * Returns a case that is small enough to finish, and that includes the outcome of the run which the problem continues.
@@ -27,11 +29,15 @@ const MAX_FAULTS = 2
 export function fitToRun(problem: Problem): Fit {
   const run = findContinuedRun(problem)
   const hasTimeouts = problem.spec.timers.length > 0
+
   // From the start, an algorithm that needs a timeout does nothing without one.
   const fewestTimeouts = Math.min(problem.bounds.timeouts, problem.fromMs === undefined ? 1 : 0)
+
   // A wait says little unless the nodes have had a chance to try again.
   const wantedTimeouts = Math.max(problem.bounds.timeouts, run?.isBlocked || problem.isHealed ? RETRIES : 0)
-  const first = withTimeouts({ bounds: withFaultsOf(run, problem.bounds), timers: problem.spec.timers }, fewestTimeouts)
+
+  const bounds = withFaultsOf(run, problem.bounds)
+  const first = withTimeouts({ bounds, timers: problem.spec.timers }, fewestTimeouts)
 
   let fit: Fit | undefined = first
   let best: Fit | undefined
@@ -46,8 +52,10 @@ export function fitToRun(problem: Problem): Fit {
     if (!isSmall) fit = best ? undefined : withFewerRequests(problem, fit)
     else if (!hasTimeouts) fit = undefined
     else if (!includesRun) fit = withMoreTimers(problem, fit, run)
-    else fit = fit.bounds.timeouts < wantedTimeouts ? withTimeouts(fit, fit.bounds.timeouts + 1) : undefined
+    else if (fit.bounds.timeouts < wantedTimeouts) fit = withTimeouts(fit, fit.bounds.timeouts + 1)
+    else fit = undefined
   }
+
   return best ?? tooLarge ?? withoutRun ?? first
 }
 
@@ -71,18 +79,23 @@ function withMoreTimers({ spec }: Problem, fit: Fit, run: ContinuedRun | undefin
   const { timeouts } = fit.bounds
   const missing = run?.timers.filter((name) => !fit.timers.includes(name) && !spec.freeTimers?.includes(name)) ?? []
   if (timeouts > 0 && missing.length > 0) return { ...fit, timers: [...fit.timers, ...missing] }
-  return timeouts < MAX_TIMEOUTS ? withTimeouts({ ...fit, timers: spec.timers }, timeouts + 1) : undefined
+
+  if (timeouts >= MAX_TIMEOUTS) return undefined
+  return withTimeouts({ ...fit, timers: spec.timers }, timeouts + 1)
 }
 
 function withFewerRequests(problem: Problem, fit: Fit): Fit | undefined {
   const { length } = createOpening({ ...problem, ...fit }).requests
   const fewest = problem.fromMs === undefined ? 1 : 0
-  return length > fewest ? { ...fit, maxRequests: Math.min(length - 1, 3) } : undefined
+  if (length <= fewest) return undefined
+
+  return { ...fit, maxRequests: Math.min(length - 1, MAX_REDUCED_REQUESTS) }
 }
 
 function probe(problem: Problem, { timers, ...fit }: Fit, run: ContinuedRun | undefined) {
   const candidate = { ...problem, ...fit, spec: { ...problem.spec, timers } }
   const limit = { maxStates: PROBE_STATES }
+
   const { isComplete, outcomes } = new StateGraph(candidate, limit).report
   const includesRun = run === undefined || !outcomes.some(({ isOutside }) => isOutside)
   if (!isComplete) return { isSmall: false, includesRun }

@@ -48,10 +48,11 @@ export async function* checkFurtherCases(
 ): AsyncGenerator<CaseReport> {
   const reports = [first]
   let statesLeft = options.maxStates ?? DEFAULT_MAX_STATES
+
   for (const request of await listCases(main, options)) {
     const skipped = getKnownChecks(reports)
-    if (reports.some(({ counterexample }) => counterexample))
-      statesLeft = Math.min(statesLeft, mayLoseWrite(first, skipped) ? MAX_STATES_AFTER_VIOLATION : 0)
+    const isViolated = reports.some(({ counterexample }) => counterexample)
+    if (isViolated) statesLeft = Math.min(statesLeft, mayLoseWrite(first, skipped) ? MAX_STATES_AFTER_VIOLATION : 0)
     if (statesLeft <= 0) return
 
     const problem = (await loadProblem(request)) as Problem
@@ -69,13 +70,17 @@ export async function* checkFurtherCases(
 function getKnownChecks(reports: readonly GuaranteeReport[]): (check: Pick<Check, 'id'>) => boolean {
   const found = reports.flatMap(({ counterexample, notGuaranteed }) => [counterexample ?? [], notGuaranteed].flat())
   const isViolated = reports.some(({ counterexample }) => counterexample)
-  return ({ id }) => found.some(({ verdict }) => verdict.check === id) || (isViolated && id !== DURABILITY_CHECK)
+
+  return ({ id }) => {
+    const isFound = found.some(({ verdict }) => verdict.check === id)
+    return isFound || (isViolated && id !== DURABILITY_CHECK)
+  }
 }
 
-const mayLoseWrite = (
-  { checked, unchecked, unviolated }: GuaranteeReport,
-  isKnown: (check: { id: string }) => boolean,
-) => [...checked, ...unchecked, ...unviolated].some((check) => check.id === DURABILITY_CHECK && !isKnown(check))
+function mayLoseWrite(report: GuaranteeReport, isKnown: (check: { id: string }) => boolean): boolean {
+  const checks = [...report.checked, ...report.unchecked, ...report.unviolated]
+  return checks.some((check) => check.id === DURABILITY_CHECK && !isKnown(check))
+}
 
 /** Returns the variants, then every case with one increase, then with two, and so on. None appears twice. */
 async function listCases(main: ProblemRequest, { variants = [], chosen = {} }: FurtherOptions) {
@@ -84,6 +89,7 @@ async function listCases(main: ProblemRequest, { variants = [], chosen = {} }: F
   for (const request of [main, withAllRequests, ...variants]) {
     const problem = await loadIfValid({ ...request, bounds: { ...request.bounds, ...chosen } })
     if (!problem) continue
+
     const raises = (request.raises ?? listRaises(problem)).filter((raise) => !(raise in chosen))
     bases.push({ request: { ...request, bounds: problem.bounds }, raises })
   }
@@ -91,22 +97,21 @@ async function listCases(main: ProblemRequest, { variants = [], chosen = {} }: F
   const cases = new Map<string, ProblemRequest>()
   for (let count = 0; count <= MAX_RAISES; count++) {
     for (const { request, raises } of bases) {
-      for (const raised of listMultisets(raises, count).map((some) => some.reduce(withRaise, request))) {
-        const { scenario, bounds, timers, fromMs, maxRequests, choosesServers = false } = raised
-        const key = JSON.stringify([
-          scenario,
-          budgetNames.map((name) => bounds?.[name]),
-          bounds?.rounds,
-          timers,
-          fromMs,
-          maxRequests,
-          choosesServers,
-        ])
+      for (const chosenRaises of listMultisets(raises, count)) {
+        const raised = chosenRaises.reduce(withRaise, request)
+        const key = getCaseKey(raised)
         if (!cases.has(key)) cases.set(key, raised)
       }
     }
   }
+
+  // The first case is `main`, which has been checked.
   return [...cases.values()].slice(1)
+}
+
+function getCaseKey({ scenario, bounds, timers, fromMs, maxRequests, choosesServers = false }: ProblemRequest): string {
+  const budgets = budgetNames.map((name) => bounds?.[name])
+  return JSON.stringify([scenario, budgets, bounds?.rounds, timers, fromMs, maxRequests, choosesServers])
 }
 
 /** A variant may not fit the user's cluster or settings. */
@@ -126,20 +131,24 @@ function listRaises(problem: Problem): readonly Raise[] {
   const { config, nodes } = createRunPlan(scenario, protocol)
   const { tolerates, fifo } = getSystemAssumptions(protocol, config, getInitialServerIds(nodes).length)
   const hasClients = createOpening(problem).requests.some(({ client }) => client !== undefined)
-  const raises = [
-    spec.timers.length > 0 && 'timeouts',
-    tolerates.includes('restart') ? 'restarts' : tolerates.includes('crash') && 'crashes',
-    tolerates.includes('duplicate') && 'duplicates',
-    tolerates.includes('drop') && (scenario.network?.fifo ?? fifo) === true && 'drops',
-    hasClients && 'servers',
-    bounds.rounds !== undefined && 'rounds',
-  ] as const
-  return raises.filter((raise) => raise !== false)
+  const hasFifoLinks = (scenario.network?.fifo ?? fifo) === true
+
+  const raises: Raise[] = []
+  if (spec.timers.length > 0) raises.push('timeouts')
+  if (tolerates.includes('restart')) raises.push('restarts')
+  else if (tolerates.includes('crash')) raises.push('crashes')
+  if (tolerates.includes('duplicate')) raises.push('duplicates')
+  if (tolerates.includes('drop') && hasFifoLinks) raises.push('drops')
+  if (hasClients) raises.push('servers')
+  if (bounds.rounds !== undefined) raises.push('rounds')
+  return raises
 }
 
 function withRaise(request: ProblemRequest, raise: Raise): ProblemRequest {
   if (raise === 'servers') return { ...request, choosesServers: true }
-  return { ...request, bounds: { ...request.bounds, [raise]: (request.bounds?.[raise] ?? 0) + 1 } }
+
+  const raised = (request.bounds?.[raise] ?? 0) + 1
+  return { ...request, bounds: { ...request.bounds, [raise]: raised } }
 }
 
 /** Returns the ways to pick `count` items, with repetition and without order. */

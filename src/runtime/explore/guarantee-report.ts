@@ -82,22 +82,25 @@ const NO_DEADLOCK: CheckName = { id: 'no-deadlock', title: 'No deadlock' }
 export function createReport(facts: SearchFacts, isExhausted: boolean): GuaranteeReport {
   const { model, checks, found, store } = facts
   const hasCycle = isExhausted && facts.waits.hasCycle(store.size)
-  const listUnviolated = (isGuaranteed: boolean) =>
-    checks
-      .filter((check) => check.isGuaranteed === isGuaranteed && !found.has(check))
-      .map((check): Unviolated => {
-        const whyUnchecked = findWhyUnchecked(check, facts, hasCycle)
-        return { id: check.id, title: check.title, ...(whyUnchecked && { whyUnchecked }) }
-      })
+  const listUnviolated = (isGuaranteed: boolean) => {
+    const unviolated = checks.filter((check) => check.isGuaranteed === isGuaranteed && !found.has(check))
+    return unviolated.map((check): Unviolated => {
+      const whyUnchecked = findWhyUnchecked(check, facts, hasCycle)
+      return { id: check.id, title: check.title, ...(whyUnchecked && { whyUnchecked }) }
+    })
+  }
+
   const guarantees = listUnviolated(true)
   const unchecked = guarantees.filter(({ whyUnchecked }) => whyUnchecked)
   const hasNoDeadlock = facts.hasSeenNoTimers && unchecked.some(({ whyUnchecked }) => whyUnchecked === 'endless')
   const checked = [...guarantees.filter(({ whyUnchecked }) => !whyUnchecked), ...(hasNoDeadlock ? [NO_DEADLOCK] : [])]
 
-  const counterexample = [...found].find(([check, { isHeldBack }]) => check.isGuaranteed && !isHeldBack)?.[1]
+  const violated = [...found].find(([check, { isHeldBack }]) => check.isGuaranteed && !isHeldBack)
+  const counterexample = violated?.[1]
   const conditions = listConditions(model)
   const clientOps = model.first.ops.filter((_, node) => model.opening.plan.nodes[node]?.client).flat()
   const unconfirmed = findUnconfirmed(facts)
+
   const report = {
     isFinished: isExhausted && !unconfirmed,
     states: store.size,
@@ -111,6 +114,7 @@ export function createReport(facts: SearchFacts, isExhausted: boolean): Guarante
     assumptions: [...conditions, ...listAssumptions(model, checked)],
     warnings: isExhausted ? listWarnings(model, store.size) : [],
   }
+
   if (counterexample) {
     const { check: id, title } = counterexample.verdict
     return { outcome: 'violated', counterexample, ...report, checked: [...checked, { id, title }] }
@@ -120,8 +124,11 @@ export function createReport(facts: SearchFacts, isExhausted: boolean): Guarante
   return whyIncomplete ? { outcome: 'incomplete', whyIncomplete, ...report } : { outcome: 'holds', ...report }
 }
 
-const findUnconfirmed = ({ failedReplays, found }: SearchFacts): Check | undefined =>
-  [...failedReplays.keys()].find((check) => check.isGuaranteed && check.id !== DURABILITY_CHECK && !found.has(check))
+/** Returns a guarantee that the search has seen violated, but the simulator has not. */
+function findUnconfirmed({ failedReplays, found }: SearchFacts): Check | undefined {
+  const failed = [...failedReplays.keys()]
+  return failed.find((check) => check.isGuaranteed && check.id !== DURABILITY_CHECK && !found.has(check))
+}
 
 function findWhyIncomplete(unconfirmed: Check | undefined, isExhausted: boolean, checked: readonly CheckName[]) {
   if (unconfirmed)
@@ -133,18 +140,22 @@ function findWhyIncomplete(unconfirmed: Check | undefined, isExhausted: boolean,
 function findWhyUnchecked(check: Check, facts: SearchFacts, hasCycle: boolean): Unviolated['whyUnchecked'] {
   const { invariant } = check
   const { model, waits } = facts
+
   if (!invariant || model.monitor.undecided.has(invariant) || facts.failedReplays.has(check)) return 'unsupported'
   if (!isAtRisk(invariant, facts)) return 'no-risk'
-  if (invariant.findWaiting && (facts.mayCover || hasCycle || waits.unfinished.has(invariant))) return 'endless'
-  return undefined
+
+  const mayBeEndless = invariant.findWaiting && (facts.mayCover || hasCycle || waits.unfinished.has(invariant))
+  return mayBeEndless ? 'endless' : undefined
 }
 
 function isAtRisk(invariant: Invariant<unknown>, { model, store, waits, hasSeenRisk }: SearchFacts): boolean {
   const { monitor, problem } = model
   const { timeouts, crashes, restarts, duplicates } = problem.bounds
+
   if (store.size === 1) return false
   if (invariant.findWaiting && !waits.seen.has(invariant)) return false
   if (!hasSeenRisk && problem.spec.risk?.checks.includes(invariant.id)) return false
+
   // A write is lost only if a server fails or is replaced, and is repeated only if it arrives twice.
   const mayFail = crashes + restarts > 0 || (problem.spec.risk ? hasSeenRisk : timeouts > 0)
   if (invariant.id === DURABILITY_CHECK && !mayFail) return false
@@ -158,7 +169,9 @@ function isAtRisk(invariant: Invariant<unknown>, { model, store, waits, hasSeenR
 /** Returns true if a client can retry, or if a retry or a duplicate is already in flight. */
 function mayRepeat({ problem: { spec, bounds }, first }: Model): boolean {
   if (bounds.timeouts > 0 && spec.timers.includes('request')) return true
-  return first.inFlight.some(
-    ({ message, messageId }) => messageId.copy > 0 || ('attempt' in message && message.attempt !== 1),
-  )
+
+  return first.inFlight.some(({ message, messageId }) => {
+    const isRetry = 'attempt' in message && message.attempt !== 1
+    return messageId.copy > 0 || isRetry
+  })
 }

@@ -50,19 +50,25 @@ export class GuaranteeSearch implements SearchFacts {
   private readonly maxReplays: number
 
   constructor(model: Model, checks: readonly Check[], order: Order, options: GuaranteeOptions) {
-    this.maxReplays = options.maxReplays ?? DEFAULT_MAX_REPLAYS
     this.model = model
     this.checks = checks
     this.order = order
+    this.maxReplays = options.maxReplays ?? DEFAULT_MAX_REPLAYS
     this.hasLiveness = checks.some(({ invariant }) => invariant?.findWaiting)
+
     this.mayCover = options.isReduced !== false && !model.mayWaitForever && !hasFifoLink(model)
     this.store = new StateStore(model, options, this.mayCover)
     this.frontier = new Frontier(order === 'novelty' ? createNoveltyCounter(model) : () => 0)
   }
 
   run(): GuaranteeReport {
-    if (this.visit(this.model.start())) return createReport(this, false)
-    for (let id; (id = this.frontier.take()) !== undefined;) if (!this.expand(id)) return createReport(this, false)
+    const isViolatedAtStart = this.visit(this.model.start())
+    if (isViolatedAtStart) return createReport(this, false)
+
+    for (let id = this.frontier.take(); id !== undefined; id = this.frontier.take()) {
+      if (!this.expand(id)) return createReport(this, false)
+    }
+
     return createReport(this, true)
   }
 
@@ -71,18 +77,28 @@ export class GuaranteeSearch implements SearchFacts {
     const { model, store, waits } = this
     const state = store.get(id)
     const moves = model.listMoves(state)
+
     const waiting = this.listWaiting(state)
-    if (waiting.length > 0 && model.isOver(moves)) for (const invariant of waiting) waits.unfinished.add(invariant)
+    const isWaiting = waiting.length > 0
+    if (isWaiting && model.isOver(moves)) {
+      for (const invariant of waiting) waits.unfinished.add(invariant)
+    }
 
     for (const move of moves) {
       // The state after a restart covers those with fewer messages.
       if (move.kind === 'halt' && this.mayCover) continue
+
       const next = model.apply(state, move)
       if (store.isFull) return false
+
       const known = store.find(next)
       if (known === undefined && this.visit(next, id, move)) return false
-      if (!this.mayCover && waiting.length > 0 && move.budget < 0) waits.addMove(id, known ?? store.size - 1)
+
+      // A move that uses up a budget cannot be part of a cycle.
+      const mayWaitInCycle = !this.mayCover && isWaiting && move.budget < 0
+      if (mayWaitInCycle) waits.addMove(id, known ?? store.size - 1)
     }
+
     return true
   }
 
@@ -95,19 +111,24 @@ export class GuaranteeSearch implements SearchFacts {
     const checks =
       violated.length === 0 ? NONE : this.checks.filter(({ invariant }) => invariant && violated.includes(invariant))
     for (const check of checks) {
-      const failures = this.failedReplays.get(check) ?? 0
-      if (this.found.has(check) || failures === this.maxReplays) continue
-      const counterexample = this.replay(check, this.store.pathTo(id), this.order === 'breadth' && failures === 0)
-      if (!counterexample) this.failedReplays.set(check, failures + 1)
-      else this.found.set(check, counterexample)
+      const counterexample = this.confirm(check, id)
       if (counterexample && check.isGuaranteed && !counterexample.isHeldBack) return true
     }
 
-    // A write that only seems lost must not hide what follows.
-    const isDeadEnd = ({ id: check, isGuaranteed, invariant }: Check) =>
-      isGuaranteed && check !== DURABILITY_CHECK && !invariant?.findWaiting
     if (!checks.some(isDeadEnd)) this.frontier.add(id, state)
     return false
+  }
+
+  /** Replays a violation in the simulator. Returns the counterexample if it is the first one for this property. */
+  private confirm(check: Check, stateId: number): Counterexample | undefined {
+    const failures = this.failedReplays.get(check) ?? 0
+    if (this.found.has(check) || failures === this.maxReplays) return undefined
+
+    const isShortest = this.order === 'breadth' && failures === 0
+    const counterexample = this.replay(check, this.store.pathTo(stateId), isShortest)
+    if (counterexample) this.found.set(check, counterexample)
+    else this.failedReplays.set(check, failures + 1)
+    return counterexample
   }
 
   private listWaiting(state: State): readonly Invariant<unknown>[] {
@@ -117,12 +138,14 @@ export class GuaranteeSearch implements SearchFacts {
   private listViolated(state: State): readonly Invariant<unknown>[] {
     const { model } = this
     const { violated } = model.monitorOf(state)
+
     const waiting = this.listWaiting(state)
     for (const invariant of waiting) this.waits.seen.add(invariant)
     if (!this.hasLiveness || model.hasRunningTimer(state)) return violated
 
     this.hasSeenNoTimers = true
     if (waiting.length === 0) return violated
+
     model.mayWaitForever = true
     // The state may cover an idle one, which has no messages.
     if (this.mayCover) throw new WrongGuessError()
@@ -134,12 +157,15 @@ export class GuaranteeSearch implements SearchFacts {
     // The simulator leaves its verdict open if a repair could end the wait.
     const mayBeHeldBack = check.invariant?.findWaiting !== undefined && model.first.faults.sentences.length > 0
     const path = isShortest ? found : this.shrink(check, found)
+
     let verdict: Verdict | undefined
     const witness = findWitness(model, path, getEnding(check, model), (scenario) => {
       const { verdicts, world } = runScenarioHeadless(scenario, model.problem.protocol)
-      verdict = verdicts.find(({ check: id, holds }) => id === check.id && (mayBeHeldBack ? !holds : holds === false))
+      const isViolation = ({ holds }: Verdict) => (mayBeHeldBack ? !holds : holds === false)
+      verdict = verdicts.find((other) => other.check === check.id && isViolation(other))
       return verdict !== undefined && hasAllSteps(world, model)
     })
+
     if (!witness || !verdict) return undefined
 
     const isHeldBack = verdict.holds === null
@@ -150,7 +176,9 @@ export class GuaranteeSearch implements SearchFacts {
   /** Removes every move that the violation does not need. */
   private shrink(check: Check, found: readonly Move[]): readonly Move[] {
     let path = found
-    for (let i = path.length - 1; i >= 0; i--) path = this.findViolatingPart(check, path.toSpliced(i, 1)) ?? path
+    for (let i = path.length - 1; i >= 0; i--) {
+      path = this.findViolatingPart(check, path.toSpliced(i, 1)) ?? path
+    }
     return path
   }
 
@@ -161,6 +189,7 @@ export class GuaranteeSearch implements SearchFacts {
     let state = model.start()
     for (const move of path) {
       if (!model.listMoves(state).includes(move)) continue
+
       made.push(move)
       state = model.apply(state, move)
       if (this.listViolated(state).some((violated) => violated === invariant)) return made
@@ -169,10 +198,16 @@ export class GuaranteeSearch implements SearchFacts {
   }
 }
 
+/** Returns true if a violation ends its execution. A write that only seems lost must not hide what follows. */
+const isDeadEnd = ({ id, isGuaranteed, invariant }: Check): boolean =>
+  isGuaranteed && id !== DURABILITY_CHECK && !invariant?.findWaiting
+
 /** A write that only a message still carries is lost with that message, if the network may lose one. */
 function getEnding({ id, invariant }: Check, { problem }: Model): Ending {
   if (invariant?.findWaiting) return 'deliver-ignored'
-  return id === DURABILITY_CHECK && problem.protocol.tolerates.includes('drop') ? 'lose-requests' : 'none'
+
+  const mayLoseMessages = problem.protocol.tolerates.includes('drop')
+  return id === DURABILITY_CHECK && mayLoseMessages ? 'lose-requests' : 'none'
 }
 
 function hasFifoLink({ opening: { plan }, first }: Model): boolean {

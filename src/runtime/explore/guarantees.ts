@@ -17,6 +17,7 @@ const SHALLOW_STATES = 20_000
 export function checkGuarantees(problem: Problem, options: GuaranteeOptions = {}): GuaranteeReport {
   const report = searchGuarantees(problem, options)
   if (report.outcome === 'violated' || !problem.scenario.rulesOff?.length) return report
+
   // A property that is not guaranteed counts too, if it is violated only because a rule is off.
   const withRules = { ...problem, scenario: { ...problem.scenario, rulesOff: [] } }
   const counterexample = report.notGuaranteed.find(({ verdict }) => {
@@ -24,6 +25,7 @@ export function checkGuarantees(problem: Problem, options: GuaranteeOptions = {}
     return other.isFinished && other.outcome !== 'violated' && other.notGuaranteed.length === 0
   })
   if (!counterexample) return report
+
   const comparison = `With all rules on, no execution within the bounds violates “${counterexample.verdict.title}”.`
   return {
     ...omit(report, 'whyIncomplete'),
@@ -45,9 +47,13 @@ function searchGuarantees(problem: Problem, options: GuaranteeOptions): Guarante
     retryOnWrongGuess(() => new GuaranteeSearch(model, checks, order, { ...options, ...limits }).run())
 
   if (options.isDeep) return search('novelty', {})
+
   const isSuspect = problem.protocol.source !== undefined || Object.values(model.first.config.rules).includes(false)
   const shallowStates = isSuspect ? Math.min(SHALLOW_STATES, maxStates) : maxStates
   const shallow = search('breadth', { maxStates: shallowStates })
-  if (shallow.isFinished || shallow.outcome === 'violated' || shallowStates === maxStates) return shallow
+  const isDone = shallow.isFinished || shallow.outcome === 'violated' || shallowStates === maxStates
+  if (isDone) return shallow
+
+  // The reported progress does not go back when the second search starts.
   return search('novelty', { onProgress: onProgress && ((states) => onProgress(Math.max(states, shallow.states))) })
 }

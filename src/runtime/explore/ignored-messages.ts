@@ -34,8 +34,11 @@ export class IgnoredMessages {
   /** Returns true if a message that the node ignores now can be discarded. Throws `WrongGuessError`. */
   discard(local: LocalState, envelope: Envelope): boolean {
     if (local.state.up === 'down' || this.knowledgeOf(local).discarded.has(envelope)) return true
+
     const guess = { type: envelope.message.type, leaf: local.state.leaf }
-    if (this.wrongGuesses.some(({ type, leaf }) => type === guess.type && leaf === guess.leaf)) return false
+    const isKnownWrong = this.wrongGuesses.some(({ type, leaf }) => type === guess.type && leaf === guess.leaf)
+    if (isKnownWrong) return false
+
     this.check(local, envelope, guess)
     return true
   }
@@ -44,6 +47,7 @@ export class IgnoredMessages {
   recordStep(before: LocalState, after: LocalState): void {
     const { successors, discarded } = this.knowledgeOf(before)
     if (successors.has(after)) return
+
     successors.add(after)
     for (const [envelope, guess] of discarded) this.check(after, envelope, guess)
   }
@@ -57,16 +61,19 @@ export class IgnoredMessages {
     return next === local && sends.length === 0
   }
 
+  /** Checks a guess in the state `first`, and in every state that is known to follow it. */
   private check(first: LocalState, envelope: Envelope, guess: Guess): void {
     const pending = [first]
     for (const local of pending) {
       const { successors, discarded } = this.knowledgeOf(local)
       if (discarded.has(envelope)) continue
+
       if (!this.ignores(local, envelope)) {
         this.wrongGuesses.push(guess)
         this.knowledge = []
         throw new WrongGuessError()
       }
+
       discarded.set(envelope, guess)
       pending.push(...successors)
     }

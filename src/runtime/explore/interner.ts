@@ -1,3 +1,12 @@
+/** Estimates of the memory that a distinct value and its key take. */
+const BYTES_PER_KEY = 200
+const BYTES_PER_CHARACTER = 4
+
+function keyOfPrimitive(value: unknown): string {
+  if (typeof value === 'string') return JSON.stringify(value)
+  return Object.is(value, -0) ? '-0' : String(value)
+}
+
 /** Gives equal immutable values the same short key. A part that several values share is read only once. */
 export class Interner {
   /** The approximate number of bytes that the distinct values and their keys take. */
@@ -12,10 +21,13 @@ export class Interner {
   }
 
   keyOf(value: unknown): string {
-    if (typeof value !== 'object' || value === null)
-      return typeof value === 'string' ? JSON.stringify(value) : Object.is(value, -0) ? '-0' : String(value)
+    if (typeof value !== 'object' || value === null) return keyOfPrimitive(value)
+
     let key = this.keysByObject.get(value)
-    if (key === undefined) this.keysByObject.set(value, (key = this.shorten(this.serialize(value))))
+    if (key === undefined) {
+      key = this.shorten(this.serialize(value))
+      this.keysByObject.set(value, key)
+    }
     return key
   }
 
@@ -25,8 +37,10 @@ export class Interner {
       for (const item of value as Iterable<unknown>) text += `${this.keyOf(item)},`
       return Array.isArray(value) ? `[${text}` : `${value.constructor.name}[${text}`
     }
+
     const names = Object.keys(value)
-    for (const name of this.ignoresOrder ? names.sort() : names) {
+    if (this.ignoresOrder) names.sort()
+    for (const name of names) {
       const field = (value as Readonly<Record<string, unknown>>)[name]
       text += `${this.shorten(name)}:${this.keyOf(field)},`
     }
@@ -36,8 +50,9 @@ export class Interner {
   private shorten(text: string): string {
     let key = this.keysByText.get(text)
     if (key === undefined) {
-      this.keysByText.set(text, (key = `#${this.keysByText.size}`))
-      this.bytes += 200 + 4 * text.length
+      key = `#${this.keysByText.size}`
+      this.keysByText.set(text, key)
+      this.bytes += BYTES_PER_KEY + BYTES_PER_CHARACTER * text.length
     }
     return key
   }
@@ -52,7 +67,8 @@ export class Table<Value> {
   add(key: string, create: (id: number) => Value): Value {
     let value = this.byKey.get(key)
     if (value === undefined) {
-      this.byKey.set(key, (value = create(this.values.length)))
+      value = create(this.values.length)
+      this.byKey.set(key, value)
       this.values.push(value)
     }
     return value

@@ -22,8 +22,11 @@ export function getLastingFaults({ partition, links, nodes, heldMessages, events
   const paused = nodes.flatMap(({ state }) => (state.up === 'paused' ? state.id : []))
 
   function isCut(from: number, to: number, type: string): boolean {
-    const sides = [from, to].map((node) => partition?.sideOf.get(node))
-    if (!sides.includes(undefined) && sides[0] !== sides[1]) return true
+    const fromSide = partition?.sideOf.get(from)
+    const toSide = partition?.sideOf.get(to)
+    const crossesPartition = fromSide !== undefined && toSide !== undefined && fromSide !== toSide
+    if (crossesPartition) return true
+
     return cuts.some((link) => link.from === from && link.to === to && isLinkCut(link.fault, type))
   }
 
@@ -33,6 +36,7 @@ export function getLastingFaults({ partition, links, nodes, heldMessages, events
     paused.length > 0 && `${joinWithAnd(paused)} ${plural(paused.length, 'stays', 'stay')} paused.`,
     held.length > 0 && `The held ${plural(held.length, 'message never arrives', 'messages never arrive')}.`,
   ]
+
   return {
     isCut,
     isPaused: (node) => nodes[node]?.state.up === 'paused',
@@ -45,5 +49,7 @@ export function getLastingFaults({ partition, links, nodes, heldMessages, events
 export function listRepairs({ nodes, links, sides }: WorldSnapshot, atMs: number): readonly Intervention[] {
   const paused = nodes.filter(({ state }) => state.up === 'paused')
   const resumes = paused.map(({ state }): Intervention => ({ atMs, do: 'resume', node: state.id }))
-  return sides.length > 0 || links.length > 0 ? [{ atMs, do: 'heal' }, ...resumes] : resumes
+
+  const isNetworkFaulty = sides.length > 0 || links.length > 0
+  return isNetworkFaulty ? [{ atMs, do: 'heal' }, ...resumes] : resumes
 }

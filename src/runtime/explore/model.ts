@@ -15,6 +15,10 @@ import type { Opening, Problem } from './problem.ts'
  */
 export type State = readonly number[]
 
+/** Estimates of the memory that one computed step takes. */
+const BYTES_PER_NODE_STEP = 600
+const BYTES_PER_MONITOR_STEP = 60
+
 /** The moves of a node besides receiving a message, if the budgets allow them. */
 interface NodeOptions {
   readonly possible: readonly Move[]
@@ -61,17 +65,17 @@ export class Model {
     this.problem = problem
     this.opening = opening
     this.first = getFirstState(opening, invariants)
+
     const { config, nodes } = this.first
     this.nodes = new Nodes(opening.plan, problem.spec, this.first, this.interner)
     this.monitor = new Monitor(invariants, config)
     this.ignored = isReduced ? new IgnoredMessages(this.nodes) : undefined
-    const { maxCrashes } = getSystemAssumptions(
-      problem.protocol,
-      config,
-      getInitialServerIds(opening.plan.nodes).length,
-    )
+
+    const serverCount = getInitialServerIds(opening.plan.nodes).length
+    const { maxCrashes } = getSystemAssumptions(problem.protocol, config, serverCount)
     this.maxRecovering = (problem.protocol.isRecovering && maxCrashes) ?? Infinity
     this.isFrozen = nodes.map(({ state }) => problem.frozen?.includes(state.id) === true)
+
     this.monitorAt = nodes.length
     this.budgetsAt = this.monitorAt + 1
     this.messagesAt = this.budgetsAt + budgetNames.length
@@ -81,7 +85,8 @@ export class Model {
   /** The approximate memory that the computed steps take. */
   get bytes(): number {
     const { interner, nodes, monitor } = this
-    return interner.bytes + monitor.interner.bytes + 600 * nodes.stepCount + 60 * monitor.stepCount
+    const stepBytes = BYTES_PER_NODE_STEP * nodes.stepCount + BYTES_PER_MONITOR_STEP * monitor.stepCount
+    return interner.bytes + monitor.interner.bytes + stepBytes
   }
 
   start(): State {
@@ -91,8 +96,10 @@ export class Model {
       monitor.add(first.invariantStates).id,
       ...budgetNames.map((name) => problem.bounds[name]),
     ]
-    for (const { from, to, message, isHeld } of first.inFlight)
+
+    for (const { from, to, message, isHeld } of first.inFlight) {
       this.insert(state, nodes.getEnvelope(from, to, message, isHeld))
+    }
     this.discardIgnored(state)
     return state
   }
@@ -119,7 +126,8 @@ export class Model {
     const mayRestart = state[this.restartsAt] !== 0
     return this.first.ops.some(({ length }, node) => {
       const local = this.nodes.states.at(state[node])
-      return local.requestsMade < length && (local.state.up === 'up' || local.isHalted || mayRestart)
+      const mayRun = local.state.up === 'up' || local.isHalted || mayRestart
+      return local.requestsMade < length && mayRun
     })
   }
 
@@ -130,7 +138,8 @@ export class Model {
 
   /** Returns true if nothing would happen even without bounds, so that a wait lasts as long as the faults do. */
   isIdle(state: State): boolean {
-    if (this.hasRunningTimer(state) || this.localsOf(state).some((local) => this.isPastLastRound(local))) return false
+    if (this.hasRunningTimer(state)) return false
+    if (this.localsOf(state).some((local) => this.isPastLastRound(local))) return false
     return this.isOver(this.listMoves(state))
   }
 
@@ -142,26 +151,37 @@ export class Model {
     const { nodes, messagesAt } = this
     const halted = this.findHalted(state)
     const moves: Move[] = []
+
     for (let at = messagesAt; at < state.length; at++) {
       const envelope = nodes.envelopes.at(state[at])
       const { deliver, duplicate, drop, lose } = envelope.moves
+
+      // On a FIFO link, only the first message can arrive, and a crash of the sender loses the last ones.
       const isFirst = at === messagesAt || nodes.envelopes.at(state[at - 1]).rank !== envelope.rank
       const isLast = at === state.length - 1 || nodes.envelopes.at(state[at + 1]).rank !== envelope.rank
       const isOrphan = halted < 0 ? nodes.states.at(state[envelope.from]).state.up === 'down' : envelope.from === halted
       if (isLast && isOrphan) moves.push(lose)
-      if (!isFirst || halted >= 0 || !this.canArrive(state, envelope)) continue
+
+      const isDeliverable = isFirst && halted < 0 && this.canArrive(state, envelope)
+      if (!isDeliverable) continue
       moves.push(deliver)
       if (this.isAffordable(state, duplicate) && this.mayDuplicate(envelope)) moves.push(duplicate)
       if (this.isAffordable(state, drop)) moves.push(drop)
     }
+
+    // Nothing else happens between a halt and its reboot.
     if (halted >= 0) return [...moves, nodes.getMove(halted, { kind: 'reboot' })]
 
     for (let node = 0; node < this.monitorAt; node++) {
       if (this.isFrozen[node]) continue
+
       const { urgent, possible } = this.optionsOf(nodes.states.at(state[node]))
       if (urgent) return [urgent]
-      for (const move of possible) if (this.isAffordable(state, move) && this.isAllowed(state, move)) moves.push(move)
+      for (const move of possible) {
+        if (this.isAffordable(state, move) && this.isAllowed(state, move)) moves.push(move)
+      }
     }
+
     return moves
   }
 
@@ -171,12 +191,15 @@ export class Model {
 
   private isAllowed(state: State, move: Move): boolean {
     // Without a message to lose, a halt and a reboot are only a restart.
-    if (move.kind === 'halt' && !this.messagesOf(state).some(({ from }) => from === move.node)) return false
+    const isPointless = move.kind === 'halt' && !this.messagesOf(state).some(({ from }) => from === move.node)
+    if (isPointless) return false
     return !this.failsTooMany(state, move)
   }
 
   private failsTooMany(state: State, { kind, node }: Move): boolean {
-    if (this.maxRecovering === Infinity || (kind !== 'crash' && kind !== 'restart' && kind !== 'halt')) return false
+    const isFailure = kind === 'crash' || kind === 'restart' || kind === 'halt'
+    if (this.maxRecovering === Infinity || !isFailure) return false
+
     const failed = this.localsOf(state).map((local) => hasFailed(this.problem.protocol, local.state))
     return !failed[node] && failed.filter(Boolean).length >= this.maxRecovering
   }
@@ -186,44 +209,59 @@ export class Model {
     const { nodes } = this
     const { node, budget, envelope, kind } = move
     const next = state.slice()
+
     if (budget >= 0) (next[this.budgetsAt + budget] as number)--
-    if (envelope)
-      removeAt(next, kind === 'lose' ? next.lastIndexOf(envelope.id) : next.indexOf(envelope.id, this.messagesAt))
+    if (envelope) {
+      const position = kind === 'lose' ? next.lastIndexOf(envelope.id) : next.indexOf(envelope.id, this.messagesAt)
+      removeAt(next, position)
+    }
     if (kind === 'duplicate') this.insert(next, envelope)
+
     const local = nodes.states.at(state[node])
     const step = nodes.step(local, move)
     next[node] = step.next.id
     next[this.monitorAt] = this.monitor.step(this.monitorOf(state), step).id
     for (const sent of step.sends) this.insert(next, sent)
-    if (kind === 'restart' || kind === 'reboot') this.discardIgnored(next)
-    else if (next[this.restartsAt] === 0 && this.findHalted(next) < 0) {
+
+    if (kind === 'restart' || kind === 'reboot') {
+      this.discardIgnored(next)
+    } else if (next[this.restartsAt] === 0 && this.findHalted(next) < 0) {
       this.ignored?.recordStep(local, step.next)
       this.discardIgnored(next, node)
     }
+
     return next
   }
 
   /** Returns the index of the server that is about to reboot, or -1. */
   findHalted(state: State): number {
     if (this.problem.bounds.restarts === 0) return -1
-    for (let node = 0; node < this.monitorAt; node++) if (this.nodes.states.at(state[node]).isHalted) return node
+
+    for (let node = 0; node < this.monitorAt; node++) {
+      if (this.nodes.states.at(state[node]).isHalted) return node
+    }
     return -1
   }
 
   private mayDuplicate({ from, to }: Envelope): boolean {
     const { nodes } = this.opening.plan
-    return !this.problem.spec.hasExactClientLinks || !(nodes[from]?.client || nodes[to]?.client)
+    if (!this.problem.spec.hasExactClientLinks) return true
+    return !nodes[from]?.client && !nodes[to]?.client
   }
 
   private isAffordable(state: State, { budget }: Move): boolean {
     return budget < 0 || state[this.budgetsAt + budget] !== 0
   }
 
+  /** Adds a message to those in flight, after the others of its rank. */
   private insert(state: number[], { id, rank, arrives }: Envelope): void {
     if (!arrives) return
+
     let at = state.length
-    for (; at > this.messagesAt && this.nodes.envelopes.at(state[at - 1]).rank > rank; at--)
+    while (at > this.messagesAt && this.nodes.envelopes.at(state[at - 1]).rank > rank) {
       state[at] = state[at - 1] as number
+      at--
+    }
     state[at] = id
   }
 
@@ -235,14 +273,18 @@ export class Model {
     const { nodes, ignored } = this
     // A restart can make a node forget why it ignored a message.
     if (!ignored || state[this.restartsAt] !== 0) return
+
     const monitor = this.monitorOf(state)
     for (let at = state.length - 1; at >= this.messagesAt; at--) {
       const envelope = nodes.envelopes.at(state[at])
-      if (envelope.isStuck || (node !== undefined && envelope.to !== node && envelope.from !== node)) continue
+      const concernsNode = node === undefined || envelope.to === node || envelope.from === node
+      if (envelope.isStuck || !concernsNode) continue
+
       if (this.isFrozen[envelope.to]) {
         removeAt(state, at)
         continue
       }
+
       const local = nodes.states.at(state[envelope.to])
       const step = nodes.step(local, envelope.moves.deliver)
       const isIgnored = step.next === local && step.sends.length === 0 && this.monitor.step(monitor, step) === monitor
@@ -264,18 +306,22 @@ export class Model {
     const isServer = !this.opening.plan.nodes[node]?.client
     const isPastLastRound = isServer && (spec.roundOf?.(state) ?? 0) > (bounds.rounds ?? Infinity)
     const isRunning = state.up === 'up' && !isPastLastRound
+
     const op = isRunning && !isBusy ? this.first.ops[node]?.[requestsMade] : undefined
     const servers = op?.op.to === ANY_SERVER ? getInitialServerIds(this.opening.plan.nodes) : [undefined]
     const possible = op ? servers.map((server) => this.nodes.getMove(node, { kind: 'request', server })) : []
     const urgent = op?.request ? undefined : possible[0]
+
     for (const timer of isRunning ? timers : []) {
       if (spec.freeTimers?.includes(timer)) possible.push(this.nodes.getMove(node, { kind: 'tick', timer }))
       else if (spec.timers.includes(timer)) possible.push(this.nodes.getMove(node, { kind: 'timeout', timer }))
     }
+
     if (isServer && isRunning) possible.push(this.nodes.getMove(node, { kind: 'crash' }))
-    if (isServer && !isPastLastRound && state.up !== 'paused')
-      possible.push(this.nodes.getMove(node, { kind: 'restart' }))
+    const mayRestart = isServer && !isPastLastRound && state.up !== 'paused'
+    if (mayRestart) possible.push(this.nodes.getMove(node, { kind: 'restart' }))
     if (isServer && isRunning) possible.push(this.nodes.getMove(node, { kind: 'halt' }))
+
     return { isPastLastRound, possible, urgent }
   }
 }

@@ -39,21 +39,25 @@ export class Monitor {
   }
 
   step(from: MonitorState, step: LocalStep): MonitorState {
-    let next = from.next.get(step)
-    if (!next) {
-      const states = step.observations.reduce((before, observation) => this.observe(before, observation), from.states)
-      from.next.set(step, (next = states.every((state, i) => state === from.states[i]) ? from : this.add(states)))
-      this.stepCount++
-    }
+    const known = from.next.get(step)
+    if (known) return known
+
+    const states = step.observations.reduce((before, observation) => this.observe(before, observation), from.states)
+    const isUnchanged = states.every((state, i) => state === from.states[i])
+    const next = isUnchanged ? from : this.add(states)
+
+    from.next.set(step, next)
+    this.stepCount++
     return next
   }
 
   /** Returns the liveness guarantees for which something is still waiting. */
   findWaiting(monitor: MonitorState): readonly Invariant<unknown>[] {
     const { states } = monitor
-    return (monitor.waiting ??= this.invariants.filter(
+    monitor.waiting ??= this.invariants.filter(
       (invariant, i) => this.isActive(invariant, states[i]) && invariant.findWaiting?.(states[i]),
-    ))
+    )
+    return monitor.waiting
   }
 
   private isActive(invariant: Invariant<unknown>, state: unknown): boolean {
@@ -63,6 +67,7 @@ export class Monitor {
   private observe(states: readonly unknown[], { event, before, after, effects }: Observation): readonly unknown[] {
     return this.invariants.map((invariant, i) => {
       if (!this.isActive(invariant, states[i])) return states[i]
+
       try {
         if (invariant.filter && !invariant.filter(event, before, after)) return states[i]
         const { state, violation } = invariant.step(states[i], event, before, after, this.config, effects)

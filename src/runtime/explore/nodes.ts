@@ -88,6 +88,8 @@ interface Setting {
 
 /** Protocols tell a node's incarnations apart by the time at which they started. */
 const RESTART_US = 1000
+/** Every random number that a node draws. */
+const FIXED_RANDOM = 0.5
 
 /** The steps of single nodes. Each is computed once, however many global states contain it. */
 export class Nodes {
@@ -126,6 +128,7 @@ export class Nodes {
   add({ state, disk, timers, mono, wall, requestsMade, isBusy, isHalted }: NodeData): LocalState {
     const data = `${this.interner.keyOf(state)} ${this.interner.keyOf(disk)}`
     const key = `${data} ${timers.join()} ${mono} ${wall} ${requestsMade} ${isBusy} ${isHalted}`
+
     return this.states.add(key, (id) => ({
       id,
       state,
@@ -141,14 +144,18 @@ export class Nodes {
   }
 
   getMove(node: number, kind: Exclude<MoveKind, { envelope: Envelope }>): Move {
-    const detail = 'timer' in kind ? kind.timer : 'server' in kind ? kind.server : undefined
+    let detail: string | undefined
+    if ('timer' in kind) detail = kind.timer
+    else if ('server' in kind) detail = kind.server
+
     return this.moves.add(`${node} ${kind.kind} ${detail}`, (id) => createMove(id, node, kind))
   }
 
   getEnvelope(from: number, to: number, message: Message, isHeld = false): Envelope {
     return this.envelopes.add(`${from} ${to} ${isHeld} ${this.interner.keyOf(message)}`, (id) => {
       const { plan, config, faults } = this
-      const { length } = plan.nodes
+      const nodeCount = plan.nodes.length
+
       const link = getPlanLinkParams(plan, plan.nodes[from] as RunPlanNode, plan.nodes[to] as RunPlanNode)
       const assumed = getSystemAssumptions(plan.protocol, config, getInitialServerIds(plan.nodes).length)
       const isFifo = (link.fifo ?? assumed.fifo) === true
@@ -163,11 +170,14 @@ export class Nodes {
         message,
         arrives: link.exists && (isReliable || !isCut),
         isStuck: isHeld || isCut || faults.isPaused(to),
-        rank: isFifo ? from * length + to : length * length + id,
+        // The ranks of the FIFO links come first. Every other message has a rank of its own.
+        rank: isFifo ? from * nodeCount + to : nodeCount * nodeCount + id,
         moves: {} as Envelope['moves'],
       }
-      for (const kind of ['deliver', 'duplicate', 'drop', 'lose'] as const)
+      for (const kind of ['deliver', 'duplicate', 'drop', 'lose'] as const) {
         envelope.moves[kind] = this.moves.add(`${id} ${kind}`, (moveId) => createMove(moveId, to, { kind, envelope }))
+      }
+
       return envelope
     })
   }
@@ -175,7 +185,8 @@ export class Nodes {
   step(local: LocalState, move: Move): LocalStep {
     let step = local.steps.get(move)
     if (!step) {
-      local.steps.set(move, (step = this.computeStep(local, move)))
+      step = this.computeStep(local, move)
+      local.steps.set(move, step)
       this.stepCount++
     }
     return step
@@ -184,6 +195,7 @@ export class Nodes {
   private computeStep(local: LocalState, move: Move): LocalStep {
     const { node } = move
     const unchanged = { next: local, sends: [], observations: [] }
+
     switch (move.kind) {
       case 'drop':
       case 'lose':
@@ -193,6 +205,7 @@ export class Nodes {
       case 'deliver': {
         const { from, message } = move.envelope
         if (local.state.up === 'down') return unchanged
+
         const isLater = this.spec.advancesClock?.(message, this.config) === true
         this.advancesClock ||= isLater
         const receiver = isLater ? advanceClocks(local, 1) : local
@@ -218,35 +231,45 @@ export class Nodes {
   private request(node: number, local: LocalState, server: NodeId | undefined): LocalStep {
     const planned = this.requests[node]?.[local.requestsMade] as Op
     const op = server === undefined ? planned : { ...planned, to: server }
-    const isBusy = this.plan.nodes[node]?.client === true
-    const requested = this.add({ ...local, requestsMade: local.requestsMade + 1, isBusy })
+    const isClient = this.plan.nodes[node]?.client === true
+
+    const requested = this.add({ ...local, requestsMade: local.requestsMade + 1, isBusy: isClient })
     const step = this.handle(node, requested, { type: 'op', op })
-    if (!isBusy) (step.next === requested && step.sends.length === 0 ? this.ignored : this.succeeded).add(op.id)
+    if (isClient) return step
+
+    // An operator gets no response, so the effect of the request decides whether it has succeeded.
+    const hasEffect = step.next !== requested || step.sends.length > 0
+    if (hasEffect) this.succeeded.add(op.id)
+    else this.ignored.add(op.id)
     return step
   }
 
   /** Fires a timer. If the node only counts that, fires it until the node sends a message or changes its role. */
   private fire(node: number, local: LocalState, timer: string): LocalStep {
-    const fireOnce = (before: LocalState) =>
-      this.handle(
-        node,
-        { ...before, timers: before.timers.filter((name) => name !== timer) },
-        { type: `${timer}Timeout` },
-      )
+    const fireOnce = (before: LocalState) => {
+      const timers = before.timers.filter((name) => name !== timer)
+      return this.handle(node, { ...before, timers }, { type: `${timer}Timeout` })
+    }
+
     const steps = [fireOnce(local)]
-    for (let before = local; ;) {
+    let before = local
+    for (;;) {
       const { next, sends } = steps.at(-1) as LocalStep
-      if (sends.length > 0 || next.state.leaf !== before.state.leaf)
-        return { next, sends, observations: steps.flatMap(({ observations }) => observations) }
+      const hasActed = sends.length > 0 || next.state.leaf !== before.state.leaf
+      if (hasActed) return { next, sends, observations: steps.flatMap(({ observations }) => observations) }
+
       const isCounting = next !== before && next.timers.includes(timer) && steps.length < (this.spec.maxTicks ?? 1)
       if (!isCounting) return steps[0] as LocalStep
-      steps.push(fireOnce((before = next)))
+
+      before = next
+      steps.push(fireOnce(before))
     }
   }
 
   private restart(node: number, local: LocalState): LocalStep {
     const crash = local.state.up === 'down' ? undefined : this.step(local, this.getMove(node, { kind: 'crash' }))
     const down = advanceClocks(crash?.next ?? local, RESTART_US)
+
     const state = this.boot(down, 'up')
     const start = this.handle(node, { ...down, state, isHalted: false }, { type: 'start' })
     const observations = [
@@ -254,6 +277,7 @@ export class Nodes {
       observe(down, { type: 'restart' }, state),
       ...start.observations,
     ]
+
     // While no server reads its clock, it need not tell states apart.
     const next = this.reads.has('clock') ? start.next : this.add({ ...start.next, mono: local.mono, wall: local.wall })
     return { next, sends: start.sends, observations }
@@ -263,6 +287,7 @@ export class Nodes {
     const { plan, config } = this
     const members = getInitialServerIds(plan.nodes)
     const clients = plan.nodes.flatMap((node) => (node.client ? node.id : []))
+
     const boot: NodeBootInfo = {
       self: id,
       members,
@@ -273,6 +298,7 @@ export class Nodes {
       run: plan,
       config,
     }
+
     const { machine, context } = (plan.protocol.roles[role] as NodeKind).start(boot as NodeBootInfo<never>)
     return { id, role, up, leaf: (plan.steppers.get(machine) as CompiledStatechart<unknown>).initial, context }
   }
@@ -281,22 +307,28 @@ export class Nodes {
     const { plan } = this
     const before = local.state
     const stepper = plan.steppers.get(before.leaf.machine) as CompiledStatechart<unknown>
+
     const { source } = plan.protocol
     const fuelBefore = source?.fuelUsage.total ?? 0
     const result = stepper.step(before, this.withInputs(node, local, event))
     this.fuel += (source?.fuelUsage.total ?? 0) - fuelBefore
     source?.afterStep?.()
+
     const { leaf, context } = result
     const effects = result.effects as readonly EngineEffect[]
     const state = leaf === before.leaf && context === before.context ? before : { ...before, leaf, context }
+
     const timers = new Set(local.timers)
     const sends: Envelope[] = []
     let { disk, isBusy } = local
     for (const { type, params } of effects) {
-      if (type === 'startTimer') timers.add(params.name)
-      else if (type === 'stopTimer') timers.delete(params.name)
-      else if (type === 'persist') disk = params.disk
-      else if (type === 'reply') {
+      if (type === 'startTimer') {
+        timers.add(params.name)
+      } else if (type === 'stopTimer') {
+        timers.delete(params.name)
+      } else if (type === 'persist') {
+        disk = params.disk
+      } else if (type === 'reply') {
         if (params.outcome === 'ok') this.succeeded.add(params.id)
         // A late response to an earlier request leaves the client busy.
         isBusy &&= params.id !== this.requests[node]?.[local.requestsMade - 1]?.id
@@ -305,16 +337,17 @@ export class Nodes {
         if (to >= 0) sends.push(this.getEnvelope(node, to, params.message))
       }
     }
+
     const simplified = state === before ? state : this.simplify(state)
     const next = this.add({ ...local, state: simplified, disk, isBusy, timers: [...timers].sort() })
     return { next, sends, observations: [observe(local, event, state, effects)] }
   }
 
   private simplify(state: NodeState): NodeState {
+    if (!this.spec.simplify) return state
+
     const hasRequests = this.requests.some(({ length }) => length > 0)
-    return this.spec.simplify
-      ? { ...state, context: this.spec.simplify(state.context, this.config, hasRequests) }
-      : state
+    return { ...state, context: this.spec.simplify(state.context, this.config, hasRequests) }
   }
 
   /** Adds the clocks and the random number to an event. A client reads its clock only to name its session. */
@@ -323,13 +356,14 @@ export class Nodes {
       if (!this.plan.nodes[node]?.client) this.reads.add(input)
       return value
     }
+
     return {
       type,
       from,
       message,
       op,
       config: this.config,
-      random: () => read('random', 0.5),
+      random: () => read('random', FIXED_RANDOM),
       get mono() {
         return read('clock', mono)
       },

@@ -83,16 +83,15 @@ export class StateGraph {
     const model = new Model(problem, createOpening(problem), [toHistoryInvariant(problem)], options.isReduced)
     this.model = model
     this.search = retryOnWrongGuess(() => searchOutcomes(model, new StateStore(model, { ...options, maxStates })))
+
     const { store, ends, isExhausted } = this.search
     const groups = [...groupBy(ends.keys(), (id) => ends.get(id) as string)].sort(([a], [b]) => (a < b ? -1 : 1))
     const outcomes = groups.flatMap(([name, ids]) => this.replayOutcome(name, ids) ?? [])
     const isComplete = isExhausted && outcomes.length === groups.length && model.monitor.undecided.size === 0
-    this.reaches = isComplete
-      ? spreadBackward(
-          this.search,
-          groups.map(([, ids]) => ids),
-        )
-      : []
+
+    const endsByOutcome = groups.map(([, ids]) => ids)
+    this.reaches = isComplete ? spreadBackward(this.search, endsByOutcome) : []
+
     const counts = Array.from({ length: store.size }, (_, id) => this.outcomesOf(id).length)
     const open = counts.flatMap((count, id) => (count > 1 ? id : []))
     this.report = {
@@ -111,16 +110,11 @@ export class StateGraph {
     const { model, search } = this
     const expected = model.localsOf(search.store.get(id)).map(({ state }) => state)
     const isSameState = (a: NodeState, b: NodeState) => a.leaf === b.leaf && a.up === b.up
+
     return findWitness(model, search.store.pathTo(id), 'none', (scenario) => {
       const world = simulate(model.problem, scenario).world()
-      return (
-        hasAllSteps(world, model) &&
-        isSameList(
-          world.nodes.map(({ state }) => state),
-          expected,
-          isSameState,
-        )
-      )
+      const actual = world.nodes.map(({ state }) => state)
+      return hasAllSteps(world, model) && isSameList(actual, expected, isSameState)
     })
   }
 
@@ -129,6 +123,7 @@ export class StateGraph {
     const { store, ends, decided } = this.search
     const moves = this.report.isComplete ? followRun(this.model, scenario) : undefined
     if (!moves) return undefined
+
     const points: RunPath['points'][number][] = []
     for (const { atMs, state } of moves) {
       const id = state && store.find(state)
@@ -136,6 +131,7 @@ export class StateGraph {
       points.push({ atMs, state: id, outcomes: this.outcomesOf(id), requests: this.listRequests(id) })
       if (decided.has(id)) break
     }
+
     const last = points.at(-1)
     if (ends.size === 0 || !last) return undefined
 
@@ -155,54 +151,65 @@ export class StateGraph {
     const locals = model.localsOf(state)
     return model.listMoves(state).flatMap((move) => {
       if (move.kind !== 'request') return []
-      const { request } = model.first.ops[move.node]?.[locals[move.node]?.requestsMade ?? 0] ?? {}
-      return request ? { ...request, ...(move.server !== undefined && { to: move.server }) } : []
+
+      const requestsMade = locals[move.node]?.requestsMade ?? 0
+      const request = model.first.ops[move.node]?.[requestsMade]?.request
+      if (!request) return []
+      return { ...request, ...(move.server !== undefined && { to: move.server }) }
     })
   }
 
   private describeState(id: number, listed: readonly Outcome[]): OpenState {
     const targets = [...new Set(listTargets(this.search, id))].filter((target) => target !== id)
-    const outcomes = targets.map((target) => this.outcomesOf(target))
-    const end = listed.flatMap(({ name }, outcome) => (name === this.search.ends.get(id) ? outcome : []))
+    const outcomesOfTargets = targets.map((target) => this.outcomesOf(target))
+    const decidedByMove = outcomesOfTargets.filter(({ length }) => length === 1).flat()
+    const endingHere = listed.flatMap(({ name }, outcome) => (name === this.search.ends.get(id) ? outcome : []))
+
     return {
       id,
       depth: this.search.store.pathTo(id).length,
       outcomes: this.outcomesOf(id),
-      next: targets.filter((_, i) => outcomes[i]?.[1] !== undefined),
-      decides: [...new Set([...outcomes.filter(({ length }) => length === 1).flat(), ...end])],
+      next: targets.filter((_, i) => (outcomesOfTargets[i]?.length ?? 0) > 1),
+      decides: [...new Set([...decidedByMove, ...endingHere])],
     }
   }
 
   private replayOutcome(name: string, ids: readonly number[]): Outcome | undefined {
     const { model, search } = this
     const { spec } = model.problem
+    const hasOutcome = (scenario: Scenario) => {
+      const simulation = simulate(model.problem, scenario)
+      const input = toOutcomeInput(model.problem, simulation)
+      if (!hasAllSteps(simulation.world(), model)) return false
+      return (spec.findDecision?.(input) ?? spec.describeEnd(input)) === name
+    }
+
     for (const id of ids.slice(0, MAX_REPLAYS)) {
-      const ending = search.decided.has(id) ? 'none' : 'deliver-ignored'
-      const witness = findWitness(model, search.store.pathTo(id), ending, (scenario) => {
-        const simulation = simulate(model.problem, scenario)
-        const input = toOutcomeInput(model.problem, simulation)
-        return (
-          hasAllSteps(simulation.world(), model) && (spec.findDecision?.(input) ?? spec.describeEnd(input)) === name
-        )
-      })
+      const isDecided = search.decided.has(id)
+      const witness = findWitness(model, search.store.pathTo(id), isDecided ? 'none' : 'deliver-ignored', hasOutcome)
       if (!witness) continue
 
-      const timers = model
-        .localsOf(search.store.get(id))
-        .flatMap((local) => (local.state.up === 'up' ? local.timers : []))
-      const isOpen = !search.decided.has(id) && name !== spec.blockedOutcome
-      return isOpen && timers.some((timer) => spec.timers.includes(timer))
-        ? { name, witness, awaitsTimeout: true }
-        : { name, witness }
+      const isOpen = !isDecided && name !== spec.blockedOutcome
+      return isOpen && this.canTimeOut(id) ? { name, witness, awaitsTimeout: true } : { name, witness }
     }
+
     return undefined
+  }
+
+  /** Returns true if a timer is running that would fire with a higher bound on timeouts. */
+  private canTimeOut(id: number): boolean {
+    const { model, search } = this
+    const running = model.localsOf(search.store.get(id)).filter(({ state }) => state.up === 'up')
+    return running.some(({ timers }) => timers.some((timer) => model.problem.spec.timers.includes(timer)))
   }
 }
 
 /** A list that continues a run includes the outcome of that run, even if the run does what the bounds do not allow. */
 function listMissingOutcome(problem: Problem, outcomes: readonly Outcome[]): readonly Outcome[] {
   const name = problem.fromMs === undefined ? undefined : findRunEnd(problem).outcome
-  if (name === undefined || outcomes.some((outcome) => outcome.name === name)) return []
+  const isListed = outcomes.some((outcome) => outcome.name === name)
+  if (name === undefined || isListed) return []
+
   return [{ name, witness: { scenario: problem.scenario, steps: [] }, isOutside: true }]
 }
 
@@ -236,18 +243,23 @@ function searchOutcomes(model: Model, store: StateStore): OutcomeSearch {
     firstEdges: new IntList(),
   }
   const names = new Set<string>()
+
+  // The store is also the queue of a breadth-first search.
   store.add(model.start())
   for (let id = 0; id < store.size; id++) {
     const state = store.get(id)
     const input = viewState(model, state)
     const decision = model.findHalted(state) < 0 ? spec.findDecision?.(input) : undefined
     const moves = decision === undefined ? model.listMoves(state) : []
+
     if (decision !== undefined) search.decided.add(id)
     if (model.isOver(moves)) {
       const name = decision ?? spec.describeEnd(input)
-      if (names.add(name).size > MAX_OUTCOMES) return { ...search, isExhausted: false }
+      names.add(name)
+      if (names.size > MAX_OUTCOMES) return { ...search, isExhausted: false }
       search.ends.set(id, name)
     }
+
     search.firstEdges.push(search.edges.length)
     for (const move of moves) {
       if (store.isFull) return { ...search, isExhausted: false }
@@ -255,6 +267,7 @@ function searchOutcomes(model: Model, store: StateStore): OutcomeSearch {
       search.edges.push(store.find(next) ?? store.add(next, id, move))
     }
   }
+
   search.firstEdges.push(search.edges.length)
   return { ...search, isExhausted: true }
 }
@@ -280,7 +293,9 @@ function spreadBackward({ store, edges, firstEdges }: OutcomeSearch, groups: rea
   return groups.map((ids) => {
     const reached = new Uint8Array(store.size)
     for (const id of ids) reached[id] = 1
-    for (let hasGrown = true; hasGrown;) {
+
+    let hasGrown = true
+    while (hasGrown) {
       hasGrown = false
       for (let id = store.size - 1; id >= 0; id--) {
         for (let edge = firstEdges.at(id); !reached[id] && edge < firstEdges.at(id + 1); edge++) {
@@ -290,6 +305,7 @@ function spreadBackward({ store, edges, firstEdges }: OutcomeSearch, groups: rea
         }
       }
     }
+
     return reached
   })
 }

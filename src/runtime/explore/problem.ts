@@ -93,19 +93,24 @@ function openAtBoot(plan: RunPlan, maxRequests: number): Opening {
   const settings = script.flatMap((entry) => (entry.do === 'set' && entry.atMs === 0 ? entry : []))
   const network = { ...withoutRandomFaults(scenario.network ?? {}), manual: true }
   const start: Scenario = { ...scenario, network, workload: [], script: [] }
+
   const repeats = workload.filter(isRepeated).map((spec) => ({ spec, count: countRepetitions(spec, scenario) }))
   const scheduled = [
     ...workload.filter((spec) => !isRepeated(spec)),
     ...repeats.flatMap(({ spec, count }) => listRepetitions(spec, count, protocol)),
   ]
+
   const scripted = script.filter(isRequest)
-  const kept = [...scheduled.slice(0, Math.max(0, maxRequests - scripted.length)), ...scripted.slice(0, maxRequests)]
+  const roomForScheduled = Math.max(0, maxRequests - scripted.length)
+  const kept = [...scheduled.slice(0, roomForScheduled), ...scripted.slice(0, maxRequests)]
+  const leftOut = script.filter((entry) => !settings.some((setting) => setting === entry))
+
   return {
     plan: createRunPlan(settings.reduce(scenarioWithSetting, start), protocol),
     at: 0,
     requests: toRequests(kept, protocol),
     changes: [
-      ...describeLeftOut(script.filter((entry) => !settings.some((setting) => setting === entry))),
+      ...describeLeftOut(leftOut),
       ...describeDropped(scheduled.length + scripted.length - kept.length),
       ...describeRandomFaults(scenario),
       ...repeats.map(({ spec, count }) => `The repeating ${spec.op} is requested ${countWithNoun(count, 'time')}.`),
@@ -113,18 +118,29 @@ function openAtBoot(plan: RunPlan, maxRequests: number): Opening {
   }
 }
 
+const REPAIR_KINDS: readonly Intervention['do'][] = ['heal', 'resume', 'release']
+
+/** Unless the user has chosen, the faults end that the run repairs later. */
+function chooseHealing(isHealed: boolean | undefined, scripted: readonly Intervention[]): Healing['kind'] {
+  if (isHealed !== undefined) return isHealed ? 'all' : 'none'
+  return scripted.length > 0 ? 'scripted' : 'none'
+}
+
 function openAtMoment(plan: RunPlan, atMs: number, isHealed: boolean | undefined, maxRequests: number): Opening {
   const { protocol, scenario, script, workload } = plan
   if (hasRandom(scenario, 'lossPct')) throw new UnsupportedMomentError('the network loses messages at random')
+
   const at = msToMicros(atMs)
   const isPast = (entry: { readonly atMs?: number | undefined }) => msToMicros(entry.atMs ?? 0) <= at
+
   const original = new Simulation(plan)
   original.runTo(at)
   const world = original.world()
+
   const canHeal = getLastingFaults(original.snapshot()).sentences.length > 0
   const future = script.filter((entry) => !isPast(entry))
-  const scripted = canHeal ? future.filter((entry) => ['heal', 'resume', 'release'].includes(entry.do)) : []
-  const kind = canHeal && isHealed ? 'all' : isHealed === undefined && scripted.length > 0 ? 'scripted' : 'none'
+  const scripted = canHeal ? future.filter((entry) => REPAIR_KINDS.includes(entry.do)) : []
+  const kind = canHeal ? chooseHealing(isHealed, scripted) : 'none'
   const early = kind === 'scripted' ? scripted : []
 
   // Random loss would keep the simulator from reproducing an execution.
@@ -137,6 +153,7 @@ function openAtMoment(plan: RunPlan, atMs: number, isHealed: boolean | undefined
     // A held message need not be released, because manual delivery can do that at any moment.
     ...early.flatMap((entry) => (entry.do === 'release' ? [] : { ...entry, atMs })),
   ]
+
   const stopRepeating = (spec: WorkloadOpSpec) => ({
     ...spec,
     untilMs: Math.min(spec.untilMs ?? Infinity, microsToMs(at + 1)),
@@ -146,11 +163,11 @@ function openAtMoment(plan: RunPlan, atMs: number, isHealed: boolean | undefined
     workload: workload.filter(isPast).map((spec) => (isRepeated(spec) ? stopRepeating(spec) : spec)),
     script: [...script.filter(isPast), ...repairs],
   }
+
   const timed = [...workload.filter((spec) => !isRepeated(spec)), ...script.filter(isRequest)]
-  const later = toRequests(
-    timed.filter((entry) => !isPast(entry)),
-    protocol,
-  )
+  const upcoming = timed.filter((entry) => !isPast(entry))
+  const later = toRequests(upcoming, protocol)
+
   return {
     plan: createRunPlan(past, protocol),
     at,
@@ -179,13 +196,15 @@ const getIntervalMs = ({ every, poissonPerSecond = 1 }: WorkloadOpSpec): number 
 
 function countRepetitions(spec: WorkloadOpSpec, { endMs }: Scenario): number {
   const { atMs = 0, untilMs = endMs } = spec
-  return Math.max(0, Math.min(MAX_REPETITIONS, Math.ceil((untilMs - atMs) / getIntervalMs(spec))))
+  const count = Math.ceil((untilMs - atMs) / getIntervalMs(spec))
+  return Math.max(0, Math.min(MAX_REPETITIONS, count))
 }
 
 /** As in a run, repeated requests without a value use 1, 2, 3, … */
 function listRepetitions(spec: WorkloadOpSpec, count: number, { operations }: Protocol): readonly WorkloadOpSpec[] {
   const isNumbered =
     spec.value === undefined && operations.some(({ op, takes }) => op === spec.op && takes.includes('value'))
+
   return Array.from({ length: count }, (_, i) => ({
     ...spec,
     atMs: (spec.atMs ?? 0) + i * getIntervalMs(spec),
@@ -193,26 +212,30 @@ function listRepetitions(spec: WorkloadOpSpec, count: number, { operations }: Pr
   }))
 }
 
-const toRequests = (timed: readonly WorkloadOpSpec[], protocol: Protocol): readonly Request[] =>
-  timed
-    .toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0))
-    .map((spec) => {
-      const { client, node, op, key, value, to, txn } = withOpDefaults(spec, protocol)
-      const role = [client, node, client ? undefined : to].find((id) => id?.startsWith('@'))
-      if (role) throw invalidValueError('script', role, 'a server’s id, because roles differ between executions')
-      const fields = Object.entries({ client, node, op, key, value, to, txn })
-      return Object.fromEntries(fields.filter(([, field]) => field !== undefined)) as Request
-    })
+function toRequests(timed: readonly WorkloadOpSpec[], protocol: Protocol): readonly Request[] {
+  const inOrder = timed.toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0))
+  return inOrder.map((spec) => toRequest(spec, protocol))
+}
 
-const describeDropped = (count: number): readonly string[] =>
-  count > 0
-    ? [`${countWithNoun(count, 'request is', 'requests are')} left out, because the search would take too long.`]
-    : []
+function toRequest(spec: WorkloadOpSpec, protocol: Protocol): Request {
+  const { client, node, op, key, value, to, txn } = withOpDefaults(spec, protocol)
+  const role = [client, node, client ? undefined : to].find((id) => id?.startsWith('@'))
+  if (role) throw invalidValueError('script', role, 'a server’s id, because roles differ between executions')
+
+  const fields = Object.entries({ client, node, op, key, value, to, txn })
+  return Object.fromEntries(fields.filter(([, field]) => field !== undefined)) as Request
+}
+
+function describeDropped(count: number): readonly string[] {
+  if (count <= 0) return []
+  return [`${countWithNoun(count, 'request is', 'requests are')} left out, because the search would take too long.`]
+}
 
 function describeLeftOut(script: readonly Intervention[]): readonly string[] {
   const { length } = script.filter((entry) => !['op', 'manual', 'release', 'set'].includes(entry.do))
   const subject = countWithNoun(length, 'fault or repair of the run', 'faults and repairs of the run')
   const settings = new Set(script.flatMap((entry) => (entry.do === 'set' ? `“${entry.rule ?? entry.knob}”` : [])))
+
   return [
     ...(length === 0 ? [] : [`${subject} ${plural(length, 'is', 'are')} left out.`]),
     ...(settings.size === 0 ? [] : [`The script’s later changes to ${joinWithAnd([...settings])} are left out.`]),

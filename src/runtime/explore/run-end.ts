@@ -1,6 +1,6 @@
 import type { Verdict } from '#core/checkers/verdict.ts'
 import type { InterventionKind } from '#core/engine/faults/interventions.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
+import { createRunPlan, type RunPlan } from '#core/engine/plan.ts'
 import { msToMicros, type Invariant } from '#core/engine/protocol.ts'
 import type { Bounds, OutcomeInput } from '#core/engine/protocol/exploration.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
@@ -33,13 +33,14 @@ export interface ContinuedRun extends RunEnd {
 /** Returns the end of the run that a problem continues, unless the problem heals other faults than the run does. */
 export function findContinuedRun(problem: Problem): ContinuedRun | undefined {
   if (problem.fromMs === undefined) return undefined
-  const { plan, healing } = createOpening(problem)
-  if (healing && healing.kind !== (healing.scripted.length > 0 ? 'scripted' : 'none')) return undefined
 
-  const end = findRunEnd(problem, {
-    ...problem.scenario,
-    ...(plan.scenario.checks && { checks: plan.scenario.checks }),
-  })
+  const { plan, healing } = createOpening(problem)
+  const healsAsInRun = !healing || healing.kind === (healing.scripted.length > 0 ? 'scripted' : 'none')
+  if (!healsAsInRun) return undefined
+
+  const { checks } = plan.scenario
+  const end = findRunEnd(problem, { ...problem.scenario, ...(checks && { checks }) })
+
   const { verdicts } = runScenarioHeadless(end.scenario, problem.protocol)
   const isAsked = ({ check }: Verdict) => problem.guaranteeIds?.includes(check) ?? true
   return { ...end, violated: verdicts.filter((verdict) => verdict.holds === false && isAsked(verdict)) }
@@ -54,6 +55,7 @@ export function findRunEnd(problem: Problem, scenario: Scenario = problem.scenar
   const { pace, script, workload } = createRunPlan(scenario, protocol)
   const lastMs = [...script, ...workload].reduce((latest, { atMs = 0 }) => Math.max(latest, atMs), fromMs)
   const endMs = scenario.sandbox ? Math.max(scenario.endMs, Math.ceil(lastMs + SETTLE_SECONDS * pace)) : scenario.endMs
+
   const plan = createRunPlan({ ...scenario, endMs }, protocol)
   const trace: TraceEvent[] = []
   const simulation = new Simulation(plan, { reducers: spec.history ? [spec.history] : [], trace })
@@ -63,24 +65,26 @@ export function findRunEnd(problem: Problem, scenario: Scenario = problem.scenar
   const later = trace.filter(({ at }) => at > from)
   const { isManual, operations } = simulation.world()
   const awaited = operations.filter(({ returnedAt = Infinity }) => returnedAt > from)
+  const isBlocked = !isManual && awaited.length > 0 && awaited.every(({ outcome }) => outcome !== 'ok')
+
   const goesOn = isManual === true || workload.some((op) => isRepeated(op) && (op.untilMs ?? endMs) >= endMs)
   const input = toOutcomeInput(problem, simulation, goesOn)
-  const applied = later.flatMap((event) =>
-    event.kind === 'script' && event.applied ? plan.script[event.line]?.do : [],
-  )
+  const outcome = spec.findDecision?.(input) ?? (goesOn ? undefined : spec.describeEnd(input))
+
+  const timers = new Set(later.flatMap((event) => (event.kind === 'timer' ? event.name : [])))
+  return { outcome, timers: [...timers], faults: countFaults(later, plan), isBlocked, scenario: { ...scenario, endMs } }
+}
+
+function countFaults(events: readonly TraceEvent[], { script }: RunPlan): RunEnd['faults'] {
+  const applied = events.flatMap((event) => (event.kind === 'script' && event.applied ? script[event.line]?.do : []))
   const count = (kind: InterventionKind) => applied.filter((other) => other === kind).length
-  const lost = later.filter((event) => event.kind === 'undelivered' && event.why === 'lost')
+  const lost = events.filter((event) => event.kind === 'undelivered' && event.why === 'lost')
+
   return {
-    outcome: spec.findDecision?.(input) ?? (goesOn ? undefined : spec.describeEnd(input)),
-    timers: [...new Set(later.flatMap((event) => (event.kind === 'timer' ? event.name : [])))],
-    faults: {
-      crashes: count('crash'),
-      restarts: count('restart'),
-      drops: count('drop') + lost.length,
-      duplicates: count('duplicate'),
-    },
-    isBlocked: !isManual && awaited.length > 0 && awaited.every(({ outcome }) => outcome !== 'ok'),
-    scenario: { ...scenario, endMs },
+    crashes: count('crash'),
+    restarts: count('restart'),
+    drops: count('drop') + lost.length,
+    duplicates: count('duplicate'),
   }
 }
 
@@ -97,9 +101,10 @@ export function toOutcomeInput(problem: Problem, simulation: Simulation, hasRequ
   }
 }
 
-const getInitialHistory = memoizeWeak(
-  (problem: Problem) => getFirstState(createOpening(problem), [toHistoryInvariant(problem)]).invariantStates[0],
-)
+const getInitialHistory = memoizeWeak((problem: Problem) => {
+  const { invariantStates } = getFirstState(createOpening(problem), [toHistoryInvariant(problem)])
+  return invariantStates[0]
+})
 
 export const toHistoryInvariant = ({ spec: { history } }: Problem): Invariant<unknown> => ({
   id: 'history',

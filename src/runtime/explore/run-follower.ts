@@ -35,19 +35,25 @@ export function followRun(model: Model, scenario: Scenario): Iterable<FollowedMo
   const plan = createRunPlan(scenario, problem.protocol)
   const trace: TraceEvent[] = []
   const simulation = new Simulation(plan, { trace })
+
   // The first steps of a run boot its nodes.
-  if (problem.fromMs === undefined) for (const _ of plan.nodes) simulation.step(0)
-  else simulation.runTo(opening.at)
-  const describeCluster = ({ nodes, scenario: { network } }: RunPlan) => [
-    nodes.map(({ id, role, disk = null }) => [id, role, disk]),
-    network?.topology ?? null,
-  ]
+  if (problem.fromMs === undefined) {
+    for (const _ of plan.nodes) simulation.step(0)
+  } else {
+    simulation.runTo(opening.at)
+  }
+
   const isSameOpening =
     isSameJsonValue(describeCluster(plan), describeCluster(opening.plan)) &&
     isSameJsonValue(simulation.world().config, first.config) &&
     simulation.checksum() === first.checksum
   return isSameOpening ? new RunFollower(model, plan).follow(simulation, trace) : undefined
 }
+
+const describeCluster = ({ nodes, scenario: { network } }: RunPlan) => [
+  nodes.map(({ id, role, disk = null }) => [id, role, disk]),
+  network?.topology ?? null,
+]
 
 const toKey = ({ from, to, type, sentAt, k }: MessageId): string => JSON.stringify([from, to, type, sentAt, k])
 
@@ -66,23 +72,29 @@ class RunFollower {
     this.model = model
     this.plan = plan
     this.state = model.start()
-    for (const { from, to, message, messageId, isHeld } of model.first.inFlight)
+
+    for (const { from, to, message, messageId, isHeld } of model.first.inFlight) {
       this.envelopes.set(toKey(messageId), model.nodes.getEnvelope(from, to, message, isHeld))
+    }
   }
 
   *follow(simulation: Simulation, trace: readonly TraceEvent[]): Generator<FollowedMove> {
     yield { atMs: microsToMs(this.model.opening.at), state: this.state }
+
     let read = trace.length
     for (let steps = 0; simulation.step(this.plan.endsAt); steps++) {
       const atMs = microsToMs(simulation.at)
       const events = trace.slice(read)
       read = trace.length
+
       for (const event of events) {
         const moves = this.listCandidates(event)
         if (!moves && steps < MAX_STEPS) continue
+
         const possible = this.model.listMoves(this.state)
         const move = moves?.find((candidate) => possible.includes(candidate))
-        if (!move || !this.make(move, event, events)) return yield { atMs, state: undefined }
+        const isFollowed = move !== undefined && this.make(move, event, events)
+        if (!isFollowed) return yield { atMs, state: undefined }
         yield { atMs, state: this.state }
       }
     }
@@ -90,8 +102,8 @@ class RunFollower {
 
   /** Returns the moves that an event may stand for, or undefined if it does not change the model's state. */
   private listCandidates(event: TraceEvent): readonly Move[] | undefined {
-    const { nodes, first } = this.model
-    const indexOf = (id: string | undefined) => this.plan.nodes.findIndex((node) => node.id === id)
+    const { nodes } = this.model
+
     switch (event.kind) {
       case 'send': {
         const envelope = this.envelopes.get(toKey(event.messageId))
@@ -101,45 +113,62 @@ class RunFollower {
       case 'deliver':
       case 'undelivered':
         return this.listMessageMoves(event)
-      case 'timer':
-        return (['tick', 'timeout'] as const).map((kind) =>
-          nodes.getMove(indexOf(event.node), { kind, timer: event.name }),
-        )
-      case 'call': {
-        const node = indexOf(event.node)
-        const planned = first.ops[node]?.[this.localOf(node).requestsMade]
-        const server = planned?.op.to === ANY_SERVER ? event.op.to : undefined
-        return planned && describeOp({ ...planned.op, ...(server && { to: server }) }) === describeOp(event.op)
-          ? [nodes.getMove(node, { kind: 'request', server })]
-          : []
+      case 'timer': {
+        const node = this.indexOf(event.node)
+        return (['tick', 'timeout'] as const).map((kind) => nodes.getMove(node, { kind, timer: event.name }))
       }
-      case 'start':
-        return (['restart', 'reboot'] as const).map((kind) => nodes.getMove(indexOf(event.node), { kind }))
-      case 'script': {
-        const entry = event.applied ? this.plan.script[event.line] : undefined
-        if (entry?.do !== 'crash') return !entry || FOLLOWED_KINDS.includes(entry.do) ? undefined : []
-        // A crash that a restart follows at once is a single move, if the bounds allow that restart.
-        const node = indexOf(event.nodes[0])
-        const next = this.plan.script[event.line + 1]
-        const isRestart = next?.do === 'restart' && next.node === entry.node
-        const mayRestart = this.model.listMoves(this.state).includes(nodes.getMove(node, { kind: 'restart' }))
-        if (isRestart && mayRestart && !entry.reaching) return undefined
-        return (['crash', 'halt'] as const).map((kind) => nodes.getMove(node, { kind }))
+      case 'call':
+        return this.listRequestMoves(event)
+      case 'start': {
+        const node = this.indexOf(event.node)
+        return (['restart', 'reboot'] as const).map((kind) => nodes.getMove(node, { kind }))
       }
+      case 'script':
+        return this.listScriptMoves(event)
       default:
         return undefined
     }
+  }
+
+  private listRequestMoves(event: TraceEventOf<'call'>): readonly Move[] {
+    const { nodes, first } = this.model
+    const node = this.indexOf(event.node)
+    const planned = first.ops[node]?.[this.localOf(node).requestsMade]
+    if (!planned) return []
+
+    const server = planned.op.to === ANY_SERVER ? event.op.to : undefined
+    const isPlannedOp = describeOp({ ...planned.op, ...(server && { to: server }) }) === describeOp(event.op)
+    return isPlannedOp ? [nodes.getMove(node, { kind: 'request', server })] : []
+  }
+
+  private listScriptMoves(event: TraceEventOf<'script'>): readonly Move[] | undefined {
+    const entry = event.applied ? this.plan.script[event.line] : undefined
+    if (!entry) return undefined
+    if (entry.do !== 'crash') return FOLLOWED_KINDS.includes(entry.do) ? undefined : []
+
+    // A crash that a restart follows at once is a single move, if the bounds allow that restart.
+    const { nodes } = this.model
+    const node = this.indexOf(event.nodes[0])
+    const next = this.plan.script[event.line + 1]
+    const isRestart = next?.do === 'restart' && next.node === entry.node
+    const mayRestart = this.model.listMoves(this.state).includes(nodes.getMove(node, { kind: 'restart' }))
+    if (isRestart && mayRestart && !entry.reaching) return undefined
+
+    return (['crash', 'halt'] as const).map((kind) => nodes.getMove(node, { kind }))
   }
 
   private listMessageMoves(event: TraceEventOf<'deliver' | 'undelivered'>): readonly Move[] | undefined {
     const envelope = this.envelopes.get(toKey(event.messageId))
     // The model has discarded the message, or its link does not exist.
     if (!envelope || !this.model.messagesOf(this.state).includes(envelope)) return undefined
+
     const { deliver, duplicate, drop, lose } = envelope.moves
-    const copy = this.duplicated.indexOf(envelope)
-    if (copy >= 0) this.duplicated.splice(copy, 1)
-    if (event.kind === 'deliver') return [copy >= 0 ? duplicate : deliver]
-    if (copy >= 0) return undefined
+    const copyIndex = this.duplicated.indexOf(envelope)
+    const hasCopy = copyIndex >= 0
+    if (hasCopy) this.duplicated.splice(copyIndex, 1)
+
+    if (event.kind === 'deliver') return [hasCopy ? duplicate : deliver]
+    if (hasCopy) return undefined
     return this.localOf(envelope.to).state.up === 'down' ? [deliver] : [lose, drop]
   }
 
@@ -149,17 +178,18 @@ class RunFollower {
     const sent = events.flatMap((event) =>
       event.kind === 'send' && event.cause === cause && event.messageId.copy === 0 ? event.messageId : [],
     )
+
+    const actual = sent.map(({ to, type }) => `${to} ${type}`)
     const expected = sends.map(({ to, message }) => `${this.plan.nodes[to]?.id} ${message.type}`)
-    if (
-      !isSameList(
-        sent.map(({ to, type }) => `${to} ${type}`),
-        expected,
-      )
-    )
-      return false
+    if (!isSameList(actual, expected)) return false
+
     for (const [i, messageId] of sent.entries()) this.envelopes.set(toKey(messageId), sends[i] as Envelope)
     this.state = this.model.apply(this.state, move)
     return true
+  }
+
+  private indexOf(id: string | undefined): number {
+    return this.plan.nodes.findIndex((node) => node.id === id)
   }
 
   private localOf(node: number): LocalState {

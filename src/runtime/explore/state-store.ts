@@ -21,6 +21,14 @@ const FUEL_PER_STATE = 4000
 const MIN_BYTES = 50e6
 const PROGRESS_INTERVAL = 4096
 
+const INITIAL_CAPACITY = 1024
+const LIST_GROWTH = 1.5
+const TABLE_GROWTH = 4
+
+/** The offset basis of FNV-1a, and the multiplier of Fibonacci hashing. */
+const HASH_SEED = 0x811c9dc5
+const HASH_MULTIPLIER = 0x9e3779b1
+
 /** The fields that precede a state's numbers in the store. */
 const ID = 0
 const PARENT = 1
@@ -32,12 +40,12 @@ const NONE = -1
 
 /** A list of integers that takes four bytes for each, outside the garbage-collected heap. */
 export class IntList {
-  items = new Int32Array(1024)
+  items = new Int32Array(INITIAL_CAPACITY)
   length = 0
 
   push(value: number): void {
     if (this.length === this.items.length) {
-      const grown = new Int32Array(Math.ceil(this.length * 1.5))
+      const grown = new Int32Array(Math.ceil(this.length * LIST_GROWTH))
       grown.set(this.items)
       this.items = grown
     }
@@ -63,7 +71,7 @@ export class StateStore {
   private readonly data = new IntList()
   private readonly offsets = new IntList()
   /** For each hash, the offset of the newest state. The others follow through `SAME_HASH`. */
-  private buckets = new Int32Array(1024).fill(NONE)
+  private buckets = new Int32Array(INITIAL_CAPACITY).fill(NONE)
   private work = 0
 
   constructor(model: Model, options: SearchOptions, mayCover = false) {
@@ -78,7 +86,7 @@ export class StateStore {
 
   get isFull(): boolean {
     const { maxStates = DEFAULT_MAX_STATES } = this.options
-    const bytes = 4 * this.data.length + this.model.bytes
+    const bytes = Int32Array.BYTES_PER_ELEMENT * this.data.length + this.model.bytes
     return (
       this.size >= maxStates ||
       bytes > MIN_BYTES + maxStates * BYTES_PER_STATE ||
@@ -90,27 +98,36 @@ export class StateStore {
   get(id: number): State {
     const { data } = this
     const offset = this.offsets.at(id)
+    const length = data.at(offset + LENGTH)
+
     const state: number[] = []
-    for (let i = 0, length = data.at(offset + LENGTH); i < length; i++) state.push(data.at(offset + HEADER + i))
+    for (let i = 0; i < length; i++) state.push(data.at(offset + HEADER + i))
     return state
   }
 
   /** Returns the number of a state, or undefined if it has not been visited. */
   find(state: State): number | undefined {
     this.work += state.length
+
     let offset = this.buckets[this.hash(state)] as number
-    for (; offset !== NONE; offset = this.data.at(offset + SAME_HASH))
+    while (offset !== NONE) {
       if (this.matches(offset, state)) return this.data.at(offset + ID)
+      offset = this.data.at(offset + SAME_HASH)
+    }
     return undefined
   }
 
   add(state: State, parent = NONE, move?: Move): number {
     const { data, size: id } = this
+
     this.offsets.push(data.length)
     for (const field of [id, parent, move?.id ?? NONE, NONE, state.length]) data.push(field)
     for (const value of state) data.push(value)
-    if (2 * id < this.buckets.length) this.link(id, state)
+
+    const isUnderHalfFull = 2 * id < this.buckets.length
+    if (isUnderHalfFull) this.link(id, state)
     else this.rehash()
+
     if (id % PROGRESS_INTERVAL === 0) this.options.onProgress?.(id)
     return id
   }
@@ -118,15 +135,20 @@ export class StateStore {
   pathTo(id: number): readonly Move[] {
     const { data, offsets } = this
     const path: Move[] = []
-    for (let at = id; at > 0; at = data.at(offsets.at(at) + PARENT))
-      path.push(this.model.nodes.moves.at(data.at(offsets.at(at) + MOVE)))
+    for (let at = id; at > 0; at = data.at(offsets.at(at) + PARENT)) {
+      const moveId = data.at(offsets.at(at) + MOVE)
+      path.push(this.model.nodes.moves.at(moveId))
+    }
     return path.toReversed()
   }
 
   private hash(state: State): number {
-    let hash = 0x811c9dc5
-    for (let i = 0, length = this.mayCover ? this.model.budgetsAt : state.length; i < length; i++) {
-      hash = Math.imul(hash ^ (state[i] as number), 0x9e3779b1)
+    // A state must be in the same bucket as those that cover it.
+    const length = this.mayCover ? this.model.budgetsAt : state.length
+
+    let hash = HASH_SEED
+    for (let i = 0; i < length; i++) {
+      hash = Math.imul(hash ^ (state[i] as number), HASH_MULTIPLIER)
       hash ^= hash >>> 15
     }
     return hash & (this.buckets.length - 1)
@@ -134,27 +156,42 @@ export class StateStore {
 
   private link(id: number, state: State): void {
     const bucket = this.hash(state)
-    this.data.items[this.offsets.at(id) + SAME_HASH] = this.buckets[bucket] as number
-    this.buckets[bucket] = this.offsets.at(id)
+    const offset = this.offsets.at(id)
+
+    this.data.items[offset + SAME_HASH] = this.buckets[bucket] as number
+    this.buckets[bucket] = offset
   }
 
   private rehash(): void {
-    this.buckets = new Int32Array(4 * this.buckets.length).fill(NONE)
+    this.buckets = new Int32Array(TABLE_GROWTH * this.buckets.length).fill(NONE)
     for (let id = 0; id < this.size; id++) this.link(id, this.get(id))
   }
 
+  /** Returns true if the stored state at `offset` equals `state`, or covers it. */
   private matches(offset: number, state: State): boolean {
     const { data } = this
     const start = offset + HEADER
     const length = data.at(offset + LENGTH)
-    if (this.mayCover ? length < state.length : length !== state.length) return false
+    const hasFittingLength = this.mayCover ? length >= state.length : length === state.length
+    if (!hasFittingLength) return false
     this.work += length
+
     const equalUpTo = this.mayCover ? this.model.budgetsAt : length
     let i = 0
-    for (; i < equalUpTo; i++) if (data.at(start + i) !== state[i]) return false
+    for (; i < equalUpTo; i++) {
+      if (data.at(start + i) !== state[i]) return false
+    }
     if (!this.mayCover) return true
-    for (; i < this.model.messagesAt; i++) if (data.at(start + i) < (state[i] as number)) return false
-    for (let stored = i; stored < length && i < state.length; stored++) if (data.at(start + stored) === state[i]) i++
+
+    // Each stored budget must be at least as large.
+    for (; i < this.model.messagesAt; i++) {
+      if (data.at(start + i) < (state[i] as number)) return false
+    }
+
+    // The messages must be a subsequence of the stored ones.
+    for (let stored = i; stored < length && i < state.length; stored++) {
+      if (data.at(start + stored) === state[i]) i++
+    }
     return i === state.length
   }
 }

@@ -41,12 +41,13 @@ export async function loadUserCase(user: RunPlan, choices: CaseChoices = {}): Pr
   const slug = own.sandbox ?? ''
   const { exploration, sizes, defaultSize, setup, sizeLabel } = await loadAlgorithmSandbox(slug)
   if (!exploration) return undefined
+
   const findSize = (servers: number | undefined) => sizes.find((size) => countServers(setup(size)) === servers)
   const ownSize = findSize(countServers(own))
-  const [standard, small] = [ownSize ?? defaultSize, exploration.size].map((size) =>
-    resolveInitialConfig(setup(size), protocol),
-  )
-  const changed = Object.keys(protocol.knobs).filter((name) => !isSameJsonValue(config[name], standard?.[name]))
+  const standard = resolveInitialConfig(setup(ownSize ?? defaultSize), protocol)
+  const small = resolveInitialConfig(setup(exploration.size), protocol)
+
+  const changed = Object.keys(protocol.knobs).filter((name) => !isSameJsonValue(config[name], standard[name]))
   const keepsRequests = choices.without === undefined && (await hasOwnRequests(own))
   const changes = {
     knobs: Object.fromEntries(changed.map((name) => [name, config[name]])),
@@ -55,15 +56,16 @@ export async function loadUserCase(user: RunPlan, choices: CaseChoices = {}): Pr
     keepsRequests,
   }
   const declared = (await loadSandboxCase(slug, changes)) as ProblemRequest
+
   const requests = keepsRequests && { clients: own.clients ?? 1, workload: own.workload ?? [], script: own.script }
   const fits = (scenario: Scenario) => ignoreScenarioError(() => createRunPlan({ ...scenario, ...requests }, protocol))
 
   const standardNetwork = setup(ownSize ?? defaultSize).network
-  const isTiedToSize =
-    changed.some((name) => !isSameJsonValue(standard?.[name], small?.[name])) ||
-    (sizeLabel !== undefined && ownSize !== defaultSize) ||
-    describeLinks(own.network) !== describeLinks(standardNetwork) ||
-    !fits(declared.scenario)
+  const hasChangedSizedKnob = changed.some((name) => !isSameJsonValue(standard[name], small[name]))
+  const hasChosenSize = sizeLabel !== undefined && ownSize !== defaultSize
+  const hasChangedLinks = describeLinks(own.network) !== describeLinks(standardNetwork)
+  const isTiedToSize = hasChangedSizedKnob || hasChosenSize || hasChangedLinks || !fits(declared.scenario)
+
   const isSmall = choices.without === undefined && countServers(own) <= countServers(declared.scenario)
   const { servers = countServers(isTiedToSize || isSmall ? own : declared.scenario) } = choices
   const size = findSize(servers)
@@ -75,6 +77,7 @@ export async function loadUserCase(user: RunPlan, choices: CaseChoices = {}): Pr
     ? { nodes: own.nodes, network: own.network ?? {}, seed: own.seed }
     : { network: withLinkGuarantees(sized.scenario.network, own.network) }
   const scenario = { ...sized.scenario, ...cluster }
+
   const request = { ...sized, bounds: { ...sized.bounds, ...getRandomFaults(own) } }
   if (fits(scenario)) return { ...request, scenario: { ...scenario, ...requests } }
   if (keepsRequests) return { ...request, scenario }
@@ -87,6 +90,7 @@ export async function loadUserCase(user: RunPlan, choices: CaseChoices = {}): Pr
 /** Returns the sandbox's other cases with the user's changes. There are none if the user has chosen the requests. */
 export async function loadUserVariants(user: RunPlan, servers?: number): Promise<readonly ProblemRequest[]> {
   if (await hasOwnRequests(user.scenario)) return []
+
   const variants = await listVariants(user.scenario.sandbox ?? '')
   const cases = await Promise.all(variants.map((variant) => loadUserCase(user, { servers, variant })))
   return cases.flatMap((request) => request ?? [])

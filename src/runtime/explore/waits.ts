@@ -25,17 +25,25 @@ export class Waits {
     const incoming = new Int32Array(states)
     const firstMove = new Int32Array(states).fill(-1)
     for (let move = sources.length - 1; move >= 0; move--) {
-      ;(incoming[targets.at(move)] as number)++
+      const target = targets.at(move)
+      incoming[target] = (incoming[target] as number) + 1
       firstMove[sources.at(move)] = move
     }
 
     const free = Array.from({ length: states }, (_, state) => state).filter((state) => incoming[state] === 0)
     let removed = 0
     for (const state of free) {
+      // The moves of one state are consecutive.
       let move = firstMove[state] as number
-      for (; move >= 0 && move < sources.length && sources.at(move) === state; move++, removed++)
-        if (--(incoming[targets.at(move)] as number) === 0) free.push(targets.at(move))
+      while (move >= 0 && move < sources.length && sources.at(move) === state) {
+        const target = targets.at(move)
+        incoming[target] = (incoming[target] as number) - 1
+        if (incoming[target] === 0) free.push(target)
+        move++
+        removed++
+      }
     }
+
     return removed < sources.length
   }
 }

@@ -46,11 +46,13 @@ export function findWitness(
   reproduces: (scenario: Scenario) => boolean,
 ): Witness | undefined {
   const watchableUs = msToMicros(Math.ceil(model.opening.plan.pace * STEP_PLAYBACK_SECONDS))
+
   for (const stepUs of [watchableUs, SHORTEST_STEP_US]) {
     const writer = new ScriptWriter(model, stepUs)
     for (const move of path) writer.add(move)
     if (ending === 'deliver-ignored') writer.deliverRest()
     if (ending === 'lose-requests') writer.loseRequests()
+
     const witness = writer.finish()
     if (reproduces(witness.scenario)) return witness
   }
@@ -60,6 +62,8 @@ export function findWitness(
 /** Returns true if the simulator could perform every step of a witness. */
 export const hasAllSteps = ({ script }: WorldSnapshot, { opening }: Model): boolean =>
   script.slice(opening.plan.script.length).every(({ state }) => state === 'applied')
+
+type NodeMove = Exclude<Move, { envelope: Envelope }>
 
 interface SentMessage {
   readonly envelope: Envelope
@@ -93,6 +97,7 @@ class ScriptWriter {
     const local = this.locals[move.node] as LocalState
     if (move.envelope) this.addMessageMove(move)
     else this.addNodeMove(move, local)
+
     const { next, sends } = this.model.nodes.step(local, move)
     this.locals[move.node] = next
     for (const envelope of sends) this.send(envelope)
@@ -104,7 +109,10 @@ class ScriptWriter {
       const local = this.locals[message.envelope.to] as LocalState
       const { next, sends } = this.model.nodes.step(local, message.envelope.moves.deliver)
       const isIgnored = next === local && sends.length === 0 && !message.envelope.isStuck
-      if (isIgnored && this.inFlight().find(isOnSameQueue(message)) === message) this.release(message)
+      if (!isIgnored) continue
+
+      const isNextOnQueue = this.inFlight().find(isOnSameQueue(message)) === message
+      if (isNextOnQueue) this.release(message)
     }
   }
 
@@ -112,6 +120,7 @@ class ScriptWriter {
   loseRequests(): void {
     const { nodes } = this.model.opening.plan
     const prefixes = nodes.flatMap(({ id, client }) => (client ? `"${id}@` : []))
+
     for (const message of this.inFlight()) {
       const text = JSON.stringify(message.envelope.message)
       const hasRequest = !nodes[message.envelope.to]?.client && prefixes.some((prefix) => text.includes(prefix))
@@ -120,9 +129,12 @@ class ScriptWriter {
   }
 
   finish(): Witness {
-    const { scenario } = this.model.opening.plan
-    const endMs = microsToMs(this.at + msToMicros(Math.ceil(this.model.opening.plan.pace)))
-    return { scenario: { ...scenario, endMs, script: [...scenario.script, ...this.script] }, steps: this.steps }
+    const { scenario, pace } = this.model.opening.plan
+    // The run goes on for one second of playback after the last step.
+    const endMs = microsToMs(this.at + msToMicros(Math.ceil(pace)))
+    const script = [...scenario.script, ...this.script]
+
+    return { scenario: { ...scenario, endMs, script }, steps: this.steps }
   }
 
   private inFlight(): readonly SentMessage[] {
@@ -133,15 +145,18 @@ class ScriptWriter {
     const equal = this.inFlight().filter((other) => other.envelope === envelope)
     const message = equal.at(kind === 'lose' ? -1 : 0) as SentMessage
     if (kind === 'drop' || kind === 'lose') return this.finishMessage(message, 'drop', ' is lost')
+
     // On a FIFO link, the discarded messages before this one have to arrive first.
     const queue = this.inFlight().filter(isOnSameQueue(message))
     for (const ignored of queue.slice(0, queue.indexOf(message))) this.release(ignored)
+
     if (kind === 'duplicate') this.duplicate(message)
     this.release(message)
   }
 
   private duplicate({ envelope, messageId }: SentMessage): void {
     this.script.push({ atMs: microsToMs(this.at + 1), do: 'duplicate', ...toMessageRef(messageId) })
+
     const copies = this.sent.filter(
       (other) => isSameSend(other.messageId, messageId) && other.messageId.k === messageId.k,
     )
@@ -156,50 +171,78 @@ class ScriptWriter {
   private finishMessage(message: SentMessage, action: 'release' | 'drop', remark: string): void {
     const { from, to: node } = message.messageId
     const text = this.model.problem.protocol.label(message.envelope.message).text + remark
+
     const atMs = this.addStep({ kind: action === 'drop' ? 'drop' : 'message', from, node, text })
     this.script.push({ atMs, do: action, ...toMessageRef(message.messageId) })
     this.arrived.add(message)
   }
 
-  private addNodeMove(move: Exclude<Move, { envelope: Envelope }>, local: LocalState): void {
-    const { state, requestsMade } = local
-    const { script, model } = this
-    const node = state.id
-    if (move.kind === 'timeout' || move.kind === 'tick') {
-      const text = `${getIdLabel(model.problem.protocol, 'timers', move.timer)} timer fires`
-      const { length: times } = model.nodes.step(local, move).observations
-      const atMs = this.addStep({ kind: 'timeout', node, text: times > 1 ? `${text} ${times} times` : text })
-      script.push({ atMs, do: 'timeout', node, timer: move.timer, ...(times > 1 && { times }) })
-    } else if (move.kind === 'request') {
-      const request = model.first.ops[move.node]?.[requestsMade]?.request
-      if (!request) return
-      const target = move.server === undefined ? '' : ` at ${move.server}`
-      script.push({
-        atMs: this.addStep({ kind: 'request', node, text: describeRequest(request) + target }),
-        do: 'op',
-        ...request,
-        ...(move.server !== undefined && { to: move.server }),
-      })
-    } else if (move.kind === 'crash' || move.kind === 'halt') {
-      script.push({ atMs: this.addStep({ kind: 'crash', node, text: 'crashes' }), do: 'crash', node })
-    } else {
-      const isUp = state.up === 'up'
-      if (isUp) script.push({ atMs: microsToMs((this.at += this.stepUs)), do: 'crash', node })
-      const text = isUp ? 'crashes and restarts' : 'restarts'
-      script.push({ atMs: this.addStep({ kind: 'restart', node, text }), do: 'restart', node })
+  private addNodeMove(move: NodeMove, local: LocalState): void {
+    switch (move.kind) {
+      case 'timeout':
+      case 'tick':
+        return this.addTimeout(move, move.timer, local)
+      case 'request':
+        return this.addRequest(move, move.server, local)
+      case 'crash':
+      case 'halt':
+        return this.addCrash(local)
+      case 'restart':
+      case 'reboot':
+        return this.addRestart(local)
     }
+  }
+
+  private addTimeout(move: Move, timer: string, local: LocalState): void {
+    const { problem, nodes } = this.model
+    const node = local.state.id
+    const fires = `${getIdLabel(problem.protocol, 'timers', timer)} timer fires`
+    const times = nodes.step(local, move).observations.length
+
+    const atMs = this.addStep({ kind: 'timeout', node, text: times > 1 ? `${fires} ${times} times` : fires })
+    this.script.push({ atMs, do: 'timeout', node, timer, ...(times > 1 && { times }) })
+  }
+
+  private addRequest(move: Move, server: NodeId | undefined, { state, requestsMade }: LocalState): void {
+    // A request that was made during the opening is already in the script.
+    const request = this.model.first.ops[move.node]?.[requestsMade]?.request
+    if (!request) return
+
+    const target = server === undefined ? '' : ` at ${server}`
+    const atMs = this.addStep({ kind: 'request', node: state.id, text: describeRequest(request) + target })
+    this.script.push({ atMs, do: 'op', ...request, ...(server !== undefined && { to: server }) })
+  }
+
+  private addCrash({ state: { id: node } }: LocalState): void {
+    const atMs = this.addStep({ kind: 'crash', node, text: 'crashes' })
+    this.script.push({ atMs, do: 'crash', node })
+  }
+
+  private addRestart({ state: { id: node, up } }: LocalState): void {
+    const crashesFirst = up === 'up'
+    if (crashesFirst) {
+      this.at += this.stepUs
+      this.script.push({ atMs: microsToMs(this.at), do: 'crash', node })
+    }
+
+    const atMs = this.addStep({ kind: 'restart', node, text: crashesFirst ? 'crashes and restarts' : 'restarts' })
+    this.script.push({ atMs, do: 'restart', node })
   }
 
   /** Returns the time of the new step. */
   private addStep(step: Omit<WitnessStep, 'atMs'>): number {
     this.at += this.stepUs
-    this.steps.push({ atMs: microsToMs(this.at), ...step })
-    return microsToMs(this.at)
+    const atMs = microsToMs(this.at)
+    this.steps.push({ atMs, ...step })
+    return atMs
   }
 
   private send(envelope: Envelope): void {
-    const [from = '', to = ''] = [envelope.from, envelope.to].map((node) => this.locals[node]?.state.id)
+    const from = this.locals[envelope.from]?.state.id ?? ''
+    const to = this.locals[envelope.to]?.state.id ?? ''
     const id = { from, to, type: envelope.message.type, sentAt: this.at, k: 0, copy: 0 }
+
+    // `k` tells apart the messages that agree in all other fields.
     const k = this.sent.filter(({ messageId }) => isSameSend(messageId, id)).length
     this.sent.push({ envelope, messageId: { ...id, k } })
   }

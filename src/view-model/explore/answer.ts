@@ -38,7 +38,8 @@ export function formatBound(name: keyof Bounds, count: number, isNew = false): s
 export function describeCase(cluster: string, bounds: Bounds): string {
   const names = Object.keys(boundNouns) as (keyof Bounds)[]
   const limits = names.flatMap((name) => (bounds[name] ? formatBound(name, bounds[name]) : []))
-  return `Explored with ${joinWithAnd([cluster, ...(limits.length > 0 ? limits : ['no timeouts or faults'])])}.`
+  const parts = limits.length > 0 ? limits : ['no timeouts or faults']
+  return `Explored with ${joinWithAnd([cluster, ...parts])}.`
 }
 
 /** Returns a sentence for each setting that a case has and the run on screen has not. */
@@ -55,29 +56,42 @@ function formatWithVerb(request: Request, plan: RunPlan): string {
 
 const getRequesterName = ({ client, node }: Request, plan: RunPlan): string => getNodeName(plan, client ?? node ?? '')
 
-export const describeNextRequest = (request: Request, plan: RunPlan): string =>
-  `${getRequesterName(request, plan)}: ${formatWithVerb(request, plan)}${request.to ? ` at ${getNodeName(plan, request.to)}` : ''}`
+export function describeNextRequest(request: Request, plan: RunPlan): string {
+  const target = request.to ? ` at ${getNodeName(plan, request.to)}` : ''
+  return `${getRequesterName(request, plan)}: ${formatWithVerb(request, plan)}${target}`
+}
+
+/** Returns a text such as `, at S1` if all the requests name the same server, or ''. */
+function describeCommonTarget(requests: readonly Request[], plan: RunPlan): string {
+  const targets = new Set(requests.map(({ to }) => (to === ANY_SERVER ? 'any server' : to && getNodeName(plan, to))))
+  const [target] = targets
+  return targets.size === 1 && target ? `, at ${target}` : ''
+}
 
 /** Returns a sentence such as `Requests: write x = 1, read x (Ana); read x (Ben, at any server).`, or ''. */
 export function describeRequests(requests: readonly Request[], plan: RunPlan): string {
-  const lists = [...groupBy(requests, (request) => getRequesterName(request, plan))].map(([name, own]) => {
-    const targets = new Set(own.map(({ to }) => (to === ANY_SERVER ? 'any server' : to && getNodeName(plan, to))))
-    const [target] = targets.size === 1 ? targets : []
-    return `${own.map((request) => formatWithVerb(request, plan)).join(', ')} (${name}${target ? `, at ${target}` : ''})`
+  const byRequester = groupBy(requests, (request) => getRequesterName(request, plan))
+  const lists = [...byRequester].map(([name, own]) => {
+    const texts = own.map((request) => formatWithVerb(request, plan))
+    return `${texts.join(', ')} (${name}${describeCommonTarget(own, plan)})`
   })
+
   return lists.length === 0 ? '' : `Requests: ${lists.join('; ')}.`
 }
 
 /** Only a finished search that has checked every guarantee says that none is violated. */
 export function describeGuarantees({ violations, holding, unchecked }: Findings, first: GuaranteeReport): string {
   const violation = violations.find(({ isGuaranteed }) => isGuaranteed)
-  if (violation?.counterexample.verdict.isOutsideModel)
+  if (violation?.counterexample.verdict.isOutsideModel) {
     return 'A guarantee is violated, because an assumption of the algorithm does not hold'
+  }
   if (violation?.counterexample.isOwnRun) return 'Your run violates a guarantee'
   if (violation) return 'An execution violates a guarantee'
+
   if (!first.isFinished) return 'No answer: the search is incomplete'
   if (holding.length === 0) return 'These executions put no guarantee at risk'
   if (unchecked.length === 0) return 'No execution violates a guarantee'
+
   const checked = plural(holding.length, 'checked guarantee', `${holding.length} checked guarantees`)
   return `Partial answer: no execution violates the ${checked}`
 }
@@ -103,6 +117,7 @@ export function describeBlocking(
   const blocked = outcomes?.outcomes.find(({ name }) => name === spec.blockedOutcome)
   const isOnly = outcomes?.isComplete === true && outcomes.outcomes.length === 1
   if (blocked) return `${isOnly ? 'The only' : 'One'} outcome is “${blocked.name}”.`
+
   const isBlocked = run?.isBlocked === true && first.isFinished && !first.servesClients
   return isBlocked ? 'No request succeeds in these executions, or in the rest of the run.' : undefined
 }
@@ -121,6 +136,7 @@ export function describeOtherProperties({ unchecked, unviolated }: Findings, has
     const group = checks.filter(({ whyUnchecked }) => whyUnchecked === why)
     return group.length === 0 ? [] : `${lead}: ${listNames(group)}.`
   }
+
   return [
     describe(unviolated, undefined, 'Not guaranteed, but holds within these bounds'),
     describe(unviolated, 'no-risk', 'Not guaranteed, and holds within these bounds only because it is not at risk'),
@@ -134,21 +150,27 @@ export function describeOtherProperties({ unchecked, unviolated }: Findings, has
 /** Says how many further cases were tried, and how far. */
 export function describeFurtherCases(reports: readonly GuaranteeReport[]): string {
   if (reports.length === 0) return 'Larger cases were not checked.'
-  const { length: partial } = reports.filter(({ isFinished, counterexample }) => !isFinished && !counterexample)
-  const extent = partial === 0 ? '' : `, ${partial === reports.length ? 'but' : `${partial} of them`} only in part`
-  return `${countWithNoun(reports.length, 'further case was', 'further cases were')} tried${extent}.`
+
+  const tried = `${countWithNoun(reports.length, 'further case was', 'further cases were')} tried`
+  const partial = reports.filter(({ isFinished, counterexample }) => !isFinished && !counterexample).length
+  if (partial === 0) return `${tried}.`
+  if (partial === reports.length) return `${tried}, but only in part.`
+  return `${tried}, ${partial} of them only in part.`
 }
 
 /** Returns a sentence on what the list of outcomes leaves open, or on why it has no graph. */
 export function describeOutcomes({ isComplete, mayNotEnd, states, outcomes }: OutcomeReport): string | undefined {
-  if (!isComplete)
+  if (!isComplete) {
     return `This search is incomplete after ${formatStates(states)}, so there may be more outcomes, and there is no graph.`
+  }
   if (mayNotEnd) return 'Some executions go on forever, and have no outcome.'
-  return outcomes.length === 1 ? 'Every execution within the bounds has this outcome, so there is no graph.' : undefined
+  if (outcomes.length === 1) return 'Every execution within the bounds has this outcome, so there is no graph.'
+  return undefined
 }
 
 export function describeLength({ steps, isShortest, isOwnRun }: Counterexample): string {
   if (isOwnRun) return 'This happens in your own run. The search has not found it within its bounds.'
+
   const length = countWithNoun(steps.length, 'step')
   return isShortest
     ? `The shortest counterexample has ${length}.`
@@ -159,7 +181,9 @@ export function describeLength({ steps, isShortest, isOwnRun }: Counterexample):
 export function getPointOfNoReturn({ points, leavesAtMs }: RunPath) {
   const step = points.findIndex(({ outcomes }) => outcomes.length === 1)
   const point = points[step]
-  return point && leavesAtMs === undefined ? { step, atMs: point.atMs, outcome: point.outcomes[0] } : undefined
+  if (!point || leavesAtMs !== undefined) return undefined
+
+  return { step, atMs: point.atMs, outcome: point.outcomes[0] }
 }
 
 /** Says what the dots of the state graph are. `name` is the field's term for an open state. */
@@ -167,8 +191,10 @@ export function describeOpenStates(
   { open, openCount }: OutcomeReport,
   name = 'state in which the outcome is still open',
 ) {
-  const limit = ` Only the first ${formatNumber(open.length)} of ${formatNumber(openCount)} are drawn.`
-  return `A dot is a ${name}. Select one to go there.${open.length < openCount ? limit : ''}`
+  const legend = `A dot is a ${name}. Select one to go there.`
+  if (open.length >= openCount) return legend
+
+  return `${legend} Only the first ${formatNumber(open.length)} of ${formatNumber(openCount)} are drawn.`
 }
 
 interface RunPosition {
@@ -183,31 +209,38 @@ interface RunPosition {
 export function getRunPosition(path: RunPath | undefined, atMs: number, names: readonly string[]): RunPosition {
   const points = path?.points ?? []
   const step = points.findLastIndex((point) => point.atMs <= atMs)
-  const outcomes = points[step]?.outcomes ?? []
-  if (!path || points.length === 0)
+
+  if (!path || points.length === 0) {
     return { step, isExplored: false, text: 'The run on screen is not one of these executions.' }
+  }
   if (atMs >= (path.leavesAtMs ?? Infinity)) {
     const text = `After step ${points.length - 1}, this run does something that no explored execution does.`
     return { step, isExplored: false, text }
   }
-  if (outcomes.length === 1 && path.leavesAtMs !== undefined) {
-    const text = `Within the bounds, one outcome is left: ${names[outcomes[0] ?? 0]}. But this run leaves them later.`
-    return { step, isExplored: true, text }
-  }
-  const decidedAt = points.findIndex((point) => point.outcomes.length === 1)
-  const text =
-    step < 0
-      ? 'The explored executions begin later in this run.'
-      : outcomes.length === 1
-        ? `Step ${decidedAt} was the point of no return. Within the bounds, one outcome is left: ${names[outcomes[0] ?? 0]}.`
-        : `This run, ${describeOpenState(step, outcomes, names)}`
-  return { step, isExplored: true, text }
+
+  return { step, isExplored: true, text: describeExploredStep(path, step, names) }
+}
+
+function describeExploredStep({ points, leavesAtMs }: RunPath, step: number, names: readonly string[]): string {
+  const point = points[step]
+  if (!point) return 'The explored executions begin later in this run.'
+
+  const { outcomes } = point
+  if (outcomes.length !== 1) return `This run, ${describeOpenState(step, outcomes, names)}`
+
+  const oneLeft = `Within the bounds, one outcome is left: ${names[outcomes[0] ?? 0]}.`
+  if (leavesAtMs !== undefined) return `${oneLeft} But this run leaves them later.`
+
+  const decidedAt = points.findIndex((other) => other.outcomes.length === 1)
+  return `Step ${decidedAt} was the point of no return. ${oneLeft}`
 }
 
 /** Returns a text such as `step 3: all outcomes are still possible.` */
 export function describeOpenState(step: number, outcomes: readonly number[], names: readonly string[]): string {
-  const left = outcomes.map((outcome) => names[outcome]).join('; ')
-  if (outcomes.length === names.length)
+  if (outcomes.length === names.length) {
     return `step ${step}: ${names.length === 2 ? 'both' : 'all'} outcomes are still possible.`
-  return `step ${step}: ${outcomes.length} of ${names.length} outcomes are still possible${outcomes.length === 2 ? ` (${left})` : ''}.`
+  }
+
+  const left = outcomes.length === 2 ? ` (${outcomes.map((outcome) => names[outcome]).join('; ')})` : ''
+  return `step ${step}: ${outcomes.length} of ${names.length} outcomes are still possible${left}.`
 }
