@@ -19,7 +19,7 @@ import {
   randomRequests,
   randomRequestsWithReadBack,
 } from './workload-generator.ts'
-import { getAlgorithmSelectorKnobs, randomFaultFreeScenario, type LibraryEntry } from './scenario-generator.ts'
+import { getAlgorithmSelectorKnobs, randomFaultFreeScenario } from './scenario-generator.ts'
 
 /** Generates random runs in rounds. A round picks a configuration, runs it once, then reruns it with random faults. */
 
@@ -39,7 +39,7 @@ export interface SearchRoundInput {
   readonly original: Scenario
   /** If omitted, only the user's own configuration is searched. */
   readonly underTest?: SettingUnderTest | undefined
-  readonly libraryRuns: readonly LibraryEntry[]
+  readonly libraryRuns: readonly Scenario[]
   readonly seed: number
 }
 
@@ -70,10 +70,10 @@ export function* generateRounds(
   yield { origin: own.origin, runs: generateRoundRuns(runner, original, createKeyedRng(seed)) }
   if (!underTest) return yield* roundsUntil(Infinity, () => own)
 
-  const sameAlgorithm = libraryRuns.filter(({ scenario }) =>
+  const sameAlgorithm = libraryRuns.filter((scenario) =>
     hasSameJsonText(getAlgorithmSelectorKnobs(protocol, scenario), getAlgorithmSelectorKnobs(protocol, original)),
   )
-  const libraryConfigs = sameAlgorithm.map(({ scenario }): BaseConfig => ({
+  const libraryConfigs = sameAlgorithm.map((scenario): BaseConfig => ({
     origin: { is: 'library', title: scenario.title },
     scenario: truncate(scenario, protocol),
   }))

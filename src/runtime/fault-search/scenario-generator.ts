@@ -11,19 +11,11 @@ import { getTimeoutKnobValuesMs } from './baseline.ts'
 
 /** Generates random configurations. Varying the configuration finds more violations than complex faults do. */
 
-/** A library scenario or variant. Variants are included because some safety rules matter only with a fix applied. */
-export interface LibraryEntry {
-  readonly id: string
-  readonly scenario: Scenario
-}
-
-export const listLibraryEntries = (library: readonly Scenario[]): readonly LibraryEntry[] =>
-  library.flatMap((authored) =>
-    [authored, ...(authored.variants ?? []).map(({ id }) => applyScenarioVariant(authored, id))].map((scenario) => ({
-      id: authored.id,
-      scenario: stripNarration(scenario),
-    })),
-  )
+/** Returns the scenarios and their variants, because some safety rules matter only with a fix applied. */
+export const listLibraryRuns = (library: readonly Scenario[]): readonly Scenario[] =>
+  library
+    .flatMap((authored) => [authored, ...(authored.variants ?? []).map(({ id }) => applyScenarioVariant(authored, id))])
+    .map(stripNarration)
 
 /** Two years, for protocols in which one second represents a day. */
 const TWO_YEARS_MS = 730_000

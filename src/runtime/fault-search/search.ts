@@ -16,7 +16,7 @@ import {
 } from './attribution.ts'
 import type { FaultSearchCounterexample, FoundResult } from './found-results.ts'
 import type { SettingUnderTest } from './setting-under-test.ts'
-import { listLibraryEntries } from './scenario-generator.ts'
+import { listLibraryRuns } from './scenario-generator.ts'
 import { shrinkScenario } from './shrink.ts'
 import { generateRounds, type SearchRoundInput } from './round-generator.ts'
 
@@ -90,7 +90,7 @@ export function searchForViolation(
   const input: SearchRoundInput = {
     original: getFaultSearchScenario(request, protocol),
     underTest: request.underTest,
-    libraryRuns: listLibraryEntries(library.filter((entry) => entry.protocol === protocol.id)),
+    libraryRuns: listLibraryRuns(library.filter((entry) => entry.protocol === protocol.id)),
     seed,
   }
   let best: FaultSearchCounterexample | undefined
