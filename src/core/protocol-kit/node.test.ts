@@ -94,6 +94,23 @@ test('XState itself runs the machine', () => {
   expect(next.context.delivered).toBe(3)
 })
 
+test('under XState, an effect does not call the method of the same name', () => {
+  class Durable extends StopAndWait {
+    persist() {
+      this.sent += 1
+    }
+    protected override durableState() {
+      return this.delivered
+    }
+  }
+  const durable = setup(spec, Durable).createMachine({ id: 'durable', on: { data: { actions: 'onData' } } })
+
+  const [next, actions] = transition(durable, durable.resolveState({ value: {}, context: boot().context }), data(3))
+
+  expect(next.context.sent).toBe(0)
+  expect(actions[0]).toMatchObject({ type: 'faultline.effect', params: { type: 'persist', params: { disk: 3 } } })
+})
+
 test('derives the names and labels of messages', () => {
   expect(protocol.idLabels?.messages).toEqual({ data: 'DATA', ack: 'ACK' })
   expect(protocol.label(data(7).message)).toEqual({ text: 'DATA(7)', routine: false })

@@ -21,7 +21,10 @@ interface Context {
   readonly n: number
 }
 
-/** Copies a machine, replacing its actions with stubs that record their calls and its guards with hashes of `n`. */
+/**
+ * Copies a machine, replacing its actions with stubs that record their calls and its guards with hashes of `n`. This
+ * reaches transitions that no scenario takes. `xstate-equivalence.test.ts` compares the real actions.
+ */
 function withStubs({ config, implementations }: Machine): Machine {
   const action =
     (name: string): StatechartAction =>
@@ -41,10 +44,10 @@ function withStubs({ config, implementations }: Machine): Machine {
 }
 
 /** Returns the state, context and effects of a step, or a marker if the machine loops forever. */
-function outcome(step: () => readonly [unknown, unknown, readonly { type: string; params?: unknown }[]]): unknown {
+function outcome(step: () => readonly [unknown, unknown, readonly unknown[]]): unknown {
   try {
     const [value, context, effects] = step()
-    return { value, context, effects: effects.map(({ type, params }) => ({ type, params })) }
+    return { value, context, effects }
   } catch (error) {
     if (/has not reached a stable state|Infinite loop/.test(String(error))) return 'never stable'
     throw error
@@ -66,8 +69,8 @@ function expectSameAsXState(
       return [next.leaf.value, next.context, effects]
     })
     const expected = outcome(() => {
-      const [next, effects] = transition(machine, machine.resolveState({ value: leaf.value, context }), event)
-      return [next.value, next.context, effects]
+      const [next, actions] = transition(machine, machine.resolveState({ value: leaf.value, context }), event)
+      return [next.value, next.context, actions.map(({ params }) => params)]
     })
     expect(actual, `${event.type} in ${leaf.path}`).toEqual(expected)
   }

@@ -113,7 +113,7 @@ const MAX_MICROSTEPS = 1000
 const MAX_RAISED_EVENTS = 1_000_000
 
 /**
- * Compiles a machine into a transition table that gives the same results as XState's `transition()`, about 50 times
+ * Compiles a machine into a transition table that gives the same results as XState's `transition()`, about 20 times
  * faster. Supports only nested states and named guards and actions, as created by `buildXStateMachine`. `onTransition` is
  * called for each transition that is tried, and `onAction` for each action that runs.
  */

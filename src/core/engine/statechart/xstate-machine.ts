@@ -6,6 +6,12 @@ export interface StatechartEffect {
   readonly params?: unknown
 }
 
+/**
+ * The XState action that carries every effect, as its `params`. No method can have this name, so an effect such as `send`
+ * never runs a node's method of the same name. It does nothing unless `machine.provide` implements it.
+ */
+export const EFFECT_ACTION = 'faultline.effect'
+
 export interface StatechartActionApi {
   emit(effects: readonly StatechartEffect[]): void
   /** Queues an event that the machine handles in the same step, after its eventless transitions. */
@@ -21,6 +27,7 @@ export type StatechartAction = (context: object, event: StatechartEvent, api: St
 
 type Named<T> = Readonly<Record<string, T>>
 
+/** Creates an XState machine from its configuration, and from the actions and guards that the configuration names. */
 export function buildXStateMachine(
   chart: object,
   actions: Named<StatechartAction>,
@@ -49,8 +56,9 @@ const toXStateAction = (handler: StatechartAction) =>
         emit: (emitted) => effects.push(...emitted),
         raise: (raised) => enqueue.raise(raised),
       })
+
       if (next !== context) enqueue.assign(() => next)
-      for (const effect of effects) enqueue(effect)
+      for (const effect of effects) enqueue({ type: EFFECT_ACTION, params: effect })
     }),
     { handler },
   )
