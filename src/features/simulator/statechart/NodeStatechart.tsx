@@ -1,5 +1,7 @@
 import { useMemo, useState } from 'react'
 import { layOutStatechart } from '#view-model/scene/statechart/layout.ts'
+import { formatMachineJson } from '#view-model/scene/statechart/machine-json.ts'
+import { downloadText, toSafeFileName } from '#ui/browser/download.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { FullPageDialog } from '#ui/components/FullPageDialog.tsx'
 import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
@@ -27,7 +29,8 @@ export function NodeStatechart({ node }: { node: string }) {
   const chart = machine && buildStatechartModel(machine, protocol)
   const layout = useMemo(() => chart && layOutStatechart(chart), [chart])
   const [isEnlarged, setEnlarged] = useState(false)
-  if (!status || !chart || !layout) return null
+  if (!status || !machine || !chart || !layout) return null
+
   const { up, change, last } = status
   const taken = up === 'down' ? [] : [...(change?.transitions ?? []), ...(last?.transitions ?? [])]
   const diagram = (
@@ -41,15 +44,24 @@ export function NodeStatechart({ node }: { node: string }) {
       <CurrentState status={status} chart={chart} />
     </>
   )
+
   const close = () => setEnlarged(false)
+  const download = () =>
+    downloadText(toSafeFileName(`${machine.id} machine`), formatMachineJson(machine), 'application/json')
+
   return (
     <>
       {diagram}
-      {chart.states.length > 2 && (
-        <Button variant="link" className="text-14" onClick={() => setEnlarged(true)}>
-          Enlarge the statechart
+      <div className="flex flex-wrap gap-x-4 text-14">
+        {chart.states.length > 2 && (
+          <Button variant="link" onClick={() => setEnlarged(true)}>
+            Enlarge the statechart
+          </Button>
+        )}
+        <Button variant="link" onClick={download}>
+          Download XState JSON
         </Button>
-      )}
+      </div>
       {isEnlarged && (
         <FullPageDialog
           label={`Statechart of ${status.name}`}

@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest'
+import { createMachine } from 'xstate'
+import { loadProtocolById, protocolIds } from '#content/protocol-registry.ts'
+import { getMachines } from '#core/engine/plan.ts'
+import { formatMachineJson } from './machine-json.ts'
+
+test.each(protocolIds)('XState rebuilds every machine of %s from its JSON', async (id) => {
+  for (const machine of getMachines(await loadProtocolById(id))) {
+    const rebuilt = createMachine(JSON.parse(formatMachineJson(machine)))
+
+    expect(rebuilt.config).toEqual(machine.config)
+    expect(rebuilt.events).toEqual(machine.events)
+  }
+})
