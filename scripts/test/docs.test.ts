@@ -87,6 +87,22 @@ function linksOf(page: string) {
     })
 }
 
+/** Returns true if a path exists, or if a glob matches a path. A `<placeholder>` or `…` counts as a wildcard. */
+function existsOrMatches(pathOrGlob: string): boolean {
+  const glob = pathOrGlob.replace(/\/$/, '').replaceAll(/<[^>]*>|…/g, '*')
+  if (paths.has(glob)) return true
+
+  // Matching is slow, so only the paths that start like the glob are tried.
+  const [prefix = ''] = glob.split(/[*?{[!]/)
+  return [...paths].some((path) => path.startsWith(prefix) && posix.matchesGlob(path, glob))
+}
+
+test('a glob in a command must match a file', () => {
+  expect(existsOrMatches('src/content/protocols/<folder>/{sandboxes,scenarios}/*.ts')).toBe(true)
+  expect(existsOrMatches('src/content/*.test.mjs')).toBe(false)
+  expect(existsOrMatches('src/content/protocols/*/missing')).toBe(false)
+})
+
 describe.each(pages)('%s', (page) => {
   test('has no broken links, images or anchors', () => {
     const broken = linksOf(page).filter(
@@ -96,13 +112,11 @@ describe.each(pages)('%s', (page) => {
     expect(broken.map(({ href }) => href)).toEqual([])
   })
 
-  test('names only paths that exist', () => {
+  test('names only paths and globs that exist', () => {
     const named = commandText(page)
       .split(/[\s'"]+/)
       .filter((word) => sourceFolders.some((folder) => word.startsWith(`${folder}/`)))
-      // A path with a placeholder or a wildcard is checked up to the folder that contains it.
-      .map((path) => path.replace(/\/(?:[^/]*[<*{…].*)?$/, ''))
-    expect(named.filter((path) => !paths.has(path))).toEqual([])
+    expect(named.filter((path) => !existsOrMatches(path))).toEqual([])
   })
 
   test('names only source files that exist', () => {

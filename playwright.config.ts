@@ -2,16 +2,16 @@ import { register } from 'node:module'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { defineConfig } from '@playwright/test'
-import { findBrowser } from '../scripts/test/browsers.mjs'
-import { root } from '../scripts/process.mjs'
-import { findFreePort } from './free-port.ts'
+import { findBrowser } from './scripts/test/browsers.mjs'
+import { root } from './scripts/process.mjs'
+import { findFreePort } from './e2e/free-port.ts'
 
-register('./source-loader.mjs', import.meta.url)
+register('./e2e/source-loader.mjs', import.meta.url)
 
 // Workers also load this file. They inherit the environment, so they get the same port and browser.
 process.env['E2E_PORT'] ??= String(await findFreePort())
 const browser = await findBrowser()
-if (!browser) throw new Error('No Chromium or Chrome found: `npm test` installs one.')
+if (!browser) throw new Error('No Chromium or Chrome found. Run `npx playwright install chromium`, or set CHROME_PATH.')
 process.env['CHROME_PATH'] = browser
 const appUrl = `http://127.0.0.1:${process.env['E2E_PORT']}/`
 
@@ -20,6 +20,9 @@ const isSoak = process.env['E2E'] === 'all'
 
 /** Only a page that hangs takes this long for one step, even on a slow and busy machine. */
 const STEP_TIMEOUT_MS = 3 * 60_000
+
+/** The server first builds the site if it is out of date. Only a build that hangs takes this long. */
+const BUILD_TIMEOUT_MS = 60 * 60_000
 
 /**
  * Headed Chromium opens two hidden omnibox pages for each page, which cost more than the page itself. Only the last
@@ -46,7 +49,7 @@ const disabledFeatures = [
 ]
 
 export default defineConfig({
-  testDir: '.',
+  testDir: 'e2e',
   outputDir: join(root, '.cache/e2e'),
   snapshotPathTemplate: '{testDir}/screenshots/{arg}{ext}',
   reporter: [['list'], ['json', { outputFile: join(root, '.cache/browser.json') }]],
@@ -60,7 +63,7 @@ export default defineConfig({
     command: `node e2e/serve.mjs ${process.env['E2E_PORT']}`,
     cwd: root,
     url: appUrl,
-    timeout: STEP_TIMEOUT_MS,
+    timeout: BUILD_TIMEOUT_MS,
   },
   use: {
     baseURL: appUrl,
