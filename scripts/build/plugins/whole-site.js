@@ -8,7 +8,8 @@ const siteScript = new URL('../site.mjs', import.meta.url).href
  */
 export const wholeSitePlugin = () => ({
   name: 'whole-site',
-  writeBundle() {
+  apply: (_config, { command, isPreview }) => command === 'build' || isPreview === true,
+  closeBundle() {
     // The build scripts log only warnings, so they do not print this.
     this.environment.logger.info('\nThis is only the app. Run `npm run build` for the whole site, with the chapters.')
   },
