@@ -119,7 +119,7 @@ describe('Raft as XState actors', () => {
 
 /** The simulated time between two of the test's events. */
 const PAUSE_MS = 50
-const FINAL_PAUSE_MS = 300
+const FINAL_PAUSE_MS = 150
 
 test.each(protocolIds)('%s starts with its default settings, and survives a restart of every node', async (id) => {
   const { cluster, errors, advance } = startCluster(await loadProtocolById(id), {

@@ -102,7 +102,7 @@ export function fromProtocol(
   return machine as never
 }
 
-/** What outlives a node's actor. */
+/** The state of a node that outlives its actor. */
 interface Host {
   readonly node: RunPlanNode
   readonly isUp: boolean
@@ -158,7 +158,7 @@ const enqueueClusterActions = enqueueActions<
 >
 type ActionArgs = Parameters<Parameters<typeof enqueueClusterActions>[0]>[0]
 
-/** What the handler of one event works with. */
+/** The context and the XState functions that the handler of one event uses. */
 type Step = Context & Pick<ActionArgs, 'enqueue' | 'self'>
 
 /** Creates the XState action that updates the time and runs a handler. */

@@ -52,7 +52,7 @@ export function NodeStatechart({ node }: { node: string }) {
   return (
     <>
       {diagram}
-      <div className="flex flex-wrap gap-x-4 text-14">
+      <div className="flex flex-wrap gap-x-2 text-14">
         {chart.states.length > 2 && (
           <Button variant="link" onClick={() => setEnlarged(true)}>
             Enlarge the statechart
