@@ -40,6 +40,15 @@ export { explore, type Counterexample, type ExploreOptions, type ExploreResult }
 export type { Scenario } from '#core/engine/scenario/schema.ts'
 export type { Verdict } from '#core/checkers/verdict.ts'
 
+// Run it as ordinary XState actors
+export {
+  fromProtocol,
+  type ClusterEvent,
+  type ClusterOptions,
+  type ClusterReply,
+  type ClusterSnapshot,
+} from '#actors/from-protocol.ts'
+
 // Errors
 export { ProtocolError } from '#core/engine/protocol/error.ts'
 export { ScenarioError } from '#core/engine/scenario/errors.ts'

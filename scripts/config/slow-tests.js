@@ -13,6 +13,7 @@ export const slowTests = [
   'src/practice/**/*reference.test.ts',
 
   // Sweeps over every scenario, sandbox, essay or question type
+  'src/actors/protocols.test.ts',
   'src/app/compatibility/*.test.ts',
   'src/content/tests/!(golden-transcripts).test.ts',
   'src/content/sandbox-kit/membership.test.ts',

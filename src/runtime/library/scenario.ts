@@ -24,7 +24,8 @@ export function createScenario(protocol: Protocol, fields: unknown = {}): Scenar
     nodes: DEFAULT_SERVERS,
     clients: hasClients ? 1 : 0,
   }
-  const scenario = parseScenario(withFileDefaults({ ...defaults, ...fields }))
+  const given = Object.entries(fields).filter(([, value]) => value !== undefined)
+  const scenario = parseScenario(withFileDefaults({ ...defaults, ...Object.fromEntries(given) }))
 
   if (scenario.protocol !== protocol.id)
     throw new ScenarioError('protocol', formatValueForError(scenario.protocol), `"${protocol.id}", or no such field`)

@@ -6,7 +6,7 @@ import { loadScenario } from '#content/scenario-registry.ts'
 import { createRunPlan } from '#core/engine/plan.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import { Simulation } from '#core/engine/simulation.ts'
-import { fromProtocol, type ClusterOptions, type ClusterReply } from '#core/protocol-kit/from-protocol.ts'
+import { fromProtocol, type ClusterOptions, type ClusterReply } from './from-protocol.ts'
 
 const raft = await loadProtocolById('raft')
 

@@ -9,16 +9,17 @@ import { randomFromKey, scaleToIntegerRange } from '#core/engine/primitives/rand
 import { microsToMs, msToMicros } from '#core/engine/protocol.ts'
 import type { ClientOpOutcomeParams, EngineEffect, Message, Micros, NodeBootInfo } from '#core/engine/protocol.ts'
 import type { NodeId, NodeKind, Op, Protocol } from '#core/engine/protocol.ts'
-import { withFileDefaults } from '#core/engine/scenario/defaults.ts'
 import { invalidValueError } from '#core/engine/scenario/errors.ts'
 import { validateWorkloadOp } from '#core/engine/scenario/references.ts'
 import type { Scenario, WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
 import { EFFECT_ACTION, type StatechartEvent } from '#core/engine/statechart/xstate-machine.ts'
 import { omit } from '#lib/omit.ts'
+import { createScenario } from '#runtime/library/scenario.ts'
+
+const SCENARIO_FIELDS = ['nodes', 'clients', 'knobs', 'rulesOff', 'seed'] as const
 
 /** The cluster that `fromProtocol` runs. All fields but `delayMs` mean the same as in a scenario. */
-export interface ClusterOptions
-  extends Pick<Scenario, 'nodes'>, Partial<Pick<Scenario, 'clients' | 'knobs' | 'rulesOff' | 'seed'>> {
+export interface ClusterOptions extends Partial<Pick<Scenario, (typeof SCENARIO_FIELDS)[number]>> {
   /** The time that every message takes to arrive. Default: 10. */
   readonly delayMs?: number
 }
@@ -69,13 +70,15 @@ const DEFAULT_DELAY_MS = 10
  */
 export function fromProtocol(
   protocol: Protocol,
-  options: ClusterOptions,
+  options: ClusterOptions = {},
 ): ActorLogic<ClusterSnapshot, ClusterEvent, unknown, AnyActorRef['system'], ClusterReply> {
-  const { delayMs = DEFAULT_DELAY_MS, nodes, clients, knobs, rulesOff, seed } = options
+  const { delayMs = DEFAULT_DELAY_MS, ...fields } = options
   if (!Number.isFinite(delayMs) || delayMs < 0) throw invalidValueError('delayMs', delayMs, 'a number of at least 0')
 
-  const scenario = withFileDefaults({ protocol: protocol.id, nodes, clients, knobs, rulesOff, seed })
-  const plan = createRunPlan(scenario as Scenario, protocol)
+  const unknown = Object.keys(fields).find((name) => !SCENARIO_FIELDS.some((field) => field === name))
+  if (unknown !== undefined) throw invalidValueError('options', unknown, [...SCENARIO_FIELDS, 'delayMs'])
+
+  const plan = createRunPlan(createScenario(protocol, fields), protocol)
 
   const machine = createMachine({
     id: protocol.id,
@@ -175,7 +178,6 @@ const action = (handle: (step: Step, event: never) => void) =>
 /** Reads the actor's clock if it can tell the time, as `SimulatedClock` can. XState's default clock only sets timeouts. */
 function readClockMs(actor: AnyActorRef): number {
   const { clock } = actor as unknown as { readonly clock: { now?(): number } }
-  // oxlint-disable-next-line no-restricted-globals -- the caller has chosen real time
   return clock.now?.() ?? Date.now()
 }
 
