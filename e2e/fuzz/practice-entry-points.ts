@@ -18,7 +18,7 @@ import { getWorksheetEditor, parseWorksheetCase } from '#practice/cases/editor-r
 import { worksheetKindIds } from '#practice/cases/kind-ids.ts'
 import { loadWorksheetCase } from '#practice/cases/kind-registry.ts'
 import { NotationError } from '#practice/cases/notation.ts'
-import { figureToTikz } from '#practice/figure/tikz.ts'
+import { figureToTikz } from '#practice/figure/export.ts'
 import { questionCatalog } from '#practice/questions/catalog.ts'
 import { loadQuestionType } from '#practice/questions/question-registry.ts'
 import { generateQuestion, type QuestionAnswer, type QuestionType } from '#practice/questions/question-type.ts'

@@ -3,7 +3,6 @@
  * depends only on the `AnswerField`, and never on which responses are right.
  */
 import { formatFieldLabel } from './answer-text.ts'
-import { escapeXmlText } from '#practice/figure/svg.ts'
 import type { AnswerField } from '#practice/questions/question-type.ts'
 import { readTypedNumbers } from '#practice/questions/typed-numbers.ts'
 import { getNumberPatterns, getOrderPatterns, getVectorPatterns, type TypedPatterns } from './typed-patterns.ts'
@@ -28,6 +27,12 @@ const NONE = 'none'
 const MAX_MENU_SET_SIZE = 4
 /** Moodle makes no field wider than 60 characters. */
 const WIDTH_CHARS = { number: 14, vectorEntry: 8, sequence: 60 }
+
+/** Escapes text for XML, and removes the characters that XML does not allow. */
+export const escapeXmlText = (text: string): string =>
+  text
+    .replaceAll(/(?![\n\t])[\p{Cc}\p{Cs}\uFFFE\uFFFF]/gu, '')
+    .replaceAll(/[&<>"]/g, (char) => `&#${char.charCodeAt(0)};`)
 
 /** Also escapes the characters that start, divide or end a Cloze field. */
 export const escapeHtml = (text: string): string =>

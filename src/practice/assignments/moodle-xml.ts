@@ -1,11 +1,11 @@
 /** Writes Moodle XML with questions of the type "Embedded answers (Cloze)". */
 import { groupBy } from '#lib/lists.ts'
-import { escapeXmlText, figureToSvg } from '#practice/figure/svg.ts'
+import { escapeXmlText, escapeHtml, formatClozeField, type FieldResponse } from './cloze-fields.ts'
+import { figureToSvg } from '#practice/figure/export.ts'
 import { formatQuestionFragment } from '#practice/questions/url.ts'
 import type { AnswerField, QuestionAnswer } from '#practice/questions/question-type.ts'
 import { describeExpectedNotation } from '#practice/questions/typed-numbers.ts'
 import { describeRightAnswer, formatQuestionAnswer, getAllCorrectAnswers, getAnswerFieldValues } from './answer-text.ts'
-import { escapeHtml, formatClozeField, type FieldResponse } from './cloze-fields.ts'
 import type { AssignedQuestion } from './question-sheets.ts'
 
 /** The marks of every question. Moodle adds up the marks of the fields, which must be integers. */

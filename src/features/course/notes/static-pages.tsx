@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import type { Topic } from '#content/course/definition.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
-import { escapeHtml } from '#ui/browser/html.ts'
+import { escapeHtml } from '#view-model/drawing/html.ts'
 import { SiteRouter } from '#ui/components/SiteLayout.tsx'
 import { loadNotes } from '#view-model/notes/sources.ts'
 import { NotesPage, notesRoutes, type NotesBodies, type NotesRoute } from './NotesPage.tsx'

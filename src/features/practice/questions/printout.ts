@@ -5,7 +5,7 @@ import { formatFieldLabel, formatQuestionAnswer, getAllCorrectAnswers } from '#p
 import type { AssignedQuestion } from '#practice/assignments/question-sheets.ts'
 import { drawSolvedFigure, listFieldsOutsideFigure, packPages } from '#practice/assignments/sheet-layout.ts'
 import type { Figure } from '#practice/figure/figure.ts'
-import { figureToSvg } from '#practice/figure/svg.ts'
+import { figureToSvg } from '#practice/figure/export.ts'
 import { getQuestionUrlPath } from '#practice/questions/url.ts'
 import type { AnswerField } from '#practice/questions/question-type.ts'
 import { toSharedPageUrl } from '#features/practice/figure/page-link.ts'

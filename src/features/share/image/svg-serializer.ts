@@ -1,4 +1,4 @@
-import { escapeHtml } from '#ui/browser/html.ts'
+import { escapeHtml } from '#view-model/drawing/html.ts'
 
 /** Serializes a live SVG element as standalone markup, with computed styles inlined as attributes. */
 

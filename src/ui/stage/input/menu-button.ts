@@ -1,6 +1,6 @@
 import type { StageClickTarget } from '#ui/state/stage-targets.ts'
 import { CachedSvgElement } from '../draw/svg/cached-element.ts'
-import { ellipsisGlyph } from '../draw/svg/glyphs.ts'
+import { ellipsisGlyph } from '#view-model/drawing/glyphs.ts'
 import { setElementStageTarget } from './element-targets.ts'
 
 /** Width of the menu button in pixels, including padding. */

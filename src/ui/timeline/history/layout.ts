@@ -1,7 +1,8 @@
 import { partitionPoint, groupBy } from '#lib/lists.ts'
 import type { HistoryCall, OperationHistory } from '#core/checkers/history/history.ts'
 import { compareNatural } from '#ui/browser/natural-sort.ts'
-import type { TimeAxisRange, TimePaneSizes, VisibleAxisWindow, TimePaneViewport } from '../pane/time-axis.ts'
+import type { TimeAxisRange, TimePaneSizes, TimePaneViewport } from '../pane/time-axis.ts'
+import type { VisibleAxisWindow } from '#view-model/drawing/axis-ticks.ts'
 
 /** One client call, drawn as a bar in the history chart. Times are in the unit of `HistoryCall.when`. */
 interface Bar {

@@ -39,14 +39,6 @@ export interface TimePaneViewport {
 const SCROLL_STEP_PX = 200
 export const roundScrollOffset = (px: number): number => Math.floor(px / SCROLL_STEP_PX) * SCROLL_STEP_PX
 
-export interface VisibleAxisWindow {
-  readonly scale: number
-  readonly origin: number
-  /** The left edge of the rendered range, in pixels from the start of the axis. */
-  readonly left: number
-  readonly right: number
-}
-
 /** Extra width rendered on each side of the viewport, so that scrolling shows no blank area. */
 const OVERSCAN_PX = 400
 
@@ -70,24 +62,6 @@ export function getVisibleAxisWindow(
     /** The x position for the label of a period that began left of the visible area. */
     repeatLabelX: view.left === 0 ? 0 : view.left + SCROLL_STEP_PX,
   }
-}
-
-const MIN_TICK_GAP_PX = 88
-
-export function getAxisTicks(
-  { scale, origin, left, right }: VisibleAxisWindow,
-  minGapPx = MIN_TICK_GAP_PX,
-): readonly number[] {
-  const interval = getAxisTickInterval(scale, minGapPx)
-  const first = Math.ceil((origin + Math.max(0, left) / scale) / interval)
-  const last = Math.floor((origin + right / scale) / interval)
-  return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => (first + i) * interval)
-}
-
-export function getAxisTickInterval(scale: number, minGapPx = MIN_TICK_GAP_PX): number {
-  const min = minGapPx / scale
-  const decade = 10 ** Math.floor(Math.log10(min))
-  return Math.max(1, decade * ([1, 2, 5].find((factor) => factor * decade >= min) ?? 10))
 }
 
 export interface TimePaneRowSizes extends TimePaneSizes {

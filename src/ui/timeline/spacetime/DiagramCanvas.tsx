@@ -13,8 +13,7 @@ import { AtRiskWritesCache } from '#ui/state/selectors/at-risk-writes.ts'
 import { usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { getDrawnMoment } from '../furthest-moment.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
-import { createPaintInput } from './paint/input.ts'
-import { SpaceTimePainter } from './paint/painter.ts'
+import { createPaintInput, SpaceTimePainter } from './paint/canvas-painter.ts'
 import { useDiagramPalette } from './paint/palette.ts'
 
 interface DiagramCanvasProps {

@@ -6,10 +6,11 @@ import { downloadText, toSafeFileName } from '#ui/browser/download.ts'
 import { textWidth } from '#ui/stage/draw/svg/text-width.ts'
 import { getDrawnMoment } from '../furthest-moment.ts'
 import type { DiagramView } from './DiagramLayers.tsx'
-import { getThemePalette } from './paint/palette.ts'
-import { SvgBackend } from './paint/svg-backend.ts'
-import { TikzBackend } from './paint/tikz-backend.ts'
-import { paintWithNames } from './svg-diagram.ts'
+import { lightPalette } from '#view-model/spacetime/paint/palette.ts'
+import type { DrawingBackend } from '#view-model/drawing/backend.ts'
+import { STANDARD_FONTS, SvgWriter } from '#view-model/drawing/svg-writer.ts'
+import { TikzWriter } from '#view-model/drawing/tikz-writer.ts'
+import { paintWithNames } from '#view-model/spacetime/paint/lane-names.ts'
 
 /** A diagram with at most this many columns is exported whole. Of any other, the export has the visible part. */
 const MAX_WHOLE_COLUMNS = 14
@@ -25,15 +26,23 @@ export function downloadDiagram(
   const count = columns?.columns.length ?? Infinity
   const [left, right] = count <= MAX_WHOLE_COLUMNS ? [0, getColumnX(view.coords, count)] : [repeatLabelX, labelRight]
   const coords = { ...view.coords, left, right, repeatLabelX: left, labelRight: right }
-  const palette = getThemePalette('light')
-  const pen = format === 'svg' ? new SvgBackend() : new TikzBackend()
   const now = getDrawnMoment(player, coords.isFigure).at
-  const input = { model, coords, palette, fontSize, now, dirtyX: left, isDense: false, isStill: true }
+  const input = { model, coords, palette: lightPalette, fontSize, textWidth, now, dirtyX: left, isStill: true }
   const namesWidth =
     Math.max(...coords.lanes.map((node) => textWidth(getNodeName(model.plan, node), fontSize))) + fontSize
-  paintWithNames(pen, { ...input, cone: undefined, writeRisks: new Map() }, namesWidth)
+  const paint = (pen: DrawingBackend) =>
+    paintWithNames(pen, { ...input, isDense: false, cone: undefined, writeRisks: new Map() }, namesWidth)
 
-  const name = toSafeFileName(model.plan.scenario.title, format === 'svg' ? 'svg' : 'tex')
-  const text = pen.toText({ left: left - namesWidth, right, top: 0, bottom: height })
-  downloadText(name, text, format === 'svg' ? 'image/svg+xml' : 'text/x-tex')
+  const { title } = model.plan.scenario
+  const bounds = { left: left - namesWidth, right, top: 0, bottom: height }
+  if (format === 'svg') {
+    const pen = new SvgWriter({ hasRoundEnds: true })
+    paint(pen)
+    const svg = pen.toDocument(bounds, { fontFamily: `'Atkinson Hyperlegible Next', ${STANDARD_FONTS}` })
+    downloadText(toSafeFileName(title, 'svg'), `${svg}\n`, 'image/svg+xml')
+  } else {
+    const pen = new TikzWriter(bounds, { hasRoundEnds: true, clips: true })
+    paint(pen)
+    downloadText(toSafeFileName(title, 'tex'), `${pen.toDocument()}\n`, 'text/x-tex')
+  }
 }

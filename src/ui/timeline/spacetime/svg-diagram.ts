@@ -1,8 +1,9 @@
 import type { RunMoment } from '#core/engine/timeline.ts'
 import type { Player } from '#runtime/player/player.ts'
 import type { Run } from '#runtime/run.ts'
+import { roundToTenth } from '#view-model/drawing/rounding.ts'
+import { SvgWriter } from '#view-model/drawing/svg-writer.ts'
 import type { StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
-import { getLaneY } from '#view-model/scene/spacetime/coordinates.ts'
 import { getPreviewDiagram, getSpaceTimeDiagram, hasPreview } from '#view-model/scene/spacetime/diagram-model.ts'
 import {
   getFollowedLeft,
@@ -10,16 +11,10 @@ import {
   measureDiagram,
   scrollDiagram,
 } from '#view-model/scene/spacetime/figure-layout.ts'
-import { rectAround, type Point } from '#view-model/scene/layout/geometry.ts'
-import type { NodeLook } from '#view-model/scene/nodes/node-look.ts'
-import { getLaneLookAt } from '#view-model/scene/spacetime/role-spans.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
-import { textWidth, truncateToWidth } from '#ui/stage/draw/svg/text-width.ts'
-import { lineSegment, rectToPolygon, type DiagramDrawingBackend } from './paint/drawing-backend.ts'
-import type { PaintInput } from './paint/input.ts'
-import { paintSpaceTimeDiagram } from './paint/painter.ts'
-import type { DiagramPalette } from './paint/palette.ts'
-import { SvgBackend } from './paint/svg-backend.ts'
+import type { PaintInput } from '#view-model/spacetime/paint/input.ts'
+import { paintWithNames } from '#view-model/spacetime/paint/lane-names.ts'
+import type { DiagramPalette } from '#view-model/spacetime/paint/palette.ts'
+import { textWidth } from '#ui/stage/draw/svg/text-width.ts'
 
 /** Draws the diagram as SVG, without React and the checkers. `picture.ts` adds the outcome of the run. */
 
@@ -32,46 +27,6 @@ export interface SvgDiagramOptions extends Partial<
   readonly isPlaying?: boolean
   /** Scales the picture to the events so far, instead of the whole run. */
   readonly fitsMoment?: boolean
-}
-
-/** Paints the diagram with the names of its lanes, in a margin of `namesWidth` on its left. */
-export function paintWithNames(pen: DiagramDrawingBackend, input: PaintInput, namesWidth: number): void {
-  const { model, coords, palette, fontSize } = input
-  paintSpaceTimeDiagram(pen, input)
-  // The margin covers whatever reaches beyond the left edge.
-  const left = coords.left - namesWidth
-  pen.polygons([rectToPolygon({ left, right: coords.left, top: 0, bottom: coords.height })], palette.bg)
-  for (const node of coords.lanes) {
-    const name = truncateToWidth(getNodeName(model.plan, node), fontSize, namesWidth - 8)
-    const start = { x: left + 8, y: getLaneY(coords, node) ?? 0 }
-    paintName(pen, input, name, getLaneLookAt(model.roleChanges, node, input.now), start)
-  }
-}
-
-const lookFills = { leader: 'leader', holder: 'committed', candidate: 'candidate-soft', crashed: 'crashed' } as const
-
-/** Paints a lane's name as `.node-name` in `node-looks.css` does, for pictures that have no style sheet. */
-function paintName(pen: DiagramDrawingBackend, input: PaintInput, name: string, look: NodeLook, start: Point): void {
-  const { palette, fontSize } = input
-  const baseline = { x: start.x, y: start.y + fontSize * 0.3 }
-  const style = { fontSize, color: palette.ink, weight: 700 } as const
-  if (look === 'plain') return pen.text(name, baseline, style)
-
-  const halfWidth = textWidth(name, fontSize) / 2
-  const box = rectAround({ x: start.x + halfWidth, y: start.y }, halfWidth + fontSize * 0.25, fontSize * 0.65)
-  const corners = rectToPolygon(box)
-  const fill = palette[lookFills[look]]
-  pen.polygons([corners], fill)
-
-  if (look === 'candidate') {
-    pen.lines([[...corners, ...corners.slice(0, 1)]], { color: palette.candidate, widthPx: 2, dash: [4, 4] })
-    pen.text(name, baseline, style)
-  } else if (look === 'crashed') {
-    pen.lines([lineSegment(box.left, start.y, box.right, start.y)], { color: palette.ink, widthPx: 1.5 })
-    pen.text(name, baseline, style)
-  } else {
-    pen.text(name, baseline, { ...style, color: palette.bg })
-  }
 }
 
 /** Lays out the diagram at one moment, scrolled to its latest events if they do not all fit `box`. */
@@ -88,9 +43,9 @@ export function drawSvgDiagram(run: Run, moment: RunMoment, box: StageViewport, 
   const { palette = themedPalette, writeRisks = new Map(), isPlaying, fitsMoment, ...marks } = options
   const { model, coords, fontSize, namesWidth } = layOutSvgDiagram(run, moment, box, fitsMoment)
   const input = { model, coords, palette, fontSize, now: moment.at, dirtyX: coords.left, isStill: !isPlaying }
-  const pen = new SvgBackend()
-  paintWithNames(pen, { ...input, ...marks, writeRisks, isDense: false, cone: undefined }, namesWidth)
-  return pen.toGroup(namesWidth - coords.left)
+  const pen = new SvgWriter({ hasRoundEnds: true })
+  paintWithNames(pen, { ...input, ...marks, writeRisks, textWidth, isDense: false, cone: undefined }, namesWidth)
+  return `<g class="diagram" transform="translate(${roundToTenth(namesWidth - coords.left)})">${pen.toGroup()}</g>`
 }
 
 /** Fills `svg` with the markup from `draw`, and again whenever the player or the size changes. */

@@ -1,7 +1,7 @@
 import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { listTopicItems, topics } from '#content/course/course.ts'
-import { figureToSvgElements } from '#practice/figure/svg.ts'
+import { figureToSvgGroup } from '#practice/figure/export.ts'
 import type { FigureBlock } from '#view-model/notes/parser.ts'
 import { loadNotes } from '#view-model/notes/sources.ts'
 import { simulateFigure, solveCase } from '#features/course/notes/figures.tsx'
@@ -22,7 +22,7 @@ async function renderNotesThumbnail(block: FigureBlock): Promise<ThumbnailMarkup
   const width = thumbnailSize.width - 2 * CASE_MARGIN_PX
   const height = thumbnailSize.height - 2 * CASE_MARGIN_PX
   const box = `x="${CASE_MARGIN_PX}" y="${CASE_MARGIN_PX}" width="${width}" height="${height}"`
-  const shapes = figureToSvgElements(figure, { ink: 'var(--ink)', paper: 'var(--bg)' }).join('')
+  const shapes = figureToSvgGroup(figure, { ink: 'var(--ink)', paper: 'var(--bg)' })
   return {
     markup: `<svg ${box} viewBox="0 0 ${figure.width} ${figure.height}">${shapes}</svg>`,
     unit: '1px',

@@ -1,5 +1,6 @@
 import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
-import { roundToTenth, type CachedSvgElement } from '../svg/cached-element.ts'
+import { roundToTenth } from '#view-model/drawing/rounding.ts'
+import type { CachedSvgElement } from '../svg/cached-element.ts'
 import { easedProgress, type Animator } from './animator.ts'
 
 const PULSE_MS = 120

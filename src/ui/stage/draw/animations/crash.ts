@@ -3,7 +3,8 @@ import { line } from 'd3-shape'
 import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
 import type { NodeViewModel } from '#view-model/scene/nodes/node-model.ts'
 import { FAULT_ANIMATION_MS } from '#runtime/player/slow-motion.ts'
-import { roundToTenth, type CachedSvgElement } from '../svg/cached-element.ts'
+import { roundToTenth } from '#view-model/drawing/rounding.ts'
+import type { CachedSvgElement } from '../svg/cached-element.ts'
 import { easedProgress, type Animator } from './animator.ts'
 
 const DURATION_MS = 900

@@ -6,8 +6,9 @@ import { overlapsOccupiedArea, type OccupiedStageArea } from '#view-model/scene/
 import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
 import type { NodeViewModel } from '#view-model/scene/nodes/node-model.ts'
 import type { StageTargetHighlighter } from '../../input/highlighter.ts'
-import { roundToTenth, type CachedSvgElement } from '../svg/cached-element.ts'
-import { crownGlyph } from '../svg/glyphs.ts'
+import { roundToTenth } from '#view-model/drawing/rounding.ts'
+import type { CachedSvgElement } from '../svg/cached-element.ts'
+import { crownGlyph } from '#view-model/drawing/glyphs.ts'
 import type { Animator } from './animator.ts'
 
 const FALL_MS = 780

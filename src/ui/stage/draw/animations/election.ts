@@ -1,7 +1,8 @@
 import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
 import type { NodeViewModel } from '#view-model/scene/nodes/node-model.ts'
-import { roundToTenth, type CachedSvgElement } from '../svg/cached-element.ts'
-import { crownGlyph } from '../svg/glyphs.ts'
+import { roundToTenth } from '#view-model/drawing/rounding.ts'
+import type { CachedSvgElement } from '../svg/cached-element.ts'
+import { crownGlyph } from '#view-model/drawing/glyphs.ts'
 import { easedProgress, type Animator } from './animator.ts'
 
 const VOTE_MS = 120

@@ -4,7 +4,8 @@ import { lerpPoint, distance, type Point } from '#view-model/scene/layout/geomet
 import type { LinkViewModel } from '#view-model/scene/network/link-model.ts'
 import type { NodeViewModel } from '#view-model/scene/nodes/node-model.ts'
 import type { NodePositions } from '#view-model/scene/network/flight-path.ts'
-import { formatSvgPoint, type CachedSvgElement } from '../svg/cached-element.ts'
+import { formatSvgPoint } from '#view-model/drawing/rounding.ts'
+import type { CachedSvgElement } from '../svg/cached-element.ts'
 import type { Animator } from './animator.ts'
 
 const SWING_MS = 900

@@ -9,9 +9,10 @@ import { unorderedNodePairKey, type LinkViewModel } from '#view-model/scene/netw
 import { bendPoint, NO_BEND } from '#view-model/scene/network/link-curve.ts'
 import { isOutsideSpotlight, type StageScene } from '#view-model/scene/stage-scene.ts'
 import type { NodePositions } from '#view-model/scene/network/flight-path.ts'
-import { formatSvgPoint, roundToTenth, CachedSvgElement } from '../svg/cached-element.ts'
+import { formatSvgPoint, roundToTenth } from '#view-model/drawing/rounding.ts'
+import { CachedSvgElement } from '../svg/cached-element.ts'
 import { KeyedJoin } from '../svg/keyed-join.ts'
-import { scissorsGlyph, getArrowheadPath } from '../svg/glyphs.ts'
+import { scissorsGlyph, getArrowheadPath } from '#view-model/drawing/glyphs.ts'
 import { setElementStageTarget } from '../../input/element-targets.ts'
 import { getAriaLabel } from '../aria-labels.ts'
 

@@ -1,7 +1,8 @@
 import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
 import { getUndeliveredMarkerScale, type PlacedUndeliveredMarker } from '#view-model/scene/network/packet-labels.ts'
-import { CachedSvgElement, roundToTenth } from '../svg/cached-element.ts'
-import { undeliveredGlyphs } from '../svg/glyphs.ts'
+import { CachedSvgElement } from '../svg/cached-element.ts'
+import { roundToTenth } from '#view-model/drawing/rounding.ts'
+import { undeliveredGlyphs } from '#view-model/drawing/glyphs.ts'
 
 export class LostMessageLayer {
   private readonly layer: CachedSvgElement

@@ -3,7 +3,8 @@ import type { Point } from '#view-model/scene/layout/geometry.ts'
 import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
 import type { TextLabelSlot } from '#view-model/scene/layout/label-slots.ts'
 import { FAULT_ANIMATION_MS } from '#runtime/player/slow-motion.ts'
-import { roundToTenth, formatSvgPoint, type CachedSvgElement } from '../svg/cached-element.ts'
+import { roundToTenth, formatSvgPoint } from '#view-model/drawing/rounding.ts'
+import type { CachedSvgElement } from '../svg/cached-element.ts'
 import { easedProgress, type Animator } from '../animations/animator.ts'
 
 /** Durations of the partition animation: until the dividing line is drawn, and until the sides are tinted. */

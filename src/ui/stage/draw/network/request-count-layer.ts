@@ -3,7 +3,8 @@ import { lerpPoint } from '#view-model/scene/layout/geometry.ts'
 import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
 import type { LinkViewModel } from '#view-model/scene/network/link-model.ts'
 import type { NodePositions } from '#view-model/scene/network/flight-path.ts'
-import { CachedSvgElement, roundToTenth } from '../svg/cached-element.ts'
+import { CachedSvgElement } from '../svg/cached-element.ts'
+import { roundToTenth } from '#view-model/drawing/rounding.ts'
 import { textWidth } from '../svg/text-width.ts'
 
 /** Shows a request count on each client's link while playback is too fast to see individual messages. */

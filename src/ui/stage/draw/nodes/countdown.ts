@@ -9,7 +9,8 @@ import {
 } from '#view-model/scene/layout/occupied-areas.ts'
 import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
 import type { SceneNode } from '#view-model/scene/stage-scene.ts'
-import { roundToTenth, type CachedSvgElement } from '../svg/cached-element.ts'
+import { roundToTenth } from '#view-model/drawing/rounding.ts'
+import type { CachedSvgElement } from '../svg/cached-element.ts'
 import { textWidth } from '../svg/text-width.ts'
 
 /** The countdown's pie chart shrinks in this many steps. */

@@ -10,10 +10,11 @@ import {
 } from '#view-model/scene/layout/nodes/text.ts'
 import { getClientNameFontSize, type StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
 import type { NodeViewModel } from '#view-model/scene/nodes/node-model.ts'
-import { roundToTenth, type CachedSvgElement } from '../svg/cached-element.ts'
+import { roundToTenth } from '#view-model/drawing/rounding.ts'
+import type { CachedSvgElement } from '../svg/cached-element.ts'
 import { CrashAnimation } from '../animations/crash.ts'
 import { ElectionAnimation, parseVoteBadge } from '../animations/election.ts'
-import { traitorHornsGlyph, pauseGlyph, personGlyph } from '../svg/glyphs.ts'
+import { traitorHornsGlyph, pauseGlyph, personGlyph } from '#view-model/drawing/glyphs.ts'
 import { truncateToWidth, textWidth } from '../svg/text-width.ts'
 import type { Animator } from '../animations/animator.ts'
 

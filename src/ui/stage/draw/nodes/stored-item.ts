@@ -1,8 +1,9 @@
 import type { Point } from '#view-model/scene/layout/geometry.ts'
 import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
 import type { StoredItemCell } from '#view-model/scene/nodes/stored-items.ts'
-import { CachedSvgElement, roundToTenth } from '../svg/cached-element.ts'
-import { checkmarkSvgPath } from '../svg/glyphs.ts'
+import { CachedSvgElement } from '../svg/cached-element.ts'
+import { roundToTenth } from '#view-model/drawing/rounding.ts'
+import { checkmarkSvgPath } from '#view-model/drawing/glyphs.ts'
 import { textWidth, abbreviateToWidth } from '../svg/text-width.ts'
 
 /** Returns the width of a stored item's box, such as a log entry. Includes room for the "committed" tick. */

@@ -1,4 +1,4 @@
-import type { Point } from '#view-model/scene/layout/geometry.ts'
+import { roundToTenth } from '#view-model/drawing/rounding.ts'
 
 type Tag = 'g' | 'path' | 'circle' | 'rect' | 'line' | 'text' | 'polyline'
 
@@ -77,7 +77,3 @@ export class CachedSvgElement<T extends Tag = Tag> {
     return this.set('transform', `translate(${roundToTenth(x)},${roundToTenth(y)})${extra}`)
   }
 }
-
-export const roundToTenth = (value: number): number => Math.round(value * 10) / 10
-
-export const formatSvgPoint = ({ x, y }: Point): string => `${roundToTenth(x)},${roundToTenth(y)}`

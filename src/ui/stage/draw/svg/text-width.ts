@@ -1,3 +1,5 @@
+import { truncateToFit } from '#view-model/drawing/text-fit.ts'
+
 /** Cached text widths. Measuring on a canvas avoids a page layout. */
 const widths = new Map<string, number>()
 let context: CanvasRenderingContext2D | null | undefined
@@ -38,21 +40,8 @@ function measureOnCanvas(text: string, font: 'sans' | 'mono'): number {
   return context.measureText(text).width
 }
 
-/** Text longer than this never fits on one line, so it is truncated without being measured in full. */
-const MAX_CHARS = 400
-
-export function truncateToWidth(text: string, px: number, width: number, font: 'sans' | 'mono' = 'sans'): string {
-  if (text.length <= MAX_CHARS && textWidth(text, px, font) <= width) return text
-  const truncate = (end: number) => `${text.slice(0, end)}…`
-  let low = 1
-  let high = Math.min(text.length, MAX_CHARS)
-  while (high - low > 1) {
-    const end = (low + high) >> 1
-    if (textWidth(truncate(end), px, font) <= width) low = end
-    else high = end
-  }
-  return truncate(low)
-}
+export const truncateToWidth = (text: string, px: number, width: number, font: 'sans' | 'mono' = 'sans'): string =>
+  truncateToFit(text, (part) => textWidth(part, px, font) <= width)
 
 /** Rules that shorten a label, in order: `budget = 5` → `5`, `19 entries` → `× 19`, `append 7` → `7`. */
 const ABBREVIATIONS: readonly (readonly [RegExp, string])[] = [

@@ -1,9 +1,9 @@
 import type { Point } from '#view-model/scene/layout/geometry.ts'
-import type { DiagramTextStyle, DiagramDrawingBackend, StrokeStyle } from './drawing-backend.ts'
+import type { TextStyle, DrawingBackend, StrokeStyle } from '#view-model/drawing/backend.ts'
 
 const FONT_FAMILY = "'Atkinson Hyperlegible Next Variable', 'Atkinson Hyperlegible Next', system-ui, sans-serif"
 
-export class CanvasDrawingBackend implements DiagramDrawingBackend {
+export class CanvasDrawingBackend implements DrawingBackend {
   private readonly context: CanvasRenderingContext2D
   private readonly paths = new Map<string, Path2D>()
 
@@ -52,7 +52,7 @@ export class CanvasDrawingBackend implements DiagramDrawingBackend {
     context.restore()
   }
 
-  text(text: string, { x, y }: Point, { fontSize, color, weight, halo, angle = 0 }: DiagramTextStyle): void {
+  text(text: string, { x, y }: Point, { fontSize, color, weight, halo, angle = 0 }: TextStyle): void {
     const { context } = this
     // Changing the font is slow, so it stays set for the next text.
     context.font = `${weight} ${fontSize}px ${FONT_FAMILY}`

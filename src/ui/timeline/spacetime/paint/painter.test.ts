@@ -6,13 +6,15 @@ import { toMessageRef } from '#core/engine/network/message-id.ts'
 import { microsToMs, msToMicros, type Micros } from '#core/engine/protocol.ts'
 import { hasMainDiagram } from '#core/engine/scenario/main-diagram.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { textWidth } from '#ui/stage/draw/svg/text-width.ts'
 import { Run } from '#runtime/run.ts'
 import { getCausalCone } from '#view-model/scene/spacetime/causal-cone.ts'
 import { layOutSvgDiagram } from '../svg-diagram.ts'
-import type { PaintInput } from './input.ts'
-import { paintSpaceTimeDiagram, SpaceTimePainter } from './painter.ts'
-import type { DiagramPalette } from './palette.ts'
-import { SvgBackend } from './svg-backend.ts'
+import type { PaintInput } from '#view-model/spacetime/paint/input.ts'
+import { paintSpaceTimeDiagram } from '#view-model/spacetime/paint/painter.ts'
+import { SpaceTimePainter } from './canvas-painter.ts'
+import type { DiagramPalette } from '#view-model/spacetime/paint/palette.ts'
+import { SvgWriter } from '#view-model/drawing/svg-writer.ts'
 
 beforeAll(() => {
   vi.stubGlobal('document', { createElement: () => ({ getContext: () => null }) })
@@ -51,13 +53,13 @@ function getInput(run: Run, now: Micros): PaintInput {
   const box = { width: 1080, height: 640, scale: 1 }
   const { model, coords, fontSize } = layOutSvgDiagram(run, run.timeline.momentAt(now), box)
   const view = { coords, palette, fontSize, dirtyX: coords.left, isStill: !coords.columns, isDense: false }
-  return { ...view, model, now, writeRisks, cone: undefined }
+  return { ...view, model, now, writeRisks, textWidth, cone: undefined }
 }
 
 function toSvg(input: PaintInput): string {
-  const pen = new SvgBackend()
+  const pen = new SvgWriter()
   paintSpaceTimeDiagram(pen, input)
-  return pen.toGroup(0)
+  return pen.toGroup()
 }
 
 /** Adds a crash of the first server, just after it has received `count` messages. */

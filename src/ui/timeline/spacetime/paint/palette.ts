@@ -1,33 +1,11 @@
 import { useEffect, useState } from 'react'
+import { lightPalette, type DiagramPalette } from '#view-model/spacetime/paint/palette.ts'
 
-/** CSS color variables that the diagram uses. A canvas needs them resolved, including `light-dark()`. */
-const tokens = [
-  'ink',
-  'muted',
-  'border',
-  'line',
-  'bg',
-  'leader',
-  'follower',
-  'candidate',
-  'candidate-soft',
-  'crashed',
-  'client',
-  'lost',
-  'committed',
-  'committed-soft',
-  'panel',
-  'leader-soft',
-  'side-a',
-  'side-b',
-] as const
-
-export type DiagramPalette = Readonly<Record<(typeof tokens)[number], string>>
-
+/** A canvas needs the CSS color variables resolved, including `light-dark()`. */
 function readPalette(parent: Element = document.body): DiagramPalette {
   const probe = document.createElement('span')
   parent.append(probe)
-  const entries = tokens.map((token) => {
+  const entries = Object.keys(lightPalette).map((token) => {
     probe.style.color = `var(--${token})`
     return [token, getComputedStyle(probe).color] as const
   })

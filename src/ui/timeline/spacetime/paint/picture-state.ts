@@ -1,7 +1,7 @@
 import type { TraceEvent } from '#core/engine/trace.ts'
 import { getMessageArrowPixels, getNowX, isHiddenAsRoutine } from '#view-model/scene/spacetime/coordinates.ts'
 import { hasSpaceTimeMarker } from '#view-model/scene/spacetime/drawn-events.ts'
-import { getVisibleArrows, type PaintInput } from './input.ts'
+import { getVisibleArrows, type PaintInput } from '#view-model/spacetime/paint/input.ts'
 
 /** Maximum distance by which labels and glyphs extend beyond their event. */
 export const OVERHANG_PX = 240

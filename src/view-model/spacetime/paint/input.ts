@@ -1,12 +1,10 @@
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
 import type { CausalCone } from '#view-model/scene/spacetime/causal-cone.ts'
-import { getTimeRange, isHiddenAsRoutine, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
+import { isHiddenAsRoutine, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
 import type { MessageArrow } from '#view-model/scene/spacetime/message-arrows.ts'
 import type { AckedWriteRiskByOp } from '#view-model/scene/nodes/stored-items.ts'
-import type { Player } from '#runtime/player/player.ts'
-import type { AtRiskWritesCache } from '#ui/state/selectors/at-risk-writes.ts'
-import { getDrawnMoment } from '../../furthest-moment.ts'
+import type { TextMeasure } from '#view-model/drawing/text-fit.ts'
 import type { DiagramPalette } from './palette.ts'
 
 export interface PaintInput {
@@ -29,12 +27,11 @@ export interface PaintInput {
   /** True if so many messages are in view that only important events get a glyph. */
   readonly isDense: boolean
   readonly fontSize: number
+  readonly textWidth: TextMeasure
   /** The selected event's causal past and future. Concurrent events are faded. */
   readonly cone: CausalCone | undefined
   readonly writeRisks: AckedWriteRiskByOp
 }
-
-const DENSE_MESSAGES_PER_PX = 1.2
 
 /** Returns the arrows to draw between two times. In real time, the selected message is drawn even if it is routine. */
 export function getVisibleArrows(
@@ -54,24 +51,6 @@ export function getVisibleArrows(
 /** Whether the lanes are far enough apart for the labels of messages and events. */
 export const lanesHaveRoomForLabels = ({ coords, fontSize }: PaintInput): boolean =>
   coords.laneSpacing >= fontSize * 2.6
-
-export function createPaintInput(
-  player: Player,
-  atRisk: AtRiskWritesCache,
-  base: Pick<PaintInput, 'model' | 'coords' | 'palette' | 'fontSize' | 'cone' | 'preview' | 'focus' | 'violation'>,
-): PaintInput {
-  const { left, right } = base.coords
-  const inView = getVisibleArrows(base, ...getTimeRange(base.coords, left, right))
-  return {
-    ...base,
-    now: getDrawnMoment(player, base.coords.isFigure).at,
-    // The playhead is an element behind the canvas, so that it can move without a paint.
-    isStill: !base.coords.columns,
-    dirtyX: left,
-    isDense: inView.length > (right - left) * DENSE_MESSAGES_PER_PX,
-    writeRisks: atRisk.get(),
-  }
-}
 
 /** Returns the scale for glyphs: 1 at a 13 px font, and less if the lanes are close together. */
 export const getDiagramIconScale = ({ fontSize, coords }: PaintInput): number =>

@@ -3,8 +3,7 @@ import { getCutAfterEvents } from '#view-model/scene/spacetime/consistent-cut.ts
 import { getEventX, getLaneY, getNowX, getTimeX } from '#view-model/scene/spacetime/coordinates.ts'
 import { getNamedEvents } from '#view-model/scene/spacetime/named-events.ts'
 import { findRecoveryLine } from '#view-model/scene/spacetime/recovery-line.ts'
-import { textWidth } from '#ui/stage/draw/svg/text-width.ts'
-import { circle, lineSegment, type DiagramDrawingBackend } from './drawing-backend.ts'
+import { circle, lineSegment, type DrawingBackend } from '#view-model/drawing/backend.ts'
 import { lanesHaveRoomForLabels, type PaintInput } from './input.ts'
 import type { LabelPlacer } from './label-placer.ts'
 
@@ -12,7 +11,7 @@ import type { LabelPlacer } from './label-placer.ts'
 const MAX_SNAPSHOTS = 4
 
 /** Paints the cut of each global snapshot, and the recovery line of the checkpoints. */
-export function paintCuts(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
+export function paintCuts(pen: DrawingBackend, input: PaintInput, labels: LabelPlacer): void {
   const { model, coords } = input
   const { snapshots, checkpoints } = getNamedEvents(model)
   for (const notes of [...snapshots.values()].slice(-MAX_SNAPSHOTS)) {
@@ -47,8 +46,8 @@ function placeCutAfter({ model, coords, fontSize }: PaintInput, names: readonly 
 
 /** The line crosses each lane vertically, so that it passes no event on the wrong side. It skips a lane without a point. */
 function paintCut(
-  pen: DiagramDrawingBackend,
-  { palette, fontSize, coords }: PaintInput,
+  pen: DrawingBackend,
+  { palette, fontSize, coords, textWidth }: PaintInput,
   labels: LabelPlacer,
   points: readonly (Point | undefined)[],
   name: string,
@@ -67,8 +66,8 @@ function paintCut(
 }
 
 /** Joins the lanes of the nodes that contradict each other, after the latest event. */
-export function paintViolation(pen: DiagramDrawingBackend, input: PaintInput): void {
-  const { coords, palette, fontSize, now, violation = [] } = input
+export function paintViolation(pen: DrawingBackend, input: PaintInput): void {
+  const { coords, palette, fontSize, now, textWidth, violation = [] } = input
   const ys = violation.flatMap((node) => getLaneY(coords, node) ?? [])
   if (ys.length === 0) return
   const x = Math.min(getNowX(coords, now) + fontSize * 0.4, (coords.labelRight ?? coords.right) - fontSize * 0.7)
@@ -85,7 +84,7 @@ export function paintViolation(pen: DiagramDrawingBackend, input: PaintInput): v
 const HEAD_PX = 8
 
 /** Paints each rollback as an arrow below the lane, back to the checkpoint that it restores. */
-export function paintRollbacks(pen: DiagramDrawingBackend, input: PaintInput): void {
+export function paintRollbacks(pen: DrawingBackend, input: PaintInput): void {
   const { model, coords, palette, fontSize } = input
   if (!lanesHaveRoomForLabels(input)) return
   const counts = new Map<string, number>()

@@ -7,12 +7,11 @@ import { getMessageArrowPixels, getTimeRange } from '#view-model/scene/spacetime
 import { getLabelKind } from '#view-model/scene/spacetime/event-labels.ts'
 import { getLaneRoleAt, getLaneRoleSpans } from '#view-model/scene/spacetime/role-spans.ts'
 import { getNamedEvents } from '#view-model/scene/spacetime/named-events.ts'
-import { undeliveredGlyphs, pauseGlyph } from '#ui/stage/draw/svg/glyphs.ts'
-import { textWidth } from '#ui/stage/draw/svg/text-width.ts'
+import { undeliveredGlyphs, pauseGlyph } from '#view-model/drawing/glyphs.ts'
 import { slantLabel, type LabelPlacer } from './label-placer.ts'
 import { getThreadColor, labelColumnArrows, type ArrowShape } from './columns.ts'
 import type { DiagramPalette } from './palette.ts'
-import { circle, rectToPolygon, type DiagramDrawingBackend, type StrokeStyle } from './drawing-backend.ts'
+import { circle, rectToPolygon, type DrawingBackend, type StrokeStyle } from '#view-model/drawing/backend.ts'
 import {
   DIAGRAM_FADED_OPACITY,
   getDiagramIconScale,
@@ -24,7 +23,7 @@ import {
 /** With more arrows than this in view, labels are omitted and only the changed part of the canvas is redrawn. */
 const CROWDED_ARROW_COUNT = 400
 
-export function paintMessageArrows(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
+export function paintMessageArrows(pen: DrawingBackend, input: PaintInput, labels: LabelPlacer): void {
   const { cone, coords, dirtyX, now } = input
   const [from, to] = getTimeRange(coords, coords.left, coords.right)
   const inView = getVisibleArrows(input, from, Math.min(now, to))
@@ -50,7 +49,7 @@ export function paintMessageArrows(pen: DiagramDrawingBackend, input: PaintInput
 const PREVIEW_OPACITY = 0.28
 
 /** Paints the messages that have not arrived yet faintly, so that the shape of the exchange is visible from the start. */
-export function paintPreviewArrows(pen: DiagramDrawingBackend, input: PaintInput): void {
+export function paintPreviewArrows(pen: DrawingBackend, input: PaintInput): void {
   const { preview: model, now } = input
   if (!model || input.isDense) return
   const coords = { ...input.coords, ...(input.coords.columns && { columns: model.columns }) }
@@ -101,7 +100,7 @@ function getArrowShapes(
 }
 
 /** Paints arrows, batching those with the same stroke into one draw call. */
-function paintShapes(pen: DiagramDrawingBackend, input: PaintInput, shapes: readonly ArrowShape[]): void {
+function paintShapes(pen: DrawingBackend, input: PaintInput, shapes: readonly ArrowShape[]): void {
   const { cone, isDense } = input
   const batches = new Map<string, { readonly stroke: StrokeStyle; readonly lines: (readonly Point[])[] }>()
   for (const { arrow, points, isRoutine, color } of shapes) {
@@ -135,7 +134,7 @@ const lossColor = (outcome: keyof typeof undeliveredGlyphs, palette: DiagramPale
 const HEAD_PX = 7
 const LABEL_GAP_PX = 7
 
-function paintHeads(pen: DiagramDrawingBackend, input: PaintInput, shapes: readonly ArrowShape[]): void {
+function paintHeads(pen: DrawingBackend, input: PaintInput, shapes: readonly ArrowShape[]): void {
   const { palette } = input
   const heads = new Map<string, (readonly Point[])[]>()
   // The dot of a named event covers the tip.
@@ -167,7 +166,7 @@ function getArrowhead(points: readonly Point[], size: number, spread = 0.42): re
 }
 
 /** Paints a glyph for an undelivered or held message, and a dot for one in flight. */
-function paintEnd(pen: DiagramDrawingBackend, input: PaintInput, shape: ArrowShape): void {
+function paintEnd(pen: DrawingBackend, input: PaintInput, shape: ArrowShape): void {
   const { arrow, points, isRoutine, color } = shape
   const { palette, now } = input
   const { end, heldAt } = arrow
@@ -193,7 +192,7 @@ function paintEnd(pen: DiagramDrawingBackend, input: PaintInput, shape: ArrowSha
 
 /** Adds a label to each message arrow. Arrows that were sent first get space first. */
 function labelArrows(input: PaintInput, labels: LabelPlacer, shapes: readonly ArrowShape[]): void {
-  const { model, coords, palette, cone } = input
+  const { model, coords, palette, cone, textWidth } = input
   const { plan } = model
   const fontSize = input.fontSize - (coords.isFigure ? 2 : 0)
   const { colorsByType } = plan.scenario.stage ?? {}
@@ -228,7 +227,7 @@ function labelArrows(input: PaintInput, labels: LabelPlacer, shapes: readonly Ar
       return labels.place(label, colorsByType ? positions : labels.filterClear(label, positions, style), style)
     }
     const slanted = coords.isFigure
-      ? crossings.flatMap((at) => slantLabel(text, { ...style, box: palette.bg }, from, to, at))
+      ? crossings.flatMap((at) => slantLabel(text, { ...style, box: palette.bg }, from, to, at, textWidth))
       : []
     if (place(text) || labels.placeBest(slanted, 1) || place(getIdLabel(plan.protocol, 'messages', type)))
       broadcasts.add(broadcast)

@@ -11,8 +11,8 @@ import type { MessageArrow } from '#view-model/scene/spacetime/message-arrows.ts
 import { formatDuration } from '#view-model/scene/text/durations.ts'
 import { getNodeName } from '#view-model/scene/text/format.ts'
 import { getIdLabel } from '#core/engine/protocol/labels.ts'
-import { textWidth, truncateToWidth } from '#ui/stage/draw/svg/text-width.ts'
-import { lineSegment, rectToPolygon, type DiagramDrawingBackend } from './drawing-backend.ts'
+import { truncateToFit, type TextMeasure } from '#view-model/drawing/text-fit.ts'
+import { lineSegment, rectToPolygon, type DrawingBackend } from '#view-model/drawing/backend.ts'
 import { DIAGRAM_FADED_OPACITY, lanesHaveRoomForLabels, type PaintInput } from './input.ts'
 import { getLabelWidth, LINE_HEIGHT, slantLabel, type Label, type LabelPlacer } from './label-placer.ts'
 import type { DiagramPalette } from './palette.ts'
@@ -31,12 +31,7 @@ export function getThreadColor(thread: Thread, palette: DiagramPalette): string 
 }
 
 /** Paints the columns with their headings, highlights the newest, and places the labels on the lanes. */
-export function paintColumns(
-  pen: DiagramDrawingBackend,
-  input: PaintInput,
-  layout: ColumnLayout,
-  labels: LabelPlacer,
-): void {
+export function paintColumns(pen: DrawingBackend, input: PaintInput, layout: ColumnLayout, labels: LabelPlacer): void {
   const { coords, palette, isStill, preview } = input
   const newest = layout.columns.length - 1
   const [from] = getTimeRange(coords, coords.left, coords.right)
@@ -78,7 +73,7 @@ const MIN_FONT_PX = 10
 const NARROW_COLUMN_EM = 6.5
 
 /** Fits a text into a width: by shrinking it a little, then by breaking it into lines, and last by truncating them. */
-function fitText(text: string, fontSize: number, width: number): { readonly text: string; readonly size: number } {
+function fitText(text: string, fontSize: number, width: number, textWidth: TextMeasure) {
   const minSize = Math.max(MIN_FONT_PX, fontSize * 0.82)
   const lines: string[] = []
   for (const word of text.split(/(?<=[ \n-])|(?=\()/)) {
@@ -87,13 +82,15 @@ function fitText(text: string, fontSize: number, width: number): { readonly text
       lines[lines.length - 1] = line
     else lines.push(word)
   }
-  const wrapped = lines.map((line) => truncateToWidth(line.trimEnd(), MIN_FONT_PX, width * 1.7)).join('\n')
-  return { text: wrapped, size: clamp((fontSize * width) / getLabelWidth(wrapped, fontSize), MIN_FONT_PX, fontSize) }
+  const fits = (line: string) => textWidth(line, MIN_FONT_PX) <= width * 1.7
+  const wrapped = lines.map((line) => truncateToFit(line.trimEnd(), fits)).join('\n')
+  const size = clamp((fontSize * width) / getLabelWidth(wrapped, fontSize, textWidth), MIN_FONT_PX, fontSize)
+  return { text: wrapped, size }
 }
 
 /** `shown` is the column as far as the run has come. The headings that it does not have yet are gray. */
 function placeHeadings(
-  { model, palette, fontSize }: PaintInput,
+  { model, palette, fontSize, textWidth }: PaintInput,
   labels: LabelPlacer,
   { round, silence, headings }: Column,
   shown: Column | undefined,
@@ -114,8 +111,8 @@ function placeHeadings(
   const isSecondRequest = !model.plan.scenario.stage?.colorsByType && rows.length === 1 && headings[0]?.thread === 1
   let y = fontSize * (1.35 + (isSecondRequest ? LINE_HEIGHT : 0))
   for (const { text: title, color } of titles) {
-    const { text, size } = fitText(title, fontSize, width - 7)
-    const x = left + (width - getLabelWidth(text, size)) / 2
+    const { text, size } = fitText(title, fontSize, width - 7, textWidth)
+    const x = left + (width - getLabelWidth(text, size, textWidth)) / 2
     // A long word may reach into the next column's heading. It then takes the row below.
     const positions = [0, 1].map((row) => ({ x, y: y + row * fontSize * LINE_HEIGHT }))
     labels.place(text, positions, { fontSize: size, color, weight: silence === undefined ? 700 : 400 })
@@ -149,7 +146,7 @@ function placeLaneLabels(
   marks: readonly SpaceTimeEventMarker[],
   isRaised: boolean,
 ): void {
-  const { model, coords, cone, palette } = input
+  const { model, coords, cone, palette, textWidth } = input
   const fontSize = input.fontSize - 1
   const events = marks.map(({ event }) => event).filter(({ id }) => !model.bars.repeats.has(id))
   const stop = coords.columns?.stopOf(events.at(-1)?.id ?? -1)
@@ -176,8 +173,8 @@ function placeLaneLabels(
   for (const event of shown) {
     const lines = getFigureLabel(event, model).split('\n').filter(Boolean)
     for (const line of lines) {
-      const { text, size } = fitText(line, fontSize, room)
-      const width = getLabelWidth(text, size)
+      const { text, size } = fitText(line, fontSize, room, textWidth)
+      const width = getLabelWidth(text, size, textWidth)
       const rows = text.split('\n').length
       if (row < 0 || rows > 1 || x + width > room) {
         x = 0
@@ -197,7 +194,7 @@ function placeLaneLabels(
   /** Returns a pill's label if the row `laneRow` lies on the lane. */
   const toLabel = ({ event, text, size, kind, ...pill }: Pill, laneRow: number): Label => {
     // Beside the lane, a label may start before its column, if that is the last and too narrow.
-    const maxX = isNarrow && space > 0 ? coords.right - getLabelWidth(text, size) - 4 : Infinity
+    const maxX = isNarrow && space > 0 ? coords.right - getLabelWidth(text, size, textWidth) - 4 : Infinity
     return {
       text,
       at: { x: Math.min(left + pill.x, maxX), y: y + size * 0.32 + (pill.row - laneRow) * rowHeight },
@@ -257,7 +254,7 @@ interface LabeledArrow extends ArrowShape {
 }
 
 function describeArrow(
-  { model, coords, cone }: PaintInput,
+  { model, coords, cone, textWidth }: PaintInput,
   shape: ArrowShape,
   fontSize: number,
 ): readonly LabeledArrow[] {
@@ -279,11 +276,15 @@ function describeArrow(
 }
 
 /** Returns the ways to label an arrow: level, or else along it, where a label covers fewer of its neighbors. */
-function getArrowLabels({ coords, palette }: PaintInput, labeled: LabeledArrow, fontSize: number): readonly Label[] {
+function getArrowLabels(
+  { coords, palette, textWidth }: PaintInput,
+  labeled: LabeledArrow,
+  fontSize: number,
+): readonly Label[] {
   const { arrow, points, color, column } = labeled
   const [from, to] = points
   if (!from || !to || to.x < coords.left) return []
-  const { text, size } = fitText(labeled.text, fontSize, coords.scale * 1.15)
+  const { text, size } = fitText(labeled.text, fontSize, coords.scale * 1.15, textWidth)
   const style = { fontSize: size, color, weight: 600, box: palette.bg } as const
   const level = (x: number, y: number) => ({
     text,
@@ -292,7 +293,7 @@ function getArrowLabels({ coords, palette }: PaintInput, labeled: LabeledArrow, 
   })
   if (arrow.end && arrow.end.outcome !== 'arrived') return [level(to.x + fontSize, to.y)]
 
-  const width = getLabelWidth(text, size)
+  const width = getLabelWidth(text, size, textWidth)
   const rise = Math.abs(to.y - from.y)
   // On its arrow, a single letter would look struck through.
   const aside = width < fontSize ? fontSize * (0.6 + Math.min(1, (0.5 * (to.x - from.x)) / rise)) : 0
@@ -301,7 +302,7 @@ function getArrowLabels({ coords, palette }: PaintInput, labeled: LabeledArrow, 
     .map((fraction) => lerpPoint(from, to, fraction))
     .flatMap((stop) => [
       level(Math.max(stop.x + aside - width / 2, getColumnX(coords, column) - 4), stop.y),
-      ...(width > 2 * fontSize ? slantLabel(labeled.text, style, from, to, stop) : []),
+      ...(width > 2 * fontSize ? slantLabel(labeled.text, style, from, to, stop, textWidth) : []),
     ])
 }
 

@@ -6,7 +6,7 @@ export interface StrokeStyle {
   readonly dash?: readonly number[]
 }
 
-export interface DiagramTextStyle {
+export interface TextStyle {
   readonly fontSize: number
   readonly color: string
   readonly weight: 400 | 600 | 700
@@ -35,12 +35,23 @@ export const rectToPolygon = ({ left, right, top, bottom }: Rect): readonly Poin
 
 export const toDegrees = (angle: number): number => Math.round((angle * 1800) / Math.PI) / 10
 
-export interface DiagramDrawingBackend {
+/** What a painter draws on: a canvas, or a writer of SVG or TikZ. y grows downwards. */
+export interface DrawingBackend {
   setOpacity(opacity: number): void
   lines(lines: readonly (readonly Point[])[], stroke: StrokeStyle): void
   polygons(polygons: readonly (readonly Point[])[], fill: string): void
   /** Draws an SVG path that is centered on (0, 0), as in `glyphs.ts`. */
   glyph(path: string, at: Point, scale: number, fill: string | undefined, stroke?: StrokeStyle): void
   /** Draws text with its baseline starting at `at`. */
-  text(text: string, at: Point, style: DiagramTextStyle): void
+  text(text: string, at: Point, style: TextStyle): void
 }
+
+/** A backend that writes a file. It also has the shapes of the worksheet's figures. */
+export interface DrawingWriter extends DrawingBackend {
+  circle(center: Point, radius: number, fill: string | undefined, stroke: StrokeStyle): void
+  rect(rect: Rect, fill: string | undefined, stroke?: StrokeStyle): void
+  /** `anchor` is the part of the baseline that lies at `at`. */
+  text(text: string, at: Point, style: TextStyle, anchor?: TextAnchor): void
+}
+
+export type TextAnchor = 'start' | 'middle' | 'end'

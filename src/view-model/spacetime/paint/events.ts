@@ -13,13 +13,12 @@ import {
   isRoutineTimer,
 } from '#view-model/scene/spacetime/event-labels.ts'
 import { findNamedEvent, getNamedEvents } from '#view-model/scene/spacetime/named-events.ts'
-import { textWidth } from '#ui/stage/draw/svg/text-width.ts'
 import { getPillStyle } from './columns.ts'
 import { getLabelWidth, LINE_HEIGHT, type LabelPlacer } from './label-placer.ts'
-import { circle, type DiagramDrawingBackend } from './drawing-backend.ts'
+import { circle, type DrawingBackend } from '#view-model/drawing/backend.ts'
 import { DIAGRAM_FADED_OPACITY, getDiagramIconScale, lanesHaveRoomForLabels, type PaintInput } from './input.ts'
 
-export function paintNodeEvents(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
+export function paintNodeEvents(pen: DrawingBackend, input: PaintInput, labels: LabelPlacer): void {
   const { model, coords, cone, palette, writeRisks, dirtyX, isDense } = input
   const hasLabels = !isDense && !coords.isFigure && lanesHaveRoomForLabels(input)
   // A label can extend into the dirty area from far to its left.
@@ -79,7 +78,7 @@ interface LabelBlock extends SpaceTimeEventMarker {
 
 /** `from` and `to` are halfway to the lane's previous and next labels. */
 function placeBlock(
-  { coords, cone, palette, fontSize }: PaintInput,
+  { coords, cone, palette, fontSize, textWidth }: PaintInput,
   labels: LabelPlacer,
   block: LabelBlock,
   [from, to]: readonly [number, number],
@@ -89,7 +88,7 @@ function placeBlock(
   const y = getLaneY(coords, node) ?? -Infinity
   const gap = fontSize * 0.5
   const getPositions = (size: number, aligns: readonly number[], shift = 0, isAbove = isName) => {
-    const width = getLabelWidth(text, size)
+    const width = getLabelWidth(text, size, textWidth)
     const above = y - shift - fontSize * 1.05 - (text.split('\n').length - 1) * size * LINE_HEIGHT
     const below = y + shift + fontSize * 0.85 + size * 0.8
     const baselines = isAbove ? [above] : hasName ? [below] : [below, above]
@@ -126,7 +125,7 @@ function placeBlock(
 }
 
 function labelEvent(input: PaintInput, event: TraceEvent, { x, y }: Point, labels: LabelPlacer): void {
-  const { model, palette, fontSize } = input
+  const { model, palette, fontSize, textWidth } = input
   const text = getEventLabel(event, model)
   if (text === '') return
   const below = y + fontSize + 4
@@ -142,13 +141,7 @@ function isImportant(event: TraceEvent, { writeRisks, cone }: PaintInput): boole
   return event.kind === 'return' && writeRisks.has(event.op)
 }
 
-function paintEvent(
-  pen: DiagramDrawingBackend,
-  input: PaintInput,
-  event: TraceEvent,
-  at: Point,
-  labels: LabelPlacer,
-): void {
+function paintEvent(pen: DrawingBackend, input: PaintInput, event: TraceEvent, at: Point, labels: LabelPlacer): void {
   const { palette, writeRisks, model, fontSize } = input
   const { bg, ink, client, lost, muted } = palette
   const unit = getDiagramIconScale(input)

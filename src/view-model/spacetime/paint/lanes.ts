@@ -4,14 +4,14 @@ import { formatNodeStatus } from '#view-model/scene/nodes/node-model.ts'
 import { getLaneY, getTimeX } from '#view-model/scene/spacetime/coordinates.ts'
 import { getLaneRoleSpans, type LaneRoleAndStatus, type LaneRoleSpan } from '#view-model/scene/spacetime/role-spans.ts'
 import { getSynchronousRounds } from '#view-model/scene/synchronous-rounds.ts'
-import { getAxisTickInterval } from '../../pane/time-axis.ts'
+import { getAxisTickInterval } from '#view-model/drawing/axis-ticks.ts'
 import type { LabelPlacer } from './label-placer.ts'
 import type { DiagramPalette } from './palette.ts'
-import { lineSegment, type DiagramDrawingBackend, type StrokeStyle } from './drawing-backend.ts'
+import { lineSegment, type DrawingBackend, type StrokeStyle } from '#view-model/drawing/backend.ts'
 import { DIAGRAM_FADED_OPACITY, type PaintInput } from './input.ts'
 
 /** Paints each node's lane with its roles, and ticks for its local clock if that is skewed. */
-export function paintLanes(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
+export function paintLanes(pen: DrawingBackend, input: PaintInput, labels: LabelPlacer): void {
   const { model, coords } = input
   if (!coords.columns) paintRounds(pen, input, labels)
   const spans = getLaneRoleSpans(model.roleChanges)
@@ -27,7 +27,7 @@ export function paintLanes(pen: DiagramDrawingBackend, input: PaintInput, labels
   pen.setOpacity(1)
 }
 
-function paintRounds(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
+function paintRounds(pen: DrawingBackend, input: PaintInput, labels: LabelPlacer): void {
   const { model, coords, palette, fontSize } = input
   const bottom = coords.height
   for (const { from, to, label } of getSynchronousRounds(model.plan)) {
@@ -40,7 +40,7 @@ function paintRounds(pen: DiagramDrawingBackend, input: PaintInput, labels: Labe
 
 /** Paints the part of a node's line in which it had one role. Fades what is concurrent with the selected event. */
 function paintSpan(
-  pen: DiagramDrawingBackend,
+  pen: DrawingBackend,
   { coords, palette, now, cone, focus }: PaintInput,
   node: NodeId,
   y: number,
@@ -126,7 +126,7 @@ function getSpanLabel({ kind, up, label, stale, isByzantine }: LaneRoleAndStatus
 const TICK_PX = 5
 
 function paintClock(
-  pen: DiagramDrawingBackend,
+  pen: DrawingBackend,
   { model, coords, now, palette, fontSize }: PaintInput,
   labels: LabelPlacer,
   node: NodeId,

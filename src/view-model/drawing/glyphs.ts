@@ -1,5 +1,5 @@
 import { distance, type Point } from '#view-model/scene/layout/geometry.ts'
-import { formatSvgPoint } from './cached-element.ts'
+import { formatSvgPoint } from './rounding.ts'
 
 /** SVG path data centred on (0, 0), sized for a node with a radius of 50. */
 

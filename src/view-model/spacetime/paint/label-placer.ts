@@ -8,14 +8,14 @@ import {
   type Point,
   type Rect,
 } from '#view-model/scene/layout/geometry.ts'
-import { textWidth } from '#ui/stage/draw/svg/text-width.ts'
-import { lineSegment, rectToPolygon, type DiagramTextStyle, type DiagramDrawingBackend } from './drawing-backend.ts'
+import type { TextMeasure } from '#view-model/drawing/text-fit.ts'
+import { lineSegment, rectToPolygon, type TextStyle, type DrawingBackend } from '#view-model/drawing/backend.ts'
 
 export interface Label {
   readonly text: string
   /** The start of the first line's baseline. */
   readonly at: Point
-  readonly style: DiagramTextStyle
+  readonly style: TextStyle
   readonly opacity?: number
 }
 
@@ -29,7 +29,7 @@ interface Area {
 export const LINE_HEIGHT = 1.2
 
 /** Returns the width of a label's longest line. */
-export const getLabelWidth = (text: string, fontSize: number): number =>
+export const getLabelWidth = (text: string, fontSize: number, textWidth: TextMeasure): number =>
   Math.max(...text.split('\n').map((line) => textWidth(line, fontSize)))
 
 /** Places labels so that they do not overlap, and cover few arrows. Earlier labels take priority. */
@@ -38,14 +38,16 @@ export class LabelPlacer {
   private readonly taken: Area[] = []
   private readonly bounds: Rect
   private readonly arrows: readonly (readonly Point[])[]
+  private readonly textWidth: TextMeasure
 
-  constructor(bounds: Rect, arrows: readonly (readonly Point[])[]) {
+  constructor(bounds: Rect, arrows: readonly (readonly Point[])[], textWidth: TextMeasure) {
     this.bounds = bounds
     this.arrows = arrows
+    this.textWidth = textWidth
   }
 
   /** Places a text at the best of several positions. Returns false if none is free. */
-  place(text: string, positions: readonly Point[], style: DiagramTextStyle, opacity = 1): boolean {
+  place(text: string, positions: readonly Point[], style: TextStyle, opacity = 1): boolean {
     return this.placeBest(positions.map((at) => ({ text, at, style, opacity })))
   }
 
@@ -53,7 +55,7 @@ export class LabelPlacer {
   placeBest(candidates: readonly Label[], ownArrows = 0): boolean {
     let best: { readonly label: Label; readonly area: Area; readonly covered: number } | undefined
     for (const label of candidates) {
-      const area = getArea(label)
+      const area = getArea(label, this.textWidth)
       if (!this.isFree(area)) continue
       const covered = this.countArrows(area)
       if (!best || covered < best.covered) best = { label, area, covered }
@@ -67,12 +69,13 @@ export class LabelPlacer {
 
   /** Returns how many arrows the labels would cover, or `Infinity` if one of them has no room. */
   countCovered(labels: readonly Label[]): number {
-    return labels.map(getArea).reduce((sum, area) => sum + (this.isFree(area) ? this.countArrows(area) : Infinity), 0)
+    const areas = labels.map((label) => getArea(label, this.textWidth))
+    return areas.reduce((sum, area) => sum + (this.isFree(area) ? this.countArrows(area) : Infinity), 0)
   }
 
   /** Returns the positions at which a label would cover no arrow. */
-  filterClear(text: string, positions: readonly Point[], style: DiagramTextStyle): readonly Point[] {
-    return positions.filter((at) => this.countArrows(getArea({ text, at, style })) === 0)
+  filterClear(text: string, positions: readonly Point[], style: TextStyle): readonly Point[] {
+    return positions.filter((at) => this.countArrows(getArea({ text, at, style }, this.textWidth)) === 0)
   }
 
   /** Keeps later labels out of an area. */
@@ -81,12 +84,12 @@ export class LabelPlacer {
   }
 
   /** Draws the labels that reach into the area being repainted, which starts at `dirtyX`. */
-  draw(pen: DiagramDrawingBackend, dirtyX: number): void {
+  draw(pen: DrawingBackend, dirtyX: number): void {
     const shown = this.labels
       .map((label) => ({
         ...label,
         lines: label.text.split('\n'),
-        width: getLabelWidth(label.text, label.style.fontSize),
+        width: getLabelWidth(label.text, label.style.fontSize, this.textWidth),
       }))
       .filter(({ at, width }) => at.x + width + 10 >= dirtyX)
     for (const { lines, at, width, style } of shown) {
@@ -103,7 +106,7 @@ export class LabelPlacer {
     for (const { lines, at, width, style, opacity = 1 } of shown) {
       pen.setOpacity(opacity)
       for (const [row, line] of lines.entries()) {
-        const x = at.x + (width - textWidth(line, style.fontSize)) / 2
+        const x = at.x + (width - this.textWidth(line, style.fontSize)) / 2
         pen.text(line, { x, y: at.y + row * style.fontSize * LINE_HEIGHT }, style)
       }
     }
@@ -123,10 +126,11 @@ export class LabelPlacer {
 /** Returns a label that runs along an arrow, centered on `middle`. There is none if it would reach an end of the arrow. */
 export function slantLabel(
   text: string,
-  style: DiagramTextStyle,
+  style: TextStyle,
   from: Point,
   to: Point,
   middle: Point,
+  textWidth: TextMeasure,
 ): readonly Label[] {
   const { fontSize } = style
   const reach = textWidth(text, fontSize) / 2
@@ -138,10 +142,10 @@ export function slantLabel(
 
 const PADDING_PX = 3
 
-function getArea({ text, at, style: { fontSize, angle = 0 } }: Label): Area {
+function getArea({ text, at, style: { fontSize, angle = 0 } }: Label, textWidth: TextMeasure): Area {
   const rect = {
     left: at.x - PADDING_PX,
-    right: at.x + getLabelWidth(text, fontSize) + PADDING_PX,
+    right: at.x + getLabelWidth(text, fontSize, textWidth) + PADDING_PX,
     top: at.y - fontSize * 0.8,
     bottom: at.y + fontSize * (0.25 + (text.split('\n').length - 1) * LINE_HEIGHT),
   }

@@ -3,13 +3,13 @@ import type { Point, Rect } from '#view-model/scene/layout/geometry.ts'
 import { getNowX, getLaneY, getTimeX, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
 import type { PartitionInterval } from '#view-model/scene/fault-intervals.ts'
 import type { LabelPlacer } from './label-placer.ts'
-import { rectToPolygon, lineSegment, type DiagramDrawingBackend } from './drawing-backend.ts'
+import { rectToPolygon, lineSegment, type DrawingBackend } from '#view-model/drawing/backend.ts'
 import type { PaintInput } from './input.ts'
 
 const HATCH_PX = 8
 
 /** Hatches the lanes of each partition side in alternating directions. A cut link gets no background fill. */
-export function paintPartitions(pen: DiagramDrawingBackend, input: PaintInput): void {
+export function paintPartitions(pen: DrawingBackend, input: PaintInput): void {
   const { model, coords, now, palette, dirtyX } = input
   for (const partition of model.partitions) {
     for (const [i, side] of partition.sides.entries()) {

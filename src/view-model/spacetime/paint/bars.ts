@@ -3,8 +3,7 @@ import type { TraceEvent } from '#core/engine/trace.ts'
 import { getEventX, getLaneY, getNowX, getTimeRange, getTimeX } from '#view-model/scene/spacetime/coordinates.ts'
 import { fillLabel } from '#view-model/scene/spacetime/event-labels.ts'
 import { getLaneRoleSpans } from '#view-model/scene/spacetime/role-spans.ts'
-import { textWidth } from '#ui/stage/draw/svg/text-width.ts'
-import { circle, lineSegment, rectToPolygon, type DiagramDrawingBackend } from './drawing-backend.ts'
+import { circle, lineSegment, rectToPolygon, type DrawingBackend } from '#view-model/drawing/backend.ts'
 import type { PaintInput } from './input.ts'
 import type { LabelPlacer } from './label-placer.ts'
 
@@ -12,8 +11,8 @@ const BAR_OPACITY = 0.22
 const THIN_BAR_OPACITY = 0.35
 
 /** Paints the intervals that the protocol declares, such as being in doubt, as bars behind their lanes. */
-export function paintBars(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
-  const { model, coords, now, palette, fontSize } = input
+export function paintBars(pen: DrawingBackend, input: PaintInput, labels: LabelPlacer): void {
+  const { model, coords, now, palette, fontSize, textWidth } = input
   const spans = getLaneRoleSpans(model.roleChanges)
   const xOf = (event: Pick<TraceEvent, 'id' | 'at'>, node: NodeId) =>
     getEventX(coords, event) ?? getTimeX(coords, event.at, node)
@@ -71,8 +70,8 @@ export function paintBars(pen: DiagramDrawingBackend, input: PaintInput, labels:
  * Paints a note's value `clockErrorMs` as an interval around the node's clock reading, on the axis of real time. If the
  * bound holds, the interval contains the note.
  */
-export function paintClockIntervals(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
-  const { model, coords, palette, fontSize } = input
+export function paintClockIntervals(pen: DrawingBackend, input: PaintInput, labels: LabelPlacer): void {
+  const { model, coords, palette, fontSize, textWidth } = input
   if (!coords.isFigure || coords.columns) return
   const drop = Math.min(fontSize * 3.4, coords.laneSpacing * 0.45)
   for (const { event, node } of model.marksBetween(...getTimeRange(coords, coords.left, coords.right))) {

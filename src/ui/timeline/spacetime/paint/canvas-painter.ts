@@ -1,0 +1,92 @@
+import type { Player } from '#runtime/player/player.ts'
+import { getTimeRange } from '#view-model/scene/spacetime/coordinates.ts'
+import { getVisibleArrows, lanesHaveRoomForLabels, type PaintInput } from '#view-model/spacetime/paint/input.ts'
+import { paintSpaceTimeDiagram } from '#view-model/spacetime/paint/painter.ts'
+import { textWidth } from '#ui/stage/draw/svg/text-width.ts'
+import type { AtRiskWritesCache } from '#ui/state/selectors/at-risk-writes.ts'
+import { getDrawnMoment } from '../../furthest-moment.ts'
+import { CanvasDrawingBackend } from './canvas-backend.ts'
+import { getPictureState, hasSameSettings, isSamePicture, OVERHANG_PX, type PictureState } from './picture-state.ts'
+
+const DENSE_MESSAGES_PER_PX = 1.2
+
+export function createPaintInput(
+  player: Player,
+  atRisk: AtRiskWritesCache,
+  base: Pick<PaintInput, 'model' | 'coords' | 'palette' | 'fontSize' | 'cone' | 'preview' | 'focus' | 'violation'>,
+): PaintInput {
+  const { left, right } = base.coords
+  const inView = getVisibleArrows(base, ...getTimeRange(base.coords, left, right))
+  return {
+    ...base,
+    textWidth,
+    now: getDrawnMoment(player, base.coords.isFigure).at,
+    // The playhead is an element behind the canvas, so that it can move without a paint.
+    isStill: !base.coords.columns,
+    dirtyX: left,
+    isDense: inView.length > (right - left) * DENSE_MESSAGES_PER_PX,
+    writeRisks: atRisk.get(),
+  }
+}
+
+/** Paints the diagram on a canvas, unless the canvas already shows that picture. */
+export class SpaceTimePainter {
+  private readonly context: CanvasRenderingContext2D
+  private readonly pen: CanvasDrawingBackend
+  private state: PictureState | undefined
+  /** The earliest time at which the picture can change without a new label. */
+  private openSince = 0
+  private isPatched = false
+
+  constructor(canvas: HTMLCanvasElement) {
+    const context = canvas.getContext('2d')
+    if (!context) throw new Error('canvas has no 2D context')
+    this.context = context
+    this.pen = new CanvasDrawingBackend(context)
+  }
+
+  repaint(input: PaintInput): void {
+    const before = this.state
+    const after = (this.state = getPictureState(input))
+    if (!before || this.isPatched || !isSamePicture(before, after, input)) this.paintFrom(input.coords.left, input)
+  }
+
+  /** Paints the next picture of playback. In the timeline, that is only the strip that may have changed. */
+  update(input: PaintInput): void {
+    const before = this.state
+    if (!before) return
+    const after = (this.state = getPictureState(input))
+    if (isSamePicture(before, after, input)) return
+
+    const { left, scale, isFigure } = input.coords
+    // A new event's label may displace others anywhere in the view.
+    const mayMoveLabels = !input.isDense && lanesHaveRoomForLabels(input) && after.eventCount !== before.eventCount
+    const canPatch = !isFigure && !mayMoveLabels && hasSameSettings(before, after)
+    this.paintFrom(canPatch ? Math.max(left, Math.floor(this.openSince * scale) - OVERHANG_PX) : left, input)
+  }
+
+  private paintFrom(dirtyX: number, input: PaintInput): void {
+    const { context, pen } = this
+    const { canvas } = context
+    const { left, right, height } = input.coords
+    const ratio = devicePixelRatio
+
+    // Setting a size allocates a new bitmap, even if it is the same size.
+    const size = { width: Math.round((right - left) * ratio), height: Math.round(height * ratio) }
+    if (canvas.width !== size.width || canvas.height !== size.height) Object.assign(canvas, size)
+
+    context.setTransform(ratio, 0, 0, ratio, -left * ratio, 0)
+    context.lineCap = 'round'
+    context.lineJoin = 'round'
+    context.save()
+    context.beginPath()
+    context.rect(dirtyX, 0, canvas.width / ratio, canvas.height / ratio)
+    context.clip()
+    context.clearRect(dirtyX, 0, canvas.width / ratio, canvas.height / ratio)
+    paintSpaceTimeDiagram(pen, { ...input, dirtyX })
+    context.restore()
+
+    this.openSince = Math.min(input.now, input.model.arrows.openSince)
+    this.isPatched = dirtyX > left
+  }
+}

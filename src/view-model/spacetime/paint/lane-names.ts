@@ -1,0 +1,49 @@
+import { lineSegment, rectToPolygon, type DrawingBackend } from '#view-model/drawing/backend.ts'
+import { truncateToFit } from '#view-model/drawing/text-fit.ts'
+import { rectAround, type Point } from '#view-model/scene/layout/geometry.ts'
+import type { NodeLook } from '#view-model/scene/nodes/node-look.ts'
+import { getLaneY } from '#view-model/scene/spacetime/coordinates.ts'
+import { getLaneLookAt } from '#view-model/scene/spacetime/role-spans.ts'
+import { getNodeName } from '#view-model/scene/text/format.ts'
+import type { PaintInput } from './input.ts'
+import { paintSpaceTimeDiagram } from './painter.ts'
+
+/** Paints the diagram with the names of its lanes, in a margin of `namesWidth` on its left. */
+export function paintWithNames(pen: DrawingBackend, input: PaintInput, namesWidth: number): void {
+  const { model, coords, palette, fontSize, textWidth } = input
+  paintSpaceTimeDiagram(pen, input)
+  // The margin covers whatever reaches beyond the left edge.
+  const left = coords.left - namesWidth
+  pen.polygons([rectToPolygon({ left, right: coords.left, top: 0, bottom: coords.height })], palette.bg)
+  for (const node of coords.lanes) {
+    const name = truncateToFit(getNodeName(model.plan, node), (text) => textWidth(text, fontSize) <= namesWidth - 8)
+    const start = { x: left + 8, y: getLaneY(coords, node) ?? 0 }
+    paintName(pen, input, name, getLaneLookAt(model.roleChanges, node, input.now), start)
+  }
+}
+
+const lookFills = { leader: 'leader', holder: 'committed', candidate: 'candidate-soft', crashed: 'crashed' } as const
+
+/** Paints a lane's name as `.node-name` in `node-looks.css` does, for pictures that have no style sheet. */
+function paintName(pen: DrawingBackend, input: PaintInput, name: string, look: NodeLook, start: Point): void {
+  const { palette, fontSize, textWidth } = input
+  const baseline = { x: start.x, y: start.y + fontSize * 0.3 }
+  const style = { fontSize, color: palette.ink, weight: 700 } as const
+  if (look === 'plain') return pen.text(name, baseline, style)
+
+  const halfWidth = textWidth(name, fontSize) / 2
+  const box = rectAround({ x: start.x + halfWidth, y: start.y }, halfWidth + fontSize * 0.25, fontSize * 0.65)
+  const corners = rectToPolygon(box)
+  const fill = palette[lookFills[look]]
+  pen.polygons([corners], fill)
+
+  if (look === 'candidate') {
+    pen.lines([[...corners, ...corners.slice(0, 1)]], { color: palette.candidate, widthPx: 2, dash: [4, 4] })
+    pen.text(name, baseline, style)
+  } else if (look === 'crashed') {
+    pen.lines([lineSegment(box.left, start.y, box.right, start.y)], { color: palette.ink, widthPx: 1.5 })
+    pen.text(name, baseline, style)
+  } else {
+    pen.text(name, baseline, { ...style, color: palette.bg })
+  }
+}

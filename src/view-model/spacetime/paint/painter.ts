@@ -1,0 +1,61 @@
+import { microsToMs } from '#core/engine/protocol.ts'
+import { formatTime } from '#view-model/scene/text/format.ts'
+import { getAxisTickInterval, getAxisTicks } from '#view-model/drawing/axis-ticks.ts'
+import { LabelPlacer } from './label-placer.ts'
+import { getAvoidedArrows, paintMessageArrows, paintPreviewArrows } from './arrows.ts'
+import { paintBars, paintClockIntervals } from './bars.ts'
+import { paintColumns } from './columns.ts'
+import { paintCuts, paintRollbacks, paintViolation } from './cuts.ts'
+import { paintLanes } from './lanes.ts'
+import { paintNodeEvents, placeNoteLabels } from './events.ts'
+import { labelPartitionSides, paintPartitions } from './partitions.ts'
+import { lineSegment, type DrawingBackend } from '#view-model/drawing/backend.ts'
+import type { PaintInput } from './input.ts'
+
+/** Paints the whole diagram, back to front. Labels are drawn last; those placed first win overlaps. */
+export function paintSpaceTimeDiagram(pen: DrawingBackend, input: PaintInput): void {
+  const { repeatLabelX: left, labelRight: right = input.coords.right, height, columns, isFigure } = input.coords
+  const labels = new LabelPlacer({ left, right, top: 0, bottom: height }, getAvoidedArrows(input), input.textWidth)
+  if (columns) paintColumns(pen, input, columns, labels)
+  else {
+    if (isFigure) paintTimeAxis(pen, input, labels)
+    paintClockIntervals(pen, input, labels)
+    placeNoteLabels(input, labels)
+  }
+  paintPartitions(pen, input)
+  // In a dense view, paint arrows first so that they do not hide the lanes.
+  if (input.isDense) paintMessageArrows(pen, input, labels)
+  paintBars(pen, input, labels)
+  paintLanes(pen, input, labels)
+  paintPreviewArrows(pen, input)
+  paintCuts(pen, input, labels)
+  if (!input.isDense) paintMessageArrows(pen, input, labels)
+  paintRollbacks(pen, input)
+  paintNodeEvents(pen, input, labels)
+  labelPartitionSides(input, labels)
+  labels.draw(pen, input.dirtyX)
+  paintViolation(pen, input)
+}
+
+/** Paints a figure's scale of real time along its top, and its playhead. */
+function paintTimeAxis(pen: DrawingBackend, input: PaintInput, labels: LabelPlacer): void {
+  const { model, coords, palette, fontSize, now, isStill } = input
+  const { sandbox, stage } = model.plan.scenario
+  const minGapPx = fontSize * 7
+  for (const at of getAxisTicks({ ...coords, origin: 0 }, minGapPx)) {
+    const x = at * coords.scale
+    pen.lines([lineSegment(x, 0, x, fontSize * 1.5)], { color: palette.border, widthPx: 1 })
+    // A sandbox's clocks read milliseconds, and so does the axis to which they are compared.
+    const text =
+      sandbox && stage?.clocks
+        ? `${microsToMs(at)} ms`
+        : formatTime(at, model.plan, getAxisTickInterval(coords.scale, minGapPx))
+    labels.place(text, [{ x: x + 5, y: fontSize * 1.2 }], {
+      fontSize: Math.max(10, fontSize - 4),
+      color: palette.muted,
+      weight: 400,
+    })
+  }
+  const playhead = lineSegment(now * coords.scale, 0, now * coords.scale, coords.height)
+  if (!isStill) pen.lines([playhead], { color: palette['leader-soft'], widthPx: 6 })
+}
