@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { SimJsonReport } from './json-report.ts'
@@ -317,7 +317,9 @@ describe('sim --find', () => {
   })
 
   test('lists the scenario’s own lost write, and does not blame the rule that is off', async () => {
-    expect(await sim('E3', '--without', 'fencing', '--find', '1')).toBe(0)
+    const svg = join(folder, 'found.svg')
+    expect(await sim('E3', '--without', 'fencing', '--find', '1', '--svg', svg)).toBe(0)
+    expect(readFileSync(svg, 'utf8')).toContain('Violated')
     expect(err).toContain('What can go wrong: lost write and split brain')
     expect(err).toMatch(/Lost write.*not guaranteed across a failover.*It also happens with the rule on/)
     expect(JSON.parse(out)).not.toHaveProperty('variants')
@@ -325,7 +327,10 @@ describe('sim --find', () => {
   })
 
   test('reports the number of runs if nothing is found', async () => {
-    expect(await sim(toFile(tiny), '--find', '5')).toBe(3)
+    const svg = join(folder, 'none.svg')
+    expect(await sim(toFile(tiny), '--find', '5', '--svg', svg)).toBe(3)
+    expect(existsSync(svg)).toBe(false)
+    expect(err).toContain('none.svg was not written')
     expect(out).toContain('No failure was found in 5 runs.')
   })
 

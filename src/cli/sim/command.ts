@@ -13,6 +13,7 @@ import { runScenarioHeadless, getHistoryForExport, getCostOfFix, type HeadlessRu
 import { runFaultSearchCommand, disableSafetyRules } from './fault-search.ts'
 import { parseEnumOption, parseArguments, parseIntegerOption } from '../shared/arguments.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
+import { writeDiagramFile } from '../shared/diagram-file.ts'
 import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
 import { buildSimJsonReport } from './json-report.ts'
 import { loadScenarioArgument, type LoadedScenario } from '../shared/input.ts'
@@ -39,6 +40,8 @@ const usage = `Runs a scenario and prints the results.
   --find N       Try up to N runs with random faults (the same runs on every machine), and list what can go wrong, guaranteed or not.
                  Print a short scenario: one that fails because the last --without rule is off, or else the most severe one.
   --trace        Print every event.
+  --svg FILE     Also draw the run’s space-time diagram in an SVG file. With --find, draw the run that was found.
+                 A long run is cut to its violation or its first fault, or with --until to its last part.
   --json         Print one JSON object instead of text.
   --history F    Print the clients’ requests and responses instead, as edn (for Knossos and Elle) or json (for check).
                  With shiviz, print all node events as a ShiViz log.
@@ -63,6 +66,7 @@ interface SimOptions {
   readonly trace: boolean
   readonly json: boolean
   readonly history?: HistoryFormat
+  readonly svg?: string
 }
 
 export async function runSimCommand(args: readonly string[]): Promise<ExitStatus> {
@@ -82,8 +86,13 @@ export async function runSimCommand(args: readonly string[]): Promise<ExitStatus
   const loaded = await loadScenarioArgument(name, values.variant)
   const input = applyOverrides(disableSafetyRules(loaded, values.without ?? []), options)
   if (isSweepRequested(values)) return runSweepCommand(input, values, options)
-  if (options.find !== undefined) return runFaultSearchCommand(input, options.find, options.json)
-  return options.seeds === undefined ? runSingle(input, options) : runBatch(input, options, options.seeds)
+  if (options.find !== undefined) return runFaultSearchCommand(input, options.find, options)
+  if (options.seeds !== undefined) return runBatch(input, options, options.seeds)
+
+  const status = runSingle(input, options)
+  if (options.svg !== undefined)
+    writeDiagramFile(input.scenario, input.protocol, options.svg, { showsEnd: options.untilMs !== undefined })
+  return status
 }
 
 const parseSimArgs = (args: readonly string[]) =>
@@ -97,13 +106,17 @@ const parseSimArgs = (args: readonly string[]) =>
     trace: { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
     history: { type: 'string' },
+    svg: { type: 'string' },
     ...sweepOptions,
   })
 
 function toSimOptions(values: ReturnType<typeof parseSimArgs>['values']): SimOptions {
-  const { seed, seeds, until, trace, json, history } = values
+  const { seed, seeds, until, trace, json, history, svg } = values
   if (seed !== undefined && seeds !== undefined) throw new UsageError('--seeds cannot be combined with --seed')
   if (trace && seeds !== undefined) throw new UsageError('--trace cannot be combined with --seeds')
+  if (svg !== undefined && seeds !== undefined)
+    throw new UsageError('--svg cannot be combined with --seeds, because a diagram shows one run. Use --seed N.')
+  if (svg === '') throw new UsageError('--svg needs the name of a file')
   if (history !== undefined && (trace || json || seeds !== undefined))
     throw new UsageError('--history cannot be combined with --seeds, --trace or --json')
   if (values.find !== undefined && (trace || seeds !== undefined || history !== undefined))
@@ -116,6 +129,7 @@ function toSimOptions(values: ReturnType<typeof parseSimArgs>['values']): SimOpt
     trace,
     json,
     ...(history !== undefined && { history: parseEnumOption('history', history, HISTORY_FORMATS) }),
+    ...(svg !== undefined && { svg }),
   }
 }
 

@@ -12,6 +12,7 @@ import {
 import { describeRandomRuns, getRandomAnswer, type ResultRow } from '#view-model/narration/random-answer.ts'
 import { parseEnumOption } from '../shared/arguments.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
+import { writeDiagramFile } from '../shared/diagram-file.ts'
 import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
 import type { LoadedScenario } from '../shared/input.ts'
 import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
@@ -91,17 +92,19 @@ const formatCounterexample = ({ headline, steps, why, remarks }: FaultSearchRepo
 export async function runFaultSearchCommand(
   input: LoadedScenario,
   maxRuns: number,
-  json: boolean,
+  { json, svg }: { readonly json: boolean; readonly svg?: string },
 ): Promise<ExitStatus> {
   const search = await searchRandomRuns(input, maxRuns)
   const { runs, summary, conditions, undecided } = search
   const chosen = search.found ?? search.results[0]
   if (!chosen) {
     printEscapedLines(json ? [JSON.stringify({ found: false, runs, undecided })] : [summary, conditions.join(' ')])
+    if (svg !== undefined) printError(`${svg} was not written, because the search found no run to draw.`)
     return 3
   }
 
   for (const line of formatRandomResults(search, [chosen])) printError(line)
   printEscapedText(JSON.stringify(chosen.scenario, null, 2))
+  if (svg !== undefined) writeDiagramFile(chosen.scenario, input.protocol, svg, { check: chosen.result.check })
   return 0
 }

@@ -12,9 +12,12 @@ export const STANDARD_FONTS = 'Helvetica, Arial, sans-serif'
 export class SvgWriter implements DrawingWriter {
   private readonly elements: string[] = []
   private readonly hasRoundEnds: boolean
+  private readonly separatesHalos: boolean
   private opacity = 1
 
-  constructor({ hasRoundEnds = false } = {}) {
+  /** Slide editors ignore `paint-order`, and draw a halo over its text. For them, `separatesHalos` writes the text twice. */
+  constructor({ hasRoundEnds = false, separatesHalos = false } = {}) {
+    this.separatesHalos = separatesHalos
     this.hasRoundEnds = hasRoundEnds
   }
 
@@ -51,10 +54,13 @@ export class SvgWriter implements DrawingWriter {
       // The stage's style sheet fills a diagram's text with `currentColor`.
       `font-weight="${weight}" fill="${color}" color="${color}"`,
       anchor && `text-anchor="${anchor}"`,
-      halo && `stroke="${halo}" stroke-width="4" paint-order="stroke"`,
       angle && `transform="rotate(${toDegrees(angle)} ${formatSvgPoint(at)})"`,
     ]
-    this.add(`text ${attributes.filter(Boolean).join(' ')}`, `>${escapeHtml(text)}</text>`)
+    const start = `text ${attributes.filter(Boolean).join(' ')}`
+    const end = `>${escapeHtml(text)}</text>`
+
+    if (halo) this.add(`${start} stroke="${halo}" stroke-width="4" paint-order="stroke"`, end)
+    if (!halo || this.separatesHalos) this.add(start, end)
   }
 
   /** Returns the markup for use inside an SVG element. */

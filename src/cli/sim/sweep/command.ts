@@ -47,7 +47,7 @@ const DEFAULT_SEEDS = 200
 /** Returns true if the flags request a sweep. Throws `UsageError` if sweep and single-run flags are mixed. */
 export function isSweepRequested(flags: SweepFlags & Readonly<Record<string, unknown>>): boolean {
   const hasSweepFlag = flags.sweep !== undefined || flags.dials === true
-  const forbidden = hasSweepFlag ? ['trace', 'history', 'find'] : Object.keys(sweepOptions)
+  const forbidden = hasSweepFlag ? ['trace', 'history', 'find', 'svg'] : Object.keys(sweepOptions)
   const misplaced = forbidden.find((option) => flags[option])
   if (misplaced === undefined) return hasSweepFlag
   throw new UsageError(

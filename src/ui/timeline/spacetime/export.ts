@@ -36,7 +36,7 @@ export function downloadDiagram(
   const { title } = model.plan.scenario
   const bounds = { left: left - namesWidth, right, top: 0, bottom: height }
   if (format === 'svg') {
-    const pen = new SvgWriter({ hasRoundEnds: true })
+    const pen = new SvgWriter({ hasRoundEnds: true, separatesHalos: true })
     paint(pen)
     const svg = pen.toDocument(bounds, { fontFamily: `'Atkinson Hyperlegible Next', ${STANDARD_FONTS}` })
     downloadText(toSafeFileName(title, 'svg'), `${svg}\n`, 'image/svg+xml')

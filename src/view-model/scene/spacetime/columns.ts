@@ -67,7 +67,24 @@ interface PartitionEdge {
   readonly progress?: number
 }
 
+export interface ColumnOptions {
+  /** Set for a file, in which nobody can select an arrow or a symbol to learn what it is. */
+  readonly isStandalone?: boolean
+  /** From this time on, heartbeats and retries are drawn too. */
+  readonly showsAllFrom?: Micros
+  /** Keeps the order of the run, with one step of a node per column. For manual delivery, where that order is the point. */
+  readonly isStepwise?: boolean
+  /** Labels for events, by trace id, besides those of the protocol. */
+  readonly labels?: ReadonlyMap<number, string>
+  /** Every step after this time stands to the right of all earlier steps. */
+  readonly breakAt?: Micros | undefined
+}
+
 const SILENCE_WIDTH = 0.5
+/** The widths of a stepwise column that no message leaves. */
+const STEP_WIDTHS = { labeled: 0.8, plain: 0.3 }
+/** Of one node in a standalone diagram. Under heavy load, a column would otherwise grow without limit. */
+const MAX_STEPS_PER_COLUMN = 12
 const PIN_ROOM = 0.6
 /** A message that is sent further into a column than this would be too steep if it arrived in the next one. */
 const MAX_PROGRESS = 0.6
@@ -93,11 +110,15 @@ export class ColumnLayout {
   /** Where partitions start and end, by their time. */
   readonly edges = new Map<Micros, PartitionEdge>()
   hasHidden = false
+  /** The first column after `breakAt`, if the run goes on after it. */
+  breakColumn: number | undefined
   private readonly plan: RunPlan
   private readonly isShown: (node: NodeId) => boolean
+  private readonly options: ColumnOptions
   private readonly stopsByEvent = new Map<number, LaneStop>()
   private readonly chainsByEvent = new Map<number, Thread>()
   private readonly stopsByLane = new Map<NodeId, LaneStop[]>()
+  private readonly originals = new Map<string, ColumnMessage>()
   private readonly inFlight = new Map<number, Micros>()
   /** The links and types whose last message was blocked or refused. */
   private readonly unreachable = new Set<string>()
@@ -113,8 +134,9 @@ export class ColumnLayout {
   /** The width that the pins need, with room for a label. */
   private pinnedWidth = 0
 
-  constructor(plan: RunPlan, isShown: (node: NodeId) => boolean) {
+  constructor(plan: RunPlan, isShown: (node: NodeId) => boolean, options: ColumnOptions = {}) {
     this.plan = plan
+    this.options = options
     this.isShown = isShown
   }
 
@@ -145,23 +167,30 @@ export class ColumnLayout {
   get width(): number {
     const last = this.columns.at(-1)
     if (!last) return 0
-    const width = last.start + (last.headings.length > 0 ? 1.1 : last.hasMarks ? 0.85 : 0.2)
+    const labelsWidth = this.options.isStandalone ? 1 : 0.85
+    const width = last.start + (last.headings.length > 0 ? 1.1 : last.hasMarks ? labelsWidth : 0.2)
     return Math.max(width, this.pinnedWidth)
   }
 
   /** Returns the thread of a type of message, if the colors are by type. */
   threadOfType(type: string): Thread | undefined {
-    if (!this.plan.scenario.stage?.colorsByType) return undefined
+    if (!this.plan.scenario.stage?.colorsByType && !this.options.isStepwise) return undefined
     if (!this.types.includes(type)) this.types.push(type)
     return this.types.indexOf(type)
   }
 
   /** Adds the events of one engine step. */
   addStep(events: readonly TraceEvent[]): void {
+    if (this.breakColumn === undefined && (events[0]?.at ?? 0) > (this.options.breakAt ?? Infinity)) {
+      this.breakColumn = this.columns.length
+      this.floor = Math.max(this.floor, this.breakColumn)
+    }
+
     for (const event of events)
       if (this.isArrow(event) && this.isShown(event.node)) this.threadOfType(event.messageId.type)
     for (const event of events) if (event.kind === 'script') this.addFault(event)
-    const own = events.filter(({ kind }) => kind !== 'script' && kind !== 'stall')
+    const copies = this.options.isStandalone ? events.filter((event) => this.addLateCopy(event)) : []
+    const own = events.filter((event) => event.kind !== 'script' && event.kind !== 'stall' && !copies.includes(event))
     for (const [node, steps] of groupBy(own, (event) => getEventNode(event, this.plan.script)))
       if (node !== undefined && this.isShown(node)) this.addNodeStep(node, steps)
     for (const event of events) if (event.kind === 'undelivered') this.addLoss(event)
@@ -171,18 +200,21 @@ export class ColumnLayout {
     const fault = this.plan.script[event.line]
     if (!event.applied || !fault || isSchedulerMove(this.plan, fault)) return
     const node = getEventNode(event, this.plan.script)
-    const pin = getPin(fault, this.plan.script)
+    const pin = this.options.isStepwise ? undefined : getPin(fault, this.plan.script)
     if (node !== undefined && this.isShown(node)) {
       if (fault.do === 'byzantine') this.byzantine.add(node)
       if (fault.do === 'restart' || fault.do === 'resume') this.unreachable.clear()
-      const stop = pin
-        ? this.standAtPin(node, pin, event.at, true)
-        : this.stand(node, this.findColumnForNow(event.at), event.at, true, this.getProgress(event.at))
-      this.stopsByEvent.set(event.id, stop)
+      this.stopsByEvent.set(event.id, this.placeFault(node, event.at, pin))
     } else if (fault.do === 'partition' || fault.do === 'cut' || fault.do === 'heal') {
       this.addEdge(event.at, pin)
       this.unreachable.clear()
     }
+  }
+
+  private placeFault(node: NodeId, at: Micros, pin: Pin | undefined): LaneStop {
+    if (this.options.isStepwise) return this.stand(node, this.findStepwiseColumn(node, at), at, true)
+    if (pin) return this.standAtPin(node, pin, at, true)
+    return this.stand(node, this.findColumnForNow(at), at, true, this.getProgress(at))
   }
 
   /** A partition has straight edges, so every earlier step must be left of it, and every later one right. */
@@ -211,6 +243,14 @@ export class ColumnLayout {
     return Math.max(0.25, Math.min(MAX_PROGRESS, (now - column.at) / (Math.min(...arrivals) - column.at)))
   }
 
+  /** A copy that the network makes later starts where the original does. Returns false for any other event. */
+  private addLateCopy(event: TraceEvent): boolean {
+    if (event.kind !== 'send' || event.messageId.sentAt === event.at) return false
+    const original = this.originals.get(getOriginalKey(event.messageId))
+    if (original) this.messages.set(event.id, original)
+    return original !== undefined
+  }
+
   private addLoss({ send, at, why, messageId }: TraceEventOf<'undelivered'>): void {
     const message = this.messages.get(send)
     if (!message) return
@@ -226,7 +266,8 @@ export class ColumnLayout {
     const all = events.filter((event) => this.isArrow(event))
     const isRetry = first.kind === 'timer' && !hasMarks && !this.plan.protocol.rounds
     const isFutile = isRetry && all.every(({ messageId }) => this.unreachable.has(getRetryKey(messageId)))
-    const sends = isFutile ? [] : all.filter((send) => this.isWorthDrawing(send, arrival))
+    const showsAll = first.at >= (this.options.showsAllFrom ?? Infinity)
+    const sends = showsAll ? all : isFutile ? [] : all.filter((send) => this.isWorthDrawing(send, arrival))
     this.hasHidden ||= sends.length < all.length
     if (!arrival && !hasMarks && sends.length === 0) return
 
@@ -248,7 +289,9 @@ export class ColumnLayout {
       const thread = this.threadOfType(messageId.type) ?? chain
       const heading = headings.get(id)
       const shown = this.byzantine.has(node) ? 'byzantine' : thread
-      this.messages.set(id, { from: stop, thread: shown, chain, isRoutine, heading })
+      const drawn: ColumnMessage = { from: stop, thread: shown, chain, isRoutine, heading }
+      this.messages.set(id, drawn)
+      if (this.options.isStandalone) this.originals.set(getOriginalKey(messageId), drawn)
       this.inFlight.set(id, arrivesAt)
       this.lastDelay = arrivesAt - at
       const text = heading ?? getIdLabel(this.plan.protocol, 'messages', messageId.type)
@@ -260,6 +303,9 @@ export class ColumnLayout {
   }
 
   private placeStep(node: NodeId, first: TraceEvent, arrival: ColumnMessage | undefined, hasMarks: boolean): LaneStop {
+    if (this.options.isStepwise)
+      return this.stand(node, this.findStepwiseColumn(node, first.at, arrival), first.at, hasMarks)
+
     // A node that restarts takes its first step at the restart.
     const previous = this.stopsByLane.get(node)?.at(-1)
     if (previous?.at === first.at && this.pinnedStops.has(previous) && !arrival)
@@ -294,6 +340,7 @@ export class ColumnLayout {
   }
 
   private isMark(event: TraceEvent): boolean {
+    if (this.options.labels?.has(event.id)) return true
     if (event.kind === 'start') return event.isRestart
     if (event.kind === 'return') return event.outcome === 'unknown'
     if (getLabelKind(event, { plan: this.plan }) === 'ignored') return false
@@ -318,6 +365,19 @@ export class ColumnLayout {
     return isOvertaken ? index + 1 : index
   }
 
+  /** Arrivals at different nodes share a column. A timer, a request or a fault starts a new one. */
+  private findStepwiseColumn(node: NodeId, at: Micros, arrival?: ColumnMessage): number {
+    const newest = Math.max(this.columns.length - 1, this.floor)
+    const previous = this.stopsByLane.get(node)?.at(-1)
+    if (arrival) return Math.max(newest, arrival.from.column + 1, (previous?.column ?? -1) + 1)
+
+    const isUsed = [...this.stopsByLane.values()].some((stops) => {
+      const last = stops.at(-1)
+      return last?.column === newest && last.at < at
+    })
+    return isUsed ? newest + 1 : newest
+  }
+
   private findOwnColumn(node: NodeId, { kind, at }: TraceEvent): number {
     const index = this.findColumnForNow(at)
     const previous = this.stopsByLane.get(node)?.at(-1)
@@ -328,7 +388,8 @@ export class ColumnLayout {
   /** Returns the column for an event that no visible message caused. After a silence, it starts a new exchange. */
   private findColumnForNow(at: Micros): number {
     const last = this.columns.at(-1)
-    const isQuiet = [...this.inFlight.values()].every((arrivesAt) => arrivesAt < at)
+    // Under manual delivery, the time between two steps has no meaning.
+    const isQuiet = !this.options.isStepwise && [...this.inFlight.values()].every((arrivesAt) => arrivesAt < at)
     const elapsed = at - this.lastAt
     if (this.plan.protocol.rounds) {
       // A round is one column, however long its nodes wait.
@@ -366,7 +427,8 @@ export class ColumnLayout {
   private stand(node: NodeId, index: number, at: Micros, hasMarks: boolean, progress = 0): LaneStop {
     const stops = this.stopsByLane.get(node) ?? []
     const previous = stops.at(-1)
-    const column = Math.max(index, previous?.column ?? 0)
+    const isFull = this.options.isStandalone && previous !== undefined && previous.slot + 1 >= MAX_STEPS_PER_COLUMN
+    const column = Math.max(index, (previous?.column ?? 0) + (isFull ? 1 : 0))
     const isSameColumn = previous?.column === column
     const slot = isSameColumn ? previous.slot + 1 : 0
     const stop = {
@@ -390,6 +452,10 @@ export class ColumnLayout {
 
   /** Returns the column at `index`, after adding it and those before it if they do not exist. */
   private addColumns(index: number, at: Micros): Column {
+    const last = this.columns.at(-1)
+    if (this.options.isStepwise && index >= this.columns.length && last?.headings.length === 0)
+      last.width = STEP_WIDTHS[last.hasMarks ? 'labeled' : 'plain']
+
     while (this.columns.length <= index)
       this.columns.push({ start: this.startOf(this.columns.length), width: 1, at, headings: [] })
     return this.columns[index] as Column
@@ -397,3 +463,5 @@ export class ColumnLayout {
 }
 
 const getRetryKey = ({ from, to, type }: TraceEventOf<'send'>['messageId']): string => `${from} ${to} ${type}`
+
+const getOriginalKey = (id: TraceEventOf<'send'>['messageId']): string => `${getRetryKey(id)} ${id.sentAt} ${id.k}`

@@ -7,7 +7,7 @@ import { getRoleChanges, type RoleChange } from '#core/engine/run/role-history.t
 import type { RunMoment, Timeline } from '#core/engine/timeline.ts'
 import type { TraceEvent } from '#core/engine/trace.ts'
 import { MessageArrowIndex } from './message-arrows.ts'
-import { ColumnLayout } from './columns.ts'
+import { ColumnLayout, type ColumnOptions } from './columns.ts'
 import { LaneBarIndex } from './lane-bars.ts'
 import { ClockSkewOverTime } from './clock-skew-history.ts'
 import { HappensBeforeRelation } from './happens-before.ts'
@@ -20,6 +20,12 @@ export interface SpaceTimeEventMarker {
   readonly node: NodeId
 }
 
+/** What a diagram shows if the scenario does not decide it. */
+export interface DiagramOptions extends ColumnOptions {
+  /** Nodes that get no lane. */
+  readonly hiddenNodes?: ReadonlySet<NodeId>
+}
+
 /** The diagram of a longer run is built over several frames. */
 export const MAX_STEPS_PER_FRAME = 4000
 
@@ -30,20 +36,22 @@ export class SpaceTimeDiagramModel {
   readonly clocks: ClockSkewOverTime
   readonly bars: LaneBarIndex
   readonly columns: ColumnLayout
+  readonly options: DiagramOptions
   private readonly timeline: Timeline
   private steps = 0
   private roles: readonly RoleChange[] = []
   private readonly marks: SpaceTimeEventMarker[] = []
   private laneIds: readonly NodeId[]
 
-  constructor(timeline: Timeline) {
+  constructor(timeline: Timeline, options: DiagramOptions = {}) {
     const { plan } = timeline
     this.timeline = timeline
+    this.options = options
     this.order = new HappensBeforeRelation(plan.script)
     this.arrows = new MessageArrowIndex(plan)
     this.clocks = new ClockSkewOverTime(plan)
     this.bars = new LaneBarIndex(plan.protocol)
-    this.columns = new ColumnLayout(plan, (node) => this.hasLane(node))
+    this.columns = new ColumnLayout(plan, (node) => this.hasLane(node), options)
     const idsOf = (client: boolean) => plan.nodes.filter((node) => node.client === client).map(({ id }) => id)
     // The first client is above the servers, as in the papers. The others are below, so that their arrows cross less.
     const clients = idsOf(true).filter((id, i) => !plan.scenario.stage?.diagram || hasRequests(plan, id, i === 0))
@@ -54,6 +62,7 @@ export class SpaceTimeDiagramModel {
   }
 
   private hasLane(node: NodeId): boolean {
+    if (this.options.hiddenNodes?.has(node)) return false
     const { without = [], clientLanes = true } = this.plan.scenario.stage ?? {}
     return !without.includes(node) && (clientLanes || !this.plan.nodes.some(({ id, client }) => client && id === node))
   }
@@ -121,7 +130,7 @@ export class SpaceTimeDiagramModel {
     this.bars.add(event)
     const node = getEventNode(event, this.plan.script)
     if (node === undefined || !this.hasLane(node)) return
-    if (!hasSpaceTimeMarker(event, this.plan.protocol)) return
+    if (!hasSpaceTimeMarker(event, this.plan.protocol) && !this.options.labels?.has(event.id)) return
     this.marks.push({ event, node })
     if (!this.laneIds.includes(node)) this.laneIds = [...this.laneIds, node]
   }

@@ -10,6 +10,7 @@ import { getMessageLabel } from '../protocol-view-cache.ts'
 interface TraceSource {
   readonly plan: RunPlan
   readonly trace: readonly TraceEvent[]
+  readonly options?: { readonly labels?: ReadonlyMap<number, string> }
 }
 
 /** Returns true for a timer that leads only to routine messages, such as heartbeats, or to nothing. */
@@ -25,7 +26,10 @@ export function isRoutineTimer(timer: TraceEvent, { plan, trace }: TraceSource):
 
 /** Returns the label of an event in a figure, where its dot does not say what happened. It may have several lines. */
 export function getFigureLabel(event: TraceEvent, source: TraceSource): string {
-  const { plan, trace } = source
+  const { plan, trace, options } = source
+  const given = options?.labels?.get(event.id)
+  if (given !== undefined) return given
+
   switch (event.kind) {
     case 'note':
       return isUnscriptedCrash(event) ? 'crash' : getProtocolNoteLabel(event, source)

@@ -173,21 +173,28 @@ function paintEnd(pen: DrawingBackend, input: PaintInput, shape: ArrowShape): vo
   const at = points.at(-1)
   const unit = getDiagramIconScale(input)
   if (!at || end?.outcome === 'arrived' || (input.isDense && isRoutine)) return
-  if (end) {
-    const stroke: StrokeStyle = { color: lossColor(end.outcome, palette), widthPx: 1.5 }
-    const scale = (isRoutine || input.isDense ? 0.34 : 0.5) * unit
-    const { outline, symbol } = undeliveredGlyphs[end.outcome]
-    pen.glyph(outline, at, scale, palette.bg, end.outcome === 'lost' ? { ...stroke, dash: [0.1, 3] } : stroke)
-    pen.glyph(symbol, at, scale, undefined, { ...stroke, widthPx: end.outcome === 'lost' ? 2.5 : 1.75 })
-    return
-  }
+  if (end) return paintLossGlyph(pen, input, end.outcome, at, (isRoutine || input.isDense ? 0.34 : 0.5) * unit)
   const [, hold] = points
-  if (heldAt !== undefined && heldAt < now && hold) {
+  // In a stepwise diagram, every message waits for its delivery.
+  if (heldAt !== undefined && heldAt < now && hold && !input.model.options.isStepwise) {
     pen.polygons([rectToPolygon(rectAround(hold, 7 * unit, 7 * unit))], palette.bg)
     pen.glyph(pauseGlyph, hold, unit, undefined, { color: palette.ink, widthPx: 2.25 })
     return
   }
   pen.glyph(circle, at, (isRoutine ? 2 : 4.5) * unit, color)
+}
+
+export function paintLossGlyph(
+  pen: DrawingBackend,
+  { palette }: PaintInput,
+  reason: keyof typeof undeliveredGlyphs,
+  at: Point,
+  scale: number,
+): void {
+  const stroke: StrokeStyle = { color: lossColor(reason, palette), widthPx: 1.5 }
+  const { outline, symbol } = undeliveredGlyphs[reason]
+  pen.glyph(outline, at, scale, palette.bg, reason === 'lost' ? { ...stroke, dash: [0.1, 3] } : stroke)
+  pen.glyph(symbol, at, scale, undefined, { ...stroke, widthPx: reason === 'lost' ? 2.5 : 1.75 })
 }
 
 /** Adds a label to each message arrow. Arrows that were sent first get space first. */

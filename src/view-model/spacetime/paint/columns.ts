@@ -50,11 +50,13 @@ export function paintColumns(pen: DrawingBackend, input: PaintInput, layout: Col
       pen.polygons([rectToPolygon({ left, right, top: 0, bottom: coords.height })], palette.leader)
       pen.setOpacity(1)
     }
-    pen.lines([lineSegment(left, 0, left, coords.height)], { color: palette.line, widthPx: 1 })
+    if (!input.model.options.isStepwise)
+      pen.lines([lineSegment(left, 0, left, coords.height)], { color: palette.line, widthPx: 1 })
     inView.push({ column, index, left, width: right - left })
   }
-  // The length of a silence makes way for the names of messages.
-  for (const place of inView.toSorted((a, b) => Number('silence' in a.column) - Number('silence' in b.column)))
+  // The length of a silence makes way for the names of messages. In a stepwise diagram, the arrows have those.
+  const headed = input.model.options.isStepwise ? [] : inView
+  for (const place of headed.toSorted((a, b) => Number('silence' in a.column) - Number('silence' in b.column)))
     placeHeadings(input, labels, place.column, layout.columns[place.index], place)
   if (input.isDense) return
   const marks = input.model.marksBetween(...getTimeRange(coords, coords.left, coords.right))
@@ -242,6 +244,7 @@ export function labelColumnArrows(input: PaintInput, labels: LabelPlacer, shapes
 }
 
 const MAX_TRIED_ARROWS = 6
+const MAX_LANES_FOR_ALL_LABELS = 4
 
 interface LabeledArrow extends ArrowShape {
   readonly column: number
@@ -262,17 +265,28 @@ function describeArrow(
   const { arrow, color } = shape
   const message = coords.columns?.messages.get(arrow.id)
   const isLie = message?.thread === 'byzantine'
-  if (!message || (message.heading && !isLie) || (cone && !cone.includesArrow(arrow))) return []
+  if (!message || (cone && !cone.includesArrow(arrow))) return []
   const { column } = message.from
   const full = formatMessageLabel(plan.protocol, arrow.message, (id) => getNodeName(plan, id))
   const name = getIdLabel(plan.protocol, 'messages', arrow.messageId.type)
+  if (model.options.isStepwise) {
+    const { from, sentAt, copy } = arrow.messageId
+    const text = copy > 0 ? `${full}, duplicate` : full
+    // With many lanes, the messages of one broadcast share a label.
+    const subject = coords.lanes.length > MAX_LANES_FOR_ALL_LABELS ? `${from} ${sentAt} ${text}` : `${arrow.id}`
+    return [{ ...shape, column, text, shortText: copy > 0 ? 'duplicate' : name, subject, isLie }]
+  }
+  if (message.heading && !isLie) return []
+
   const values = withoutName(full, name)
   const isCryptic = values !== '' && values.length <= 8 && textWidth(full, fontSize) < coords.scale * 1.1
   const shortText = coords.columns?.columns[column]?.headings.length === 1 ? values : full
   const text = isCryptic ? full : shortText
   // Where a color already tells the types apart, one label for each is enough.
   const subject = plan.scenario.stage?.colorsByType && text === full && values !== full ? name : text
-  return text === '' ? [] : [{ ...shape, column, text, shortText, subject: `${color} ${subject}`, isLie }]
+  // A label beside a lost message would not seem to apply to the rest of its broadcast.
+  const outcome = model.options.isStandalone && arrow.end?.outcome === 'arrived' ? 'arrived' : ''
+  return text === '' ? [] : [{ ...shape, column, text, shortText, subject: `${color} ${outcome} ${subject}`, isLie }]
 }
 
 /** Returns the ways to label an arrow: level, or else along it, where a label covers fewer of its neighbors. */

@@ -67,7 +67,7 @@ function paintCut(
 
 /** Joins the lanes of the nodes that contradict each other, after the latest event. */
 export function paintViolation(pen: DrawingBackend, input: PaintInput): void {
-  const { coords, palette, fontSize, now, textWidth, violation = [] } = input
+  const { coords, palette, fontSize, now, violation = [] } = input
   const ys = violation.flatMap((node) => getLaneY(coords, node) ?? [])
   if (ys.length === 0) return
   const x = Math.min(getNowX(coords, now) + fontSize * 0.4, (coords.labelRight ?? coords.right) - fontSize * 0.7)
@@ -75,9 +75,16 @@ export function paintViolation(pen: DrawingBackend, input: PaintInput): void {
   const bottom = Math.max(...ys)
   pen.lines([lineSegment(x, top, x, bottom)], { color: palette.lost, widthPx: 3 })
   for (const y of ys) pen.glyph(circle, { x, y }, fontSize * 0.3, palette.lost)
-  const middle = { x, y: top + Math.min(bottom - top, coords.laneSpacing) / 2 }
+  paintViolationSign(pen, input, { x, y: top + Math.min(bottom - top, coords.laneSpacing) / 2 })
+}
+
+export function paintViolationSign(
+  pen: DrawingBackend,
+  { palette, fontSize, textWidth }: PaintInput,
+  middle: Point,
+): void {
   pen.glyph(circle, middle, fontSize * 0.65, palette.lost)
-  const at = { x: x - textWidth('!', fontSize) / 2, y: middle.y + fontSize * 0.35 }
+  const at = { x: middle.x - textWidth('!', fontSize) / 2, y: middle.y + fontSize * 0.35 }
   pen.text('!', at, { fontSize, color: palette.bg, weight: 700 })
 }
 

@@ -186,6 +186,8 @@ function paintEvent(pen: DrawingBackend, input: PaintInput, event: TraceEvent, a
       const kind = model.plan.script[event.line]?.do
       if (kind === 'crash' || kind === 'wipe' || kind === 'remove')
         return pen.glyph(cross, at, 5.5 * unit, undefined, { color: ink, widthPx: 3 })
+      // The node's own step follows, with a dot and a label.
+      if (model.options.isStandalone && (kind === 'restart' || kind === 'op' || kind === 'timeout')) return
       return pen.glyph(diamond, at, 4.5 * unit, bg, outline(ink))
     }
     default:

@@ -9,7 +9,7 @@ import type { PaintInput } from './input.ts'
 import { paintSpaceTimeDiagram } from './painter.ts'
 
 /** Paints the diagram with the names of its lanes, in a margin of `namesWidth` on its left. */
-export function paintWithNames(pen: DrawingBackend, input: PaintInput, namesWidth: number): void {
+export function paintWithNames(pen: DrawingBackend, input: PaintInput, namesWidth: number, showsRoles = true): void {
   const { model, coords, palette, fontSize, textWidth } = input
   paintSpaceTimeDiagram(pen, input)
   // The margin covers whatever reaches beyond the left edge.
@@ -18,7 +18,8 @@ export function paintWithNames(pen: DrawingBackend, input: PaintInput, namesWidt
   for (const node of coords.lanes) {
     const name = truncateToFit(getNodeName(model.plan, node), (text) => textWidth(text, fontSize) <= namesWidth - 8)
     const start = { x: left + 8, y: getLaneY(coords, node) ?? 0 }
-    paintName(pen, input, name, getLaneLookAt(model.roleChanges, node, input.now), start)
+    const look = showsRoles ? getLaneLookAt(model.roleChanges, node, input.now) : 'plain'
+    paintName(pen, input, name, look, start)
   }
 }
 
