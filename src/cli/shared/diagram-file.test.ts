@@ -71,8 +71,10 @@ describe('a protocol that is in no registry', () => {
     const script = ['duplicate', 'release', 'release'].map((kind, i) => ({
       atMs: 30 + i,
       do: kind,
+      ...(i === 2 && { copy: 1 }),
       from: 'n1',
       to: 'n2',
+      type: 'data',
       sentAtMs: 10,
     }))
     writeDiagramFile(toScenario({ ...send, script, network: { manual: true } }), stopAndWait, file)

@@ -35,7 +35,7 @@ export const rectToPolygon = ({ left, right, top, bottom }: Rect): readonly Poin
 
 export const toDegrees = (angle: number): number => Math.round((angle * 1800) / Math.PI) / 10
 
-/** What a painter draws on: a canvas, or a writer of SVG or TikZ. y grows downwards. */
+/** The surface that a painter draws on: a canvas, or a writer of SVG or TikZ. y grows downwards. */
 export interface DrawingBackend {
   setOpacity(opacity: number): void
   lines(lines: readonly (readonly Point[])[], stroke: StrokeStyle): void

@@ -83,7 +83,7 @@ export interface ColumnOptions {
 const SILENCE_WIDTH = 0.5
 /** The widths of a stepwise column that no message leaves. */
 const STEP_WIDTHS = { labeled: 0.8, plain: 0.3 }
-/** Of one node in a standalone diagram. Under heavy load, a column would otherwise grow without limit. */
+/** The limit for one node in a standalone diagram. Under heavy load, a column would otherwise hold the whole run. */
 const MAX_STEPS_PER_COLUMN = 12
 const PIN_ROOM = 0.6
 /** A message that is sent further into a column than this would be too steep if it arrived in the next one. */

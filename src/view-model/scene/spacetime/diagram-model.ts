@@ -20,7 +20,7 @@ export interface SpaceTimeEventMarker {
   readonly node: NodeId
 }
 
-/** What a diagram shows if the scenario does not decide it. */
+/** Display options besides those of the scenario. The page sets none. */
 export interface DiagramOptions extends ColumnOptions {
   /** Nodes that get no lane. */
   readonly hiddenNodes?: ReadonlySet<NodeId>
