@@ -32,7 +32,7 @@ export function wrapToFit(text: string, fits: (text: string) => boolean): readon
 
 /** The characters of bold Helvetica and Arial by their width in em. Any other counts as 1 em. */
 const charsByWidth = [
-  [0.28, " ,./\\|'’Iijl"],
+  [0.28, " \u00A0,./\\|'’Iijl"],
   [0.33, '!()-:;[]`·ft'],
   [0.39, '*{}r'],
   [0.5, '"“”z'],

@@ -52,6 +52,7 @@ export function describeConditions(timeline: Timeline, showsTimes: boolean): rea
 export function describeAxis({ plan, options }: SpaceTimeDiagramModel, { columns }: SpaceTimeCoordinates): string {
   if (!columns) return plan.scenario.stage?.legend ?? 'Time runs from left to right.'
   if (options.isStepwise) return 'Steps happen from left to right. Distances do not show time.'
+  if (plan.protocol.rounds) return 'Columns show rounds. The time under a column is that of its first step.'
   return 'Columns show causal order, not time. Each names the messages that are sent in it, and the time of its first step.'
 }
 

@@ -97,7 +97,10 @@ function cropToFocus(model: SpaceTimeDiagramModel, whole: SpaceTimeCoordinates, 
 
   const isBreak = focus.at === model.options.breakAt
   const x = isBreak ? getBreakX(whole, focus.at) : getTimeX(whole, focus.at)
-  const wanted = focus.side === 'start' ? x - width / 4 : x + (isBreak ? BREAK_GAP_PX - 1 : COLUMN_PX.max * 2) - width
+  const wanted =
+    focus.side === 'start'
+      ? x - width / 4
+      : x + (isBreak && whole.columns ? BREAK_GAP_PX - 1 : COLUMN_PX.max * 2) - width
   const start = clamp(wanted, 0, whole.right - width)
 
   const edges = whole.columns?.columns.map((_, index) => getColumnX(whole, index) - FONT_PX) ?? []
