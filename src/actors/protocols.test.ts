@@ -141,7 +141,9 @@ test.each(sandboxSlugs)('the cluster of the sandbox %s handles its requests', as
   const scenario = await loadScenario(slug)
   const protocol = await loadProtocolFor(scenario)
   const world = new Simulation(createRunPlan(scenario, protocol)).world()
-  const { cluster, errors, advance } = startCluster(protocol, scenario)
+
+  const { nodes, clients = 1, knobs = {} } = scenario
+  const { cluster, errors, advance } = startCluster(protocol, { nodes, clients, knobs })
 
   for (const [index, { create }] of requests.entries()) {
     advance(PAUSE_MS)

@@ -1,4 +1,6 @@
+import type { Protocol } from '#core/engine/protocol.ts'
 import { budgetNames, MAX_BOUND, MAX_STATES, type Bounds } from '#core/engine/protocol/exploration.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { listChecks } from '#runtime/explore/checks.ts'
 import { fitToRun, type Fit } from '#runtime/explore/fit.ts'
 import { checkFurtherCases } from '#runtime/explore/further-cases.ts'
@@ -19,7 +21,7 @@ import { assertKnownCheckIds } from '#runtime/verdicts.ts'
 import { parseArguments, parseEnumOption, parseIntegerOption } from '../shared/arguments.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
 import { loadOwnProtocol, loadScenarioArgument, type LoadedScenario } from '../shared/input.ts'
-import { printEscapedLines, printEscapedText } from '../shared/output.ts'
+import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
 import { disableSafetyRules, searchRandomRuns } from '../sim/fault-search.ts'
 import { formatRandomReport, toRandomJsonReport, type RandomReport } from './random-report.ts'
 import { createAnswer, formatReport, toJsonReport, type Searched } from './report.ts'
@@ -45,6 +47,7 @@ only with --from. Unless you set a bound or a limit, it goes on with larger case
   --check ID      Check only this property, even if the settings do not guarantee it. Can be repeated.
   --outcomes      Also list how the executions can end.
   --max-states N  Give up at N states (default: ${DEFAULT_MAX_STATES}, which takes up to 1 GB of memory).
+  --svg FILE      Draw the counterexample as a space-time diagram.
   --json          Print one JSON object instead of text. Its counterexample is a scenario that sim replays.
 
 If time or chance decides what an algorithm does, the command tries random runs instead, which cannot show that a guarantee holds.
@@ -77,6 +80,7 @@ const parseExploreArgs = (args: readonly string[]) =>
     check: { type: 'string', multiple: true },
     outcomes: { type: 'boolean' },
     'max-states': number,
+    svg: { type: 'string' },
     json: { type: 'boolean' },
   })
 type Options = ReturnType<typeof parseExploreArgs>['values']
@@ -87,27 +91,32 @@ export async function runExploreCommand(args: readonly string[]): Promise<ExitSt
     console.log(usage)
     return 0
   }
+
   const [name, ...more] = positionals
   if ((name ?? values.protocol) === undefined || more.length > 0)
     throw new UsageError(
       `Expected one sandbox, scenario or link, but found ${positionals.length} arguments.\n\n${usage}`,
     )
+
   const bounds = parseBounds(values)
   const maxStates = values['max-states'] ?? String(DEFAULT_MAX_STATES)
   const limit = { maxStates: parseIntegerOption('max-states', maxStates, 1, MAX_STATES) }
+
   const named =
     values.protocol === undefined
       ? await loadScenarioArgument(name ?? '')
       : await loadOwnProtocol(values.protocol, name)
   const input = disableSafetyRules(named, values.without ?? [])
   assertKnownCheckIds(input.scenario, input.protocol)
+
   const moment = parseMoment(values)
   const sandboxCases = moment ? undefined : await loadNamedCases(name ?? '', input)
   const [first, ...variants] = sandboxCases ?? [{ ...(await loadScenarioCase(input, bounds)), ...moment }]
+
   const loaded = await loadProblem(first as ProblemRequest)
   if ('whyUnsupported' in loaded) {
     const reason = `An exhaustive search cannot decide this, because ${loaded.whyUnsupported}.`
-    return printRandomReport({ ...(await searchRandomRuns(input, RANDOM_RUNS)), reason, states: 0 }, values)
+    return printRandomReport({ ...(await searchRandomRuns(input, RANDOM_RUNS)), reason, states: 0 }, input, values)
   }
   if (bounds.rounds !== undefined && !loaded.spec.roundOf)
     throw new UsageError(`--rounds: ${loaded.protocol.title} has no rounds. Leave the option out.`)
@@ -123,7 +132,7 @@ export async function runExploreCommand(args: readonly string[]): Promise<ExitSt
   if (sandboxCases && values.without && !report.counterexample && !hasOwnQuestion) {
     const search = await searchRandomRuns(input, RANDOM_RUNS_PER_RULE)
     const reason = 'The exhaustive search found no counterexample in the sandbox’s small case.'
-    if (search.found) return printRandomReport({ ...search, reason, states: report.states }, values)
+    if (search.found) return printRandomReport({ ...search, reason, states: report.states }, input, values)
   }
 
   const cases: [Searched, ...Searched[]] = [{ problem, report }]
@@ -135,8 +144,12 @@ export async function runExploreCommand(args: readonly string[]): Promise<ExitSt
   // Some algorithms show that they can block only in their outcomes.
   const outcomes = values.outcomes || problem.spec.blockedOutcome ? new StateGraph(problem, limit).report : undefined
   const answer = createAnswer(cases, outcomes, moment && findContinuedRun(problem))
+
   if (values.json) printEscapedText(JSON.stringify(toJsonReport(answer, values.outcomes === true), null, 2))
   else printEscapedLines(formatReport(answer, values.outcomes === true))
+
+  const { counterexample: shown } = answer
+  await drawCounterexample(shown && { scenario: shown.scenario, check: shown.verdict.check }, problem.protocol, values)
   return exitStatuses[answer.outcome]
 }
 
@@ -196,9 +209,28 @@ async function loadScenarioCase(input: LoadedScenario, chosen: Partial<Bounds>):
 const listExhaustiveOptions = (values: Options): readonly string[] =>
   [...limitOptions, 'outcomes', 'from', 'heal'].filter((name) => name in values)
 
-function printRandomReport(search: Omit<RandomReport, 'unused'>, values: Options): ExitStatus {
+async function printRandomReport(
+  search: Omit<RandomReport, 'unused'>,
+  { protocol }: LoadedScenario,
+  values: Options,
+): Promise<ExitStatus> {
   const report = { ...search, unused: listExhaustiveOptions(values) }
   if (values.json) printEscapedText(JSON.stringify(toRandomJsonReport(report), null, 2))
   else printEscapedLines(formatRandomReport(report))
+
+  const { found } = search
+  await drawCounterexample(found && { scenario: found.scenario, check: found.result.check }, protocol, values)
   return exitStatuses[search.found ? 'violated' : 'incomplete']
+}
+
+async function drawCounterexample(
+  found: { readonly scenario: Scenario; readonly check: string } | undefined,
+  protocol: Protocol,
+  { svg: file }: Options,
+): Promise<void> {
+  if (file === undefined) return
+  if (!found) return printError(`${file} was not written, because the search found no counterexample to a guarantee.`)
+
+  const { writeDiagramFile } = await import('../shared/diagram-file.ts')
+  writeDiagramFile(found.scenario, protocol, file, { check: found.check })
 }

@@ -82,16 +82,19 @@ export async function runSimCommand(args: readonly string[]): Promise<ExitStatus
     console.log(usage)
     return 0
   }
+
   const [name, ...more] = positionals
   if ((name ?? values.protocol) === undefined || more.length > 0) {
     throw new UsageError(`Expected one scenario, file or link, but found ${positionals.length} arguments.\n\n${usage}`)
   }
+
   const options = toSimOptions(values)
   const loaded =
     values.protocol === undefined
       ? await loadScenarioArgument(name ?? '', values.variant)
       : await loadOwnProtocol(values.protocol, name, values.variant)
   const input = applyOverrides(disableSafetyRules(loaded, values.without ?? []), options)
+
   if (isSweepRequested(values)) return runSweepCommand(input, values, options)
   if (options.find !== undefined) return runFaultSearchCommand(input, options.find, options)
   if (options.seeds !== undefined) return runBatch(input, options, options.seeds)
