@@ -112,7 +112,10 @@ export const uncheckedRecordSchema = v.custom<Readonly<Record<string, unknown>>>
   'an object { name: value, … }',
 )
 
-export type OpValue = string | number | boolean | null | readonly OpValue[]
+export type OpValue = string | number | boolean | null | OpValueList
+
+/** An interface, because TypeScript cannot check Valibot's types for a recursive array in the package's declarations. */
+export interface OpValueList extends ReadonlyArray<OpValue> {}
 
 const MAX_VALUE_DEPTH = 16
 
