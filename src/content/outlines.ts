@@ -5,19 +5,20 @@ export interface Outline {
   readonly minutes: number
 }
 
-const scenarios = import.meta.glob<Outline>('./protocols/*/scenarios/*.ts', {
-  eager: true,
-  query: '?outline',
-  import: 'outline',
-})
+// Directly inside `Object.values`, the build leaves out the files' paths.
+export const scenarioOutlines: readonly Outline[] = Object.values(
+  import.meta.glob<Outline>('./protocols/*/scenarios/*.ts', {
+    eager: true,
+    query: '?outline',
+    import: 'outline',
+  }),
+)
 
 const challenges = import.meta.glob<Outline>('./challenges/*/challenge.ts', {
   eager: true,
   query: '?outline',
   import: 'outline',
 })
-
-export const scenarioOutlines: readonly Outline[] = Object.values(scenarios)
 
 export const challengeOutlines: readonly (Outline & { readonly path: string })[] = Object.entries(challenges).map(
   ([file, outline]) => Object.assign({ path: file.replaceAll(/^\.|(?<=\/)\d+-|challenge\.ts$/g, '') }, outline),

@@ -28,7 +28,7 @@ export type { Config, Message, Micros, NodeId, NodeState, Op, SendMessageParams,
  */
 export interface Protocol extends ProtocolBehavior, ProtocolChecks, ProtocolDisplay {}
 
-/** What the nodes do, and what a scenario may ask of them. */
+/** The nodes' machines, and the requests, settings and faults that a scenario may use. */
 export interface ProtocolBehavior {
   // Identity
   /** Links and scenario files name the protocol by it, so it never changes. */
@@ -86,7 +86,7 @@ export interface ProtocolBehavior {
   readonly choiceFields?: Readonly<Record<string, readonly string[]>>
 }
 
-/** What must be true of a run, and under which assumptions. */
+/** The guarantees and metrics, and the assumptions under which the guarantees hold. */
 export interface ProtocolChecks {
   // Guarantees and metrics
   /** The protocol's own guarantees. The shared checks, such as linearizability, need no declaration. */
@@ -140,7 +140,7 @@ export interface ProtocolChecks {
   hasShutDown?(this: void, node: NodeState): boolean
 }
 
-/** How a run is drawn and described. */
+/** The text and the figures of a run. */
 export interface ProtocolDisplay {
   // Text
   readonly title: string

@@ -11,7 +11,7 @@ const TRANSITION_KEYS = ['guard', 'target', 'actions', 'reenter', 'description',
 /** The events that a node can get besides its messages and timeouts. */
 const ENGINE_EVENTS = ['start', 'op', 'request', 'response', 'redirect', 'strategyChange', '*']
 
-/** What to use instead of the parts of XState that the simulator does not run. */
+/** The replacements for the parts of XState that the simulator does not run. */
 const REPLACEMENTS: Readonly<Record<string, string>> = {
   after: "Call `this.startTimer('name', ms)` in an action, and handle the event `nameTimeout`.",
   context: 'The fields of the class are the context.',
