@@ -22,11 +22,12 @@ interface Changes {
   readonly onStart?: (this: Untyped) => unknown
   readonly guard?: (this: Untyped) => unknown
   readonly idle?: object
+  readonly operations?: readonly { readonly op: string }[]
   readonly definition?: object
 }
 
 /** Returns a protocol in which every server pings `n1` when it starts, and is done once it gets a ping. */
-function define({ fields, onStart, guard, idle, definition }: Changes = {}) {
+function define({ fields, onStart, guard, idle, operations = [], definition }: Changes = {}) {
   class Pinger extends ProtocolNode<typeof spec> {
     seen: string[] = []
 
@@ -54,6 +55,7 @@ function define({ fields, onStart, guard, idle, definition }: Changes = {}) {
   })
   return defineProtocol(spec, machine, {
     id: 'pinger',
+    operations,
     invariants: [always('any', 'Anything', () => true)],
     ...definition,
   })
@@ -102,6 +104,29 @@ describe('explore', () => {
     expect(explore(define(), {}, { restarts: 3, maxStates: 2 }).outcome).toBe('incomplete')
   })
 
+  /** Returns a protocol whose only invariant is a reducer that starts with `false`. */
+  const withReducer = (
+    step: (state: boolean, event: Untyped, before: Untyped, after: Untyped) => object,
+    changes = {},
+  ) => define({ ...changes, definition: { invariants: [{ id: 'mine', title: 'Mine', start: () => false, step }] } })
+  const violation = { why: 'It is too late.', nodes: [] }
+
+  test('delivers an ignored message at every moment, because an invariant may notice it', () => {
+    const ignoresPings = { idle: { on: { start: { actions: 'onStart' }, op: 'done' } }, operations: [{ op: 'stop' }] }
+    const protocol = withReducer((isStopped, { type }) => {
+      return isStopped && type === 'ping' ? { state: true, violation } : { state: isStopped || type === 'op' }
+    }, ignoresPings)
+
+    expect(explore(protocol, { workload: [{ node: 'n1', op: 'stop' }] }).outcome).toBe('violated')
+  })
+
+  test('does not hold if an invariant reads the time', () => {
+    const protocol = withReducer((state, { at }) => (at > 0 ? { state, violation } : { state }))
+
+    expect(simulate(protocol).verdicts).toMatchObject([{ holds: false }])
+    expect(explore(protocol)).toMatchObject({ outcome: 'incomplete', unchecked: ['mine'] })
+  })
+
   test.each([{ restart: 1 }, { restarts: -1 }, { restarts: '1' }])('rejects the options %o', (options) => {
     expect(() => explore(define(), {}, options as Untyped)).toThrow(/^options/)
   })
@@ -109,6 +134,9 @@ describe('explore', () => {
 
 describe('a mistake gets an error that names its place and the remedy', () => {
   let outside = 0
+  const withCondition = (holds: (server: Untyped) => boolean): Changes => ({
+    definition: { invariants: [always('mine', 'Mine', (servers) => servers.every(holds))] },
+  })
 
   const mistakes: readonly (readonly [name: string, changes: Changes, error: RegExp])[] = [
     [
@@ -228,6 +256,39 @@ describe('a mistake gets an error that names its place and the remedy', () => {
     ['a misspelled method', { idle: { entry: 'onStrat' } }, /no method 'onStrat'. Did you mean 'onStart'/],
     ['an inline action', { idle: { entry: () => undefined } }, /must be the name of a method/],
     ['a delayed transition', { idle: { after: { 10: 'done' } } }, /'after'. Call `this.startTimer/],
+    [
+      'clearing the disk',
+      {
+        fields: () => ({ disk: 1 }),
+        onStart() {
+          this.disk = undefined
+        },
+      },
+      /To clear it, assign `null`/,
+    ],
+    [
+      'an eventless loop',
+      {
+        idle: { always: { target: 'idle', reenter: true, actions: 'onStart' }, entry: 'onStart' },
+        onStart() {
+          this.seen = []
+        },
+      },
+      /form a loop/,
+    ],
+    [
+      'a field without `context`',
+      withCondition((server) => server.seen === undefined),
+      /no `seen`. Its state is `leaf.path`/,
+    ],
+    ['a misspelled field', withCondition((server) => server.context.sen === undefined), /no `sen`. Declare it/],
+    [
+      'the id of a built-in check',
+      { definition: { invariants: [always('sequential', 'Mine', () => true)] } },
+      /id of a built-in check/,
+    ],
+    ['an object for a function', { definition: { assumes: { fifo: true } } }, /`assumes` must be a function/],
+    ['a misspelled assumption', { definition: { assumes: () => ({ FIFO: true }) } }, /Did you mean 'fifo'/],
     ['a misspelled option', { definition: { invariant: [] } }, /Did you mean 'invariants'/],
     ['a function as an invariant', { definition: { invariants: [() => true] } }, /Declare the invariants as in/],
     [
@@ -256,5 +317,79 @@ describe('a mistake gets an error that names its place and the remedy', () => {
       expect(() => run(define(changes))).toThrow(error)
       expect(() => run(define(changes))).toThrow(ProtocolError)
     })
+  })
+})
+
+describe('a class', () => {
+  const defineWith = (Node: Untyped, invariants: Untyped = []) =>
+    defineProtocol(spec, setup(spec, Node).createMachine({ id: 'node', initial: 'up', states: { up: {} } }), {
+      id: 'node',
+      invariants,
+    })
+
+  test('is rejected if it draws a random number that two calls could agree on', () => {
+    class Gambler extends ProtocolNode<typeof spec> {
+      isLucky() {
+        return Math.random() < 0.01
+      }
+    }
+    expect(() => defineWith(Gambler)).toThrow('The class Gambler: It cannot use `Math.random`. Use `this.random()`')
+  })
+
+  test('may have a getter, but an invariant cannot read it as undefined', () => {
+    class Leaf extends ProtocolNode<typeof spec> {
+      children = []
+
+      get isLeaf() {
+        return this.children.length === 0
+      }
+    }
+    const step = (state: null, _event: unknown, { context }: Untyped) => ({ state: context.isLeaf ?? state })
+    const reducer = { id: 'mine', title: 'Mine', start: () => null, step }
+    const condition = always<Untyped>('mine', 'Mine', (servers) => servers.every(({ context }) => !context.isLeaf))
+
+    expect(() => simulate(defineWith(Leaf))).not.toThrow()
+    for (const invariant of [reducer, condition])
+      expect(() => simulate(defineWith(Leaf, [invariant]))).toThrow(/`isLeaf`/)
+  })
+})
+
+describe('a register that keeps its value', () => {
+  class Register extends ProtocolNode<typeof spec> {
+    disk = this.boot.disk ?? null
+
+    serve({ from, message: { id, op, value } }: Untyped) {
+      if (op === 'write') this.disk = value
+      this.send(from, { type: 'response', id, outcome: 'ok', value: this.disk as Untyped })
+    }
+  }
+  const machine = setup(spec, Register).createMachine({
+    id: 'register',
+    initial: 'up',
+    states: { up: { on: { request: { actions: 'serve' } } } },
+  })
+  const operations = [
+    { op: 'write', by: 'client', takes: ['value'], semantics: 'write' },
+    { op: 'read', by: 'client', semantics: 'read' },
+  ] as const
+  const scenario = { nodes: 1, workload: [{ op: 'write', value: 1 }, { op: 'read' }] }
+
+  test('loses no write merely because it has no `replica`', () => {
+    const protocol = defineProtocol(spec, machine, { id: 'register', operations })
+
+    expect(simulate(protocol, scenario).verdicts.filter(({ holds }) => holds !== true)).toEqual([])
+    expect(explore(protocol, scenario, { restarts: 1 })).toMatchObject({
+      outcome: 'holds',
+      checked: expect.arrayContaining(['linearizable']),
+    })
+  })
+
+  test('gets an error, and no verdict, if `replica` does not say which request wrote a value', () => {
+    const replica = ({ context: { disk } }: Untyped): Untyped =>
+      disk === null ? [] : [{ key: 'x', value: disk, state: 'committed' }]
+    const protocol = defineProtocol(spec, machine, { id: 'register', operations, replica })
+
+    expect(() => simulate(protocol, scenario)).toThrow(/`op` is the `id` of the request/)
+    expect(() => explore(protocol, scenario)).toThrow(/`op` is the `id` of the request/)
   })
 })

@@ -7,6 +7,7 @@
 import { defineProtocol as defineUnchecked } from '#core/protocol-kit/definition.ts'
 import { checkDefinition } from '#core/protocol-kit/strict/definition.ts'
 import { toStrictProtocol } from '#core/protocol-kit/strict/protocol.ts'
+import { assertOwnCheckIds } from '#runtime/library/check-ids.ts'
 
 // Define a protocol
 export { defineSpec, message, type ConfigOf, type EventOf, type MessageOf, type Spec } from '#core/protocol-kit/spec.ts'
@@ -31,7 +32,10 @@ export type { Invariant, Metric, NodeId, NodeState, Protocol } from '#core/engin
  */
 export const defineProtocol: typeof defineUnchecked = (spec, machines, definition) => {
   checkDefinition(spec, machines, definition)
-  return toStrictProtocol(defineUnchecked(spec, machines, definition))
+
+  const protocol = toStrictProtocol(defineUnchecked(spec, machines, definition))
+  assertOwnCheckIds(protocol)
+  return protocol
 }
 
 // Run it

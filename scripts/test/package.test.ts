@@ -15,7 +15,7 @@ const codeBlocks = (page: string, language: string): string[] =>
     .lexer(read(root, page))
     .flatMap((token) => (token.type === 'code' && token.lang === language ? [`${token.text}\n`] : []))
 
-const [tokenRing = '', script = '', actors = ''] = codeBlocks('docs/library.md', 'js')
+const [tokenRing = '', script = '', actors = '', clients = ''] = codeBlocks('docs/library.md', 'js')
 const [election = ''] = codeBlocks('docs/library.md', 'ts')
 const [readme = ''] = codeBlocks('README.md', 'js')
 const outputs = codeBlocks('docs/library.md', 'text')
@@ -25,6 +25,7 @@ const files = {
   'token-ring.mjs': tokenRing,
   'script.mjs': script,
   'actors.mjs': actors,
+  'clients.mjs': clients,
   'readme.mjs': readme,
   'election.ts': election,
 }
@@ -76,6 +77,7 @@ test('the examples in JavaScript type-check, and print what the guide says', () 
 
   expect(node('script.mjs').output).toBe(outputs[0])
   expect(node('actors.mjs').output).toBe(outputs[2])
+  expect(node('clients.mjs').output).toBe(outputs[3])
   expect(node('readme.mjs').output).toBe('violated\n')
 })
 

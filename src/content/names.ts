@@ -9,7 +9,7 @@ import { getScenarioName, toScenarioId } from './scenario-registry.ts'
  */
 
 /** Returns the id of a scenario in a field that may also name a sandbox. A name that both have means the sandbox. */
-export const toScenarioOrSandboxId = (reference: string): string =>
+const toScenarioOrSandboxId = (reference: string): string =>
   findAlgorithm(reference) ? reference : toScenarioId(reference)
 
 /** Returns what to type for a built-in scenario: its name, or `scenarios/<name>` if a sandbox has that name too. */

@@ -2,6 +2,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs'
 import { getScenarioReference, resolveNamesInScenario } from '#content/names.ts'
 import { loadScenario, findNearestScenarioId, scenarioIds } from '#content/scenario-registry.ts'
 import { withFileDefaults } from '#core/engine/scenario/defaults.ts'
+import { ScenarioError } from '#core/engine/scenario/errors.ts'
 import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import { applyScenarioVariant, parseScenario } from '#core/engine/scenario/parser.ts'
@@ -36,9 +37,15 @@ export async function loadScenarioArgument(name: string, variant?: string): Prom
   return {
     ...withVariant(origin, variant),
     isPreset: preset !== undefined,
-    protocol: await loadProtocolFor(origin),
+    protocol: await loadProtocolFor(origin).catch(suggestOwnProtocol),
     isEdited: false,
   }
+}
+
+/** The counterexample of a user's protocol is a scenario file that names an unknown protocol. */
+function suggestOwnProtocol(error: unknown): never {
+  if (!(error instanceof ScenarioError) || !error.message.includes('expected one of')) throw error
+  throw new UsageError(`${error.message}. For your own protocol, use sim or explore with --protocol.`)
 }
 
 /**

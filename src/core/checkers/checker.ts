@@ -80,8 +80,11 @@ export const findingToVerdict = ({ id: check, title }: Checker, finding: Checker
   ...finding,
 })
 
+/** The beginning of the verdict of a checker that has thrown. */
+export const CHECKER_ERROR_LEAD = 'The check could not be completed'
+
 export const describeCheckerError = (error: unknown): string =>
-  `The check could not be completed: ${error instanceof Error ? error.message : String(error)}.`
+  `${CHECKER_ERROR_LEAD}: ${error instanceof Error ? error.message : String(error)}.`
 
 /** Returns the verdict of `check`, or an undecided verdict if it throws, so that the other checkers still run. */
 export function runCheckerSafely(checker: Checker, check: () => CheckerFinding): Verdict {

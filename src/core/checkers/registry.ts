@@ -163,6 +163,7 @@ export function createCheckersAndMetrics(suite: CheckerReducers): CheckersAndMet
   const storesData = kinds.some((kind) => kind !== 'read')
   // Transactions are covered by the isolation checkers.
   const hasPlainOps = storesData && kinds.some((kind) => kind !== 'txn')
+  const showsData = storesData && !protocol.hidesData
   const isReadable = storesData && kinds.some(opKindObservesState)
   const serves = (op: string) => protocol.operations.some((spec) => spec.op === op)
   const servesWrites = getCheckabilityReducer(protocol) !== undefined && ['write', 'append', 'cas'].some(serves)
@@ -170,11 +171,12 @@ export function createCheckersAndMetrics(suite: CheckerReducers): CheckersAndMet
   const garbageReads = skipCheckerIfCounter(createGarbageReadsChecker(historyAt, initialData))
   const linearizable = createLinearizableChecker(linearizability)
   // A recording does not show the servers' data, and has its own isolation checkers.
-  const getIsolation = installed && !protocol.tape && memoizeWeak(createRunIsolationCheck(protocol, installed))
+  const getIsolation =
+    installed && !protocol.tape && showsData && memoizeWeak(createRunIsolationCheck(protocol, installed))
   const isolation = getIsolation
     ? commonIsolationLevels.map((level) => createIsolationChecker(level, getIsolation))
     : []
-  const isReplicated = storesData && protocol.replicates !== false
+  const isReplicated = showsData && protocol.replicates !== false
   const hasWriters = storesData && protocol.acceptsWrites !== undefined
   const { adaptCheckers = (checkers) => checkers } = protocol as Partial<ProtocolWithOwnCheckers>
   return {
@@ -182,10 +184,10 @@ export function createCheckersAndMetrics(suite: CheckerReducers): CheckersAndMet
     checkers: adaptCheckers([
       ...(protocolAssignsRowIds(protocol) ? [uniqueRowIdsChecker] : []),
       ...invariants.map(createInvariantChecker),
-      ...checkersIf(hasPlainOps, vacuousIfNoAckedWrites, ackedWrites),
+      ...checkersIf(hasPlainOps && showsData, vacuousIfNoAckedWrites, ackedWrites),
       ...checkersIf(isReplicated, vacuousIfNoReplicasToCompare, createConvergenceChecker(copyChanges)),
       ...checkersIf(hasPlainOps, vacuousIfNothingObserved, garbageReads),
-      ...checkersIf(storesData, vacuousIfNothingApplied, createDuplicateEffectsChecker(duplicates)),
+      ...checkersIf(showsData, vacuousIfNothingApplied, createDuplicateEffectsChecker(duplicates)),
       ...checkersIf(hasWriters, vacuousIfNoWritableNode(writers), createSingleWriterChecker(writers)),
       ...[
         ...checkersIf(isReadable, vacuousIfNoReads, linearizable, createSequentialChecker(historyAt, linearizability)),
@@ -209,7 +211,7 @@ export function createCheckersAndMetrics(suite: CheckerReducers): CheckersAndMet
       ),
       ...forAwaitedOps({ id: 'longestWaitMs', unit: 'ms', read: longestRequestWaitMs }).map(withCensoring),
       ...includeIf<RunMetric>(
-        storesData && !protocol.tape,
+        showsData && !protocol.tape,
         {
           id: 'ackedLost',
           unit: 'writes',

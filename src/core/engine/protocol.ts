@@ -112,6 +112,8 @@ export interface ProtocolChecks {
   // Stored data, for the shared checks of durability and convergence
   /** Returns the writes that a node stores. */
   replica(node: NodeState): readonly ReplicaEntry[]
+  /** Set if the definition has no `replica`. The checks that read the servers' data then do not apply. */
+  readonly hidesData?: true
   /**
    * Returns `replica` of both states of a running node without a common prefix, or undefined if nothing changed. This
    * spares the checkers from reading a long log after every change. See `createLogReplicaAccessors`.
@@ -319,6 +321,8 @@ export interface HandledNodeEvent {
   /** Every node's clock after the step. Set only if the protocol has `adjustsClocks`. */
   readonly clocks?: ReadonlyMap<NodeId, NodeClock> | undefined
   readonly traceId: number
+  /** Set in Explore, where the times do not advance and `traceId` is 0. */
+  readonly isExplored?: true
 }
 
 /** Accumulates immutable, checkpointed state over the steps of a run. `S` is the node's context type. */
@@ -353,6 +357,8 @@ export interface Invariant<State, S = unknown> extends SettingDependent, Pick<Ru
   readonly title: string
   start(nodes: readonly NodeState<S>[], config: Config): State
   step(state: State, ...step: ReducerStep<S>): { readonly state: State; readonly violation?: InvariantViolation }
+  /** Set if only the nodes' states decide the invariant. A message that changes no state then cannot violate it. */
+  readonly readsOnlyStates?: true
   /** The client operation that the invariant applies to. If set, runs without that operation do not report it. */
   readonly of?: string
   /** Returns true if this step resolves the violation. `state` is the new state. Default: never. */

@@ -37,7 +37,7 @@ export type ProtocolDefinition<S extends Spec, State> = Typed<ProtocolBehavior, 
 type Typed<Group, Own> = Partial<Omit<Group, keyof Own | DerivedKey>> & Own
 
 /** The members that come from the spec and the machines, or that only programs and recordings have. */
-type DerivedKey = 'roles' | 'timers' | 'knobs' | 'rules' | 'noteTemplates' | 'source' | 'tape'
+type DerivedKey = 'roles' | 'timers' | 'knobs' | 'rules' | 'noteTemplates' | 'hidesData' | 'source' | 'tape'
 
 // oxlint-disable no-explicit-any -- each client, reducer and strategy has its own type of state
 
@@ -161,7 +161,7 @@ function getChecks(definition: Definition): ProtocolChecks {
     invariants: invariants.map((invariant) => serverOnlyInvariant(invariant, isChecked)),
     metrics: metrics.map((metric) => serverOnlyMetric(metric, isChecked)),
     replica: replica ?? (() => []),
-    ...(!replica && { replicaChange: () => undefined }),
+    ...(!replica && { replicaChange: () => undefined, hidesData: true }),
   }
 }
 

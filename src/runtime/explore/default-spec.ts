@@ -9,6 +9,7 @@ export const DEFAULT_TIMEOUTS = 2
 export const createDefaultExploration = (protocol: Protocol): ExplorationSpec => ({
   timers: protocol.timers,
   bounds: { timeouts: DEFAULT_TIMEOUTS },
+  keepsIgnoredMessages: protocol.invariants.some(({ readsOnlyStates }) => !readsOnlyStates),
   describeEnd: ({ servers }) => joinWithAnd(servers.map((server) => describeServer(server, protocol))),
 })
 

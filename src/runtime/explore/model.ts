@@ -69,7 +69,7 @@ export class Model {
     const { config, nodes } = this.first
     this.nodes = new Nodes(opening.plan, problem.spec, this.first, this.interner)
     this.monitor = new Monitor(invariants, config)
-    this.ignored = isReduced ? new IgnoredMessages(this.nodes) : undefined
+    this.ignored = isReduced && !problem.spec.keepsIgnoredMessages ? new IgnoredMessages(this.nodes) : undefined
 
     const serverCount = getInitialServerIds(opening.plan.nodes).length
     const { maxCrashes } = getSystemAssumptions(problem.protocol, config, serverCount)

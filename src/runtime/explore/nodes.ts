@@ -58,6 +58,7 @@ class ObservedEvent implements HandledNodeEvent {
   readonly message: Message | undefined
   readonly op: Op | undefined
   readonly traceId = 0
+  readonly isExplored = true
 
   constructor({ state, mono, wall }: NodeData, { type, from, message, op }: NodeEvent) {
     this.at = mono

@@ -4,7 +4,7 @@ import { budgetNames, MAX_BOUND, MAX_STATES, NO_BUDGETS, type Bounds } from '#co
 import { invalidValueError } from '#core/engine/scenario/errors.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { createDefaultExploration, DEFAULT_TIMEOUTS } from '#runtime/explore/default-spec.ts'
-import type { Counterexample as FoundCounterexample } from '#runtime/explore/guarantee-report.ts'
+import type { Counterexample as FoundCounterexample, GuaranteeReport } from '#runtime/explore/guarantee-report.ts'
 import { checkGuarantees } from '#runtime/explore/guarantees.ts'
 import type { WitnessStep } from '#runtime/explore/witness.ts'
 import { assertKnownCheckIds } from '#runtime/verdicts.ts'
@@ -37,7 +37,10 @@ export interface Counterexample {
 }
 
 export interface ExploreResult {
-  /** `holds` is about the guarantees in `checked`, within `bounds` and under `assumptions`. `incomplete` proves nothing. */
+  /**
+   * `holds` is about the guarantees in `checked`, within `bounds` and under `assumptions`. The search is `incomplete` if it
+   * gives up, or cannot check one of the protocol's own invariants.
+   */
   readonly outcome: 'holds' | 'violated' | 'incomplete'
   /** Set if the outcome is `violated`. */
   readonly counterexample?: Counterexample
@@ -79,10 +82,11 @@ export function explore(protocol: Protocol, scenario?: Partial<Scenario>, option
   const bounds = { ...NO_BUDGETS, timeouts: DEFAULT_TIMEOUTS, ...chosen }
 
   const report = checkGuarantees({ protocol, scenario: parsed, spec, bounds }, { maxStates })
-  const { outcome, counterexample, whyIncomplete, states, assumptions, warnings } = report
+  const { counterexample, states, assumptions, warnings } = report
+  const whyIncomplete = report.outcome === 'holds' ? describeUnchecked(report, protocol) : report.whyIncomplete
 
   return {
-    outcome,
+    outcome: whyIncomplete === undefined ? report.outcome : 'incomplete',
     ...(counterexample && { counterexample: toCounterexample(counterexample) }),
     ...(whyIncomplete !== undefined && { whyIncomplete }),
     states,
@@ -93,6 +97,18 @@ export function explore(protocol: Protocol, scenario?: Partial<Scenario>, option
     assumptions,
     warnings,
   }
+}
+
+const reasons = {
+  'no-risk': 'nothing in these executions could violate it',
+  endless: 'something can still be waiting when an execution reaches a bound or a cycle',
+  unsupported: 'it reads times or step numbers, or the simulator does not reproduce its violation',
+}
+
+/** A caller takes `holds` to mean all the invariants that they wrote. Returns a sentence if one of them is not checked. */
+function describeUnchecked({ unchecked }: GuaranteeReport, { invariants }: Protocol): string | undefined {
+  const own = unchecked.find((check) => invariants.some(({ id }) => id === check.id))
+  return own && `“${own.title}” is not checked, because ${reasons[own.whyUnchecked ?? 'unsupported']}.`
 }
 
 /** Rejects a misspelled bound, because the search would hold without trying that fault. */

@@ -32,6 +32,10 @@ export function createScenario(protocol: Protocol, fields: unknown = {}): Scenar
   for (const field of ['program', 'recording', 'challenge'] as const)
     if (scenario[field]) throw new ScenarioError(field, 'an object', `nothing, because the protocol is ${protocol.id}`)
 
+  const hasRequests = scenario.workload?.length || scenario.script.some((entry) => entry.do === 'op')
+  if (hasRequests && protocol.operations.length === 0)
+    throw new ScenarioError('workload', 'a request', "none, unless the protocol declares `operations: [{ op: '…' }]`")
+
   return scenario
 }
 

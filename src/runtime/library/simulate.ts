@@ -1,3 +1,4 @@
+import { CHECKER_ERROR_LEAD } from '#core/checkers/checker.ts'
 import { checkRunExpectations, type ExpectationResult } from '#core/checkers/expectations.ts'
 import type { Verdict } from '#core/checkers/verdict.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
@@ -46,7 +47,7 @@ export function simulate(protocol: Protocol, scenario?: Partial<Scenario>): Simu
   const { frontier: end, trace } = run.timeline
 
   const verdicts = verdictsAt(run, end)
-  assertInvariantsRan(verdicts, protocol)
+  assertChecksRan(verdicts)
   const metrics = metricsAt(run, end)
 
   return {
@@ -63,8 +64,8 @@ export function simulate(protocol: Protocol, scenario?: Partial<Scenario>): Simu
   }
 }
 
-/** The simulator turns an invariant that throws into an undecided verdict, which a caller could take for a pass. */
-function assertInvariantsRan(verdicts: readonly Verdict[], { invariants }: Protocol): void {
-  const failed = verdicts.find(({ check, lacksData }) => lacksData && invariants.some(({ id }) => id === check))
-  if (failed) throw new ProtocolError(failed.why)
+/** The simulator turns a check that throws into an undecided verdict, which a caller could take for a pass. */
+function assertChecksRan(verdicts: readonly Verdict[]): void {
+  const failed = verdicts.find(({ lacksData, why }) => lacksData && why.startsWith(CHECKER_ERROR_LEAD))
+  if (failed) throw new ProtocolError(failed.why.slice(`${CHECKER_ERROR_LEAD}: `.length, -1))
 }

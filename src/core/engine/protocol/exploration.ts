@@ -47,6 +47,11 @@ export interface ExplorationSpec<State = unknown, History = unknown, C = Config>
   readonly freeTimers?: readonly string[]
   /** A timeout fires a repeating timer up to this many times, until the node acts. For nodes that count ticks. */
   readonly maxTicks?: number
+  /**
+   * True if an invariant can be violated by the arrival of a message that its receiver ignores, as with “no message
+   * arrives after termination”. By default, the search discards such a message early, which saves many states.
+   */
+  readonly keepsIgnoredMessages?: boolean
   /** True if only messages between servers can be duplicated. */
   readonly hasExactClientLinks?: boolean
   /** The default bounds, which may depend on the settings. Omitted ones are 0. */

@@ -115,7 +115,7 @@ export const uncheckedRecordSchema = v.custom<Readonly<Record<string, unknown>>>
 export type OpValue = string | number | boolean | null | OpValueList
 
 /** An interface, because TypeScript cannot check Valibot's types for a recursive array in the package's declarations. */
-export interface OpValueList extends ReadonlyArray<OpValue> {}
+interface OpValueList extends ReadonlyArray<OpValue> {}
 
 const MAX_VALUE_DEPTH = 16
 

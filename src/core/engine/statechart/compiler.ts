@@ -1,4 +1,5 @@
 import type { AnyStateMachine, StateValue } from 'xstate'
+import { ProtocolError } from '../protocol/error.ts'
 import { getCandidateTransitions, getInitialDescendants, getExitsAndEntries, getDescendantStates } from './traversal.ts'
 import type { XStateTransitionDef, XStateNodeDef } from './traversal.ts'
 import type { StatechartAction, StatechartActionApi, StatechartEffect, StatechartEvent } from './xstate-machine.ts'
@@ -203,7 +204,9 @@ export function compileStatechart<C>(
       if (row === before && args.context === context) return row
     }
     const detail = `${MAX_MICROSTEPS} microsteps after '${args.event.type}', in '${row.path}'`
-    throw new Error(`Statechart '${machine.id}' has not reached a stable state ${detail}`)
+    throw new ProtocolError(
+      `Statechart '${machine.id}' has not reached a stable state ${detail}. Its eventless transitions form a loop.`,
+    )
   }
 
   function handle(from: LeafRow, event: StatechartEvent): LeafRow {
@@ -226,7 +229,7 @@ export function compileStatechart<C>(
       let row = handle(before, event)
       for (let i = 0; i < raised.length; i++) {
         if (i === MAX_RAISED_EVENTS)
-          throw new Error(`Statechart '${machine.id}' raises events forever after '${event.type}'`)
+          throw new ProtocolError(`Statechart '${machine.id}' raises events forever after '${event.type}'`)
         row = handle(row, raised[i] as StatechartEvent)
       }
       return { leaf: row, context: args.context as C, effects }

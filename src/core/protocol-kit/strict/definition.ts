@@ -3,21 +3,73 @@ import type { ProtocolDefinition } from '../definition.ts'
 import type { Spec } from '../spec.ts'
 import { assertKnown, runAt } from './mistakes.ts'
 
-/** The type makes the compiler name a member that is missing here. */
-// prettier-ignore
-const members: Readonly<Record<keyof ProtocolDefinition<Spec, unknown>, 0>> = {
+type Definition = Required<ProtocolDefinition<Spec, unknown>>
+
+/** Whether each option is a function. The type makes the compiler check this table. */
+const isFunctionByOption: {
+  readonly [Name in keyof Definition]: NonNullable<Definition[Name]> extends (...args: never) => unknown ? true : false
+} = {
   // Behavior
-  id: 0, version: 0, role: 0, client: 0, operations: 0, validateSetup: 0, diskSchema: 0, whenDiskIsFull: 0,
-  admitsServers: 0, adjustsClocks: 0, clientsPickServer: 0, clientsSkipRequests: 0, estimateStepCost: 0,
-  byzantine: 0, verifies: 0, positionFields: 0, optionalFields: 0, choiceFields: 0,
+  id: false,
+  version: false,
+  role: false,
+  client: false,
+  operations: false,
+  validateSetup: true,
+  diskSchema: true,
+  whenDiskIsFull: false,
+  admitsServers: false,
+  adjustsClocks: false,
+  clientsPickServer: true,
+  clientsSkipRequests: true,
+  estimateStepCost: true,
+  byzantine: false,
+  verifies: true,
+  positionFields: false,
+  optionalFields: false,
+  choiceFields: false,
+
   // Checks
-  invariants: 0, metrics: 0, optionalChecks: 0, disclaimers: 0, tolerates: 0, assumes: 0, createAssumptionMonitor: 0,
-  isRecovering: 0, typicalCluster: 0, replica: 0, replicaChange: 0, keepsLog: 0, replicates: 0, isReplica: 0,
-  replicationFactor: 0, pendingPeers: 0, acceptsWrites: 0, clusterOf: 0, repairOverwrites: 0, hasShutDown: 0,
+  invariants: false,
+  metrics: false,
+  optionalChecks: false,
+  disclaimers: true,
+  tolerates: false,
+  assumes: true,
+  createAssumptionMonitor: true,
+  isRecovering: true,
+  typicalCluster: true,
+  replica: true,
+  replicaChange: true,
+  keepsLog: false,
+  replicates: false,
+  isReplica: true,
+  replicationFactor: true,
+  pendingPeers: true,
+  acceptsWrites: true,
+  clusterOf: true,
+  repairOverwrites: true,
+  hasShutDown: true,
+
   // Display
-  title: 0, leaderTitle: 0, idLabels: 0, label: 0, configWarnings: 0, timeUnit: 0, view: 0, clientView: 0, visuals: 0,
-  figure: 0, usesLink: 0, laneLabels: 0, laneBars: 0, rounds: 0, usesDisk: 0, wallClockOps: 0, clientClockFaults: 0,
-  isHarmedBySlowClock: 0,
+  title: false,
+  leaderTitle: false,
+  idLabels: false,
+  label: true,
+  configWarnings: true,
+  timeUnit: false,
+  view: true,
+  clientView: true,
+  visuals: true,
+  figure: false,
+  usesLink: true,
+  laneLabels: false,
+  laneBars: false,
+  rounds: true,
+  usesDisk: true,
+  wallClockOps: true,
+  clientClockFaults: true,
+  isHarmedBySlowClock: true,
 }
 
 const SPEC_PARTS: readonly (keyof Spec)[] = ['messages', 'timers', 'settings', 'safety', 'sentences']
@@ -64,8 +116,14 @@ function checkMembers(definition: Readonly<Record<string, unknown>>): void {
 
   if (typeof id !== 'string' || !/^[\w-]+$/.test(id))
     throw new TypeError("Its last argument needs an id without spaces, as in `{ id: 'token-ring' }`.")
-  for (const key of Object.keys(definition))
-    assertKnown('option', key, Object.keys(members), 'The type `ProtocolDefinition` lists the options.')
+
+  for (const [name, value] of Object.entries(definition)) {
+    assertKnown('option', name, Object.keys(isFunctionByOption), 'The type `ProtocolDefinition` lists the options.')
+
+    const needsFunction = isFunctionByOption[name as keyof Definition] && value !== undefined
+    if (needsFunction && typeof value !== 'function')
+      throw new TypeError(`\`${name}\` must be a function, as in \`${name}: () => …\`.`)
+  }
 
   if (!Array.isArray(operations) || operations.some((operation) => typeof operation?.op !== 'string'))
     throw new TypeError("Declare the operations as in `operations: [{ op: 'send' }]`.")

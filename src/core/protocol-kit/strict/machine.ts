@@ -3,6 +3,7 @@ import { buildXStateMachine } from '#core/engine/statechart/xstate-machine.ts'
 import type { StatechartAction, StatechartEffect, StatechartEvent } from '#core/engine/statechart/xstate-machine.ts'
 import { callGuard, getMethods, type Machine, type Method } from '../node.ts'
 import { assertKnown, runAt } from './mistakes.ts'
+import { freezeNodeState } from './node-class.ts'
 import { freezePlainData, isSameData } from './plain-data.ts'
 
 /** The boot of the node that has each state, so that an error can name the node, and a send can be checked. */
@@ -23,7 +24,7 @@ export function toStrictMachine(machine: Machine, protocol: Protocol): Machine {
 
   for (const [name, method] of getMethods(Node.prototype)) {
     const { handler } = implementations.actions[name] as unknown as { readonly handler: StatechartAction }
-    actions[name] = toStrictAction(name, handler, protocol)
+    actions[name] = toStrictAction(name, handler, Node, protocol)
     guards[name] = toStrictGuard(name, method, Node)
   }
 
@@ -57,7 +58,7 @@ const toStrictGuard =
     )
 
 const toStrictAction =
-  (name: string, action: StatechartAction, protocol: Protocol): StatechartAction =>
+  (name: string, action: StatechartAction, Node: Machine['Node'], protocol: Protocol): StatechartAction =>
   (context, event, api) =>
     runAt(describePlace(`The action '${name}'`, context, event), () => {
       freezeInputs(context, event)
@@ -66,7 +67,8 @@ const toStrictAction =
       const boot = bootsByState.get(context)
       if (boot) bootsByState.set(step.next, boot)
 
-      freezePlainData(step.next, 'this')
+      freezeNodeState(step.next, Node)
+      checkDisk(context, step.next)
       for (const effect of step.effects as EngineEffect[]) {
         checkEffect(effect, protocol)
         if (boot && effect.type === 'send') checkReceiver(effect.params.to, event, protocol, boot)
@@ -88,6 +90,11 @@ function record(action: StatechartAction, context: object, event: StatechartEven
     raise: (raisedEvent) => raised.push(raisedEvent),
   })
   return { next, effects, raised }
+}
+
+function checkDisk(before: object, after: object): void {
+  const isCleared = Reflect.get(before, 'disk') !== undefined && Reflect.get(after, 'disk') === undefined
+  if (isCleared) throw new TypeError('`undefined` cannot be written to the disk. To clear it, assign `null`.')
 }
 
 /** The messages between a server and the default client, which no spec declares. */

@@ -1,7 +1,9 @@
-import type { Invariant, NodeKind, Protocol } from '#core/engine/protocol.ts'
+import type { HandledNodeEvent, Invariant, NodeKind, NodeState, Protocol } from '#core/engine/protocol.ts'
+import type { SystemAssumptions } from '#core/engine/protocol/system-model.ts'
 import { ProtocolNode, type Machine } from '../node.ts'
 import { bootsByState, toStrictMachine } from './machine.ts'
-import { runAt } from './mistakes.ts'
+import { assertKnown, runAt } from './mistakes.ts'
+import { checkNodeClass, freezeNodeState } from './node-class.ts'
 import { freezePlainData, isSameData } from './plain-data.ts'
 import { checkStatechart } from './statechart.ts'
 
@@ -12,19 +14,60 @@ import { checkStatechart } from './statechart.ts'
  */
 export function toStrictProtocol(protocol: Protocol): Protocol {
   const roles = Object.entries(protocol.roles).map(([role, kind]) => [role, toStrictKind(kind, protocol)] as const)
-  return { ...protocol, roles: Object.fromEntries(roles), invariants: protocol.invariants.map(toStrictInvariant) }
+  const { assumes } = protocol
+
+  return {
+    ...protocol,
+    roles: Object.fromEntries(roles),
+    invariants: protocol.invariants.map(toStrictInvariant),
+    replica: (node) => runAt('`replica`', () => readReplica(protocol, node)),
+    ...(assumes && { assumes: (...args) => runAt('`assumes`', () => checkAssumptions(assumes(...args))) }),
+  }
+}
+
+/** The checks follow a write by the id of its request. Without it, they would report a stored write as lost. */
+function readReplica(protocol: Protocol, node: NodeState) {
+  const entries = protocol.replica(node)
+  if (entries.every((entry) => 'op' in entry && 'key' in entry && 'state' in entry)) return entries
+
+  throw new TypeError(
+    "Return entries such as `{ key, value, op, state: 'committed' }`. `op` is the `id` of the request that wrote the " +
+      'value, or `undefined` for initial data.',
+  )
+}
+
+const ASSUMPTIONS: readonly (keyof SystemAssumptions)[] = [
+  'tolerates',
+  'fifo',
+  'reliable',
+  'maxCrashes',
+  'maxFaulty',
+  'hashPowerPct',
+  'maxDelayMs',
+  'maxSkewMs',
+  'minDelaysMs',
+  'maxDriftPpm',
+]
+
+function checkAssumptions(assumptions: Partial<SystemAssumptions> | undefined) {
+  for (const name of Object.keys(assumptions ?? {})) assertKnown('assumption', name, ASSUMPTIONS)
+  return assumptions
 }
 
 function toStrictKind(kind: NodeKind, protocol: Protocol): NodeKind {
   const machines = kind.machines as readonly Machine[]
-  for (const machine of machines) checkStatechart(machine, protocol)
+  for (const machine of machines) {
+    checkNodeClass(machine.Node)
+    checkStatechart(machine, protocol)
+  }
+
   const strictMachines = machines.map((machine) => toStrictMachine(machine, protocol))
 
   const start: NodeKind['start'] = (boot) =>
     runAt(`The field initializers of ${boot.self}`, () => {
       freezePlainData(boot.members, 'this.boot.members')
       const { machine, context } = kind.start(boot)
-      freezePlainData(context, 'this')
+      freezeNodeState(context as object, (machine as Machine).Node)
       if (boot.previousContext === undefined) checkFieldNames(context as object)
 
       if (!isSameData(context, kind.start(boot).context))
@@ -56,9 +99,22 @@ function toStrictInvariant(invariant: Invariant<unknown>): Invariant<unknown> {
   return {
     ...invariant,
     start: (nodes, config) => runAt(place, () => invariant.start(nodes, config), MUTATION_REMEDY),
-    step: (state, ...step) => runAt(place, () => invariant.step(freezeState(state), ...step), MUTATION_REMEDY),
+    step(state, event, ...rest) {
+      const readable = event.isExplored ? withoutTimes(event) : event
+      return runAt(place, () => invariant.step(freezeState(state), readable, ...rest), MUTATION_REMEDY)
+    },
   }
 }
+
+/** An invariant about times would hold in Explore for no reason. If it reads one, Explore lists it as not checked. */
+const withoutTimes = (event: HandledNodeEvent): HandledNodeEvent =>
+  new Proxy(event, {
+    get(target, name) {
+      const isTime = name === 'at' || name === 'mono' || name === 'wall' || name === 'traceId'
+      if (isTime) throw new RangeError('Explored steps have no times')
+      return Reflect.get(target, name)
+    },
+  })
 
 /** An invariant's state may contain the states of nodes, which are not plain data. It must not be changed in place either. */
 function freezeState(state: unknown): unknown {

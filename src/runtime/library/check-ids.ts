@@ -1,0 +1,30 @@
+import { createCheckerReducers } from '#core/checkers/checker-reducers.ts'
+import { createCheckersAndMetrics } from '#core/checkers/registry.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import { ProtocolError } from '#core/engine/protocol/error.ts'
+
+/** With these, every shared check applies. */
+const ALL_DATA: Partial<Protocol> = {
+  invariants: [],
+  operations: (['write', 'read', 'txn'] as const).map((op) => ({
+    op,
+    label: op,
+    by: 'client',
+    takes: [],
+    semantics: op,
+  })),
+  replicates: true,
+  acceptsWrites: () => true,
+}
+
+/** Throws a `ProtocolError` if an invariant has the id of a shared check, because the two would be taken for each other. */
+export function assertOwnCheckIds(protocol: Protocol): void {
+  const { hidesData: _, ...rest } = protocol
+  const { checkers } = createCheckersAndMetrics(createCheckerReducers({ ...rest, ...ALL_DATA }))
+
+  const taken = protocol.invariants.find(({ id }) => checkers.some((checker) => checker.id === id))
+  if (taken)
+    throw new ProtocolError(
+      `defineProtocol: '${taken.id}' is the id of a built-in check. Give the invariant another id.`,
+    )
+}
