@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { getCollectionVisuals } from '#core/engine/testing/collection-items.ts'
+import { loadResultRules } from '#content/protocol-displays.ts'
 import { loadProtocolById, protocolIds } from '#content/protocol-registry.ts'
 import { createCheckerReducers } from '#core/checkers/checker-reducers.ts'
 import type { NodeState, Protocol } from '#core/engine/protocol.ts'
@@ -19,6 +20,13 @@ const protocols = await Promise.all(protocolIds.map(loadProtocolById))
 describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s', (id, protocol) => {
   it('is registered under the id that it declares', async () => {
     expect(await loadProtocolById(id)).toBe(protocol)
+  })
+
+  it('says what its output is, so that a fault that stops it is not called tolerated', async () => {
+    const rules = await loadResultRules(id)
+    const hasOutput =
+      protocol.operations.some(({ by }) => by === 'client') || Boolean(rules?.milestones) || rules?.find !== undefined
+    expect(hasOutput, 'Without clients, results.ts must list `milestones`. See docs/extending.md.').toBe(true)
   })
 
   it('a client sends to the requested server unless it picks servers itself', () => {

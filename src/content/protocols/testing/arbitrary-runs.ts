@@ -134,9 +134,10 @@ const edits: readonly Edit[] = [
  */
 export function createArbitraryScenario(protocol: Protocol, examples: readonly Scenario[], seed: number): Scenario {
   const rng = createKeyedRng(seed)
-  const base = rng.chance('example', 0.5)
-    ? rng.pick('base', examples)
-    : createRandomFaultScenario(protocol, seed, () => ({ faults: rng.pick('faults', [0, 2, 8]), untilMs: 1000 }))
+  const base =
+    examples.length > 0 && rng.chance('example', 0.5)
+      ? rng.pick('base', examples)
+      : createRandomFaultScenario(protocol, seed, () => ({ faults: rng.pick('faults', [0, 2, 8]), untilMs: 1000 }))
   const script = base.script.filter((entry) => entry.do !== 'set' || entry.rule === undefined)
   const scenario: Scenario = { ...base, seed, rulesOff: [], script }
   const [servers, clients] = [toNodeSpecs('n', base.nodes), toNodeSpecs('c', base.clients ?? 1)].map((specs) =>

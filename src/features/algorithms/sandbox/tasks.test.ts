@@ -73,6 +73,7 @@ describe.each(sandboxSlugs)('the tasks of %s', async (slug) => {
         player.seek(msToMicros((0.5 + 3 * index) * player.run().plan.pace))
         await showTask(player, sandbox, task)
         const answer = playUntilDone(player, sandbox, task)
+        expect(answer, `${id}: Show me does not complete “${task.text}”`).toBeDefined()
         expect(answer, `${id}: ${task.text}`).toMatch(task.answer ? /^[^{]+$/ : /^$/)
         expect(player.session().past).toHaveLength(index + 1)
       }

@@ -89,6 +89,7 @@ const describers: readonly ((run: CheckedRun, other: CheckedRun) => OutcomeText 
     const outcome = describeWith(find)(run, other)
     return outcome && ({ ...outcome, isNeutral: true } as const)
   }),
+  nameGuarantee,
 ]
 
 function toSummary({ isRescue = false, ...text }: OutcomeText, run: CheckedRun, other: CheckedRun): RunOutcomeSummary {
@@ -147,21 +148,25 @@ const describeTimes = (count: number): string => (count === 1 ? 'once' : count =
 const MAX_WORDS = 16
 const isShort = (text: string): boolean => text.split(' ').length <= MAX_WORDS
 
-/** Describes a guarantee that holds in one run and is violated in the other. Skips undecided ones. */
+/** Returns the guarantees that hold in one run and are violated in the other, with the reason. Skips undecided ones. */
+const listChangedGuarantees = (run: CheckedRun, other: CheckedRun) =>
+  run.verdicts.flatMap(({ check, title, holds, why }) => {
+    const counterpart = other.verdicts.find((verdict) => verdict.check === check)
+    if (holds === null || counterpart?.holds !== !holds) return []
+    return { name: `“${shortenGuaranteeTitle(title)}”`, holds, why: holds ? counterpart.why : why }
+  })
+
+/** Describes the first such guarantee whose reason is short. */
 function describeGuarantee(run: CheckedRun, other: CheckedRun): OutcomeText | undefined {
-  for (const verdict of run.verdicts) {
-    const counterpart = other.verdicts.find(({ check }) => check === verdict.check)
-    const why = (verdict.holds === false ? verdict : counterpart)?.why ?? ''
-    if (!counterpart || verdict.holds === null || counterpart.holds === null || counterpart.holds === verdict.holds)
-      continue
-    if (!isShort(why)) continue
-    return {
-      text: verdict.holds
-        ? `“${shortenGuaranteeTitle(verdict.title)}” holds.`
-        : humanizeIdsAndTimes(why, run.state.run.plan),
-    }
-  }
-  return undefined
+  const changed = listChangedGuarantees(run, other).find(({ why }) => isShort(why))
+  if (!changed) return undefined
+  return { text: changed.holds ? `${changed.name} holds.` : humanizeIdsAndTimes(changed.why, run.state.run.plan) }
+}
+
+/** Names such a guarantee without its reason, for runs that differ in nothing else. */
+function nameGuarantee(run: CheckedRun, other: CheckedRun): OutcomeText | undefined {
+  const [changed] = listChangedGuarantees(run, other)
+  return changed && { text: `${changed.name} ${changed.holds ? 'holds' : 'is violated'}.` }
 }
 
 /** Describes a metric that both scenarios check and whose values differ. Skips the metric for the fix's cost. */

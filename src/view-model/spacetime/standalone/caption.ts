@@ -24,8 +24,10 @@ export function describeViolations([first, ...others]: readonly Verdict[], { pla
   if (!first) return { first: '', others: '' }
   const at = options.breakAt ?? plan.endsAt
   const when = at >= plan.endsAt ? ' at the end' : options.isStepwise ? '' : ` at ${formatStepTime(at, plan)}`
+  const title = first.why.includes(first.title) ? '' : `${formatVerdictTitle(first)}. `
+
   return {
-    first: `Violated${when}: ${formatVerdictTitle(first)}. ${humanizeIdsAndTimes(first.why, plan)}`,
+    first: `Violated${when}: ${title}${humanizeIdsAndTimes(first.why, plan)}`,
     others: others.length > 0 ? `Also violated: ${others.map(formatVerdictTitle).join('; ')}.` : '',
   }
 }
