@@ -152,7 +152,7 @@ describe('in a fresh clone', () => {
     const output = await withServer(cwd, async (url) => {
       const page = await get(url)
       const files = [...page.matchAll(/"(\.\/[^"]+)"/g)].map(([, file = '']) => file)
-      assert.ok(files.some((file) => file.includes('/e3-write-concern-')))
+      assert.ok(files.some((file) => file.includes('/write-concern-')))
       await Promise.all(files.map((file) => get(new URL(file, url).href)))
       assert.equal((await fetch(`${url}%ff.html`)).status, 400)
       assert.ok(page.includes('Three servers store'), 'the first screen is not prerendered')
