@@ -41,5 +41,5 @@ export async function choosePresentationAction(page: Page, name: string): Promis
 export async function startPresenting(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Tools', exact: true }).click()
   await page.getByRole('menuitem', { name: 'Present', exact: true }).click()
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'projector')
+  await expect(page.locator('html')).toHaveAttribute('data-presenting')
 }

@@ -164,7 +164,7 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
   const isInspectorOpen = useUiStore((ui) => ui.isInspectorOpen)
   const isExploring = useUiStore((ui) => ui.exploring !== null) && !isRecording
   const isBehindExplore = useUiStore((ui) => ui.tab === 'explore') && isExploring
-  const hasPanel = useUiStore((ui) => ui.isInspectorOpen || ui.theme !== 'projector') && !isBehindExplore
+  const hasPanel = useUiStore((ui) => ui.isInspectorOpen || !ui.isPresenting) && !isBehindExplore
   const onboardingStep = useUiStore((ui) => ui.onboardingStep)
   const role = useClassroomRoleStore((state) => state.role)
   const isOnboarding = onboardingStep !== null

@@ -44,7 +44,7 @@ export function GlobalEffects() {
   const isSimulator = useNavigation(({ path }) => isSimulatorPath(path))
   const isInExercise = useExerciseKind() === 'goal'
   const isTextSlide = useTextSlide(workspace) !== undefined
-  const isPresenting = useUiStore((ui) => ui.theme === 'projector')
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
   const hasPresentation = usePresentation(
     ({ lectureId, isBlackedOut, isDrawing, isSpotlightOn }) =>
       lectureId !== null || isBlackedOut || isDrawing || isSpotlightOn,

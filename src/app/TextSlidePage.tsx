@@ -21,7 +21,7 @@ export function TextSlidePage({ slide }: { slide: TextSlide }) {
   const opener = useWorkspaceOpener()
   const { lecture, part } = useLecturePosition()
   const isLecturer = useClassroomRoleStore(({ role }) => role === 'lecturer')
-  const variant = useUiStore(({ theme }) => (theme === 'projector' ? 'bare' : 'outline'))
+  const variant = useUiStore(({ isPresenting }) => (isPresenting ? 'bare' : 'outline'))
   const title = getTextSlideTitle(slide)
   useEffect(() => {
     document.title = `${title} · Faultline`
@@ -59,7 +59,7 @@ export function TextSlidePage({ slide }: { slide: TextSlide }) {
 }
 
 function PresentButton() {
-  const isPresenting = useUiStore((ui) => ui.theme === 'projector')
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
   return (
     <Button
       variant="outline"
@@ -68,7 +68,7 @@ function PresentButton() {
       onClick={({ currentTarget }) => {
         // Blur, so that Space controls playback instead of pressing this button again.
         currentTarget.blur()
-        useUiStore.getState().setTheme(isPresenting ? 'system' : 'projector')
+        useUiStore.getState().setPresenting(!isPresenting)
       }}
     >
       Present

@@ -63,7 +63,7 @@ function canShowWithoutApp({ player, shareLinkHasCustomText, origin, notice }: W
   const ui = useUiStore.getState()
   const needsText = Boolean(notice ?? ui.notice ?? shareLinkHasCustomText) || isRecordingShown(player)
   const showsLogs = player.run().plan.scenario.logs !== undefined
-  return !needsText && !showsLogs && !origin.program && ui.theme !== 'projector'
+  return !needsText && !showsLogs && !origin.program && !ui.isPresenting
 }
 
 function showWorkspace(workspace: Workspace, slot: Element, input: EarlyInput): void {

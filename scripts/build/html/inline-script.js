@@ -13,11 +13,13 @@ function hideStaleMarkup() {
   const query = new URLSearchParams(location.search)
   const hasAny = (/** @type {string[]} */ ...names) => names.some((name) => query.has(name))
   const theme = query.get('theme')
-  if (theme) dataset['theme'] = theme
+  const isPresenting = theme === 'projector'
+  if (theme) dataset['theme'] = isPresenting ? 'light' : theme
+  if (isPresenting) dataset['presenting'] = ''
   // Some mail and chat clients encode a link's # as %23.
   const [, fragment] = /(?:#|%23)(.+)/.exec(location.href) ?? []
   if (hasAny('embed', 'speaker', 'essay', 'room', 'page')) dataset['opens'] = 'other'
-  else if (theme === 'projector' || hasAny('workshop', 'recording')) dataset['opens'] ??= 'elsewhere'
+  else if (isPresenting || hasAny('workshop', 'recording')) dataset['opens'] ??= 'elsewhere'
   else if (fragment !== undefined) dataset['opens'] ??= /^(A|v\d)/.test(fragment) ? 'run' : 'elsewhere'
   else if (hasAny('scenario')) dataset['opens'] ??= 'elsewhere'
   else if (hasAny('variant')) dataset['opens'] ??= 'run'

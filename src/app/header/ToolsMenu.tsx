@@ -26,10 +26,10 @@ export function ToolsMenu(props: MenuProps) {
   const role = useClassroomRoleStore((state) => state.role)
   const isManual = useIsDeliveryManual()
   const hasLogs = useLogOrder() !== null
-  const { openDrawer, setTheme, theme } = useUiStore()
+  const { openDrawer, setPresenting, isPresenting } = useUiStore()
   return (
     <PopoverMenu label="Tools" {...props}>
-      <Item title="Present" onAction={() => setTheme('projector')} />
+      <Item title="Present" onAction={() => setPresenting(true)} />
       <Item title="Search" onAction={openSiteSearchPage} />
       <SandboxMenuItems />
       <IfEditable>
@@ -50,7 +50,7 @@ export function ToolsMenu(props: MenuProps) {
       {mqttBrokerConfig && role === null && (
         <Item title="Join a lecture" onAction={() => useClassroomRoleStore.setState({ role: 'phone' })} />
       )}
-      {theme === 'projector' && canOpenDrawer(player, 'stops') && (
+      {isPresenting && canOpenDrawer(player, 'stops') && (
         <Item title="Pause points" onAction={() => openDrawer('stops')} />
       )}
       {!isWide && <Item title="Guarantees and details" onAction={() => openInspector('evidence')} />}

@@ -35,7 +35,7 @@ function mountFigure(svg: SVGSVGElement, player: Player, onError: (error: unknow
   svg.addEventListener('click', onClick)
   const unsubscribe = useUiStore.subscribe((ui, before) => {
     if (ui.selection !== before.selection) binding.redraw()
-    if (ui.theme !== before.theme) requestAnimationFrame(binding.measure)
+    if (ui.isPresenting !== before.isPresenting) requestAnimationFrame(binding.measure)
   })
   return () => {
     svg.removeEventListener('click', onClick)

@@ -63,7 +63,7 @@ function mountStage(
         binding.redraw()
       }
       if (ui.isLogInTable !== before.isLogInTable) renderer.hideRows(ui.isLogInTable)
-      if (ui.theme !== before.theme) requestAnimationFrame(binding.measure)
+      if (ui.isPresenting !== before.isPresenting) requestAnimationFrame(binding.measure)
     }),
   ]
   let isUnmounted = false

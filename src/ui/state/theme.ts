@@ -1,29 +1,38 @@
 import { useEffect } from 'react'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { WIDE_SCREEN_QUERY } from './actions/inspector.ts'
-import { useUiStore, type Theme } from './ui-store.ts'
+import { useUiStore, type Appearance, type Theme } from './ui-store.ts'
 
-const themes: readonly Theme[] = ['light', 'dark', 'projector']
+/** Parses the `theme` of a URL or of a stored reload state. The value `projector` starts a presentation. */
+export const parseAppearance = (value: unknown): Appearance => ({
+  theme: value === 'light' || value === 'dark' ? value : 'system',
+  isPresenting: value === 'projector',
+})
 
-export function parseThemeParam(query: string): Theme {
-  const requested = new URLSearchParams(query).get('theme')
-  return themes.find((theme) => theme === requested) ?? 'system'
-}
+export const getUrlAppearance = (): Appearance => parseAppearance(new URLSearchParams(location.search).get('theme'))
 
-/** Whether presentation mode is on. Always false on narrow screens, which have no space for its large text. */
-export function useIsPresenting(): boolean {
-  const isPresenting = useUiStore(({ theme }) => theme === 'projector')
+/** Returns the theme that the page has now. A presentation is light, whatever the user's theme is. */
+export const getShownTheme = ({ theme, isPresenting }: Appearance): Theme => (isPresenting ? 'light' : theme)
+
+/** Whether the page has a presentation's layout. A narrow screen has no space for its large text. */
+export function useHasPresentationLayout(): boolean {
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
   return isPresenting && isWide
 }
 
-/** Sets `data-theme` on the root element. Without it, `color-scheme` follows the system setting. */
+/**
+ * Sets two attributes of the root element: `data-presenting` for a presentation's layout, and `data-theme`, without
+ * which `color-scheme` follows the system setting.
+ */
 export function useApplyTheme(): void {
-  const requested = useUiStore((ui) => ui.theme)
-  const isPresenting = useIsPresenting()
-  const theme = requested === 'projector' && !isPresenting ? 'light' : requested
+  const theme = useUiStore(getShownTheme)
+  const hasPresentationLayout = useHasPresentationLayout()
+
   useEffect(() => {
-    if (theme === 'system') delete document.documentElement.dataset['theme']
-    else document.documentElement.dataset['theme'] = theme
-  }, [theme])
+    const root = document.documentElement
+    root.toggleAttribute('data-presenting', hasPresentationLayout)
+    if (theme === 'system') delete root.dataset['theme']
+    else root.dataset['theme'] = theme
+  }, [theme, hasPresentationLayout])
 }

@@ -61,12 +61,18 @@ export type DrawerId =
   | 'saved'
   | 'json'
   | 'help'
-export type Theme = 'system' | 'light' | 'dark' | 'projector'
+export type Theme = 'system' | 'light' | 'dark'
 export type InspectorTab = 'queue' | 'algorithm' | 'state' | 'evidence' | 'node' | 'script' | 'traitor' | 'explore'
 
 export type TimelineViewId = 'lanes' | 'calls' | 'messages' | 'charts'
 
-interface UiState {
+export interface Appearance {
+  /** The user's color theme, which a presentation does not change. */
+  readonly theme: Theme
+  readonly isPresenting: boolean
+}
+
+interface UiState extends Appearance {
   readonly selection: UiSelection | null
   /** True if the selection was made to open a menu or to inject a fault. It then does not filter the pseudocode. */
   readonly isSelectionForAction: boolean
@@ -96,7 +102,6 @@ interface UiState {
   readonly toast: (Toast & { readonly id: number }) | null
   readonly notice: PageNotice | null
   readonly longTask: LongTask | null
-  readonly theme: Theme
   /** Whether the app is embedded in another page, where it has no inspector or drawers. */
   readonly isEmbedded: boolean
   /** Whether the inspector is open in presentation mode, where it is hidden by default. */
@@ -119,6 +124,7 @@ interface UiState {
   readonly dismissToast: () => void
   readonly setNotice: (notice: PageNotice | null) => void
   readonly setTheme: (theme: Theme) => void
+  readonly setPresenting: (isPresenting: boolean) => void
   readonly setLetterKeys: (on: boolean) => void
 }
 
@@ -144,6 +150,7 @@ export const useUiStore = create<UiState>()((set) => ({
   notice: null,
   longTask: null,
   theme: 'system',
+  isPresenting: false,
   isEmbedded: false,
   isInspectorOpen: false,
   hasProgramEditor: false,
@@ -165,6 +172,7 @@ export const useUiStore = create<UiState>()((set) => ({
   dismissToast: () => set({ toast: null }),
   setNotice: (notice) => set({ notice }),
   setTheme: (theme) => set({ theme }),
+  setPresenting: (isPresenting) => set({ isPresenting }),
   setLetterKeys: (letterKeys) => {
     letterShortcutsOffFlag.write(letterKeys ? undefined : 'yes')
     set({ letterKeys })

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { useIsPresenting } from '#ui/state/theme.ts'
+import { useHasPresentationLayout } from '#ui/state/theme.ts'
 import { revealInspectorTab } from '#ui/state/actions/inspector.ts'
 import { getReadOnlyReason } from '#ui/state/selectors/read-only-recording.ts'
 import { usePlayer } from '#ui/state/usePlayer.ts'
@@ -9,7 +9,7 @@ import '#ui/stage/tools/tools.css'
 export function ReadOnlyNotice({ trailing }: { trailing: ReactNode }) {
   const { scenario, protocol } = usePlayer().run().plan
   // A presentation has no subtitle, so the audience would not know what was recorded.
-  const namesSource = useIsPresenting()
+  const namesSource = useHasPresentationLayout()
   return (
     <div className="page-tools">
       <button

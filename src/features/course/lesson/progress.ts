@@ -76,9 +76,9 @@ export const resetLearnerProgress = (): void => write({ ...useLearnerProgress.ge
 /** Records which built-in scenarios the learner finishes and the answers given. Returns an unsubscribe function. */
 export function trackLearnerProgress({ player, origin, isPreset }: Workspace): () => void {
   const onChange = () => {
-    const { theme, onboardingStep } = useUiStore.getState()
+    const { isPresenting, onboardingStep } = useUiStore.getState()
     // Presenting, rehearsing and onboarding do not count as progress.
-    if (theme === 'projector' || onboardingStep !== null) return
+    if (isPresenting || onboardingStep !== null) return
     const { runs, shown, stop, status } = player.getState()
     const entry = runs[shown]
     if (!entry || !(entry.source?.isPreset ?? isPreset)) return

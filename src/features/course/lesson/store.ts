@@ -48,7 +48,7 @@ function getNarrationMode(workspace: Workspace): PausingMode {
   const wantsNarration = state.workspace === workspace && state.wantsNarration === true
   if (!workspace.isPreset || wantsNarration || !entry || !isBaseRun(entry)) return 'full'
   if (hasEditedPausePoints(entry, workspace.origin)) return 'each'
-  if (useUiStore.getState().theme === 'projector') return 'full'
+  if (useUiStore.getState().isPresenting) return 'full'
   const { telling, scenarios } = useLearnerProgress.getState()
   return telling === 'fading' ? getFadingNarrationMode(workspace.origin.id, scenarios) : telling
 }
@@ -72,7 +72,7 @@ export function useIsGoalHintOpen(): boolean {
 
 /** Returns true while a student works on a lecturer's exercise. The goal then cannot be dismissed. */
 export function useIsInExercise(): boolean {
-  const isPresenting = useUiStore(({ theme }) => theme === 'projector')
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
   return getCurrentGoal(useWorkspace())?.isExercise === true && !isPresenting
 }
 

@@ -43,15 +43,17 @@ export function startOnboarding(player: Player): () => void {
         player.setSession(start, true)
     }),
     player.subscribe(updateStep),
-    useUiStore.subscribe(({ onboardingStep, tool, theme, timeView, isInspectorOpen, drawer, menu }, previous) => {
-      if (onboardingStep === null) return
-      // Opening a drawer paused the run, and there is no Play button yet.
-      if (previous.drawer && !drawer && countEdits() === 0) player.play()
-      if (onboardingStep === 'stage' && previous.menu && !menu) useUiStore.setState({ selection: null })
-      if (theme === 'projector' || isInspectorOpen) useUiStore.setState({ onboardingStep: null })
-      else if (onboardingStep !== 'tools' && (tool || timeView !== 'lanes'))
-        useUiStore.setState({ onboardingStep: 'tools' })
-    }),
+    useUiStore.subscribe(
+      ({ onboardingStep, tool, isPresenting, timeView, isInspectorOpen, drawer, menu }, previous) => {
+        if (onboardingStep === null) return
+        // Opening a drawer paused the run, and there is no Play button yet.
+        if (previous.drawer && !drawer && countEdits() === 0) player.play()
+        if (onboardingStep === 'stage' && previous.menu && !menu) useUiStore.setState({ selection: null })
+        if (isPresenting || isInspectorOpen) useUiStore.setState({ onboardingStep: null })
+        else if (onboardingStep !== 'tools' && (tool || timeView !== 'lanes'))
+          useUiStore.setState({ onboardingStep: 'tools' })
+      },
+    ),
   ]
   return () => unsubscribes.forEach((unsubscribe) => unsubscribe())
 }

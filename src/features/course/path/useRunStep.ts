@@ -14,7 +14,7 @@ export function useRunStep(): Step | undefined {
   const path = useNavigation((state) => state.path)
   const isEmbed = use(WorkspaceOpenerContext) === null
   const isInLecture = useLecturePosition(() => isLectureWorkspace(workspace))
-  const isPresenting = useUiStore(({ theme }) => theme === 'projector')
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
   const { isWelcome, shareLinkHasCustomText, parentPage } = workspace
   if (isEmbed || isInLecture || isPresenting) return undefined
   return isWelcome || shareLinkHasCustomText || parentPage ? undefined : findStep(path)

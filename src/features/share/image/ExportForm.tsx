@@ -4,6 +4,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { RadioGroup } from '#ui/components/Select.tsx'
 import { TitledSection } from '#ui/components/TitledSection.tsx'
 import { navigate } from '#ui/state/navigation.ts'
+import { getShownTheme } from '#ui/state/theme.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer } from '#ui/state/usePlayer.ts'
 import { GifControls } from './GifControls.tsx'
@@ -12,9 +13,9 @@ import type { Player } from '#runtime/player/player.ts'
 import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
 import { OffscreenStage } from './OffscreenStage.ts'
 
-/** Resolves the page's theme to light or dark. Projector mode counts as light. */
+/** Resolves the page's theme to light or dark. */
 function getCurrentTheme(): MediaExportTheme {
-  const { theme } = useUiStore.getState()
+  const theme = getShownTheme(useUiStore.getState())
   const isDark = theme === 'system' ? matchMedia('(prefers-color-scheme: dark)').matches : theme === 'dark'
   return isDark ? 'dark' : 'light'
 }

@@ -1,7 +1,7 @@
 import { isRecord } from '#core/engine/scenario/errors.ts'
 import { tryParseJson, webStorageItem } from '#ui/browser/web-storage.ts'
-import { useUiStore, type Theme } from '#ui/state/ui-store.ts'
-import { parseThemeParam } from '#ui/state/theme.ts'
+import { useUiStore, type Appearance } from '#ui/state/ui-store.ts'
+import { getUrlAppearance, parseAppearance } from '#ui/state/theme.ts'
 
 /** Stores the id of this tab's autosave across reloads. Without storage, a reload falls back to the URL. */
 const lastSlot = webStorageItem('sessionStorage', 'faultline.autosave')
@@ -19,21 +19,21 @@ export function loadTabAutosaveSlot(): string | undefined {
   return urlKey === getUrlKey() ? slot : undefined
 }
 
-/** The theme and lecture position that this tab restores after a reload or crash. */
+/** The appearance and lecture position that this tab restores after a reload or crash. */
 interface StoredPresentation {
-  readonly theme: Theme
+  readonly appearance: Appearance
   readonly lecturePosition?: unknown
 }
 
 const presentation = webStorageItem('sessionStorage', 'faultline.presentation')
 
 export function savePresentationState(lecturePosition: unknown): void {
-  const { theme } = useUiStore.getState()
+  const { theme, isPresenting } = useUiStore.getState()
   // Store nothing for the defaults, so that the next load can render immediately.
-  const isDefault = lecturePosition === undefined && theme === parseThemeParam('')
-  const error = presentation.write(isDefault ? undefined : JSON.stringify({ theme, lecturePosition }))
+  const isDefault = lecturePosition === undefined && theme === 'system' && !isPresenting
+  const error = presentation.write(isDefault ? undefined : JSON.stringify({ theme, isPresenting, lecturePosition }))
   // A lecture with many images may not fit. The URL then restores the part, which an older position must not override.
-  if (error) presentation.write(JSON.stringify({ theme }))
+  if (error) presentation.write(JSON.stringify({ theme, isPresenting }))
 }
 
 /** Returns false after a reload, Back or Forward. Call it before the app writes its history entry. */
@@ -43,15 +43,20 @@ export function isFreshVisit(): boolean {
   return navigation?.type === 'navigate' && history.state === null
 }
 
-/** Returns the theme and lecture position from before a reload, or `undefined` after opening another link. */
+/** Returns the appearance and lecture position from before a reload, or `undefined` after opening another link. */
 export function loadPresentationState(): StoredPresentation | undefined {
   const isFresh = isFreshVisit()
   // Following the same link again restores the autosave, which needs the lecture position for its exercise.
   if (isFresh && loadTabAutosaveSlot() === undefined) return undefined
   // Speaker windows and embedded frames share the tab's session storage, but must not restore from it.
   if (/[?&](?:speaker|embed)=/.test(location.search)) return undefined
+
   const stored = tryParseJson(presentation.read())
   if (!isRecord(stored)) return undefined
-  const theme = parseThemeParam(isFresh ? location.search : `theme=${String(stored['theme'])}`)
-  return { theme, lecturePosition: stored['lecturePosition'] }
+  const { lecturePosition } = stored
+  if (isFresh) return { appearance: getUrlAppearance(), lecturePosition }
+
+  // Version 1.0 stored a presentation as a theme.
+  const { theme, isPresenting } = parseAppearance(stored['theme'])
+  return { appearance: { theme, isPresenting: isPresenting || stored['isPresenting'] === true }, lecturePosition }
 }

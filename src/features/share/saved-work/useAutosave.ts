@@ -73,8 +73,8 @@ export function useAutosave(): void {
   }, [offer])
 }
 
-/** Returns true in projector mode, where no offer to restore an autosave is shown. */
-const isPresenting = () => useUiStore.getState().theme === 'projector'
+/** Returns true in presentation mode, where no offer to restore an autosave is shown. */
+const isPresenting = () => useUiStore.getState().isPresenting
 
 /** A run that the app added, such as one from Explore, has a title. */
 const countUserRuns = ({ player }: Workspace) => player.getState().runs.filter(({ title }) => !title).length

@@ -40,7 +40,7 @@ export interface NamedRunSeed {
 
 /** Returns true if the "Many runs" panel covers the simulation, as on a narrow screen or a projector. */
 export const isStageCovered = (): boolean =>
-  useUiStore.getState().theme === 'projector' || !matchMedia('(min-width: 1000px)').matches
+  useUiStore.getState().isPresenting || !matchMedia('(min-width: 1000px)').matches
 
 function showRun({ player }: Workspace, { scenario, difference }: BatchSeries, seed: number) {
   const run = player.run().derive({ ...scenario, seed }, scenario)

@@ -12,11 +12,11 @@ import { useDeliveryChoices } from './useDeliveryChoices.ts'
 import './manual-delivery.css'
 
 function toggleQueueTab(): void {
-  const { tab, isInspectorOpen, theme } = useUiStore.getState()
+  const { tab, isInspectorOpen, isPresenting } = useUiStore.getState()
   const opens = !isInspectorOpen || tab !== 'queue'
   useUiStore.setState({ tab: 'queue', isInspectorOpen: opens })
   // A projector has no room for both the side panel and the state table.
-  if (theme === 'projector') useUiStore.setState({ isStateTableOpen: opens ? false : undefined })
+  if (isPresenting) useUiStore.setState({ isStateTableOpen: opens ? false : undefined })
 }
 
 /** Handles the keys of manual delivery. Shows the protocol's status, and a button that opens a hidden queue. */
@@ -26,7 +26,7 @@ export function ManualDeliveryBar() {
   const isDocked = useIsPanelBelowStage()
   const isExecution = useIsBuildingExecution()
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
-  const isPresenting = useUiStore((ui) => ui.theme === 'projector')
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
   const isTab = !useIsQueueAboveTabs()
   const isEmbedded = useUiStore((ui) => ui.isEmbedded)
   const isOpen = useUiStore((ui) => ui.isInspectorOpen && ui.tab === 'queue')

@@ -56,7 +56,7 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
   }))
   const node = useUiStore(getFilterNode)
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
-  const isPresenting = useUiStore(({ theme }) => theme === 'projector')
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
   const isTouch = useMediaQuery('(pointer: coarse)')
   const outline = useMemo(() => getPseudocodeOutline(pseudocode, config), [pseudocode, config])
   const [isExpanded, setExpanded] = useState(useWorkspace().opensListing ?? false)

@@ -82,7 +82,6 @@ const themes: readonly { readonly id: Theme; readonly title: string }[] = [
   { id: 'system', title: 'system default' },
   { id: 'light', title: 'light' },
   { id: 'dark', title: 'dark' },
-  { id: 'projector', title: 'projector' },
 ]
 
 export function HelpPanel() {
@@ -90,7 +89,7 @@ export function HelpPanel() {
   const isRecording = useIsRecordingShown()
   // Assume that touch devices have no keyboard.
   const hasKeyboard = !useMediaQuery('(pointer: coarse)')
-  const { letterKeys: isOn, setLetterKeys, theme, setTheme } = useUiStore()
+  const { letterKeys: isOn, setLetterKeys, theme, setTheme, isPresenting, setPresenting } = useUiStore()
   return (
     <SideDrawer title="Help and settings" onClose={() => openDrawer(null)}>
       {isRecording && <p className="mb-6 text-14 font-semibold">{getReadOnlyReason()}</p>}
@@ -123,6 +122,12 @@ export function HelpPanel() {
       )}
       <TitledSection title="Theme">
         <RadioGroup label="Theme" options={themes} value={theme} onChange={setTheme} />
+        {isPresenting && <p className="mt-2 text-14 text-muted">The theme applies after the presentation ends.</p>}
+      </TitledSection>
+      <TitledSection title="Presentation">
+        <Checkbox checked={isPresenting} onChange={setPresenting}>
+          Presentation mode
+        </Checkbox>
       </TitledSection>
       <TitledSection title="About">
         <p className="text-14 text-muted">{`Faultline ${import.meta.env.FAULTLINE_VERSION}`}</p>

@@ -118,7 +118,7 @@ const findModifierHandler = (event: KeyboardEvent, focused: Element): Handler | 
 
 function findHandler(event: KeyboardEvent, focused: Element): Handler | undefined {
   const name = getKeyName(event)
-  const { tool, toolTargets, theme, setTheme } = useUiStore.getState()
+  const { tool, toolTargets, isPresenting, setPresenting } = useUiStore.getState()
   // A digit selects a tool target if a tool is active, otherwise a quiz answer, otherwise a stop.
   const target = tool && toolTargets[Number(name) - 1]
   if (target) return (player) => void applyActiveFaultTool(player, target, getFocusCenter())
@@ -127,7 +127,7 @@ function findHandler(event: KeyboardEvent, focused: Element): Handler | undefine
   if (answer && !isTextField(focused)) return () => answer.click()
   if (tool && name === 'Escape') return deactivateFaultTool
   // Escape ends the presentation, as in slide software.
-  if (theme === 'projector' && name === 'Escape' && isInStageArea(focused)) return () => setTheme('system')
+  if (isPresenting && name === 'Escape' && isInStageArea(focused)) return () => setPresenting(false)
   const playbackHandler = playbackKeys[name]
   if (playbackHandler && !focusedControlHandlesKey(focused, event.key)) return playbackHandler
   if (!isInStageArea(focused) || !useUiStore.getState().letterKeys) return undefined

@@ -46,11 +46,11 @@ export const skipLinkTargets: readonly SkipLinkTarget[] = [
 ]
 
 export function focusSimulatorPanel({ needs, tab, find }: SkipLinkTarget): void {
-  const { theme, hasProgramEditor } = useUiStore.getState()
+  const { isPresenting, hasProgramEditor } = useUiStore.getState()
   if (hasProgramEditor) showPane(needs === 'program' ? 'program' : 'run')
   if (tab) revealInspectorTab(tab)
   if (needs === 'rules') setCollapsibleOpen('rules', true)
   // Outside a presentation, an open inspector may cover the other panels.
-  if (!tab && theme !== 'projector') useUiStore.setState({ isInspectorOpen: false })
+  if (!tab && !isPresenting) useUiStore.setState({ isInspectorOpen: false })
   focusWhenShown(find)
 }

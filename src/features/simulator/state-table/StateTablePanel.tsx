@@ -24,7 +24,7 @@ const MAX_SERVERS_WITH_CELLS_BESIDE_DIAGRAM = 5
 export function StateTablePanel({ isBesideGraph = false }: { isBesideGraph?: boolean }) {
   const loaded = useTableDefinition()
   const panel = useRef<HTMLElement>(null)
-  useRowFit(panel, useUiStore(({ theme }) => theme === 'projector') && isBesideGraph)
+  useRowFit(panel, useUiStore((ui) => ui.isPresenting) && isBesideGraph)
   return (
     <section ref={panel} aria-label="State table" className={`state-tables ${isBesideGraph ? 'page-table' : ''}`}>
       {loaded && <TableList key={loaded.id} definition={loaded.definition} isBesideGraph={isBesideGraph} />}
@@ -33,8 +33,8 @@ export function StateTablePanel({ isBesideGraph = false }: { isBesideGraph?: boo
 }
 
 function TableList(props: { definition: StateTableDefinition | undefined; isBesideGraph: boolean }) {
-  const isProjector = useUiStore(({ theme }) => theme === 'projector')
-  const { tables, selected } = useTables(props.definition, props.isBesideGraph, isProjector)
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
+  const { tables, selected } = useTables(props.definition, props.isBesideGraph, isPresenting)
   const isInFigure = useIsTableInFigure() && props.isBesideGraph
   if (isInFigure && tables[0]?.isLog) return <LogFigure table={tables[0]} />
   if (tables.length === 0) return <p className="text-14 text-muted">No state to show yet.</p>

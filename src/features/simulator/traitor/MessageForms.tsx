@@ -42,7 +42,7 @@ export function TraitorTurnForm({ traitor }: { traitor: TraitorViewModel }) {
   const chosen = rows.filter(({ isSkipped }) => !isSkipped)
   const play = () => {
     // On a phone, the panel covers the graph.
-    if (useUiStore.getState().theme !== 'projector') useUiStore.setState({ isInspectorOpen: false })
+    if (!useUiStore.getState().isPresenting) useUiStore.setState({ isInspectorOpen: false })
     player.play()
   }
   return (

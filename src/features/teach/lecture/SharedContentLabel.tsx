@@ -36,8 +36,8 @@ function useExternalContent(): ExternalContent | undefined {
   const isLectureExternal = lecture !== null && saved !== undefined && isExternalLecture(lecture, saved)
   // A part counts as the user's own if its lecture does.
   const isOwn = Boolean(position?.lecture) && !isLectureExternal
-  // The exercise's text is not shown in projector mode.
-  const isPresenting = useUiStore(({ theme }) => theme === 'projector')
+  // The exercise's text is not shown in presentation mode.
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
   const hasGoal = !isPresenting && position?.lecture?.parts[position.part]?.goal !== undefined
   const shareLinkHasCustomText =
     workspace.shareLinkHasCustomText === true || workspace.origin.challenge !== undefined || hasGoal

@@ -39,8 +39,7 @@ export async function openShareLinkBundle(link: string): Promise<Workspace> {
       throw toShareLinkError(error)
     }
     await (await import('./editor/store.ts')).editSharedLecture(lecture)
-  } else if (!part.goal && useUiStore.getState().theme !== 'projector')
-    return { ...workspace, ...getExerciseNotice(lecture) }
+  } else if (!part.goal && !useUiStore.getState().isPresenting) return { ...workspace, ...getExerciseNotice(lecture) }
   return workspace
 }
 

@@ -78,13 +78,13 @@ export const openPausePointForm = (
 ): void =>
   setPausePointDraft(player, toDraft(stop, key, moment ? getPausePointAnchors(player.run(), moment) : []), field)
 
-/** Opens the list of pause points in the side panel, even in projector mode, which normally hides it. */
+/** Opens the list of pause points in the side panel, even in presentation mode, which normally hides it. */
 export function showPausePointEditor(): void {
   setCollapsibleOpen('stops', true)
-  useUiStore.setState(({ theme, isInspectorOpen }) => ({
+  useUiStore.setState(({ isPresenting, isInspectorOpen }) => ({
     tab: 'script',
     drawer: null,
-    isInspectorOpen: isInspectorOpen || theme === 'projector',
+    isInspectorOpen: isInspectorOpen || isPresenting,
   }))
 }
 

@@ -100,6 +100,6 @@ function ShareDemo() {
 function startDemo({ player }: Workspace): void {
   player.seekToStart()
   player.setSession({ ...player.session(), answers: new Map(), stop: null, isPreparedDemo: true }, false)
-  useUiStore.setState({ theme: 'projector', isInspectorOpen: false, toast: null })
+  useUiStore.setState({ isPresenting: true, isInspectorOpen: false, toast: null })
   openSpeakerWindow()
 }

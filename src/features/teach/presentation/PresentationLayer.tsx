@@ -27,7 +27,7 @@ export function PresentationLayer() {
   const workspace = useWorkspace()
   const opener = useWorkspaceOpener()
   const { lectureId, isBlackedOut, isSpotlightOn, isDrawing } = usePresentation((state) => state)
-  const isPresenting = useUiStore(({ theme }) => theme === 'projector')
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
   const isSimulator = useNavigation(({ path }) => isSimulatorPath(path))
   useWindowSync(lectureId, 'audience', workspace, createWorkspaceSwitcher(workspace, opener))
   return (

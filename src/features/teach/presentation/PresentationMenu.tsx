@@ -30,7 +30,7 @@ interface MenuEntry {
 const toFunction = (action: MenuEntry['action']) =>
   typeof action === 'string' ? () => useUiStore.getState().openDrawer(action) : action
 const explore = () => openExplore()
-const endPresentation = () => useUiStore.getState().setTheme('system')
+const endPresentation = () => useUiStore.getState().setPresenting(false)
 
 const presentationEntries: readonly MenuEntry[] = [
   { title: 'Live voting', action: 'room' },

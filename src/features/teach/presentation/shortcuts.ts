@@ -11,11 +11,11 @@ export const toggleSpotlight = (): void =>
 
 /** Opens the side panel on the Algorithm tab, or closes it if it shows that tab. */
 export function toggleAlgorithmPanel(): void {
-  const { tab, isInspectorOpen, theme } = useUiStore.getState()
+  const { tab, isInspectorOpen, isPresenting } = useUiStore.getState()
   const opens = !isInspectorOpen || tab !== 'algorithm'
   useUiStore.setState({ tab: 'algorithm', isInspectorOpen: opens })
   // A projector has no room for both the pseudocode and the state table.
-  if (theme === 'projector') useUiStore.setState({ isStateTableOpen: opens ? false : undefined })
+  if (isPresenting) useUiStore.setState({ isStateTableOpen: opens ? false : undefined })
 }
 
 /** Returns a key handler that appends `digit` to the number of the pause to jump to (at most two digits). */

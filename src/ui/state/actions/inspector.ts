@@ -42,7 +42,7 @@ export function openNodeInInspector(id: NodeId): void {
 /** Opens a tab even in a presentation, which hides the inspector by default. */
 export function revealInspectorTab(tab: InspectorTab): void {
   openInspector(tab)
-  if (useUiStore.getState().theme === 'projector') useUiStore.setState({ isInspectorOpen: true })
+  if (useUiStore.getState().isPresenting) useUiStore.setState({ isInspectorOpen: true })
 }
 
 /** Opens Explore. A random search then looks for violations that the changed rule or knob `setting` causes. */

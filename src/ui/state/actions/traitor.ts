@@ -8,7 +8,7 @@ import { useUiStore } from '../ui-store.ts'
 
 export function openTraitorTab(): void {
   openInspector('traitor')
-  if (useUiStore.getState().theme === 'projector') useUiStore.setState({ isInspectorOpen: true })
+  if (useUiStore.getState().isPresenting) useUiStore.setState({ isInspectorOpen: true })
 }
 
 /** Opens the Traitor tab whenever playback stops at a traitor's turn. Returns a function that ends this. */

@@ -8,7 +8,7 @@ export const useIsDeliveryManual = (): boolean => usePlayerSelector((player) => 
 
 /** Whether the side panel is always open and has room for the waiting messages above its tabs. If not, they are a tab. */
 export function useIsQueueAboveTabs(): boolean {
-  const hasPanel = useUiStore((ui) => ui.theme !== 'projector' && !ui.hasProgramEditor && !ui.isEmbedded)
+  const hasPanel = useUiStore((ui) => !ui.isPresenting && !ui.hasProgramEditor && !ui.isEmbedded)
   // A student who builds an execution needs only the queue.
   const isExecution = useIsBuildingExecution()
   return useMediaQuery(WIDE_SCREEN_QUERY) && hasPanel && !isExecution

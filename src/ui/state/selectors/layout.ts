@@ -1,4 +1,4 @@
-import { useIsPresenting } from '../theme.ts'
+import { useHasPresentationLayout } from '../theme.ts'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { useUiStore } from '../ui-store.ts'
 import { usePlayerSelector, useSandboxSlug, useWorkspace } from '../usePlayer.ts'
@@ -8,9 +8,9 @@ const HUGE_SCREEN_QUERY = '(min-width: 3080px) and (min-height: 1740px)'
 
 /** Whether charts should be laid out for large text: in presentation mode and on very large screens. */
 export function useIsLargeTextMode(): boolean {
-  const isPresenting = useIsPresenting()
+  const hasPresentationLayout = useHasPresentationLayout()
   const isHugeScreen = useMediaQuery(HUGE_SCREEN_QUERY)
-  return isPresenting || isHugeScreen
+  return hasPresentationLayout || isHugeScreen
 }
 
 /** Starts the scenario id of a run in which a student builds the execution that a practice question asks for. */

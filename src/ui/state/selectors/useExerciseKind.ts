@@ -5,7 +5,7 @@ import { useWorkspace } from '../usePlayer.ts'
 /** Returns the kind of work that a student can hand in for the open lecture part. `undefined` while presenting. */
 export function useExerciseKind(): 'goal' | 'program' | undefined {
   const workspace = useWorkspace()
-  const isPresenting = useUiStore(({ theme }) => theme === 'projector')
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
   const part = useLecturePosition(() => {
     const position = getLecturePosition(workspace)
     return position?.lecture?.parts[position.part]

@@ -65,7 +65,7 @@ function NarrationCaption() {
   const startsAt = getCurrentGoal(useWorkspace())?.startsAt ?? 0
   const hasStarted = at > startsAt
   // In a presentation, the button must match what the next clicker press does.
-  const isPresenting = useUiStore((ui) => ui.theme === 'projector')
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
   if (goal && !hasStarted) {
     return (
       <CaptionBox tone="plain" heading="Your turn" text={goal} action={<BigPlayButton />}>

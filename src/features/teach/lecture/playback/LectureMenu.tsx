@@ -59,7 +59,7 @@ export function LectureMenu({
   showsPartTitle = false,
 }: LectureMenuProps) {
   const { lecture, part: partIndex } = useLecturePosition()
-  const isPresenting = useUiStore(({ theme }) => theme === 'projector')
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
   const { isOpen, setOpen, wrapperRef, choose } = useDropdown()
   if (!lecture) return null
   const { parts, title } = lecture
@@ -96,7 +96,7 @@ export function LectureMenu({
               />
             ))}
             <Separator className="my-1 border-t border-line" />
-            {/* Hidden in projector mode, where it would expose notes, and in the speaker window, which has no editor. */}
+            {/* Hidden in presentation mode, where it would expose notes, and in the speaker window, which has no editor. */}
             {!isPresenting && !showsMinutes && (
               <MenuItem className="stage-menu-item" onAction={choose(() => void importIntoEditor(lecture))}>
                 Save or edit the lecture

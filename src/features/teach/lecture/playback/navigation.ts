@@ -19,7 +19,7 @@ export type ShowWorkspaceCallback = (workspace: Workspace) => unknown
 /** The student's work on the exercises that they have left for another part of the lecture. */
 const leftExercises = new WeakMap<LecturePart, Workspace>()
 
-const isPresenting = () => useUiStore.getState().theme === 'projector'
+const isPresenting = () => useUiStore.getState().isPresenting
 
 /** Returns a function that opens another workspace. While presenting, it does not prompt about unsaved edits. */
 export const createWorkspaceSwitcher =

@@ -75,8 +75,8 @@ export function persistLecturePosition(workspace: Workspace): () => void {
   save()
   const unsubscribers = [
     useLecturePosition.subscribe(save),
-    useUiStore.subscribe(({ theme }, before) => {
-      if (theme !== before.theme) save()
+    useUiStore.subscribe(({ theme, isPresenting }, before) => {
+      if (theme !== before.theme || isPresenting !== before.isPresenting) save()
     }),
   ]
   return () => unsubscribers.forEach((unsubscribe) => unsubscribe())

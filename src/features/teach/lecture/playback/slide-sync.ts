@@ -20,10 +20,10 @@ export function trackCurrentSlide(workspace: Workspace): () => void {
   update()
   const unsubscribers = [
     workspace.player.subscribe(update),
-    useUiStore.subscribe(({ theme }, before) => {
-      if (theme === before.theme) return
-      // Without a lecture, slides are tracked only while projector mode is on.
-      if (before.theme === 'projector' && !useLecturePosition.getState().lecture) leaveLecture(workspace)
+    useUiStore.subscribe(({ isPresenting }, before) => {
+      if (isPresenting === before.isPresenting) return
+      // Without a lecture, slides are tracked only while presentation mode is on.
+      if (before.isPresenting && !useLecturePosition.getState().lecture) leaveLecture(workspace)
       else update()
     }),
   ]
@@ -33,10 +33,10 @@ export function trackCurrentSlide(workspace: Workspace): () => void {
 /** Updates the lecture position from the player. Ignores runs that are not part of the lecture. */
 export function syncSlideFromPlayer(workspace: Workspace): void {
   const { lecture, slide: storedSlide, answers } = useLecturePosition.getState()
-  const isPresenting = lecture
+  const tracksSlides = lecture
     ? isLectureWorkspace(workspace)
-    : storedSlide !== null || useUiStore.getState().theme === 'projector'
-  if (!isPresenting) return
+    : storedSlide !== null || useUiStore.getState().isPresenting
+  if (!tracksSlides) return
   const position = getShownSlidePosition(workspace)
   const slide = position === undefined ? null : getResumeSlide(getCurrentSlides(workspace), storedSlide, position)
   if (slide === null) return

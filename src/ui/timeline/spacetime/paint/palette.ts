@@ -30,7 +30,7 @@ export function useDiagramPalette(): DiagramPalette | undefined {
     const controller = new AbortController()
     const { signal } = controller
     const observer = new MutationObserver(refresh)
-    observer.observe(document.documentElement, { attributeFilter: ['data-theme', 'data-dim'] })
+    observer.observe(document.documentElement, { attributeFilter: ['data-theme', 'data-presenting', 'data-dim'] })
     const queries = ['(prefers-color-scheme: dark)', '(forced-colors: active)', `(resolution: ${devicePixelRatio}dppx)`]
     for (const query of queries) matchMedia(query).addEventListener('change', refresh, { signal })
     document.fonts.addEventListener('loadingdone', refresh, { signal })
