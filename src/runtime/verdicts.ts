@@ -10,6 +10,7 @@ import {
   type ExpectationResult,
   type RunVerdictsAndMetrics,
 } from '#core/checkers/expectations.ts'
+import { omit } from '#lib/omit.ts'
 import { runToOperationHistory } from '#core/checkers/history/run-history.ts'
 import type { OperationHistory } from '#core/checkers/history/history.ts'
 import { createCheckersAndMetrics, type CheckersAndMetrics } from '#core/checkers/registry.ts'
@@ -284,7 +285,7 @@ function runChecker(checker: Checker, input: CheckerInput): CheckerFinding {
   if (verdict.holds === false || verdict.lacksData) return verdict
 
   const why = checker.whyVacuous?.(input)
-  return why === undefined ? verdict : { ...verdict, holds: null, isVacuous: true, why }
+  return why === undefined ? verdict : { ...omit(verdict, 'whyParts'), holds: null, isVacuous: true, why }
 }
 
 const readMetrics = ({ metrics }: CheckersAndMetrics, input: CheckerInput): RunVerdictsAndMetrics['measures'] =>

@@ -59,7 +59,7 @@ describe.each(protocolIds)('%s', (id) => {
     const protocol = await loadProtocolById(id)
     const departures = consecutiveTestSeeds(FIRST_SEED, 5).flatMap((seed) => {
       const { input } = runScenarioWithChecks(createRandomFaultScenario(protocol, seed), protocol, [])
-      const departure = describeBrokenAssumption(input)
+      const departure = describeBrokenAssumption(input)?.text
       return departure === undefined || UNAVOIDABLE[id]?.test(departure) ? [] : `seed ${seed}: ${departure}`
     })
     const remedy = 'If a partition loses messages, let `assumes` return `reliable: true`, or tolerate `drop`'

@@ -80,17 +80,21 @@ export const findingToVerdict = ({ id: check, title }: Checker, finding: Checker
   ...finding,
 })
 
-/** The beginning of the verdict of a checker that has thrown. */
-export const CHECKER_ERROR_LEAD = 'The check could not be completed'
+const getMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
 export const describeCheckerError = (error: unknown): string =>
-  `${CHECKER_ERROR_LEAD}: ${error instanceof Error ? error.message : String(error)}.`
+  `The check could not be completed: ${getMessage(error)}.`
 
 /** Returns the verdict of `check`, or an undecided verdict if it throws, so that the other checkers still run. */
 export function runCheckerSafely(checker: Checker, check: () => CheckerFinding): Verdict {
   try {
     return findingToVerdict(checker, check())
   } catch (error) {
-    return findingToVerdict(checker, { holds: null, lacksData: true, why: describeCheckerError(error) })
+    return findingToVerdict(checker, {
+      holds: null,
+      lacksData: true,
+      why: describeCheckerError(error),
+      error: getMessage(error),
+    })
   }
 }

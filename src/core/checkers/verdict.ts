@@ -27,8 +27,30 @@ export interface Verdict {
   /** A later violation, after the first one ended, and the nodes involved. */
   readonly again?: { readonly at: Micros; readonly nodes: readonly NodeId[] }
   readonly why: string
+  /** Set if `why` has a caveat after the checker's own finding. */
+  readonly whyParts?: ExplanationParts
+  /** The message of the error that the checker threw. */
+  readonly error?: string
   readonly evidence: VerdictEvidence
 }
+
+interface ExplanationParts {
+  readonly finding: string
+  /** Why the property is not guaranteed, such as `without deadlock handling`. */
+  readonly disclaimer?: string
+  readonly assumption?: BrokenAssumption
+}
+
+export interface BrokenAssumption {
+  /** Whether the whole system model or only this guarantee makes the assumption. */
+  readonly scope: 'model' | 'guarantee'
+  /** The first clause of `text`, which does not say what happened. */
+  readonly summary: string
+  readonly text: string
+}
+
+export const formatDisclaimer = (reason: string, property = 'this property'): string =>
+  `The algorithm does not guarantee ${property} ${reason}.`
 
 export interface VerdictEvidence {
   readonly operations?: readonly string[]

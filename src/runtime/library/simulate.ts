@@ -1,4 +1,3 @@
-import { CHECKER_ERROR_LEAD } from '#core/checkers/checker.ts'
 import { checkRunExpectations, type ExpectationResult } from '#core/checkers/expectations.ts'
 import type { Verdict } from '#core/checkers/verdict.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
@@ -66,6 +65,7 @@ export function simulate(protocol: Protocol, scenario?: Partial<Scenario>): Simu
 
 /** The simulator turns a check that throws into an undecided verdict, which a caller could take for a pass. */
 function assertChecksRan(verdicts: readonly Verdict[]): void {
-  const failed = verdicts.find(({ lacksData, why }) => lacksData && why.startsWith(CHECKER_ERROR_LEAD))
-  if (failed) throw new ProtocolError(failed.why.slice(`${CHECKER_ERROR_LEAD}: `.length, -1))
+  for (const { error } of verdicts) {
+    if (error !== undefined) throw new ProtocolError(error)
+  }
 }

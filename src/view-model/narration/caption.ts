@@ -8,7 +8,12 @@ import type { PlayerStatus } from '#runtime/player/player.ts'
 import type { Run } from '#runtime/run.ts'
 import { formatList, formatTime, getNodeName, formatViolationTime } from '#view-model/scene/text/format.ts'
 import { formatQuotedRequest } from '#view-model/scene/text/requests.ts'
-import { narrateEvent, narrateSimultaneousEvents, toSentence } from '#view-model/scene/text/event-sentences.ts'
+import {
+  humanizeIdsAndTimes,
+  narrateEvent,
+  narrateSimultaneousEvents,
+  toSentence,
+} from '#view-model/scene/text/event-sentences.ts'
 import { getHarmBeyondThreshold, getWritesWithDurability, getImpactMetricAt } from './counterfactual/visible-state.ts'
 import { spellOutSmallCount, describeImpactMetric } from './counterfactual/text/phrases.ts'
 import {
@@ -141,7 +146,8 @@ function describeViolation(
   const isLoss = violation.check === 'acked-writes-survive' && lost !== undefined
   if (isLoss) return { tone: 'broken', heading, text: lost, detail: authoredText ?? describeLossCause(run, moment) }
   const harm = authoredText === undefined ? describeHarm(run, moment, violation.since) : undefined
-  const why = isForComparison(violation, plan) ? violation.why : omitDisclaimer(violation.why)
+  const hidesDisclaimer = violation.whyParts?.disclaimer !== undefined && !isForComparison(violation, plan)
+  const why = hidesDisclaimer ? humanizeIdsAndTimes(omitDisclaimer(violation), plan) : violation.why
   return { tone: 'broken', heading, text: authoredText ?? harm ?? why, detail: harm ? why : '' }
 }
 

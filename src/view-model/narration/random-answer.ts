@@ -72,17 +72,13 @@ function getRowTitle({ verdict }: FoundResult, protocol: Protocol): string {
   return isNamedAfterProperty(kind) ? `${resultLabels[kind]}: ${name}` : resultLabels[kind]
 }
 
-const NOT_GUARANTEED = /The algorithm does not guarantee this property ([^]*?)\.(?= This run|$)/
-const BROKEN_ASSUMPTION = /This run is outside the algorithm’s system model|This guarantee assumes that [^,]*/
-
 function getRemark(
   { verdict, setting, origin }: FoundResult,
   isElsewhere: boolean,
   { underTest }: FaultSearchRequest,
   protocol: Protocol,
 ): string {
-  const [, reason] = NOT_GUARANTEED.exec(verdict.why) ?? []
-  const [assumption] = BROKEN_ASSUMPTION.exec(verdict.why) ?? []
+  const { disclaimer, assumption } = verdict.whyParts ?? {}
   const subject = isNamedAfterProperty(getResultKind(verdict, protocol))
     ? 'Not'
     : `“${getPropertyName(verdict)}” is not`
@@ -90,8 +86,8 @@ function getRemark(
   return [
     isElsewhere && 'Found in a different setup.',
     origin.is === 'shown' && 'Found in your own run.',
-    verdict.isNotGuaranteed && `${subject} guaranteed${reason ? ` ${reason}` : ''}.`,
-    assumption && `${assumption}.`,
+    verdict.isNotGuaranteed && `${subject} guaranteed${disclaimer ? ` ${disclaimer}` : ''}.`,
+    assumption && `${assumption.summary}.`,
     setting === 'cause' && `With ${reverted}, this run does not fail in this way.`,
     setting === 'unrelated' && `It also happens with ${reverted}.`,
   ]

@@ -42,8 +42,11 @@ export function isForComparison(
 }
 
 /** Keeps only what happened. A short text has no room for the setting, which the Guarantees tab shows. */
-export const omitDisclaimer = (why: string): string =>
-  why.replace(/ The algorithm does not guarantee [^]*?\.(?= This run|$)/, '')
+export function omitDisclaimer({ why, whyParts }: Verdict): string {
+  if (!whyParts) return why
+  const { finding, assumption } = whyParts
+  return assumption ? `${finding} ${assumption.text}` : finding
+}
 
 export function getRunVerdictSummary(run: Run, moment: RunMoment): RunVerdictSummary {
   return computeRunStatus(run.checkInputAt(moment), run, moment)

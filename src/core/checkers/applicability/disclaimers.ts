@@ -1,3 +1,4 @@
+import { formatDisclaimer } from '../verdict.ts'
 import { getInitialServerIds } from '#core/engine/plan.ts'
 import { msToMicros, type Config, type Micros } from '#core/engine/protocol.ts'
 import { appliesWithSettings, UNKNOWN_REASON } from '#core/engine/protocol/settings.ts'
@@ -118,7 +119,9 @@ export const withDisclaimer = (checker: Checker): Checker => ({
     const reason =
       finding.holds === false ? explainViolation(checker.id, input, finding) : findDisclaimer(checker.id, input)
     if (reason === undefined) return finding
-    const why = `${finding.why.replace(/^(The|This) guarantee /, '$1 property ')} The algorithm does not guarantee this property ${reason}.`
-    return { ...finding, isNotGuaranteed: true, why }
+
+    const own = finding.why.replace(/^(The|This) guarantee /, '$1 property ')
+    const why = `${own} ${formatDisclaimer(reason)}`
+    return { ...finding, isNotGuaranteed: true, why, whyParts: { finding: own, disclaimer: reason } }
   },
 })

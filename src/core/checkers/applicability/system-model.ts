@@ -1,3 +1,4 @@
+import type { BrokenAssumption } from '../verdict.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import { getNetworkLinkParams } from '#core/engine/network/links.ts'
 import { getInitialServerIds, getSystemAssumptions, type RunPlan } from '#core/engine/plan.ts'
@@ -132,11 +133,11 @@ function classifyCheck({ invariants, optionalChecks = [] }: Protocol, check: str
     : 'durability'
 }
 
-/** Returns a sentence on how the run has left the system model, up to the `violation` of a check if one is given. */
+/** Describes how the run has left the system model, up to the `violation` of a check if one is given. */
 export function describeBrokenAssumption(
   input: CheckerInput,
   violation?: CheckerFinding & { readonly check: string },
-): string | undefined {
+): BrokenAssumption | undefined {
   const { trace, protocol, plan } = input
   // The model of a user's program is unknown, but it never includes Byzantine faults.
   const isUserCode = protocol.source !== undefined || protocol.tape !== undefined
@@ -155,12 +156,19 @@ export function describeBrokenAssumption(
   ].filter(({ kind }) => !isUserCode || kind === 'byzantine')
   const texts = departures.flatMap(({ text, breaks }) => (breaks ? [] : text))
   const [first, second] = texts.length > 0 ? texts : findCrashDuringRecovery(input, at)
-  if (first) return `This run is outside the algorithm’s system model: ${first}${second ? `, and ${second}` : ''}.`
+  if (first) {
+    const summary = 'This run is outside the algorithm’s system model'
+    return { scope: 'model', summary, text: `${summary}: ${first}${second ? `, and ${second}` : ''}.` }
+  }
+
   // A setting or a disabled rule is the better explanation.
   if (!violation || violation.isNotGuaranteed || hasDisabledRule(trace.plan, at)) return undefined
   for (const assumption of [classifyCheck(protocol, violation.check), 'settings', 'start'] as const) {
     const text = departures.find(({ breaks }) => breaks === assumption)?.text
-    if (assumption && text) return `This guarantee assumes that ${EXTRA_ASSUMPTIONS[assumption]}, but ${text}.`
+    if (!assumption || !text) continue
+
+    const summary = `This guarantee assumes that ${EXTRA_ASSUMPTIONS[assumption]}`
+    return { scope: 'guarantee', summary, text: `${summary}, but ${text}.` }
   }
   return undefined
 }
@@ -174,7 +182,10 @@ export const withBrokenAssumptionNote = (checker: Checker): Checker => ({
   ...checker,
   check(input) {
     const finding = checker.check(input)
-    const departure = finding.holds === false && describeBrokenAssumption(input, { ...finding, check: checker.id })
-    return departure ? { ...finding, isOutsideModel: true, why: `${finding.why} ${departure}` } : finding
+    const assumption = finding.holds === false && describeBrokenAssumption(input, { ...finding, check: checker.id })
+    if (!assumption) return finding
+
+    const whyParts = { finding: finding.why, ...finding.whyParts, assumption }
+    return { ...finding, isOutsideModel: true, why: `${finding.why} ${assumption.text}`, whyParts }
   },
 })

@@ -82,7 +82,7 @@ export function CounterexampleRow(props: CounterexampleRowProps) {
       onPlay={() => playWitness(player, counterexample, explored)}
     >
       <p className={`font-semibold ${remark ? '' : 'text-lost'}`}>
-        <Prose text={humanizeIdsAndTimes(omitDisclaimer(verdict.why), plan)} />
+        <Prose text={humanizeIdsAndTimes(omitDisclaimer(verdict), plan)} />
       </p>
       <ol className="explore-steps">
         {steps.map(({ atMs, kind, from, node, text }) => (

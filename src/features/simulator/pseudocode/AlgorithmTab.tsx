@@ -145,7 +145,7 @@ function ModelDepartureNotice() {
     const run = player.run()
     // The sentence could reveal a fault that the scenario hides.
     const isSecret = (getNodesWithHiddenState(run.plan) ?? getSpoilerHiddenNodes(player).nodes).size > 0
-    const text = isSecret ? undefined : describeBrokenAssumption(run.checkInputAt(player.getState().moment))
+    const text = isSecret ? undefined : describeBrokenAssumption(run.checkInputAt(player.getState().moment))?.text
     return text && replaceNodeIdsWithNames(text, (id) => getNodeName(run.plan, id))
   })
   return (

@@ -62,7 +62,7 @@ export function summarizeComparedRuns(
 /** Keeps only what happened. A summary has no room for the setting or the broken assumption, which the Guarantees tab shows. */
 const withoutRemarks = (verdict: Verdict): Verdict => ({
   ...verdict,
-  why: omitDisclaimer(verdict.why).replace(/ This run is outside .*/, ''),
+  why: verdict.whyParts?.assumption?.scope === 'model' ? verdict.whyParts.finding : omitDisclaimer(verdict),
 })
 
 const checkRun = ({ run, moment }: ComparedRunAtMoment): CheckedRun => ({

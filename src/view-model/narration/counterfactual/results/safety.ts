@@ -1,5 +1,5 @@
 import { findReplicaGaps, type Gap } from '#core/checkers/guarantees/convergence.ts'
-import type { Verdict } from '#core/checkers/verdict.ts'
+import { formatDisclaimer, type Verdict } from '#core/checkers/verdict.ts'
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import type { ComparedResult, Result } from '#core/engine/protocol/results.ts'
 import { DURABILITY_CHECK } from '#lib/durability-status.ts'
@@ -20,13 +20,15 @@ export const getVerdict = ({ run, momentAt }: Observation, check: string, at: Mi
 export const getLostWrites = ({ run, momentAt }: Observation, at: Micros) =>
   getWritesWithDurability('lost', run, momentAt(at))
 
-/** The sentences of a verdict that say what the algorithm does not guarantee, or which of its assumptions failed. */
-const CAVEAT = /(?:The algorithm does not guarantee |This run is outside )[^]*/
+/** Says what the algorithm does not guarantee, and how the run has left its system model. */
+function getCaveat(verdict: Verdict | undefined): { readonly detail?: string } {
+  if (!verdict?.whyParts) return {}
 
-const getCaveat = (verdict: Verdict | undefined) => {
-  const [detail] = CAVEAT.exec(verdict?.why ?? '') ?? []
-  const [name] = verdict?.title.split(':') ?? []
-  return detail === undefined ? {} : { detail: detail.replace('this property', `“${name}”`) }
+  const { disclaimer, assumption } = verdict.whyParts
+  const sentences: string[] = []
+  if (disclaimer !== undefined) sentences.push(formatDisclaimer(disclaimer, `“${getPropertyName(verdict)}”`))
+  if (assumption?.scope === 'model') sentences.push(assumption.text)
+  return sentences.length > 0 ? { detail: sentences.join(' ') } : {}
 }
 
 export const findLostWrites: ResultFinder = (comparison) => {
@@ -87,12 +89,9 @@ export function findUnrelatedViolation(comparison: Comparison): Result | undefin
 }
 
 function describeViolation(verdict: Verdict, at: Micros, comparison: Comparison): ComparedResult {
-  const { check, why, evidence } = verdict
+  const { check, why, whyParts, evidence } = verdict
   const kind = getResultKind(verdict, comparison.plan.protocol) === 'blocked' ? 'blocked' : 'violation'
-  const [sentence = ''] = why
-    .replace(CAVEAT, '')
-    .trim()
-    .split(/(?<=\.) (?=[A-Z]|[nc]\d)/)
+  const [sentence = ''] = (whyParts?.finding ?? why).trim().split(/(?<=\.) (?=[A-Z]|[nc]\d)/)
   const name = getPropertyName(verdict)
   const fact = sentence.replace(/\.$/, '')
   const result = createResult({ kind, at, fact, nodes: evidence.nodes ?? [] }, comparison)
@@ -100,7 +99,7 @@ function describeViolation(verdict: Verdict, at: Micros, comparison: Comparison)
   return {
     ...result,
     check,
-    detail: detail.includes(`“${name}”`) ? detail : `This violates “${name}”. ${detail}`.trim(),
+    detail: whyParts?.disclaimer === undefined ? `This violates “${name}”. ${detail}`.trim() : detail,
   }
 }
 
