@@ -41,7 +41,7 @@ const builtInProtocols = new WeakSet<Protocol>()
 /** Loads a protocol by its id or name, in any case. Throws a `ScenarioError` listing the valid names if it is unknown. */
 export async function loadProtocolById(id: string): Promise<Protocol> {
   const load = protocols[protocolFiles.get(toProtocolId(id).toLowerCase()) ?? '']
-  if (load === undefined) throw createUnknownIdError('protocol', id, [...filesByName.keys()])
+  if (load === undefined) throw new UnknownIdError('protocol', id, [...filesByName.keys()])
 
   const protocol = await load()
   builtInProtocols.add(protocol)
@@ -87,8 +87,11 @@ export function loadProtocolTitles(): Promise<ReadonlyMap<string, string>> {
   return titles
 }
 
-export const createUnknownIdError = (kind: string, id: string, knownIds: readonly string[]): ScenarioError =>
-  new ScenarioError(kind, formatValueForError(id), `one of ${knownIds.join(', ')}`)
+export class UnknownIdError extends ScenarioError {
+  constructor(kind: string, id: string, knownIds: readonly string[]) {
+    super(kind, formatValueForError(id), `one of ${knownIds.join(', ')}`)
+  }
+}
 
 /** Maps lower-case ids to file paths. Throws on a duplicate id, which would make links ambiguous. */
 export function indexFilePathsById(

@@ -5,7 +5,7 @@ import { omit } from '#lib/omit.ts'
 import type { AlgorithmSandbox, SandboxSetup, SandboxTopology } from './sandbox-kit/definition.ts'
 import { algorithmCatalog, findAlgorithm } from './algorithms.ts'
 import { getFileName } from './file-name.ts'
-import { createUnknownIdError, indexFilePathsById } from './protocol-registry.ts'
+import { UnknownIdError, indexFilePathsById } from './protocol-registry.ts'
 
 /**
  * Builds the scenarios of the algorithms' sandboxes. A sandbox's scenario id names its cluster: `raft-5` has five
@@ -22,7 +22,7 @@ export const sandboxSlugs: readonly string[] = algorithmCatalog.map(({ slug }) =
 /** Throws a `ScenarioError` if the algorithm has no sandbox. */
 export async function loadAlgorithmSandbox(slug: string): Promise<AlgorithmSandbox> {
   const load = files[filesBySlug.get(slug) ?? '']
-  if (!load) throw createUnknownIdError('sandbox', slug, sandboxSlugs)
+  if (!load) throw new UnknownIdError('sandbox', slug, sandboxSlugs)
   return withMainRequestFirst(await load())
 }
 

@@ -57,7 +57,7 @@ export function TitleBar({ title }: { title: string }) {
       <nav aria-label="Run actions" className="ms-auto flex shrink-0 items-center laptop:gap-1">
         {isSandbox && <SandboxControls />}
         <RunContinueLink variant="bar" className={isSandbox ? 'max-[560px]:max-w-18' : ''} />
-        <MenuButton Menu={ToolsMenu} className="text-14 laptop:min-w-16" aria-label="Tools">
+        <MenuButton Menu={ToolsMenu} className="tools-button text-14 laptop:min-w-16" aria-label="Tools">
           <span className="max-laptop:hidden">Tools</span>
           <Icon name="more" className="laptop:hidden" />
         </MenuButton>

@@ -58,7 +58,7 @@ export async function runCheckCommand(args: readonly string[]): Promise<ExitStat
     console.log(usage)
     return 0
   }
-  if (positionals.length === 0) throw new UsageError(`Pass at least one history file.\n\n${usage}`)
+  if (positionals.length === 0) throw new UsageError('Pass at least one history file.', usage)
   const hints = {
     ...(values.model !== undefined && parseModelOption(values.model)),
     ...(values.initial !== undefined && { initial: parseHistoryInitialValue(values.initial) }),

@@ -94,9 +94,7 @@ export async function runExploreCommand(args: readonly string[]): Promise<ExitSt
 
   const [name, ...more] = positionals
   if ((name ?? values.protocol) === undefined || more.length > 0)
-    throw new UsageError(
-      `Expected one sandbox, scenario or link, but found ${positionals.length} arguments.\n\n${usage}`,
-    )
+    throw new UsageError(`Expected one sandbox, scenario or link, but found ${positionals.length} arguments.`, usage)
 
   const bounds = parseBounds(values)
   const maxStates = values['max-states'] ?? String(DEFAULT_MAX_STATES)

@@ -201,7 +201,7 @@ async function runCommand(args: readonly string[], grade: GradingJobRunner): Pro
     printEscapedLines([...usage.split('\n'), ...formatTableSection('Challenges', rows)])
     return 0
   }
-  if (name === undefined) throw new UsageError(`Pass an assignment.\n\n${usage}`)
+  if (name === undefined) throw new UsageError('Pass an assignment.', usage)
   if (output.format === 'gradescope') {
     rejectOptions(
       flags,
@@ -218,7 +218,7 @@ async function runCommand(args: readonly string[], grade: GradingJobRunner): Pro
     return printGradebook(submissions, results, title, output)
   }
   const setup = await parseSetup(name, flags, grade)
-  if (paths.length === 0) throw new UsageError(`Pass the submissions after the assignment.\n\n${usage}`)
+  if (paths.length === 0) throw new UsageError('Pass the submissions after the assignment.', usage)
   return gradeClass(setup, paths, flags, output)
 }
 

@@ -23,7 +23,7 @@ export async function runLinkCommand(args: readonly string[]): Promise<ExitStatu
   }
   if ((verb !== 'encode' && verb !== 'decode') || name === undefined || more.length > 0) {
     const problem = args.length === 0 ? 'Missing arguments' : `Invalid arguments: '${args.join(' ')}'`
-    throw new UsageError(`${problem}. Pass encode and a scenario, or decode and a link.\n\n${usage}`)
+    throw new UsageError(`${problem}. Pass encode and a scenario, or decode and a link.`, usage)
   }
   await (verb === 'encode' ? encode(name) : decode(name))
   return 0

@@ -232,7 +232,7 @@ async function parseSettings(
   warnings: string[],
 ): Promise<MaelstromRunSettings> {
   if (!command[0] || (!isMaelstrom && values.workload === undefined))
-    throw new UsageError(`Pass a workload and a program, as in -w echo --bin ./my-node.\n\n${usage}`)
+    throw new UsageError('Pass a workload and a program, as in -w echo --bin ./my-node.', usage)
   const workload = parseEnumOption('workload', values.workload ?? 'lin-kv', maelstromWorkloadNames)
   checkCombination(values, workload, warnings)
   const serverNames = parseServerNames(values, warnings)

@@ -37,9 +37,7 @@ export function parseArguments<const Options extends NonNullable<ParseArgsConfig
     const { message } = error as Error
     const unknown = /^Unknown option '([^']+)'/.exec(message)?.[1]
     const known = Object.keys(options).map((name) => `--${name}`)
-    throw new UsageError(
-      `${unknown ? `Unknown option '${unknown}'${formatDidYouMean(unknown, known)}` : message}\n\n${usage}`,
-    )
+    throw new UsageError(unknown ? `Unknown option '${unknown}'${formatDidYouMean(unknown, known)}` : message, usage)
   }
 }
 

@@ -8,6 +8,14 @@ import { escapeControlChars, printError } from './output.ts'
 
 export class UsageError extends Error {
   override readonly name = 'UsageError'
+  readonly problem: string
+  readonly remedy: string | undefined
+
+  constructor(problem: string, remedy?: string) {
+    super(remedy === undefined ? problem : `${problem}\n\n${remedy}`)
+    this.problem = problem
+    this.remedy = remedy
+  }
 }
 
 /** The process exit code: 0 for success, 1 for a failed check, 2 for bad input, 3 for undecided. */

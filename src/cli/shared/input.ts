@@ -2,13 +2,12 @@ import { existsSync, readFileSync, statSync } from 'node:fs'
 import { getScenarioReference, resolveNamesInScenario } from '#content/names.ts'
 import { loadScenario, findNearestScenarioId, scenarioIds } from '#content/scenario-registry.ts'
 import { withFileDefaults } from '#core/engine/scenario/defaults.ts'
-import { ScenarioError } from '#core/engine/scenario/errors.ts'
 import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import { applyScenarioVariant, parseScenario } from '#core/engine/scenario/parser.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { parseJsonSource } from '#core/history/json/scanner.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { loadProtocolFor, UnknownIdError } from '#content/protocol-registry.ts'
 import { createScenario } from '#runtime/library/scenario.ts'
 import { openShareLink, type RunFingerprint } from '#runtime/link/share-link.ts'
 import { formatDidYouMean } from './arguments.ts'
@@ -44,7 +43,7 @@ export async function loadScenarioArgument(name: string, variant?: string): Prom
 
 /** The counterexample of a user's protocol is a scenario file that names an unknown protocol. */
 function suggestOwnProtocol(error: unknown): never {
-  if (!(error instanceof ScenarioError) || !error.message.includes('expected one of')) throw error
+  if (!(error instanceof UnknownIdError)) throw error
   throw new UsageError(`${error.message}. For your own protocol, use sim or explore with --protocol.`)
 }
 

@@ -85,7 +85,7 @@ export async function runSimCommand(args: readonly string[]): Promise<ExitStatus
 
   const [name, ...more] = positionals
   if ((name ?? values.protocol) === undefined || more.length > 0) {
-    throw new UsageError(`Expected one scenario, file or link, but found ${positionals.length} arguments.\n\n${usage}`)
+    throw new UsageError(`Expected one scenario, file or link, but found ${positionals.length} arguments.`, usage)
   }
 
   const options = toSimOptions(values)

@@ -38,13 +38,14 @@ async function readCaseFile(file: string): Promise<string> {
     bytes = file === '-' ? await buffer(process.stdin) : readFileSync(file)
   } catch (error) {
     throw new UsageError(
-      `Cannot read '${file}' (${(error as NodeJS.ErrnoException).code}).\n\nPass the path of a text file.`,
+      `Cannot read '${file}' (${(error as NodeJS.ErrnoException).code}).`,
+      'Pass the path of a text file.',
     )
   }
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes)
   } catch {
-    throw new UsageError(`'${file}' is not UTF-8 text.\n\nSave the file as UTF-8.`)
+    throw new UsageError(`'${file}' is not UTF-8 text.`, 'Save the file as UTF-8.')
   }
 }
 
@@ -69,10 +70,11 @@ async function solveFile(args: readonly string[]): Promise<ExitStatus> {
   const [file] = positionals
   if (file === undefined || positionals.length > 1)
     throw new UsageError(
-      `Expected one file, but found ${positionals.length}.\n\nPass one file, or - for standard input. --help lists the options.`,
+      `Expected one file, but found ${positionals.length}.`,
+      'Pass one file, or - for standard input. --help lists the options.',
     )
   if ([values.json, values.svg, values.tikz].filter(Boolean).length > 1)
-    throw new UsageError('There is more than one output format.\n\nPass only one of --json, --svg and --tikz.')
+    throw new UsageError('There is more than one output format.', 'Pass only one of --json, --svg and --tikz.')
   const view = { clock: parseEnumOption('clock', values.clock, ['lamport', 'vector']) }
 
   const text = await readCaseFile(file)
@@ -108,8 +110,7 @@ export async function runSolveCommand(args: readonly string[]): Promise<ExitStat
     return await solveFile(args)
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
-    // A blank line separates the message of a usage error from its remedy.
-    const [message, remedy = 'Correct the option.'] = error.message.split('\n\n')
+    const { problem: message, remedy = 'Correct the option.' } = error
     printError(`${message} ${remedy}`)
     if (args.includes('--json'))
       printEscapedText(JSON.stringify({ error: { line: null, code: 'usage', message, remedy } }))

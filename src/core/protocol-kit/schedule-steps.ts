@@ -4,6 +4,8 @@ import type { ScheduleLock, ScheduleStep } from '#core/engine/protocol/figures/s
 export interface LockingStep extends ScheduleStep {
   readonly acquires?: readonly Pick<ScheduleLock, 'key' | 'isShared'>[]
   readonly releases?: string
+  /** Set on a step that waits for a lock: its text after the wait. */
+  readonly textAfterWait?: string
 }
 
 /** A schedule shows at most this many transactions. */
@@ -13,10 +15,10 @@ const MAX_STEPS = { ended: 80, all: 200 }
 
 const isEndStep = ({ kind }: ScheduleStep): boolean => kind === 'commit' || kind === 'abort'
 
-export const endWait = <Step extends ScheduleStep>(step: Step): Step => ({
+export const endWait = <Step extends LockingStep>(step: Step): Step => ({
   ...step,
   kind: 'wasBlocked',
-  text: step.text.replace(/waits$/, 'waited'),
+  text: step.textAfterWait ?? step.text,
 })
 
 /** Adds a step. If its transaction was blocked, it no longer is. */

@@ -163,7 +163,11 @@ export const applyTitleOrStopsEdit = (session: PlayerSession, run: Run): PlayerS
 export function addRunToSession(session: PlayerSession, run: Run, added: RunListEntryMetadata = {}): PlayerSession {
   const { title, source } = added
   const isUnseen = title === undefined && getShownRunEntry(session).frontier.at === 0
-  const overrides = { ...added, ...(source && { variant: source.variant }) }
+  const overrides = {
+    ...(title !== undefined && { isOriginal: false }),
+    ...added,
+    ...(source && { variant: source.variant }),
+  }
 
   const forked = showFork(session, run, 0, isUnseen, overrides)
   return seekToTime({ ...forked, stop: null }, session.exactAt)

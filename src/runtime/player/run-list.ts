@@ -23,6 +23,8 @@ export interface RunListEntry {
   readonly kind?: RunListEntryKind
   /** A description of how this run differs, for a run that is not a fork. */
   readonly title?: string
+  /** True for the unedited run that was added again beside the user's runs, and for its forks. */
+  readonly isOriginal?: boolean
   /** The name given by the user. If empty, the run is shown by its letter. */
   readonly name: string
   /** The id of the run that this one was forked from. */
@@ -33,7 +35,7 @@ export interface RunListEntry {
   readonly frontier: RunMoment
 }
 
-export type RunListEntryMetadata = Pick<RunListEntry, 'kind' | 'title' | 'source'>
+export type RunListEntryMetadata = Pick<RunListEntry, 'kind' | 'title' | 'isOriginal' | 'source'>
 
 export interface UndoablePlayerState {
   readonly runs: readonly RunListEntry[]

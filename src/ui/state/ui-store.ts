@@ -27,6 +27,8 @@ interface Toast {
 
 /** A page-wide message that stays until the user picks an action or dismisses it. */
 export interface PageNotice {
+  /** Lets the code that showed the notice recognize it later. */
+  readonly id?: string
   readonly text: string
   readonly actions: readonly { readonly label: string; readonly onClick: () => void }[]
 }

@@ -56,8 +56,11 @@ export function reportSave(kind: WorkKind, key: string, error?: unknown): void {
   const text = getSaveWarning(kind)
   const { notice, setNotice } = useUiStore.getState()
   if (text === before) return
-  if (text !== undefined && [...inlineWarnings].every((claim) => claim.kind !== kind)) setNotice({ text, actions: [] })
-  else if (notice?.text === before) setNotice(null)
+
+  const id = `unsaved-${kind}`
+  if (text !== undefined && [...inlineWarnings].every((claim) => claim.kind !== kind))
+    setNotice({ id, text, actions: [] })
+  else if (notice?.id === id) setNotice(null)
 }
 
 /** Runs and reports a write to IndexedDB. */

@@ -101,7 +101,7 @@ export async function runJoinCommand(args: readonly string[]): Promise<ExitStatu
   }
   const shards = positionals.map(readShardFile)
   const [first] = shards
-  if (!first) throw new UsageError(`Pass all the files that sim --sweep … --shard I/N produced.\n\n${usage}`)
+  if (!first) throw new UsageError('Pass all the files that sim --sweep … --shard I/N produced.', usage)
   assertAllShardsPresent(shards, first)
   const job = { ...first.job, scenario: withFileName(first.name, () => parseScenario(first.job.scenario)) }
   const protocol = await loadProtocolFor(job.scenario)

@@ -50,7 +50,7 @@ function getChoicesCard(outcomes: readonly (readonly Bit[])[]): Card {
     cells: [...groups.keys()].toSorted().map((text) => ({
       text,
       detail: countWithNoun(groups.get(text)?.length ?? 0, 'choice', 'choices'),
-      style: text.includes(' or ') ? 'changed' : undefined,
+      style: groups.get(text)?.some((values) => values.length > 1) ? 'changed' : undefined,
     })),
     empty: 'no message',
   }

@@ -163,7 +163,7 @@ function chooseTxns({ txns }: History, edges: readonly DigraphEdge[]): readonly 
 
 /** A step lists the blockers at the start of its wait. While it waits, it must name those that block it now. */
 function updateBlockers(step: LockingStep, edges: readonly DigraphEdge[]): LockingStep {
-  if (step.kind !== 'blocked' || !step.text.endsWith('waits')) return step
+  if (step.kind !== 'blocked' || step.textAfterWait === undefined) return step
   const blockers = edges.filter(({ from, isPast }) => from === step.txn && !isPast).map(({ to }) => to)
   return blockers.length > 0 ? { ...step, detail: `for ${blockers.join(', ')}` } : endWait(step)
 }

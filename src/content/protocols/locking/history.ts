@@ -149,7 +149,7 @@ function applyConflict(history: History, { note, node: site, values }: Note, own
     const texts =
       names.join() === wounded
         ? { text: `${request} wounds`, detail: `the younger ${wounded}` }
-        : { text: `${request} waits`, detail: `for ${names.join(', ')}` }
+        : { text: `${request} waits`, textAfterWait: `${request} waited`, detail: `for ${names.join(', ')}` }
     return addStep(updateTxn(next, txn, { blockers: names }), { txn, kind: 'blocked', ...texts })
   }
   const noteCause = (state: History, abortCause: string) => (isCurrent ? updateTxn(state, txn, { abortCause }) : state)

@@ -125,10 +125,11 @@ function applyNote(history: History, event: Note): History {
       return addStep(history, { txn, kind: 'done', text: `write ${rows}`, writes, acquires: lockRows(writes) }, 'open')
     }
     case 'waits': {
-      const text = `${statement?.do ?? 'lock'} ${key} waits`
+      const request = `${statement?.do ?? 'lock'} ${key}`
+      const texts = { text: `${request} waits`, textAfterWait: `${request} waited` }
       return addStep(
         history,
-        { txn, kind: 'blocked', text, detail: `for T${values['holder']}`, attemptedKey },
+        { txn, kind: 'blocked', ...texts, detail: `for T${values['holder']}`, attemptedKey },
         'waiting',
       )
     }

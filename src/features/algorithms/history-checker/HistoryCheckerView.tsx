@@ -16,10 +16,9 @@ export function HistoryCheckerView() {
   const opened = useHistoryCheckerStore((state) => state.opened)
   const pastedText = usePastedHistory(({ text }) => text)
   if (!opened) return null
-  const { files, entries, skipped, checked } = opened
+  const { files, isPasted, entries, skipped, checked } = opened
   const entry = checked && entries[checked.index]
   const title = joinFileNames(files)
-  const isPasted = title === 'Pasted history'
   const isOutdated = isPasted && files[0]?.text !== pastedText
   const reveal = (section: HTMLElement | null) => {
     if (!section || revealed.has(files) || (!checked && entries.length === 1)) return

@@ -28,5 +28,5 @@ export function checkPastedHistory(text: string): void {
     usePastedHistory.setState({ error })
   }
   if (text.trim() === '') onError('There is no history to check. Paste one, or choose an example.')
-  else void openHistoryFiles([new File([text], 'Pasted history')], { onError })
+  else void openHistoryFiles([new File([text], 'Pasted history')], { isPasted: true, onError })
 }

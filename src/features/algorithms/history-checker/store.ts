@@ -31,6 +31,8 @@ export interface DisplayedHistoryCheck {
 
 export interface OpenHistoryFilesState {
   readonly files: readonly TextFile[]
+  /** True if the only file holds the text of the text box. */
+  readonly isPasted: boolean
   readonly entries: readonly ImportedHistoryMetadata[]
   readonly skipped: readonly Pick<SkippedHistoryFile, 'name' | 'why'>[]
   /** The verdict of each history checked so far, in the order of `entries`. Ignores the user's overrides. */
@@ -57,7 +59,8 @@ let worker: ReservedWorker<'history'> | null = null
 /** The id of the latest `checkAndShowHistory` call. Errors from earlier calls are ignored. */
 let requestId = 0
 
-interface OpenHistoryCallbacks {
+interface OpenHistoryOptions {
+  readonly isPasted?: boolean
   readonly onRead?: () => void
   /** Reports input that cannot be read. The default shows a notice. */
   readonly onError?: (text: string) => void
@@ -66,7 +69,7 @@ interface OpenHistoryCallbacks {
 /** Reads the files and checks their first history. The previous result stays until reading succeeds. */
 export async function openHistoryFiles(
   inputs: readonly File[],
-  { onRead, onError = showError }: OpenHistoryCallbacks,
+  { isPasted = false, onRead, onError = showError }: OpenHistoryOptions,
 ): Promise<void> {
   const file = joinFileNames(inputs)
   const size = inputs.reduce((sum, input) => sum + input.size, 0)
@@ -101,7 +104,7 @@ export async function openHistoryFiles(
     worker = next
     onRead?.()
     const isChecking = entries.length > 1
-    useHistoryCheckerStore.setState({ opened: { files, entries, skipped, verdicts: [], isChecking } })
+    useHistoryCheckerStore.setState({ opened: { files, isPasted, entries, skipped, verdicts: [], isChecking } })
     void checkAndShowHistory(0)
     if (isChecking) {
       await checkAll(next, entries.length).catch((error: unknown) => {

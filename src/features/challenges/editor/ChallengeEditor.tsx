@@ -185,7 +185,7 @@ function useDiagnostics(
     }))
     const lintWarnings = lintProgram(text)
     // Only a run can reveal a `type` field that comes from a spread or a variable.
-    const isAlreadyReported = lintWarnings.some((warning) => warning.text === RESERVED_TYPE_WARNING)
+    const isAlreadyReported = lintWarnings.some((warning) => warning.kind === 'reservedType')
     const overwriting = matching.flatMap((candidate) =>
       candidate && !isAlreadyReported ? findLinesSendingTypeField(candidate) : [],
     )

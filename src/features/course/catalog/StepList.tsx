@@ -1,6 +1,6 @@
 import { Link } from 'wouter'
 import { Icon } from '#ui/components/Icon.tsx'
-import type { CourseProgress, Step } from '#features/course/path/steps.ts'
+import { actionLabels, type CourseProgress, type Step } from '#features/course/path/steps.ts'
 import { savePosition } from '#features/course/path/storage.ts'
 import { getResumePage } from '#features/course/progress/course-progress.ts'
 
@@ -16,7 +16,7 @@ export function formatMinutes(minutes: number): string {
 
 /** One row for each step, and one for all challenges. The row of the current step is the page's Continue button. */
 export function StepList({ steps, current, done }: StepMarks & { steps: readonly Step[] }) {
-  const challenges = steps.filter(({ action }) => action === 'Code')
+  const challenges = steps.filter(({ action }) => action === 'code')
   const isGrouped = challenges.length > 1
   return (
     <ol>
@@ -49,7 +49,7 @@ function StepRow({ step, isCurrent, isDone }: { step: Step; isCurrent: boolean; 
       <Link
         href={isCurrent ? getResumePage(step) : path}
         aria-current={isCurrent ? 'step' : undefined}
-        aria-label={isCurrent ? `Continue ${action} · ${title}` : undefined}
+        aria-label={isCurrent ? `Continue ${actionLabels[action]} · ${title}` : undefined}
         className={`flex min-h-11 items-center gap-3 rounded-card px-3 leading-tight ${isCurrent ? 'bg-leader-soft py-2 font-bold' : 'py-1 hover:bg-panel pointer-fine:min-h-9'}`}
         onClick={() => chapter && !isOptional && savePosition(path)}
       >
@@ -64,7 +64,9 @@ function StepRow({ step, isCurrent, isDone }: { step: Step; isCurrent: boolean; 
           {isDone && <span className="sr-only">Done:</span>}
         </span>{' '}
         <span className="min-w-0 flex-1 items-baseline tablet:flex">
-          <span className="block shrink-0 text-13 font-normal text-muted tablet:w-28 tablet:text-15">{action}</span>{' '}
+          <span className="block shrink-0 text-13 font-normal text-muted tablet:w-28 tablet:text-15">
+            {actionLabels[action]}
+          </span>{' '}
           {label}
         </span>{' '}
         {isCurrent ? (

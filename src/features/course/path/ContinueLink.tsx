@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { Link } from 'wouter'
 import { Icon } from '#ui/components/Icon.tsx'
-import { findStep, getNextStep, type Step } from './steps.ts'
+import { actionLabels, findStep, getNextStep, type Step } from './steps.ts'
 import { readStoredPath, savePosition } from './storage.ts'
 
 interface ContinueLinkProps {
@@ -29,7 +29,7 @@ export function ContinueLink({ from, to = getNextStep(from), variant = 'filled',
   useEffect(() => recordVisit(from), [from])
   const { link, label, name } = styles[variant]
   const isInBar = variant === 'bar'
-  const destination = `${to.action} · ${to.title}`
+  const destination = `${actionLabels[to.action]} · ${to.title}`
   const shortTitle = to.topic && to.topic === findStep(from)?.topic ? to.label : to.title
   return (
     <Link
@@ -41,7 +41,7 @@ export function ContinueLink({ from, to = getNextStep(from), variant = 'filled',
       <span className="grid">
         <b className={label}>Continue</b>{' '}
         <span className={name}>
-          {isInBar && <span className="max-[1280px]:hidden">{`${to.action} · `}</span>}
+          {isInBar && <span className="max-[1280px]:hidden">{`${actionLabels[to.action]} · `}</span>}
           {isInBar ? shortTitle : destination}
         </span>
       </span>
@@ -54,6 +54,6 @@ export function ContinueLink({ from, to = getNextStep(from), variant = 'filled',
 function recordVisit(path: string): void {
   const step = findStep(path)
   if (!step || step.isOptional) return
-  const isInCourseSection = step.action === 'Read' || step.action === 'Watch'
+  const isInCourseSection = step.action === 'read' || step.action === 'watch'
   if (isInCourseSection || step.chapter === findStep(readStoredPath().position)?.chapter) savePosition(path)
 }

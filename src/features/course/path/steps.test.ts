@@ -15,7 +15,7 @@ test('Continue leads from the first step through every required step to the mock
 
 test('each step has its own page', () => {
   expect(new Set(allSteps.map(({ path }) => path)).size).toBe(allSteps.length)
-  expect(allSteps.filter(({ action }) => action === 'Code').map(({ path }) => path)).toEqual(
+  expect(allSteps.filter(({ action }) => action === 'code').map(({ path }) => path)).toEqual(
     codingChallenges.map(({ path }) => path),
   )
 })
@@ -23,7 +23,7 @@ test('each step has its own page', () => {
 test('a chapter starts with its essay, and a topic goes Read, Watch, Experiment, Practice, Code', () => {
   const steps = requiredSteps.filter(({ chapter }) => chapter?.id === 'messages-and-retries')
   expect(steps.map(({ action }) => action).join(' ')).toBe(
-    'Read Read Watch Watch Experiment Practice Code Code Code Read Watch Experiment Practice',
+    'read read watch watch experiment practice code code code read watch experiment practice',
   )
 })
 

@@ -10,7 +10,7 @@ import { getEssaySummary } from '#view-model/essay/book/summaries.ts'
 import { getSandboxLabel, shortenTitle } from './labels.ts'
 
 export interface Step {
-  readonly action: 'Read' | 'Watch' | 'Experiment' | 'Practice' | 'Code'
+  readonly action: 'read' | 'watch' | 'experiment' | 'practice' | 'code'
   readonly path: string
   readonly title: string
   /** The title without the name of the step's topic or chapter. */
@@ -25,12 +25,20 @@ export interface Step {
   readonly isOptional?: boolean
 }
 
+export const actionLabels: Readonly<Record<Step['action'], string>> = {
+  read: 'Read',
+  watch: 'Watch',
+  experiment: 'Experiment',
+  practice: 'Practice',
+  code: 'Code',
+}
+
 /** Estimates for the steps that declare no duration. */
 const typicalMinutes = { notes: 5, recording: 5, sandbox: 10, practice: 10, exam: 60 }
 
 /** Where the path ends. It belongs to no chapter, and does not count toward the progress. */
 const examStep: Step = {
-  action: 'Practice',
+  action: 'practice',
   path: '/practice/exam/',
   title: 'Mock exam',
   label: 'Mock exam',
@@ -48,13 +56,13 @@ const runs = [
 
 function createWatchStep(id: string, topic: Topic): Step {
   const outline = runs.find((run) => run.id === id) ?? throwUnknown('scenario', id)
-  return { action: 'Watch', path: getScenarioPath(id), label: shortenTitle(outline.title, topic), ...outline }
+  return { action: 'watch', path: getScenarioPath(id), label: shortenTitle(outline.title, topic), ...outline }
 }
 
 function createExperimentStep(slug: string, topic: Topic): Step {
   const { name } = findAlgorithm(slug) ?? throwUnknown('sandbox', slug)
   return {
-    action: 'Experiment',
+    action: 'experiment',
     id: slug,
     path: getAlgorithmPath({ slug }),
     title: `${name} sandbox`,
@@ -65,7 +73,7 @@ function createExperimentStep(slug: string, topic: Topic): Step {
 
 function createCodeStep(id: string, topic: Topic): Step {
   const outline = challengeOutlines.find((challenge) => challenge.id === id) ?? throwUnknown('challenge', id)
-  return { action: 'Code', label: shortenTitle(outline.title, topic), ...outline }
+  return { action: 'code', label: shortenTitle(outline.title, topic), ...outline }
 }
 
 const listRunSteps = (
@@ -79,10 +87,10 @@ const listRunSteps = (
 function listTopicSteps(chapter: Chapter, topic: Topic): readonly Step[] {
   const { notes, practice } = typicalMinutes
   const required: readonly Step[] = [
-    { action: 'Read', path: getNotesPath(topic), title: `${topic.title}: notes`, label: 'Notes', minutes: notes },
+    { action: 'read', path: getNotesPath(topic), title: `${topic.title}: notes`, label: 'Notes', minutes: notes },
     ...listRunSteps(topic, topic),
     {
-      action: 'Practice',
+      action: 'practice',
       path: getTopicPracticePath(topic),
       title: `${topic.title}: questions`,
       label: 'Questions',
@@ -98,7 +106,7 @@ function listChapterSteps(chapter: Chapter): readonly Step[] {
   const title = `Chapter ${getChapterNumber(chapter)}: ${chapter.title}`
   const { minutes } = getEssaySummary(chapter)
   return [
-    { action: 'Read', path: getEssayPath(chapter), title, label: 'Overview', minutes, chapter },
+    { action: 'read', path: getEssayPath(chapter), title, label: 'Overview', minutes, chapter },
     ...chapter.topics.flatMap((topic) => listTopicSteps(chapter, topic)),
   ]
 }

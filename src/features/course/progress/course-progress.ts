@@ -16,8 +16,8 @@ export function useCourseProgress(): CourseProgress {
   const scenarios = useLearnerProgress((progress) => progress.scenarios)
   const programs = useStoredPrograms((state) => state.programs)
   const isDone = ({ action, id = '', path }: Step): boolean => {
-    if (action === 'Watch') return (scenarios[id]?.seen ?? scenarios[id]?.reached) === true
-    return action === 'Code' ? programs.get(id)?.solution !== undefined : stored.done.includes(path)
+    if (action === 'watch') return (scenarios[id]?.seen ?? scenarios[id]?.reached) === true
+    return action === 'code' ? programs.get(id)?.solution !== undefined : stored.done.includes(path)
   }
   const position = findStep(text === null ? readLastOpenedPath() : stored.position)
   return {

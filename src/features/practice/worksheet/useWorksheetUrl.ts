@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect } from 'react'
 import { getWorksheetEditor } from '#practice/cases/editor-registry.ts'
 import { worksheetKindIds } from '#practice/cases/kind-ids.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { useUiStore, type PageNotice } from '#ui/state/ui-store.ts'
 import { usePlayer } from '#ui/state/usePlayer.ts'
 import { replacePageFragment, usePageFragment } from '#features/practice/figure/usePageFragment.ts'
 import { decodeWorksheetFragment, encodeWorksheetFragment, MAX_WORKSHEET_CHARS } from './case-link.ts'
@@ -10,6 +10,11 @@ import { getFirstExampleText, setWorksheetText, useWorksheet } from './store.ts'
 
 /** Browsers limit how often a page may change its URL. */
 const DEBOUNCE_MS = 350
+
+const damagedLinkNotice: PageNotice = {
+  text: 'This link is incomplete or damaged, so its worksheet cannot be opened. Copy the whole link again.',
+  actions: [],
+}
 
 /** The fragment that the page wrote last. The store's text is at least as new. */
 let ownFragment = ''
@@ -41,16 +46,8 @@ export function useWorksheetUrl(): void {
       ? getFirstExampleText(kind)
       : (findSandboxExample(fragment) ?? decodeWorksheetFragment(fragment))
     const { notice, setNotice } = useUiStore.getState()
-    if (linked === undefined)
-      return setNotice({
-        text: 'This link is incomplete or damaged, so its worksheet cannot be opened. Copy the whole link again.',
-        actions: [],
-      })
-    if (
-      notice?.text ===
-      'This link is incomplete or damaged, so its worksheet cannot be opened. Copy the whole link again.'
-    )
-      setNotice(null)
+    if (linked === undefined) return setNotice(damagedLinkNotice)
+    if (notice === damagedLinkNotice) setNotice(null)
     setWorksheetText(linked, 'open')
   }, [fragment, player])
   useEffect(() => {

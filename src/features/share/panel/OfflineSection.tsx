@@ -11,19 +11,26 @@ async function saveFile(): Promise<void> {
       .showToast({ text: 'The page cannot be saved because the server is not responding. Try again later.' })
 }
 
+/** The download's progress from 0 to 1, or its result. */
+type DownloadStatus = number | 'done' | 'failed'
+
 /** The status of the download, which continues while its panel is closed. */
-const useStatus = create(() => '')
+const useStatus = create<DownloadStatus | null>(() => null)
 
 async function makeAvailableOffline(): Promise<void> {
-  const report = (progress: number) =>
-    useStatus.setState(`Downloading … ${5 * Math.floor(20 * progress)}%. Keep this tab open.`)
-  report(0)
-  useStatus.setState(
-    await cacheWholeSite(report).then(
-      () => 'Every page now opens in this browser without a connection.',
-      () => 'The download did not finish. Check your connection and free storage, and try again.',
-    ),
-  )
+  useStatus.setState(0)
+  try {
+    await cacheWholeSite((progress) => useStatus.setState(progress))
+    useStatus.setState('done')
+  } catch {
+    useStatus.setState('failed')
+  }
+}
+
+function describeStatus(status: DownloadStatus): string {
+  if (status === 'done') return 'Every page now opens in this browser without a connection.'
+  if (status === 'failed') return 'The download did not finish. Check your connection and free storage, and try again.'
+  return `Downloading … ${5 * Math.floor(20 * status)}%. Keep this tab open.`
 }
 
 export function OfflineButtons() {
@@ -38,7 +45,7 @@ export function OfflineButtons() {
       <button type="button" className="site-chip" onClick={() => void saveFile()}>
         Save faultline.html
       </button>
-      <output className="basis-full text-14 empty:absolute">{status}</output>
+      <output className="basis-full text-14 empty:absolute">{status !== null && describeStatus(status)}</output>
     </>
   )
 }

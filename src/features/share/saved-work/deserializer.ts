@@ -105,6 +105,8 @@ async function restoreRun(
   isOwn: boolean,
 ): Promise<RunListEntry> {
   const { variant, source, title, kind, name = '', parent, forkedAt, isHidden = false, frontier } = saved
+  // Version 1.0 marked the original run only with this title.
+  const isOriginal = saved.isOriginal ?? title === 'Original'
   const { scenario, ...stored } = await loadSavedScenario(saved)
   const loaded = source === undefined ? undefined : await loadOrigin(source)
   const {
@@ -130,6 +132,7 @@ async function restoreRun(
     ...(loaded && { source: { origin: loaded.origin, isPreset: loaded.isPreset, variant } }),
     ...(kind && { kind }),
     ...(title !== undefined && { title }),
+    ...(isOriginal && { isOriginal }),
     name,
     ...(parent !== undefined && { parent: getRunLetter(parent) }),
     ...(forkedAt !== undefined && { forkedAt }),

@@ -40,7 +40,7 @@ export function BoundsSentence({ question, explored, punctuation }: BoundsProps 
   const showAllFaults = () => {
     setShowsAllFaults(true)
     const first = FAULTS.find((name) => !faults.includes(name)) ?? 'crashes'
-    focusWhenShown(() => document.querySelector(`.explore [aria-label="${boundLabels[first]}"]`))
+    focusWhenShown(() => document.querySelector(`.explore select[name="${first}"]`))
   }
   const parts: (readonly [string, ReactNode])[] = [
     ['start', <StartMenu key="start" {...{ question, explored }} />],
@@ -119,6 +119,7 @@ function ServerMenu({ question, explored }: BoundsProps) {
 function BoundMenu({ name, question, explored }: BoundsProps & { name: keyof Bounds }) {
   return (
     <InlineMenu
+      name={name}
       label={boundLabels[name]}
       value={question.bounds[name] ?? explored.problem.bounds[name] ?? 0}
       values={Array.from({ length: MAX_BOUND + 1 }, (_, count) => count).slice(name === 'rounds' ? 1 : 0)}
@@ -129,6 +130,7 @@ function BoundMenu({ name, question, explored }: BoundsProps & { name: keyof Bou
 }
 
 interface InlineMenuProps<Value> {
+  readonly name?: string
   readonly label: string
   readonly value: Value
   readonly values: readonly Value[]
@@ -137,12 +139,20 @@ interface InlineMenuProps<Value> {
 }
 
 /** A `<select>` is as wide as its longest option, so a transparent one covers the text. */
-function InlineMenu<Value extends string | number>({ label, value, values, format, onChange }: InlineMenuProps<Value>) {
+function InlineMenu<Value extends string | number>({
+  name,
+  label,
+  value,
+  values,
+  format,
+  onChange,
+}: InlineMenuProps<Value>) {
   const options = values.includes(value) ? values : [...values, value]
   return (
     <span className="explore-menu">
       <span aria-hidden="true">{format(value)}</span>
       <select
+        name={name}
         aria-label={label}
         value={value}
         onChange={({ target }) => onChange(options[target.selectedIndex] ?? value)}

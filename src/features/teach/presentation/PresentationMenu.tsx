@@ -84,7 +84,7 @@ export function PresentationMenu({ isSimulator }: { isSimulator: boolean }) {
       document.documentElement.removeAttribute('data-dim')
       // Return the focus to the button that started the presentation, once the header is rendered again.
       requestAnimationFrame(() =>
-        document.querySelector<HTMLElement>('.title-bar :is([aria-label=Tools], .present-button)')?.focus(),
+        document.querySelector<HTMLElement>('.title-bar :is(.tools-button, .present-button)')?.focus(),
       )
     },
     [],

@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { createGeneralsSetup, generalsRequests } from './shared/generals.ts'
+import { createGeneralsSetup, createGeneralsRequests } from './shared/generals.ts'
 import { click, note } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -36,7 +36,7 @@ export const sandbox: AlgorithmSandbox = {
     size === 3
       ? createGeneralsSetup(size, 'oral', 1)
       : createGeneralsSetup(size, 'oral', Math.floor((size - 1) / 3), { node: `n${size}`, strategy: 'retreat' }),
-  requests: generalsRequests,
+  requests: createGeneralsRequests('Lieutenant lies'),
   traffic: 'rerun',
   tasks: [
     {

@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { createGeneralsSetup, generalsRequests } from './shared/generals.ts'
+import { createGeneralsSetup, createGeneralsRequests } from './shared/generals.ts'
 import { atStart, click, except, makeByzantine, note } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -24,9 +24,7 @@ export const sandbox: AlgorithmSandbox = {
   defaultSize: 3,
   setup: (size) => createGeneralsSetup(size, 'signed', Math.min(3, size - 2), { node: 'n1', strategy: 'split' }),
   // A lieutenant cannot forge a false order, so it can only withhold the true one.
-  requests: generalsRequests.map((request) =>
-    request.label === 'Lieutenant lies' ? { ...request, label: 'Lieutenant withholds' } : request,
-  ),
+  requests: createGeneralsRequests('Lieutenant withholds'),
   traffic: 'rerun',
   tasks: [
     {

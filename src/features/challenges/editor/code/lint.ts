@@ -10,7 +10,7 @@ import {
 } from './syntax-tree.ts'
 
 /** An error or warning in a program. `line` is 1-based. */
-export interface ProgramDiagnostic {
+export interface ProgramDiagnostic extends Pick<LintFinding, 'kind'> {
   readonly line: number
   readonly text: string
   readonly severity: 'error' | 'warning'
@@ -22,7 +22,7 @@ export function lintProgram(text: string): readonly ProgramDiagnostic[] {
   const program = parseProgramSyntax(text)
   return [findUnhandledMessages, findMutatedGlobals, lintUnknownFields, lintReservedTypeField]
     .flatMap((find) => find(program))
-    .map(({ node, text: message }) => ({ line: program.lineOf(node), text: message, severity: 'warning' }))
+    .map(({ node, ...finding }) => ({ ...finding, line: program.lineOf(node), severity: 'warning' }))
 }
 
 const getArgumentsAt = (program: ParsedProgram, name: string, index: number): readonly SyntaxNode[] =>

@@ -43,7 +43,7 @@ export const lintReservedTypeField = (program: ParsedProgram): readonly LintFind
   getSendCalls(program)
     .flatMap(([, , fields]) => (fields?.name === 'ObjectExpression' ? getListItems(fields) : []))
     .filter(({ firstChild }) => program.textOf(firstChild) === 'type')
-    .map((node) => ({ node, text: RESERVED_TYPE_WARNING }))
+    .map((node) => ({ kind: 'reservedType', node, text: RESERVED_TYPE_WARNING }))
 
 const getSendCalls = (program: ParsedProgram) =>
   countDefinitions(program, 'send') > 0 ? [] : findCallArguments(program, 'send')

@@ -9,6 +9,8 @@ export interface ParsedProgram {
 }
 
 export interface LintFinding {
+  /** Names a problem that a run can reveal too. */
+  readonly kind?: 'reservedType'
   readonly node: SyntaxNode
   readonly text: string
 }

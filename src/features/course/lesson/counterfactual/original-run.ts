@@ -59,7 +59,8 @@ export function showRunWithoutEdits(workspace: Workspace): void {
 export const deriveRunWithoutEdits = (run: Run): Run =>
   run.derive({ ...run.plan.authored, stops: run.plan.scenario.stops ?? [] }, run.plan.authored)
 
-export const addOriginalRun = (player: Player, run: Run): void => player.addRun(run, { title: 'Original' })
+export const addOriginalRun = (player: Player, run: Run): void =>
+  player.addRun(run, { title: 'Original', isOriginal: true })
 
 /** Switches to the run without user edits, and plays it from the time of the first edit. */
 export function playOriginalFromFirstEdit(workspace: Workspace): void {

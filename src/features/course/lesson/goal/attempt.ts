@@ -36,13 +36,13 @@ export function getGoalAttemptStatus(workspace: Workspace): GoalAttemptStatus {
 const serializeEditable = ({ script, knobs, rulesOff }: Scenario) => JSON.stringify([script, knobs, rulesOff])
 
 function isAttempt(
-  { run, source, variant, kind, title }: RunListEntry,
+  { run, source, variant, kind, title, isOriginal }: RunListEntry,
   origin: Scenario,
   task: GoalWithScenario,
 ): boolean {
   if (variant !== task.variant || (source?.origin ?? origin).id !== origin.id) return false
   // The original run gets a title when it is added again beside the learner's run.
-  if (title !== undefined && title !== 'Original' && kind !== 'attempt') return false
+  if (title !== undefined && !isOriginal && kind !== 'attempt') return false
   return findChangedLockedFields(run.plan.scenario, task.authored).length === 0
 }
 

@@ -54,7 +54,7 @@ export const needsStudentId = (task: GoalWithScenario | undefined): boolean =>
 
 /** Returns true for a run that was opened to attempt the goal. The original run inherits `kind` if it is added again. */
 export const isGoalAttemptRun = (entry: RunListEntry | undefined): boolean =>
-  entry?.kind === 'attempt' && entry.title !== 'Original'
+  entry?.kind === 'attempt' && !entry.isOriginal
 
 /** Returns the lecturer's exercise if one is set, otherwise the scenario's own goal. */
 export function getCurrentGoal({ player, origin }: Workspace): GoalWithScenario | undefined {

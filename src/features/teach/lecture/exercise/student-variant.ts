@@ -1,3 +1,6 @@
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { isSameJsonValue } from '#lib/json-equality.ts'
+import { findChangedLockedFields } from '#runtime/exercise/goal-attempt.ts'
 import { getMaxSettingChanges } from '#core/checkers/learner-goal.ts'
 import { msToMicros } from '#core/engine/protocol.ts'
 import { loadGoalExercise } from '#grading/goal/exercise.ts'
@@ -13,8 +16,7 @@ import { rememberPreparedRun } from '../prepared-run.ts'
 /** The id that the student last entered in this tab. */
 export const storedStudentId = webStorageItem('sessionStorage', 'faultline.studentId')
 
-/** Opens the variant of an exercise for `studentId`. If `target` is given, attaches the exercise to it instead. */
-export async function openStudentVariant(part: LecturePart, studentId: string, target?: Workspace): Promise<Workspace> {
+async function createVariant(part: LecturePart, studentId: string) {
   const { protocol, ...exercise } = await loadGoalExercise(part)
   const { authored, say, goal, hint, transform } = await runInWorker('batch', (api) =>
     api.deriveVariant(exercise, studentId),
@@ -25,16 +27,39 @@ export async function openStudentVariant(part: LecturePart, studentId: string, t
   // Skip the idle time before the first event, unless the student must change a setting from the start.
   const at = getMaxSettingChanges(goal) > 0 ? 0 : startsAt
   const variant: Workspace = { origin, isPreset: false, protocol, player: createPlayer({ run, at }) }
-  const workspace = target ?? variant
-  rememberPreparedRun(workspace, run)
-  assignExercise(workspace, { part, say, reached: goal, hint, studentId, startsAt }, variant)
-  return workspace
+
+  const attachTo = (workspace: Workspace) => {
+    rememberPreparedRun(workspace, run)
+    assignExercise(workspace, { part, say, reached: goal, hint, studentId, startsAt }, variant)
+  }
+  return { variant, attachTo }
 }
 
-/** Attaches the exercise to a variant that was restored after a reload. Returns false for any other workspace. */
-export async function restoreStudentVariant(workspace: Workspace, part: LecturePart): Promise<boolean> {
+/** Opens the variant of an exercise for `studentId`. */
+export async function openStudentVariant(part: LecturePart, studentId: string): Promise<Workspace> {
+  const { variant, attachTo } = await createVariant(part, studentId)
+  attachTo(variant)
+  return variant
+}
+
+const isSameSetup = (a: Scenario, b: Scenario): boolean =>
+  findChangedLockedFields(a, b).length === 0 && isSameJsonValue(a.script, b.script)
+
+/**
+ * Attaches the exercise to a variant that was restored after a reload. Returns false for any other workspace, such as
+ * one with the part's `original` scenario.
+ */
+export async function restoreStudentVariant(
+  workspace: Workspace,
+  part: LecturePart,
+  original: Scenario,
+): Promise<boolean> {
   const id = storedStudentId.read()
-  if (!id || workspace.origin.subtitle !== `Variant for ${id}`) return false
-  await openStudentVariant(part, id, workspace)
+  if (!id || isSameJsonValue(workspace.origin, original)) return false
+
+  const { variant, attachTo } = await createVariant(part, id)
+  if (!isSameSetup(workspace.origin, variant.origin)) return false
+
+  attachTo(workspace)
   return true
 }

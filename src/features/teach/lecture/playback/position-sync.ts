@@ -23,11 +23,13 @@ import { savePresentationState } from '#features/share/saved-work/reload-state.t
 /** Reattaches a lecture's prepared run and exercise to a restored workspace, as they are not serialized. */
 async function restorePartContext(workspace: Workspace, part: LecturePart | undefined): Promise<void> {
   if (!part?.goal && part?.run === undefined) return
+
+  const authored = await openPartAtStart(part)
   if (part.goal?.perStudent) {
     const { restoreStudentVariant } = await import('../exercise/student-variant.ts')
-    if (await restoreStudentVariant(workspace, part)) return
+    if (await restoreStudentVariant(workspace, part, authored.origin)) return
   }
-  const authored = await openPartAtStart(part)
+
   rememberPreparedRun(workspace, authored.player.run())
   if (part.goal) assignExercise(workspace, { ...part.goal, part }, authored)
 }

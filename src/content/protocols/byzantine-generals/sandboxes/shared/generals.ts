@@ -36,9 +36,9 @@ const createTreasonRequest = (label: string, index: number, strategy: string): S
   createFaults: (_count, world) => [{ do: 'byzantine', node: getGeneralIds(world).at(index) ?? 'n1', strategy }],
 })
 
-export const generalsRequests: readonly SandboxRequest[] = [
+export const createGeneralsRequests = (lieutenantLabel: string): readonly SandboxRequest[] => [
   createOrderRequest('Attack'),
   createOrderRequest('Retreat'),
-  createTreasonRequest('Lieutenant lies', -1, 'retreat'),
+  createTreasonRequest(lieutenantLabel, -1, 'retreat'),
   createTreasonRequest('Commander lies', 0, 'split'),
 ]
