@@ -14,7 +14,7 @@ import {
 import { crack, drag, node } from './pages/stage.ts'
 import { scrubber, pauseButton } from './pages/playback.ts'
 
-/** The first visit. The prerendered page is complete and usable before any script has loaded. */
+/** The first visit. The prerendered page takes strokes before any script has loaded, and disables what does not work yet. */
 
 const welcome = (page: Page) => page.getByRole('region', { name: 'Welcome' }).filter({ visible: true })
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).filter({ visible: true })
@@ -41,7 +41,7 @@ async function openWithScriptsBlocked(page: Page, path = '/'): Promise<() => voi
 async function holdBackApp(page: Page): Promise<() => void> {
   let releaseApp = () => {}
   const app = new Promise<void>((resolve) => (releaseApp = resolve))
-  await page.route(/\/assets\/(app|controls|lessons|inspector)-/, async (route) => {
+  await page.route(/\/assets\/app-/, async (route) => {
     await app
     await route.continue()
   })
@@ -127,12 +127,12 @@ test('a line partitions the first screen before the app loads, and Start over re
 })
 
 for (const path of ['/scenarios/raft-log-replication/', '/#ABpjBM-soWmqN']) {
-  test(`Play on ${path} is recorded before any script loads, and takes effect before the app`, async ({ page }) => {
+  test(`Play on ${path} is disabled until the stage has loaded, and works before the app`, async ({ page }) => {
     const releaseScripts = await openWithScriptsBlocked(page, path)
     const releaseApp = await holdBackApp(page)
-    await button(page, 'Play').dblclick()
-    await expect(button(page, 'Play')).toHaveAttribute('aria-busy', 'true')
+    await expect(button(page, 'Play')).toBeDisabled()
     releaseScripts()
+    await button(page, 'Play').click()
     await expect(playingStage(page)).toBeVisible()
     await expect(heading(page)).toHaveText('Raft: log replication')
     releaseApp()
@@ -191,39 +191,23 @@ test('a fault added before the app loads does not count as a different replay of
   await expect(notice(page)).toHaveCount(0)
 })
 
-test('a button clicked before the scripts load takes effect in the app', async ({ page }) => {
+test('a button looks disabled until it works, and early clicks and keys have no later effect', async ({ page }) => {
   const releaseScripts = await openWithScriptsBlocked(page)
+  await expect(button(page, /^Show me/)).toBeDisabled()
+  await expect(button(page, /^Show me/)).toHaveCSS('opacity', '0.5')
+  await button(page, /^Show me/).click({ force: true })
+  await node(page, 'S1').filter({ visible: true }).click({ force: true })
+  await page.keyboard.press('/')
+  const courseLink = page.getByRole('link', { name: 'Continue to the course' })
+  await courseLink.focus()
+
+  releaseScripts()
+  await waitUntilReady(page)
+  await expect(courseLink).toBeFocused()
+  await expect(page.getByRole('menu')).toHaveCount(0)
+  await expect(crack(page)).toBeHidden()
   await button(page, /^Show me/).click()
-  releaseScripts()
-  await waitUntilReady(page)
   await expect(crack(page)).toBeVisible()
-})
-
-for (const [path, openSearch] of [
-  ['/', (page: Page) => page.locator('.site-search:visible').click()],
-  ['/course/', (page: Page) => page.keyboard.press('/')],
-  ['/search/', undefined],
-] as const) {
-  test(`a search typed on ${path} before the scripts load reaches the field`, async ({ page }) => {
-    const releaseScripts = await openWithScriptsBlocked(page, path)
-    await page.locator('.site-search:visible').waitFor()
-    await openSearch?.(page)
-    await page.keyboard.type('split brains')
-    await page.keyboard.press('Backspace')
-    releaseScripts()
-    await expect(page.getByRole('searchbox')).toHaveValue('split brain')
-  })
-}
-
-test('Space pressed before the scripts load starts the simulator', async ({ page }) => {
-  const releaseScripts = await openWithScriptsBlocked(page, '/simulator/')
-  await expect(page.locator('#prerender')).toBeVisible()
-  await expect(welcome(page)).toHaveCount(0)
-  await page.keyboard.press('Space')
-  releaseScripts()
-  await waitUntilReady(page)
-  await expect(pauseButton(page)).toBeVisible()
-  await expect(heading(page)).toHaveText('The primary is cut off')
 })
 
 test('the intro works by keyboard through to the fix @soak', async ({ page }) => {

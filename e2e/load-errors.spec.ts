@@ -11,7 +11,7 @@ import {
   waitUntilReady,
 } from './pages/app-shell.ts'
 import { waitForAutosave } from './pages/share.ts'
-import { expectDown, killNode } from './pages/stage.ts'
+import { crack, drag, expectDown, killNode } from './pages/stage.ts'
 
 test.use(laptop)
 
@@ -30,7 +30,7 @@ async function recover(page: Page): Promise<void> {
 
 /** Each kind of page, with files that fail at different stages of loading. */
 const cases: readonly (readonly [path: string, files: RegExp])[] = [
-  ['/', /\/lessons-.*js/],
+  ['/', /\/simulator-.*js/],
   ['/#ABpjBM-soWmqN', /\/protocol-raft-/],
   ['/scenarios/raft-log-replication/', /\/index-.*js/],
   ['/algorithms/raft/', /\/app-.*js/],
@@ -39,7 +39,7 @@ const cases: readonly (readonly [path: string, files: RegExp])[] = [
   ['/practice/lamport/', /\/lamport/],
   ['/practice/worksheet/', /\/worker-/],
   ['/challenges/echo/', /\/quickjs.*wasm/],
-  ['/teach/', /\/SiteRoutes-.*js/],
+  ['/teach/', /\/TeachPage-.*js/],
   ['/simulator/?embed=1', /\/embedded-page-/],
 ]
 
@@ -55,10 +55,22 @@ for (const [index, [path, files]] of cases.entries()) {
 }
 
 test('the app replaces the prerendered page even if some of its panels cannot be downloaded', async ({ page }) => {
-  await failDownloads(page, /\/(AlgorithmTab|SandboxControls|StateTablePanel)-/)
+  await failDownloads(page, /\/(AlgorithmTab|StateTable\w*)-/)
   await openApp(page, 'algorithms/cache-leases/')
   await expect(page.locator('#prerender')).toHaveCount(0)
   await recover(page)
+})
+
+test('if a sandbox’s controls cannot be downloaded, its graph works, and Try again keeps the run', async ({ page }) => {
+  await failDownloads(page, /\/sandbox-page-/)
+  await page.goto('/algorithms/raft/')
+  await expect(downloadNotice(page)).toBeVisible()
+  const { x = 0, y = 0, width = 0, height = 0 } = (await page.locator('.early-stage').boundingBox()) ?? {}
+  await drag(page, { x: x + width * 0.6, y: y + 2 }, { x: x + width * 0.6, y: y + height - 2 })
+  await expect(page).toHaveURL(/#/)
+  page.on('dialog', (dialog) => void dialog.accept())
+  await recover(page)
+  await expect(crack(page)).toBeVisible()
 })
 
 test('Try again keeps the page open while it is offline, and keeps the run afterwards', async ({ page, context }) => {

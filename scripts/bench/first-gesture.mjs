@@ -51,7 +51,7 @@ async function observeVisit(gesture) {
     return before && now && before !== now
   }
 
-  const target = gesture === 'play' ? '.big-play' : 'svg.stage'
+  const target = gesture === 'play' ? '.big-play:enabled' : 'svg.stage'
   await waitForFrame(() => findOnScreen(target))
   Reflect.get(window, 'makeGesture')(findOnScreen(target)?.getBoundingClientRect().toJSON())
   const [effectMs, readyMs] = await Promise.all([

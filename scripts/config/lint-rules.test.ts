@@ -96,7 +96,7 @@ const cases: readonly Case[] = [
   ['src/features/unlisted/a.ts', `export const a = 1`, layers],
   ['src/features/share/link-more/a.ts', `export const a = 1`, layers],
   ['src/ui/hooks/a.ts', `import '../state/ui-store.ts'`, layers],
-  ['src/app/header/a.ts', `import '../App.tsx'`, layers],
+  ['src/app/site/a.ts', `import '../App.tsx'`, layers],
   ['src/ui/unlisted/a.ts', `export const a = 1`, layers],
 
   // Cycles between files. A cycle with a dynamic import is reported at that import.

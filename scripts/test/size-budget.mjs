@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { appChunks } from '../config/chunks.js'
+import { appFiles, scenarioFiles, simulationFile, simulatorFiles } from '../config/chunks.js'
 import { chunkListFile, findChunksWithImports } from '../build/plugins/preload.js'
 import { findProtocolFolder } from '../build/plugins/protocol-ids.js'
 import { root } from '../process.mjs'
@@ -13,10 +13,11 @@ const budgets = {
   scenarioPage: { requests: 13, kB: 245 },
   algorithmPage: { requests: 17, kB: 250 },
   shareLink: { requests: 14, kB: 268 },
+  textPage: { requests: 14, kB: 254 },
   sitePage: { requests: 14, kB: 254 },
   app: { requests: 9, kB: 290 },
   // Tighter, because the aim for this page is 500 kB.
-  raftSandbox: { kB: 660 },
+  raftSandbox: { requests: 37, kB: 660 },
   chapter: { kB: 271 },
   notes: { requests: 4, kB: 60 },
   editor: { kB: 495 },
@@ -79,7 +80,7 @@ function checkBudget(label, downloads, { requests = Infinity, kB }) {
 }
 
 /**
- * Returns a page's document and the files that it requests before the app. Throws if they contain a late module.
+ * Returns a page's document and the files that it requests itself. Throws if an early stage needs a late module.
  * @param {string} path @param {'withoutLink' | 'withLink'} kind @param {readonly string[]} more further files
  */
 function getStartupFiles(path, kind = 'withoutLink', more = []) {
@@ -94,7 +95,8 @@ function getStartupFiles(path, kind = 'withoutLink', more = []) {
   const late = chunks
     .flatMap(({ file, modules }) => (files.includes(file) ? modules : []))
     .find((id) => lateModules.test(id))
-  if (late) throw new Error(`${path} loads ${late} before the first gesture. Import it lazily.`)
+  if (late && html.includes('data-stage-slot='))
+    throw new Error(`${path} loads ${late} before the first gesture. Import it lazily.`)
   return files
 }
 
@@ -115,13 +117,18 @@ function getChapterModules(page) {
 
 /** @type {{ path: string, kind?: string }[]} */
 const pages = JSON.parse(read('.vite/pages.json'))
-/** Returns the startup files of the pages of a kind. A page without an early stage is `other`. @param {string} wanted */
-const getDownloads = (wanted) =>
-  pages.flatMap(({ path, kind }) => {
-    if (kind === 'essay' || kind === 'notes') return []
-    const hasEarlyStage = read(`${path.slice(1)}index.html`).includes('data-stage-slot=')
-    return (hasEarlyStage ? kind : 'other') === wanted ? [getStartupFiles(path)] : []
-  })
+/** Returns the paths of the app's pages whose markup contains `marker`. @param {string} marker @param {string} [wanted] a kind */
+const findPages = (marker, wanted) =>
+  pages
+    .filter(({ kind }) => (wanted ? kind === wanted : kind !== 'essay' && kind !== 'notes'))
+    .map(({ path }) => path)
+    .filter((path) => read(`${path.slice(1)}index.html`).includes(marker))
+
+/** Returns the startup files of the pages of a kind that have an early stage. @param {string} kind */
+const getDownloads = (kind) => findPages('data-stage-slot=', kind).map((path) => getStartupFiles(path))
+
+/** Returns the scripts and style sheets that these source files need. @param {readonly string[]} sources */
+const getBuiltFiles = (sources) => findChunksWithImports(chunks, sources).flatMap(({ file, css }) => [file, ...css])
 
 const firstScreen = getStartupFiles('/')
 const scenarioPages = getDownloads('scenario')
@@ -131,30 +138,39 @@ checkBudget('Algorithm page, before the first gesture', getDownloads('algorithm'
 // A share link opens the home page, and then loads the scripts of its scenario.
 const shareLinks = scenarioPages.map(([, ...files]) => getStartupFiles('/', 'withLink', files))
 checkBudget('Share link, before the first gesture', shareLinks, budgets.shareLink)
-checkBudget('Other pages, before the app', getDownloads('other'), budgets.sitePage)
 
-const appFiles = chunks
-  .filter(({ name }) => appChunks.includes(name))
-  .flatMap(({ file, imports, css }) => [file, ...imports, ...css])
-checkBudget('The app', [[...new Set(appFiles)].filter((file) => !firstScreen.includes(file))], budgets.app)
+// The validation page loads protocols, to name their metrics and to repeat its experiments.
+const pagesWithoutRun = findPages('"site-page"').filter((path) => path !== '/validation/')
+const [engineFile = ''] = getBuiltFiles([simulationFile])
+const offender = pagesWithoutRun.find((path) => getStartupFiles(path).includes(engineFile))
+if (offender)
+  throw new Error(`${offender} has no run, but loads ${simulationFile}. Import the code that needs it lazily.`)
+checkBudget('A page of text', [getStartupFiles('/accessibility/')], budgets.textPage)
+checkBudget(
+  'Any page without a run',
+  pagesWithoutRun.map((path) => getStartupFiles(path)),
+  budgets.sitePage,
+)
 
-/** The lazily loaded parts that the Raft sandbox shows on a laptop. */
-const raftSandboxParts = [
-  'content/protocols/raft/panels.ts',
-  'ui/stage/input/navigation.ts',
-  'features/course/progress/RunContinueLink.tsx',
-  ...['inspector/Inspector', 'pseudocode/AlgorithmTab', 'state-table/StateTablePanel'].map(
-    (name) => `features/simulator/${name}.tsx`,
-  ),
-  ...['AlgorithmMenu', 'FeaturedSettings', 'SandboxControls', 'SandboxRequestButtons', 'TryThis'].map(
-    (name) => `features/algorithms/sandbox/${name}.tsx`,
-  ),
-].map((path) => `src/${path}`)
-const partFiles = findChunksWithImports(chunks, raftSandboxParts).flatMap(({ file, css }) => [file, ...css])
+const runPageFiles = getBuiltFiles([...appFiles, ...simulatorFiles, ...scenarioFiles])
+checkBudget(
+  'The app, with a scenario’s page',
+  [runPageFiles.filter((file) => !firstScreen.includes(file))],
+  budgets.app,
+)
+
+/** What `loadRunPage` requests for the Raft sandbox on a laptop. */
+const partFiles = getBuiltFiles([
+  'src/app/run/pages/sandbox.tsx',
+  'src/content/protocols/raft/panels.ts',
+  'src/features/simulator/inspector/Inspector.tsx',
+  'src/features/simulator/pseudocode/AlgorithmTab.tsx',
+  'src/features/simulator/state-table/StateTablePanel.tsx',
+])
 const fonts = readdirSync(join(root, 'dist/assets')).flatMap((file) =>
   file.includes('-latin-wght-normal-') ? `assets/${file}` : [],
 )
-const raftSandbox = new Set([...getStartupFiles('/algorithms/raft/'), ...appFiles, ...partFiles, ...fonts])
+const raftSandbox = new Set([...getStartupFiles('/algorithms/raft/'), ...runPageFiles, ...partFiles, ...fonts])
 checkBudget('The Raft sandbox, until it is ready', [[...raftSandbox]], budgets.raftSandbox)
 
 const chapters = readdirSync(join(root, 'dist/course'), { withFileTypes: true })

@@ -2,7 +2,7 @@
 /** The script in the head of every prerendered page. Each function is serialized to text, so it must be self-contained. */
 import { freezeBase, toInlineScript } from './page-head.js'
 
-/** @typedef {{ withoutLink: string[], withLink: string[] }} Preloads script URLs, by whether the URL has a link to a run */
+/** @typedef {{ withoutLink: string[], withLink: string[], withoutRun: string[] }} Preloads script URLs, by what the URL opens */
 
 /**
  * Sets `data-opens` if the app will show something else than the prerendered markup: another `run`, a page `elsewhere`
@@ -50,6 +50,8 @@ function showReturningVisitorsPage() {
     // Storage is unavailable, so treat this as a first visit.
     return
   }
+  dataset['returning'] = ''
+
   const show = async () => {
     // The policy of this document forbids the other's style element, but allows a constructed style sheet.
     const [head, css = '', body] = (await (await fetch(page)).text()).split(/<\/?style>/, 3)
@@ -70,106 +72,85 @@ function showReturningVisitorsPage() {
 }
 
 /**
- * Requests the entry script and the scripts of the run. A `<link>` in the markup would wait for the rest of this script.
+ * Requests the entry script and the scripts of the page. A `<link>` in the markup would wait for the rest of this script.
  * @param {Preloads} preloads
  */
-function preloadScripts({ withoutLink, withLink }) {
-  const hasLink = document.documentElement.dataset['opens'] === 'run' && /#|%23/.test(location.href)
-  for (const href of hasLink ? withLink : withoutLink)
+function preloadScripts({ withoutLink, withLink, withoutRun }) {
+  const { dataset } = document.documentElement
+  const hasLink = dataset['opens'] === 'run' && /#|%23/.test(location.href)
+  const isOtherPage = 'returning' in dataset || /[?&]page=/.test(location.search)
+  const ownUrls = hasLink ? withLink : withoutLink
+  for (const href of isOtherPage ? withoutRun : ownUrls)
     document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', crossOrigin: '', href }))
 }
 
-/** Records input and shows feedback to it until the app is ready. See `EarlyInput` in `src/ui/browser/early-input.ts`. */
-function recordInput() {
-  const controller = new AbortController()
-  /** @type {{ gestures: Event[], commands: (Event | Element)[], isPressed: boolean, onRecorded?: () => void }} */
-  const early = { gestures: [], commands: [], isPressed: false }
-  Object.assign(window, { early: Object.assign(early, { controller }) })
-  const listen = (/** @type {string} */ type, /** @type {(event: any, target: Element) => void} */ listener) =>
-    addEventListener(
-      type,
-      (event) => {
-        listener(event, event.target instanceof Element ? event.target : document.body)
-        early.onRecorded?.()
-      },
-      { capture: true, signal: controller.signal },
-    )
-  /** @param {Event} event */
-  const consume = (event) => {
-    event.preventDefault()
-    event.stopPropagation()
-    return event
-  }
+/** Draws and records strokes on the picture of the stage. See `EarlyInput` in `src/ui/browser/prerendered-page.ts`. */
+function recordStrokes() {
+  const MIN_STROKE_PX = 10
+  /** @type {{ strokes: PointerEvent[], isPressed: boolean, controller: AbortController, onStroke?: () => void }} */
+  const early = { strokes: [], isPressed: false, controller: new AbortController() }
+  Object.assign(window, { early })
+
+  /** The unfinished stroke. @type {{ line: Element, first: PointerEvent, events: PointerEvent[] } | undefined} */
+  let stroke
   /** @param {Element} parent @param {string} tag */
   const addSvg = (parent, tag) => parent.appendChild(document.createElementNS('http://www.w3.org/2000/svg', tag))
-  // If the markup is stale, the user cannot see what they hit. A stage that runs handles its own pointer events.
-  const isPicture = (/** @type {Element} */ target) =>
-    target.closest('html:not([data-opens]) #prerender [data-stage-slot]') && !target.closest('.early-stage, button')
 
-  /** The line that shows the gesture that is being recorded. @type {Element | undefined} */
-  let line
   /** @param {PointerEvent} event */
-  const extendLine = (event) => {
-    if (!line || !event.isPrimary) return
-    const point = `${event.clientX},${event.clientY}`
-    line.setAttribute('points', `${line.getAttribute('points') ?? point} ${point}`)
-    early.gestures.push(consume(event))
-  }
-  /** @param {PointerEvent} event */
-  const release = (event) => {
-    if (!event.isPrimary) return
-    extendLine(event)
-    line = undefined
-    early.isPressed = false
-  }
-  listen('pointerdown', (event, target) => {
-    if (event.button !== 0 || !event.isPrimary) return
+  function press(event) {
+    const { button, target } = event
+    if (button !== 0 || !(target instanceof Element)) return
     early.isPressed = true
-    if (!isPicture(target)) return
-    const svg = document.querySelector('.recorded-strokes') ?? addSvg(target.closest('#prerender') ?? target, 'svg')
+
+    // If the markup is stale, the user cannot see what they hit. A stage that runs handles its own pointer events.
+    const page = target.closest('html:not([data-opens]) [data-stage-slot]')?.closest('#prerender')
+    if (!page || target.closest('.early-stage, button')) return
+
+    const svg = page.querySelector('.recorded-strokes') ?? addSvg(page, 'svg')
     svg.classList.add('recorded-strokes')
-    line = addSvg(svg, 'polyline')
-    extendLine(event)
-  })
-  listen('pointermove', (event) => (event.buttons > 0 ? extendLine(event) : release(event)))
+    stroke = { line: addSvg(svg, 'polyline'), first: event, events: [] }
+    extend(event)
+  }
+
+  /** @param {PointerEvent} event */
+  function extend(event) {
+    if (!stroke) return
+    event.preventDefault()
+    event.stopPropagation()
+    stroke.events.push(event)
+    stroke.line.setAttribute('points', stroke.events.map(({ x, y }) => `${x},${y}`).join(' '))
+  }
+
+  /** @param {PointerEvent} event */
+  function release(event) {
+    early.isPressed = false
+    if (!stroke) return
+    extend(event)
+    const { line, first, events } = stroke
+    stroke = undefined
+
+    const isClick = events.every(({ x, y }) => Math.hypot(x - first.x, y - first.y) < MIN_STROKE_PX)
+    if (isClick) return line.remove()
+    early.strokes.push(...events)
+    early.onStroke?.()
+  }
+
+  /** @param {`pointer${'down' | 'move' | 'up' | 'cancel'}`} type @param {(event: PointerEvent) => void} listener */
+  const listen = (type, listener) =>
+    addEventListener(type, (event) => event.isPrimary && event.isTrusted && listener(event), {
+      capture: true,
+      signal: early.controller.signal,
+    })
+  listen('pointerdown', press)
+  listen('pointermove', (event) => (event.buttons > 0 ? extend(event) : release(event)))
   listen('pointerup', release)
   listen('pointercancel', release)
-  /** True if the keys are text for the search field, which only the app has. */
-  let isSearching = location.pathname.endsWith('/search/')
-  const hasFailed = () => 'loadError' in document.documentElement.dataset
-  listen('click', (event, target) => {
-    // Following the link would lose the keys that are typed until the next document arrives.
-    const isPlainClick = !(event.ctrlKey || event.metaKey || event.shiftKey || event.altKey)
-    const searchLink = isPlainClick && !hasFailed() ? target.closest('#prerender .site-search') : null
-    if (searchLink) {
-      event.preventDefault()
-      isSearching = true
-    }
-    const button = searchLink ?? target.closest('#prerender button:not([aria-busy])')
-    button?.setAttribute('aria-busy', 'true')
-    if (button) early.commands.push(button)
-    // A screen reader clicks without pointer events.
-    else if (event.detail === 0 && isPicture(target)) early.gestures.push(event)
-  })
-  listen('keydown', (event, target) => {
-    const { key, ctrlKey, metaKey, altKey } = event
-    const isCommand = (ctrlKey || metaKey || altKey) && !event.getModifierState('AltGraph')
-    if (isCommand || hasFailed() || /^F\d+$/.test(key)) return
-    if (key === 'Tab') return void (isSearching = false)
-    if (key === '/' && isSearching && early.commands.length === 0) return
-    if (key === 'Escape') isSearching = false
-    if (key === '/' && !target.closest('#root')) isSearching = true
-    const isScrollable = document.querySelector('#prerender .site-page') !== null
-    // Links and buttons work without the app, and elements that React has rendered handle their own events.
-    const isHandled = target.closest('#root, a[href]') ?? (/^(Enter| )$/.test(key) && target.closest('button'))
-    if (isSearching || !(isHandled || isScrollable)) early.commands.push(consume(event))
-  })
 }
 
 /** @param {boolean} isHomePage @param {Preloads} preloads */
 export const renderInlineScript = (isHomePage, preloads) =>
   [
-    toInlineScript(freezeBase, hideStaleMarkup, hideStaleProgress),
+    toInlineScript(freezeBase, hideStaleMarkup, hideStaleProgress, ...(isHomePage ? [showReturningVisitorsPage] : [])),
     `(${preloadScripts.toString()})(${JSON.stringify(preloads)})`,
-    toInlineScript(...(isHomePage ? [showReturningVisitorsPage] : []), recordInput),
+    toInlineScript(recordStrokes),
   ].join(';')

@@ -1,7 +1,7 @@
 /** Turns the document that Vite built into the document of one page, with markup to show until the app is ready. */
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { appChunks } from '../../config/chunks.js'
+import { join, posix } from 'node:path'
+import { appFiles, scenarioFiles, simulatorFiles, stageFiles } from '../../config/chunks.js'
 import { cspHash } from '../plugins/csp.js'
 import { renderInlineScript } from './inline-script.js'
 import { loadErrorScript } from './load-errors.js'
@@ -28,6 +28,10 @@ const figureMarkClass = 'figure-mark'
 const removeUnusedRules = (css, html) =>
   css.replaceAll(/(?<=[{}])\.([\w-]+)[^{},]*\{[^{}]*\}/g, (rule, name) => (html.includes(name) ? rule : ''))
 
+/** No control works before its script has loaded. Links do. @param {string} html */
+const disableControls = (html) =>
+  html.replaceAll(/<(?:button|input|select|textarea)\b(?![^>]* disabled=)/g, '$& disabled=""')
+
 /**
  * Returns a function that renders a page's document. A page with an early stage inlines the styles that it uses, for the
  * earliest possible paint, and gets the style sheets with the app. The other pages link to the sheets.
@@ -38,38 +42,59 @@ export function loadPageTemplate(folder) {
   const template = read(templateFile)
   /** @type {import('../plugins/preload.js').Chunk[]} */
   const chunks = JSON.parse(read(chunkListFile))
-  const appSheets = appChunks.flatMap((name) => chunks.find((chunk) => chunk.name === name)?.css ?? [])
-  const siteSheets = findChunksWithImports(chunks, ['src/app/SiteRoutes.tsx']).flatMap(({ css }) => css)
-  const pageSheets = [...new Set([...appSheets, ...siteSheets])]
-  // The fonts load with the app.
-  const appCss = appSheets.map((sheet) => read(sheet).replaceAll(/@font-face\{[^}]*\}/g, '')).join('')
-  // The entry script is the largest download, so it comes first.
-  const getUrls = (/** @type {string[]} */ modules) =>
-    findChunksWithImports(chunks, ['src/main.ts', ...modules]).map(({ file }) => `./${file}`)
+  /** @param {string[]} files */
+  const getChunks = (files) =>
+    findChunksWithImports(chunks, ['src/main.ts', ...files.map((file) => posix.normalize(file))])
+  /** Over HTTP/1.1, only six requests start at once, so the largest files come first. @param {string[]} files */
+  const getUrls = (files) =>
+    getChunks(files)
+      .toSorted((a, b) => b.size - a.size)
+      .map(({ file }) => `./${file}`)
+  const getSheets = (/** @type {string[]} */ files) => getChunks(files).flatMap(({ css }) => css)
 
-  const [entryUrl] = getUrls([])
+  // The fonts load with the app.
+  const appCss = getSheets(appFiles)
+    .map((sheet) => read(sheet).replaceAll(/@font-face\{[^}]*\}/g, ''))
+    .join('')
+  const entryUrl = `./${getChunks([])[0]?.file}`
 
   /**
    * @param {import('./page-head.js').Page} page @param {string} html the prerendered markup
-   * @param {string[]} [runFiles] the source files of the page's own run, if it has one
+   * @param {string[]} [ownFiles] the source files of the page's own run or content
    */
-  return (page, html, runFiles) => {
+  return (page, html, ownFiles) => {
     const isRoot = page.path === '/'
     const hasEarlyStage = html.includes('data-stage-slot')
+    const hasRun = !html.includes('"site-page"')
+    // The app's files would delay an early stage, so `src/main.ts` requests them later.
+    const sharedFiles = hasEarlyStage
+      ? stageFiles
+      : [...appFiles, ...(hasRun ? [...stageFiles, ...simulatorFiles, ...scenarioFiles] : [])]
+    const pageFiles = [...sharedFiles, ...(ownFiles ?? defaultRunFiles)]
     const script = renderInlineScript(isRoot, {
-      withoutLink: getUrls(runFiles ?? defaultRunFiles),
-      withLink: getUrls([linkDecoderFile, ...(runFiles ?? [])]),
+      withoutLink: getUrls(pageFiles),
+      withLink: getUrls(hasRun ? [...sharedFiles, linkDecoderFile, ...(ownFiles ?? [])] : pageFiles),
+      withoutRun: getUrls(appFiles),
     })
+
     /** @type {string[]} */
     const rules = []
     // The CSP forbids style attributes, so convert each to a rule.
-    const markup = html.replaceAll(/ style="([^"]*)"/g, (_, style) => ` data-rule="${rules.push(style) - 1}"`)
+    const markup = disableControls(html).replaceAll(
+      / style="([^"]*)"/g,
+      (_, style) => ` data-rule="${rules.push(style) - 1}"`,
+    )
     const body = `<div id="prerender" class="${isRoot ? 'prerender' : 'prerender-page'}">${markup}</div>`
     const styles = [
       hasEarlyStage ? removeUnusedRules(appCss, body + script + figureMarkClass) : '',
       ...rules.map((style, rule) => `[data-rule="${rule}"]{${style}}`),
     ].join('')
-    const links = hasEarlyStage ? '' : pageSheets.map((sheet) => `<link rel="stylesheet" href="./${sheet}">`).join('')
+    const links = hasEarlyStage
+      ? ''
+      : getSheets(pageFiles)
+          .map((sheet) => `<link rel="stylesheet" href="./${sheet}">`)
+          .join('')
+
     /** @type {[pattern: RegExp, replace: (match: string) => string][]} */
     const changes = [
       [/\s*<meta name="description"[^>]*>/, () => ''],

@@ -1,11 +1,11 @@
 import { relative } from 'node:path'
 import { normalizePath } from 'vite'
-import { appChunks } from '../../config/chunks.js'
+import { appFiles, scenarioFiles, simulatorFiles, stageFiles } from '../../config/chunks.js'
 
 /** Lists every chunk with its modules, for the pages' preloads and the size check. Relative to `dist`. */
 export const chunkListFile = '.vite/chunks.json'
 
-/** @typedef {{ name: string, file: string, imports: string[], css: string[], modules: string[] }} Chunk */
+/** @typedef {{ name: string, file: string, size: number, imports: string[], css: string[], modules: string[] }} Chunk */
 
 /**
  * Vite plugin that adds compile hints, and writes `chunkListFile`.
@@ -19,19 +19,11 @@ export const preloadPlugin = () => ({
     order: 'post',
     handler(_options, bundle) {
       const chunks = Object.values(bundle).filter((file) => file.type === 'chunk')
-      for (const chunk of chunks) {
-        // V8 compile hint: compile all functions during the download, instead of lazily on first call.
-        if (
-          chunk.isEntry ||
-          ['core', 'engine', ...appChunks].includes(chunk.name) ||
-          chunk.name.startsWith('protocol-')
-        )
-          chunk.code = `//# allFunctionsCalledOnLoad\n${chunk.code}`
-      }
       /** @type {Chunk[]} */
-      const list = chunks.map(({ name, fileName, imports, viteMetadata, moduleIds }) => ({
+      const list = chunks.map(({ name, fileName, code, imports, viteMetadata, moduleIds }) => ({
         name,
         file: fileName,
+        size: code.length,
         imports,
         css: [...(viteMetadata?.importedCss ?? [])],
         modules: moduleIds
@@ -39,6 +31,13 @@ export const preloadPlugin = () => ({
           .map((id) => normalizePath(relative(this.environment.config.root, id))),
       }))
       this.emitFile({ type: 'asset', fileName: chunkListFile, source: JSON.stringify(list) })
+
+      // V8 compile hint: compile all functions during the download, instead of lazily on first call.
+      const startup = findChunksWithImports(list, [...stageFiles, ...appFiles, ...simulatorFiles, ...scenarioFiles])
+      for (const chunk of chunks) {
+        const isStartup = chunk.name.startsWith('protocol-') || startup.some(({ file }) => file === chunk.fileName)
+        if (isStartup) chunk.code = `//# allFunctionsCalledOnLoad\n${chunk.code}`
+      }
     },
   },
 })

@@ -8,8 +8,8 @@ import { root } from '../../process.mjs'
 
 const dist = join(root, 'dist')
 
-const { getPrerenderedPages, getSimulatorPageSources, prerenderSitePage } = await importForNode('pages', [
-  'src/app/prerendered-pages.tsx',
+const { getPrerenderedPages, getPageSources, prerenderSitePage } = await importForNode('pages', [
+  'src/app/prerender/prerendered-pages.tsx',
 ])
 /** @type {(import('../html/page-head.js').Page & { kind: string, shownTitle: string })[]} */
 const pages = getPrerenderedPages()
@@ -20,7 +20,7 @@ for (const page of pages.filter(({ kind }) => kind !== 'essay' && kind !== 'note
   const html = renderDocument(
     { ...page, title: page.shownTitle },
     await prerenderSitePage(page, thumbnails),
-    await getSimulatorPageSources(page),
+    await getPageSources(page),
   )
   writeFileSync(join(dist, page.path, 'index.html'), html)
 }

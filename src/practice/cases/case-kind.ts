@@ -1,7 +1,7 @@
-import type { Protocol } from '#core/engine/protocol.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { Figure, FigureGesture, FigureLayoutMode } from '#practice/figure/figure.ts'
 import type { NotationSource } from './notation.ts'
+import type { Simulator } from './simulator.ts'
 
 /** The exact size of a set, and its first `MAX_LISTED_SOLUTIONS` members in lexicographic order. */
 export interface TruncatedList<T> {
@@ -72,13 +72,13 @@ export interface WorksheetDisplayOptions {
  * use it. `Case` is plain data. Every function except `solve` is fast enough for the main thread.
  */
 export interface WorksheetCaseKind<Case = unknown, Solution extends WorksheetSolution = WorksheetSolution> {
-  /** The protocol that `solve` runs, if any. `loadWorksheetCase` loads it and passes it. */
+  /** The protocol that `solve` runs, if any. `loadWorksheetCase` loads it and passes its simulator. */
   readonly protocolId?: string
   /** Throws `NotationError`. */
   parse(source: NotationSource): Case
   /** Returns a complete text, with the kind's line, that parses to an equivalent case. */
   print(parsed: Case): string
-  solve(parsed: Case, protocol?: Protocol): Solution
+  solve(parsed: Case, simulator?: Simulator): Solution
   /** Returns every answer with its reason. A section about the selected target comes first. */
   explain(parsed: Case, solution: Solution, view: WorksheetViewState): readonly WorksheetAnswerSection[]
   /**

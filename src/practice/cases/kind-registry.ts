@@ -17,6 +17,9 @@ export async function loadWorksheetCase(text: string): Promise<LoadedWorksheetCa
   const id = readWorksheetKindId(source.kindLine)
   const kind = await (kinds[`./${id}/kind.ts`] as () => Promise<WorksheetCaseKind>)()
   const parsed = kind.parse(source)
-  const protocol = kind.protocolId === undefined ? undefined : await loadProtocolById(kind.protocolId)
-  return { id, parsed, kind: { ...kind, solve: (one) => kind.solve(one, protocol) } }
+  if (kind.protocolId === undefined) return { id, parsed, kind }
+
+  const { createSimulator } = await import('./simulator.ts')
+  const simulator = createSimulator(await loadProtocolById(kind.protocolId))
+  return { id, parsed, kind: { ...kind, solve: (one) => kind.solve(one, simulator) } }
 }

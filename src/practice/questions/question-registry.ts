@@ -18,7 +18,7 @@ const recallFiles = import.meta.glob<readonly RecallQuestion[]>('../../content/r
 
 const versions = Object.entries(modules).map(([path, load]) => {
   const [, id = '', version] = /([\w-]+)\.v(\d+)\.ts$/.exec(path) ?? []
-  return { id, version: Number(version), load }
+  return { id, version: Number(version), path, load }
 })
 
 /** A version of a question type, with its entry. */
@@ -31,6 +31,10 @@ export interface LoadedQuestionType {
 /** Returns the version that new questions of a type use. A recall question has only version 1. */
 export const getLatestQuestionVersion = (id: string): number =>
   Math.max(1, ...versions.filter((entry) => entry.id === id).map(({ version }) => version))
+
+/** Returns the file of a type's latest version, relative to this folder. */
+export const findQuestionFile = (id: string): string | undefined =>
+  versions.find((entry) => entry.id === id && entry.version === getLatestQuestionVersion(id))?.path
 
 /** Returns a topic's recall questions, in the order of its file. A topic without a file has none. */
 export async function loadRecallTypes(topic: Topic): Promise<LoadedQuestionType[]> {

@@ -1,22 +1,30 @@
-import { replacePrerenderedPage } from './early-input.ts'
+/** The root element has `data-ready` while everything that is shown works: no part is pending, and the fonts have loaded. */
+import { replacePrerenderedPage } from './prerendered-page.ts'
 
+let isRendered = false
 let pendingParts = 0
 
-/**
- * Marks a part of the page as loading, and returns a function to call when it has loaded. The root element has
- * `data-ready` while no part is pending and the fonts have loaded.
- */
+/** Marks React's first render of the page. Until then, the page is not ready, because its parts are unknown. */
+export function markPageRendered(): void {
+  isRendered = true
+  void updateMarker()
+}
+
+/** Marks a part of the page as loading, and returns a function to call when it has loaded. */
 export function markPagePartLoading(): () => void {
-  const root = document.documentElement
   pendingParts += 1
-  root.removeAttribute('data-ready')
+  document.documentElement.removeAttribute('data-ready')
   return () => {
     pendingParts -= 1
-    void document.fonts.ready.then(() =>
-      requestAnimationFrame(() => {
-        root.toggleAttribute('data-ready', pendingParts === 0)
-        if (pendingParts === 0) replacePrerenderedPage()
-      }),
-    )
+    void updateMarker()
   }
+}
+
+async function updateMarker(): Promise<void> {
+  await document.fonts.ready
+  requestAnimationFrame(() => {
+    const isReady = isRendered && pendingParts === 0
+    document.documentElement.toggleAttribute('data-ready', isReady)
+    if (isReady) replacePrerenderedPage()
+  })
 }

@@ -1,30 +1,8 @@
 import type { ReactNode } from 'react'
-import { Button, Menu, MenuItem, MenuTrigger, Popover, type MenuItemProps } from 'react-aria-components'
-import { Icon } from './Icon.tsx'
+import { Menu, MenuItem, Popover, type MenuItemProps } from 'react-aria-components'
 import type { MenuProps } from './MenuButton.tsx'
 
 const menuPopoverClassName = 'max-w-[calc(100vw-24px)] overflow-y-auto rounded-card border border-border bg-bg p-2'
-
-interface DropdownMenuProps {
-  readonly label: string
-  readonly className?: string
-  readonly children: ReactNode
-}
-
-/** A button with a chevron that opens a menu of `DropdownMenuItem`s. */
-export const DropdownMenu = ({ label, className = 'px-3', children }: DropdownMenuProps) => (
-  <MenuTrigger>
-    <Button
-      className={`inline-flex min-h-11 items-center gap-2 rounded-card text-14 font-semibold whitespace-nowrap hover:bg-panel ${className}`}
-    >
-      {label}
-      <Icon name="chevron" size={16} />
-    </Button>
-    <Popover placement="bottom end" className={menuPopoverClassName}>
-      <Menu className="outline-none">{children}</Menu>
-    </Popover>
-  </MenuTrigger>
-)
 
 interface PopoverMenuProps extends MenuProps {
   readonly label: string
@@ -55,4 +33,17 @@ export const DropdownMenuItem = ({ title, ...props }: MenuItemProps & { title: s
   >
     {title}
   </MenuItem>
+)
+
+export interface ActionMenuProps extends MenuProps {
+  readonly label: string
+  /** `false` stands for an item that does not apply now. */
+  readonly actions: readonly ({ readonly title: string; readonly onAction: () => void } | false)[]
+}
+
+/** A `PopoverMenu` whose items are data, so that the component that owns them need not load the menu's code. */
+export const ActionMenu = ({ actions, ...menu }: ActionMenuProps) => (
+  <PopoverMenu {...menu}>
+    {actions.map((action) => action && <DropdownMenuItem key={action.title} {...action} />)}
+  </PopoverMenu>
 )

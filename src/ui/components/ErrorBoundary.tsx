@@ -1,6 +1,6 @@
 import { Component, createContext, use, useCallback, useEffect, useRef, useState, type ReactNode } from 'react'
-import { WorkspaceContext } from '#ui/state/usePlayer.ts'
-import { removePrerenderedPage } from '#ui/browser/early-input.ts'
+import { WorkspaceContext } from '#ui/state/workspace-context.ts'
+import { removePrerenderedPage } from '#ui/browser/prerendered-page.ts'
 import { toPageHref } from '#ui/browser/page-url.ts'
 import { Button } from './Button.tsx'
 import { viewNames } from './view-names.ts'

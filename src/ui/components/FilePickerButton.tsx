@@ -1,6 +1,6 @@
 import { use, useRef, type ComponentProps } from 'react'
 import { Button } from './Button.tsx'
-import { WorkspaceOpenerContext } from '#ui/state/usePlayer.ts'
+import { WorkspaceOpenerContext } from '#ui/state/workspace-context.ts'
 
 interface FilePickerButtonProps extends Omit<ComponentProps<typeof Button>, 'onClick'> {
   readonly label?: string

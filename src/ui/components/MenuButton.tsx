@@ -6,13 +6,15 @@ export interface MenuProps {
   readonly onClose: () => void
 }
 
-interface MenuButtonProps extends ComponentProps<typeof Button> {
+interface MenuButtonProps<Props> extends ComponentProps<typeof Button> {
   /** A lazy component that renders a `PopoverMenu`. */
-  readonly Menu: ComponentType<MenuProps> & { readonly load: () => void }
+  readonly Menu: ComponentType<MenuProps & NoInfer<Props>> & { readonly load: () => void }
+  /** Further props of `Menu`, if it has any. */
+  readonly menuProps?: Props
 }
 
 /** A button that opens a menu. The menu's code loads only when the user approaches the button. */
-export function MenuButton({ Menu, ...props }: MenuButtonProps) {
+export function MenuButton<Props extends object = object>({ Menu, menuProps, ...props }: MenuButtonProps<Props>) {
   const [isOpen, setOpen] = useState(false)
   const button = useRef<HTMLButtonElement>(null)
   return (
@@ -26,7 +28,7 @@ export function MenuButton({ Menu, ...props }: MenuButtonProps) {
         onFocus={Menu.load}
         onClick={() => setOpen(true)}
       />
-      {isOpen && <Menu button={button} onClose={() => setOpen(false)} />}
+      {isOpen && <Menu {...(menuProps as Props)} button={button} onClose={() => setOpen(false)} />}
     </>
   )
 }

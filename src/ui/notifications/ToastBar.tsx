@@ -1,15 +1,18 @@
-import { useEffect, useSyncExternalStore } from 'react'
+import { use, useEffect, useSyncExternalStore } from 'react'
 import { Button } from '#ui/components/Button.tsx'
 import { Icon } from '#ui/components/Icon.tsx'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
+import { WorkspaceContext } from '#ui/state/workspace-context.ts'
 
 /** Toasts with an Undo button stay longer, to give the user time to decide. */
 const UNDO_TOAST_MS = 8000
 const PLAIN_TOAST_MS = 5000
 
+const subscribeToNothing = () => () => undefined
+
 export function ToastBar() {
-  const player = usePlayer()
+  const player = use(WorkspaceContext)?.player
+  const subscribe = player?.subscribe ?? subscribeToNothing
   const toast = useUiStore((ui) => ui.toast)
   const dismiss = useUiStore((ui) => ui.dismissToast)
   useEffect(() => {
@@ -17,14 +20,14 @@ export function ToastBar() {
     const timer = setTimeout(dismiss, toast.undo ? UNDO_TOAST_MS : PLAIN_TOAST_MS)
     return () => clearTimeout(timer)
   }, [toast, dismiss])
-  const editCount = useSyncExternalStore(player.subscribe, () => player.session().past.length)
+  const editCount = useSyncExternalStore(subscribe, () => player?.session().past.length)
   const isStale = toast?.editCount !== undefined && toast.editCount !== editCount
   useEffect(() => {
     if (isStale) dismiss()
   }, [isStale, dismiss])
-  const { beside } = usePlayerState()
+  const isComparing = useSyncExternalStore(subscribe, () => player?.getState().beside !== undefined)
   // The caption below the stage already shows the edit with an Undo button, so this is only for screen readers.
-  const isInCaption = toast?.editCount !== undefined && !toast.hasExtraInfo && !beside
+  const isInCaption = toast?.editCount !== undefined && !toast.hasExtraInfo && !isComparing
   return (
     <output className="toast pointer-events-none z-40 flex">
       {toast && isInCaption && <span className="sr-only">{toast.text}</span>}
@@ -37,7 +40,7 @@ export function ToastBar() {
               variant="bare"
               onClick={() => {
                 if (typeof toast.undo === 'function') toast.undo()
-                else player.undo()
+                else player?.undo()
                 dismiss()
               }}
             >

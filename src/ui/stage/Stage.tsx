@@ -2,10 +2,13 @@ import { useEffect, useRef } from 'react'
 import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { ErrorBoundary, useThrowToBoundary } from '#ui/components/ErrorBoundary.tsx'
-import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { bindStageToPlayer } from './player-binding.ts'
 import { attachStageInput } from './input/stage-input.ts'
+import { FaultAnimations } from './draw/animations/faults.ts'
+import { attachPredictionCallout } from './draw/annotations/prediction-callout.ts'
+import { addResponseCards } from './draw/annotations/response-cards.ts'
+import { attachViolationLine } from './draw/annotations/violation-line.ts'
 import './stage.css'
 
 interface StageProps {
@@ -55,6 +58,8 @@ function mountStage(
   select()
   renderer.hideRows(useUiStore.getState().isLogInTable)
   renderer.highlighter.setTabStop(undefined)
+  renderer.faultEffects = new FaultAnimations(renderer)
+  addResponseCards(renderer)
 
   const cleanups = [
     useUiStore.subscribe((ui, before) => {
@@ -65,28 +70,11 @@ function mountStage(
       if (ui.isLogInTable !== before.isLogInTable) renderer.hideRows(ui.isLogInTable)
       if (ui.isPresenting !== before.isPresenting) requestAnimationFrame(binding.measure)
     }),
+    attachStageInput(svg, renderer, player, { hasNavigation: isGraph }),
+    attachViolationLine(renderer, player),
+    attachPredictionCallout(renderer, player),
   ]
-  let isUnmounted = false
-  const loadDeferredParts = async (): Promise<void> => {
-    const [callout, conflictLine, faultEffects, responseCards] = await Promise.all([
-      import('./draw/annotations/prediction-callout.ts'),
-      import('./draw/annotations/violation-line.ts'),
-      import('./draw/animations/faults.ts'),
-      import('./draw/annotations/response-cards.ts'),
-    ])
-    renderer.faultEffects = new faultEffects.FaultAnimations(renderer)
-    if (!isUnmounted) {
-      responseCards.addResponseCards(renderer)
-      cleanups.push(
-        attachStageInput(svg, renderer, player, { hasNavigation: isGraph }),
-        conflictLine.attachViolationLine(renderer, player),
-        callout.attachPredictionCallout(renderer, player),
-      )
-    }
-  }
-  void loadDeferredParts().finally(markPagePartLoading())
   return () => {
-    isUnmounted = true
     binding.dispose()
     for (const cleanup of cleanups) cleanup()
   }

@@ -86,6 +86,8 @@ interface UiState extends Appearance {
   readonly drawer: DrawerId | null
   /** Whether a player shows the servers' diagnostic logs (sorted by `order`) or, if `order` is `null`, the stage. */
   readonly logs: { readonly player: Player; readonly order: LogSortOrder | null } | null
+  /** The player for which the user has made the graph the main figure, in place of a diagram. */
+  readonly graphMainFor: Player | null
   readonly tab: InspectorTab
   /** Set while Explore is open, even behind another tab. `setting` is the rule or knob beside which it was opened. */
   readonly exploring: { readonly setting: string | undefined; readonly previousTab: InspectorTab } | null
@@ -140,6 +142,7 @@ export const useUiStore = create<UiState>()((set) => ({
   toolTargets: [],
   drawer: null,
   logs: null,
+  graphMainFor: null,
   tab: 'evidence',
   exploring: null,
   timeView: 'lanes',

@@ -2,7 +2,8 @@
 import { createElement, useLayoutEffect } from 'react'
 import { createRoot } from 'react-dom/client'
 import { expect, onTestFinished, test } from 'vitest'
-import { usePlayer, usePlayerSelector, WorkspaceContext } from './usePlayer.ts'
+import { usePlayer, usePlayerSelector } from './usePlayer.ts'
+import { WorkspaceContext } from './workspace-context.ts'
 import { openPresetScenario } from './workspace.ts'
 
 function SeekingView() {

@@ -1,25 +1,16 @@
-import { createContext, use, useEffect, useReducer, useRef, useSyncExternalStore } from 'react'
+import { use, useEffect, useReducer, useRef, useSyncExternalStore } from 'react'
 import { flushSync } from 'react-dom'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
 import { subscribeThrottled } from './scheduling/throttled-subscription.ts'
 import type { Player, PlayerState } from '#runtime/player/player.ts'
-import type { WorkspaceOpener, Workspace } from './workspace.ts'
+import type { Workspace } from './workspace.ts'
 import { isRecordingShown } from './selectors/read-only-recording.ts'
-
-export const WorkspaceContext = createContext<Workspace | null>(null)
+import { WorkspaceContext } from './workspace-context.ts'
 
 export function useWorkspace(): Workspace {
   const workspace = use(WorkspaceContext)
   if (!workspace) throw new Error('useWorkspace needs a WorkspaceContext')
   return workspace
-}
-
-export const WorkspaceOpenerContext = createContext<WorkspaceOpener | null>(null)
-
-export function useWorkspaceOpener(): WorkspaceOpener {
-  const opener = use(WorkspaceOpenerContext)
-  if (!opener) throw new Error('useWorkspaceOpener needs a WorkspaceOpenerContext')
-  return opener
 }
 
 export const usePlayer = (): Player => useWorkspace().player

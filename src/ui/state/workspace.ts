@@ -10,7 +10,8 @@ import { getScenarioProtocolId, loadScenario, scenarioIds } from '#content/scena
 import { toShareLinkError } from '#runtime/link/error.ts'
 import type { Run } from '#runtime/run.ts'
 import type { PageNotice } from './ui-store.ts'
-import { createTimeSlicedRun, simulateRunWithProgress } from './scheduling/time-slicing.ts'
+import { simulateRunWithProgress } from './scheduling/time-slicing.ts'
+import { createTimeSlicedRun } from './scheduling/time-sliced-run.ts'
 import { type LongTaskContext } from './scheduling/long-task.ts'
 
 export interface Workspace {

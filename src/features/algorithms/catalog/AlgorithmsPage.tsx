@@ -8,7 +8,7 @@ import {
 import { algorithmGroups, getFamilyMembers } from '#content/algorithm-groups.ts'
 import { Icon } from '#ui/components/Icon.tsx'
 import { PageHeading } from '#ui/components/PageHeading.tsx'
-import { getTopLevelPage } from '#features/course/catalog/site-pages.ts'
+import { getTopLevelPage } from '#features/course/catalog/top-level-pages.ts'
 import { ScenarioThumbnail } from '#features/course/catalog/thumbnails/ScenarioThumbnail.tsx'
 
 const featured = ['raft', 'paxos', 'two-phase-commit', 'vector-clocks', 'quorums', 'consistent-hashing'].flatMap(

@@ -1,6 +1,7 @@
 import { use } from 'react'
 import { algorithmsInCourseOrder } from '#content/algorithm-groups.ts'
-import { useWorkspace, WorkspaceOpenerContext } from '#ui/state/usePlayer.ts'
+import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { WorkspaceOpenerContext } from '#ui/state/workspace-context.ts'
 import { getShownRunSource } from '#ui/state/workspace.ts'
 
 /** Returns the action that opens the shown scenario's cluster in its algorithm's sandbox, if it has one. */

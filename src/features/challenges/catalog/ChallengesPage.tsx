@@ -11,7 +11,7 @@ import {
   type StoredProgram,
 } from '#features/challenges/editor/programs/storage.ts'
 import { ChallengeFileButton } from './ChallengeFileButton.tsx'
-import { getTopLevelPage } from '#features/course/catalog/site-pages.ts'
+import { getTopLevelPage } from '#features/course/catalog/top-level-pages.ts'
 import { SaveStatus } from '#ui/notifications/SaveStatus.tsx'
 
 const groups = groupByChapter('code', (id) => codingChallenges.find((challenge) => challenge.id === id))

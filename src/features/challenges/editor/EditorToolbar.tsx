@@ -1,7 +1,8 @@
 import { Button } from '#ui/components/Button.tsx'
 import { openExplore } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { useWorkspaceOpener, useWorkspace } from '#ui/state/usePlayer.ts'
+import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { useExerciseKind } from '#ui/state/selectors/useExerciseKind.ts'
 import {

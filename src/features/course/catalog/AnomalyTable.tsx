@@ -1,9 +1,7 @@
-import { Suspense, useEffect, useRef, use } from 'react'
-import { Collapsible } from '#ui/components/Collapsible.tsx'
-import { useWorkspaceOpener } from '#ui/state/usePlayer.ts'
+import { use } from 'react'
+import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import {
-  anomalyScenarios,
   isolationLevelColumns,
   formatIsolationLevel,
   type AnomalyScenario,
@@ -11,31 +9,10 @@ import {
   getAnomalyMatrix,
   openAnomalyRun,
 } from './anomaly-matrix.ts'
+import { anomalyScenarios } from './anomalies.ts'
 
-/** A collapsible table of which anomalies occur at which isolation level. Scrolls into view if it was left open. */
+/** Suspends until every anomaly has been simulated at every level. */
 export function AnomalyTable() {
-  const container = useRef<HTMLDivElement>(null)
-  useEffect(() => {
-    // Wait one frame, until the page has opened and taken the focus.
-    const frame = requestAnimationFrame(() => {
-      const summary = container.current?.querySelector<HTMLElement>('[open] > summary')
-      if (summary) container.current?.scrollIntoView()
-      summary?.focus({ preventScroll: true })
-    })
-    return () => cancelAnimationFrame(frame)
-  }, [])
-  return (
-    <div ref={container} className="max-w-160 scroll-mt-14 pt-3 text-14">
-      <Collapsible id="anomalies" title="Anomalies by isolation level">
-        <Suspense fallback={<p className="text-muted">Running the simulations…</p>}>
-          <Table />
-        </Suspense>
-      </Collapsible>
-    </div>
-  )
-}
-
-function Table() {
   const matrix = use(getAnomalyMatrix())
   return (
     <>

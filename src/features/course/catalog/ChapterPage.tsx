@@ -9,8 +9,8 @@ import { SaveStatus } from '#ui/notifications/SaveStatus.tsx'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { getEssaySummary } from '#view-model/essay/book/summaries.ts'
 import { findCurrentStep, requiredSteps, type CourseProgress } from '#features/course/path/steps.ts'
-import { anomalyScenarios } from './anomaly-matrix.ts'
-import { AnomalyTable } from './AnomalyTable.tsx'
+import { anomalyScenarios } from './anomalies.ts'
+import { AnomalySection } from './AnomalySection.tsx'
 import { ChapterList } from './ChapterList.tsx'
 import { resetCourseProgress, useCourseProgress } from '#features/course/progress/course-progress.ts'
 import { StepList } from './StepList.tsx'
@@ -32,7 +32,7 @@ export function ChapterPage({ chapter: requested }: { chapter?: Chapter }) {
           description={getEssaySummary(chapter).question}
         />
         <ChapterSteps chapter={chapter} progress={progress} isResuming={!requested} />
-        {anomalyScenarios.every(({ id }) => findChapter('watch', id) === chapter) && <AnomalyTable />}
+        {anomalyScenarios.every(({ id }) => findChapter('watch', id) === chapter) && <AnomalySection />}
         {progress.done.size > 0 && <ProgressNote done={progress.done} />}
       </div>
     </div>

@@ -7,13 +7,8 @@ import { getHarmBeyondThreshold } from '#view-model/narration/counterfactual/vis
 import { runScenarioHeadless, metricAt } from '#runtime/verdicts.ts'
 import { hasThirdPartyTestData, readTestData, titleWithSkipReason } from '#testing/test-data.ts'
 import { simulateTestRunToEnd } from '#runtime/testing/finished-run.ts'
-import {
-  anomalyScenarios,
-  isolationLevelColumns,
-  withIsolationLevel,
-  getAnomalyMatrix,
-  openAnomalyRun,
-} from './anomaly-matrix.ts'
+import { isolationLevelColumns, withIsolationLevel, getAnomalyMatrix, openAnomalyRun } from './anomaly-matrix.ts'
+import { anomalyScenarios } from './anomalies.ts'
 
 const matrix = await getAnomalyMatrix()
 const protocol = await loadProtocolById('transactions')

@@ -1,21 +1,14 @@
-import { loadScenario, toScenarioId } from '#content/scenario-registry.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
 import { loadProtocolById } from '#content/protocol-registry.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { createTimeSlicedRun, runTimeSliced } from '#ui/state/scheduling/time-slicing.ts'
+import { runTimeSliced } from '#ui/state/scheduling/time-slicing.ts'
+import { createTimeSlicedRun } from '#ui/state/scheduling/time-sliced-run.ts'
 import { createPlayer } from '#runtime/player/player.ts'
 import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
 import { updateLessonState } from '#features/course/lesson/store.ts'
-
-/** The isolation anomalies, each with the id of the scenario that demonstrates it. */
-export const anomalyScenarios = [
-  { id: toScenarioId('dirty-reads'), name: 'Dirty read' },
-  { id: toScenarioId('non-repeatable-reads'), name: 'Non-repeatable read' },
-  { id: toScenarioId('phantom-reads'), name: 'Phantom (write skew)' },
-  { id: toScenarioId('lost-updates'), name: 'Lost update' },
-  { id: toScenarioId('snapshot-isolation-and-write-skew'), name: 'Write skew' },
-] as const
+import { anomalyScenarios } from './anomalies.ts'
 
 /** The isolation levels under their database's names, weakest first. `level` is the protocol's knob value. */
 export const isolationLevelColumns = [

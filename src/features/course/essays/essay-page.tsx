@@ -4,7 +4,6 @@ import type { Essay } from '#view-model/essay/ast.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { yieldToBrowser } from '#ui/state/scheduling/time-slicing.ts'
 import { readInlinedAsset } from '#ui/browser/inlined-asset.ts'
-import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
 import { useApplyTheme } from '#ui/state/theme.ts'
 import { getFigureSimulatorUrl } from './simulator-url.ts'
 import { setUpEssayPage } from './page-setup.ts'
@@ -23,7 +22,6 @@ export async function loadEssayPage(chapterId: string | undefined): Promise<Reac
   listenForChapterDrops()
   setUpEssayPage()
   // The app's loading screen buffers key presses until the page is marked as ready.
-  markPagePartLoading()()
   if (chapterId === undefined) return loadCustomPage()
   const chapter = (await readInlinedAsset<readonly ParsedChapter[]>('book'))?.find(({ id }) => id === chapterId)
   return chapter && renderEssay(chapter.essay, chapter.id)

@@ -1,6 +1,5 @@
 import { useLayoutEffect, type ComponentProps, type ReactNode } from 'react'
 import { readInlinedAsset } from '#ui/browser/inlined-asset.ts'
-import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
 import { toPageHref } from '#ui/browser/page-url.ts'
 import { useApplyTheme } from '#ui/state/theme.ts'
 import { NotesPage, notesRoutes, type NotesBodies } from './NotesPage.tsx'
@@ -9,7 +8,6 @@ import { setUpNotesPage } from './page-setup.ts'
 /** Renders notes that have no static page: in the single-file build, and in development. */
 export async function loadNotesPage(path: string): Promise<ReactNode> {
   // The app's loading screen buffers key presses until the page is marked as ready.
-  markPagePartLoading()()
   const route = notesRoutes.find((candidate) => candidate.path === path)
   if (!route) return undefined
   const rendered = import.meta.env.DEV

@@ -13,9 +13,9 @@ import { Button } from '#ui/components/Button.tsx'
 import { Link } from 'wouter'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { usePlayerState, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { getRunWithFixApplied } from '#ui/state/actions/fixed-runs.ts'
-import { getFirstSession, startOnboarding } from './onboarding.ts'
+import { getFirstSession } from './onboarding.ts'
 import './welcome.css'
 
 const predictionFeedback = {
@@ -32,13 +32,6 @@ const MISS_HINT_MS = 4000
 
 const useWelcomeMessage = () =>
   usePlayerSelector((player) => getWelcomeTourMessage(player.run(), player.getState().moment))
-
-/** Runs onboarding while mounted, which is until the full UI is shown. */
-export function OnboardingRunner() {
-  const player = usePlayer()
-  useEffect(() => startOnboarding(player), [player])
-  return null
-}
 
 const hintPath = line().curve(curveNatural)(welcomeTourPartition.along.map(([x, y]) => [x, 8 + y * 0.84])) ?? ''
 

@@ -2,7 +2,8 @@ import { use } from 'react'
 import { isLectureWorkspace, useLecturePosition } from '#ui/state/lecture-position.ts'
 import { useNavigation } from '#ui/state/navigation.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { useWorkspace, WorkspaceOpenerContext } from '#ui/state/usePlayer.ts'
+import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { WorkspaceOpenerContext } from '#ui/state/workspace-context.ts'
 import { findStep, type Step } from './steps.ts'
 
 /**

@@ -1,8 +1,8 @@
-import { useEffect, useLayoutEffect } from 'react'
+import { use, useEffect, useLayoutEffect } from 'react'
 import { getWorksheetEditor } from '#practice/cases/editor-registry.ts'
 import { worksheetKindIds } from '#practice/cases/kind-ids.ts'
 import { useUiStore, type PageNotice } from '#ui/state/ui-store.ts'
-import { usePlayer } from '#ui/state/usePlayer.ts'
+import { WorkspaceContext } from '#ui/state/workspace-context.ts'
 import { replacePageFragment, usePageFragment } from '#features/practice/figure/usePageFragment.ts'
 import { decodeWorksheetFragment, encodeWorksheetFragment, MAX_WORKSHEET_CHARS } from './case-link.ts'
 import { openRunExcerpt } from './RunExcerptControls.tsx'
@@ -32,13 +32,14 @@ const findSandboxExample = (slug: string): string | undefined =>
 /** Opens what the URL's fragment names: a case, a kind's first example, a sandbox's example, or `run` for the simulator's open run. */
 export function useWorksheetUrl(): void {
   const fragment = usePageFragment()
-  const player = usePlayer()
+  const player = use(WorkspaceContext)?.player
   const text = useWorksheet((state) => state.text)
   useLayoutEffect(() => {
     if (fragment === '' || fragment === ownFragment) return
     ownFragment = ''
     if (fragment === 'run') {
-      openRunExcerpt(player)
+      if (player) openRunExcerpt(player)
+      else useUiStore.getState().showToast({ text: 'No run is open, so there is none to copy to the worksheet.' })
       return writeWorksheetToUrl()
     }
     const kind = worksheetKindIds.find((id) => id === fragment)

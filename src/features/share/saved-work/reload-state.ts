@@ -20,7 +20,7 @@ export function loadTabAutosaveSlot(): string | undefined {
 }
 
 /** The appearance and lecture position that this tab restores after a reload or crash. */
-interface StoredPresentation {
+export interface StoredPresentation {
   readonly appearance: Appearance
   readonly lecturePosition?: unknown
 }

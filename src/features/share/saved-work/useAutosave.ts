@@ -1,11 +1,10 @@
-import { useEffect, useRef } from 'react'
+import { useEffect } from 'react'
 import { isLoadErrorShown } from '#ui/browser/load-error.ts'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
-import { readLastVisitedScenario, useNavigation } from '#ui/state/navigation.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { useWorkspaceOpener, useWorkspace } from '#ui/state/usePlayer.ts'
-import { formatTimeAgo } from './relative-time.ts'
-import { generateId, parseAutosaveRecords, type AutosaveRecord } from './records.ts'
+import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
+import { generateId, type AutosaveRecord } from './records.ts'
 import { getLockedSlots, pruneAutosaves, claimAutosaveSlot } from './autosave-slots.ts'
 import { workspaceDb } from './database.ts'
 import { hasPausePointDrafts, getPausePointDrafts } from '#features/teach/pause-points/store.ts'
@@ -16,89 +15,41 @@ import { saveTabAutosaveSlot } from './reload-state.ts'
 import { hasUserChanges, hasUnsavedChanges } from './unsaved-changes.ts'
 import { hasAnswers, withLearnerAnswers, type WorkspaceFile } from './workspace-file.ts'
 import { getSaveWarning, reportSave } from '#ui/state/work-storage.ts'
+import { dismissAutosaveOffer, offerAutosave } from './restore-offer.ts'
 
-/** Autosaves the open workspace and offers to restore unsaved work from earlier sessions. */
+/** Autosaves the open workspace, and offers to reopen it if a link or a file replaces it. */
 export function useAutosave(): void {
   const workspace = useWorkspace()
   const opener = useWorkspaceOpener()
-  const offered = useRef<Notice>(undefined)
-  const offer = useStableCallback((text: string, label: string, slot: AutosaveRecord) => {
-    const open = async () => {
-      const { openAutosave } = await import('./deserializer.ts')
-      await opener.workspace(() => openAutosave(slot))
-    }
-    offered.current = { text, actions: [{ label, onClick: () => void open() }] }
-    queueNotice(offered.current)
-  })
+
   // Dismiss the offer once the user plays, seeks, intervenes or edits the program.
   useEffect(() => {
     const { player, isRerun } = workspace
     const run = player.run()
     const { at } = player.getState()
-    const dismiss = () => {
-      const { notice, setNotice } = useUiStore.getState()
-      if (notice && notice === offered.current) setNotice(null)
-    }
-    if (isRerun) dismiss()
+    if (isRerun) dismissAutosaveOffer()
     return player.subscribe(() => {
-      if (player.getState().at !== at || player.run() !== run) dismiss()
+      if (player.getState().at !== at || player.run() !== run) dismissAutosaveOffer()
     })
   }, [workspace])
+
   const offerReplaced = useStableCallback((slot: AutosaveRecord, replaced: Workspace) => {
     // Going on to another page is silent, because Back returns to the run. A link or a file replaces it unasked.
     const isPlainPage = workspace.pristine !== undefined && workspace.sharedScript === undefined
-    if (isPresenting() || isPlainPage) return
-    if (!workspace.isRerun) offer(`Your work on “${slot.title}” was replaced.`, 'Reopen', slot)
+    if (useUiStore.getState().isPresenting || isPlainPage) return
+    if (!workspace.isRerun) offerAutosave(opener, `Your work on “${slot.title}” was replaced.`, 'Reopen', slot)
     else if (countUserRuns(replaced) > 1)
-      offer('Only the shown run was repeated with your new program.', 'Reopen the earlier runs', slot)
+      offerAutosave(opener, 'Only the shown run was repeated with your new program.', 'Reopen the earlier runs', slot)
   })
   useEffect(
     // The faults of the introduction are not the user's work.
     () => startAutosave(workspace, (slot) => void (workspace.isWelcome || offerReplaced(slot, workspace))),
     [workspace, offerReplaced],
   )
-  const isFresh = useRef(workspace.autosaveId === undefined)
-  useEffect(() => {
-    const offerLast = async () => {
-      const slot = await findOrphanedAutosave()
-      if (!slot || slot.isOffered) return
-      await workspaceDb.put('autosaves', { ...slot, isOffered: true }).catch(ignoreError)
-      const ago = formatTimeAgo(slot.savedAt, Date.now())
-      const text = `You were working on “${slot.title}” ${ago}.`
-      offer(text, 'Reopen', slot)
-    }
-    // The course page has its own offer to continue.
-    const isOffered = useNavigation.getState().path.startsWith('/course/') && readLastVisitedScenario() !== undefined
-    if (isFresh.current && !isPresenting() && !isOffered) void offerLast()
-  }, [offer])
 }
-
-/** Returns true in presentation mode, where no offer to restore an autosave is shown. */
-const isPresenting = () => useUiStore.getState().isPresenting
 
 /** A run that the app added, such as one from Explore, has a title. */
 const countUserRuns = ({ player }: Workspace) => player.getState().runs.filter(({ title }) => !title).length
-
-type Notice = NonNullable<ReturnType<typeof useUiStore.getState>['notice']>
-
-function queueNotice(notice: Notice): void {
-  if (!useUiStore.getState().notice) return useUiStore.getState().setNotice(notice)
-  const unsubscribe = useUiStore.subscribe(({ notice: other }) => {
-    if (other) return
-    unsubscribe()
-    // Let the dismissed notice's action run first, because it may show another notice.
-    setTimeout(() => queueNotice(notice))
-  })
-}
-
-/** Returns the latest autosave that a closed tab left with unsaved changes. */
-async function findOrphanedAutosave(): Promise<AutosaveRecord | undefined> {
-  const [slots, active] = await Promise.all([workspaceDb.getAll('autosaves').catch(ignoreError), getLockedSlots()])
-  return parseAutosaveRecords(slots).find(({ id, isUnsaved }) => isUnsaved && !active.has(id))
-}
-
-/** Treats a storage error as an empty result. Errors matter only once there is something to save. */
-const ignoreError = () => []
 
 /** The autosave delay. Slightly longer than the URL update delay, so that both reflect the same moment. */
 const SAVE_DELAY_MS = 500

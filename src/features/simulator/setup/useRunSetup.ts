@@ -1,7 +1,8 @@
 import type { RunPlan, RunPlanNode } from '#core/engine/plan.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayerState, useWorkspace, useWorkspaceOpener } from '#ui/state/usePlayer.ts'
+import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import { changeRunSetup, createCustomWorkspace, replaceWorkspaceUndoably } from './changes.ts'
 

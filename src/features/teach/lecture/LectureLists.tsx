@@ -7,7 +7,7 @@ import { ExternalCitationLink } from '#features/course/lesson/ScenarioCitations.
 import { openLectureInEditor } from './editor/store.ts'
 import { PartThumbnail } from './PartThumbnail.tsx'
 import { formatLectureLength } from './lecture-length.ts'
-import { usePartInfo } from './part-info.ts'
+import { usePartPreview } from './part-info.ts'
 
 /* oxlint-disable react/no-array-index-key -- a lecture may have the same part twice */
 
@@ -46,7 +46,7 @@ function LectureActions({ lecture, id, onPresent, isPrimary = false }: LecturePr
 }
 
 function PartPreview({ part, hasTitle = false }: { part: LecturePart; hasTitle?: boolean }) {
-  const info = usePartInfo(part)
+  const info = usePartPreview(part)
   const title = info?.title ?? ''
   return (
     <li title={title} className="min-w-0">

@@ -1,12 +1,10 @@
 import { Suspense, use } from 'react'
-import { ScenarioError } from '#core/engine/scenario/errors.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
 import type { LecturePart } from '#runtime/lecture/schema.ts'
 import type { TextSlide } from '#runtime/lecture/text-slide.ts'
-import { enqueueBackgroundJob, simulateRunTimeSliced, createTimeSlicedRun } from '#ui/state/scheduling/time-slicing.ts'
+import { enqueueBackgroundJob } from '#ui/state/scheduling/time-slicing.ts'
 import { ScenarioThumbnail, ThumbnailSvg } from '#features/course/catalog/thumbnails/ScenarioThumbnail.tsx'
 import type { ThumbnailMarkup } from '#features/course/catalog/thumbnails/thumbnail-size.ts'
-import { loadPartScenario, type PartInfo } from './part-info.ts'
+import type { PartInfo } from './part-info.ts'
 
 interface PartThumbnailProps {
   readonly part: LecturePart
@@ -50,21 +48,8 @@ const GeneratedThumbnail = ({ part }: { part: LecturePart }) => <ThumbnailSvg th
 const thumbnailCache = new Map<string | undefined, Promise<ThumbnailMarkup | undefined>>()
 
 function getThumbnail(part: LecturePart): Promise<ThumbnailMarkup | undefined> {
-  const thumbnail = thumbnailCache.get(part.run) ?? enqueueBackgroundJob(() => renderPartThumbnail(part))
+  const render = async () => (await import('./run-thumbnail.ts')).renderPartThumbnail(part)
+  const thumbnail = thumbnailCache.get(part.run) ?? enqueueBackgroundJob(render)
   thumbnailCache.set(part.run, thumbnail)
   return thumbnail
-}
-
-/** Renders a custom run's thumbnail. Returns `undefined` if the run is invalid or exceeds the simulation limits. */
-async function renderPartThumbnail(part: LecturePart): Promise<ThumbnailMarkup | undefined> {
-  const { scenario } = await loadPartScenario(part)
-  try {
-    const run = createTimeSlicedRun(scenario, await loadProtocolFor(scenario))
-    await simulateRunTimeSliced(run)
-    const { renderThumbnail } = await import('#features/course/catalog/thumbnails/renderer.ts')
-    return renderThumbnail(run)
-  } catch (error) {
-    if (error instanceof ScenarioError) return undefined
-    throw error
-  }
 }

@@ -1,6 +1,6 @@
 import { Link } from 'wouter'
 import { PageHeading } from '#ui/components/PageHeading.tsx'
-import { getTopLevelPage } from '#features/course/catalog/site-pages.ts'
+import { getTopLevelPage } from '#features/course/catalog/top-level-pages.ts'
 
 /** Each picture is 200 × 110, and has an outline and an accent. */
 const entries = [

@@ -7,12 +7,9 @@ import { loadProtocolFor } from '#content/protocol-registry.ts'
 import type { LecturePart } from '#runtime/lecture/schema.ts'
 import type { TextSlide } from '#runtime/lecture/text-slide.ts'
 import { ShareLinkError } from '#runtime/link/error.ts'
-import { openShareLink } from '#runtime/link/share-link.ts'
-import { locateAllPausePoints } from '#runtime/player/position.ts'
-import { getApplicablePausePoints } from '#runtime/player/pause-points.ts'
 import { findAlgorithm } from '#content/algorithms.ts'
 import { scenarioCards, type ScenarioCard } from '#content/scenario-cards.ts'
-import { enqueueBackgroundJob, simulateRunTimeSliced, createTimeSlicedRun } from '#ui/state/scheduling/time-slicing.ts'
+import { enqueueBackgroundJob } from '#ui/state/scheduling/time-slicing.ts'
 import { omit } from '#lib/omit.ts'
 
 export interface PartInfo {
@@ -57,15 +54,10 @@ async function computePartInfo(part: LecturePart, signal?: AbortSignal): Promise
   const isWhole = from === 1 && to === Infinity
   let stops = scenario.stops ?? []
   if (!isWhole || authored) {
-    const run = createTimeSlicedRun(scenario, await loadProtocolFor(scenario), authored)
-    // The order of the stops is known only once the run has been simulated.
-    if (!isWhole) await simulateRunTimeSliced(run, () => signal?.throwIfAborted())
-    stops = isWhole
-      ? getApplicablePausePoints(run.plan)
-      : locateAllPausePoints(run)
-          .slice(from - 1, to)
-          .map(({ stop }) => stop)
+    const { findPartStops } = await import('./part-stops.ts')
+    stops = await findPartStops(part, scenario, authored, signal)
   }
+
   return {
     title: scenario.title,
     ...(id !== undefined && { id }),
@@ -87,6 +79,8 @@ export async function loadPartScenario({ scenario: id = '', variant, run }: Lect
     const origin = await loadScenario(id)
     return { id, scenario: variant === undefined ? origin : applyScenarioVariant(origin, variant) }
   }
+
+  const { openShareLink } = await import('#runtime/link/share-link.ts')
   const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
   const { origin, isPreset, scenario, authored } = await openShareLink(run, registry)
   return { ...(isPreset && scenarioCards.has(origin.id) && { id: origin.id }), scenario, authored }
@@ -108,7 +102,7 @@ export const getPartScenarioId = (part: LecturePart): string | undefined =>
   part.scenario ?? infoCache.get(cacheKey(part))?.id
 
 /** Returns a lecture part's title and questions as they load, or `null` if the part cannot be opened. */
-export function usePartInfo(part: LecturePart): PartInfo | null | undefined {
+export function usePartInfo(part: LecturePart, needsQuestions = true): PartInfo | null | undefined {
   const key = cacheKey(part)
   const [, setLoaded] = useState('')
   useEffect(() => {
@@ -123,11 +117,12 @@ export function usePartInfo(part: LecturePart): PartInfo | null | undefined {
       }
       setLoaded(key)
     }
-    if (!part.slide && !infoCache.has(key)) void (part.run === undefined ? load() : enqueueBackgroundJob(load))
+    const isKnown = infoCache.has(key) || (!needsQuestions && getInfoFromCard(part) !== undefined)
+    if (!part.slide && !isKnown) void (part.run === undefined ? load() : enqueueBackgroundJob(load))
     return () => {
       isMounted = false
     }
-  }, [key, part])
+  }, [key, part, needsQuestions])
   if (part.slide) return { title: getTextSlideTitle(part.slide) }
   return infoCache.has(key) ? infoCache.get(key) : getInfoFromCard(part)
 }
@@ -135,10 +130,15 @@ export function usePartInfo(part: LecturePart): PartInfo | null | undefined {
 export const getTextSlideTitle = ({ kind, title, image }: TextSlide): string =>
   title.trim() || (image ? 'Image slide' : kind === 'title' ? 'Title slide' : 'Text slide')
 
-export function usePartTitle(part: LecturePart): string {
+/** Like `usePartInfo`, but loads nothing for a part that the catalog describes. */
+export function usePartPreview(part: LecturePart): Omit<PartInfo, 'questions'> | null | undefined {
   // The title does not depend on the range of stops, and resolving a range simulates the run.
   const whole = useMemo(() => omit(part, 'from', 'to'), [part])
-  const info = usePartInfo(infoCache.has(cacheKey(part)) ? part : whole)
+  return usePartInfo(infoCache.has(cacheKey(part)) ? part : whole, false)
+}
+
+export function usePartTitle(part: LecturePart): string {
+  const info = usePartPreview(part)
   return info === null ? 'This part of the lecture cannot be opened' : (info?.title ?? '…')
 }
 

@@ -1,6 +1,7 @@
 import { createWorkspaceSwitcher } from '#features/teach/lecture/playback/navigation.ts'
 import { useWindowSync } from './speaker/WindowSync.ts'
-import { usePlayerSelector, useWorkspaceOpener, useWorkspace } from '#ui/state/usePlayer.ts'
+import { usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { isSimulatorPath } from '#ui/browser/page-url.ts'
 import { useLecturePosition } from '#ui/state/lecture-position.ts'

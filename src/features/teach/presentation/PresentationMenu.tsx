@@ -1,5 +1,6 @@
 import { useEffect } from 'react'
-import { Button as AriaButton, Menu, MenuItem, MenuTrigger, Popover, Separator } from 'react-aria-components'
+import { Button as AriaButton } from 'react-aria-components/Button'
+import { Menu, MenuItem, MenuTrigger, Popover, Separator } from 'react-aria-components/Menu'
 import { Button } from '#ui/components/Button.tsx'
 import { Icon } from '#ui/components/Icon.tsx'
 import { useDropdown } from '#ui/hooks/useDropdown.ts'

@@ -9,6 +9,7 @@ import { applyPaxosSteps, type PaxosCase } from './acceptors.ts'
 import { applyExecution, type PaxosExecution } from './executions.ts'
 import { caseKind } from './kind.ts'
 import { serializePaxosCase } from './notation.ts'
+import { createSimulator } from '../simulator.ts'
 
 const seedCount = Number(process.env['SEEDS'] ?? 300)
 const parse = (lines: string) => caseKind.parse(splitNotationLines(`paxos\n${lines.replaceAll(' / ', '\n')}`))
@@ -178,7 +179,9 @@ it.each([3, 4, 5, 7])('proves every yes about %i acceptors with a correct execut
 
 const explain = (lines: string) => {
   const parsed = parse(lines)
-  return caseKind.explain(parsed, caseKind.solve(parsed, protocol), {}).flatMap(({ answers }) => answers)
+  return caseKind
+    .explain(parsed, caseKind.solve(parsed, createSimulator(protocol)), {})
+    .flatMap(({ answers }) => answers)
 }
 
 it.each([

@@ -1,4 +1,3 @@
-import type { Protocol } from '#core/engine/protocol.ts'
 import { getMajoritySize } from '../quorums.ts'
 import {
   applyPaxosSteps,
@@ -11,6 +10,7 @@ import { createExecutionSearch, type ExecutionGoal } from './execution-search.ts
 import { findDoubleChoice, findUnusedValue, toExecution, type PaxosExecution } from './executions.ts'
 import { findRunOfExecution } from './replay.ts'
 import { listNumbers, listProposalSlots, toAcceptorNames, type ProposalSlot } from './slots.ts'
+import type { Simulator } from '../simulator.ts'
 
 /** Decides whether the rows of a case can occur, and what can happen after its steps. */
 
@@ -140,11 +140,11 @@ function decideFuture(parsed: PaxosCase, outcome: PaxosOutcome, replay: Replay):
     : { type: 'decided', past: replay(past) ?? past, values, questions: asked }
 }
 
-/** Without the `protocol`, the executions have no runs. */
+/** Without the `simulator`, the executions have no runs. */
 export function findPossibilities(
   parsed: PaxosCase,
   outcome: PaxosOutcome,
-  protocol: Protocol | undefined,
+  simulator: Simulator | undefined,
 ): { readonly state: StateVerdict; readonly future: PaxosFuture } {
   const { acceptors, steps, questions, reboots = 'keep' } = parsed
   const defect = findRowDefect(parsed)
@@ -152,7 +152,7 @@ export function findPossibilities(
   if (acceptors.length > POSSIBILITY_LIMITS.acceptors || steps.length + questions.length > POSSIBILITY_LIMITS.requests)
     return { state: {}, future: { type: 'undecided' } }
   const replay: Replay = (execution) =>
-    execution && { ...execution, run: protocol && findRunOfExecution(execution, protocol) }
+    execution && { ...execution, run: simulator && findRunOfExecution(execution, simulator) }
   const state = decideState(parsed, replay)
   if (!state.execution) return { state, future: { type: state.defect ? 'impossible state' : 'undecided' } }
   const forgets = reboots !== 'keep' && steps.some(({ phase }) => phase === 'reboot')

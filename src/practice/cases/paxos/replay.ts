@@ -1,9 +1,7 @@
 import { groupBy } from '#lib/lists.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
-import { msToMicros, type Protocol } from '#core/engine/protocol.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Simulation } from '#core/engine/simulation.ts'
 import { createPracticeScenario } from '../practice-scenario.ts'
 import { getMajoritySize } from '../quorums.ts'
 import { explainUnsupportedServers, serverIndexToNodeId } from '../servers.ts'
@@ -12,6 +10,7 @@ import type { PaxosAcceptor, PaxosCase, PaxosStepResult } from './acceptors.ts'
 import { describeStepResult } from './descriptions.ts'
 import { applyExecution, type PaxosExecution } from './executions.ts'
 import { canRunNumbers, MAX_RUN_VALUE_LENGTH, toAcceptorDisk } from './scenario.ts'
+import type { Simulator } from '../simulator.ts'
 
 /**
  * Plays an execution in the simulator. There, every proposer is also an acceptor and has its own numbers, so each
@@ -173,8 +172,8 @@ function toScenario(
 }
 
 /** Checks that the simulated acceptors have the expected state after every step. */
-function isFaithful(scenario: Scenario, protocol: Protocol, script: Script, steps: readonly TimedStep[]): boolean {
-  const simulation = new Simulation(createRunPlan(scenario, protocol))
+function isFaithful(scenario: Scenario, simulator: Simulator, script: Script, steps: readonly TimedStep[]): boolean {
+  const simulation = simulator(scenario)
   return steps.every(({ atMs }, at) => {
     simulation.runTo(msToMicros(atMs + 1.5 * DELAY_MS))
     const { nodes } = simulation.world()
@@ -186,7 +185,7 @@ function isFaithful(scenario: Scenario, protocol: Protocol, script: Script, step
   })
 }
 
-function findRun(script: Script, protocol: Protocol): Scenario | undefined {
+function findRun(script: Script, simulator: Simulator): Scenario | undefined {
   const { acceptors } = script
   const steps = applyPaxosSteps(script).results.map((result, at) => ({ ...result, atMs: (at + 1) * STEP_MS }))
   const attempts = listAttempts(steps)
@@ -195,14 +194,14 @@ function findRun(script: Script, protocol: Protocol): Scenario | undefined {
   let replays = 0
   for (const cast of iterateCasts(attempts.map((attempt) => listProposers(attempt, steps)))) {
     const scenario = toScenario(script, steps, attempts, cast)
-    if (isFaithful(scenario, protocol, script, steps)) return scenario
+    if (isFaithful(scenario, simulator, script, steps)) return scenario
     if (++replays === MAX_REPLAYS) break
   }
   return undefined
 }
 
 /** Returns a run that has been checked against the execution. If it can, the run starts after the case's steps. */
-export function findRunOfExecution(execution: PaxosExecution, protocol: Protocol): Scenario | undefined {
+export function findRunOfExecution(execution: PaxosExecution, simulator: Simulator): Scenario | undefined {
   const { acceptors, reboots, early, steps, late } = execution
   const all = [...early, ...steps, ...late]
   const requests = all.filter(({ phase }) => phase !== 'reboot')
@@ -218,5 +217,5 @@ export function findRunOfExecution(execution: PaxosExecution, protocol: Protocol
   const fromNow = { acceptors: now.final, steps: late }
   // A run that starts now does not know what the acceptors have accepted and replaced.
   const showsChoices = () => applyPaxosSteps(fromNow).chosen.length >= applyExecution(execution).chosen.length
-  return (showsChoices() && findRun(fromNow, protocol)) || findRun({ acceptors, reboots, steps: all }, protocol)
+  return (showsChoices() && findRun(fromNow, simulator)) || findRun({ acceptors, reboots, steps: all }, simulator)
 }

@@ -1,4 +1,3 @@
-import type { Protocol } from '#core/engine/protocol.ts'
 import type { WorksheetSolution } from '../case-kind.ts'
 import { getMajoritySize, iterateSubsets } from '../quorums.ts'
 import { applyPaxosSteps, sortByAcceptedProposal, wouldAcceptorPromise } from './acceptors.ts'
@@ -6,6 +5,7 @@ import type { PaxosAcceptor, PaxosCase, PaxosOutcome, PaxosRequest } from './acc
 import { applyExecution, type PaxosExecution } from './executions.ts'
 import { serializePaxosRequest } from './notation.ts'
 import { findPossibilities } from './possibilities.ts'
+import type { Simulator } from '../simulator.ts'
 
 /** The limit for all questions together. It is enough for one question about 21 acceptors. */
 const MAX_QUORUMS = 400_000
@@ -99,9 +99,9 @@ function getFields({ acceptors, questions }: PaxosCase, evidence: PaxosEvidence)
 
 export type PaxosSolution = WorksheetSolution<ReturnType<typeof getFields>, PaxosEvidence>
 
-export function solvePaxosCase(parsed: PaxosCase, protocol?: Protocol): PaxosSolution {
+export function solvePaxosCase(parsed: PaxosCase, simulator?: Simulator): PaxosSolution {
   const outcome = applyPaxosSteps(parsed)
-  const evidence = { ...outcome, ...findPossibilities(parsed, outcome, protocol) }
+  const evidence = { ...outcome, ...findPossibilities(parsed, outcome, simulator) }
   const fields = getFields(parsed, evidence)
   const hasGivenUp = evidence.future.type === 'undecided' || fields.proposals.some(({ byQuorum }) => byQuorum === null)
   return { fields, evidence, hasGivenUp }

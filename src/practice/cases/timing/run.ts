@@ -1,12 +1,11 @@
 import { toMessageRef } from '#core/engine/network/message-id.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
-import { microsToMs, type Protocol } from '#core/engine/protocol.ts'
+import { microsToMs } from '#core/engine/protocol.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Simulation } from '#core/engine/simulation.ts'
 import type { MessageId, TraceEvent } from '#core/engine/trace.ts'
 import { createPracticeScenario } from '../practice-scenario.ts'
 import { findHolder, getDefaultDelayMs, toNodeId, toProcess } from './model.ts'
 import type { ProtocolNote, TimedAction, TimedCase, TimedFamily } from './model.ts'
+import type { Simulator } from '../simulator.ts'
 
 export const MAX_RUN_STEPS = 3000
 const NEVER_MS = 1e11
@@ -111,14 +110,14 @@ const findFirstEntry = (trace: readonly TraceEvent[]): number =>
   trace.findIndex((event) => event.kind === 'note' && event.note === 'enters')
 
 /** Returns the moves that put the holder into the critical section at 0: each message that it needs arrives at once. */
-export function listEntryMoves(family: TimedFamily, parsed: TimedCase, protocol: Protocol): Scenario['script'] {
+export function listEntryMoves(family: TimedFamily, parsed: TimedCase, simulator: Simulator): Scenario['script'] {
   const holder = findHolder(parsed)
   if (!holder) return []
   const { isHeld: _, ...request } = holder
   const { messages, trace } = runTimedCase(
     family,
     { ...parsed, actions: [request], links: [], delayMs: 1 },
-    protocol,
+    simulator,
     [],
   )
   const count = trace.slice(0, findFirstEntry(trace)).filter(({ kind }) => kind === 'send').length
@@ -134,14 +133,14 @@ export function listEntryMoves(family: TimedFamily, parsed: TimedCase, protocol:
 export function runTimedCase(
   family: TimedFamily,
   parsed: TimedCase,
-  protocol: Protocol,
+  simulator: Simulator,
   moves: Scenario['script'],
   entry: Scenario['script'] = [],
 ): TimedRun {
   const scenario = toScenario(family, parsed, moves, entry)
   const trace: TraceEvent[] = []
   const notes: ProtocolNote[] = []
-  const simulation = new Simulation(createRunPlan(scenario, protocol), { trace })
+  const simulation = simulator(scenario, { trace })
   for (let read = 0; simulation.steps < MAX_RUN_STEPS && simulation.step(); read = trace.length) {
     notes.push(...trace.slice(read).filter((event) => event.kind === 'note'))
     if (family.isFinished?.(parsed, notes)) break

@@ -1,9 +1,10 @@
-import { microsToMs, type Protocol } from '#core/engine/protocol.ts'
+import { microsToMs } from '#core/engine/protocol.ts'
 import type { WorksheetAnswer } from '../case-kind.ts'
 import { enforceOrders, fillsArrival, type OrderedRun, type Rescheduling } from './arrivals.ts'
 import { findHolder, formatMessage, formatMs, getProcessName, toCaseTime, toProcess } from './model.ts'
 import type { Arrival, TimedCase, TimedEvent, TimedFamily, TimedSolution } from './model.ts'
 import { listEntryMoves, MAX_RUN_STEPS, runTimedCase, type TimedRun } from './run.ts'
+import type { Simulator } from '../simulator.ts'
 
 const formatArrival = (parsed: TimedCase, arrival: Pick<Arrival, 'type' | 'subject' | 'from'>): string =>
   formatMessage(arrival) + (arrival.from === undefined ? '' : ` from ${getProcessName(parsed, arrival.from)}`)
@@ -112,15 +113,15 @@ const ENDLESS_RUN: WorksheetAnswer = {
   reason: `The worksheet gave up, because the input is too large or its run does not end within ${MAX_RUN_STEPS} steps.`,
 }
 
-export function solveTimedCase(family: TimedFamily, parsed: TimedCase, protocol: Protocol): TimedSolution {
+export function solveTimedCase(family: TimedFamily, parsed: TimedCase, simulator: Simulator): TimedSolution {
   const algorithm = parsed.algorithm.value
   const fail = (obstacle: WorksheetAnswer): TimedSolution => {
     const hasGivenUp = obstacle.verdict === 'undecided'
     const fields = { algorithm, possible: hasGivenUp ? null : false, events: null, messageCount: null, messages: null }
     return { fields, evidence: { obstacle, remarks: [] }, hasGivenUp }
   }
-  const entry = listEntryMoves(family, parsed, protocol)
-  const ordered = enforceOrders(parsed, (moves) => runTimedCase(family, parsed, protocol, moves, entry))
+  const entry = listEntryMoves(family, parsed, simulator)
+  const ordered = enforceOrders(parsed, (moves) => runTimedCase(family, parsed, simulator, moves, entry))
   if (!ordered || ordered.run.steps >= MAX_RUN_STEPS) return fail(ENDLESS_RUN)
   const { run, changes } = ordered
   const obstacle =

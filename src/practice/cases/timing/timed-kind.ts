@@ -9,9 +9,9 @@ export const createTimedKind = (family: TimedFamily): WorksheetCaseKind<TimedCas
   protocolId: family.id,
   parse: (source) => parseTimedCase(family, source),
   print: ({ text }) => text,
-  solve(parsed, protocol) {
-    if (!protocol) throw new TypeError(`A ${family.id} case needs its protocol. Load it with loadWorksheetCase.`)
-    return solveTimedCase(family, parsed, protocol)
+  solve(parsed, simulator) {
+    if (!simulator) throw new TypeError(`A ${family.id} case needs a simulator. Load it with loadWorksheetCase.`)
+    return solveTimedCase(family, parsed, simulator)
   },
   explain: (parsed, solution) => explainTimedCase(family, parsed, solution),
   draw: drawTimedCase,

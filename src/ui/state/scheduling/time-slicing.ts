@@ -1,9 +1,6 @@
-import { defaultRunBudget, type RunBudget } from '#core/engine/run/budget.ts'
 import { createCooperativeScheduler, nonYieldingScheduler } from '#core/engine/run/cooperative-scheduler.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { Timeline } from '#core/engine/timeline.ts'
-import { Run } from '#runtime/run.ts'
+import type { Run } from '#runtime/run.ts'
 import { runLongTask, isAbortError, type LongTaskContext } from './long-task.ts'
 
 const SLICE_MS = 8
@@ -59,7 +56,7 @@ function retry(work: () => void, onCancel?: () => void): void {
 }
 
 /** Interrupts long computations in the browser. Prerendering and tests have no page to keep responsive. */
-const scheduler =
+export const scheduler =
   typeof document === 'undefined'
     ? nonYieldingScheduler
     : createCooperativeScheduler({
@@ -76,16 +73,6 @@ export function runOrRetryAsLongTask(work: () => void): void {
 
 /** Runs `work`, unless its simulation takes longer than `limitMs`. Returns false if it was interrupted. */
 export const tryWithin = (limitMs: number, work: () => void): boolean => scheduler.attempt(work, limitMs)
-
-/** Creates a run whose simulation yields to the browser regularly, so that the page stays responsive. */
-export const createTimeSlicedRun = (
-  scenario: Scenario,
-  protocol: Protocol,
-  authored?: Scenario,
-  budget: RunBudget = defaultRunBudget,
-): Run =>
-  // oxlint-disable-next-line no-restricted-properties -- this is the wrapper that the rule recommends
-  Run.create(scenario, protocol, authored, { ...budget, scheduler })
 
 /** Computes the run's checksum in time slices. Rejects with `InputLimitError` if the run is over budget. */
 export const computeRunChecksum = (timeline: Timeline): Promise<void> =>

@@ -2,6 +2,7 @@ import { useHasPresentationLayout } from '../theme.ts'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { useUiStore } from '../ui-store.ts'
 import { usePlayerSelector, useSandboxSlug, useWorkspace } from '../usePlayer.ts'
+import { isBuildingExecution } from './execution.ts'
 
 /** Matches screens on which theme.css increases the root font size by a quarter or more. */
 const HUGE_SCREEN_QUERY = '(min-width: 3080px) and (min-height: 1740px)'
@@ -13,10 +14,7 @@ export function useIsLargeTextMode(): boolean {
   return hasPresentationLayout || isHugeScreen
 }
 
-/** Starts the scenario id of a run in which a student builds the execution that a practice question asks for. */
-export const EXECUTION_ID_PREFIX = 'practice-execution-'
-
-export const useIsBuildingExecution = (): boolean => useWorkspace().origin.id.startsWith(EXECUTION_ID_PREFIX)
+export const useIsBuildingExecution = (): boolean => isBuildingExecution(useWorkspace())
 
 /** Whether the side panel is open below the figure, without covering it: in a sandbox or an execution, on an upright phone or tablet. */
 export function useIsPanelBelowStage(): boolean {

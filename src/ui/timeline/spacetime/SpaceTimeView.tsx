@@ -19,7 +19,10 @@ import type { TraceEvent } from '#core/engine/trace.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { getEventNode } from '#view-model/scene/spacetime/drawn-events.ts'
 import { getDrawnMoment } from '../furthest-moment.ts'
-import { DropdownMenu, DropdownMenuItem } from '#ui/components/DropdownMenu.tsx'
+import { Icon } from '#ui/components/Icon.tsx'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { MenuButton } from '#ui/components/MenuButton.tsx'
+import type { ActionMenuProps } from '#ui/components/DropdownMenu.tsx'
 import { Prose } from '#ui/components/Prose.tsx'
 import { navigate } from '#ui/state/navigation.ts'
 import type { ChartProps, DiagramView } from './DiagramLayers.tsx'
@@ -27,6 +30,11 @@ import { useFaultMapSwitch } from './faults/useFaultMapSwitch.tsx'
 import { FigureChart } from './FigureChart.tsx'
 import { TimeChart } from './TimeChart.tsx'
 import './spacetime.css'
+
+const ActionMenu = lazyComponent<'ActionMenu', ActionMenuProps>(
+  () => import('#ui/components/DropdownMenu.tsx'),
+  'ActionMenu',
+)
 
 function describeFigure(timeline: Timeline, model: SpaceTimeDiagramModel, isCausal: boolean): string {
   const { plan, columns } = model
@@ -122,6 +130,18 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
     frontierAt: frontier.at,
     modelStep: step,
   }
+
+  const actions: ActionMenuProps['actions'] = [
+    { title: isCausal ? 'Arrange by real time' : 'Arrange in columns', onAction: () => setCausal(!isCausal) },
+    !isCausal && {
+      title: `${hidesRoutine ? 'Show' : 'Hide'} heartbeats and acks`,
+      onAction: () => setHidesRoutine(!hidesRoutine),
+    },
+    canCut && { title: showsCut ? 'Hide the cut' : 'Show a cut', onAction: () => setShowsCut(!showsCut) },
+    !isEmbedded && { title: 'Open in worksheet', onAction: () => navigate('/practice/worksheet/#run') },
+    { title: 'Download as SVG', onAction: () => void download('svg') },
+    { title: 'Download as TikZ', onAction: () => void download('tikz') },
+  ]
   return (
     <div className="spacetime" data-size={size}>
       <div className="spacetime-bar">
@@ -130,29 +150,10 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
           <span className="text-muted">{getHint()}</span>
         </p>
         {mapSwitch}
-        <DropdownMenu label="Diagram">
-          <DropdownMenuItem
-            title={isCausal ? 'Arrange by real time' : 'Arrange in columns'}
-            onAction={() => setCausal(!isCausal)}
-          />
-          {!isCausal && (
-            <DropdownMenuItem
-              title={`${hidesRoutine ? 'Show' : 'Hide'} heartbeats and acks`}
-              onAction={() => setHidesRoutine(!hidesRoutine)}
-            />
-          )}
-          {canCut && (
-            <DropdownMenuItem
-              title={showsCut ? 'Hide the cut' : 'Show a cut'}
-              onAction={() => setShowsCut(!showsCut)}
-            />
-          )}
-          {!isEmbedded && (
-            <DropdownMenuItem title="Open in worksheet" onAction={() => navigate('/practice/worksheet/#run')} />
-          )}
-          <DropdownMenuItem title="Download as SVG" onAction={() => void download('svg')} />
-          <DropdownMenuItem title="Download as TikZ" onAction={() => void download('tikz')} />
-        </DropdownMenu>
+        <MenuButton Menu={ActionMenu} menuProps={{ label: 'Diagram', actions }} className="text-14 whitespace-nowrap">
+          Diagram
+          <Icon name="chevron" size={16} />
+        </MenuButton>
       </div>
       {canCut && showsCut && <p ref={setCutStatus} className="spacetime-cut" aria-live="polite" />}
       {mapLegend}

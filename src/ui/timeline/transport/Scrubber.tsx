@@ -7,9 +7,9 @@ import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { subscribeThrottled } from '#ui/state/scheduling/throttled-subscription.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '#ui/state/usePlayer.ts'
 import { getFurthestPlayedMoment } from '../furthest-moment.ts'
+import { PlayheadTrack } from '../lanes/PlayheadTrack.tsx'
 
 const TimelineLanes = lazyComponent(() => import('../lanes/TimelineLanes.tsx'), 'TimelineLanes')
-const PlayheadTrack = lazyComponent(() => import('../lanes/PlayheadTrack.tsx'), 'PlayheadTrack')
 const SliderHandles = lazyComponent(() => import('../drag/SliderHandles.tsx'), 'SliderHandles')
 
 const DRAG_THRESHOLD_PX = 3

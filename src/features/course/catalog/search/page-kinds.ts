@@ -1,4 +1,4 @@
-import type { SitePage } from '../site-pages.ts'
+import type { SitePage } from '../top-level-pages.ts'
 
 export type PageKind = SitePage['kind'] | 'handout' | 'worksheet'
 

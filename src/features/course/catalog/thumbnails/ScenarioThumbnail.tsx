@@ -35,10 +35,11 @@ async function loadThumbnails(): Promise<ThumbnailsById> {
     return {}
   }
 }
-const thumbnails = loadThumbnails()
+let thumbnails: Promise<ThumbnailsById> | undefined
+const getThumbnails = () => (thumbnails ??= loadThumbnails())
 
 const LoadedThumbnail = ({ id }: { id: string }) => (
-  <ThumbnailSvg thumbnail={(use(ThumbnailsContext) ?? use(thumbnails))[id]} />
+  <ThumbnailSvg thumbnail={(use(ThumbnailsContext) ?? use(getThumbnails()))[id]} />
 )
 
 /** Renders a thumbnail. Its markup is inserted from a timer, so that many thumbnails do not block the page. */

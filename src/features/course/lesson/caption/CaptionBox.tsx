@@ -1,12 +1,9 @@
 import { useRef, type ReactNode, useLayoutEffect, type RefObject, useEffect } from 'react'
 import type { ResultKind } from '#core/engine/protocol/results.ts'
 import { Icon, ViolationIcon, type IconName } from '#ui/components/Icon.tsx'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { withNbspAroundOperators } from '#ui/browser/non-breaking-spaces.ts'
 import type { StageCaption } from '#view-model/narration/caption.ts'
+import { GlossaryText } from '../glossary/GlossaryText.tsx'
 import './caption.css'
-
-const GlossaryText = lazyComponent(() => import('../glossary/GlossaryText.tsx'), 'GlossaryText')
 
 interface CaptionBoxProps {
   readonly label?: string
@@ -65,7 +62,7 @@ export function CaptionBox({
       <div className="caption-body">
         {heading && <p className="caption-heading">{heading}</p>}
         <p className="caption-text" data-result={result} aria-live={result && 'polite'} aria-atomic={result && true}>
-          <GlossaryText text={text} fallback={withNbspAroundOperators(text)} />
+          <GlossaryText text={text} />
         </p>
         {children}
       </div>

@@ -4,7 +4,7 @@ import { sizeSchema } from '#grading/practice/link.ts'
 import type { Step } from '#practice/questions/executions/steps.ts'
 import { getQuestionUrlPath, type GeneratedQuestionRef } from '#practice/questions/url.ts'
 import { tryParseJson } from '#ui/browser/web-storage.ts'
-import { EXECUTION_ID_PREFIX } from '#ui/state/selectors/layout.ts'
+import { EXECUTION_ID_PREFIX } from '#ui/state/selectors/execution.ts'
 import { workStorageItem } from '#ui/state/work-storage.ts'
 
 /** An execution that a question and the simulator pass to each other. It survives a reload of either page. */

@@ -2,7 +2,8 @@ import { useId, useState } from 'react'
 import type { ProtocolKnob } from '#core/engine/protocol/settings.ts'
 import { KnobRow } from '#ui/components/ProtocolKnobs.tsx'
 import { FieldErrorMessage, textFieldClass } from '#ui/components/TextArea.tsx'
-import { usePlayerSelector, useWorkspace, useWorkspaceOpener } from '#ui/state/usePlayer.ts'
+import { usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
 import { restartWithKnob } from '#features/algorithms/sandbox/knob-restart.ts'
 
 /** Edits a knob that cannot change during a run. A new value restarts the run, or opens another algorithm's sandbox. */

@@ -1,4 +1,3 @@
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { usePlayerState, usePlayer, useWorkspace, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { useComparedRuns, stopComparing, getComparedRuns, getComparedRunIndexes, getRunLabel } from './compared-runs.ts'
 import { useRunStep } from '#features/course/path/useRunStep.ts'
@@ -18,8 +17,7 @@ import {
   findRunDivergence,
   type TraceDivergence,
 } from '#view-model/narration/compare/trace-divergence.ts'
-
-const LessonCaption = lazyComponent(() => import('#features/course/lesson/LessonCaption.tsx'), 'LessonCaption')
+import { LessonCaption } from '#features/course/lesson/LessonCaption.tsx'
 
 /** Shows two runs side by side, playing in sync. A summary or the lesson's question appears below them. */
 export function CompareView() {

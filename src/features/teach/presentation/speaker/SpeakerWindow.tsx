@@ -14,7 +14,7 @@ import { Logo } from '#ui/components/Icon.tsx'
 import { ToastBar } from '#ui/notifications/ToastBar.tsx'
 import { useApplyTheme } from '#ui/state/theme.ts'
 import { tickWhilePlaying } from '#ui/state/scheduling/playback-ticks.ts'
-import { WorkspaceContext } from '#ui/state/usePlayer.ts'
+import { WorkspaceContext } from '#ui/state/workspace-context.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import { TalkTimer } from './TalkTimer.tsx'
 import { SpeakerOverview } from './SpeakerOverview.tsx'
@@ -40,8 +40,7 @@ export function SpeakerWindow({ lectureId }: { lectureId: string }) {
     () => workspace && listenForSpeakerKeys(workspace.player, step, slide !== undefined),
     [workspace, step, slide],
   )
-  // The stage reports that the window is ready for input, but a slide has no stage.
-  useEffect(() => slide && markPagePartLoading()(), [slide])
+  useEffect(() => (workspace ? undefined : markPagePartLoading()), [workspace])
   const title = slide ? getTextSlideTitle(slide) : workspace && getWorkspaceTitle(workspace)
   useEffect(() => {
     document.title = title === undefined ? 'Speaker view' : `Speaker view · ${title} · Faultline`

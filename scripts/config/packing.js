@@ -1,0 +1,104 @@
+/** Packs modules into few chunks, such that each view downloads little that it does not need. */
+
+/**
+ * @typedef {object} View
+ * @property {ReadonlySet<string>} modules everything that it needs, including all static imports
+ * @property {number} weight how often it is opened, relative to the other views
+ * @property {readonly string[]} groups A view never downloads a module that no view of one of its groups needs.
+ */
+/** @typedef {{ size: number, imports: readonly string[] }} Module */
+/** @typedef {{ ids: string[], size: number, views: Set<View>, imports: Set<Chunk>, groups: string }} Chunk */
+
+/** A request costs as much as this many characters of source code, which compress to about 6 kB. */
+const REQUEST_COST = 24_000
+
+/**
+ * Groups the modules by the views that need them, and then merges the groups that are too small to be worth a request.
+ * @param {readonly View[]} views @param {(id: string) => Module} getModule
+ * @returns {string[][]} the module ids of each chunk
+ */
+export function packModules(views, getModule) {
+  const chunks = groupByViews(views, getModule)
+  for (let pair = findBestMerge(chunks); pair; pair = findBestMerge(chunks)) merge(chunks, ...pair)
+  return Array.from(chunks, ({ ids }) => ids)
+}
+
+/** @param {readonly View[]} views @param {(id: string) => Module} getModule @returns {Set<Chunk>} */
+function groupByViews(views, getModule) {
+  /** @type {Map<string, Chunk>} */
+  const byViews = new Map()
+  /** @type {Map<string, Chunk>} */
+  const byModule = new Map()
+  for (const id of new Set(views.flatMap(({ modules }) => Array.from(modules)))) {
+    const users = views.filter(({ modules }) => modules.has(id))
+    const key = users.map((view) => views.indexOf(view)).join()
+    /** @type {Chunk} */
+    const chunk = byViews.get(key) ?? {
+      ids: [],
+      size: 0,
+      views: new Set(users),
+      imports: new Set(),
+      groups: listGroups(users),
+    }
+    chunk.ids.push(id)
+    chunk.size += getModule(id).size
+    byViews.set(key, chunk)
+    byModule.set(id, chunk)
+  }
+
+  for (const [id, chunk] of byModule)
+    for (const imported of getModule(id).imports) chunk.imports.add(byModule.get(imported) ?? chunk)
+  return new Set(byViews.values())
+}
+
+/** @param {readonly View[]} views */
+const listGroups = (views) => [...new Set(views.flatMap(({ groups }) => groups))].toSorted().join()
+
+/** @param {ReadonlySet<Chunk>} chunks @returns {[Chunk, Chunk] | undefined} the pair that gains most, if any gains */
+function findBestMerge(chunks) {
+  /** @type {[Chunk, Chunk] | undefined} */
+  let best
+  let bestRatio = 1
+  for (const a of chunks)
+    for (const b of chunks) {
+      if (a === b) break
+      if (a.groups !== b.groups) continue
+
+      const ratio = getWasteRatio(a, b)
+      if (ratio >= bestRatio || needsMoreChunks(a, b) || needsMoreChunks(b, a)) continue
+      best = [a, b]
+      bestRatio = ratio
+    }
+  return best
+}
+
+/** Returns the unneeded code that a merge adds, relative to the cost of the requests that it saves. @param {Chunk} a @param {Chunk} b */
+function getWasteRatio(a, b) {
+  let waste = 0
+  let saving = 0
+  for (const view of a.views) {
+    if (b.views.has(view)) saving += view.weight * REQUEST_COST
+    else waste += view.weight * b.size
+  }
+  for (const view of b.views) if (!a.views.has(view)) waste += view.weight * a.size
+  return saving === 0 ? Infinity : waste / saving
+}
+
+/**
+ * Returns true if a view of `a` lacks one of the imports of `b`. Without such merges, a chunk's imports always have all
+ * its views, so the chunks cannot form a cycle.
+ * @param {Chunk} a @param {Chunk} b
+ */
+const needsMoreChunks = (a, b) =>
+  [...b.imports].some((imported) => imported !== b && [...a.views].some((view) => !imported.views.has(view)))
+
+/** Moves `b` into `a`. @param {Set<Chunk>} chunks @param {Chunk} a @param {Chunk} b */
+function merge(chunks, a, b) {
+  a.ids.push(...b.ids)
+  a.size += b.size
+  for (const view of b.views) a.views.add(view)
+  for (const imported of b.imports) a.imports.add(imported)
+
+  chunks.delete(b)
+  for (const { imports } of chunks) if (imports.delete(b)) imports.add(a)
+}

@@ -1,0 +1,61 @@
+/** The app's entries in the browser history. */
+import { readPagePath, toHrefWithSiteParams } from '#ui/browser/page-url.ts'
+import { isSimulatorShown, preferTeachSectionFlag, useNavigation } from '#ui/state/navigation.ts'
+import { markOwnLink } from '#features/share/link/link-checks.ts'
+
+/** Returns a `history.state` value. It distinguishes the app's history entries from URLs that the user enters. */
+const createEntryId = () => `faultline ${Math.random()}`
+
+/** `history.state` of the entry that shows the open workspace, or `undefined` if no entry does. */
+let workspaceEntry: unknown
+
+/** The current entry's address. It is restored when the user enters a link that does not open. */
+let currentAddress = location.href
+
+let navigationCount = 0
+
+/** Starts a navigation, which supersedes any that is still loading. The result tells whether it is still the latest. */
+export function beginNavigation(): () => boolean {
+  const number = ++navigationCount
+  return () => number === navigationCount
+}
+
+export const isAtAppEntry = (): boolean => typeof history.state === 'string'
+
+export const isAtWorkspaceEntry = (): boolean => history.state === workspaceEntry
+
+/** Makes the current entry one of the app's. */
+export function claimEntry(): void {
+  if (!isAtAppEntry()) history.replaceState(createEntryId(), '')
+}
+
+/** Records that the current entry shows a newly opened workspace, unless it shows a page without a run. */
+export function claimEntryForWorkspace(): void {
+  claimEntry()
+  workspaceEntry = isSimulatorShown() ? history.state : undefined
+}
+
+export const pushEntry = (page: string): void => history.pushState(createEntryId(), '', toHrefWithSiteParams(page))
+
+export const replaceEntry = (page: string): void =>
+  history.replaceState(createEntryId(), '', toHrefWithSiteParams(page))
+
+export function replaceWorkspaceEntry(page: string, isOwn: boolean): void {
+  if (isOwn) workspaceEntry = markOwnLink(workspaceEntry)
+  history.replaceState(workspaceEntry, '', toHrefWithSiteParams(page, ['workshop', 'figure-of']))
+  currentAddress = location.href
+  useNavigation.setState({ path: readPagePath() })
+}
+
+/** Replaces the address that the user has entered with that of the shown page. */
+export function restoreAddress(): void {
+  history.replaceState(isSimulatorShown() ? workspaceEntry : createEntryId(), '', currentAddress)
+}
+
+export function showPageFromUrl(): void {
+  const path = readPagePath()
+  currentAddress = location.href
+  document.documentElement.toggleAttribute('data-navigated', true)
+  if (/^\/(teach|course)\//.test(path)) preferTeachSectionFlag.write(path.startsWith('/teach/') ? 'yes' : undefined)
+  useNavigation.setState({ path })
+}

@@ -1,0 +1,107 @@
+import { isFromContentEditable } from '#ui/browser/content-editable.ts'
+import {
+  isStaticPagePath,
+  isPracticePath,
+  isSimulatorPath,
+  parsePageUrl,
+  readPagePath,
+  toHrefWithSiteParams,
+} from '#ui/browser/page-url.ts'
+import { useNavigation } from '#ui/state/navigation.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
+import {
+  beginNavigation,
+  claimEntry,
+  isAtAppEntry,
+  isAtWorkspaceEntry,
+  pushEntry,
+  replaceEntry,
+  restoreAddress,
+  showPageFromUrl,
+} from './history.ts'
+import { opener } from './workspace-opener.ts'
+import { getWorkspace } from './workspace-store.ts'
+
+/** Handles the app's links, Back and Forward, and share links that are entered or pasted. Returns a cleanup function. */
+export function startRouter(): () => void {
+  claimEntry()
+  useNavigation.setState({ navigate: (page) => void openPage(page) })
+
+  const controller = new AbortController()
+  const { signal } = controller
+  addEventListener('popstate', () => void openReachedEntry(), { signal })
+  addEventListener('hashchange', openEnteredLink, { signal })
+  document.addEventListener('paste', openPastedLink, { signal })
+  return () => controller.abort()
+}
+
+async function openPage(page: string): Promise<void> {
+  const url = parsePageUrl(page)
+  useUiStore.setState({ drawer: null, menu: null, notice: null })
+  if (isSimulatorPath(url.pathname)) return opener.workspace(() => openOwnRun(url))
+
+  beginNavigation()
+  await leaveRun().catch(() => undefined)
+  if (isStaticPagePath(url.pathname)) return location.assign(toHrefWithSiteParams(page))
+
+  // A link to the current page adds no entry, as in a browser.
+  if (url.pathname === readPagePath()) replaceEntry(page)
+  else pushEntry(page)
+  showPageFromUrl()
+  scrollTo(0, 0)
+}
+
+async function leaveRun(): Promise<void> {
+  const workspace = getWorkspace()
+  if (!workspace) return
+
+  workspace.player.pause()
+  const { saveWorkspaceEntry } = await import('./url-sync.ts')
+  await saveWorkspaceEntry(workspace)
+}
+
+/** Opens the run at `url` and marks it as revisited, so that no notice says that someone else shared it. */
+async function openOwnRun(url: URL): Promise<Workspace> {
+  const { openWorkspaceFromUrl } = await import('./url-opener.ts')
+  return { ...(await openWorkspaceFromUrl(url)), isRevisited: true }
+}
+
+/** Opens the history entry that Back or Forward has reached. */
+async function openReachedEntry(): Promise<void> {
+  if (!isAtAppEntry()) return
+
+  const isLatest = beginNavigation()
+  const path = readPagePath()
+  useUiStore.setState({ drawer: null, menu: null })
+  if (!isSimulatorPath(path) || isAtWorkspaceEntry()) return showPageFromUrl()
+
+  const url = parsePageUrl(`${path}${location.search}${location.hash}`)
+  const { isUnknownScenarioPath } = await import('./run-paths.ts')
+  const isUnknown = url.hash === '' && (await isUnknownScenarioPath(path))
+  if (!isLatest()) return
+
+  if (isUnknown) useNavigation.setState({ path: '/not-found/' })
+  else await opener.workspace(() => openOwnRun(url), 'popstate')
+}
+
+function openEnteredLink(): void {
+  if (isAtAppEntry()) return
+  if (isPracticePath(readPagePath())) {
+    claimEntry()
+    return showPageFromUrl()
+  }
+
+  // The address changes only when the new link has opened.
+  const text = location.hash
+  restoreAddress()
+  if (text.length > 1) void opener.link(text)
+}
+
+const linkPattern = /(?:#|%23)[A-Z][\w-]{8,}/
+
+function openPastedLink(event: ClipboardEvent): void {
+  const text = event.clipboardData?.getData('text') ?? ''
+  const isInField = event.target instanceof Element && event.target.closest('input, textarea') !== null
+  if (!isInField && !isFromContentEditable(event) && linkPattern.test(text)) void opener.link(text)
+}

@@ -1,0 +1,33 @@
+import { openScenarioFromUrl } from '#features/course/catalog/scenario-url.ts'
+import { openLink } from '#features/teach/lecture/link-opener.ts'
+import { openProgramLazily } from '#features/challenges/editor/entry-points.ts'
+import { openDefaultScenario, openWelcomeWorkspace, type Workspace } from '#ui/state/workspace.ts'
+
+/**
+ * Opens the scenario, sandbox, challenge or share link that a URL names. A share link in the fragment takes precedence over the
+ * path. Throws if the share link is invalid.
+ */
+export async function openWorkspaceFromUrl({ pathname, searchParams, hash }: URL): Promise<Workspace> {
+  if (hash.length > 1) return trustIfBookLink(await openLink(hash), searchParams.get('figure-of'))
+  const [, section, slug] = pathname.split('/')
+  if (section === 'scenarios' && slug) return openScenarioFromUrl(slug, searchParams.get('variant') ?? undefined)
+  if (section === 'algorithms' && slug) {
+    if (searchParams.has('task') || searchParams.has('listing'))
+      return (await import('#features/algorithms/sandbox/linked-sandbox.ts')).openLinkedSandbox(slug, searchParams)
+    const { openSandboxFromUrl } = await import('#features/algorithms/sandbox/route.ts')
+    return openSandboxFromUrl(slug)
+  }
+  if (searchParams.has('recording'))
+    return (await import('#features/algorithms/recordings/pending-recording.ts')).openPendingRecording()
+  if (section === 'editor') return (await import('#features/algorithms/sandbox/workspaces.ts')).openSandboxOnSetupTab()
+  const program = searchParams.get('workshop') ?? (section === 'challenges' ? pathname : null)
+  if (program !== null) return openProgramLazily(program)
+  return pathname === '/' ? openWelcomeWorkspace() : openDefaultScenario()
+}
+
+/** Skips the warning about third-party text if the share link comes from a figure in one of our essays. */
+async function trustIfBookLink(workspace: Workspace, chapter: string | null): Promise<Workspace> {
+  if (chapter === null || !workspace.shareLinkHasCustomText) return workspace
+  const { hasOnlyTrustedText } = await import('#features/course/essays/trusted-text.ts')
+  return { ...workspace, shareLinkHasCustomText: !(await hasOnlyTrustedText(workspace, chapter)) }
+}

@@ -1,0 +1,117 @@
+import { getScenarioPath } from '#content/scenario-registry.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
+import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
+import { ShareLinkError } from '#runtime/link/error.ts'
+import { getLectureUrlHash } from '#features/teach/lecture/lecture-url.ts'
+import { getLecturePosition, useLecturePosition } from '#ui/state/lecture-position.ts'
+import { saveLastVisitedScenario } from '#ui/state/navigation.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { getShownRunSource, type Workspace } from '#ui/state/workspace.ts'
+import { createLinkWithoutChecksum, createWorkspaceLink } from '#features/share/link/workspace-link.ts'
+import { isUnknownScenarioPath } from './run-paths.ts'
+import { RECORDING_FILE_PAGE } from '#features/algorithms/recordings/handover.ts'
+import { claimEntryForWorkspace, isAtWorkspaceEntry, pushEntry, replaceWorkspaceEntry } from './history.ts'
+
+const DEBOUNCE_MS = 400
+
+/** Returns the path of the page that shows the workspace's run. */
+async function getWorkspacePath(workspace: Workspace): Promise<string> {
+  const { origin, isPreset } = getShownRunSource(workspace)
+  if (getLecturePosition(workspace)?.lecture) return '/simulator/'
+  if (origin.sandbox !== undefined) {
+    const path = `/algorithms/${origin.sandbox}/`
+    return (await isUnknownScenarioPath(path)) ? '/simulator/' : path
+  }
+  if (isPreset) return getScenarioPath(origin.id)
+  if (!origin.program) return '/simulator/'
+  const { findChallengeForScenario } = await import('#runtime/program-tests/base-scenario.ts')
+  return findChallengeForScenario(origin)?.path ?? '/simulator/'
+}
+
+/** Returns true if the run and the playback position are as opened. A sandbox opens running, so it may have played on. */
+function isAsOpened({ player, pristine }: Workspace): boolean {
+  if (!pristine) return false
+  const { at, status } = player.getState()
+  const { plan } = player.run()
+  if (!isEndlessRun(plan)) return player.run() === pristine.run && at === pristine.at
+  const isSameRun = hasSameJsonText(plan.script, pristine.run.plan.script) && plan.config === pristine.run.plan.config
+  return isSameRun && (status === 'playing' || at === pristine.at)
+}
+
+/**
+ * Returns the workspace's URL. It has a fragment only if the run or the playback position differs from what the path
+ * alone opens. Returns `undefined` if the run is too large for a link (the share panel then offers a file).
+ */
+async function getWorkspacePage(workspace: Workspace, createLink = createWorkspaceLink): Promise<string | undefined> {
+  const { origin, variant } = getShownRunSource(workspace)
+  const path = await getWorkspacePath(workspace)
+  try {
+    const lecture = await getLectureUrlHash(workspace)
+    const isPristine = !lecture && isAsOpened(workspace) && workspace.player.session().movedNodes.length === 0
+    if (isPristine) return variant === undefined ? path : `${path}?variant=${variant}`
+    return `${path}${lecture ?? (await createLink(workspace))}`
+  } catch (error) {
+    if (!(error instanceof ShareLinkError)) throw error
+    return origin.recording && RECORDING_FILE_PAGE
+  }
+}
+
+/** Saves the open run's URL in the browser history. With `isOwn`, a reload shows no third-party warning. */
+async function updateWorkspaceEntry(workspace: Workspace, isOwn: boolean, isStale = () => false): Promise<void> {
+  const { onboardingStep, isPresenting } = useUiStore.getState()
+  if (onboardingStep === 'stage' || !isAtWorkspaceEntry()) return
+
+  const page = await getWorkspacePage(workspace)
+  // After Back, the URL already names the page that is about to open.
+  if (page === undefined || isStale() || !isAtWorkspaceEntry()) return
+  replaceWorkspaceEntry(page, isOwn)
+
+  const { isWelcome, shareLinkHasCustomText } = workspace
+  if (!page.startsWith('/scenarios/') || isWelcome || shareLinkHasCustomText || isPresenting) return
+  saveLastVisitedScenario(getShownRunSource(workspace).origin.id, page)
+}
+
+/** Keeps the URL in sync with the workspace while playback is stopped, and in a sandbox always. Returns a cleanup function. */
+export function syncUrlWithWorkspace(workspace: Workspace): () => void {
+  let timer: ReturnType<typeof setTimeout> | undefined
+  let isStopped = false
+  claimEntryForWorkspace()
+
+  const write = () => {
+    const hasOwnText = workspace.origin.program !== undefined || workspace.parentPage !== undefined
+    const isOwn = hasOwnText && !workspace.shareLinkHasCustomText && !useLecturePosition.getState().lecture
+    void updateWorkspaceEntry(workspace, isOwn, () => isStopped)
+  }
+  const scheduleWrite = () => {
+    clearTimeout(timer)
+    timer = setTimeout(write, DEBOUNCE_MS)
+  }
+  // The URL may name the previous workspace, so update it even during playback.
+  scheduleWrite()
+
+  const onChange = () => {
+    const { player } = workspace
+    if (player.getState().status !== 'playing' || isEndlessRun(player.run().plan)) scheduleWrite()
+  }
+  const unsubscribes = [
+    workspace.player.subscribe(onChange),
+    // After the user leaves a lecture, a reload must not reopen it.
+    useLecturePosition.subscribe(({ lecture }, previous) => {
+      if (lecture !== previous.lecture) onChange()
+    }),
+  ]
+  return () => {
+    isStopped = true
+    clearTimeout(timer)
+    unsubscribes.forEach((unsubscribe) => unsubscribe())
+  }
+}
+
+/** Saves the open run's URL in the current browser history entry, so that Back returns to the run. */
+export const saveWorkspaceEntry = (current: Workspace): Promise<void> =>
+  updateWorkspaceEntry(current, !current.shareLinkHasCustomText)
+
+export async function pushWorkspaceEntry(workspace: Workspace): Promise<void> {
+  const page = workspace.isWelcome ? '/?welcome' : await getWorkspacePage(workspace, createLinkWithoutChecksum)
+  pushEntry(page ?? '/simulator/')
+}

@@ -1,0 +1,78 @@
+import { useEffect } from 'react'
+import { installKeyBindings } from '#features/simulator/shortcuts/key-bindings.ts'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { syncNarrationMode } from '#features/course/lesson/store.ts'
+import { RunAnnouncer } from '#ui/live-region/RunAnnouncer.tsx'
+import { StageTargetMenu } from '#ui/stage/menu/StageTargetMenu.tsx'
+import { trackLearnerProgress } from '#features/course/lesson/progress-tracker.ts'
+import { persistLecturePosition } from '#features/teach/lecture/playback/position-sync.ts'
+import { trackCurrentSlide } from '#features/teach/lecture/playback/slide-sync.ts'
+import { createWorkspaceSwitcher, stepToAdjacentSlide } from '#features/teach/lecture/playback/navigation.ts'
+import { usePresentation } from '#features/teach/presentation/store.ts'
+import { useAutosave } from '#features/share/saved-work/useAutosave.ts'
+import { syncUrlWithWorkspace } from '../navigation/url-sync.ts'
+import { useTextSlide } from '#ui/state/lecture-position.ts'
+import { openTraitorTabOnTurn } from '#ui/state/actions/traitor.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { useExerciseKind } from '#ui/state/selectors/useExerciseKind.ts'
+import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
+import { useWorkspaceStore } from '../navigation/workspace-store.ts'
+
+const PresentationLayer = lazyComponent(
+  () => import('#features/teach/presentation/PresentationLayer.tsx'),
+  'PresentationLayer',
+)
+
+/** Keeps the URL, the autosave, the progress and the lecture up to date with the open run, and mounts its overlays. */
+export function RunEffects({ isShown }: { isShown: boolean }) {
+  const workspace = useWorkspace()
+  const isTextSlide = useTextSlide(workspace) !== undefined
+  useEffect(() => openTraitorTabOnTurn(workspace.player), [workspace])
+  useEffect(() => trackCurrentSlide(workspace), [workspace])
+  useEffect(() => persistLecturePosition(workspace), [workspace])
+  useEffect(() => trackLearnerProgress(workspace), [workspace])
+  useEffect(() => syncNarrationMode(workspace), [workspace])
+  useEffect(() => syncUrlWithWorkspace(workspace), [workspace])
+  useKeyBindings(isShown, isTextSlide)
+  useOpeningNotices()
+  useAutosave()
+
+  // The welcome caption is itself a live region, and other announcements would interrupt it.
+  const isWelcome = useUiStore((ui) => ui.onboardingStep === 'stage')
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
+  const hasPresentation = usePresentation(
+    ({ lectureId, isBlackedOut, isDrawing, isSpotlightOn }) =>
+      lectureId !== null || isBlackedOut || isDrawing || isSpotlightOn,
+  )
+  return (
+    <>
+      <StageTargetMenu />
+      {!isWelcome && !isTextSlide && <RunAnnouncer />}
+      {(isPresenting || hasPresentation) && <PresentationLayer />}
+    </>
+  )
+}
+
+function useKeyBindings(isEnabled: boolean, isTextSlide: boolean): void {
+  const workspace = useWorkspace()
+  const opener = useWorkspaceOpener()
+  const isInExercise = useExerciseKind() === 'goal'
+
+  useEffect(() => {
+    if (!isEnabled) return undefined
+    const step = (direction: 1 | -1) =>
+      void stepToAdjacentSlide(workspace, createWorkspaceSwitcher(workspace, opener), direction, isInExercise)
+    return installKeyBindings(workspace.player, step, isTextSlide)
+  }, [workspace, opener, isEnabled, isInExercise, isTextSlide])
+}
+
+function useOpeningNotices(): void {
+  const workspace = useWorkspace()
+  useEffect(() => {
+    if (workspace.notice) useUiStore.getState().setNotice(workspace.notice)
+  }, [workspace])
+
+  const verifyLink = useWorkspaceStore((state) => state.verifyLink)
+  useEffect(() => void verifyLink?.(), [verifyLink])
+}

@@ -1,0 +1,93 @@
+import { useEffect, useSyncExternalStore } from 'react'
+import { useClassroomRoleStore } from '#features/teach/classroom/room-config.ts'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
+import { useTextSlide } from '#ui/state/lecture-position.ts'
+import type { TextSlide } from '#runtime/lecture/text-slide.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
+import { tickWhilePlaying } from '#ui/state/scheduling/playback-ticks.ts'
+import { useWorkspace, usePlayer } from '#ui/state/usePlayer.ts'
+import { useIsPanelBelowStage } from '#ui/state/selectors/layout.ts'
+import { startOnboarding } from '#features/course/onboarding/onboarding.ts'
+import { toComparisonPage } from './pages/comparison.tsx'
+import { FiguresContext, type Figures, type RunPage } from './run-page.ts'
+import { RunEffects } from './RunEffects.tsx'
+import { RunLayout } from './RunLayout.tsx'
+import { useFigures } from './useFigures.ts'
+import { useRunPage } from './useRunPage.ts'
+import { useIsComparing, useIsExploring, useRunTitle } from './run-state.ts'
+
+const TextSlidePage = lazyComponent<'TextSlidePage', { slide: TextSlide }>(
+  () => import('./TextSlidePage.tsx'),
+  'TextSlidePage',
+)
+const Drawers = lazyComponent(() => import('./Drawers.tsx'), 'Drawers')
+const StudentView = lazyComponent(() => import('#features/teach/classroom/student/StudentView.tsx'), 'StudentView')
+const VotingStatus = lazyComponent(() => import('#features/teach/classroom/lecturer/VotingStatus.tsx'), 'VotingStatus')
+
+/** Everything that needs a workspace. While another page is shown, the run is paused and its drawers still work. */
+export function Simulator({ isShown }: { isShown: boolean }) {
+  const workspace = useWorkspace()
+  const { player } = workspace
+  useEffect(() => (isShown ? tickWhilePlaying(player) : player.pause()), [player, isShown])
+
+  const isOnboarding = useUiStore((ui) => ui.onboardingStep !== null) && isShown
+  useEffect(() => (isOnboarding ? startOnboarding(player) : undefined), [player, isOnboarding])
+
+  const slide = useTextSlide(workspace)
+  const drawer = useUiStore((ui) => ui.drawer)
+  const isStudent = useClassroomRoleStore(({ role }) => role === 'phone')
+  return (
+    <>
+      {isShown && (slide ? <TextSlidePage slide={slide} /> : <ShownRun />)}
+      {isStudent && <StudentView />}
+      {drawer && <Drawers open={drawer} />}
+      <ErrorBoundary view="RunEffects">
+        <RunEffects isShown={isShown} />
+      </ErrorBoundary>
+    </>
+  )
+}
+
+function ShownRun() {
+  const page = useRunPage()
+  const isComparing = useIsComparing()
+  return page && <PageView page={isComparing ? toComparisonPage(page) : page} />
+}
+
+function PageView({ page }: { page: RunPage }) {
+  const runTitle = useRunTitle()
+  const title = page.title ?? runTitle
+  useEffect(() => {
+    document.title = `${title} · Faultline`
+  }, [title])
+
+  const figures = useFigures(page)
+  const attributes = { ...useLayoutAttributes(figures), ...page.attributes }
+  const isLecturer = useClassroomRoleStore(({ role }) => role === 'lecturer')
+  return (
+    <FiguresContext value={figures}>
+      <RunLayout {...page} className="page-lab" attributes={attributes}>
+        {isLecturer && <VotingStatus />}
+      </RunLayout>
+    </FiguresContext>
+  )
+}
+
+function useLayoutAttributes({ main, table }: Figures): RunPage['attributes'] {
+  const player = usePlayer()
+  const isAuthored = useSyncExternalStore(player.subscribe, () => isUneditedRun(player.run().plan))
+  const isExploring = useIsExploring()
+  const isDocked = useIsPanelBelowStage()
+  const isInspectorOpen = useUiStore((ui) => ui.isInspectorOpen)
+
+  return {
+    'data-figure': main,
+    'data-table': table === 'closed' ? undefined : table,
+    'data-authored': isAuthored || undefined,
+    'data-exploring': isExploring || undefined,
+    'data-docked': isDocked || undefined,
+    'data-details': isInspectorOpen || undefined,
+  }
+}

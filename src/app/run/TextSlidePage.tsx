@@ -1,0 +1,82 @@
+import { useEffect } from 'react'
+import { useClassroomRoleStore } from '#features/teach/classroom/room-config.ts'
+import { getTextSlideTitle } from '#features/teach/lecture/part-info.ts'
+import { MainWindowLectureMenu } from '#features/teach/lecture/playback/LectureMenu.tsx'
+import { createWorkspaceSwitcher, stepToAdjacentSlide } from '#features/teach/lecture/playback/navigation.ts'
+import { TextSlideView } from '#features/teach/lecture/slide/TextSlideView.tsx'
+import { ThirdPartyWarning } from '#features/teach/lecture/ThirdPartyWarning.tsx'
+import type { TextSlide } from '#runtime/lecture/text-slide.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { useLecturePosition } from '#ui/state/lecture-position.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
+import { Breadcrumbs } from './parts/Breadcrumbs.tsx'
+import { RunLayout } from './RunLayout.tsx'
+
+const VotingStatus = lazyComponent(() => import('#features/teach/classroom/lecturer/VotingStatus.tsx'), 'VotingStatus')
+
+/** Shows a lecture's title or text slide in place of the simulator. */
+export function TextSlidePage({ slide }: { slide: TextSlide }) {
+  const workspace = useWorkspace()
+  const opener = useWorkspaceOpener()
+  const { lecture, part } = useLecturePosition()
+  const isLecturer = useClassroomRoleStore(({ role }) => role === 'lecturer')
+  const variant = useUiStore(({ isPresenting }) => (isPresenting ? 'bare' : 'outline'))
+
+  const title = getTextSlideTitle(slide)
+  useEffect(() => {
+    document.title = `${title} · Faultline`
+  }, [title])
+
+  const step = (direction: 1 | -1) =>
+    void stepToAdjacentSlide(workspace, createWorkspaceSwitcher(workspace, opener), direction)
+  const className = variant === 'bare' ? 'px-3 text-14 text-muted' : 'text-14'
+  return (
+    <RunLayout
+      className="page-slide"
+      isLive
+      header={
+        <Breadcrumbs title={title} subtitle={undefined} parent={{ href: '/course/', title: 'Course' }}>
+          <MainWindowLectureMenu className="ms-auto laptop:flex-1 max-laptop:shrink-0" />
+          <PresentButton />
+        </Breadcrumbs>
+      }
+      figure={<TextSlideView slide={slide} />}
+      controls={
+        <nav aria-label="Slide controls" className="slide-controls">
+          <Button variant={variant} className={className} disabled={part === 0} onClick={() => step(-1)}>
+            Previous
+          </Button>
+          <div className="min-w-0 self-center laptop:hidden">
+            <ThirdPartyWarning isAlone />
+          </div>
+          <Button variant={variant} className={className} disabled={!lecture?.parts[part + 1]} onClick={() => step(1)}>
+            Next
+          </Button>
+        </nav>
+      }
+    >
+      {isLecturer && <VotingStatus />}
+    </RunLayout>
+  )
+}
+
+function PresentButton() {
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
+  return (
+    <Button
+      variant="outline"
+      className="present-button ms-2 min-w-24 text-14 max-laptop:hidden"
+      aria-pressed={isPresenting}
+      onClick={({ currentTarget }) => {
+        // Blur, so that Space controls playback instead of pressing this button again.
+        currentTarget.blur()
+        useUiStore.getState().setPresenting(!isPresenting)
+      }}
+    >
+      Present
+    </Button>
+  )
+}

@@ -1,0 +1,186 @@
+import { type ReactNode, useEffect, useState } from 'react'
+import { ScenarioError } from '#core/engine/scenario/errors.ts'
+import { hasMainDiagram } from '#core/engine/scenario/main-diagram.ts'
+import { ShareLinkError } from '#runtime/link/error.ts'
+import { isAbortError } from '#ui/state/scheduling/long-task.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { openDefaultScenario, type Workspace } from '#ui/state/workspace.ts'
+import { openScenarioFromUrl } from '#features/course/catalog/scenario-url.ts'
+import { openLink } from '#features/teach/lecture/link-opener.ts'
+import { CaptionBand } from '#features/course/lesson/caption/CaptionBand.tsx'
+import { TimelineSlot } from './parts/TimelineSlot.tsx'
+import { isUnknownScenarioPath } from '../navigation/run-paths.ts'
+import { openWorkspaceFromUrl } from '../navigation/url-opener.ts'
+import { getWorkspaceTitle } from '#ui/state/shared-workspace.ts'
+import { installFocusRestorer } from '#ui/browser/focus-restorer.ts'
+import { installKeyBindings } from '#features/simulator/shortcuts/key-bindings.ts'
+import { NoticeBar } from '#ui/notifications/NoticeBar.tsx'
+import { ToastBar } from '#ui/notifications/ToastBar.tsx'
+import { RunAnnouncer } from '#ui/live-region/RunAnnouncer.tsx'
+import { StageTargetMenu } from '#ui/stage/menu/StageTargetMenu.tsx'
+import { ManualDeliveryControls } from '#features/simulator/manual-delivery/ManualDeliveryControls.tsx'
+import { Stage } from '#ui/stage/Stage.tsx'
+import { useApplyTheme } from '#ui/state/theme.ts'
+import { tickWhilePlaying } from '#ui/state/scheduling/playback-ticks.ts'
+import { PlaybackBar } from '#ui/timeline/transport/PlaybackBar.tsx'
+import { WorkspaceContext } from '#ui/state/workspace-context.ts'
+import { EmbedVerdictBar } from '#features/simulator/inspector/EmbedVerdictBar.tsx'
+import '#features/share/embed/embed.css'
+import { RunSwitcher } from '#features/simulator/runs/compare/RunSwitcher.tsx'
+import { ThirdPartyWarning } from '#features/teach/lecture/ThirdPartyWarning.tsx'
+import { getEmbedHost, connectEmbedHost, parseEmbedParams, type EmbedParams } from '#features/share/embed/host.ts'
+import { parsePageUrl, readPagePath } from '#ui/browser/page-url.ts'
+import { Icon } from '#ui/components/Icon.tsx'
+import { useFullAppLink } from '#features/share/link/useShareLink.ts'
+import { forwardClicker, stepToPausePoint } from '#features/share/embed/clicker.ts'
+import type { TextSlide } from '#runtime/lecture/text-slide.ts'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { getTextSlide } from '#ui/state/lecture-position.ts'
+import { useIsTableInFigure } from '#ui/state/selectors/layout.ts'
+import { RunLayout } from './RunLayout.tsx'
+import { useWorkspace } from '#ui/state/usePlayer.ts'
+
+const MainDiagram = lazyComponent(() => import('#ui/timeline/views/MainDiagram.tsx'), 'MainDiagram')
+const StateTablePanel = lazyComponent<'StateTablePanel', { isBesideGraph: boolean }>(
+  () => import('#features/simulator/state-table/StateTablePanel.tsx'),
+  'StateTablePanel',
+)
+const TextSlideView = lazyComponent<'TextSlideView', { slide: TextSlide }>(
+  () => import('#features/teach/lecture/slide/TextSlideView.tsx'),
+  'TextSlideView',
+)
+
+export async function loadEmbeddedPage({ search, hash }: Location): Promise<ReactNode> {
+  const params = parseEmbedParams(search)
+  useUiStore.setState({ isEmbedded: true })
+  return <EmbeddedApp initial={await openInitialWorkspace(params, hash)} params={params} />
+}
+
+/** Opens the link in the URL, or else the named scenario or sandbox, or else the default scenario. */
+async function openInitialWorkspace({ scenario, variant }: EmbedParams, link: string): Promise<Workspace> {
+  if (link.length > 1) {
+    try {
+      return await openLink(link)
+    } catch (error) {
+      const isInvalid = error instanceof ShareLinkError || error instanceof ScenarioError
+      if (isInvalid) useUiStore.getState().setNotice({ text: error.message, actions: [] })
+      else if (!isAbortError(error)) throw error
+    }
+  }
+
+  const path = readPagePath()
+  if (scenario === undefined && /^\/algorithms\/./.test(path) && !(await isUnknownScenarioPath(path)))
+    return openWorkspaceFromUrl(parsePageUrl(`${path}${location.search}`))
+  const name = scenario ?? /^\/(?:scenarios|algorithms)\/([^/]+)/.exec(path)?.[1]
+  return name === undefined ? openDefaultScenario() : openScenarioFromUrl(name, variant)
+}
+
+/** The app inside an iframe: figure, caption and playback, without navigation. Never changes the URL. */
+function EmbeddedApp({ initial, params }: { initial: Workspace; params: EmbedParams }) {
+  const [workspace, setWorkspace] = useState(initial)
+  const { player } = workspace
+  useApplyTheme()
+  useEffect(installFocusRestorer, [])
+  useEffect(() => tickWhilePlaying(player), [player])
+
+  const slide = getTextSlide(workspace)
+  useEffect(() => {
+    const host = getEmbedHost(window, params.origin)
+    const navigate = (direction: 1 | -1) => {
+      if (!host) player.stepStop(direction)
+      else if (slide || !stepToPausePoint(player, direction)) forwardClicker(host.origin, direction)
+    }
+    return installKeyBindings(player, navigate, slide !== undefined)
+  }, [player, params, slide])
+
+  useEffect(() => {
+    const host = getEmbedHost(window, params.origin)
+    if (!host) return undefined
+    return connectEmbedHost(host, workspace, (next) => {
+      useUiStore.setState({ selection: null, menu: null, notice: null, toast: null })
+      setWorkspace(next)
+    })
+  }, [workspace, params])
+  useEffect(() => {
+    if (params.autoplay) initial.player.play()
+  }, [initial, params])
+
+  const title = slide?.title ?? getWorkspaceTitle(workspace)
+  useEffect(() => {
+    document.title = `${title} · Faultline`
+  }, [title])
+
+  return (
+    <WorkspaceContext value={workspace}>
+      {slide ? <EmbeddedSlide slide={slide} /> : <EmbeddedRun title={title} hasControls={params.controls} />}
+    </WorkspaceContext>
+  )
+}
+
+const EmbeddedSlide = ({ slide }: { slide: TextSlide }) => (
+  <main className="grid h-dvh grid-rows-[minmax(0,1fr)_auto]">
+    <TextSlideView slide={slide} />
+    <ThirdPartyWarning isAlone />
+  </main>
+)
+
+function EmbeddedRun({ title, hasControls }: { title: string; hasControls: boolean }) {
+  const { player, origin } = useWorkspace()
+  const hasDiagram = hasMainDiagram(origin)
+  const [showsGraph, setShowsGraph] = useState(false)
+
+  const figure = (
+    <>
+      <ManualDeliveryControls />
+      {hasDiagram && !showsGraph ? <MainDiagram isSmall={false} /> : <Stage player={player} />}
+      {!hasDiagram && <FigureTable />}
+      <ThirdPartyWarning />
+      <NoticeBar />
+    </>
+  )
+  const verdicts = (
+    <div className="page-verdicts">
+      <EmbedVerdictBar>
+        {hasDiagram && (
+          <button type="button" className="embed-swap" onClick={() => setShowsGraph(!showsGraph)}>
+            {showsGraph ? 'Show diagram' : 'Show graph'}
+          </button>
+        )}
+        <FullAppLink />
+      </EmbedVerdictBar>
+    </div>
+  )
+  const playback = hasControls && (
+    <PlaybackBar>
+      <RunSwitcher />
+    </PlaybackBar>
+  )
+
+  return (
+    <>
+      <RunLayout
+        className="page-embedded"
+        beforeFigure={<h1 className="sr-only">{title}</h1>}
+        figure={figure}
+        controls={verdicts}
+        caption={<CaptionBand />}
+        timeline={<TimelineSlot>{playback}</TimelineSlot>}
+      />
+      <StageTargetMenu />
+      <ToastBar />
+      <RunAnnouncer />
+    </>
+  )
+}
+
+/** The logs of a scenario that is about them. The graph has room for only a few entries. */
+const FigureTable = () => useIsTableInFigure() && <StateTablePanel isBesideGraph />
+
+function FullAppLink() {
+  return (
+    <a className="embed-full" {...useFullAppLink()}>
+      <span>Open in Faultline</span>
+      <Icon name="outside" size={16} />
+    </a>
+  )
+}

@@ -1,0 +1,81 @@
+/** Downloads the page of a run. `scripts/config/chunks.js` packs each module that this file imports lazily into few files. */
+import { create } from 'zustand'
+import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
+import { hasMainDiagram } from '#core/engine/scenario/main-diagram.ts'
+import { loadPseudocode, loadStateTables } from '#content/protocol-displays.ts'
+import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { getTextSlide } from '#ui/state/lecture-position.ts'
+import { isBuildingExecution } from '#ui/state/selectors/execution.ts'
+import { isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
+import type { RunPage } from './run-page.ts'
+import { opensWithStateTable } from './state-table-size.ts'
+
+const pages = {
+  welcome: async () => (await import('./pages/welcome.tsx')).welcomePage,
+  firstTools: async () => (await import('./pages/scenario.tsx')).firstToolsPage,
+  scenario: async () => (await import('./pages/scenario.tsx')).scenarioPage,
+  sandbox: async () => (await import('./pages/sandbox.tsx')).sandboxPage,
+  challenge: async () => (await import('./pages/challenge.tsx')).challengePage,
+  recording: async () => (await import('./pages/recording.tsx')).recordingPage,
+  execution: async () => (await import('./pages/execution.tsx')).executionPage,
+}
+
+export type PageKind = keyof typeof pages
+
+export const useLoadedPages = create<Partial<Record<PageKind, RunPage>>>()(() => ({}))
+
+/** Returns the kind of page that shows a workspace after the introduction. */
+export function getPageKind(workspace: Workspace): PageKind {
+  const { player, origin } = workspace
+  if (origin.program) return 'challenge'
+  if (isRecordingShown(player)) return 'recording'
+  if (isBuildingExecution(workspace)) return 'execution'
+  return player.run().plan.scenario.sandbox === undefined ? 'scenario' : 'sandbox'
+}
+
+export async function loadPageKind(kind: PageKind): Promise<void> {
+  useLoadedPages.setState({ [kind]: await pages[kind]() })
+}
+
+/** Downloads everything that a newly opened workspace shows, at once. Rejects if the page itself cannot be downloaded. */
+export async function loadRunPage(workspace: Workspace): Promise<void> {
+  if (workspace.isWelcome) return loadPageKind('welcome')
+
+  // The page works without a part that fails, and the document reports the failure.
+  await Promise.all([loadPageKind(getPageKind(workspace)), Promise.allSettled(requestParts(workspace))])
+  // The browser would request the font of the run's numbers only after the first render.
+  document.fonts.load('1em "Atkinson Hyperlegible Mono Variable"').catch(() => undefined)
+}
+
+/** Requests the parts that depend on the run or on the screen. The page would request them one round trip later. */
+function* requestParts(workspace: Workspace): Generator<Promise<unknown>> {
+  const { player, origin } = workspace
+  const { plan } = player.run()
+  const { isPresenting } = useUiStore.getState()
+  const kind = getPageKind(workspace)
+
+  if (isPresenting) {
+    yield import('#features/teach/presentation/PresentationLayer.tsx')
+    yield import('#features/teach/presentation/PresentationMenu.tsx')
+  }
+  if (getTextSlide(workspace)) return yield import('./TextSlidePage.tsx')
+
+  yield import('#ui/stage/input/navigation.ts')
+  if (kind === 'challenge') return
+
+  if (hasMainDiagram(origin)) yield import('#ui/timeline/views/MainDiagram.tsx')
+  if (isSeparateFigure(origin.stage?.figure)) yield import('#ui/stage/SeparateFigure.tsx')
+  if (opensWithStateTable(plan)) {
+    yield import('#features/simulator/state-table/StateTablePanel.tsx')
+    yield loadStateTables(plan.protocol.id)
+  }
+
+  if (isPresenting || !matchMedia(WIDE_SCREEN_QUERY).matches) return
+  yield import('#features/simulator/inspector/Inspector.tsx')
+  if (kind === 'sandbox') {
+    yield import('#features/simulator/pseudocode/AlgorithmTab.tsx')
+    yield loadPseudocode(plan.protocol.id)
+  } else yield import('#features/simulator/inspector/checks/ChecksTab.tsx')
+}

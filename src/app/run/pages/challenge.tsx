@@ -1,0 +1,23 @@
+import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
+import { ChallengeEditor } from '#features/challenges/editor/ChallengeEditor.tsx'
+import { setWorkspace } from '../../navigation/workspace-store.ts'
+import { ExploreFigure, SidePanel } from '../parts/SidePanel.tsx'
+import type { RunPage } from '../run-page.ts'
+import { scenarioPage } from './scenario.tsx'
+
+/** The run of a user's program. Its editor takes the room of the side panel, the table and the diagram. */
+export const challengePage: RunPage = {
+  ...scenarioPage,
+  beforeFigure: (
+    <>
+      <ErrorBoundary view="ChallengeEditor">
+        <ChallengeEditor setWorkspace={setWorkspace} />
+      </ErrorBoundary>
+      <ExploreFigure />
+    </>
+  ),
+  side: <SidePanel startsClosed />,
+  table: 'nowhere',
+  allowsDiagram: false,
+  attributes: { 'data-workshop': '' },
+}

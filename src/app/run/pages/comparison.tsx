@@ -1,0 +1,22 @@
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { NarrowScreenWarning } from '../parts/Figure.tsx'
+import type { RunPage } from '../run-page.ts'
+
+const CompareView = lazyComponent(() => import('#features/simulator/runs/compare/CompareView.tsx'), 'CompareView')
+
+/** Turns any page into one that shows two runs side by side. Each run has its own caption. */
+export const toComparisonPage = (page: RunPage): RunPage => ({
+  ...page,
+  figure: (
+    <>
+      <NarrowScreenWarning />
+      <CompareView />
+    </>
+  ),
+  controls: null,
+  caption: null,
+  side: null,
+  table: 'nowhere',
+  allowsDiagram: false,
+  attributes: { ...page.attributes, 'data-comparing': true, 'data-docked': undefined },
+})

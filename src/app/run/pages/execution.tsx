@@ -1,0 +1,16 @@
+import { CaptionBand } from '#features/course/lesson/caption/CaptionBand.tsx'
+import { ExecutionCaption } from '#features/practice/questions/execution/ExecutionCaption.tsx'
+import { TitleBar } from '../parts/TitleBar.tsx'
+import type { RunPage } from '../run-page.ts'
+import { scenarioPage } from './scenario.tsx'
+
+/** The page on which a student builds the execution that a practice question asks for. */
+export const executionPage: RunPage = {
+  ...scenarioPage,
+  header: <TitleBar />,
+  caption: (
+    <ExecutionCaption>
+      <CaptionBand />
+    </ExecutionCaption>
+  ),
+}

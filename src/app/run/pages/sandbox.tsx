@@ -1,0 +1,72 @@
+import { use, useEffect } from 'react'
+import { DeliverButton } from '#features/simulator/manual-delivery/ManualDeliveryControls.tsx'
+import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
+import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { useSandboxSlug } from '#ui/state/usePlayer.ts'
+import { MessageCard } from '#features/simulator/state-table/MessageCard.tsx'
+import { FixAppliedBanner } from '#features/simulator/runs/compare/FixAppliedBanner.tsx'
+import { FeaturedSettings } from '#features/algorithms/sandbox/FeaturedSettings.tsx'
+import { SandboxRequestButtons } from '#features/algorithms/sandbox/SandboxRequestButtons.tsx'
+import { TryThis } from '#features/algorithms/sandbox/TryThis.tsx'
+import { AlgorithmMenu } from '#features/algorithms/sandbox/AlgorithmMenu.tsx'
+import { DisabledRulesBadge, SandboxControls, SandboxSubtitle } from '#features/algorithms/sandbox/SandboxControls.tsx'
+import { Figure } from '../parts/Figure.tsx'
+import { algorithmsPage } from '../parts/parent-pages.ts'
+import { ExploreFigure, SidePanel } from '../parts/SidePanel.tsx'
+import { TitleBar } from '../parts/TitleBar.tsx'
+import { Toolbar } from '../parts/Toolbar.tsx'
+import { FiguresContext, type RunPage } from '../run-page.ts'
+import { useRunTitle } from '../run-state.ts'
+import { TALL_SCREEN_QUERY } from '../state-table-size.ts'
+import { scenarioPage } from './scenario.tsx'
+
+/** An algorithm's own page, with its settings, requests and tasks. */
+export const sandboxPage: RunPage = {
+  ...scenarioPage,
+  header: (
+    <TitleBar
+      titleMenu={<TitleMenu />}
+      subtitle={<SandboxSubtitle />}
+      parent={algorithmsPage}
+      status={<DisabledRulesBadge />}
+      actions={<SandboxControls />}
+    />
+  ),
+  beforeFigure: (
+    <>
+      <AlgorithmTabOpener />
+      <ExploreFigure />
+    </>
+  ),
+  figure: <Figure settings={<FeaturedSettings />} card={<MessageCard />} overlay={<FixAppliedBanner />} />,
+  controls: (
+    <Toolbar>
+      <SandboxRequestButtons withoutRequests={<DeliverButton />} />
+    </Toolbar>
+  ),
+  side: <SidePanel task={<Task />} />,
+  table: 'besideOrBelow',
+  attributes: { 'data-sandbox': true },
+}
+
+function TitleMenu() {
+  return <AlgorithmMenu title={useRunTitle()} />
+}
+
+/** Each sandbox opens on its pseudocode, unless the user is editing the setup. */
+function AlgorithmTabOpener() {
+  const slug = useSandboxSlug()
+  useEffect(() => {
+    const { tab, openTab } = useUiStore.getState()
+    if (slug !== undefined && tab !== 'script') openTab('algorithm')
+  }, [slug])
+  return null
+}
+
+function Task() {
+  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
+  const isTall = useMediaQuery(TALL_SCREEN_QUERY)
+  const hasDiagram = use(FiguresContext).main !== undefined
+  return <TryThis isCompact={!isWide || (hasDiagram && !isTall)} />
+}

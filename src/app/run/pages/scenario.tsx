@@ -1,0 +1,34 @@
+import { CaptionBand } from '#features/course/lesson/caption/CaptionBand.tsx'
+import { SkipLinks } from '#features/simulator/shortcuts/SkipLinks.tsx'
+import { MessageCard } from '#features/simulator/state-table/MessageCard.tsx'
+import { FixAppliedBanner } from '#features/simulator/runs/compare/FixAppliedBanner.tsx'
+import { OriginalRunToggle } from '#features/course/lesson/counterfactual/OriginalRunToggle.tsx'
+import { Figure } from '../parts/Figure.tsx'
+import { ExploreFigure, SidePanel } from '../parts/SidePanel.tsx'
+import { Timeline } from '../parts/Timeline.tsx'
+import { TitleBar } from '../parts/TitleBar.tsx'
+import { PanelButton, Toolbar } from '../parts/Toolbar.tsx'
+import type { RunPage } from '../run-page.ts'
+
+/** The page of a scenario. The other kinds of page replace some of its parts. */
+export const scenarioPage: RunPage = {
+  skipLinks: <SkipLinks />,
+  header: <TitleBar status={<OriginalRunToggle />} />,
+  beforeFigure: <ExploreFigure />,
+  figure: <Figure card={<MessageCard />} overlay={<FixAppliedBanner />} />,
+  controls: <Toolbar narrowButton={<PanelButton />} />,
+  caption: <CaptionBand />,
+  side: <SidePanel />,
+  timeline: <Timeline />,
+  table: 'beside',
+  allowsDiagram: true,
+}
+
+/** The second step of the introduction. It adds the tools and the timeline, but no details yet. */
+export const firstToolsPage: RunPage = {
+  ...scenarioPage,
+  figure: <Figure overlay={<FixAppliedBanner />} />,
+  side: <SidePanel startsClosed />,
+  table: 'nowhere',
+  attributes: { 'data-welcome': 'tools' },
+}

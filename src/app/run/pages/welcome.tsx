@@ -1,0 +1,27 @@
+import { SiteNav } from '#ui/components/SiteLayout.tsx'
+import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
+import { DrawPartitionHint, WelcomeCaption } from '#features/course/onboarding/Welcome.tsx'
+import { Figure } from '../parts/Figure.tsx'
+import type { RunPage } from '../run-page.ts'
+
+const title = 'Learn distributed systems by breaking them'
+
+/** The home page: only the graph, and a caption with the next steps. */
+export const welcomePage: RunPage = {
+  title,
+  header: (
+    <>
+      <SiteNav />
+      <h1 className="sr-only">{title}</h1>
+    </>
+  ),
+  figure: <Figure overlay={<DrawPartitionHint />} />,
+  controls: (
+    <ErrorBoundary view="CaptionBand" className="page-caption">
+      <WelcomeCaption />
+    </ErrorBoundary>
+  ),
+  table: 'nowhere',
+  allowsDiagram: false,
+  attributes: { 'data-welcome': 'stage' },
+}

@@ -1,0 +1,76 @@
+import { use, type ReactNode } from 'react'
+import { showDiagnosticLog, useLogOrder } from '#features/simulator/logs/view-state.ts'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
+import { ThirdPartyWarning } from '#features/teach/lecture/ThirdPartyWarning.tsx'
+import { ManualDeliveryControls } from '#features/simulator/manual-delivery/ManualDeliveryControls.tsx'
+import { Stage } from '#ui/stage/Stage.tsx'
+import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
+import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
+import { useWorkspace, usePlayer } from '#ui/state/usePlayer.ts'
+import { FiguresContext } from '../run-page.ts'
+import { FigureSwapButton } from './FigureSwapButton.tsx'
+
+const DiagnosticLogView = lazyComponent(
+  () => import('#features/simulator/logs/DiagnosticLogView.tsx'),
+  'DiagnosticLogView',
+)
+const MainDiagram = lazyComponent(() => import('#ui/timeline/views/MainDiagram.tsx'), 'MainDiagram')
+const SeparateFigure = lazyComponent(() => import('#ui/stage/SeparateFigure.tsx'), 'SeparateFigure')
+const StateTablePanel = lazyComponent(
+  () => import('#features/simulator/state-table/StateTablePanel.tsx'),
+  'StateTablePanel',
+)
+
+interface FigureProps {
+  readonly settings?: ReactNode
+  /** The card of the selected message. */
+  readonly card?: ReactNode
+  /** A hint or a banner in front of the figure. */
+  readonly overlay: ReactNode
+}
+
+/** The graph with the run's diagram and state table, or in their place the server logs. */
+export function Figure({ settings, card, overlay }: FigureProps) {
+  const player = usePlayer()
+  const { main, table = 'closed' } = use(FiguresContext)
+  const logOrder = useLogOrder()
+  return (
+    <>
+      <NarrowScreenWarning />
+      {settings}
+      {logOrder === null ? (
+        <>
+          <ManualDeliveryControls />
+          <Stage player={player} keepsGraph />
+          {main && <Diagram isSmall={main === 'graph'} />}
+          {table !== 'closed' && <StateTablePanel isBesideGraph />}
+          <ErrorBoundary view="MessageCard">{card}</ErrorBoundary>
+        </>
+      ) : (
+        <DiagnosticLogView
+          order={logOrder}
+          onSort={(order) => showDiagnosticLog(player, order)}
+          onClose={() => showDiagnosticLog(player, null)}
+        />
+      )}
+      <ErrorBoundary view="FixAppliedBanner">{overlay}</ErrorBoundary>
+    </>
+  )
+}
+
+/** The warning about third-party text. A wide screen has it in the title bar. */
+export const NarrowScreenWarning = () => !useMediaQuery(WIDE_SCREEN_QUERY) && <ThirdPartyWarning isAlone />
+
+function Diagram({ isSmall }: { isSmall: boolean }) {
+  const { player, origin } = useWorkspace()
+  const swap = () => useUiStore.setState({ graphMainFor: isSmall ? null : player })
+  return (
+    <>
+      {isSeparateFigure(origin.stage?.figure) ? <SeparateFigure /> : <MainDiagram isSmall={isSmall} />}
+      <FigureSwapButton isGraphMain={isSmall} onClick={swap} />
+    </>
+  )
+}

@@ -1,0 +1,138 @@
+import { use, useId, useState } from 'react'
+import type { ScenarioVariant } from '#core/engine/scenario/schema.ts'
+import type { RunListEntry } from '#runtime/player/run-list.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { Icon } from '#ui/components/Icon.tsx'
+import { showVariantSideBySide } from '#ui/state/actions/fixed-runs.ts'
+import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
+import { WorkspaceOpenerContext } from '#ui/state/workspace-context.ts'
+import type { LecturePart } from '#runtime/lecture/schema.ts'
+import { usePartTitle } from '#features/teach/lecture/part-info.ts'
+import { goToLecturePart, createWorkspaceSwitcher } from '#features/teach/lecture/playback/navigation.ts'
+import { isLectureWorkspace, useLecturePosition } from '#ui/state/lecture-position.ts'
+import { RunContinueLink } from '#features/course/progress/RunContinueLink.tsx'
+import { useRunStep } from '#features/course/path/useRunStep.ts'
+import { startGoalAttempt } from '#features/course/lesson/goal/attempt.ts'
+import { useScenarioFix } from '#features/course/lesson/ShowFixButton.tsx'
+import { ScenarioCitations } from '#features/course/lesson/ScenarioCitations.tsx'
+import { getCurrentGoal } from '#features/course/lesson/goal/current-goal.ts'
+import '#features/course/lesson/lesson.css'
+import { useFullAppLink } from '#features/share/link/useShareLink.ts'
+
+/** Text longer than this gets a smaller font, so that it fits. */
+const LONG_TEXT_LENGTH = 90
+
+/** The id of the variant without the fault. */
+const BASELINE = 'baseline'
+const isBaselineRun = (entry: RunListEntry | undefined) => entry?.variant === BASELINE
+
+/** Replaces the timeline at the end of a lesson. Offers the fix, a goal to try and the next step or part. */
+export function LessonNextSteps({ onBack }: { onBack: () => void }) {
+  const workspace = useWorkspace()
+  const { player, origin } = workspace
+  // An embed has no opener: it cannot open other scenarios or show a goal.
+  const opener = use(WorkspaceOpenerContext)
+  const fix = useScenarioFix()
+  const { runs, shown, beside } = usePlayerState()
+  // In the course, Continue displaces the choices that the side panel and the timeline also have.
+  const isInCourse = useRunStep() !== undefined
+  const canCompare = opener && !beside && !isBaselineRun(runs[shown])
+  const baseline = canCompare && origin.variants?.find(({ id }) => id === BASELINE)
+  const { lecture, part: partIndex } = useLecturePosition()
+  const isInLecture = lecture !== null && isLectureWorkspace(workspace)
+  const nextPart = isInLecture && lecture.parts[partIndex + 1]
+  const goal = getCurrentGoal(workspace)?.say
+  const [showsSources, setShowsSources] = useState(false)
+  const id = useId()
+  const playAgain = () => {
+    player.seekToStart()
+    player.play()
+  }
+  return (
+    <section aria-label="Next steps" className="page-timeline next-steps">
+      {showsSources ? (
+        <div id={id} className="next-steps-sources">
+          <ScenarioCitations scenario={origin} />
+        </div>
+      ) : (
+        <div className="next-steps-list">
+          {fix?.show && <StepButton name="See the fix" detail={fix.title} isPrimary={!isInCourse} onClick={fix.show} />}
+          {baseline && (
+            <StepButton name="Compare" detail={baseline.title} onClick={() => showBaseline(workspace, baseline)} />
+          )}
+          {goal !== undefined && opener && (
+            <StepButton name="Your turn" detail={goal} onClick={() => startGoalAttempt(workspace)} />
+          )}
+          <RunContinueLink />
+          {nextPart && opener && (
+            <NextPart
+              part={nextPart}
+              onClick={() => void goToLecturePart(lecture, partIndex + 1, createWorkspaceSwitcher(workspace, opener))}
+            />
+          )}
+          {!opener && <FullAppLink fix={fix?.title} />}
+        </div>
+      )}
+      <p className="next-steps-footer">
+        {!isInCourse && (
+          <Button variant="link" onClick={playAgain}>
+            Play again
+          </Button>
+        )}
+        <Button variant="link" onClick={onBack}>
+          Back to the timeline
+        </Button>
+        {!isInCourse && (
+          <Button
+            variant="link"
+            aria-expanded={showsSources}
+            aria-controls={showsSources ? id : undefined}
+            onClick={() => setShowsSources(!showsSources)}
+          >
+            {showsSources && <Icon name="close" size={16} />}
+            {origin.variants ? 'Real-world incidents' : 'Sources'}
+          </Button>
+        )}
+      </p>
+    </section>
+  )
+}
+
+/** Shows the baseline beside the current run. Adds it to the list of runs only once. */
+function showBaseline(workspace: Workspace, baseline: ScenarioVariant): void {
+  const { player } = workspace
+  const index = player.getState().runs.findIndex((entry) => isBaselineRun(entry) && !entry.isHidden)
+  if (index >= 0) player.compare(index)
+  else showVariantSideBySide(workspace, baseline, baseline.title)
+}
+
+interface StepButtonProps {
+  readonly name: string
+  readonly detail: string
+  readonly isPrimary?: boolean
+  readonly onClick: () => void
+}
+
+const StepButton = ({ name, detail, isPrimary = false, onClick }: StepButtonProps) => (
+  <button type="button" className={`next-step ${isPrimary ? 'next-step-primary' : ''}`} onClick={onClick}>
+    <span className="next-step-name">{name}</span>
+    <span className="next-step-detail" data-long={detail.length > LONG_TEXT_LENGTH || undefined}>
+      {detail}
+    </span>
+  </button>
+)
+
+function NextPart({ part, onClick }: { part: LecturePart; onClick: () => void }) {
+  return <StepButton name="Next" detail={usePartTitle(part)} onClick={onClick} />
+}
+
+/** Link from an embed to the full app, where the lesson continues. */
+function FullAppLink({ fix }: { fix: string | undefined }) {
+  return (
+    <a className="next-step next-step-primary" {...useFullAppLink()}>
+      <span className="next-step-name">Open in Faultline (new tab)</span>
+      {fix !== undefined && <span className="next-step-detail">{`The fix: ${fix}.`}</span>}
+    </a>
+  )
+}

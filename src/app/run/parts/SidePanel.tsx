@@ -1,0 +1,41 @@
+import type { ReactNode } from 'react'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
+import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { useIsExploring } from '../run-state.ts'
+
+const Inspector = lazyComponent(() => import('#features/simulator/inspector/Inspector.tsx'), 'Inspector')
+const loadExplore = () => import('#features/simulator/explore/ExplorePanel.tsx')
+const ExplorePanel = lazyComponent(loadExplore, 'ExplorePanel')
+const StateGraphFigure = lazyComponent(loadExplore, 'StateGraphFigure')
+
+interface SidePanelProps {
+  /** What the user should try next. A narrow screen shows it below the caption. */
+  readonly task?: ReactNode
+  /** Hides the inspector until the user opens it, as a narrow screen and a presentation do. */
+  readonly startsClosed?: boolean
+}
+
+export function SidePanel({ task, startsClosed = false }: SidePanelProps) {
+  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
+  const isOpenByDefault = useUiStore((ui) => !ui.isPresenting) && isWide && !startsClosed
+  const isOpen = useUiStore((ui) => ui.isInspectorOpen) || isOpenByDefault
+  const isExploring = useIsExploring()
+  const isBehindExplore = useUiStore((ui) => ui.tab === 'explore') && isExploring
+  return (
+    <>
+      {task && !isWide && <div className="page-task">{task}</div>}
+      <aside aria-label="Guarantees and details" className="page-side bg-panel">
+        {isExploring ? <ExplorePanel /> : isWide && task}
+        {isOpen && !isBehindExplore && <Inspector />}
+      </aside>
+    </>
+  )
+}
+
+/** Explore's state graph, which a wide screen shows outside the side panel. */
+export function ExploreFigure() {
+  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
+  return useIsExploring() && isWide && <StateGraphFigure />
+}

@@ -1,0 +1,40 @@
+import { useState, type ReactNode } from 'react'
+import { getPlacedFault, type PausePointAnswer } from '#runtime/player/session.ts'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
+import { useAdHocQuestion } from '#features/course/lesson/ad-hoc-question.ts'
+import { isAtLessonEnd } from '#features/course/lesson/lesson-end.ts'
+import { AnswerButtons } from '#features/course/lesson/AnswerButtons.tsx'
+
+const LessonNextSteps = lazyComponent(() => import('./LessonNextSteps.tsx'), 'LessonNextSteps')
+
+/** Renders the timeline (`children`), or in its place a question's answers or the next steps after a lesson. */
+export function TimelineSlot({ children }: { children: ReactNode }) {
+  const state = usePlayerState()
+  const { status, stop } = state
+  const player = usePlayer()
+  const sideQuestion = useAdHocQuestion()
+  const isOver = isAtLessonEnd(state)
+  const [isDismissed, setDismissed] = useState(false)
+  // The history, message and chart views are part of the timeline, so selecting one keeps it visible.
+  const hasOtherView = useUiStore(({ timeView }) => timeView !== 'lanes')
+  const hasTool = useUiStore(({ tool }) => tool !== null)
+  // A fault that is dragged back to its place restores the lesson's run, and its handle must stay.
+  const isDragged = getPlacedFault(player.session()) !== undefined
+  if (isDismissed !== isDragged && !(isOver && isDismissed)) setDismissed(isDragged)
+  // The active tool and the answers would both use the digit keys.
+  if (hasTool) return children
+  const question =
+    status === 'asking' && stop?.stop.ask !== undefined
+      ? {
+          options: (stop.stop.options ?? []).map(({ say }) => say),
+          onAnswer: (answer: PausePointAnswer) => player.answer(answer),
+        }
+      : sideQuestion
+  if (question) {
+    return <AnswerButtons options={question.options} onAnswer={question.onAnswer} />
+  }
+  if (!isOver || isDismissed || hasOtherView) return children
+  return <LessonNextSteps onBack={() => setDismissed(true)} fallback={children} />
+}

@@ -1,0 +1,79 @@
+import type { ReactNode } from 'react'
+import { findScenarioChapter } from '#content/course/items.ts'
+import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { Icon } from '#ui/components/Icon.tsx'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { MenuButton, type MenuProps } from '#ui/components/MenuButton.tsx'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { useLecturePosition } from '#ui/state/lecture-position.ts'
+import { ThirdPartyWarning } from '#features/teach/lecture/ThirdPartyWarning.tsx'
+import { Breadcrumbs, type ParentPage } from './Breadcrumbs.tsx'
+import { RunContinueLink } from '#features/course/progress/RunContinueLink.tsx'
+import { useRunTitle } from '../run-state.ts'
+import { getScenarioParentLink } from './parent-pages.ts'
+
+const ToolsMenu = lazyComponent<'ToolsMenu', MenuProps>(() => import('./ToolsMenu.tsx'), 'ToolsMenu')
+const preloadShare = () => void import('#features/share/panel/SharePanel.tsx').catch(() => {})
+const MainWindowLectureMenu = lazyComponent(
+  () => import('#features/teach/lecture/playback/LectureMenu.tsx'),
+  'MainWindowLectureMenu',
+)
+
+interface TitleBarProps {
+  /** Replaces the run's title, except in a lecture. */
+  readonly titleMenu?: ReactNode
+  readonly subtitle?: ReactNode
+  readonly parent?: ParentPage
+  /** Says how the run differs from the original. */
+  readonly status?: ReactNode
+  readonly actions?: ReactNode
+}
+
+/** The simulator's title and actions. It replaces the site header, and links back to the run's section. */
+export function TitleBar({ titleMenu, subtitle, parent, status, actions }: TitleBarProps) {
+  const { origin, parentPage } = useWorkspace()
+  const title = useRunTitle()
+  const isInLecture = useLecturePosition(({ lecture }) => lecture !== null)
+  const ownSubtitle = !isInLecture && title === origin.title ? origin.subtitle : undefined
+  const ownParent = parentPage ?? getScenarioParentLink(findScenarioChapter(origin), origin.program !== undefined)
+
+  return (
+    <Breadcrumbs
+      title={titleMenu && !isInLecture ? titleMenu : title}
+      subtitle={subtitle ?? ownSubtitle}
+      parent={parent ?? ownParent}
+    >
+      <ThirdPartyWarning />
+      {status}
+      {isInLecture && (
+        <MainWindowLectureMenu className="laptop:flex-1 max-laptop:shrink-0 max-laptop:[fieldset~&]:shrink" />
+      )}
+      {/* The buttons have minimum widths, so that they do not shift when the web font loads. */}
+      <nav aria-label="Run actions" className="ms-auto flex shrink-0 items-center laptop:gap-1">
+        {actions}
+        <RunContinueLink variant="bar" className={actions ? 'max-[560px]:max-w-18' : ''} />
+        <MenuButton Menu={ToolsMenu} className="tools-button text-14 laptop:min-w-16" aria-label="Tools">
+          <span className="max-laptop:hidden">Tools</span>
+          <Icon name="more" className="laptop:hidden" />
+        </MenuButton>
+        <ShareButton />
+      </nav>
+    </Breadcrumbs>
+  )
+}
+
+/** The button that opens the Share panel. Hidden on phones, where the Tools menu has this entry. */
+function ShareButton() {
+  const isOpen = useUiStore((ui) => ui.drawer === 'share')
+  return (
+    <Button
+      className="min-w-16 text-14 max-laptop:hidden"
+      aria-expanded={isOpen}
+      onPointerEnter={preloadShare}
+      onClick={() => useUiStore.getState().openDrawer(isOpen ? null : 'share')}
+    >
+      Share
+    </Button>
+  )
+}

@@ -1,0 +1,55 @@
+import { use, useSyncExternalStore, type ReactNode } from 'react'
+import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
+import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
+import { WIDE_SCREEN_QUERY, openInspector } from '#ui/state/actions/inspector.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer } from '#ui/state/usePlayer.ts'
+import { Icon } from '#ui/components/Icon.tsx'
+import { useExerciseKind } from '#ui/state/selectors/useExerciseKind.ts'
+import { FaultToolbar } from '#ui/stage/tools/FaultToolbar.tsx'
+import { NextRoundButton } from '#ui/timeline/stepping/NextRoundButton.tsx'
+import { FiguresContext } from '../run-page.ts'
+
+interface ToolbarProps {
+  /** The last button on a narrow screen. On a wide screen, the last button opens the state table. */
+  readonly narrowButton?: ReactNode
+  readonly children?: ReactNode
+}
+
+/** The fault tools, followed by a page's own buttons. */
+export function Toolbar({ narrowButton, children }: ToolbarProps) {
+  const player = usePlayer()
+  const hasRounds = useSyncExternalStore(player.subscribe, () => player.run().plan.protocol.rounds !== undefined)
+  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
+  const { table } = use(FiguresContext)
+  const tableButton = table && <StateTableToggle isOpen={table !== 'closed'} />
+  return (
+    <ErrorBoundary view="FaultToolbar">
+      <FaultToolbar trailing={isWide ? tableButton : narrowButton}>
+        {children}
+        {hasRounds && <NextRoundButton />}
+      </FaultToolbar>
+    </ErrorBoundary>
+  )
+}
+
+function StateTableToggle({ isOpen }: { isOpen: boolean }) {
+  const toggle = () => useUiStore.setState({ isStateTableOpen: !isOpen })
+  return (
+    <button type="button" className="tool" aria-expanded={isOpen} onClick={toggle}>
+      <Icon name="table" size={28} />
+      State
+    </button>
+  )
+}
+
+/** Opens the side panel, which a narrow screen hides. An exercise is solved in its Setup tab. */
+export function PanelButton() {
+  const isExercise = useExerciseKind() === 'goal'
+  return (
+    <button type="button" className="tool" onClick={() => openInspector(isExercise ? 'script' : 'evidence')}>
+      <Icon name={isExercise ? 'settings' : 'ask'} />
+      {isExercise ? 'Setup' : 'Why?'}
+    </button>
+  )
+}

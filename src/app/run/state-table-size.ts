@@ -1,0 +1,19 @@
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+
+export type StateTableSize = NonNullable<NonNullable<Scenario['stage']>['table']>
+
+/** A sandbox on a narrow screen has room for the table below the graph only if the screen is tall. */
+export const TALL_SCREEN_QUERY = '(min-height: 760px)'
+
+/** The table is closed unless the scenario makes it a part of its figure. */
+export const getDefaultStateTableSize = ({ scenario, protocol }: RunPlan): StateTableSize =>
+  (protocol.tape ? undefined : scenario.stage?.table) ?? 'closed'
+
+/** Returns true if the run shows its state table from the start, on this screen. */
+export function opensWithStateTable(plan: RunPlan): boolean {
+  const fitsBelow = plan.scenario.sandbox !== undefined && matchMedia(TALL_SCREEN_QUERY).matches
+  const fits = fitsBelow || matchMedia(WIDE_SCREEN_QUERY).matches
+  return fits && getDefaultStateTableSize(plan) !== 'closed'
+}

@@ -1,0 +1,54 @@
+import { useMemo, useSyncExternalStore } from 'react'
+import { hasTwoFigures } from '#core/engine/scenario/main-diagram.ts'
+import { useLogOrder } from '#features/simulator/logs/view-state.ts'
+import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
+import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
+import { useWorkspace, usePlayer } from '#ui/state/usePlayer.ts'
+import { useIsPanelBelowStage } from '#ui/state/selectors/layout.ts'
+import type { Figures, RunPage } from './run-page.ts'
+import { getDefaultStateTableSize, TALL_SCREEN_QUERY, type StateTableSize } from './state-table-size.ts'
+
+export function useFigures(page: RunPage): Figures {
+  // Server logs replace the state: an operator sees nothing else.
+  const showsState = useLogOrder() === null
+  const mainFigure = useMainFigure()
+  const tableSize = useStateTableSize()
+  const hasRoom = useHasRoomForTable(page)
+
+  const main = showsState && page.allowsDiagram ? mainFigure : undefined
+  const table = showsState && hasRoom ? tableSize : undefined
+  return useMemo(() => ({ main, table }), [main, table])
+}
+
+function useMainFigure(): Figures['main'] {
+  const { player, origin } = useWorkspace()
+  const wantsGraph = useUiStore((ui) => ui.graphMainFor === player)
+  // A figure without nodes has no links to cut and no messages to drop.
+  const isSeparate = isSeparateFigure(origin.stage?.figure)
+  const needsGraph = useUiStore(({ tool }) => isSeparate && (tool === 'cut' || tool === 'drop'))
+
+  if (!hasTwoFigures(origin)) return undefined
+  return wantsGraph || needsGraph ? 'graph' : 'diagram'
+}
+
+function useHasRoomForTable({ table }: RunPage): boolean {
+  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
+  const isTall = useMediaQuery(TALL_SCREEN_QUERY)
+  const isDocked = useIsPanelBelowStage()
+
+  if (isWide) return table !== 'nowhere'
+  return table === 'besideOrBelow' && isTall && !isDocked
+}
+
+/** Returns the size of the state table beside the graph: the user's choice, or else the scenario's default. */
+function useStateTableSize(): StateTableSize {
+  const player = usePlayer()
+  const choice = useUiStore((ui) => ui.isStateTableOpen)
+  return useSyncExternalStore(player.subscribe, () => {
+    const plan = player.run().plan
+    if (choice === undefined) return getDefaultStateTableSize(plan)
+    return choice ? (plan.scenario.stage?.table === 'wide' ? 'wide' : 'open') : 'closed'
+  })
+}

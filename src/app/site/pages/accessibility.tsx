@@ -1,0 +1,14 @@
+import statement from '#docs/accessibility.md?raw'
+import { getTopLevelPage } from '#features/course/catalog/top-level-pages.ts'
+import { MarkdownText } from '#features/course/essays/components/MarkdownText.tsx'
+import { PageHeading } from '#ui/components/PageHeading.tsx'
+
+/** Shows the accessibility statement from the documentation, so that there is only one copy of it. */
+export const Page = () => (
+  <div className="site-content">
+    <PageHeading {...getTopLevelPage('accessibility')} />
+    <div className="max-w-3xl leading-relaxed laptop:text-18">
+      <MarkdownText text={statement.replace(/^# .*/, '')} />
+    </div>
+  </div>
+)

@@ -1,0 +1,3 @@
+import { AlgorithmsPage } from '#features/algorithms/catalog/AlgorithmsPage.tsx'
+
+export const Page = () => <AlgorithmsPage />

@@ -1,0 +1,3 @@
+import { ChallengesPage } from '#features/challenges/catalog/ChallengesPage.tsx'
+
+export const Page = () => <ChallengesPage />

@@ -1,0 +1,3 @@
+import { WorksheetPage } from '#features/practice/worksheet/WorksheetPage.tsx'
+
+export const Page = () => <WorksheetPage />

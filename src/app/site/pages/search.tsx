@@ -1,0 +1,3 @@
+import { SearchPage } from '#features/course/search/SearchPage.tsx'
+
+export const Page = () => <SearchPage />

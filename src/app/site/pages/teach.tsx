@@ -1,0 +1,3 @@
+import { TeachPage } from '#features/teach/lecture/TeachPage.tsx'
+
+export const Page = () => <TeachPage />

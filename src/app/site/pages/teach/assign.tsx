@@ -1,0 +1,3 @@
+import { AssignPage } from '#features/teach/lecture/AssignPage.tsx'
+
+export const Page = () => <AssignPage />

@@ -1,0 +1,3 @@
+import { ValidationPage } from '#features/algorithms/validation/ValidationPage.tsx'
+
+export const Page = () => <ValidationPage />

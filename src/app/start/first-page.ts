@@ -1,0 +1,111 @@
+import { skipOnboardingFlag } from '#features/course/onboarding/skip-onboarding-flag.ts'
+import { createLinkVerifier, showOpenError } from '#features/share/link/link-checks.ts'
+import { readStartupLink } from '#features/share/saved-work/offline/startup-link.ts'
+import { isFreshVisit, loadTabAutosaveSlot, type StoredPresentation } from '#features/share/saved-work/reload-state.ts'
+import {
+  findPracticeLinkPage,
+  isPracticePath,
+  isSimulatorPath,
+  parsePageUrl,
+  readPagePath,
+  toHrefWithSiteParams,
+} from '#ui/browser/page-url.ts'
+import { preferTeachSectionFlag, useNavigation } from '#ui/state/navigation.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
+import { ensureWorkspace, setWorkspace, useWorkspaceStore } from '../navigation/workspace-store.ts'
+
+/** Repairs the URL, and returns the path of the page to show. */
+export async function findFirstPath(): Promise<string> {
+  repairUrl()
+  const path = readRequestedPath()
+  if (path === '/' || !isSimulatorPath(path) || location.hash.length > 1) return path
+
+  const { isUnknownScenarioPath } = await import('../navigation/run-paths.ts')
+  return (await isUnknownScenarioPath(path)) ? '/not-found/' : path
+}
+
+/**
+ * Restores a `#` that a mail or chat client encoded as `%23`, applies the link embedded in a saved page, and moves a
+ * practice link to its page.
+ */
+function repairUrl(): void {
+  const { href, hash, search } = location
+  // After the user has opened another page of a saved file, a reload must stay there.
+  const embedded = new URLSearchParams(search).has('page') ? undefined : readStartupLink()
+  const repaired = `${href}${embedded ?? ''}`.replace(/%23(?=(?:part=\d+%23)?(?:[A-Z][\w-]{8,}|v\d+\/[\w-]+)$)/, '#')
+  if (hash === '' && repaired !== href) history.replaceState(null, '', repaired)
+
+  const practicePage = findPracticeLinkPage(location.hash)
+  if (practicePage) history.replaceState(history.state, '', toHrefWithSiteParams(practicePage))
+}
+
+/** Returns the path that the URL asks for. For `/`, returning visitors skip the start page. */
+function readRequestedPath(): string {
+  const path = readPagePath()
+  const query = new URLSearchParams(location.search)
+  const hasLink = location.hash.length > 1
+
+  // Only embeds read `?scenario=`. Ignoring it here would play another scenario than the one that it names.
+  if (!hasLink && query.has('scenario')) return '/not-found/'
+  if (path !== '/' || query.has('welcome')) return path
+
+  const asksForRun = hasLink || query.has('workshop') || query.has('room') || useUiStore.getState().isPresenting
+  if (asksForRun) return '/simulator/'
+  if (skipOnboardingFlag.read() === null) return path
+  return preferTeachSectionFlag.read() === null ? '/course/' : '/teach/'
+}
+
+/** Opens the page at `firstPath`, and what this tab had open before a reload. Returns the workspace to show, if any. */
+export async function openFirstPage(
+  firstPath: string,
+  saved: StoredPresentation | undefined,
+): Promise<Workspace | undefined> {
+  const restored = await restoreTabWorkspace()
+  if (restored) setWorkspace(restored)
+
+  const path = restored && readPagePath() === '/' ? '/simulator/' : firstPath
+  const hasRun = isSimulatorPath(path)
+  useNavigation.setState({ path })
+  if (!hasRun) showPathInUrl(path)
+  else if (!restored) await openRun(path, saved !== undefined).catch(showOpenError)
+
+  if (saved?.lecturePosition) {
+    const { restoreLecturePosition } = await import('#features/teach/lecture/playback/position-sync.ts')
+    await restoreLecturePosition(await ensureWorkspace(), saved.lecturePosition)
+  }
+
+  // A broken link falls back to the default run.
+  return hasRun ? ensureWorkspace() : undefined
+}
+
+/** Restores this tab's autosaved workspace after a reload. The URL alone would restore only one of its runs. */
+async function restoreTabWorkspace(): Promise<Workspace | undefined> {
+  const slot = loadTabAutosaveSlot()
+  if (slot === undefined) return undefined
+  try {
+    const { restoreAfterReload } = await import('#features/share/saved-work/deserializer.ts')
+    return await restoreAfterReload(slot)
+  } catch (error) {
+    await showOpenError(error)
+    return undefined
+  }
+}
+
+function showPathInUrl(path: string): void {
+  const page = path === '/not-found/' ? readPagePath() : path
+  const query = location.search.replace(/page=[^&]*&?/, '')
+  const hash = isPracticePath(path) ? location.hash : ''
+  history.replaceState(history.state, '', toHrefWithSiteParams(`${page}${query}${hash}`))
+}
+
+async function openRun(path: string, isReload: boolean): Promise<void> {
+  const url = parsePageUrl(`${path}${location.search}${location.hash}`)
+  // After a reload, the link can be newer than the autosave.
+  const isRevisited = !isFreshVisit()
+  const { openWorkspaceFromUrl } = await import('../navigation/url-opener.ts')
+  const workspace = { ...(await openWorkspaceFromUrl(url)), isRevisited }
+
+  if (workspace.isWelcome) useUiStore.setState({ onboardingStep: 'stage' })
+  useWorkspaceStore.setState({ workspace, verifyLink: isReload ? null : createLinkVerifier(workspace) })
+}

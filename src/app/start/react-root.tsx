@@ -1,0 +1,42 @@
+import '@fontsource-variable/atkinson-hyperlegible-next'
+import '@fontsource-variable/atkinson-hyperlegible-mono'
+import { StrictMode, useEffect, type ReactNode } from 'react'
+import { createRoot } from 'react-dom/client'
+import { saveTabAutosaveSlot } from '#features/share/saved-work/reload-state.ts'
+import { isLoadErrorShown, reportIfDownloadError } from '#ui/browser/load-error.ts'
+import { supportTranslation } from '#ui/browser/translation.ts'
+import { SiteRouter } from '#ui/components/SiteLayout.tsx'
+import { BaseErrorBoundary, FatalErrorPage } from '#ui/components/ErrorBoundary.tsx'
+import '#ui/theme.css'
+import { LongTaskProgress } from '#ui/components/LongTaskProgress.tsx'
+import { markPageRendered } from '#ui/browser/page-ready-marker.ts'
+
+/** Renders `page` into `root` when it has loaded, or else an error page. Shows the progress of a long task meanwhile. */
+export async function renderPage(root: HTMLElement, page: Promise<ReactNode>): Promise<void> {
+  supportTranslation(document.body)
+  const errorPage = <FatalErrorPage onReset={() => saveTabAutosaveSlot(undefined)} />
+  const reactRoot = createRoot(root)
+  const render = (content?: ReactNode) =>
+    reactRoot.render(
+      <StrictMode>
+        <BaseErrorBoundary renderFallback={() => errorPage}>
+          <LongTaskProgress />
+          <SiteRouter>{content}</SiteRouter>
+          {content && <StartMarker />}
+        </BaseErrorBoundary>
+      </StrictMode>,
+    )
+  render()
+
+  const content = await page.catch((error: unknown) => {
+    reportError(error)
+    reportIfDownloadError(error)
+    return isLoadErrorShown() ? null : errorPage
+  })
+  render(content)
+}
+
+function StartMarker() {
+  useEffect(markPageRendered, [])
+  return null
+}

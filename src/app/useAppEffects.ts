@@ -1,0 +1,62 @@
+import { useEffect } from 'react'
+import { installFocusRestorer } from '#ui/browser/focus-restorer.ts'
+import { enableOfflineCache } from '#features/share/saved-work/offline/cache.ts'
+import { syncProgressAcrossTabs } from '#features/course/lesson/progress.ts'
+import { isTextField, listenForShortcuts } from '#ui/browser/keyboard-shortcuts.ts'
+import { openSiteSearchPage } from '#ui/state/search.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { skipOnboardingFlag } from '#features/course/onboarding/skip-onboarding-flag.ts'
+import { savePresentationState } from '#features/share/saved-work/reload-state.ts'
+import { offerEarlierWork } from '#features/share/saved-work/restore-offer.ts'
+import { useClassroomRoleStore } from '#features/teach/classroom/room-config.ts'
+import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
+import { isAbortError } from '#ui/state/scheduling/long-task.ts'
+import { useApplyTheme } from '#ui/state/theme.ts'
+import { startRouter } from './navigation/router.ts'
+import { loadSimulator, opener } from './navigation/workspace-opener.ts'
+import { ensureWorkspace, getWorkspace } from './navigation/workspace-store.ts'
+import { toastUncaughtErrors } from './uncaught-errors.ts'
+
+/** Runs the effects that every page has, with or without a run. */
+export function useAppEffects(showsRun: boolean): void {
+  useApplyTheme()
+  useEffect(startRouter, [])
+  useEffect(installFocusRestorer, [])
+  useEffect(toastUncaughtErrors, [])
+  useEffect(syncProgressAcrossTabs, [])
+  useEffect(() => listenForShortcuts(findSearchShortcut), [])
+  useEffect(() => void enableOfflineCache(), [])
+
+  useEffect(() => {
+    const workspace = getWorkspace()
+    // A reload must not return to a presentation that this tab showed earlier.
+    if (!workspace) savePresentationState(undefined)
+    if (workspace?.autosaveId === undefined) void offerEarlierWork(opener)
+  }, [])
+
+  const isOnboarding = useUiStore((ui) => ui.onboardingStep !== null) && showsRun
+  useEffect(() => {
+    if (!isOnboarding) skipOnboardingFlag.write('yes')
+  }, [isOnboarding])
+
+  // Drawers, presentations and live voting act on a run, even in front of a page that shows none.
+  const isStudent = useClassroomRoleStore(({ role }) => role === 'phone')
+  const needsRun = useUiStore((ui) => ui.drawer !== null || ui.isPresenting) || isStudent
+  useEffect(() => {
+    if (needsRun && !getWorkspace()) void openHiddenRun().finally(markPagePartLoading())
+  }, [needsRun])
+}
+
+async function openHiddenRun(): Promise<void> {
+  try {
+    await Promise.all([loadSimulator(), ensureWorkspace()])
+  } catch (error) {
+    useUiStore.getState().openDrawer(null)
+    if (!isAbortError(error)) throw error
+  }
+}
+
+function findSearchShortcut({ key, ctrlKey, metaKey }: KeyboardEvent, focused: Element) {
+  const isShortcut = key === '/' && !ctrlKey && !metaKey && !isTextField(focused) && useUiStore.getState().letterKeys
+  return isShortcut ? openSiteSearchPage : undefined
+}

@@ -1,0 +1,54 @@
+import { readLastVisitedScenario, useNavigation } from '#ui/state/navigation.ts'
+import { useUiStore, type PageNotice } from '#ui/state/ui-store.ts'
+import { formatTimeAgo } from './relative-time.ts'
+import { parseAutosaveRecords, type AutosaveRecord } from './records.ts'
+import { getLockedSlots } from './autosave-slots.ts'
+import { workspaceDb } from './database.ts'
+import type { WorkspaceOpener } from '#ui/state/workspace.ts'
+
+let offered: PageNotice | undefined
+
+/** Shows a notice whose button, `label`, reopens an autosave. */
+export function offerAutosave(opener: WorkspaceOpener, text: string, label: string, slot: AutosaveRecord): void {
+  const load = async () => (await import('./deserializer.ts')).openAutosave(slot)
+  offered = { text, actions: [{ label, onClick: () => void opener.workspace(load) }] }
+  queueNotice(offered)
+}
+
+export function dismissAutosaveOffer(): void {
+  const { notice, setNotice } = useUiStore.getState()
+  if (notice === offered) setNotice(null)
+}
+
+/** Offers the unsaved work that a closed tab left, once. */
+export async function offerEarlierWork(opener: WorkspaceOpener): Promise<void> {
+  // The course page has its own offer to continue.
+  const hasOwnOffer = useNavigation.getState().path.startsWith('/course/') && readLastVisitedScenario() !== undefined
+  if (hasOwnOffer || useUiStore.getState().isPresenting) return
+
+  const slot = await findOrphanedAutosave()
+  if (!slot || slot.isOffered) return
+  await workspaceDb.put('autosaves', { ...slot, isOffered: true }).catch(ignoreError)
+
+  const ago = formatTimeAgo(slot.savedAt, Date.now())
+  offerAutosave(opener, `You were working on “${slot.title}” ${ago}.`, 'Reopen', slot)
+}
+
+function queueNotice(notice: PageNotice): void {
+  if (!useUiStore.getState().notice) return useUiStore.getState().setNotice(notice)
+  const unsubscribe = useUiStore.subscribe(({ notice: other }) => {
+    if (other) return
+    unsubscribe()
+    // Let the dismissed notice's action run first, because it may show another notice.
+    setTimeout(() => queueNotice(notice))
+  })
+}
+
+/** Returns the latest autosave that a closed tab left with unsaved changes. */
+async function findOrphanedAutosave(): Promise<AutosaveRecord | undefined> {
+  const [slots, active] = await Promise.all([workspaceDb.getAll('autosaves').catch(ignoreError), getLockedSlots()])
+  return parseAutosaveRecords(slots).find(({ id, isUnsaved }) => isUnsaved && !active.has(id))
+}
+
+/** Treats a storage error as an empty result. Errors matter only once there is something to save. */
+const ignoreError = () => []

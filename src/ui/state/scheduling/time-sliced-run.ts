@@ -1,0 +1,15 @@
+import { defaultRunBudget, type RunBudget } from '#core/engine/run/budget.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { Run } from '#runtime/run.ts'
+import { scheduler } from './time-slicing.ts'
+
+/** Creates a run whose simulation yields to the browser regularly, so that the page stays responsive. */
+export const createTimeSlicedRun = (
+  scenario: Scenario,
+  protocol: Protocol,
+  authored?: Scenario,
+  budget: RunBudget = defaultRunBudget,
+): Run =>
+  // oxlint-disable-next-line no-restricted-properties -- this is the wrapper that the rule recommends
+  Run.create(scenario, protocol, authored, { ...budget, scheduler })
