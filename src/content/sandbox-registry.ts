@@ -6,6 +6,9 @@ import type { AlgorithmSandbox, SandboxSetup, SandboxTopology } from './sandbox-
 import { algorithmCatalog, findAlgorithm } from './algorithms.ts'
 import { getFileName } from './file-name.ts'
 import { createUnknownIdError, indexFilePathsById } from './protocol-registry.ts'
+import { portableFields } from '#core/engine/scenario/fields.ts'
+import { pick } from '#lib/pick.ts'
+import { except } from '#lib/lists.ts'
 
 /**
  * Builds the scenarios of the algorithms' sandboxes. A sandbox's scenario id names its cluster: `raft-5` has five
@@ -94,7 +97,8 @@ function createSandboxScenario(id: string, slug: string, setup: SandboxSetup): S
 
 /** Returns a sandbox with a scenario's cluster and requests, but without its script, its text and its disabled rules. */
 export function convertToSandbox(scenario: Scenario, slug: string): Scenario {
-  const { protocol, nodes, clients, knobs, deletedServers, seed, pace, checks, stage, network, workload } = scenario
+  const { nodes, clients, stage, network, workload } = scenario
+
   // The nodes that the script adds are gone, and so is everything that names them.
   const initial = [...toNodeSpecs('n', nodes), ...toNodeSpecs('c', clients ?? 1)].map(({ id }) => id)
   const added = scenario.script.flatMap((entry) =>
@@ -106,19 +110,23 @@ export function convertToSandbox(scenario: Scenario, slug: string): Scenario {
     ...(network.links && { links: network.links.filter(isKept) }),
     ...(network.topology && { topology: network.topology.filter(isKept) }),
   }
-  const optional = {
-    clients,
-    knobs,
-    deletedServers,
-    pace,
-    checks,
+
+  const cleaned = {
+    ...scenario,
     network: keptNetwork,
     workload: workload?.filter(isKept),
     stage: stage && omit(stage, 'covered', 'without'),
   }
-  const present = Object.fromEntries(Object.entries(optional).filter(([, value]) => value !== undefined))
-  const id = `${slug}-from-${scenario.id}`
-  return { ...createSandboxScenario(id, slug, { protocol, nodes, seed, ...present }), endMs: scenario.endMs }
+
+  const setup = pick(cleaned, [
+    ...except(portableFields, 'quietMs'),
+    'protocol',
+    'knobs',
+    'deletedServers',
+    'checks',
+    'stage',
+  ])
+  return createSandboxScenario(`${slug}-from-${scenario.id}`, slug, setup)
 }
 
 const MAX_RACK_SIZE = 8

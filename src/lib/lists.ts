@@ -26,3 +26,7 @@ export const isSameList = <T>(a: readonly T[], b: readonly T[], isSame: (x: T, y
   a.length === b.length && a.every((item, index) => isSame(item, b[index] as T))
 
 export const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0)
+
+/** Removes names from a list, and from its type. */
+export const except = <Name extends string, Excluded extends Name>(names: readonly Name[], ...excluded: Excluded[]) =>
+  names.filter((name): name is Exclude<Name, Excluded> => !excluded.includes(name as Excluded))

@@ -3,6 +3,7 @@ import type { Bounds } from '#core/engine/protocol/exploration.ts'
 import type { Scenario, WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
 import type { SandboxTask } from './tasks.ts'
+import type { portableFields } from '#core/engine/scenario/fields.ts'
 
 /**
  * How the catalog, the search and the glossary list an algorithm. `sandboxes/<slug>.ts` exports it as `algorithm`. The
@@ -99,7 +100,7 @@ export type MappedFault = 'crash' | 'drop'
 export type SandboxTopology = 'mesh' | 'grid' | 'tree' | 'racks'
 
 export type SandboxSetup = Pick<Scenario, 'protocol' | 'nodes'> &
-  Partial<Pick<Scenario, 'knobs' | 'clients' | 'network' | 'seed' | 'pace' | 'workload' | 'stage' | 'checks'>> & {
+  Partial<Pick<Scenario, (typeof portableFields)[number] | 'knobs' | 'stage' | 'checks'>> & {
     /** The length of the timeline at the start, for an algorithm that ends soon. Default: 40 s of playback. */
     readonly endMs?: number
     /**

@@ -6,7 +6,7 @@ import {
   getRoleChangeReducer,
   type RoleChangeReducer,
 } from '#core/engine/run/role-history.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { RunSpec } from '#core/engine/scenario/schema.ts'
 import { skipAllStepsFilter } from '#core/engine/run/reducer-filters.ts'
 import type { CheckerInput } from './checker.ts'
 import { getWriteDurability, type DurabilityByWrite, type WriteDurability } from './durability/write-durability.ts'
@@ -42,7 +42,7 @@ export interface CheckerReducers {
   readonly metrics: readonly Metric<any>[]
   readonly durability: (input: CheckerInput) => DurabilityByWrite
   /** The scenario's `checks` field, which selects optional checkers. */
-  readonly checkOptions?: Scenario['checks']
+  readonly checkOptions?: RunSpec['checks']
 }
 
 /** Creates the reducers that collect data for a protocol's checkers. `roles` tracks the servers' roles. */
@@ -99,7 +99,7 @@ export function withOptionalCheckReducers(suite: CheckerReducers): CheckerReduce
 /** Returns the reducers in `suite`, plus those of the optional checkers if the scenario has `checks`. */
 export const getScenarioCheckerReducers = (
   suite: CheckerReducers,
-  { checks }: Pick<Scenario, 'checks'>,
+  { checks }: Pick<RunSpec, 'checks'>,
 ): CheckerReducers => (checks ? { ...withOptionalCheckReducers(suite), checkOptions: checks } : suite)
 
 /** Creates a reducer that holds the data on the nodes' disks at the start of the run. */

@@ -1,5 +1,5 @@
 import type { Config, RunStepReducer, Message, Micros, NodeId, NodeState, Protocol } from '#core/engine/protocol.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
+import type { SimulationPlan } from '#core/engine/plan.ts'
 import type { NetworkSpec } from '#core/engine/scenario/schema.ts'
 import type { OperationRecord } from '#core/engine/world.ts'
 import type { TraceEvent } from '#core/engine/trace.ts'
@@ -7,7 +7,7 @@ import type { Verdict } from './verdict.ts'
 
 /** The trace of a run. All inputs of one run share one object. */
 export interface TraceSource {
-  readonly plan: RunPlan
+  readonly plan: SimulationPlan
   /** Returns the event with this id, or undefined if the run has not come that far. It may have to replay the run. */
   eventAt(id: number): TraceEvent | undefined
 }
@@ -16,7 +16,7 @@ export interface TraceSource {
 export interface CheckerInput {
   readonly protocol: Protocol
   /** The run's nodes and its whole script of faults and requests, including those still in the future. */
-  readonly plan: Pick<RunPlan, 'script' | 'nodes'> & Partial<Pick<RunPlan, 'config'>>
+  readonly plan: Pick<SimulationPlan, 'script' | 'nodes'> & Partial<Pick<SimulationPlan, 'config'>>
   /** The run's events, and the scenario's network. Undefined if the run was not simulated. */
   readonly trace?: TraceSource | undefined
   readonly network?: NetworkSpec | undefined

@@ -15,7 +15,14 @@ import {
   withoutCaptions,
   scenarioWithoutLesson,
 } from './scenario/parser.ts'
-import type { NetworkLinkSpec, NetworkSpec, ScenarioNodeSpec, WorkloadOpSpec, Scenario } from './scenario/schema.ts'
+import type {
+  NetworkLinkSpec,
+  NetworkSpec,
+  RunSpec,
+  ScenarioNodeSpec,
+  WorkloadOpSpec,
+  Scenario,
+} from './scenario/schema.ts'
 import {
   parseInitialDisk,
   assertValidNodeKind,
@@ -30,11 +37,9 @@ import type { SystemAssumptions } from './protocol/system-model.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import { defaultRunBudget, type RunBudget } from './run/budget.ts'
 
-/** A validated scenario that is ready to run, with normalized ids and a value for every knob. */
-export interface RunPlan {
-  readonly scenario: Scenario
-  /** The scenario as its author wrote it, before user edits. The lesson text describes this version. */
-  readonly authored: Scenario
+/** The part of a `RunPlan` that the simulator and the checkers may read. It has no lesson or display fields. */
+export interface SimulationPlan {
+  readonly scenario: RunSpec
   readonly protocol: Protocol
   /** All initial nodes: servers first, then clients, in scenario order. */
   readonly nodes: readonly RunPlanNode[]
@@ -45,10 +50,17 @@ export interface RunPlan {
   readonly seed: number
   readonly endsAt: Micros
   readonly quietUs: Micros
-  /** Virtual milliseconds per real second at 1× speed. */
-  readonly pace: number
   readonly steppers: ReadonlyMap<AnyStateMachine, CompiledStatechart<unknown>>
   readonly budget: RunBudget
+}
+
+/** A validated scenario that is ready to run, with normalized ids and a value for every knob. */
+export interface RunPlan extends SimulationPlan {
+  readonly scenario: Scenario
+  /** The scenario as its author wrote it, before user edits. The lesson text describes this version. */
+  readonly authored: Scenario
+  /** Virtual milliseconds per real second at 1× speed. */
+  readonly pace: number
 }
 
 export interface RunPlanNode {
@@ -172,7 +184,7 @@ const validateIntervention = (intervention: Intervention, path: string, scope: R
   resolveInterventionRefs(parseIntervention(intervention, path), path, scope)
 
 /** Returns the parameters of the link between two nodes, including nodes that the script adds. */
-export function getPlanLinkParams(plan: RunPlan, from: RunPlanNode, to: RunPlanNode): NetworkLinkParams {
+export function getPlanLinkParams(plan: SimulationPlan, from: RunPlanNode, to: RunPlanNode): NetworkLinkParams {
   return getNetworkLinkParams(plan.scenario.network ?? DEFAULT_NETWORK, from, to)
 }
 
@@ -214,7 +226,7 @@ export function getAddedNodeKind({ roles, admitsServers }: Protocol, requested: 
 }
 
 /** Lists a scenario's servers and clients, without validating their disks. */
-export function buildPlanNodes(scenario: Scenario, protocol: Protocol): readonly RunPlanNode[] {
+export function buildPlanNodes(scenario: RunSpec, protocol: Protocol): readonly RunPlanNode[] {
   const pathsById = new Map<string, string>()
 
   const planNode = (spec: ScenarioNodeSpec, path: string, client: boolean): RunPlanNode => {
@@ -246,7 +258,7 @@ export function buildPlanNodes(scenario: Scenario, protocol: Protocol): readonly
   return [...servers, ...clients]
 }
 
-function planNodes(scenario: Scenario, protocol: Protocol): readonly RunPlanNode[] {
+function planNodes(scenario: RunSpec, protocol: Protocol): readonly RunPlanNode[] {
   const nodes = buildPlanNodes(scenario, protocol)
   const deleted = new Set(scenario.deletedServers)
 
@@ -302,7 +314,7 @@ export const getSystemAssumptions = (protocol: Protocol, config: Config, servers
 })
 
 /** Returns the value of every knob and safety rule at the start of a run. Throws a `ScenarioError` if one is invalid. */
-export function resolveInitialConfig(scenario: Pick<Scenario, 'knobs' | 'rulesOff'>, protocol: Protocol): Config {
+export function resolveInitialConfig(scenario: Pick<RunSpec, 'knobs' | 'rulesOff'>, protocol: Protocol): Config {
   const config: Record<string, unknown> = {}
   for (const [name, knob] of Object.entries(protocol.knobs)) config[name] = knob.default
   for (const [name, value] of Object.entries(scenario.knobs ?? {})) {
@@ -345,7 +357,7 @@ function validateExtraDelays(link: NetworkSpec | NetworkLinkSpec, path: string, 
   }
 }
 
-function validateNetwork({ network = {} }: Scenario, scope: ReferenceScope): void {
+function validateNetwork({ network = {} }: RunSpec, scope: ReferenceScope): void {
   const { links = [], topology = [] } = network
 
   validateExtraDelays(network, 'network', scope.protocol)

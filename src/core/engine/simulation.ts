@@ -29,7 +29,7 @@ import type { Intervention } from './faults/interventions.ts'
 import { crashOnTamperedMessage } from './nodes/crashes.ts'
 import * as lifecycle from './nodes/lifecycle.ts'
 import type { NetworkLinkCheckpoint } from './network/link-table.ts'
-import type { RunPlan } from './plan.ts'
+import type { RunPlan, SimulationPlan } from './plan.ts'
 import { enforceLinkGuarantees, isFifoMessage } from './network/link-guarantees.ts'
 import { queueForManualDelivery } from './network/manual-delivery.ts'
 import { releaseHeldMessage } from './faults/message-faults.ts'
@@ -102,8 +102,8 @@ const copyProgress = (from: CheckpointedSimState): CheckpointedSimState => ({
  * Events of the same instant run in the order in which they were queued. Each intervention runs only when no event is
  * left at its instant.
  */
-export class Simulation {
-  plan: RunPlan
+export class Simulation<Plan extends SimulationPlan = RunPlan> {
+  plan: Plan
   private readonly sim: SimulationState
   private readonly stepLimit: number
   private readonly mayBeLarge: boolean
@@ -116,7 +116,7 @@ export class Simulation {
   private stepsAtInstantStart = 0
 
   /** Throws a `ScenarioError` if the plan has more nodes or requests than its budget allows, or edits a recording. */
-  constructor(plan: RunPlan, options: SimulationOptions = {}, snapshot?: SimulationSnapshot) {
+  constructor(plan: Plan, options: SimulationOptions = {}, snapshot?: SimulationSnapshot) {
     this.plan = plan
     this.tape = plan.protocol.tape
     this.tape?.assertRecorded(plan)
@@ -132,7 +132,7 @@ export class Simulation {
   }
 
   /** Continues with a plan that differs only by interventions after the current time. */
-  continueWith(plan: RunPlan): void {
+  continueWith(plan: Plan): void {
     this.plan = this.sim.plan = plan
   }
 

@@ -3,7 +3,7 @@ import { createRunPlan } from '#core/engine/plan.ts'
 import { InputLimitError, ScenarioError } from '#core/engine/scenario/errors.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import { truncate } from '#lib/truncate.ts'
-import { findChangedLockedFields } from '#runtime/exercise/goal-attempt.ts'
+import { findChangedLockedFields, type LockedScenarioField } from '#runtime/exercise/goal-attempt.ts'
 import { toExerciseSolution } from '#runtime/exercise/grade.ts'
 import { transformSolution } from '#runtime/exercise/variant-transform.ts'
 import { deriveStudentVariant } from '#runtime/exercise/student-variant.ts'
@@ -22,7 +22,7 @@ import { loadGoalExercise, type GoalExercise } from './exercise.ts'
 import { parseSubmittedRuns, type SubmittedRunOrProblem, type SubmittedRun } from './submitted-runs.ts'
 import { scoreAllRequirementsZero, scoreGoalSolution } from './scoring.ts'
 
-const lockedFieldNames = {
+const lockedFieldNames: Record<LockedScenarioField, string> = {
   nodes: 'servers',
   clients: 'clients',
   network: 'network settings',

@@ -1,5 +1,6 @@
 import { applyJsonMergePatch, parseScenario } from '#core/engine/scenario/parser.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { withoutNarration } from '#core/engine/scenario/fields.ts'
 
 /** One point of a parameter sweep: its place on the x axis, and the change that it makes to the scenario. */
 
@@ -13,7 +14,6 @@ export interface SweepPoint {
 
 /** Applies the point's patch, dropping narration and expectations. Throws `ScenarioError` if invalid. */
 export function applySweepPoint(scenario: Scenario, { patch }: Pick<SweepPoint, 'patch'>): Scenario {
-  const noNarration = { stops: null, beats: null, lesson: null, model: null, variants: null }
-  const bare = applyJsonMergePatch(scenario, { ...noNarration, question: scenario.title, expect: [] })
+  const bare = { ...withoutNarration(scenario, 'subtitle', 'card'), question: scenario.title, expect: [] }
   return parseScenario(applyJsonMergePatch(bare, patch))
 }

@@ -14,6 +14,8 @@ import { simulateToTime } from '#runtime/player/session.ts'
 import type { Run } from '#runtime/run.ts'
 import { runScenarioHeadless, metricAt, metricsAt, verdictsAt } from '#runtime/verdicts.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
+import { setupFields } from '#core/engine/scenario/fields.ts'
+import { except } from '#lib/lists.ts'
 
 /** Adds the display name of the guarantee, metric, setting or operation concerned, if it has one. */
 type WithTitle<T> = T & { readonly title?: string | undefined }
@@ -104,8 +106,11 @@ export function isGoalMetWithoutEdits(run: Run, goal: LearnerGoalSpec): boolean 
 }
 
 /** The scenario fields that an exercise fixes and a student may not change. */
-const LOCKED_FIELDS = ['nodes', 'clients', 'network', 'seed', 'workload', 'program'] as const
-type LockedScenarioField = (typeof LOCKED_FIELDS)[number]
+const LOCKED_FIELDS = [
+  ...except(setupFields, 'protocol', 'program', 'recording', 'knobs', 'rulesOff'),
+  'program',
+] as const
+export type LockedScenarioField = (typeof LOCKED_FIELDS)[number]
 
 export const findChangedLockedFields = (run: Scenario, authored: Scenario): readonly LockedScenarioField[] =>
   LOCKED_FIELDS.filter((field) => !isSameJsonValue(run[field], authored[field]))

@@ -6,8 +6,8 @@ import { sortInterventionsByTime } from '#core/engine/plan.ts'
 import { isRecord } from '#core/engine/scenario/errors.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { groupBy } from '#lib/lists.ts'
-import { omit } from '#lib/omit.ts'
 import type { ExerciseSolution } from './grade.ts'
+import { withoutNarration } from '#core/engine/scenario/fields.ts'
 
 /** The difference between a student's variant and the original: permuted server names and a later script start. */
 export interface VariantTransform {
@@ -98,7 +98,7 @@ export const transformSolution = (solution: ExerciseSolution, transform: Variant
 export function transformScenario(scenario: Scenario, transform: VariantTransform): Scenario {
   const { shiftMs } = transform
   const { id, protocol, program, script, endMs } = scenario
-  const kept = omit(scenario, 'subtitle', 'model', 'card', 'stops', 'beats', 'lesson', 'variants')
+  const kept = withoutNarration(scenario)
   const renamed = renameServers({ ...kept, nodes: toNodeSpecs('n', scenario.nodes), script: [] }, transform)
   const order = listServers(scenario).map((server) => server.id)
   const nodes = PROTOCOLS_WITHOUT_RANKS.has(protocol)

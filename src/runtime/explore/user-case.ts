@@ -8,6 +8,9 @@ import { isSameJsonValue } from '#lib/json-equality.ts'
 import { omit } from '#lib/omit.ts'
 import { listVariants, loadSandboxCase, type ProblemRequest } from './loader.ts'
 import { hasRandom } from './problem.ts'
+import { clusterFields } from '#core/engine/scenario/fields.ts'
+import { pick } from '#lib/pick.ts'
+import { except } from '#lib/lists.ts'
 
 interface CaseChoices {
   /** Selects the sandbox's size with this many servers. */
@@ -76,7 +79,8 @@ export async function loadUserCase(user: RunPlan, choices: CaseChoices = {}): Pr
   const cluster = isOwn
     ? { nodes: own.nodes, network: own.network ?? {}, seed: own.seed }
     : { network: withLinkGuarantees(sized.scenario.network, own.network) }
-  const scenario = { ...sized.scenario, ...cluster }
+  const otherSettings = pick(own, except(clusterFields, 'nodes', 'network', 'clients', 'workload'))
+  const scenario = { ...sized.scenario, ...otherSettings, ...cluster }
 
   const request = { ...sized, bounds: { ...sized.bounds, ...getRandomFaults(own) } }
   if (fits(scenario)) return { ...request, scenario: { ...scenario, ...requests } }

@@ -15,6 +15,9 @@ import {
   convertRandomLossToScript,
 } from './scripted-faults.ts'
 import { ddmin, ROUNDABLE_FAULT_FIELDS, shrinkEachItem, createRoundingShrinker, type ShrinkPredicate } from './ddmin.ts'
+import { clusterFields } from '#core/engine/scenario/fields.ts'
+import { pick } from '#lib/pick.ts'
+import { except } from '#lib/lists.ts'
 
 interface ShrinkContext {
   readonly protocol: Protocol
@@ -128,11 +131,11 @@ function expandWorkload(scenario: Scenario, protocol: Protocol): Scenario {
 /** Restores each original setting and re-enables each safety rule, if the scenario still fails without the change. */
 function restoreSettings(scenario: Scenario, { protocol, original, reproduces }: ShrinkContext): Scenario {
   const restoreFields =
-    (...fields: readonly ('nodes' | 'clients' | 'network' | 'stakes' | 'seed' | 'quietMs')[]) =>
+    (...fields: readonly (keyof Scenario)[]) =>
     (current: Scenario) =>
       ({
         ...omit(current, ...fields),
-        ...Object.fromEntries(fields.filter((field) => field in original).map((field) => [field, original[field]])),
+        ...pick(original, fields),
       }) as Scenario
   const restoreKnob =
     (name: string) =>
@@ -148,9 +151,7 @@ function restoreSettings(scenario: Scenario, { protocol, original, reproduces }:
   const runSettings = (current: Scenario) => [
     knobValues(current),
     current.rulesOff ?? [],
-    current.nodes,
-    current.clients,
-    current.network,
+    pick(current, clusterFields),
     current.seed,
     current.quietMs,
   ]
@@ -160,7 +161,7 @@ function restoreSettings(scenario: Scenario, { protocol, original, reproduces }:
     ),
     (current: Scenario) => ({ ...current, knobs: original.knobs ?? {} }),
     ...Object.keys(protocol.knobs).map(restoreKnob),
-    restoreFields('nodes', 'clients', 'network', 'stakes'),
+    restoreFields(...except(clusterFields, 'workload'), 'stakes'),
     restoreFields('network'),
     restoreFields('clients'),
     restoreFields('seed'),

@@ -13,10 +13,11 @@ import type { TraceEvent } from '#core/engine/trace.ts'
 import { omit } from '#lib/omit.ts'
 import { buildFinalCheckerInput } from '#runtime/check-input.ts'
 import { runSelectedCheckers } from '#runtime/verdicts.ts'
+import { withoutNarration } from '#core/engine/scenario/fields.ts'
 
 /** Removes narration, variants and expectations, which may not be true of a modified run. */
 export const stripNarration = (scenario: Scenario): Scenario => ({
-  ...omit(scenario, 'stops', 'beats', 'lesson', 'variants', 'card', 'model', 'logs'),
+  ...omit(withoutNarration(scenario, 'subtitle'), 'logs'),
   sources: [],
   expect: [],
 })

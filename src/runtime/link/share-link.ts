@@ -11,13 +11,15 @@ import {
   withoutCaptions,
   scenarioWithoutLesson,
 } from '#core/engine/scenario/parser.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { listFields, type Scenario } from '#core/engine/scenario/schema.ts'
 import type { StudentDetails, LinkPayload, LinkMoment } from './codec/payload.ts'
 import { applyScenarioEdits, diffScenarios, type ScenarioEdits } from './scenario-diff.ts'
 import { toShareLinkError, ShareLinkError, RELOAD_PAGE_HINT } from './error.ts'
 import { decodeRunLink, encodeRunLink } from './run-link.ts'
 import { applyPausePointDiff, diffPausePoints } from './pause-point-diff.ts'
 import { RecordingEditError } from '#core/engine/tape.ts'
+import { narrationFields } from '#core/engine/scenario/fields.ts'
+import { pick } from '#lib/pick.ts'
 
 /** A fingerprint stored in a link, used on opening to detect whether the run still plays the same. */
 export interface RunFingerprint {
@@ -145,14 +147,18 @@ const hasChecksum = ({ protocolVersion, checksum }: RunFingerprint): boolean =>
  */
 export function shareLinkHasCustomText({ origin, isPreset, scenario }: RunOpenedFromLink): boolean {
   const knownTexts = new Set(collectTexts(origin))
-  const texts = [...collectTexts([scenario.title, scenario.stops]), ...collectTexts(scenario.script).filter(isPhrase)]
+  const phrases = collectTexts(pick(scenario, ['script', ...listFields('lesson', 'display')])).filter(isPhrase)
+  const texts = [...collectTexts([scenario.title, scenario.stops]), ...phrases]
   return !isPreset || texts.some((text) => !knownTexts.has(text))
 }
 
-/** Returns true if the scenario's title and free text (long or multi-word strings) all occur somewhere in `known`. */
+/** Returns true if the scenario's title, narration and free text (long or multi-word strings) all occur in `known`. */
 export function hasOnlyKnownScenarioText(scenario: Scenario, known: unknown): boolean {
   const knownTexts = new Set(collectTexts(known))
-  return [scenario.title, ...collectTexts(scenario).filter(isPhrase)].every((text) => knownTexts.has(text))
+  const narration = collectTexts(pick(scenario, narrationFields))
+  return [scenario.title, ...narration, ...collectTexts(scenario).filter(isPhrase)].every((text) =>
+    knownTexts.has(text),
+  )
 }
 
 /** Returns true if a link's run is based on a built-in sandbox, and all its free text occurs in that sandbox. */

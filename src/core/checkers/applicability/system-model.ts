@@ -1,6 +1,6 @@
 import { memoizeWeak } from '#lib/memoize.ts'
 import { getNetworkLinkParams } from '#core/engine/network/links.ts'
-import { getInitialServerIds, getSystemAssumptions, type RunPlan } from '#core/engine/plan.ts'
+import { getInitialServerIds, getSystemAssumptions, type SimulationPlan } from '#core/engine/plan.ts'
 import { msToMicros, type Micros, type Protocol } from '#core/engine/protocol.ts'
 import type { AssumptionMonitor, ProtocolWithAssumptionMonitor } from '#core/engine/protocol/assumption-monitor.ts'
 import { withSettingChange, type SettingChange } from '#core/engine/scenario/setting-change.ts'
@@ -165,7 +165,7 @@ export function describeBrokenAssumption(
   return undefined
 }
 
-const hasDisabledRule = ({ config, script }: RunPlan, until: Micros): boolean =>
+const hasDisabledRule = ({ config, script }: SimulationPlan, until: Micros): boolean =>
   Object.values(config.rules).includes(false) ||
   script.some((entry) => entry.do === 'set' && entry.on === false && msToMicros(entry.atMs) <= until)
 

@@ -3,13 +3,13 @@ import { getMessageId } from './message-id.ts'
 import type { MutableLinkState } from './link-table.ts'
 import { isLinkCut } from './links.ts'
 import type { Config } from '../protocol.ts'
-import { getInitialServerIds, type RunPlan } from '../plan.ts'
+import { getInitialServerIds, type SimulationPlan } from '../plan.ts'
 import type { HeldMessage, MessageEnvelope, ScheduledEvent, SimulationState } from '../run/simulation-state.ts'
 import type { MessageWaitReason } from '../world.ts'
 
 /** Keeps FIFO links in order and reliable links free of loss under faults, by holding messages back. */
 
-const getAssumptions = memoizeWeak((config: Config, { protocol, nodes }: RunPlan) =>
+const getAssumptions = memoizeWeak((config: Config, { protocol, nodes }: SimulationPlan) =>
   protocol.assumes?.(config, getInitialServerIds(nodes).length),
 )
 

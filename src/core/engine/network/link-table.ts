@@ -1,6 +1,6 @@
 import type { Micros } from '../protocol.ts'
 import { MessageSequence, type ActiveLinkFaults, type NetworkLinkParams } from './links.ts'
-import { getPlanLinkParams, type RunPlan, type RunPlanNode } from '../plan.ts'
+import { getPlanLinkParams, type SimulationPlan, type RunPlanNode } from '../plan.ts'
 
 /** The state of a directed link. Change it through `NetworkLinkTable.edit`. */
 export interface MutableLinkState {
@@ -33,12 +33,12 @@ export function getMessageSequence(
 export type NetworkLinkCheckpoint = Readonly<Omit<MutableLinkState, 'params' | 'flows'>>
 
 export class NetworkLinkTable {
-  private readonly plan: RunPlan
+  private readonly plan: SimulationPlan
   private readonly rows: MutableLinkState[][] = []
   /** The links that a checkpoint must save. A large cluster uses many links, but changes few. */
   private readonly changed = new Set<MutableLinkState>()
 
-  constructor(plan: RunPlan) {
+  constructor(plan: SimulationPlan) {
     this.plan = plan
   }
 

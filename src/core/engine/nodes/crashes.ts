@@ -11,7 +11,7 @@ import {
 import type { SimulationState, NodeRuntime } from '../run/simulation-state.ts'
 import { addToChecksum } from '../run/checksum.ts'
 import { hashEventTypeName } from '../statechart/events.ts'
-import { getInitialServerIds, type RunPlan } from '../plan.ts'
+import { getInitialServerIds, type SimulationPlan } from '../plan.ts'
 import type { NetworkSpec } from '../scenario/schema.ts'
 import { PROGRESS_AT_RECEIVER, recordMessageLoss } from '../network/transmission.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
@@ -62,7 +62,7 @@ function recordEngineNote(sim: SimulationState, node: NodeRuntime, note: EngineN
 }
 
 /** Returns each node's neighbors by its lowercase id. A topology may spell ids in any case. */
-const indexNeighbors = memoizeWeak((nodes: RunPlan['nodes'], topology: NonNullable<NetworkSpec['topology']>) => {
+const indexNeighbors = memoizeWeak((nodes: SimulationPlan['nodes'], topology: NonNullable<NetworkSpec['topology']>) => {
   const ids = new Map(nodes.map(({ id }) => [id.toLowerCase(), id]))
   const neighbors = new Map<string, Set<NodeId>>()
 
@@ -78,7 +78,7 @@ const indexNeighbors = memoizeWeak((nodes: RunPlan['nodes'], topology: NonNullab
   return neighbors
 })
 
-export function getNeighbors({ nodes, scenario }: RunPlan, id: NodeId): readonly NodeId[] | undefined {
+export function getNeighbors({ nodes, scenario }: SimulationPlan, id: NodeId): readonly NodeId[] | undefined {
   const topology = scenario.network?.topology
   if (!topology) return undefined
 

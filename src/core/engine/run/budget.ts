@@ -3,7 +3,7 @@ import { InputLimitError } from '../scenario/errors.ts'
 import { untrustedInputLimits } from '../scenario/input-limits.ts'
 import { microsToMs, type Micros, type NodeState, type Protocol } from '../protocol.ts'
 import type { Intervention } from '../faults/interventions.ts'
-import type { Scenario, WorkloadOpSpec } from '../scenario/schema.ts'
+import type { RunSpec, WorkloadOpSpec } from '../scenario/schema.ts'
 
 /**
  * Limits on the steps and nodes of one run, enforced by `Simulation`. A budget never changes what happens in a run,
@@ -34,7 +34,7 @@ export const extendedRunBudget: RunBudget = { ...headlessRunBudget, maxSteps: un
 export const unlimitedRunBudget: RunBudget = { ...defaultRunBudget, maxSteps: Infinity, maxNodes: Infinity }
 
 interface RunSize {
-  readonly scenario?: Pick<Scenario, 'sandbox' | 'checks'>
+  readonly scenario?: Pick<RunSpec, 'sandbox' | 'checks'>
   readonly protocol?: Pick<Protocol, 'estimateStepCost' | 'tape'>
   readonly nodes: readonly { readonly id: string }[]
   readonly workload: readonly WorkloadOpSpec[]

@@ -1,5 +1,5 @@
 import { microsToMs, msToMicros, type Micros } from '../protocol.ts'
-import type { RunPlan } from '../plan.ts'
+import type { RunPlan, SimulationPlan } from '../plan.ts'
 
 const MIN_EXTENSION_SECONDS = 5
 const MAX_SANDBOX_EXTENSION_SECONDS = 600
@@ -8,7 +8,7 @@ const MAX_SANDBOX_EXTENSION_SECONDS = 600
  * Returns true for the run of a sandbox. Its `endsAt` is only the end of the timeline so far: the player moves it
  * ahead of the playhead, and no event or verdict depends on it.
  */
-export const isEndlessRun = ({ scenario }: Pick<RunPlan, 'scenario'>): boolean => scenario.sandbox !== undefined
+export const isEndlessRun = ({ scenario }: Pick<SimulationPlan, 'scenario'>): boolean => scenario.sandbox !== undefined
 
 /** Returns the new end time when playback passes the end: 25% later, and at least five seconds of playback. */
 export function getExtendedRunEnd({ endsAt, pace }: Pick<RunPlan, 'endsAt' | 'pace'>): Micros {

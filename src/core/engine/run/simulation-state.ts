@@ -15,7 +15,7 @@ import type {
 import type { DrawnPartitionLine, Intervention } from '../faults/interventions.ts'
 import { NetworkLinkTable } from '../network/link-table.ts'
 import type { MessageRandomKey } from '../network/links.ts'
-import type { RunPlan, RunPlanNode } from '../plan.ts'
+import type { SimulationPlan, RunPlanNode } from '../plan.ts'
 import type { RandomKeyPrefixHash } from '../primitives/random.ts'
 import type { CompiledStatechart } from '../statechart/compiler.ts'
 import type { ReceivedMessageEntry } from '../tape.ts'
@@ -72,7 +72,7 @@ export class CheckpointedSimState {
  * `transmission.ts`, `timers.ts`, `dispatch.ts`, `requests.ts` and `intervention-handlers.ts`.
  */
 export class SimulationState extends CheckpointedSimState {
-  plan: RunPlan
+  plan: SimulationPlan
   readonly eventQueue: EventQueue<ScheduledEvent>
   readonly links: NetworkLinkTable
   readonly nodes: NodeRuntime[] = []
@@ -87,7 +87,7 @@ export class SimulationState extends CheckpointedSimState {
   onDispatch: ((dispatched: DispatchedEvent) => void) | undefined
 
   constructor(
-    plan: RunPlan,
+    plan: SimulationPlan,
     reducers: readonly RunStepReducer<unknown>[],
     trace: TraceEvent[] | null,
     events: readonly ScheduledEvent[] = [],

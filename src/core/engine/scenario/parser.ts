@@ -6,6 +6,7 @@ import { interventionSchema, type Intervention } from '../faults/interventions.t
 import { scenarioSchema, type Scenario, type PausePoint } from './schema.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import { omit } from '#lib/omit.ts'
+import { withoutNarration } from './fields.ts'
 
 /** Validates a scenario without its protocol and replaces display names with ids. Throws a `ScenarioError`. */
 export function parseScenario(input: unknown): Scenario {
@@ -115,15 +116,18 @@ export function createPausePointMatcher(stops: readonly PausePoint[] = []): (sto
 
 export const withoutPausePoints = (scenario: Scenario): Scenario => omit(scenario, 'stops')
 
+/** The narration that is about the scenario as a whole, and stays true if its run is edited. */
+const BACKGROUND_FIELDS = ['subtitle', 'model', 'card', 'variants'] as const
+
 /** Removes the lesson and replaces the question with the title, because they describe only the original run. */
 export function scenarioWithoutLesson(scenario: Scenario): Scenario {
-  const { lesson, ...rest } = scenario
-  return lesson ? { ...rest, question: scenario.title } : scenario
+  const rest = withoutNarration(scenario, ...BACKGROUND_FIELDS, 'stops', 'beats')
+  return scenario.lesson ? { ...rest, question: scenario.title } : rest
 }
 
 /** Removes the stops, captions and lesson notes, which fit only one run, and replaces the question. */
 function withoutRunText(scenario: Scenario, question: string): Scenario {
-  const rest = { ...omit(scenario, 'stops', 'beats', 'lesson'), question }
+  const rest = { ...withoutNarration(scenario, ...BACKGROUND_FIELDS), question }
   return scenario.lesson ? { ...rest, lesson: omit(scenario.lesson, 'notes') } : rest
 }
 

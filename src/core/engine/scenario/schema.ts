@@ -295,82 +295,118 @@ const cardSchema = objectSchema({
   topics: v.optional(boundedListSchema(textSchema)),
 })
 
-export const scenarioSchema = objectSchema({
-  v: v.literal(1, '1 (the format version)'),
-  id: idSchema,
-  title: textSchema,
-  subtitle: v.optional(textSchema),
+type FieldGroup = 'run' | 'lesson' | 'display'
+
+const inGroup =
+  <Group extends FieldGroup>(group: Group) =>
+  <Schema extends v.GenericSchema>(schema: Schema) => ({ ...schema, group })
+
+/** Marks a field that the simulator or the checkers read. */
+const run = inGroup('run')
+/** Marks a field that identifies the scenario, or says something about its run. */
+const lesson = inGroup('lesson')
+/** Marks a field that changes only how a run is drawn or played. */
+const display = inGroup('display')
+
+/** Files and links have their keys in this order, so do not sort the fields by group. */
+const scenarioFields = {
+  v: lesson(v.literal(1, '1 (the format version)')),
+  id: lesson(idSchema),
+  title: lesson(textSchema),
+  subtitle: lesson(v.optional(textSchema)),
   /** The title of the chapter that a user's scenario links to. `content/course` places the built-in ones. */
-  chapter: v.optional(textSchema),
-  question: longTextSchema,
-  sources: boundedListSchema(
-    objectSchema({
-      title: textSchema,
-      author: textSchema,
-      year: numberSchema,
-      url: v.optional(v.pipe(longTextSchema, v.url('a URL that starts with https://'))),
-    }),
+  chapter: lesson(v.optional(textSchema)),
+  question: lesson(longTextSchema),
+  sources: lesson(
+    boundedListSchema(
+      objectSchema({
+        title: textSchema,
+        author: textSchema,
+        year: numberSchema,
+        url: v.optional(v.pipe(longTextSchema, v.url('a URL that starts with https://'))),
+      }),
+    ),
   ),
   /** A description of where the simulated model goes beyond the sources. */
-  model: v.optional(longTextSchema),
-  card: v.optional(cardSchema),
+  model: lesson(v.optional(longTextSchema)),
+  card: lesson(v.optional(cardSchema)),
   /** The slug of the algorithm whose sandbox this is. A sandbox has no end: `endMs` grows during playback. */
-  sandbox: v.optional(v.pipe(textSchema, v.regex(/^[a-z-]{1,32}$/, 'the slug of an algorithm, such as "raft"'))),
-  protocol: textSchema,
+  sandbox: run(v.optional(v.pipe(textSchema, v.regex(/^[a-z-]{1,32}$/, 'the slug of an algorithm, such as "raft"')))),
+  protocol: run(textSchema),
   /** A user-written protocol in JavaScript. `protocol` must then be `program`. See `user-program.ts`. */
-  program: v.optional(
-    objectSchema({
-      v: v.literal(1, '1 (the API version)'),
-      text: boundedTextSchema(untrustedInputLimits.programChars),
-    }),
+  program: run(
+    v.optional(
+      objectSchema({
+        v: v.literal(1, '1 (the API version)'),
+        text: boundedTextSchema(untrustedInputLimits.programChars),
+      }),
+    ),
   ),
   /** The output of real processes. `protocol` must then be `recorded`. `core/recording` validates it. */
-  recording: v.optional(uncheckedRecordSchema),
+  recording: run(v.optional(uncheckedRecordSchema)),
   /** The file of the custom challenge that this run belongs to. `findChallengeForScenario` validates it. */
-  challenge: v.optional(uncheckedRecordSchema),
-  knobs: v.optional(uncheckedRecordSchema),
-  rulesOff: v.optional(boundedListSchema(textSchema)),
-  nodes: nodeListSchema(1),
-  clients: v.optional(nodeListSchema(0)),
+  challenge: lesson(v.optional(uncheckedRecordSchema)),
+  knobs: run(v.optional(uncheckedRecordSchema)),
+  rulesOff: run(v.optional(boundedListSchema(textSchema))),
+  nodes: run(nodeListSchema(1)),
+  clients: run(v.optional(nodeListSchema(0))),
   /** Servers that do not exist, but that a `disk` may name. Messages to them are not sent. */
-  deletedServers: v.optional(boundedListSchema(textSchema)),
-  network: v.optional(networkSchema),
-  seed: integerRangeSchema(0, Number.MAX_SAFE_INTEGER),
-  endMs: positiveMsSchema,
-  quietMs: v.optional(nonNegativeMsSchema),
+  deletedServers: run(v.optional(boundedListSchema(textSchema))),
+  network: run(v.optional(networkSchema)),
+  seed: run(integerRangeSchema(0, Number.MAX_SAFE_INTEGER)),
+  endMs: run(positiveMsSchema),
+  quietMs: run(v.optional(nonNegativeMsSchema)),
   /** Virtual milliseconds per real second at 1× speed. By default the median message delay plays in 700 ms. */
-  pace: v.optional(positiveNumberSchema),
-  workload: v.optional(boundedListSchema(opSchema)),
-  script: scriptSchema,
-  stops: v.optional(boundedListSchema(pausePointSchema)),
-  beats: v.optional(boundedListSchema(captionCueSchema)),
+  pace: display(v.optional(positiveNumberSchema)),
+  workload: run(v.optional(boundedListSchema(opSchema))),
+  script: run(scriptSchema),
+  stops: lesson(v.optional(boundedListSchema(pausePointSchema))),
+  beats: lesson(v.optional(boundedListSchema(captionCueSchema))),
   /** If set, the stage initially shows only the servers' log lines, in this order. */
-  logs: v.optional(v.picklist(logSortOrders, formatAllowedValues(logSortOrders))),
-  stage: v.optional(stageOptionsSchema),
+  logs: display(v.optional(v.picklist(logSortOrders, formatAllowedValues(logSortOrders)))),
+  stage: display(v.optional(stageOptionsSchema)),
   /** The metric that shows how much worse one run is than another. Default: acknowledged writes. */
-  stakes: v.optional(comparisonMetricSchema),
-  lesson: v.optional(
-    objectSchema({
-      textbook: v.optional(textSchema),
-      principle: longTextSchema,
-      goal: v.optional(longTextSchema),
-      reached: v.optional(goalSpecSchema),
-      hint: v.optional(longTextSchema),
-      solution: v.optional(scriptSchema),
-      notes: v.optional(longTextSchema),
-    }),
+  stakes: display(v.optional(comparisonMetricSchema)),
+  lesson: lesson(
+    v.optional(
+      objectSchema({
+        textbook: v.optional(textSchema),
+        principle: longTextSchema,
+        goal: v.optional(longTextSchema),
+        reached: v.optional(goalSpecSchema),
+        hint: v.optional(longTextSchema),
+        solution: v.optional(scriptSchema),
+        notes: v.optional(longTextSchema),
+      }),
+    ),
   ),
   /**
    * `also` enables checkers from the protocol's `optionalChecks`. `patienceMs` is the grace period of liveness checks
    * after faults end (default: 3,000).
    */
-  checks: v.optional(objectSchema({ also: shortListSchema(textSchema), patienceMs: v.optional(nonNegativeMsSchema) })),
-  expect: shortListSchema(expectationSchema),
-  variants: v.optional(shortListSchema(variantSchema)),
-})
+  checks: run(
+    v.optional(objectSchema({ also: shortListSchema(textSchema), patienceMs: v.optional(nonNegativeMsSchema) })),
+  ),
+  expect: lesson(shortListSchema(expectationSchema)),
+  variants: lesson(v.optional(shortListSchema(variantSchema))),
+} satisfies Record<string, { group: FieldGroup }>
+
+export const scenarioSchema = objectSchema(scenarioFields)
+
+type FieldOf<Group extends FieldGroup> = {
+  [Field in keyof typeof scenarioFields]: (typeof scenarioFields)[Field]['group'] extends Group ? Field : never
+}[keyof typeof scenarioFields]
+
+/** Lists the names of the fields in the given groups, in the order of a file. */
+export const listFields = <Group extends FieldGroup>(...groups: Group[]): readonly FieldOf<Group>[] =>
+  Object.entries(scenarioFields).flatMap(([name, { group }]) =>
+    groups.includes(group as Group) ? [name as FieldOf<Group>] : [],
+  )
 
 export type LogSortOrder = (typeof logSortOrders)[number]
 export type Scenario = DeepReadonly<v.InferInput<typeof scenarioSchema>>
+/** The part of a scenario that the simulator and the checkers may read. */
+export type RunSpec = Pick<Scenario, FieldOf<'run'>>
 export type ScenarioNodeSpec = DeepReadonly<v.InferOutput<typeof nodeSchema>>
 export type NetworkSpec = DeepReadonly<v.InferOutput<typeof networkSchema>>
 export type NetworkLinkSpec = NonNullable<NetworkSpec['links']>[number]

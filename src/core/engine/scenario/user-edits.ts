@@ -4,7 +4,8 @@ import { applyFaultJitter } from '../faults/jitter.ts'
 import type { RunPlan } from '../plan.ts'
 import { groupBy } from '#lib/lists.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
-import type { Scenario } from './schema.ts'
+import type { RunSpec } from './schema.ts'
+import { setupFields } from './fields.ts'
 
 /** A user's change to the authored script: an intervention that was added or removed. */
 export interface UserScriptEdit {
@@ -168,25 +169,16 @@ export function findLastEdit(plan: RunPlan, at: Micros, placedAt?: Micros): User
   return edits.findLast(({ intervention }) => msToMicros(intervention.atMs) === placedAt) ?? edits.at(-1)
 }
 
-/** Returns everything that determines a run, except its script and end time. */
-const getRunSettings = ({ protocol, knobs, rulesOff, nodes, clients, network, workload, seed }: Scenario) => [
-  protocol,
-  knobs ?? {},
-  rulesOff ?? [],
-  nodes,
-  clients,
-  network,
-  workload,
-  seed,
-]
+const EMPTY_SETTINGS: Partial<RunSpec> = { knobs: {}, rulesOff: [] }
+
+const hasSameSetup = (a: RunSpec, b: RunSpec): boolean =>
+  setupFields.every((field) => hasSameJsonText(a[field] ?? EMPTY_SETTINGS[field], b[field] ?? EMPTY_SETTINGS[field]))
 
 /** Returns true if two scenarios produce the same events, ignoring their text and end time. */
-export const scenariosProduceSameRun = (a: Scenario, b: Scenario): boolean =>
-  hasSameJsonText([getRunSettings(a), a.script], [getRunSettings(b), b.script])
+export const scenariosProduceSameRun = (a: RunSpec, b: RunSpec): boolean =>
+  hasSameSetup(a, b) && hasSameJsonText(a.script, b.script)
 
-const hasAuthoredSettings = memoizeWeak(({ scenario, authored }: RunPlan) =>
-  hasSameJsonText(getRunSettings(scenario), getRunSettings(authored)),
-)
+const hasAuthoredSettings = memoizeWeak(({ scenario, authored }: RunPlan) => hasSameSetup(scenario, authored))
 
 export const isUneditedRun = (plan: RunPlan): boolean =>
   getUserScriptEdits(plan).length === 0 && hasAuthoredSettings(plan)

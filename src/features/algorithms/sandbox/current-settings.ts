@@ -5,6 +5,9 @@ import type { NetworkSpec, Scenario } from '#core/engine/scenario/schema.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
 import { omit } from '#lib/omit.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
+import { portableFields } from '#core/engine/scenario/fields.ts'
+import { pick } from '#lib/pick.ts'
+import { except } from '#lib/lists.ts'
 
 const getRulesOff = ({ rules }: Config): readonly string[] => Object.keys(rules).filter((id) => !rules[id])
 
@@ -25,12 +28,18 @@ export function getScenarioWithCurrentSettings({ scenario, config, nodes }: RunP
 /** Returns the settings of a network that name no node. */
 const getNetworkDefaults = (network: NetworkSpec = {}) => omit(network, 'links', 'topology')
 
+/** The settings that are copied whole. Knobs and network settings are copied one by one. */
+const OTHER_SETTINGS = [
+  ...except(portableFields, 'nodes', 'clients', 'workload', 'network', 'endMs', 'quietMs'),
+  'rulesOff',
+] as const
+
 /** Applies to `target` the settings in which `edited` differs from `original`. Nodes and requests are not settings. */
 export function applySandboxSettings(target: Scenario, original: Scenario, edited: Scenario): Scenario {
-  const [before, after] = [original, edited].map(({ knobs = {}, network, seed, pace, rulesOff }) => ({
-    knobs,
-    network: getNetworkDefaults(network),
-    rest: { seed, pace, rulesOff },
+  const [before, after] = [original, edited].map((scenario) => ({
+    knobs: scenario.knobs ?? {},
+    network: getNetworkDefaults(scenario.network),
+    rest: pick(scenario, OTHER_SETTINGS),
   }))
   if (!before || !after || isSameJsonValue(before, after)) return target
   const [knobs, network] = (['knobs', 'network'] as const).map((part) => createMergePatch(before[part], after[part]))

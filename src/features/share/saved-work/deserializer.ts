@@ -37,6 +37,7 @@ import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
 import { type LongTaskContext } from '#ui/state/scheduling/long-task.ts'
 import { type Run } from '#runtime/run.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
+import { clusterFields } from '#core/engine/scenario/fields.ts'
 
 /** Opens the text of a saved workspace or scenario file. Throws `FileOpenError` if any part of it is invalid. */
 export async function openFileText(content: string, file: string): Promise<Workspace> {
@@ -139,7 +140,7 @@ async function restoreRun(
 }
 
 const hasSameCluster = (a: Scenario, b: Scenario): boolean =>
-  (['nodes', 'clients', 'network', 'workload'] as const).every((field) => isSameJsonValue(a[field], b[field]))
+  clusterFields.every((field) => isSameJsonValue(a[field], b[field]))
 
 /** Returns the latest time that playback can reach: the run's end, or just before it hit the step limit. */
 const getReachableEnd = ({ timeline, plan }: Run): number =>

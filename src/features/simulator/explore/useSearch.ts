@@ -12,10 +12,12 @@ import { getScenarioWithCurrentSettings } from '#features/algorithms/sandbox/cur
 import { ExplorationSearch } from './search.ts'
 import { changeQuestion, useExploration, type Moment, type Question } from './store.ts'
 import { getWitnessOrigin } from './witness-runs.ts'
+import { clusterFields } from '#core/engine/scenario/fields.ts'
+import { pick } from '#lib/pick.ts'
 
 /** Returns a text that changes with everything that an answer depends on. */
-const describeSettings = ({ id, nodes, clients, network, workload, program }: Scenario, config: Config): string =>
-  JSON.stringify([id, nodes, clients, network, workload, program, config])
+const describeSettings = (scenario: Scenario, config: Config): string =>
+  JSON.stringify([pick(scenario, ['id', 'program', ...clusterFields]), config])
 
 /** Pauses after the events at the playhead, and returns that moment. */
 function takeMoment(player: Player): Moment {

@@ -11,6 +11,7 @@ import { isSameJsonValue } from '#lib/json-equality.ts'
 import { getStepTimer, listTraceSteps, MAX_STEPS, type Step } from './steps.ts'
 import { getStepTimeMs, MANUAL_FROM_MS, toExecutionScenario } from './task.ts'
 import type { ExecutionReplay, ExecutionState, ExecutionTask } from './task.ts'
+import { clusterFields } from '#core/engine/scenario/fields.ts'
 
 const toExecutionState = ({ nodes, operations }: WorldSnapshot): ExecutionState => ({
   servers: nodes.flatMap(({ state, client }) => (client ? [] : state)),
@@ -57,7 +58,7 @@ export function replayExecution(task: ExecutionTask, protocol: Protocol, steps: 
   return replay
 }
 
-const FIXED_FIELDS = ['nodes', 'clients', 'network', 'workload', 'knobs', 'rulesOff'] as const
+const FIXED_FIELDS = [...clusterFields, 'knobs', 'rulesOff'] as const
 
 /** Says how a run leaves the executions of a task, if it does. */
 export function describeForbiddenChange({ opening }: ExecutionTask, { scenario }: RunPlan): string | undefined {

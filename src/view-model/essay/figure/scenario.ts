@@ -5,17 +5,8 @@ import { applyScenarioVariant, applyJsonMergePatch, parseScenario } from '#core/
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { EssayFigure, FigureControlValues, GanttChartSpec } from './types.ts'
 import { getControlDefaults } from './controls.ts'
-
-/** A JSON merge patch that removes a scenario's captions, questions and expected results, for use in a figure. */
-const CLEAR_ANNOTATIONS = {
-  stops: null,
-  beats: null,
-  expect: [],
-  variants: null,
-  lesson: null,
-  stakes: null,
-  logs: null,
-}
+import { withoutNarration } from '#core/engine/scenario/fields.ts'
+import { omit } from '#lib/omit.ts'
 
 /** Builds the scenario that a figure runs, from a base scenario and the control values. Throws `ScenarioError`. */
 export function buildFigureScenario(
@@ -30,8 +21,9 @@ export function buildFigureScenario(
   }))
   const variant = (chosen.find(({ path }) => path === 'variant') ?? { value: figure.variant }).value
   const authored = typeof variant === 'string' ? applyScenarioVariant(base, variant) : base
+  const bare = omit(withoutNarration(authored, 'subtitle', 'model', 'card'), 'stakes', 'logs')
   let draft = applyJsonMergePatch(
-    applyJsonMergePatch(authored, { ...CLEAR_ANNOTATIONS, question: base.title, stage: figure.stage ?? null }),
+    applyJsonMergePatch(bare, { expect: [], question: base.title, stage: figure.stage ?? null }),
     figure.change ?? {},
   )
   for (const { path, value } of chosen) if (path !== 'variant') draft = updateAtPath(draft, path, () => value)

@@ -5,6 +5,8 @@ import { createRunPlan } from '#core/engine/plan.ts'
 import { toProgramFields } from '#core/engine/program/user-program.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { omit } from '#lib/omit.ts'
+import { portableFields } from '#core/engine/scenario/fields.ts'
+import { pick } from '#lib/pick.ts'
 
 export interface AdaptedScenario {
   readonly scenario: Scenario
@@ -23,7 +25,7 @@ export function adaptScenario(
   protocol: Protocol,
   electionTimer: string | undefined,
 ): AdaptedScenario | undefined {
-  const { nodes, clients, network, seed, endMs, quietMs, pace, workload = [], knobs = {} } = original
+  const { nodes, clients, workload = [], knobs = {} } = original
   const hasRoles = [nodes, clients].some((list) => typeof list === 'object' && list.some(({ role }) => role))
   const script = original.script.flatMap((intervention) => adaptIntervention(intervention, electionTimer))
   const omittedCount = original.script.length - script.length
@@ -38,13 +40,8 @@ export function adaptScenario(
     sources: [],
     ...toProgramFields(protocol.source?.text ?? ''),
     knobs: Object.fromEntries(Object.entries(knobs).filter(([name]) => CLIENT_KNOBS.includes(name))),
+    ...pick(original, portableFields),
     nodes: typeof nodes === 'number' ? nodes : nodes.map((node) => omit(node, 'disk')),
-    ...(clients !== undefined && { clients }),
-    ...(network && { network }),
-    seed,
-    endMs,
-    ...(quietMs !== undefined && { quietMs }),
-    ...(pace !== undefined && { pace }),
     workload,
     script,
     expect: [],

@@ -4,7 +4,6 @@ import { ScenarioError, formatValueForError } from '#core/engine/scenario/errors
 import { ProgramLoadError, toProgramFields } from '#core/engine/program/user-program.ts'
 import { parseScenario } from '#core/engine/scenario/parser.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { omit } from '#lib/omit.ts'
 import { codingChallenges, findChallenge } from '#content/challenges/registry.ts'
 import type { CodingChallenge } from '#content/challenges/challenge.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
@@ -25,6 +24,7 @@ import {
   updateStoredProgram,
 } from './editing-context.ts'
 import { createProgramKey, getStoredProgram, type StoredProgram } from './storage.ts'
+import { withoutNarration } from '#core/engine/scenario/fields.ts'
 
 /** Opens programs as workspaces. These functions throw `ScenarioError` if a program or scenario cannot run. */
 
@@ -83,7 +83,7 @@ export function assertProgramHandlesOps(scenario: Scenario, { source }: Protocol
 
 /** Replaces a scenario's program. Drops stops, lessons and expectations, which described the old program. */
 const withScenarioProgram = (scenario: Scenario, text: string): Scenario => ({
-  ...omit(scenario, 'stops', 'beats', 'lesson', 'variants', 'card', 'model'),
+  ...withoutNarration(scenario, 'subtitle'),
   ...toProgramFields(text),
   title: findChallengeForScenario(scenario)?.title ?? scenario.title,
   question:

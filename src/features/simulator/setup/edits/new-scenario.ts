@@ -6,6 +6,9 @@ import { omit } from '#lib/omit.ts'
 import { resolveInitialConfig } from '#core/engine/plan.ts'
 import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
 import { createKeyedRng } from '#core/engine/primitives/keyed-rng.ts'
+import { portableFields, withoutNarration } from '#core/engine/scenario/fields.ts'
+import { pick } from '#lib/pick.ts'
+import { except } from '#lib/lists.ts'
 
 /** The `sandbox` field of an endless run that belongs to no algorithm's page. */
 export const CUSTOM_SANDBOX_ID = 'custom'
@@ -64,7 +67,7 @@ export function createStarterScenario(protocol: Protocol, knobs: Knobs = {}): Sc
 /** Switches a scenario to another protocol. Keeps the cluster and drops everything protocol-specific. */
 export function switchScenarioProtocol(scenario: Scenario, protocol: Protocol): Scenario {
   const { nodes, clients } = expandNodeCounts(scenario)
-  const { id, title, sandbox, network = {}, seed, endMs, pace } = scenario
+  const { id, title, sandbox, network = {} } = scenario
   const links = network.links?.map((link) => omit(link, 'extraDelays'))
   const typical = getTypicalCluster(
     protocol,
@@ -75,9 +78,7 @@ export function switchScenarioProtocol(scenario: Scenario, protocol: Protocol): 
     ...omit(createStarterScenario(protocol), 'pace'),
     ...(id === CUSTOM_ID && { title }),
     ...(sandbox !== undefined && { sandbox: CUSTOM_SANDBOX_ID }),
-    ...(pace !== undefined && { pace }),
-    seed,
-    endMs,
+    ...pick(scenario, except(portableFields, 'workload', 'quietMs')),
     // Extra delays may name the old protocol's messages.
     network: { ...omit(network, 'extraDelays'), ...(links && { links }) },
     nodes: nodes.map((node, i) => ({ ...omit(node, 'role', 'disk'), ...getRoleField(protocol, i) })),
@@ -92,9 +93,8 @@ export function switchScenarioProtocol(scenario: Scenario, protocol: Protocol): 
 
 /** Turns a built-in scenario into a custom one. Drops the lesson and expectations, which edits could invalidate. */
 export function toCustomScenario(scenario: Scenario): Scenario {
-  const stripped = omit(scenario, 'lesson', 'card', 'variants', 'stops', 'beats', 'model', 'subtitle')
   return {
-    ...stripped,
+    ...withoutNarration(scenario),
     id: CUSTOM_ID,
     question: 'What will happen?',
     expect: [],
