@@ -1,13 +1,12 @@
 import type { NetworkSpec, Scenario } from '#core/engine/scenario/schema.ts'
 import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
-import { omit } from '#lib/omit.ts'
+import { omit, pick } from '#lib/omit.ts'
 import type { AlgorithmSandbox, SandboxSetup, SandboxTopology } from './sandbox-kit/definition.ts'
 import { algorithmCatalog, findAlgorithm } from './algorithms.ts'
 import { getFileName } from './file-name.ts'
 import { createUnknownIdError, indexFilePathsById } from './protocol-registry.ts'
 import { portableFields } from '#core/engine/scenario/fields.ts'
-import { pick } from '#lib/pick.ts'
 import { except } from '#lib/lists.ts'
 
 /**

@@ -5,11 +5,10 @@ import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
 import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
 import type { NetworkSpec, Scenario } from '#core/engine/scenario/schema.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
-import { omit } from '#lib/omit.ts'
+import { omit, pick } from '#lib/omit.ts'
 import { listVariants, loadSandboxCase, type ProblemRequest } from './loader.ts'
 import { hasRandom } from './problem.ts'
 import { clusterFields } from '#core/engine/scenario/fields.ts'
-import { pick } from '#lib/pick.ts'
 import { except } from '#lib/lists.ts'
 
 interface CaseChoices {

@@ -7,7 +7,7 @@ import { createRunPlan } from '#core/engine/plan.ts'
 import type { WorkloadOpSpec, Scenario } from '#core/engine/scenario/schema.ts'
 import { scenarioWithSetting } from '#core/engine/scenario/setting-change.ts'
 import { Simulation } from '#core/engine/simulation.ts'
-import { omit } from '#lib/omit.ts'
+import { omit, pick } from '#lib/omit.ts'
 import {
   convertRandomLiesToScript,
   hasRandomLies,
@@ -16,7 +16,6 @@ import {
 } from './scripted-faults.ts'
 import { ddmin, ROUNDABLE_FAULT_FIELDS, shrinkEachItem, createRoundingShrinker, type ShrinkPredicate } from './ddmin.ts'
 import { clusterFields } from '#core/engine/scenario/fields.ts'
-import { pick } from '#lib/pick.ts'
 import { except } from '#lib/lists.ts'
 
 interface ShrinkContext {

@@ -19,7 +19,7 @@ import { decodeRunLink, encodeRunLink } from './run-link.ts'
 import { applyPausePointDiff, diffPausePoints } from './pause-point-diff.ts'
 import { RecordingEditError } from '#core/engine/tape.ts'
 import { narrationFields } from '#core/engine/scenario/fields.ts'
-import { pick } from '#lib/pick.ts'
+import { pick } from '#lib/omit.ts'
 
 /** A fingerprint stored in a link, used on opening to detect whether the run still plays the same. */
 export interface RunFingerprint {

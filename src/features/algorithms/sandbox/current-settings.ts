@@ -3,10 +3,9 @@ import { applyJsonMergePatch, createMergePatch } from '#core/engine/scenario/par
 import type { RunPlan } from '#core/engine/plan.ts'
 import type { NetworkSpec, Scenario } from '#core/engine/scenario/schema.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
-import { omit } from '#lib/omit.ts'
+import { omit, pick } from '#lib/omit.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import { portableFields } from '#core/engine/scenario/fields.ts'
-import { pick } from '#lib/pick.ts'
 import { except } from '#lib/lists.ts'
 
 const getRulesOff = ({ rules }: Config): readonly string[] => Object.keys(rules).filter((id) => !rules[id])

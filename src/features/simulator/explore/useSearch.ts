@@ -13,7 +13,7 @@ import { ExplorationSearch } from './search.ts'
 import { changeQuestion, useExploration, type Moment, type Question } from './store.ts'
 import { getWitnessOrigin } from './witness-runs.ts'
 import { clusterFields } from '#core/engine/scenario/fields.ts'
-import { pick } from '#lib/pick.ts'
+import { pick } from '#lib/omit.ts'
 
 /** Returns a text that changes with everything that an answer depends on. */
 const describeSettings = (scenario: Scenario, config: Config): string =>

@@ -4,9 +4,8 @@ import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { createRunPlan } from '#core/engine/plan.ts'
 import { toProgramFields } from '#core/engine/program/user-program.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { omit } from '#lib/omit.ts'
+import { omit, pick } from '#lib/omit.ts'
 import { portableFields } from '#core/engine/scenario/fields.ts'
-import { pick } from '#lib/pick.ts'
 
 export interface AdaptedScenario {
   readonly scenario: Scenario

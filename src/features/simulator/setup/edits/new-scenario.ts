@@ -2,12 +2,11 @@ import type { Protocol } from '#core/engine/protocol.ts'
 import { toProgramFields } from '#core/engine/program/user-program.ts'
 import type { Scenario, ScenarioNodeSpec } from '#core/engine/scenario/schema.ts'
 import { expandNodeCounts, getServerKinds } from './node-specs.ts'
-import { omit } from '#lib/omit.ts'
+import { omit, pick } from '#lib/omit.ts'
 import { resolveInitialConfig } from '#core/engine/plan.ts'
 import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
 import { createKeyedRng } from '#core/engine/primitives/keyed-rng.ts'
 import { portableFields, withoutNarration } from '#core/engine/scenario/fields.ts'
-import { pick } from '#lib/pick.ts'
 import { except } from '#lib/lists.ts'
 
 /** The `sandbox` field of an endless run that belongs to no algorithm's page. */
