@@ -5,9 +5,11 @@ import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
 import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
 import type { NetworkSpec, Scenario } from '#core/engine/scenario/schema.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
-import { omit } from '#lib/omit.ts'
+import { omit, pick } from '#lib/omit.ts'
 import { listVariants, loadSandboxCase, type ProblemRequest } from './loader.ts'
 import { hasRandom } from './problem.ts'
+import { clusterFields } from '#core/engine/scenario/fields.ts'
+import { except } from '#lib/lists.ts'
 
 interface CaseChoices {
   /** Selects the sandbox's size with this many servers. */
@@ -76,7 +78,8 @@ export async function loadUserCase(user: RunPlan, choices: CaseChoices = {}): Pr
   const cluster = isOwn
     ? { nodes: own.nodes, network: own.network ?? {}, seed: own.seed }
     : { network: withLinkGuarantees(sized.scenario.network, own.network) }
-  const scenario = { ...sized.scenario, ...cluster }
+  const otherSettings = pick(own, except(clusterFields, 'nodes', 'network', 'clients', 'workload'))
+  const scenario = { ...sized.scenario, ...otherSettings, ...cluster }
 
   const request = { ...sized, bounds: { ...sized.bounds, ...getRandomFaults(own) } }
   if (fits(scenario)) return { ...request, scenario: { ...scenario, ...requests } }
