@@ -24,7 +24,7 @@ const window = new Window({
 const { document } = window
 document.body.innerHTML = '<div id="root"></div>'
 const assets = join(root, 'dist/assets')
-const styles = readdirSync(assets).filter((name) => /^app-.*\.css$/.test(name))
+const styles = readdirSync(assets).filter((name) => /^(app|simulator)-.*\.css$/.test(name))
 document.head.innerHTML = `<style>${styles.map((name) => readFileSync(join(assets, name), 'utf8')).join('')}</style>`
 // happy-dom has no layout, so every element reports the stage's size.
 const box = { x: 0, y: 0, top: 0, left: 0, right: width, bottom: height, width, height }

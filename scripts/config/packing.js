@@ -10,7 +10,7 @@
 /** @typedef {{ ids: string[], size: number, views: Set<View>, imports: Set<Chunk>, groups: string }} Chunk */
 
 /** A request costs as much as this many characters of source code, which compress to about 6 kB. */
-const REQUEST_COST = 24_000
+export const REQUEST_COST = 24_000
 
 /**
  * Groups the modules by the views that need them, and then merges the groups that are too small to be worth a request.

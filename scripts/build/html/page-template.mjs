@@ -53,7 +53,7 @@ export function loadPageTemplate(folder) {
   const getSheets = (/** @type {string[]} */ files) => getChunks(files).flatMap(({ css }) => css)
 
   // The fonts load with the app.
-  const appCss = getSheets(appFiles)
+  const appCss = getSheets([...appFiles, ...simulatorFiles])
     .map((sheet) => read(sheet).replaceAll(/@font-face\{[^}]*\}/g, ''))
     .join('')
   const entryUrl = `./${getChunks([])[0]?.file}`

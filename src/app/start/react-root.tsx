@@ -7,6 +7,8 @@ import { isLoadErrorShown, reportIfDownloadError } from '#ui/browser/load-error.
 import { supportTranslation } from '#ui/browser/translation.ts'
 import { SiteRouter } from '#ui/components/SiteLayout.tsx'
 import { BaseErrorBoundary, FatalErrorPage } from '#ui/components/ErrorBoundary.tsx'
+// The thumbnails of pages without a run use the stage's styles too.
+import '#ui/stage/stage.css'
 import '#ui/theme.css'
 import { LongTaskProgress } from '#ui/components/LongTaskProgress.tsx'
 import { markPageRendered } from '#ui/browser/page-ready-marker.ts'
