@@ -7,20 +7,21 @@ import { root } from '../process.mjs'
 const readCss = (/** @type {string} */ file) => readFileSync(join(root, 'src', file), 'utf8')
 
 /** The light theme's colors and fonts, by the name of their CSS variable. @type {Record<string, string>} */
-export const theme = Object.fromEntries(
-  Array.from(
-    readCss('ui/theme.css').matchAll(/(--[\w-]+): (?:light-dark\((#\w+)|('[^;]+))/g),
-    ([, name, color, font]) => [name, color ?? font],
-  ),
-)
-for (const [, alias = '', name = ''] of readCss('ui/theme.css').matchAll(/(--[\w-]+): var\((--[\w-]+)\);/g))
-  if (theme[name]) theme[alias] ??= theme[name]
+export const theme = {}
+
+/** @param {string} text CSS or SVG */
+const applyTheme = (text) => text.replaceAll(/var\((--[\w-]+)\)/g, (match, name) => theme[name] ?? match)
+
+const variables = ['ui/theme.css', 'view-model/scene/nodes/node-colors.css'].map(readCss).join('')
+for (const [, name = '', value = ''] of variables.matchAll(/(--[\w-]+): ([^;]+);/g))
+  theme[name] ??= applyTheme(value).replace(/light-dark\(([#\w]+),[^()]+\)/, '$1')
 
 const window = new Window()
 const { document } = window
-const rules = ['ui/stage/stage.css', 'features/course/catalog/thumbnails/thumbnails.css']
+const rules = ['ui/node-looks.css', 'ui/stage/stage.css', 'features/course/catalog/thumbnails/thumbnails.css']
   .map(readCss)
   .join('')
+  .replaceAll(/@import .*/g, '')
   // happy-dom misreads selectors that span several lines, and combinators inside `:is()`.
   .replaceAll(/\s+/g, ' ')
   .replaceAll(/(?<=\() | (?=\))/g, '')
@@ -28,8 +29,6 @@ const rules = ['ui/stage/stage.css', 'features/course/catalog/thumbnails/thumbna
     /(\.stage|\.thumbnail) :is\(((?:[^()]|\([^()]*\))*)\) \{/g,
     (_, scope, list) => `${scope} ${list.replaceAll(/, (?![^(]*\))/g, `, ${scope} `)} {`,
   )
-/** @param {string} text CSS or SVG */
-const applyTheme = (text) => text.replaceAll(/var\((--[\w-]+)\)/g, (match, name) => theme[name] ?? match)
 document.head.innerHTML = `<style>${applyTheme(rules)}</style>`
 
 const copiedProperty = /^(fill|stroke|opacity$|visibility$|paint-order$|text-anchor$|font-(family|weight)$)/

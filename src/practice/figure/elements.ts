@@ -1,8 +1,11 @@
+import { getCrossArms, nodeLooks } from '#view-model/scene/nodes/node-look.ts'
 import {
   type FigureLayoutMode,
   estimateTextWidthPt,
   type FigurePoint,
   type FigureShape,
+  type CircleShape,
+  type RectShape,
   type TextShape,
 } from './figure.ts'
 
@@ -66,3 +69,19 @@ export const createTargetStyler =
     const isPressed = id === selectedId
     return { target: { id, label, isPressed, isDraggable }, ...(isPressed && { tone: 'selected', isBold: true }) }
   }
+
+/** Draws the outline of a node, with the mark of its look. In a box, the arms of a cross are at the corners. */
+export function drawNodeOutline(shape: CircleShape | RectShape): FigureShape[] {
+  const { mark } = nodeLooks[shape.look ?? 'plain']
+  if (mark !== 'cross') return [mark === 'dashes' ? { ...shape, isDashed: true } : shape]
+
+  const isCircle = shape.type === 'circle'
+  const [halfWidth, halfHeight] = isCircle ? [shape.radius, shape.radius] : [shape.width / 2, shape.height / 2]
+  const center: FigurePoint = isCircle ? shape.center : [shape.topLeft[0] + halfWidth, shape.topLeft[1] + halfHeight]
+  const arms = getCrossArms(isCircle ? 1 : 1.15, 0.58).map((arm): FigureShape => ({
+    type: 'line',
+    points: arm.map(({ x, y }) => [center[0] + x * halfWidth, center[1] + y * halfHeight]),
+    isBold: true,
+  }))
+  return [shape, ...arms]
+}

@@ -3,6 +3,8 @@
  * points, and y grows downwards.
  */
 
+import type { NodeLook } from '#view-model/scene/nodes/node-look.ts'
+
 export type FigurePoint = readonly [x: number, y: number]
 
 /** The widest figure that fits a page with 16 cm of text. */
@@ -25,6 +27,8 @@ export interface FigureClickTarget {
 }
 
 interface ShapeStyle {
+  /** Gives the shape the colors of a node's state on the screen, unless it has a tone. */
+  readonly look?: NodeLook
   readonly tone?: FigureTone
   readonly isBold?: boolean
   readonly target?: FigureClickTarget

@@ -1,8 +1,8 @@
-import type { NodeLook } from '#view-model/scene/nodes/node-look.ts'
+import { nodeLooks, type NodeLook } from '#view-model/scene/nodes/node-look.ts'
 
 /** A node's name, with the look that the node has in the graph. */
 export const NodeName = ({ name, look }: { name: string; look: NodeLook }) => (
-  <span className="node-name" data-look={look}>
+  <span className="node-name" data-look={look} data-mark={nodeLooks[look].mark}>
     {name}
   </span>
 )

@@ -1,6 +1,7 @@
 import { groupBy } from '#lib/lists.ts'
 import type { Micros, NodeId, Protocol } from '#core/engine/protocol.ts'
 import { startTimesToIntervals, type RoleChange } from '#core/engine/run/role-history.ts'
+import { getNodeLook } from '#view-model/scene/nodes/node-look.ts'
 
 /** An interval of a server's lane with a single role. */
 export interface NodeRoleTimelineBand {
@@ -15,12 +16,11 @@ export function getRoleBands(
   changes: readonly RoleChange[],
   { leaderTitle }: Protocol,
 ): ReadonlyMap<NodeId, readonly NodeRoleTimelineBand[]> {
-  const roleOf = ({ up, kind, isByzantine }: RoleChange): NodeRoleTimelineBand['role'] => {
-    if (up !== 'up') return up
-    if (isByzantine) return 'byzantine'
-    if (kind === 'leader' || kind === 'holder') return kind
+  const roleOf = (change: RoleChange): NodeRoleTimelineBand['role'] => {
+    const look = getNodeLook(change)
+    if (change.up === 'paused' || look === 'crashed' || look === 'plain') return change.up
     // In protocols without elections, the `candidate` style has another meaning.
-    return kind === 'candidate' && leaderTitle !== null ? 'candidate' : 'up'
+    return look === 'candidate' && leaderTitle === null ? 'up' : look
   }
   return new Map(
     [...groupBy(changes, ({ node }) => node)].map(([node, nodeChanges]) => [

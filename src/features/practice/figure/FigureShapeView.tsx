@@ -28,7 +28,11 @@ const centerBox = ([x, y]: FigurePoint, width: number, height: number): Box => (
 export function FigureShapeView({ shape }: { shape: FigureShape }) {
   if (shape.type === 'input')
     return <rect data-tone="muted" {...toRectProps(centerBox(shape.center, shape.width, shape.height))} />
-  const style = { 'data-tone': shape.tone, 'data-bold': shape.isBold || undefined }
+  const style = {
+    'data-tone': shape.tone,
+    'data-look': shape.tone ? undefined : shape.look,
+    'data-bold': shape.isBold || undefined,
+  }
   if (shape.type === 'text') {
     const { at, text, anchor = 'middle', size = MIN_FONT_SIZE_PT, isInverted } = shape
     return (

@@ -80,6 +80,12 @@ function isVisible({ tagName, textContent }: Element, { visibility }: CSSStyleDe
   return hasFill || !isTransparent(inherited['stroke'])
 }
 
-/** Strips `px` units and URL quotes, which SVG viewers other than browsers do not accept. */
+const toRgb = (channels: string[]): string =>
+  `rgb(${channels.map((share) => Math.round(255 * Number(share))).join(', ')})`
+
+/** Replaces `px` units, URL quotes and mixed colors, which SVG viewers other than browsers do not accept. */
 const toPortableValue = (value: string): string =>
-  value.replaceAll(/(\d)px/g, '$1').replaceAll(/url\("([^"]*)"\)/g, 'url($1)')
+  value
+    .replaceAll(/(\d)px/g, '$1')
+    .replaceAll(/url\("([^"]*)"\)/g, 'url($1)')
+    .replace(/color\(srgb ([\d. ]+)\)/, (_, channels: string) => toRgb(channels.split(' ')))

@@ -16,6 +16,7 @@ import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
 import { formatDuration } from '#view-model/scene/text/durations.ts'
 import { getNodeName } from '#view-model/scene/text/format.ts'
 import type { ManualDeliveryChoice } from '#view-model/scene/network/delivery-choices.ts'
+import { formatNodeStatus } from '#view-model/scene/nodes/node-look.ts'
 import { DELIVER_OLDEST_KEY, deliverOldestMessage, findOldestDeliverable } from './keyboard-shortcuts.ts'
 import { useDeliveryChoices } from './useDeliveryChoices.ts'
 import './manual-delivery.css'
@@ -178,8 +179,7 @@ function NodeChoices({ node, group, keys }: NodeChoicesProps) {
   return (
     <div className="delivery-group">
       <p>
-        <b translate="no">{name}</b>{' '}
-        {up !== 'up' && <span className="text-muted">{up === 'down' ? 'crashed' : 'paused'}</span>}
+        <b translate="no">{name}</b> {up !== 'up' && <span className="text-muted">{formatNodeStatus(up)}</span>}
       </p>
       <ul aria-label={`Messages to ${name}, and its timers`}>
         {group.map((choice) => (

@@ -1,7 +1,7 @@
 import { useId, useRef, type CSSProperties } from 'react'
 import { durabilityLabels } from '#lib/durability-status.ts'
 import { NodeName } from '#ui/components/NodeName.tsx'
-import { getNodeLook } from '#view-model/scene/nodes/node-look.ts'
+import { getNodeLook, nodeLooks } from '#view-model/scene/nodes/node-look.ts'
 import { layOutLogs, type LogColumn, type LogLayout } from './log-layout.ts'
 import type { StateTableCellModel, StateTableModel, StateTableRowModel } from './table-model.ts'
 import { useAreaSize, type AreaSize } from './useAreaSize.ts'
@@ -80,7 +80,7 @@ function LogRow({ row, layout, legend }: LogRowProps) {
     <tr data-up={node?.up} data-kind={node?.kind} style={{ height: toLength(layout.rowHeightPx) }}>
       <th scope="row">
         <NodeName name={label} look={getNodeLook(node)} />
-        {node?.up === 'down' && <small className={layout.hasDetails ? '' : 'sr-only'}> crashed</small>}
+        {node?.up === 'down' && <small className={layout.hasDetails ? '' : 'sr-only'}> {nodeLooks.crashed.word}</small>}
       </th>
       {block && covered.length > 0 && (
         <td colSpan={covered.length}>

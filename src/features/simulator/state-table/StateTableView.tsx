@@ -1,6 +1,6 @@
 import { memo, useId, useRef, useLayoutEffect, type RefObject } from 'react'
 import { NodeName } from '#ui/components/NodeName.tsx'
-import { getNodeLook } from '#view-model/scene/nodes/node-look.ts'
+import { formatNodeStatus, getNodeLook } from '#view-model/scene/nodes/node-look.ts'
 import type { StateTableCell } from '#core/engine/protocol/state-tables.ts'
 import { withNbspAroundOperators } from '#ui/browser/non-breaking-spaces.ts'
 import { useLazyRows } from '#ui/hooks/useLazyRows.ts'
@@ -122,7 +122,7 @@ const Row = memo(
               onClick={() => select(isSelected ? null : { kind: 'node', id: node.id })}
             >
               <NodeName name={label} look={getNodeLook(node)} />{' '}
-              {node.up !== 'up' && <small>{node.up === 'down' ? 'crashed' : 'paused'}</small>}
+              {node.up !== 'up' && <small>{formatNodeStatus(node.up)}</small>}
             </button>
           ) : (
             label

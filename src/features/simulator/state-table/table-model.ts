@@ -32,7 +32,7 @@ export interface StateTableModel {
 
 export interface StateTableRowModel extends Pick<StateTableRow, 'marks'> {
   readonly label: string
-  readonly node?: Pick<NodeState, 'id' | 'up'> & Pick<NodeRoleDisplay, 'kind'>
+  readonly node?: Pick<NodeState, 'id' | 'up'> & Pick<NodeRoleDisplay, 'kind'> & { readonly isByzantine?: boolean }
   readonly cells: readonly (StateTableCellModel | null)[]
 }
 
@@ -88,7 +88,14 @@ export function buildStateTableModels(source: StateTableSource): readonly StateT
         return {
           label: format(label),
           ...(marks && { marks }),
-          ...(state && { node: { id: state.id, up: state.up, kind: getNodeRoleDisplay(plan.protocol, state).kind } }),
+          ...(state && {
+            node: {
+              id: state.id,
+              up: state.up,
+              kind: getNodeRoleDisplay(plan.protocol, state).kind,
+              ...(state.byzantine && { isByzantine: true }),
+            },
+          }),
           cells: cells.map((cell, i) => {
             if (cell === null) return null
             const model = formatCell(typeof cell === 'string' ? { text: cell } : cell)

@@ -7,7 +7,7 @@ import type {
   FigureShape,
   LineShape,
 } from '#practice/figure/figure.ts'
-import { createTargetStyler, drawFigureLabel, drawRuledTable } from '#practice/figure/elements.ts'
+import { createTargetStyler, drawFigureLabel, drawRuledTable, drawNodeOutline } from '#practice/figure/elements.ts'
 import type { WorksheetDisplayOptions } from '../case-kind.ts'
 import { CHORD_KEY_HEIGHT_PT, layOutChordRing, type ChordRingGeometry } from './geometry.ts'
 import { findChordSelection, type ParsedChordCase } from './notation.ts'
@@ -18,7 +18,7 @@ const ROW_HEIGHT_PT = 13
 const TABLE_GAP_PT = 12
 const CURVE_STEPS = 14
 
-type MarkStyle = Pick<CircleShape, 'tone' | 'isBold' | 'isDashed' | 'target'>
+type MarkStyle = Pick<CircleShape, 'look' | 'tone' | 'isBold' | 'isDashed' | 'target'>
 
 interface ChordDrawing {
   readonly getNodeStyle: (node: number) => MarkStyle
@@ -32,9 +32,11 @@ interface ChordDrawing {
 function drawMark([x, y]: FigurePoint, width: number, height: number, text: string, style: MarkStyle): FigureShape[] {
   const { target: _target, isDashed: _isDashed, ...labelStyle } = style
   return [
-    width === height
-      ? { type: 'circle', center: [x, y], radius: width / 2, ...style }
-      : { type: 'rect', topLeft: [x - width / 2, y - height / 2], width, height, ...style },
+    ...drawNodeOutline(
+      width === height
+        ? { type: 'circle', center: [x, y], radius: width / 2, ...style }
+        : { type: 'rect', topLeft: [x - width / 2, y - height / 2], width, height, ...style },
+    ),
     drawFigureLabel([x, y], text, labelStyle),
   ]
 }
@@ -150,7 +152,7 @@ export function drawChordCase(
   const drawing: ChordDrawing = {
     isEditable,
     getNodeStyle: (node) => ({
-      ...(ring.down?.includes(node) && { tone: 'muted', isDashed: true }),
+      ...(ring.down?.includes(node) && { look: 'crashed' }),
       ...getStyle(`node ${positions.get(node)}`, `Node ${node}`),
     }),
     getKeyStyle: (i) => ({ tone: 'past', ...getStyle(`key ${i}`, `Key ${ring.lookups[i]?.key}`) }),
@@ -158,7 +160,7 @@ export function drawChordCase(
     tables: !solution ? [] : selected.node === undefined ? [...starts] : [selected.node],
   }
   const captions = [
-    ...[...new Set(ring.down)].map((node) => `Node ${node} has failed`),
+    ...[...new Set(ring.down)].map((node) => `Node ${node} has crashed`),
     ...ring.lookups.map(({ key, from }) => `Node ${from} looks up K${key}`),
   ]
   return drawChordFigure(ring, layout, drawing, captions)

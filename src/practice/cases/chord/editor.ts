@@ -119,7 +119,7 @@ export const caseEditor: WorksheetEditor<ParsedChordCase, ChordSolution> = {
     ['bits 4', 'The IDs are 0 to 2⁴ − 1. From 1 to 32 bits.'],
     ['nodes 1 4 9', 'The IDs of the nodes. May be repeated.'],
     ['lookup 13 from 1', 'Node 1 looks up key 13. May be repeated.'],
-    ['down 9', 'Node 9 has failed, and no finger table is updated.'],
+    ['down 9', 'Node 9 has crashed, and no finger table is updated.'],
     [
       'routing direct',
       'A node checks whether it owns the key, and may use a finger that equals the key. The default is paper.',

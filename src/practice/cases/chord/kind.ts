@@ -65,7 +65,7 @@ function explainLookup(ring: ChordCase, lookup: ChordSolution['fields']['lookups
 
 function explainKeysOf(ring: ChordCase, node: number): WorksheetAnswer {
   const live = getLiveNodes(ring)
-  if (!live.includes(node)) return { statement: `Node ${node} has failed, so it owns no keys` }
+  if (!live.includes(node)) return { statement: `Node ${node} has crashed, so it owns no keys` }
   const predecessor = live.at(live.indexOf(node) - 1)
   const adjective = ring.down ? 'live ' : ''
   return predecessor === node

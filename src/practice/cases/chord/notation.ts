@@ -24,7 +24,7 @@ const toPlainLine = ({ number, text }: NotationLine): NotationLine => ({
     .replace(/^m ?(?==)/i, 'bits ')
     .replace(/^(?:peers|ring)\b/i, 'nodes')
     .replace(/^(?:failed|crashed)\b/i, 'down')
-    .replace(/^(\d+) (?:has failed|fails|has crashed|crashes)$/i, 'down $1')
+    .replace(/^(\d+) (?:has crashed|fails|has crashed|crashes)$/i, 'down $1')
     .replace(/^(\d+)(?: looks up |\.(?:lookup|find_successor)\()(\d+)\)?$/i, 'lookup $2 from $1')
     .replace(/^look ?up[ (](\d+)\)? (?:from|at|starting at) /i, 'lookup $1 from '),
 })
@@ -90,7 +90,7 @@ export function parseChordCase({ kindLine, lines }: NotationSource): ParsedChord
     const key = parseIntegerInRange(line, keyItem, 'A key', 0, maxId)
     const from = readNode(line, fromItem, 'The start node')
     if (!down.includes(from)) return { key, from }
-    const message = `Node ${from} has failed, so it cannot start a lookup.`
+    const message = `Node ${from} has crashed, so it cannot start a lookup.`
     throw new NotationError(line.number, 'range', message, 'Start at another node.')
   })
   const first = readSingleValueSetting(settings['first-finger'], 'first-finger')

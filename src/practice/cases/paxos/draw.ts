@@ -20,7 +20,7 @@ const MAX_SWITCHES = 400
 const SIZES = { print: { height: 18, font: 9 }, wide: { height: 24, font: 10 }, narrow: { height: 30, font: 10 } }
 const COLUMNS = ['acceptor', 'promised', 'accepted'] as const
 
-export type LabelledBoxStyle = Pick<RectShape, 'tone' | 'isBold' | 'isDashed' | 'target'>
+export type LabelledBoxStyle = Pick<RectShape, 'look' | 'tone' | 'isBold' | 'isDashed' | 'target'>
 
 export const getBoxTableRowHeight = (layout: FigureLayoutMode): number => SIZES[layout].height
 

@@ -2,7 +2,8 @@ import { countWithNoun } from '#lib/format-text.ts'
 import { estimateTextWidthPt, PAGE_WIDTH_PT, PHONE_WIDTH_PT } from '#practice/figure/figure.ts'
 import type { Figure, FigureLayoutMode, FigureShape, RectShape } from '#practice/figure/figure.ts'
 import { drawParagraphs, type PracticeFigureNote } from '#practice/figure/paragraphs.ts'
-import { createTargetStyler, measureWidestLabelPt } from '#practice/figure/elements.ts'
+import { createTargetStyler, measureWidestLabelPt, drawNodeOutline } from '#practice/figure/elements.ts'
+import { nodeLooks } from '#view-model/scene/nodes/node-look.ts'
 import type { WorksheetDisplayOptions } from '../case-kind.ts'
 import { hasLogPrefix, MISSING_RAFT_ENTRY } from './logs.ts'
 import { getRaftTermLimit, type RaftCase, type RaftCaseServer } from './notation.ts'
@@ -17,7 +18,7 @@ const SIZES = {
   narrow: { cell: 30, height: 30, gap: 6, font: 11 },
 }
 
-type BoxStyle = Pick<RectShape, 'tone' | 'isBold' | 'isDashed' | 'target'>
+type BoxStyle = Pick<RectShape, 'look' | 'tone' | 'isBold' | 'isDashed' | 'target'>
 
 /** With `mustFit`, the cells of long logs are narrower, so that the figure does not scroll. */
 export function layOutRaftLogGrid({ servers }: RaftCase, layout: FigureLayoutMode, mustFit = false) {
@@ -60,7 +61,9 @@ function drawBox(
   const top = grid.getTop(row)
   const { target: _target, isDashed: _isDashed, ...textStyle } = style
   const label = { type: 'text', at: [x + width / 2, top + height / 2], text, size, ...textStyle } as const
-  return hasOutline ? [{ type: 'rect', topLeft: [x, top], width, height, ...style }, label] : [label]
+  return hasOutline
+    ? [...drawNodeOutline({ type: 'rect', topLeft: [x, top], width, height, ...style }), label]
+    : [label]
 }
 
 export function drawRaftLogGrid(
@@ -88,7 +91,7 @@ export function drawRaftLogGrid(
           nameWidth,
           server.name,
           nameStyle,
-          grid.layout !== 'print' && nameStyle.target !== undefined,
+          nameStyle.look !== undefined || (grid.layout !== 'print' && nameStyle.target !== undefined),
         ),
         ...server.log.flatMap((term, at) =>
           drawBox(grid, getX(at), row, cell, term === MISSING_RAFT_ENTRY ? '' : String(term), {
@@ -167,7 +170,7 @@ export function drawRaftCase(
     parsed,
     grid,
     ({ name, isDown = false }) => ({
-      ...(isDown && { tone: 'muted', isDashed: true }),
+      ...(isDown && { look: 'crashed' }),
       ...toTarget(`server ${name}`, `Server ${name}${isDown ? ', crashed' : ''}`, false),
     }),
     (server, index) => {
@@ -203,7 +206,7 @@ export function drawRaftCase(
   )
   const votes = (voters ? parsed.servers : []).map((server): PracticeFigureNote => {
     const { name, isDown } = server
-    if (isDown) return { text: 'crashed', tone: 'muted' }
+    if (isDown) return { text: nodeLooks.crashed.word, tone: 'muted' }
     const canWin = canWinElection(parsed, server)
     const names = voters?.[name] ?? []
     return {

@@ -1,5 +1,5 @@
 import { groupBy } from '#lib/lists.ts'
-import { drawFigureLabel, measureWidestLabelPt } from '#practice/figure/elements.ts'
+import { drawFigureLabel, type FigureLabelStyle, measureWidestLabelPt } from '#practice/figure/elements.ts'
 import { estimateTextWidthPt, PAGE_WIDTH_PT, PHONE_WIDTH_PT } from '#practice/figure/figure.ts'
 import type { Figure, FigurePoint, FigureShape, FigureTone } from '#practice/figure/figure.ts'
 import type { WorksheetDisplayOptions } from '../case-kind.ts'
@@ -14,7 +14,12 @@ const LABEL_HEIGHT_PT = 13
 const MIN_LANE_PT = 60
 const MAX_DRAWN_MESSAGES = 120
 const MESSAGE_TONES: readonly FigureTone[] = ['past', 'future', 'concurrent', 'muted']
-const OUTCOMES: readonly TimedEvent['event'][] = ['enters', 'wins', 'delivers']
+const EVENT_STYLES: Partial<Record<TimedEvent['event'], FigureLabelStyle>> = {
+  enters: { look: 'holder', isBold: true },
+  wins: { look: 'leader', isBold: true },
+  crashes: { look: 'crashed' },
+  delivers: { tone: 'right', isBold: true },
+}
 
 interface Label {
   readonly at: FigurePoint
@@ -89,7 +94,7 @@ function drawResult(
     const end = events.slice(i + 1).find(({ process }) => process === event.process)
     const top = getEventY(event)
     const height = (end ? getEventY(end) : bottom) - getEventY(event)
-    return [{ type: 'rect', topLeft: [getX(event.process) - 3, top], width: 6, height, fill: 'ink', tone: 'right' }]
+    return [{ type: 'rect', topLeft: [getX(event.process) - 3, top], width: 6, height, fill: 'ink', look: 'holder' }]
   })
   const labels: Label[] = events.map((event) => ({
     at: [getX(event.process), getEventY(event)],
@@ -97,11 +102,11 @@ function drawResult(
   }))
   const boxes = events.flatMap((event, i): FigureShape[] => {
     const label = labels[i] as Label
-    const style = OUTCOMES.includes(event.event) && ({ tone: 'right', isBold: true } as const)
+    const style = EVENT_STYLES[event.event]
     const topLeft: FigurePoint = [label.at[0] - getWidth(label) / 2, label.at[1] - LABEL_HEIGHT_PT / 2]
     return [
-      { type: 'rect', topLeft, width: getWidth(label), height: LABEL_HEIGHT_PT, tone: 'muted', ...style },
-      drawFigureLabel(label.at, label.text, style || {}),
+      { type: 'rect', topLeft, width: getWidth(label), height: LABEL_HEIGHT_PT, ...(style ?? { tone: 'muted' }) },
+      drawFigureLabel(label.at, label.text, style),
     ]
   })
 

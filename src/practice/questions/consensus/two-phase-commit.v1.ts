@@ -5,6 +5,7 @@ import { serverIndexToNodeId } from '#practice/cases/servers.ts'
 import { drawBoxTable, type LabelledBoxStyle } from '#practice/cases/paxos/draw.ts'
 import { createPracticeScenario } from '#practice/cases/practice-scenario.ts'
 import type { SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import { nodeLooks } from '#view-model/scene/nodes/node-look.ts'
 import { getListAnswer, getSingleValueAnswer, toggleAnswerOption } from '../answers.ts'
 import type { QuestionAnswer, QuestionSize, QuestionType } from '../question-type.ts'
 import { drawChoiceButtons } from './choice-buttons.ts'
@@ -31,6 +32,7 @@ const ACTIONS = [
   { value: 'abort', label: 'Abort' },
   { value: 'wait', label: 'Wait' },
 ]
+const COLUMNS = ['participant', 'vote', 'decision', 'state']
 const VOTE_LABELS = { yes: 'yes', lost: 'yes (lost)', no: 'no', none: 'not voted' }
 
 const isInDoubt = ({ vote, hasDecision }: Participant): boolean => !hasDecision && (vote === 'yes' || vote === 'lost')
@@ -230,32 +232,27 @@ export const questionType: QuestionType<InterruptedCommit> = {
         name === asker ? `${name} asks` : `${name}${mark}`,
         VOTE_LABELS[vote],
         hasDecision ? decision : 'none',
-        isDown ? 'crashed' : 'running',
+        isDown ? nodeLooks.crashed.word : 'running',
       ]
     })
-    const table = drawBoxTable(
-      ['participant', 'vote', 'decision', 'state'],
-      rows,
-      [4, 4],
-      layout,
-      (row, column): LabelledBoxStyle => {
-        const participant = participants[row]
-        if (!participant || participant.name === asker) return column === 0 ? { isBold: true } : {}
-        const { name } = participant
-        if (isChecked && informants.includes(participant)) return { tone: 'right', isBold: column === 0 }
-        const style = isChosen(name) ? ({ tone: isChecked ? 'wrong' : 'selected', isBold: column === 0 } as const) : {}
-        if (column > 0 || isChecked || layout === 'print') return style
-        const [, vote, received, state] = rows[row] ?? []
-        return {
-          ...style,
-          target: {
-            id: name,
-            label: `${name}: vote ${vote}, decision ${received}, ${state}`,
-            isPressed: isChosen(name),
-          },
-        }
-      },
-    )
+    const table = drawBoxTable(COLUMNS, rows, [4, 4], layout, (row, column): LabelledBoxStyle => {
+      const participant = participants[row]
+      if (!participant || participant.name === asker) return column === 0 ? { isBold: true } : {}
+      const { name, isDown } = participant
+      if (isDown && COLUMNS[column] === 'state') return { look: 'crashed' }
+      if (isChecked && informants.includes(participant)) return { tone: 'right', isBold: column === 0 }
+      const style = isChosen(name) ? ({ tone: isChecked ? 'wrong' : 'selected', isBold: column === 0 } as const) : {}
+      if (column > 0 || isChecked || layout === 'print') return style
+      const [, vote, received, state] = rows[row] ?? []
+      return {
+        ...style,
+        target: {
+          id: name,
+          label: `${name}: vote ${vote}, decision ${received}, ${state}`,
+          isPressed: isChosen(name),
+        },
+      }
+    })
     const buttons = drawChoiceButtons(
       ACTIONS,
       getSingleValueAnswer(answer, 'action'),

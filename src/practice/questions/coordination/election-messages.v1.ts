@@ -1,7 +1,8 @@
 import { joinWithAnd } from '#lib/format-text.ts'
 import { createPracticeScenario } from '#practice/cases/practice-scenario.ts'
-import type { Figure, FigurePoint, FigureShape } from '#practice/figure/figure.ts'
-import { drawFigureLabel } from '#practice/figure/elements.ts'
+import type { CircleShape, Figure, FigurePoint, FigureShape } from '#practice/figure/figure.ts'
+import { drawFigureLabel, drawNodeOutline } from '#practice/figure/elements.ts'
+import { nodeLooks } from '#view-model/scene/nodes/node-look.ts'
 import { addNumberInputs, gradeEachField, toNumberAnswer } from '../number-fields.ts'
 import type { AnswerField, Misconception, QuestionType } from '../question-type.ts'
 
@@ -97,17 +98,14 @@ function drawNode(
   center: FigurePoint,
   noteAt: FigurePoint,
 ): FigureShape[] {
-  const isCrashed = crashed.includes(id)
-  const style = isCrashed
-    ? ({ tone: 'wrong' } as const)
-    : initiators.includes(id)
-      ? ({ tone: 'selected', isBold: true } as const)
-      : undefined
-  return [
-    { type: 'circle', center, radius: NODE_RADIUS_PT, isDashed: isCrashed, ...style },
+  const draw = (style: Pick<CircleShape, 'look' | 'tone' | 'isBold'>) => [
+    ...drawNodeOutline({ type: 'circle', center, radius: NODE_RADIUS_PT, ...style }),
     drawFigureLabel(center, `P${id}`, style),
-    ...(style ? [drawFigureLabel(noteAt, isCrashed ? 'crashed' : 'starts', { tone: style.tone })] : []),
   ]
+
+  if (crashed.includes(id)) return [...draw({ look: 'crashed' }), drawFigureLabel(noteAt, nodeLooks.crashed.word)]
+  if (!initiators.includes(id)) return draw({})
+  return [...draw({ tone: 'selected', isBold: true }), drawFigureLabel(noteAt, 'starts', { tone: 'selected' })]
 }
 
 function drawNodes(given: Election): Figure {

@@ -20,7 +20,7 @@ test('L2: leaders overlap by local clocks, but not in real time, which shows the
   const groups = await buildGroups('L2', { lanes: ['n1', 'n2'], clocks: true })
   const summaries = groups.map(({ lanes }) => {
     const [first, second] = lanes.map(({ bars }) => bars.find(({ kind }) => kind === 'leads'))
-    const isOff = lanes.some(({ bars }) => bars.some(({ kind }) => kind === 'off'))
+    const isOff = lanes.some(({ bars }) => bars.some(({ kind }) => kind === 'down'))
     return { overlap: (second?.from ?? NaN) < (first?.to ?? NaN), isOff }
   })
   expect(summaries).toEqual([

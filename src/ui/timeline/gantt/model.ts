@@ -6,10 +6,11 @@ import type { GanttChartSpec } from '#view-model/essay/figure/types.ts'
 import { getGanttChartRowNodes, getNumberAtPath } from '#view-model/essay/figure/scenario.ts'
 import { getFaultIntervals, getPartitionIntervals } from '#view-model/scene/fault-intervals.ts'
 import { getMergedDiagnosticLog } from '#view-model/scene/diagnostic-log.ts'
-import { getScenarioRoleName, formatRoleLabel, formatNodeStatus } from '#view-model/scene/nodes/node-model.ts'
+import { getScenarioRoleName, formatRoleLabel } from '#view-model/scene/nodes/node-model.ts'
 import { getLaneRoleSpans, type LaneRoleSpan } from '#view-model/scene/spacetime/role-spans.ts'
 import type { Run } from '#runtime/run.ts'
 import { getClientCalls, type TimelineClientCall } from '#view-model/lanes/client-calls.ts'
+import { formatNodeStatus } from '#view-model/scene/nodes/node-look.ts'
 import type { TimeAxisRange } from '../pane/time-axis.ts'
 import { formatGanttDuration } from './time-units.ts'
 import { getBusyIntervals, sampleQueueLengths, type ServerBusyInterval, type QueueLengthSample } from './server-load.ts'
@@ -18,10 +19,10 @@ export interface GanttChartBar {
   readonly from: Micros
   readonly to: Micros
   /**
-   * What the bar shows. A client `waits` for an OK or is `unanswered`. A server `works`, `leads` or is `off`. `versus`
-   * is a duration drawn for comparison.
+   * What the bar shows. A client `waits` for an OK or is `unanswered`. A server `works`, `leads` or is `down` or
+   * `paused`. A link is `off`. `versus` is a duration drawn for comparison.
    */
-  readonly kind: 'waits' | 'unanswered' | 'works' | 'leads' | 'off' | 'versus'
+  readonly kind: 'waits' | 'unanswered' | 'works' | 'leads' | 'down' | 'paused' | 'off' | 'versus'
   readonly text: string
   /** If true, a label that does not fit is drawn beside the bar. */
   readonly alwaysLabel?: boolean
@@ -159,7 +160,7 @@ function getServerBars(
     if (isWorking(span))
       return [{ from, to, kind: 'works', text: formatGanttDuration(to - from, spec), alwaysLabel: span === first }]
     if (state.up !== 'up')
-      return [{ from, to, kind: 'off', text: alias(formatNodeStatus(state.up)), alwaysLabel: true }]
+      return [{ from, to, kind: state.up, text: alias(formatNodeStatus(state.up)), alwaysLabel: true }]
     const showsLeader = state.kind === 'leader' && jobs.length === 0
     return showsLeader
       ? [{ from, to, kind: 'leads', text: alias(formatRoleLabel({ label: state.label, epoch: 0 })) }]
@@ -184,7 +185,7 @@ function groupByClocks({ timeline, plan }: Run, lanes: readonly GanttChartLane[]
         const within = entries.filter(({ at }) => bar.from <= at && at <= bar.to)
         const first = within[0]
         const last = within.at(-1)
-        if (bar.kind === 'off' || !first || !last) return []
+        if (bar.kind === 'down' || bar.kind === 'paused' || !first || !last) return []
         const to = bar.to < plan.endsAt ? last.wall : bar.to + last.wall - last.at
         return [{ ...bar, from: bar.from + first.wall - first.at, to }]
       })

@@ -3,15 +3,8 @@ import { ViolationIcon } from '#ui/components/Icon.tsx'
 import type { LaneDiff } from '#view-model/lanes/lane-diff.ts'
 import { ResponseTicks, NodeRoleBandsView } from './NodeTimelineRow.tsx'
 import type { TimelineLane } from '#view-model/lanes/lanes.ts'
+import { formatNodeStatus, nodeLooks } from '#view-model/scene/nodes/node-look.ts'
 import type { LaneAnnotationProps } from './layout.ts'
-
-const roleNames = {
-  holder: 'holder',
-  candidate: 'candidate',
-  byzantine: 'Byzantine',
-  paused: 'paused',
-  down: 'crashed',
-}
 
 interface CounterfactualLanesProps extends LaneAnnotationProps {
   readonly diff: LaneDiff
@@ -86,6 +79,6 @@ const hasNotableRole = ({ isClient, bands }: TimelineLane): boolean => !isClient
 
 function formatLastRole({ bands }: TimelineLane, plan: RunPlan): string {
   const role = bands.at(-1)?.role ?? 'up'
-  if (role === 'leader') return plan.protocol.leaderTitle ?? 'leader'
-  return role === 'up' ? '' : roleNames[role]
+  if (role === 'leader') return plan.protocol.leaderTitle ?? nodeLooks.leader.word
+  return role === 'up' || role === 'down' ? formatNodeStatus(role) : nodeLooks[role].word
 }

@@ -1,5 +1,6 @@
 import { memo } from 'react'
 import type { TimelineLane } from '#view-model/lanes/lanes.ts'
+import { nodeLooks } from '#view-model/scene/nodes/node-look.ts'
 import { buildResponseTicksPath, buildCallDurationsPath } from './svg-paths.ts'
 import type { LaneSizes } from './layout.ts'
 
@@ -48,6 +49,12 @@ function dropHiddenBands(bands: RoleBandsProps['bands'], x: LanePosition['x']): 
 export const NodeRoleBandsView = ({ bands, x, y, height: barHeight, variant }: RoleBandsProps) =>
   dropHiddenBands(bands, x).map(({ from, to, role }) => {
     const width = Math.max(1, x(to) - x(from))
+    if (role === 'down' && variant === 'lane') {
+      const { widthPx, dash } = nodeLooks.crashed.lane
+      const path = `M${x(from)} ${y}h${width}`
+      return <path key={from} className="lane-down" d={path} strokeWidth={widthPx} strokeDasharray={dash?.join(' ')} />
+    }
+
     // A holder's bar is a tall box, so that it differs in shape as well as in color.
     const height = role === 'holder' ? barHeight * 1.7 : barHeight
     const rx = role === 'holder' ? 0 : Math.min(height, width) / 2

@@ -13,6 +13,7 @@ import {
 import type { CausalCone, CausalRelation } from '#view-model/scene/spacetime/causal-cone.ts'
 import { getEventX, getLaneY, getTimeX, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
 import { getLaneRoleAt, getLaneRoleSpans, type LaneRoleAndStatus } from '#view-model/scene/spacetime/role-spans.ts'
+import { formatNodeStatus } from '#view-model/scene/nodes/node-look.ts'
 import { useRovingFocus } from '../pane/useRovingFocus.ts'
 
 interface EventListProps {
@@ -76,8 +77,7 @@ export const EventButtons = memo(function EventButtons(props: EventListProps) {
 /** Formats a lane's accessible name, such as `S1, LEADER T4, stale`. A running client gets only its name. */
 function formatLaneLabel(name: string, state: LaneRoleAndStatus | undefined): string {
   if (!state || (state.kind === 'client' && state.up === 'up')) return name
-  if (state.up === 'down') return `${name}, crashed`
-  if (state.up === 'paused') return `${name}, paused`
+  if (state.up !== 'up') return `${name}, ${formatNodeStatus(state.up)}`
   return `${name}, ${state.label}${state.stale ? ', stale' : ''}`
 }
 

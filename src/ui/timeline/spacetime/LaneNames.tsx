@@ -5,7 +5,7 @@ import { usesWallClock } from '#core/engine/protocol/clock-use.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { getLaneY, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
 import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
-import type { NodeLook } from '#view-model/scene/nodes/node-look.ts'
+import { formatNodeStatus, nodeLooks, type NodeLook } from '#view-model/scene/nodes/node-look.ts'
 import { getLaneLookAt } from '#view-model/scene/spacetime/role-spans.ts'
 import { formatTimeOffset } from '#view-model/scene/text/durations.ts'
 import { getNodeName } from '#view-model/scene/text/format.ts'
@@ -71,8 +71,8 @@ export function LaneNames(props: LaneNamesProps) {
 function describeLane(player: Player, { model, coords, room = Infinity }: LaneNamesProps, node: NodeId): string {
   const { protocol } = model.plan
   const { state, client } = (coords.isFigure && player.world().nodes.find((one) => one.state.id === node)) || {}
-  if (state && state.up !== 'up') return state.up === 'down' ? 'crashed' : 'paused'
-  if (state?.byzantine) return 'Byzantine'
+  if (state && state.up !== 'up') return formatNodeStatus(state.up)
+  if (state?.byzantine) return nodeLooks.byzantine.word
   const { at } = player.getState()
   const driftPpm = model.clocks.driftAt(node, at)
   if (driftPpm !== 0 && !usesWallClock(model.plan)) return `clock ${formatClockSpeed(driftPpm)}`

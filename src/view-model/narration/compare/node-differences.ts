@@ -5,7 +5,7 @@ import type { NodeSnapshot } from '#core/engine/world.ts'
 import type { Run } from '#runtime/run.ts'
 import { getNodeName } from '#view-model/scene/text/format.ts'
 import { getNodeRoleDisplay, getCachedNodeCollections } from '#view-model/scene/protocol-view-cache.ts'
-import { formatNodeStatus } from '#view-model/scene/nodes/node-model.ts'
+import { formatNodeStatus } from '#view-model/scene/nodes/node-look.ts'
 import { formatTimeOffset } from '#view-model/scene/text/durations.ts'
 import { describeStoredItem } from '#view-model/scene/nodes/stored-items.ts'
 

@@ -1,4 +1,5 @@
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import type { NodeLook } from '../nodes/node-look.ts'
 import type { Point, Rect } from '../layout/geometry.ts'
 import type { TextWidthMeasurer } from '../layout/occupied-areas.ts'
 import type { NodeLayoutInput } from '../layout/partition/columns.ts'
@@ -49,22 +50,13 @@ export interface FigureCanvas {
 }
 
 /** A color of the theme. `lost` is only for violations. A number tells things of one kind apart, such as owners. */
-export type Tone =
-  | 'ink'
-  | 'muted'
-  | 'line'
-  | 'bg'
-  | 'leader'
-  | 'candidate'
-  | 'crashed'
-  | 'client'
-  | 'committed'
-  | 'lost'
-  | number
+export type Tone = 'ink' | 'muted' | 'line' | 'bg' | 'leader' | 'candidate' | 'client' | 'committed' | 'lost' | number
 
 interface MarkBase {
   /** Default: `ink`. */
   readonly tone?: Tone | undefined
+  /** For a mark that shows the state of a node. It replaces the tone and the fill. */
+  readonly look?: NodeLook | undefined
   /** The node that a click on the mark selects, or applies the active fault tool to. */
   readonly node?: NodeId | undefined
   /** A mark with a key fades while a caption highlights something, unless its `eye.marks` lists the key. */

@@ -1,3 +1,4 @@
+import { getCrossPath, nodeLooks, type NodeLook } from '../nodes/node-look.ts'
 import { distance, lerpPoint, type Point, type Rect } from '../layout/geometry.ts'
 import type { TextWidthMeasurer } from '../layout/occupied-areas.ts'
 import type { ShapeMark, TextMark } from './figure.ts'
@@ -38,4 +39,17 @@ export function getTextRect({ text, x, y, sizePx, anchor = 'middle' }: TextMark,
   const width = textWidth(text, sizePx)
   const left = x - width * { start: 0, middle: 0.5, end: 1 }[anchor]
   return { left, right: left + width, top: y - sizePx * 0.6, bottom: y + sizePx * 0.6 }
+}
+
+/** Draws a node that is not part of the graph, with room for its name. */
+export function drawNodeDisc(
+  look: NodeLook,
+  at: Point,
+  radius: number,
+  node?: ShapeMark['node'],
+): readonly ShapeMark[] {
+  const { mark } = nodeLooks[look]
+  const disc = { path: discPath(at, radius), look, node, strokePx: 2, isDashed: mark === 'dashes' }
+  const cross = { path: getCrossPath(at, radius, radius * 0.55), strokePx: Math.max(3, radius * 0.15) }
+  return mark === 'cross' ? [disc, cross] : [disc]
 }

@@ -10,6 +10,7 @@ import type { StageDisplayOptions } from '#core/engine/scenario/schema.ts'
 import type { NodeSnapshot, TimerSnapshot, WorldSnapshot } from '#core/engine/world.ts'
 import { createWeakCache } from '#lib/memoize.ts'
 import { fillTemplate } from '#lib/format-text.ts'
+import { formatNodeStatus, nodeLooks } from './node-look.ts'
 import {
   getNodeRoleDisplay,
   getCachedNodeVisuals,
@@ -267,15 +268,13 @@ function findCountdown(
   return undefined
 }
 
-export const formatNodeStatus = (up: NodeState['up']): string => ({ up: '', down: 'crashed', paused: 'paused' })[up]
-
 type FaultFormatter = (view: NodeSnapshot) => string
 
 /** A formatter for each node fault. Each returns an empty string if its fault is not active. */
 const faultFormatters: Readonly<
   Record<Exclude<keyof NodeSnapshot, 'state' | 'client' | 'clock' | 'timers' | 'disk' | 'inbox'>, FaultFormatter>
 > = {
-  byzantine: ({ byzantine }) => (byzantine ? 'Byzantine' : ''),
+  byzantine: ({ byzantine }) => (byzantine ? nodeLooks.byzantine.word : ''),
   // Slowness has no effect while a node is down or paused.
   slowUs: ({ state, slowUs }) => (slowUs > 0 && state.up === 'up' ? `slow +${formatDuration(slowUs)}` : ''),
   ...(Object.fromEntries(

@@ -1,7 +1,7 @@
 import { lineSegment, rectToPolygon, type DrawingBackend } from '#view-model/drawing/backend.ts'
 import { truncateToFit } from '#view-model/drawing/text-fit.ts'
 import { rectAround, type Point } from '#view-model/scene/layout/geometry.ts'
-import type { NodeLook } from '#view-model/scene/nodes/node-look.ts'
+import { nodeLooks, type NodeLook } from '#view-model/scene/nodes/node-look.ts'
 import { getLaneY } from '#view-model/scene/spacetime/coordinates.ts'
 import { getLaneLookAt } from '#view-model/scene/spacetime/role-spans.ts'
 import { getNodeName } from '#view-model/scene/text/format.ts'
@@ -23,28 +23,22 @@ export function paintWithNames(pen: DrawingBackend, input: PaintInput, namesWidt
   }
 }
 
-const lookFills = { leader: 'leader', holder: 'committed', candidate: 'candidate-soft', crashed: 'crashed' } as const
-
 /** Paints a lane's name as `.node-name` in `node-looks.css` does, for pictures that have no style sheet. */
 function paintName(pen: DrawingBackend, input: PaintInput, name: string, look: NodeLook, start: Point): void {
   const { palette, fontSize, textWidth } = input
   const baseline = { x: start.x, y: start.y + fontSize * 0.3 }
-  const style = { fontSize, color: palette.ink, weight: 700 } as const
+  const style = { fontSize, color: palette[`node-${look}-text`], weight: 700 } as const
   if (look === 'plain') return pen.text(name, baseline, style)
 
   const halfWidth = textWidth(name, fontSize) / 2
   const box = rectAround({ x: start.x + halfWidth, y: start.y }, halfWidth + fontSize * 0.25, fontSize * 0.65)
   const corners = rectToPolygon(box)
-  const fill = palette[lookFills[look]]
-  pen.polygons([corners], fill)
+  pen.polygons([corners], palette[`node-${look}-fill`])
 
-  if (look === 'candidate') {
-    pen.lines([[...corners, ...corners.slice(0, 1)]], { color: palette.candidate, widthPx: 2, dash: [4, 4] })
-    pen.text(name, baseline, style)
-  } else if (look === 'crashed') {
-    pen.lines([lineSegment(box.left, start.y, box.right, start.y)], { color: palette.ink, widthPx: 1.5 })
-    pen.text(name, baseline, style)
-  } else {
-    pen.text(name, baseline, { ...style, color: palette.bg })
-  }
+  const { mark } = nodeLooks[look]
+  if (mark === 'dashes')
+    pen.lines([[...corners, ...corners.slice(0, 1)]], { color: palette[`node-${look}`], widthPx: 2, dash: [4, 4] })
+  if (mark === 'cross')
+    pen.lines([lineSegment(box.left, start.y, box.right, start.y)], { color: style.color, widthPx: 1.5 })
+  pen.text(name, baseline, style)
 }

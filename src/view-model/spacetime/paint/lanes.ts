@@ -1,6 +1,6 @@
 import type { NodeId } from '#core/engine/protocol.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
-import { formatNodeStatus } from '#view-model/scene/nodes/node-model.ts'
+import { getNodeLook, nodeLooks } from '#view-model/scene/nodes/node-look.ts'
 import { getLaneY, getTimeX } from '#view-model/scene/spacetime/coordinates.ts'
 import { getLaneRoleSpans, type LaneRoleAndStatus, type LaneRoleSpan } from '#view-model/scene/spacetime/role-spans.ts'
 import { getSynchronousRounds } from '#view-model/scene/synchronous-rounds.ts'
@@ -69,25 +69,16 @@ function paintSpan(
   line(bounds.from, Infinity)
 }
 
+const getSpanLook = (state: LaneRoleAndStatus) => (state.up === 'paused' ? 'paused' : getNodeLook(state))
+
 /** With `isPlain`, the stroke does not show the role, because the lane's name does. */
 function getLaneStroke(state: LaneRoleAndStatus, palette: DiagramPalette, isPlain = false): StrokeStyle {
-  const { kind, up, stale, isByzantine } = state
-  if (up === 'down') return { color: palette.border, widthPx: 1.5, dash: [2, 6] }
-  if (up === 'paused') return { color: palette.ink, widthPx: 2.5, dash: [1, 7] }
-  if (isPlain) return { color: palette.border, widthPx: 1.5 }
-  if (isByzantine) return { color: palette.ink, widthPx: 5 }
-  switch (kind) {
-    case 'leader':
-      return { color: palette.leader, widthPx: 6, ...(stale && { dash: [11, 10] }) }
-    case 'holder':
-      return { color: palette.ink, widthPx: 8 }
-    case 'candidate':
-      return { color: palette.candidate, widthPx: 4.5, dash: [6, 7] }
-    case 'client':
-      return { color: palette.client, widthPx: 2 }
-    default:
-      return { color: palette.border, widthPx: 2 }
-  }
+  if (state.up === 'up' && isPlain) return { color: palette.border, widthPx: 1.5 }
+
+  const look = getSpanLook(state)
+  const isClient = look === 'plain' && state.kind === 'client'
+  const stroke = { color: isClient ? palette.client : palette[`node-${look}`], ...nodeLooks[look].lane }
+  return look === 'leader' && state.stale ? { ...stroke, dash: [11, 10] } : stroke
 }
 
 function labelSpan(
@@ -113,14 +104,15 @@ function labelSpan(
     labels.place(text, [{ x: coords.repeatLabelX + 5, y: y - 6 }], style, opacity)
 }
 
-function getSpanLabel({ kind, up, label, stale, isByzantine }: LaneRoleAndStatus, palette: DiagramPalette) {
-  if (up !== 'up') return { text: formatNodeStatus(up), color: palette.muted, weight: 700 as const }
-  if (isByzantine) return { text: 'Byzantine', color: palette.ink, weight: 700 as const }
-  const role = label
-  if (kind === 'leader') return { text: stale ? `${role} (stale)` : role, color: palette.leader, weight: 700 as const }
-  if (kind === 'holder') return { text: role, color: palette.ink, weight: 700 as const }
-  if (kind === 'candidate') return { text: role, color: palette.candidate, weight: 600 as const }
-  return { text: kind === 'client' ? '' : role, color: palette.muted, weight: 400 as const }
+function getSpanLabel(state: LaneRoleAndStatus, palette: DiagramPalette) {
+  const { kind, label, stale } = state
+  const look = getSpanLook(state)
+  if (look === 'plain') return { text: kind === 'client' ? '' : label, color: palette.muted, weight: 400 as const }
+
+  const role = stale ? `${label} (stale)` : label
+  // The color of a crashed node is too pale for text.
+  const color = look === 'crashed' ? palette.muted : palette[`node-${look}`]
+  return { text: look === kind ? role : nodeLooks[look].word, color, weight: look === 'candidate' ? 600 : 700 } as const
 }
 
 const TICK_PX = 5

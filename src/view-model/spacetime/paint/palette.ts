@@ -1,5 +1,7 @@
+import { nodeLooks, type NodeLook } from '#view-model/scene/nodes/node-look.ts'
+
 /** The color variables of `theme.css` that the diagram uses, with their values in the light theme. */
-export const lightPalette = {
+export const themeColors = {
   ink: '#14181f',
   muted: '#5a6472',
   border: '#8a93a0',
@@ -8,8 +10,6 @@ export const lightPalette = {
   leader: '#4c68eb',
   follower: '#757575',
   candidate: '#aa611d',
-  'candidate-soft': '#ffdf8a',
-  crashed: '#c3c8d0',
   client: '#5e3982',
   lost: '#852010',
   committed: '#134e48',
@@ -20,4 +20,13 @@ export const lightPalette = {
   'side-b': '#eef3f7',
 }
 
-export type DiagramPalette = Readonly<typeof lightPalette>
+/** A color variable of `node-colors.css`. */
+type NodeColor = `node-${NodeLook}${'' | '-fill' | '-text'}` | 'node-paused'
+
+export type DiagramPalette = Readonly<Record<keyof typeof themeColors | NodeColor, string>>
+
+const nodeTokens = Object.keys(nodeLooks).flatMap((look) =>
+  look === 'paused' ? 'node-paused' : [`node-${look}`, `node-${look}-fill`, `node-${look}-text`],
+)
+
+export const paletteTokens = [...Object.keys(themeColors), ...nodeTokens] as readonly (keyof DiagramPalette)[]

@@ -17,11 +17,12 @@ import {
 import type { MessageArrow } from '#view-model/scene/spacetime/message-arrows.ts'
 import { getLaneRoleAt, getLaneRoleSpans } from '#view-model/scene/spacetime/role-spans.ts'
 import { getNodeName } from '#view-model/scene/text/format.ts'
+import { nodeLooks } from '#view-model/scene/nodes/node-look.ts'
 import { paintLossGlyph } from '../paint/arrows.ts'
 import { paintViolationSign } from '../paint/cuts.ts'
 import { getVisibleArrows, type PaintInput } from '../paint/input.ts'
 import { paintWithNames } from '../paint/lane-names.ts'
-import { lightPalette as palette } from '../paint/palette.ts'
+import { lightPalette as palette } from '../paint/light-palette.ts'
 import { describeAxis, describeConditions, describeOmissions, describeViolations, formatStepTime } from './caption.ts'
 import { FONT_PX, getBreakX, layOutStandalone, type Focus } from './layout.ts'
 import { buildModel } from './selection.ts'
@@ -126,7 +127,7 @@ function getFirstRole({ model, coords }: PaintInput, node: string): string {
     .marksBetween(0, Infinity)
     .findLast((mark) => mark.node === node && (getEventX(coords, mark.event) ?? Infinity) < coords.left)
   const role = getLaneRoleAt(getLaneRoleSpans(model.roleChanges).get(node), before?.event.at ?? 0)
-  return role?.up === 'down' ? 'crashed' : (role?.label ?? '')
+  return role?.up === 'down' ? nodeLooks.crashed.word : (role?.label ?? '')
 }
 
 function paintColumnTimes(pen: DrawingWriter, { model, coords }: PaintInput): void {

@@ -11,6 +11,7 @@ import {
   type WriteGroup,
 } from './write-groups.ts'
 import { durabilityLabels } from '#lib/durability-status.ts'
+import { nodeLooks } from '#view-model/scene/nodes/node-look.ts'
 
 /** Shows which server stores which writes. Writes that are on the same servers share a column. */
 export function ReplicaWrites() {
@@ -46,7 +47,7 @@ function SpanTable({ spans, replicas }: WritesByReplica) {
                   onClick={() => openNodeInInspector(replica.id)}
                 >
                   {replica.name}
-                  {replica.isDown && <span className="font-normal text-muted"> crashed</span>}
+                  {replica.isDown && <span className="font-normal text-muted"> {nodeLooks.crashed.word}</span>}
                 </button>
               </th>
               {spans.map((span, index) => (

@@ -19,6 +19,7 @@ import { buildNodeModels } from '#view-model/scene/nodes/node-model.ts'
 import { planHasClients } from '#core/engine/protocol/applicable-settings.ts'
 import type { InterventionMenuAction } from '#ui/stage/input/actions/menu-action.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { formatNodeStatus } from '#view-model/scene/nodes/node-look.ts'
 
 const StderrView = lazyComponent<'StderrView', { node: string }>(
   () => import('#features/algorithms/recordings/StderrView.tsx'),
@@ -69,7 +70,8 @@ export function NodeTab() {
 
 function NodeHeading({ summary, hasClock }: { summary: InspectorNodeSummary; hasClock: boolean }) {
   const { name, label, up, clock, faults } = summary
-  const state = up === 'down' ? 'crashed' : up === 'paused' ? `paused, ${label}` : label
+  const status = formatNodeStatus(up)
+  const state = up === 'paused' ? `${status}, ${label}` : status || label
   return (
     <div className="mb-2">
       <h2 className="text-20 font-bold">

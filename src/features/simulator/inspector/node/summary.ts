@@ -25,7 +25,7 @@ export interface InspectorNodeSummary {
   readonly id: string
   readonly name: string
   readonly label: string
-  readonly up: string
+  readonly up: NodeState['up']
   readonly clock: string
   readonly timers: readonly string[]
   /** Labels of the node's active faults, e.g. slow or disk full. */

@@ -75,8 +75,9 @@ function createJoin<M extends Mark>(
   })
   return (marks) =>
     join.join([...marks.entries()], ({ svg }, [, mark]) => {
-      const { tone = 'ink', node } = mark
+      const { tone = 'ink', look = '', node } = mark
       svg.set('data-tone', typeof tone === 'number' ? `series-${(tone % SERIES_COLORS) + 1}` : tone)
+      svg.set('data-look', look)
       svg.set('pointer-events', node === undefined ? 'none' : 'visiblePainted')
       if (node !== undefined) setElementStageTarget(svg.node, { kind: 'node', id: node })
       svg.set('opacity', 'isDimmed' in mark ? 0.5 : 1)

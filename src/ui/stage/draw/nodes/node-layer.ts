@@ -11,7 +11,7 @@ import type { RingLayoutNodeSlot } from '#view-model/scene/layout/ring/placement
 import { getTextSlotRect, type ReservedSpace } from '#view-model/scene/layout/nodes/reserved-space.ts'
 import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
 import { isSameNodeIgnoringTime, type NodeViewModel } from '#view-model/scene/nodes/node-model.ts'
-import { getNodeLook } from '#view-model/scene/nodes/node-look.ts'
+import { getNodeLook, nodeLooks } from '#view-model/scene/nodes/node-look.ts'
 import type { LinkViewModel } from '#view-model/scene/network/link-model.ts'
 import type { Point, Rect } from '#view-model/scene/layout/geometry.ts'
 import type { SceneNode } from '#view-model/scene/stage-scene.ts'
@@ -239,12 +239,14 @@ class NodeRenderer {
       this.store.show(!sizes.crowded || collectionLayouts.length > 0)
       this.layout = layout
       this.slots = slots
+      const look = getNodeLook(model)
       this.group.setAll({
         'aria-label': getAriaLabel(this.group, model.client ? 'client' : 'server', model.title),
         'data-kind': model.kind,
         'data-up': model.up,
-        'data-look': getNodeLook(model),
-        'data-tint': model.isByzantine ? 'byzantine' : (model.tint ?? ''),
+        'data-look': look,
+        'data-mark': nodeLooks[look].mark ?? '',
+        'data-tint': model.isByzantine ? '' : (model.tint ?? ''),
         'data-stale': String(model.stale),
         'data-badge-error': String(model.isBadgeError),
         'data-client': String(model.client),

@@ -1,4 +1,4 @@
-import { crashCrossPath } from '#view-model/scene/nodes/node-look.ts'
+import { getCrossPath, getNodeLook, nodeLooks } from '#view-model/scene/nodes/node-look.ts'
 import { CROWN_HEIGHT } from '#view-model/scene/layout/nodes/extents.ts'
 import { clamp, rectAround, type Rect } from '#view-model/scene/layout/geometry.ts'
 import { circularOccupiedArea, type OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
@@ -65,7 +65,7 @@ export class ClientSvgShape implements NodeSvgShape {
     const nameHalf = textWidth(displayName, px) / 2 + 2
     const nameX = clamp(0, bounds.left + nameHalf, bounds.right - nameHalf)
     this.name.set('x', roundToTenth(nameX)).setText(displayName)
-    this.cross.show(up === 'down').set('d', crashCrossPath(ORIGIN, client))
+    this.cross.show(hasCross(model)).set('d', getCrossPath(ORIGIN, client))
     this.pauseIcon.show(up === 'paused')
     this.pauseIcon.set('transform', `translate(${-client},${-client}) scale(${unit * 1.3})`)
     return [
@@ -134,8 +134,8 @@ export class ServerSvgShape implements NodeSvgShape {
     const text = layOutNodeText(model, sizes, textWidth)
     this.text = text
     for (const part of ['name', 'label', 'detail'] as const) drawLine(this[part], text[part])
-    this.cross.show(isDown)
-    if (isDown) this.cross.set('d', crashCrossPath(ORIGIN, radius, getCrossGap(text, sizes)))
+    this.cross.show(hasCross(model))
+    if (hasCross(model)) this.cross.set('d', getCrossPath(ORIGIN, radius, getCrossGap(text, sizes)))
     if (!isDown || !isLive) this.crashEffect.stop()
     else if (this.kind) this.crashEffect.play(this.kind, sizes)
     this.kind = isDown ? undefined : model.kind
@@ -163,6 +163,8 @@ export class ServerSvgShape implements NodeSvgShape {
     ]
   }
 }
+
+const hasCross = (model: NodeViewModel): boolean => nodeLooks[getNodeLook(model)].mark === 'cross'
 
 /** Returns how far from the center, on each axis, the diagonals of a cross are clear of the text. */
 function getCrossGap(layout: NodeTextLayout, { unit, radius }: StageElementSizes): number {

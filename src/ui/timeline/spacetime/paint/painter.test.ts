@@ -143,3 +143,20 @@ test.each(sandboxes)('the sandbox $sandbox is painted whenever its picture chang
     expect(picture, `after ${second} s`).toBe(painted)
   }
 })
+
+test.each([
+  ['plain', { kind: 'follower' }],
+  ['leader', { kind: 'leader' }],
+  ['holder', { kind: 'holder' }],
+  ['candidate', { kind: 'candidate' }],
+  ['byzantine', { kind: 'follower', isByzantine: true }],
+  ['crashed', { kind: 'follower', up: 'down' }],
+  ['paused', { kind: 'follower', up: 'paused' }],
+] as const)('the lane of a %s node has the color of that state', async (look, state) => {
+  const input = getInput(await createRun(await loadScenario('A1')), msToMicros(100))
+  const roleChanges = input.model.roleChanges.map((change) => Object.assign({}, change, state))
+  const model = Object.create(input.model, { roleChanges: { value: roleChanges } }) as PaintInput['model']
+  const svg = toSvg({ ...input, model, coords: { ...input.coords, isFigure: false } })
+
+  expect(new Set(svg.match(/(?<=stroke="node-)\w+/g))).toEqual(new Set([look]))
+})

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react'
-import { lightPalette, type DiagramPalette } from '#view-model/spacetime/paint/palette.ts'
+import { paletteTokens, type DiagramPalette } from '#view-model/spacetime/paint/palette.ts'
 
 /** A canvas needs the CSS color variables resolved, including `light-dark()`. */
 function readPalette(parent: Element = document.body): DiagramPalette {
   const probe = document.createElement('span')
   parent.append(probe)
-  const entries = Object.keys(lightPalette).map((token) => {
+  const entries = paletteTokens.map((token) => {
     probe.style.color = `var(--${token})`
     return [token, getComputedStyle(probe).color] as const
   })

@@ -1,4 +1,5 @@
 import type { Belief, MatrixData, MatrixRow } from '#core/engine/protocol/figures/matrix.ts'
+import { nodeLooks } from '../../nodes/node-look.ts'
 import { clamp, type Rect } from '../../layout/geometry.ts'
 import { isPortraitStage, type StageViewport } from '../../layout/stage-sizes.ts'
 import type { Figure, FigureCanvas, Mark, TextMark, Tone } from '../figure.ts'
@@ -103,8 +104,8 @@ function drawWordRow({ members }: MatrixData, { observer, getBelief }: MatrixRow
   if (!getBelief) {
     const cells = getCells(row, 0, members.length)
     return [
-      { path: boxPath(cells, em * 0.3), tone: 'muted', strokePx: 1, isDashed: true },
-      { text: 'crashed', ...getCenter(cells), sizePx: em, tone: 'muted', node: observer },
+      { path: boxPath(cells, em * 0.3), look: 'crashed', strokePx: 1 },
+      { text: nodeLooks.crashed.word, ...getCenter(cells), sizePx: em, look: 'crashed', node: observer },
     ]
   }
   return members.flatMap(({ id }, column): readonly Mark[] => {
@@ -137,7 +138,7 @@ function drawColors({ members, rows }: MatrixData, { getCells }: Grid): readonly
     }
   }
   return [
-    { path: paths.crashed, tone: 'muted', fill: 'soft' },
+    { path: paths.crashed, look: 'crashed' },
     { path: paths.suspect, tone: TONES.suspect, fill: 'solid' },
     { path: paths.dead, tone: TONES.dead, fill: 'solid' },
   ]

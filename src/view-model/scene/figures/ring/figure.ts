@@ -4,7 +4,7 @@ import { distance, type Point } from '../../layout/geometry.ts'
 import type { Figure, FigureCanvas, Mark, Tone } from '../figure.ts'
 import { describeHeadline, drawHeadline } from '../headline.ts'
 import { createLabelPlacer, type LabelPlacer } from '../label-placer.ts'
-import { discPath, linePath } from '../marks.ts'
+import { discPath, drawNodeDisc, linePath } from '../marks.ts'
 import { layOutBesideFigure } from '../side-area.ts'
 import { drawCurve, labelCurve, routeArrow, toPolyline } from './arrows.ts'
 import { bandPath, getPointOn } from './circle.ts'
@@ -131,12 +131,11 @@ function drawTokens(ring: Ring): readonly Mark[] {
   const tokens = (data.tokens ?? []).flatMap(({ node, at }): readonly Mark[] => {
     const { name, tone, isCrashed } = getOwner(ring, node)
     const place = getPointOn(circle, spread(at))
-    const path = discPath(place, sizes.small * TOKEN_RADIUS_EM)
+    const radius = sizes.small * TOKEN_RADIUS_EM
     const sizePx = sizes.small * Math.min(0.9, 1.5 / ring.textWidth(name, 1))
-    return [
-      { path, fill: 'bg', strokePx: 2.5, isDashed: isCrashed, tone, node },
-      { ...place, text: name, sizePx, isBold: true, tone, node },
-    ]
+    const label = { ...place, text: name, sizePx, isBold: true, tone, node }
+    if (isCrashed) return [...drawNodeDisc('crashed', place, radius, node), { ...label, look: 'crashed' }]
+    return [{ path: discPath(place, radius), fill: 'bg', strokePx: 2.5, tone, node }, label]
   })
   return [...tethers, ...halos, ...tokens]
 }

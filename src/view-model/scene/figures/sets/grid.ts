@@ -1,9 +1,9 @@
 import type { GridMember } from '#core/engine/protocol/figures/sets.ts'
 import type { Point, Rect } from '../../layout/geometry.ts'
 import { isPhoneWidthStage, type StageViewport } from '../../layout/stage-sizes.ts'
-import { crashCrossPath } from '../../nodes/node-look.ts'
+import { nodeLooks } from '../../nodes/node-look.ts'
 import type { Mark } from '../figure.ts'
-import { discPath } from '../marks.ts'
+import { drawNodeDisc } from '../marks.ts'
 import type { SetsMetrics } from './metrics.ts'
 
 type Grid = readonly (readonly GridMember[])[]
@@ -38,17 +38,14 @@ const MIN_WORD_PX = 12
 
 export function drawGridMember({ id, isDown }: GridMember, at: Point, radius: number): readonly Mark[] {
   const idPx = Math.max(MIN_WORD_PX, radius * 0.62)
-  const wordPx = radius * 0.45
+  const wordPx = radius * 0.42
   const hasWord = isDown && wordPx >= MIN_WORD_PX
-  const disc = discPath(at, radius)
-  const crashed: readonly Mark[] = [
-    { path: disc, fill: 'solid', tone: 'crashed' },
-    { path: crashCrossPath(at, radius, radius * 0.55), strokePx: Math.max(3, radius * 0.15) },
-  ]
+  const look = isDown ? 'crashed' : 'plain'
   return [
-    { path: disc, fill: 'bg', strokePx: 2, tone: 'muted' },
-    ...(isDown ? crashed : []),
-    { text: id, x: at.x, y: at.y - (hasWord ? idPx * 0.45 : 0), sizePx: idPx, isBold: true },
-    ...(hasWord ? [{ text: 'failed', x: at.x, y: at.y + wordPx * 0.85, sizePx: wordPx } as const] : []),
+    ...drawNodeDisc(look, at, radius),
+    { text: id, look, x: at.x, y: at.y - (hasWord ? idPx * 0.45 : 0), sizePx: idPx, isBold: true },
+    ...(hasWord
+      ? [{ text: nodeLooks[look].word, look, x: at.x, y: at.y + wordPx * 0.6, sizePx: wordPx } as const]
+      : []),
   ]
 }

@@ -1,0 +1,4 @@
+declare module '*/node-colors.css?raw' {
+  const text: string
+  export default text
+}
