@@ -60,7 +60,7 @@ export function ChallengeBrief({ challenge }: { challenge: CodingChallenge }) {
       </ul>
       <div aria-live="polite">
         {hints.slice(0, hintCount).map((text) => (
-          <p key={text} ref={scrollIntoView} className="mt-2 scroll-mb-12 border-s-4 border-leader ps-3">
+          <p key={text} ref={scrollIntoView} className="mt-2 scroll-mb-12 border-s-4 border-accent ps-3">
             <InlineCode text={text} />
           </p>
         ))}

@@ -50,7 +50,7 @@ function StepRow({ step, isCurrent, isDone }: { step: Step; isCurrent: boolean; 
         href={isCurrent ? getResumePage(step) : path}
         aria-current={isCurrent ? 'step' : undefined}
         aria-label={isCurrent ? `Continue ${action} · ${title}` : undefined}
-        className={`flex min-h-11 items-center gap-3 rounded-card px-3 leading-tight ${isCurrent ? 'bg-leader-soft py-2 font-bold' : 'py-1 hover:bg-panel pointer-fine:min-h-9'}`}
+        className={`flex min-h-11 items-center gap-3 rounded-card px-3 leading-tight ${isCurrent ? 'bg-accent-soft py-2 font-bold' : 'py-1 hover:bg-panel pointer-fine:min-h-9'}`}
         onClick={() => chapter && !isOptional && savePosition(path)}
       >
         <span className="progress-mark grid w-4 shrink-0 place-items-center">

@@ -46,7 +46,7 @@ export const TeachPage = () => (
               className="w-24 shrink-0 tablet:w-full"
             >
               <path d={outline} className="stroke-border" />
-              <path d={accent} className="stroke-leader" />
+              <path d={accent} className="stroke-accent" />
             </svg>
             <div>
               <h2 className="text-24 font-bold">{title}</h2>

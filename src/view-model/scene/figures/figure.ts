@@ -50,7 +50,7 @@ export interface FigureCanvas {
 }
 
 /** A color of the theme. `lost` is only for violations. A number tells things of one kind apart, such as owners. */
-export type Tone = 'ink' | 'muted' | 'line' | 'bg' | 'leader' | 'candidate' | 'client' | 'committed' | 'lost' | number
+export type Tone = 'ink' | 'muted' | 'line' | 'bg' | 'accent' | 'warning' | 'client' | 'committed' | 'lost' | number
 
 interface MarkBase {
   /** Default: `ink`. */

@@ -83,7 +83,7 @@ function getArrowShapes(
     if (coords.isFigure) return getThreadColor(thread ?? 'none', palette)
     if (clients.has(from) || clients.has(to)) return palette.client
     const kind = getLaneRoleAt(spans.get(from), sentAt)?.kind
-    return kind === 'leader' || kind === 'candidate' ? palette[`node-${kind}`] : palette.follower
+    return kind === 'leader' || kind === 'candidate' ? palette[`node-${kind}`] : palette.neutral
   }
   return arrows.flatMap((arrow): ArrowShape[] => {
     const points = getMessageArrowPixels(arrow, coords, now)

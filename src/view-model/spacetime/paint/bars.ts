@@ -37,13 +37,13 @@ export function paintBars(pen: DrawingBackend, input: PaintInput, labels: LabelP
     return [{ label, midpoint, y, left, right, top: y - reach, bottom: y + reach }]
   })
   pen.setOpacity(coords.columns ? THIN_BAR_OPACITY : BAR_OPACITY)
-  pen.polygons(bars.map(rectToPolygon), palette.candidate)
+  pen.polygons(bars.map(rectToPolygon), palette.warning)
   pen.setOpacity(1)
   if (!coords.isFigure) return
-  const style = { fontSize: fontSize - 2, color: palette.candidate, weight: 700, box: palette.bg } as const
+  const style = { fontSize: fontSize - 2, color: palette.warning, weight: 700, box: palette.bg } as const
   for (const { label, midpoint, y, left, right, top, bottom } of bars) {
     if (midpoint !== undefined)
-      pen.lines([lineSegment(midpoint, top - 6, midpoint, bottom + 6)], { color: palette.candidate, widthPx: 2.5 })
+      pen.lines([lineSegment(midpoint, top - 6, midpoint, bottom + 6)], { color: palette.warning, widthPx: 2.5 })
     const parts =
       midpoint === undefined
         ? [{ from: left, to: right }]

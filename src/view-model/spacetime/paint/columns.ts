@@ -27,7 +27,7 @@ export interface ArrowShape {
 export function getThreadColor(thread: Thread, palette: DiagramPalette): string {
   if (thread === 'byzantine') return palette.lost
   if (thread === 'none') return palette.muted
-  return [palette.leader, palette.candidate, palette.client, palette.committed][thread % 4] as string
+  return [palette.accent, palette.warning, palette.client, palette.committed][thread % 4] as string
 }
 
 /** Paints the columns with their headings, highlights the newest, and places the labels on the lanes. */
@@ -47,7 +47,7 @@ export function paintColumns(pen: DrawingBackend, input: PaintInput, layout: Col
     if (index === newest && !isStill && layout.columns[index]?.headings.length) {
       // A fault map lies under the canvas, and must show through.
       pen.setOpacity(HIGHLIGHT_OPACITY)
-      pen.polygons([rectToPolygon({ left, right, top: 0, bottom: coords.height })], palette.leader)
+      pen.polygons([rectToPolygon({ left, right, top: 0, bottom: coords.height })], palette.accent)
       pen.setOpacity(1)
     }
     if (!input.model.options.isStepwise)

@@ -107,12 +107,12 @@ export function paintRollbacks(pen: DrawingBackend, input: PaintInput): void {
       { x, y },
       { x: end + HEAD_PX, y },
     ]
-    pen.lines([path], { color: palette.candidate, widthPx: 2, dash: [5, 5] })
+    pen.lines([path], { color: palette.warning, widthPx: 2, dash: [5, 5] })
     const head = [
       { x: end, y },
       { x: end + HEAD_PX, y: y - HEAD_PX / 2 },
       { x: end + HEAD_PX, y: y + HEAD_PX / 2 },
     ]
-    pen.polygons([head], palette.candidate)
+    pen.polygons([head], palette.warning)
   }
 }

@@ -57,5 +57,5 @@ function paintTimeAxis(pen: DrawingBackend, input: PaintInput, labels: LabelPlac
     })
   }
   const playhead = lineSegment(now * coords.scale, 0, now * coords.scale, coords.height)
-  if (!isStill) pen.lines([playhead], { color: palette['leader-soft'], widthPx: 6 })
+  if (!isStill) pen.lines([playhead], { color: palette['accent-soft'], widthPx: 6 })
 }

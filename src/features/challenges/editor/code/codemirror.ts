@@ -67,9 +67,9 @@ const theme = EditorView.theme({
     fontSize: 'var(--text-13)',
     textAlign: 'center',
   },
-  '.cm-lit': { background: 'var(--leader-soft)', boxShadow: 'inset 3px 0 var(--leader)' },
+  '.cm-lit': { background: 'var(--accent-soft)', boxShadow: 'inset 3px 0 var(--accent)' },
   '.cm-lintRange-error': underlined('--lost'),
-  '.cm-lintRange-warning': underlined('--candidate'),
+  '.cm-lintRange-warning': underlined('--warning'),
   '.cm-tooltip': { background: 'var(--bg)', border: '1px solid var(--border)', maxWidth: '28rem' },
 })
 

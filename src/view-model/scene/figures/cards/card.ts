@@ -57,9 +57,9 @@ export function drawCard(card: Card, rect: Rect, canvas: CardCanvas): readonly M
 
 const CELL_STYLES: Readonly<Record<string, Omit<ShapeMark, 'path'> & { readonly textTone?: Tone }>> = {
   plain: { tone: 'muted' },
-  open: { tone: 'candidate', isDashed: true, textTone: 'candidate' },
+  open: { tone: 'warning', isDashed: true, textTone: 'warning' },
   confirmed: { tone: 'committed', fill: 'solid', textTone: 'bg' },
-  changed: { tone: 'leader', fill: 'soft', textTone: 'leader' },
+  changed: { tone: 'accent', fill: 'soft', textTone: 'accent' },
   out: { tone: 'muted', isDashed: true, textTone: 'muted' },
 }
 
@@ -107,7 +107,7 @@ function drawBars(cells: readonly CardCell[], area: Rect, canvas: CardCanvas): r
     const x = area.left + (i + 0.5) * step
     const bar = { left: x - half, right: x + half, top: bottom - Math.max(1, fraction * (bottom - top)), bottom }
     return [
-      { path: boxPath(bar, 3), fill: 'solid', tone: text === '' ? 'line' : 'candidate', covers: bar },
+      { path: boxPath(bar, 3), fill: 'solid', tone: text === '' ? 'line' : 'warning', covers: bar },
       ...(text === '' ? [] : [{ text, x, y: bar.top - em * 0.7, sizePx, isBold: true }]),
       { text: detail, x, y: bottom + em * 0.8, sizePx: Math.min(sizePx, getSmallPx(canvas)), tone: 'muted' },
     ]

@@ -16,7 +16,7 @@ function getSegments({ from, to }: Hop, { positions, sizes }: CardCanvas): reado
 export const drawArrows = ({ arrows = [] }: CardsFigure, canvas: CardCanvas): readonly Mark[] =>
   arrows
     .flatMap((hop) => getSegments(hop, canvas))
-    .flatMap((segment) => drawArrow(segment, { tone: 'candidate', strokePx: canvas.sizes.crowded ? 1.2 : 2.5 }))
+    .flatMap((segment) => drawArrow(segment, { tone: 'warning', strokePx: canvas.sizes.crowded ? 1.2 : 2.5 }))
 
 /** The places along a link at which a message may be parked, nearest to its sender first. */
 const PARKING_FRACTIONS = [0.15, 0.22, 0.29, 0.36, 0.43, 0.5, 0.6, 0.7]
@@ -28,7 +28,7 @@ export function drawParked({ parked = [] }: CardsFigure, canvas: CardCanvas): re
   const taken: Rect[] = [...positions.values()].map((point) => rectAround(point, sizes.radius, sizes.radius))
   return parked.flatMap(({ text, detail = '', ...hop }) =>
     getSegments(hop, canvas).flatMap((segment): readonly Mark[] => {
-      const arrow = drawArrow(segment, { tone: 'candidate', isDashed: true })
+      const arrow = drawArrow(segment, { tone: 'warning', isDashed: true })
       const half = Math.max(textWidth(text, em), textWidth(detail, em)) / 2 + em * 0.5
       const rect = PARKING_FRACTIONS.map((fraction) =>
         rectAround(lerpPoint(segment.from, segment.to, fraction), half, em * 1.5),
@@ -62,7 +62,7 @@ export function drawTrips({ trips = [], servers }: CardsFigure, canvas: CardCanv
   const laneGap = Math.min(em * 1.1, ((TRIPS_EM - 1.6) * em) / Math.max(1, ...lanes))
   return trips.flatMap(({ text, hops }, i) => {
     const radius = inner + (lanes[i] ?? 0) * laneGap
-    const style = i === 0 ? ({ tone: 'leader', strokePx: 3.5 } as const) : ({ tone: 'muted', strokePx: 2 } as const)
+    const style = i === 0 ? ({ tone: 'accent', strokePx: 3.5 } as const) : ({ tone: 'muted', strokePx: 2 } as const)
     return hops.flatMap(({ from, to }, hop): readonly Mark[] => {
       const start = getAngle(from)
       const sweep = (getAngle(to) - start + 2 * Math.PI) % (2 * Math.PI) || 2 * Math.PI

@@ -10,8 +10,8 @@ export type FlowCanvas = FigureCanvas & { readonly em: number }
 export const STATUS_TONES: Readonly<Record<FlowStatus, Tone>> = {
   plain: 'muted',
   empty: 'muted',
-  granted: 'leader',
-  waiting: 'candidate',
+  granted: 'accent',
+  waiting: 'warning',
   done: 'committed',
 }
 

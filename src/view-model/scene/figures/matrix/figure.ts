@@ -12,7 +12,7 @@ const GRAPH_SHARE = { beside: 0.54, above: 0.62 }
 const MARGINS_EM = { title: 1.9, heading: 1.5, legend: 1.7, side: 2.8 }
 const MAX_CELL_EM = { width: 5.4, height: 4.2 }
 const WORD_CELL_EM = 4.4
-const TONES = { suspect: 'candidate', dead: 'ink' } as const satisfies Partial<Record<Belief['is'], Tone>>
+const TONES = { suspect: 'warning', dead: 'ink' } as const satisfies Partial<Record<Belief['is'], Tone>>
 
 const split = (box: StageViewport) => splitStage(box, isPortraitStage(box) ? GRAPH_SHARE.above : GRAPH_SHARE.beside)
 

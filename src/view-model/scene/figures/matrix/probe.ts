@@ -7,7 +7,7 @@ import type { FigureCanvas, Mark, Tone } from '../figure.ts'
 import { createLabelPlacer } from '../label-placer.ts'
 import { drawArrow } from '../marks.ts'
 
-const TONES: Readonly<Record<ProbeHop['kind'], Tone>> = { ping: 'leader', 'ping-req': 'client', ack: 'committed' }
+const TONES: Readonly<Record<ProbeHop['kind'], Tone>> = { ping: 'accent', 'ping-req': 'client', ack: 'committed' }
 /** The places for a label along its arrow, best first. */
 const LABEL_PLACES = [0.5, 0.35, 0.65, 0.25, 0.75]
 

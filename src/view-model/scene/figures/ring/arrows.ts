@@ -36,9 +36,9 @@ export const toPolyline = (curve: ArrowCurve): readonly Point[] =>
 const moveToward = (from: Point, to: Point, px: number): Point => lerpPoint(from, to, px / (distance(from, to) || 1))
 
 function getTone({ as, isPending }: RingArrow): Tone {
-  if (as === 'hop') return 'leader'
+  if (as === 'hop') return 'accent'
   if (as === 'finger') return 'muted'
-  return isPending ? 'candidate' : 'committed'
+  return isPending ? 'warning' : 'committed'
 }
 
 /** Routes an arrow across the ring. Returns nothing if one of its nodes is not drawn. */

@@ -157,7 +157,7 @@ function drawKey({ name, at, owner, status }: RingKey, ring: Ring): readonly Mar
 function drawTarget({ name, at, arc }: RingTarget, ring: Ring): readonly Mark[] {
   const { circle, spread, sizes } = ring
   const { small, radius } = sizes
-  const tone = 'candidate'
+  const tone = 'warning'
   const turns = spread(at)
   const onRing = getPointOn(circle, turns)
   // A key that a node would cover sticks out beyond it.

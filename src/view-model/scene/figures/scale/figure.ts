@@ -96,8 +96,8 @@ function drawAxis({ formatTick, reference }: ScaleData, { toX, area, sizes, plac
   const candidates = [0, 2, -2, 4, -4].map((em) => ({ x: toX(reference.at) + em * sizes.small, y: area.top - gap }))
   return [
     ...marks,
-    { path: getLine(reference.at), strokePx: 2.5, tone: 'leader' },
-    ...placeLabel({ text: reference.label, tone: 'leader', isBold: true }, ...candidates),
+    { path: getLine(reference.at), strokePx: 2.5, tone: 'accent' },
+    ...placeLabel({ text: reference.label, tone: 'accent', isBold: true }, ...candidates),
   ]
 }
 
@@ -127,7 +127,7 @@ function drawTrack({ name, text, bars, point, move }: ScaleTrack, y: number, pit
 /** Draws a hollow dot, and an arrow from it whose label is on the side that the arrow comes from. */
 function drawMove({ from, to, label, isOutlier }: ScaleMove, y: number, dotPx: number, scale: Scale): readonly Mark[] {
   const { toX, sizes, textWidth, placeLabel } = scale
-  const tone = isOutlier ? 'candidate' : 'leader'
+  const tone = isOutlier ? 'warning' : 'accent'
   const start = toX(from)
   const end = toX(to)
   const direction = Math.sign(end - start) || 1

@@ -44,7 +44,7 @@ export function drawDigraph(graph: Digraph, area: Rect, em: number, canvas: Canv
   const { title, verdict = [], legend = [], isViolation } = graph
   const fit = (line: TextLine) => fitLine(line, area.right - area.left, canvas.textWidth)
   const isRoomy = area.bottom - area.top > LEGEND_FROM_EM * em
-  const tone = isViolation ? 'lost' : graph.edges.some(({ isInCycle }) => isInCycle) ? 'candidate' : 'ink'
+  const tone = isViolation ? 'lost' : graph.edges.some(({ isInCycle }) => isInCycle) ? 'warning' : 'ink'
   const verdictLines = verdict
     .slice(0, isRoomy ? 2 : 1)
     .map((text, i) => fit({ text, sizePx: i === 0 && isRoomy ? 1.2 * em : em, isBold: i === 0, tone }))
@@ -73,7 +73,7 @@ export function drawVerticesAndEdges(graph: Digraph, area: Rect, em: number, can
     if (!from || !to || from === to) return []
     const hasReverse = graph.edges.some((other) => other.from === edge.to && other.to === edge.from)
     const bend = order ? BEND.line : hasReverse || points.length === 2 ? BEND.pair : 0
-    const tone: Tone = edge.isPast ? 'muted' : edge.isInCycle && isViolation ? 'lost' : 'candidate'
+    const tone: Tone = edge.isPast ? 'muted' : edge.isInCycle && isViolation ? 'lost' : 'warning'
     return { edge, tone, curve: createCurve(from, to, bend, radius + 3, area) }
   })
 

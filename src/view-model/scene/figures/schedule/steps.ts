@@ -19,8 +19,8 @@ const LEGEND_FROM_EM = 28
 const STEP_STYLES: Readonly<Record<ScheduleStep['kind'], Omit<ShapeMark, 'path'> & { readonly textTone: Tone }>> = {
   done: { tone: 'muted', strokePx: 1.5, textTone: 'ink' },
   requested: { tone: 'muted', strokePx: 1.5, isDashed: true, textTone: 'muted' },
-  blocked: { tone: 'candidate', fill: 'soft', strokePx: 2, isDashed: true, textTone: 'candidate' },
-  wasBlocked: { tone: 'candidate', strokePx: 1.2, isDashed: true, textTone: 'muted' },
+  blocked: { tone: 'warning', fill: 'soft', strokePx: 2, isDashed: true, textTone: 'warning' },
+  wasBlocked: { tone: 'warning', strokePx: 1.2, isDashed: true, textTone: 'muted' },
   commit: { tone: 'committed', fill: 'soft', strokePx: 1.5, textTone: 'committed' },
   abort: { tone: 'ink', fill: 'solid', textTone: 'bg' },
   restart: { tone: 'muted', fill: 'soft', textTone: 'ink' },
@@ -64,11 +64,11 @@ export function drawSteps(schedule: Schedule, area: Rect, em: number, { textWidt
         : [
             {
               path: linePath({ x, y: top }, { x, y: bottom }),
-              tone: isSelected ? 'leader' : 'line',
+              tone: isSelected ? 'accent' : 'line',
               strokePx: 2,
             } as const,
           ]),
-      fitLine({ ...headingMark, tone: isSelected ? 'leader' : 'ink' }, 0.95 * (right - left), textWidth),
+      fitLine({ ...headingMark, tone: isSelected ? 'accent' : 'ink' }, 0.95 * (right - left), textWidth),
       ...ownLocks.flatMap((lock) => {
         const laneLeft = left - (getKeys(txn).indexOf(lock.key) + 1) * laneWidth
         return drawLock(lock, rows, laneLeft, laneWidth, em)
@@ -141,7 +141,7 @@ function drawProgram(
 
 const getLockBar = (rect: Rect, isShared: boolean): ShapeMark => ({
   path: boxPath(rect, (rect.right - rect.left) / 3),
-  tone: 'leader',
+  tone: 'accent',
   fill: isShared ? 'soft' : 'solid',
   strokePx: 1.5,
 })
@@ -158,7 +158,7 @@ function drawLock(lock: ScheduleLock, rows: readonly Row[], left: number, width:
   // A longer key is named by the step beside the bar's top.
   if (key.length > 1 || sizePx < 0.7 * em) return [bar]
   const position = { x: left + 0.4 * width, y: first.top + 0.6 * em }
-  return [bar, { ...position, text: key, sizePx, tone: isShared ? 'leader' : 'bg', isBold: true }]
+  return [bar, { ...position, text: key, sizePx, tone: isShared ? 'accent' : 'bg', isBold: true }]
 }
 
 function drawLegend(locks: readonly ScheduleLock[], area: Rect, em: number): readonly Mark[] {
