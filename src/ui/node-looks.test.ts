@@ -37,7 +37,7 @@ test.each(Object.keys(nodeLooks))('a new color for %s reaches the exports, and c
 
 test('a style rule for a state takes its colors from that state', () => {
   const state = /[-'](leader|holder|candidate|byzantine|crashed|down|paused)(?![\w-])/
-  // The values in a crashed node's row are neutral.
+  // Neutral colors are allowed, as for the values in a crashed node's row.
   const otherColor = /var\(--(?!node-|look-|(?:u|tone|now|bg|ink|muted|border|line|panel)\))|#[\da-f]{3}/
 
   expect(rules.filter(({ selector, body }) => state.test(selector) && otherColor.test(body))).toEqual([])

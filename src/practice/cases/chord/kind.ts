@@ -88,7 +88,7 @@ const FAILURE_ASSUMPTIONS: WorksheetAnswerSection = {
     {
       statement: 'No finger table has been updated since the failure',
       reason:
-        "A node that gets no response tries its next farthest finger. If none is left, it uses the first live node of its successor list. A failed attempt does not count as a hop. For the repaired ring, remove the failed nodes from the 'nodes' line instead.",
+        "A node that gets no response tries its next farthest finger. If none is left, it uses the first live node of its successor list. A failed attempt does not count as a hop. For the repaired ring, remove the crashed nodes from the 'nodes' line instead.",
     },
   ],
 }

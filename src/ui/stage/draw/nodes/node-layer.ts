@@ -245,7 +245,8 @@ class NodeRenderer {
         'data-kind': model.kind,
         'data-up': model.up,
         'data-look': look,
-        'data-mark': nodeLooks[look].mark ?? '',
+        // A Byzantine node keeps the rim of its role.
+        'data-mark': nodeLooks[look].mark ?? nodeLooks[getNodeLook({ up: model.up, kind: model.kind })].mark ?? '',
         'data-tint': model.isByzantine ? '' : (model.tint ?? ''),
         'data-stale': String(model.stale),
         'data-badge-error': String(model.isBadgeError),
