@@ -24,7 +24,7 @@ const toPlainLine = ({ number, text }: NotationLine): NotationLine => ({
     .replace(/^m ?(?==)/i, 'bits ')
     .replace(/^(?:peers|ring)\b/i, 'nodes')
     .replace(/^(?:failed|crashed)\b/i, 'down')
-    .replace(/^(\d+) (?:has crashed|fails|has crashed|crashes)$/i, 'down $1')
+    .replace(/^(\d+) (?:has failed|fails|has crashed|crashes)$/i, 'down $1')
     .replace(/^(\d+)(?: looks up |\.(?:lookup|find_successor)\()(\d+)\)?$/i, 'lookup $2 from $1')
     .replace(/^look ?up[ (](\d+)\)? (?:from|at|starting at) /i, 'lookup $1 from '),
 })
