@@ -90,7 +90,7 @@ export function parseChordCase({ kindLine, lines }: NotationSource): ParsedChord
     const key = parseIntegerInRange(line, keyItem, 'A key', 0, maxId)
     const from = readNode(line, fromItem, 'The start node')
     if (!down.includes(from)) return { key, from }
-    const message = `Node ${from} has failed, so it cannot start a lookup.`
+    const message = `Node ${from} has crashed, so it cannot start a lookup.`
     throw new NotationError(line.number, 'range', message, 'Start at another node.')
   })
   const first = readSingleValueSetting(settings['first-finger'], 'first-finger')
