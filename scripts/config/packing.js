@@ -4,13 +4,15 @@
  * @typedef {object} View
  * @property {ReadonlySet<string>} modules everything that it needs, including all static imports
  * @property {number} weight how often it is opened, relative to the other views
- * @property {readonly string[]} groups A view never downloads a module that no view of one of its groups needs.
+ * @property {readonly string[]} groups Apart from tiny modules, the views of a group download only what one of them needs.
  */
 /** @typedef {{ size: number, imports: readonly string[] }} Module */
-/** @typedef {{ ids: string[], size: number, views: Set<View>, imports: Set<Chunk>, groups: string }} Chunk */
+/** @typedef {{ ids: string[], size: number, views: Set<View>, imports: Set<Chunk>, groups: Set<string> }} Chunk */
 
 /** A request costs as much as this many characters of source code, which compress to about 6 kB. */
 export const REQUEST_COST = 24_000
+/** A chunk of at most this size is tiny. */
+export const TINY_SIZE = 4000
 
 /**
  * Groups the modules by the views that need them, and then merges the groups that are too small to be worth a request.
@@ -38,7 +40,7 @@ function groupByViews(views, getModule) {
       size: 0,
       views: new Set(users),
       imports: new Set(),
-      groups: listGroups(users),
+      groups: new Set(users.flatMap(({ groups }) => groups)),
     }
     chunk.ids.push(id)
     chunk.size += getModule(id).size
@@ -51,9 +53,6 @@ function groupByViews(views, getModule) {
   return new Set(byViews.values())
 }
 
-/** @param {readonly View[]} views */
-const listGroups = (views) => [...new Set(views.flatMap(({ groups }) => groups))].toSorted().join()
-
 /** @param {ReadonlySet<Chunk>} chunks @returns {[Chunk, Chunk] | undefined} the pair that gains most, if any gains */
 function findBestMerge(chunks) {
   /** @type {[Chunk, Chunk] | undefined} */
@@ -62,7 +61,7 @@ function findBestMerge(chunks) {
   for (const a of chunks)
     for (const b of chunks) {
       if (a === b) break
-      if (a.groups !== b.groups) continue
+      if (burdensGroup(a, b) || burdensGroup(b, a)) continue
 
       const ratio = getWasteRatio(a, b)
       if (ratio >= bestRatio || needsMoreChunks(a, b) || needsMoreChunks(b, a)) continue
@@ -71,6 +70,9 @@ function findBestMerge(chunks) {
     }
   return best
 }
+
+/** Returns true if a merge adds more than a tiny `b` to a group of `a`. @param {Chunk} a @param {Chunk} b */
+const burdensGroup = (a, b) => b.size > TINY_SIZE && [...a.groups].some((group) => !b.groups.has(group))
 
 /** Returns the unneeded code that a merge adds, relative to the cost of the requests that it saves. @param {Chunk} a @param {Chunk} b */
 function getWasteRatio(a, b) {
@@ -97,6 +99,7 @@ function merge(chunks, a, b) {
   a.ids.push(...b.ids)
   a.size += b.size
   for (const view of b.views) a.views.add(view)
+  for (const group of b.groups) a.groups.add(group)
   for (const imported of b.imports) a.imports.add(imported)
 
   chunks.delete(b)

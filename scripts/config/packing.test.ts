@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { packModules } from './packing.js'
+import { packModules, TINY_SIZE } from './packing.js'
 
 const createView = (ids: readonly string[], ...groups: string[]) => ({ modules: new Set(ids), weight: 1, groups })
 
@@ -27,7 +27,7 @@ function reach(ids: readonly string[], getNext: (id: string) => readonly string[
   return [...found]
 }
 
-test('chunks form no cycle, and a group never downloads a module that it does not need', () => {
+test('chunks form no cycle, and a group downloads only tiny modules that it does not need', () => {
   fc.assert(
     fc.property(moduleLists, rootLists, (modules, [grouped = [], ...others]) => {
       const getModule = (id: string) => modules[Number(id)] ?? { size: 0, imports: [] }
@@ -39,7 +39,8 @@ test('chunks form no cycle, and a group never downloads a module that it does no
       const download = (ids: readonly string[]) =>
         reach(ids, (id) => [...getImports(id), ...(chunks.find((chunk) => chunk.includes(id)) ?? [])])
 
-      expect(download(grouped).toSorted()).toEqual(needed.toSorted())
+      const unneeded = download(grouped).filter((id) => !needed.includes(id))
+      expect(unneeded.filter((id) => getModule(id).size > TINY_SIZE)).toEqual([])
       for (const chunk of chunks) {
         const imported = chunk.flatMap(getImports).filter((id) => !chunk.includes(id))
         expect(download(imported)).not.toContain(chunk[0])

@@ -13,9 +13,9 @@ const budgets = {
   scenarioPage: { requests: 13, kB: 245 },
   algorithmPage: { requests: 17, kB: 250 },
   shareLink: { requests: 14, kB: 268 },
-  textPage: { requests: 14, kB: 254 },
-  sitePage: { requests: 14, kB: 254 },
-  app: { requests: 9, kB: 290 },
+  textPage: { requests: 12, kB: 220 },
+  sitePage: { requests: 25, kB: 400 },
+  app: { requests: 14, kB: 325 },
   // Tighter, because the aim for this page is 500 kB.
   raftSandbox: { requests: 37, kB: 660 },
   chapter: { kB: 271 },

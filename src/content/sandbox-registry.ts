@@ -2,8 +2,7 @@ import type { NetworkSpec, Scenario } from '#core/engine/scenario/schema.ts'
 import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import { omit, pick } from '#lib/omit.ts'
-import type { AlgorithmSandbox, SandboxSetup, SandboxTopology } from './sandbox-kit/definition.ts'
-import { algorithmCatalog, findAlgorithm } from './algorithms.ts'
+import type { Algorithm, AlgorithmSandbox, SandboxSetup, SandboxTopology } from './sandbox-kit/definition.ts'
 import { getFileName } from './file-name.ts'
 import { UnknownIdError, indexFilePathsById } from './protocol-registry.ts'
 import { portableFields } from '#core/engine/scenario/fields.ts'
@@ -15,17 +14,30 @@ import { except } from '#lib/lists.ts'
  * link, the last one has the scenario's id instead of its name.
  */
 
-const files = import.meta.glob<AlgorithmSandbox>('./protocols/*/sandboxes/*.ts', { import: 'sandbox' })
+interface SandboxFile {
+  readonly algorithm: Algorithm
+  readonly sandbox: AlgorithmSandbox
+}
+
+const files = import.meta.glob<SandboxFile>('./protocols/*/sandboxes/*.ts')
 
 const filesBySlug = indexFilePathsById(Object.keys(files).map((file) => [file, getFileName(file)]))
 
-export const sandboxSlugs: readonly string[] = algorithmCatalog.map(({ slug }) => slug)
+/** In the order of the files' names. */
+export const sandboxSlugs: readonly string[] = [...filesBySlug.keys()].toSorted((a, b) =>
+  `${a}.ts` < `${b}.ts` ? -1 : 1,
+)
 
 /** Throws a `ScenarioError` if the algorithm has no sandbox. */
 export async function loadAlgorithmSandbox(slug: string): Promise<AlgorithmSandbox> {
+  const { sandbox } = await loadFile(slug)
+  return withMainRequestFirst(sandbox)
+}
+
+function loadFile(slug: string): Promise<SandboxFile> {
   const load = files[filesBySlug.get(slug) ?? '']
   if (!load) throw new UnknownIdError('sandbox', slug, sandboxSlugs)
-  return withMainRequestFirst(await load())
+  return load()
 }
 
 /** Gives the main button to the request that the first task starts with. */
@@ -87,15 +99,15 @@ const FIRST_TIMELINE_SECONDS = 40
 /** The pace at which the default network plays. */
 const TYPICAL_PACE = 15
 
-function createSandboxScenario(id: string, slug: string, setup: SandboxSetup): Scenario {
-  const { name = slug, summary = '' } = findAlgorithm(slug) ?? {}
+async function createSandboxScenario(id: string, slug: string, setup: SandboxSetup): Promise<Scenario> {
+  const { name, summary } = (await loadFile(slug)).algorithm
   const endMs = Math.ceil(FIRST_TIMELINE_SECONDS * (setup.pace ?? TYPICAL_PACE))
   const text = { title: name, question: summary, sources: [] }
   return { v: 1, id, sandbox: slug, ...text, seed: 1, endMs, script: [], ...setup, expect: [] }
 }
 
 /** Returns a sandbox with a scenario's cluster and requests, but without its script, its text and its disabled rules. */
-export function convertToSandbox(scenario: Scenario, slug: string): Scenario {
+export function convertToSandbox(scenario: Scenario, slug: string): Promise<Scenario> {
   const { nodes, clients, stage, network, workload } = scenario
 
   // The nodes that the script adds are gone, and so is everything that names them.

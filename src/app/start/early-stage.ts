@@ -37,6 +37,9 @@ export async function startEarlyStage(slot: Element, opening: Promise<Workspace 
     // The app's stage has an error boundary, which shows the failure.
     reportError(error)
   }
+
+  // This small file names the app's downloads for this run, so it should arrive first. The app reports a failure.
+  import('../run/page-loader.ts').catch(() => undefined)
   await waitForIdlePointer(input)
 }
 

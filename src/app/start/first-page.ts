@@ -21,6 +21,9 @@ export async function findFirstPath(): Promise<string> {
   const path = readRequestedPath()
   if (path === '/' || !isSimulatorPath(path) || location.hash.length > 1) return path
 
+  // A page that has a document of its own exists.
+  if (document.querySelector('html:not([data-opens=other]) .prerender-page')) return path
+
   const { isUnknownScenarioPath } = await import('../navigation/run-paths.ts')
   return (await isUnknownScenarioPath(path)) ? '/not-found/' : path
 }

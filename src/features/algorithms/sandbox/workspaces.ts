@@ -66,6 +66,6 @@ export async function switchSandboxCluster(player: Player, id: string): Promise<
 /** Opens the cluster of the shown scenario, which must be built in, in the sandbox of the algorithm `slug`. */
 export async function openScenarioInSandbox(player: Player, slug: string): Promise<Workspace> {
   const { scenario } = player.run().plan
-  const origin = convertToSandbox(await loadScenario(scenario.id), slug)
-  return openSandbox(origin, { ...convertToSandbox(scenario, slug), endMs: origin.endMs })
+  const origin = await convertToSandbox(await loadScenario(scenario.id), slug)
+  return openSandbox(origin, { ...(await convertToSandbox(scenario, slug)), endMs: origin.endMs })
 }
