@@ -11,7 +11,8 @@ import {
   waitUntilReady,
 } from './pages/app-shell.ts'
 import { waitForAutosave } from './pages/share.ts'
-import { crack, drag, expectDown, killNode } from './pages/stage.ts'
+import { expectDown, killNode } from './pages/stage.ts'
+import { pauseButton } from './pages/playback.ts'
 
 test.use(laptop)
 
@@ -36,7 +37,7 @@ const cases: readonly (readonly [path: string, files: RegExp])[] = [
   ['/algorithms/raft/', /\/app-.*js/],
   ['/course/', /\/app-.*css/],
   ['/course/consensus/read/', /\/protocol-/],
-  ['/practice/lamport/', /\/lamport/],
+  ['/practice/lamport/', /\/(lamport|timestamp-question)/],
   ['/practice/worksheet/', /\/worker-/],
   ['/challenges/echo/', /\/quickjs.*wasm/],
   ['/teach/', /\/TeachPage-.*js/],
@@ -61,16 +62,14 @@ test('the app replaces the prerendered page even if some of its panels cannot be
   await recover(page)
 })
 
-test('if a sandbox’s controls cannot be downloaded, its graph works, and Try again keeps the run', async ({ page }) => {
+test('if a sandbox’s controls cannot be downloaded, its run works, and Try again keeps the run', async ({ page }) => {
   await failDownloads(page, /\/sandbox-page-/)
-  await page.goto('/algorithms/raft/')
-  await expect(downloadNotice(page)).toBeVisible()
-  const { x = 0, y = 0, width = 0, height = 0 } = (await page.locator('.early-stage').boundingBox()) ?? {}
-  await drag(page, { x: x + width * 0.6, y: y + 2 }, { x: x + width * 0.6, y: y + height - 2 })
-  await expect(page).toHaveURL(/#/)
-  page.on('dialog', (dialog) => void dialog.accept())
+  await openApp(page, 'algorithms/raft/')
+  await killNode(page, 'S2')
+  await pauseButton(page).press('Enter')
+  await waitForAutosave(page)
   await recover(page)
-  await expect(crack(page)).toBeVisible()
+  await expectDown(page, 'S2')
 })
 
 test('Try again keeps the page open while it is offline, and keeps the run afterwards', async ({ page, context }) => {

@@ -56,8 +56,16 @@ test('the first run says that it is loading, and does not replace a page that wa
   await expect(page.getByText('Loading the simulator')).toBeVisible()
 
   await page.getByRole('link', { name: 'Teach', exact: true }).click()
-  releaseSimulator()
   await expect(page.getByText('Loading the simulator')).toBeHidden()
+  releaseSimulator()
   await page.waitForLoadState('networkidle')
   await expect(heading(page)).toHaveText('Teach')
+})
+
+test('a run opens while one of its parts is still downloading', async ({ page }) => {
+  await page.setViewportSize(laptop.viewport)
+  await openApp(page, 'algorithms/')
+  await holdBack(page, /\/AlgorithmTab-/)
+  await page.locator('a[href="./algorithms/raft/"]').first().click()
+  await expect(heading(page)).toHaveText('Raft')
 })

@@ -49,7 +49,8 @@ export function useAppEffects(showsRun: boolean): void {
 
 async function openHiddenRun(): Promise<void> {
   try {
-    await Promise.all([loadSimulator(), ensureWorkspace()])
+    await loadSimulator()
+    await ensureWorkspace()
   } catch (error) {
     useUiStore.getState().openDrawer(null)
     if (!isAbortError(error)) throw error

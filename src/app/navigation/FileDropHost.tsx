@@ -39,20 +39,24 @@ function useDroppedFiles(onDrop: (files: readonly File[]) => void): boolean {
       event.preventDefault()
       setDragging(true)
     }
+
     const drop = (event: DragEvent) => {
       setDragging(false)
       // Some drop targets handle files themselves.
       if (!hasFiles(event) || event.defaultPrevented) return
       event.preventDefault()
+
       const files = [...(event.dataTransfer?.files ?? [])]
       // The entries are available only during the event.
       const entries = [...(event.dataTransfer?.items ?? [])].flatMap((item) => item.webkitGetAsEntry() ?? [])
       if (entries.some((entry) => entry.isDirectory)) listFiles(entries).then(onDrop, () => onDrop(files))
       else if (files.length > 0) onDrop(files)
     }
+
     const leave = (event: DragEvent) => {
       if (event.relatedTarget === null) setDragging(false)
     }
+
     addEventListener('dragenter', over, { signal })
     addEventListener('dragover', over, { signal })
     addEventListener('dragleave', leave, { signal })

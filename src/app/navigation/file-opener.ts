@@ -16,8 +16,10 @@ export async function openFiles(files: readonly File[], opener: WorkspaceOpener)
   const { openDrawer, setNotice } = useUiStore.getState()
   // Close any drawer, which would cover any notice.
   openDrawer(null)
+
   const isRecording = files.length === 1 && (await Promise.all(files.map(isRecordingFile))).includes(true)
   if (!isRecording && (isGradebookShown() || (await areForGrading(files)))) return openGradebookFiles(files)
+
   const contents = await Promise.all(files.map(readWorkFile))
   const [first] = files
   const [content] = contents
@@ -31,6 +33,7 @@ export async function openFiles(files: readonly File[], opener: WorkspaceOpener)
     })
   }
   if (files.length === 1 && isChapterFile(first)) return openChapter(first)
+
   if (contents.every((text) => text !== undefined))
     return setNotice({
       text: `These ${files.length} files cannot be opened together. Only histories can be combined. Open other files one at a time.`,
@@ -44,6 +47,7 @@ async function areForGrading(files: readonly File[]): Promise<boolean> {
   const { isZipOrSpreadsheet, isAssignmentFile, isSubmissionFile } =
     await import('#features/teach/gradebook/picked-files.ts')
   if ((await Promise.all(files.map(isSubmissionFile))).includes(true)) return true
+
   const isOneOfSeveralPrograms = ({ name }: File) => files.length > 1 && /\.[cm]?js$/i.test(name)
   const others = files.filter((file) => !isZipOrSpreadsheet(file) && !isOneOfSeveralPrograms(file))
   if (others.length === files.length) return false
@@ -89,6 +93,7 @@ async function openWorkFile(content: string, name: string, opener: WorkspaceOpen
     return opener.workspace(async () =>
       (await import('#features/challenges/editor/sharing/challenge-file.ts')).openChallengeFile(content, name),
     )
+
   let isInvalid = false
   await opener.workspace(async () => {
     const { openFileText } = await import('#features/share/saved-work/deserializer.ts')

@@ -12,12 +12,13 @@ let workspaceEntry: unknown
 /** The current entry's address. It is restored when the user enters a link that does not open. */
 let currentAddress = location.href
 
-let navigationCount = 0
+let navigation = new AbortController()
 
-/** Starts a navigation, which supersedes any that is still loading. The result tells whether it is still the latest. */
-export function beginNavigation(): () => boolean {
-  const number = ++navigationCount
-  return () => number === navigationCount
+/** Starts a navigation. The returned signal aborts when the next one starts. */
+export function beginNavigation(): AbortSignal {
+  navigation.abort()
+  navigation = new AbortController()
+  return navigation.signal
 }
 
 export const isAtAppEntry = (): boolean => typeof history.state === 'string'

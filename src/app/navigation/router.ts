@@ -41,8 +41,9 @@ async function openPage(page: string): Promise<void> {
   useUiStore.setState({ drawer: null, menu: null, notice: null })
   if (isSimulatorPath(url.pathname)) return opener.workspace(() => openOwnRun(url))
 
-  beginNavigation()
+  const signal = beginNavigation()
   await leaveRun().catch(() => undefined)
+  if (signal.aborted) return
   if (isStaticPagePath(url.pathname)) return location.assign(toHrefWithSiteParams(page))
 
   // A link to the current page adds no entry, as in a browser.
@@ -71,7 +72,7 @@ async function openOwnRun(url: URL): Promise<Workspace> {
 async function openReachedEntry(): Promise<void> {
   if (!isAtAppEntry()) return
 
-  const isLatest = beginNavigation()
+  const signal = beginNavigation()
   const path = readPagePath()
   useUiStore.setState({ drawer: null, menu: null })
   if (!isSimulatorPath(path) || isAtWorkspaceEntry()) return showPageFromUrl()
@@ -79,10 +80,10 @@ async function openReachedEntry(): Promise<void> {
   const url = parsePageUrl(`${path}${location.search}${location.hash}`)
   const { isUnknownScenarioPath } = await import('./run-paths.ts')
   const isUnknown = url.hash === '' && (await isUnknownScenarioPath(path))
-  if (!isLatest()) return
+  if (signal.aborted) return
 
   if (isUnknown) useNavigation.setState({ path: '/not-found/' })
-  else await opener.workspace(() => openOwnRun(url), 'popstate')
+  else await opener.workspace(() => openOwnRun(url), { hasEntry: true })
 }
 
 function openEnteredLink(): void {

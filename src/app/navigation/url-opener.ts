@@ -9,6 +9,7 @@ import { openDefaultScenario, openWelcomeWorkspace, type Workspace } from '#ui/s
  */
 export async function openWorkspaceFromUrl({ pathname, searchParams, hash }: URL): Promise<Workspace> {
   if (hash.length > 1) return trustIfBookLink(await openLink(hash), searchParams.get('figure-of'))
+
   const [, section, slug] = pathname.split('/')
   if (section === 'scenarios' && slug) return openScenarioFromUrl(slug, searchParams.get('variant') ?? undefined)
   if (section === 'algorithms' && slug) {
@@ -17,9 +18,11 @@ export async function openWorkspaceFromUrl({ pathname, searchParams, hash }: URL
     const { openSandboxFromUrl } = await import('#features/algorithms/sandbox/route.ts')
     return openSandboxFromUrl(slug)
   }
+
   if (searchParams.has('recording'))
     return (await import('#features/algorithms/recordings/pending-recording.ts')).openPendingRecording()
   if (section === 'editor') return (await import('#features/algorithms/sandbox/workspaces.ts')).openSandboxOnSetupTab()
+
   const program = searchParams.get('workshop') ?? (section === 'challenges' ? pathname : null)
   if (program !== null) return openProgramLazily(program)
   return pathname === '/' ? openWelcomeWorkspace() : openDefaultScenario()

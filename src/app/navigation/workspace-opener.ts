@@ -1,31 +1,35 @@
 import { showOpenError } from '#features/share/link/link-checks.ts'
 import { findPracticeLinkPage } from '#ui/browser/page-url.ts'
 import { navigate } from '#ui/state/navigation.ts'
-import { runLongTask } from '#ui/state/scheduling/long-task.ts'
+import { isAbortError, runLongTask } from '#ui/state/scheduling/long-task.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import type { WorkspaceOpener } from '#ui/state/workspace.ts'
 import { beginNavigation } from './history.ts'
 import { getWorkspace } from './workspace-store.ts'
 
-/** Downloads the simulator for the first run after pages without one. Rejects with an `AbortError` if the user cancels. */
-export const loadSimulator = (): Promise<unknown> =>
-  runLongTask('Loading the simulator', () =>
-    Promise.all([import('../run/Simulator.tsx'), import('../run/pages/scenario.tsx')]),
-  )
+/**
+ * Downloads the simulator for the first run after pages without one. Stops waiting if `signal` aborts, and rejects with
+ * an `AbortError` if the user cancels.
+ */
+export async function loadSimulator(signal?: AbortSignal): Promise<void> {
+  const downloads = Promise.all([import('../run/Simulator.tsx'), import('../run/pages/scenario.tsx')])
+  const aborted = new Promise((resolve) => signal?.addEventListener('abort', resolve))
+  await runLongTask('Loading the simulator', () => Promise.race([downloads, aborted]))
+}
 
 /** Opens a link, file or scenario in place of the open workspace. It asks before losing work. */
 export const opener: WorkspaceOpener = {
-  async workspace(load, trigger) {
-    const isLatest = beginNavigation()
+  async workspace(load, options = {}) {
+    const signal = beginNavigation()
     useUiStore.getState().longTask?.cancel()
     try {
-      if (!getWorkspace()) await loadSimulator()
-      if (!isLatest()) return
+      if (!getWorkspace()) await loadSimulator(signal)
+      if (signal.aborted) return
 
       const [workspace, { showWorkspace }] = await Promise.all([load(), import('./workspace-switch.ts')])
-      await showWorkspace(workspace, { isLatest, addsEntry: trigger !== 'popstate' })
+      await showWorkspace(workspace, options, signal)
     } catch (error) {
-      await showOpenError(error)
+      if (!isAbortError(error)) await showOpenError(error)
     }
   },
 

@@ -4,33 +4,26 @@ import { confirmReplaceWorkspace } from '#features/share/link/notices.ts'
 import { closeExplore } from '#ui/state/actions/inspector.ts'
 import { isSimulatorShown } from '#ui/state/navigation.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+import type { OpenOptions, Workspace } from '#ui/state/workspace.ts'
 import { loadRunPage } from '../run/page-loader.ts'
 import { showPageFromUrl } from './history.ts'
 import { pushWorkspaceEntry, saveWorkspaceEntry } from './url-sync.ts'
 import { getWorkspace, useWorkspaceStore } from './workspace-store.ts'
 
-interface Navigation {
-  /** Returns false once the user has asked for another page. */
-  readonly isLatest: () => boolean
-  /** False after Back or Forward, where the URL is already set. */
-  readonly addsEntry: boolean
-}
-
-/** Shows `workspace` when its page has loaded. If that download fails, the open workspace stays. */
-export async function showWorkspace(workspace: Workspace, { isLatest, addsEntry }: Navigation): Promise<void> {
+/** Shows `workspace` when its page has loaded. If that download fails or `signal` aborts, the open workspace stays. */
+export async function showWorkspace(workspace: Workspace, options: OpenOptions, signal: AbortSignal): Promise<void> {
   await loadRunPage(workspace)
-  if (!isLatest()) return
+  if (signal.aborted) return
 
   const current = getWorkspace()
-  const replace = () => void replaceWorkspace(workspace, addsEntry)
+  const replace = () => void replaceWorkspace(workspace, options)
   if (current) confirmReplaceWorkspace(current, workspace, replace)
   else replace()
 }
 
-async function replaceWorkspace(workspace: Workspace, addsEntry: boolean): Promise<void> {
+async function replaceWorkspace(workspace: Workspace, { hasEntry, onShow }: OpenOptions): Promise<void> {
   const current = getWorkspace()
-  if (addsEntry) {
+  if (!hasEntry) {
     if (current) await saveWorkspaceEntry(current)
     await pushWorkspaceEntry(workspace)
   }
@@ -46,5 +39,6 @@ async function replaceWorkspace(workspace: Workspace, addsEntry: boolean): Promi
     useUiStore.setState({ selection: null, menu: null, notice: null, graphMainFor: null, onboardingStep })
     if (!keepsExplore) closeExplore()
     showPageFromUrl()
+    onShow?.()
   })
 }

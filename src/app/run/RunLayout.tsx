@@ -3,7 +3,7 @@ import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
 import './docked-panel.css'
 import './main-figure.css'
 
-/** What a kind of page puts into each area of `RunLayout`. An area without content is left out. */
+/** The content of each area of `RunLayout`. An area without content is left out. */
 export interface RunAreas {
   readonly skipLinks?: ReactNode
   readonly header?: ReactNode

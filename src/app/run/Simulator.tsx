@@ -1,4 +1,4 @@
-import { useEffect, useSyncExternalStore } from 'react'
+import { useEffect } from 'react'
 import { useClassroomRoleStore } from '#features/teach/classroom/room-config.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
@@ -76,8 +76,7 @@ function PageView({ page }: { page: RunPage }) {
 }
 
 function useLayoutAttributes({ main, table }: Figures): RunPage['attributes'] {
-  const player = usePlayer()
-  const isAuthored = useSyncExternalStore(player.subscribe, () => isUneditedRun(player.run().plan))
+  const isAuthored = isUneditedRun(usePlayer().run().plan)
   const isExploring = useIsExploring()
   const isDocked = useIsPanelBelowStage()
   const isInspectorOpen = useUiStore((ui) => ui.isInspectorOpen)

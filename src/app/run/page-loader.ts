@@ -39,12 +39,15 @@ export async function loadPageKind(kind: PageKind): Promise<void> {
   useLoadedPages.setState({ [kind]: await pages[kind]() })
 }
 
-/** Downloads everything that a newly opened workspace shows, at once. Rejects if the page itself cannot be downloaded. */
+/** Requests everything that a newly opened workspace shows, at once. Waits only for the page itself. */
 export async function loadRunPage(workspace: Workspace): Promise<void> {
   if (workspace.isWelcome) return loadPageKind('welcome')
 
-  // The page works without a part that fails, and the document reports the failure.
-  await Promise.all([loadPageKind(getPageKind(workspace)), Promise.allSettled(requestParts(workspace))])
+  const page = loadPageKind(getPageKind(workspace))
+  // The page works without a part that is late or fails, and the document reports a failure.
+  void Promise.allSettled(requestParts(workspace))
+  await page
+
   // The browser would request the font of the run's numbers only after the first render.
   document.fonts.load('1em "Atkinson Hyperlegible Mono Variable"').catch(() => undefined)
 }

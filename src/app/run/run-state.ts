@@ -3,10 +3,7 @@ import { useUiStore } from '#ui/state/ui-store.ts'
 import { useIsRecordingShown, usePlayer } from '#ui/state/usePlayer.ts'
 
 /** The title comes from the run, because the user can edit it. */
-export function useRunTitle(): string {
-  const player = usePlayer()
-  return useSyncExternalStore(player.subscribe, () => player.run().plan.scenario.title)
-}
+export const useRunTitle = (): string => usePlayer().run().plan.scenario.title
 
 export function useIsComparing(): boolean {
   const player = usePlayer()

@@ -1,4 +1,4 @@
-import { useMemo, useSyncExternalStore } from 'react'
+import { useMemo } from 'react'
 import { hasTwoFigures } from '#core/engine/scenario/main-diagram.ts'
 import { useLogOrder } from '#features/simulator/logs/view-state.ts'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
@@ -44,11 +44,10 @@ function useHasRoomForTable({ table }: RunPage): boolean {
 
 /** Returns the size of the state table beside the graph: the user's choice, or else the scenario's default. */
 function useStateTableSize(): StateTableSize {
-  const player = usePlayer()
-  const choice = useUiStore((ui) => ui.isStateTableOpen)
-  return useSyncExternalStore(player.subscribe, () => {
-    const plan = player.run().plan
-    if (choice === undefined) return getDefaultStateTableSize(plan)
-    return choice ? (plan.scenario.stage?.table === 'wide' ? 'wide' : 'open') : 'closed'
-  })
+  const { plan } = usePlayer().run()
+  const isOpen = useUiStore((ui) => ui.isStateTableOpen)
+
+  if (isOpen === undefined) return getDefaultStateTableSize(plan)
+  if (!isOpen) return 'closed'
+  return plan.scenario.stage?.table === 'wide' ? 'wide' : 'open'
 }

@@ -7,11 +7,17 @@ import type { RunPage } from './run-page.ts'
 
 /** Returns the page for the shown run. While that page loads, returns the previous one, if any. */
 export function useRunPage(): RunPage | undefined {
-  const kind = usePageKind()
+  const wanted = usePageKind()
+  // A scenario's page can show any run. The document reports the failed download.
+  const [failed, setFailed] = useState<PageKind>()
+  const kind = wanted === failed ? 'scenario' : wanted
   const page = useLoadedPages((pages) => pages[kind])
   useLayoutEffect(() => {
-    if (!page) void loadPageKind(kind).finally(markPagePartLoading())
-  }, [kind, page])
+    if (page) return
+    void loadPageKind(kind)
+      .catch(() => setFailed(wanted))
+      .finally(markPagePartLoading())
+  }, [kind, wanted, page])
 
   // A visitor who has added a fault is likely to go on to the tools.
   const { player } = useWorkspace()
@@ -22,7 +28,7 @@ export function useRunPage(): RunPage | undefined {
 
   const [shown, setShown] = useState(page)
   if (page && page !== shown) setShown(page)
-  // If the first download fails, the prerendered page and its graph stay.
+  // Without any page, the prerendered one stays.
   useLayoutEffect(() => (shown ? undefined : markPagePartLoading()), [shown])
   return shown
 }

@@ -13,18 +13,17 @@ export function useWorkspace(): Workspace {
   return workspace
 }
 
-export const usePlayer = (): Player => useWorkspace().player
+/** Returns the player, and re-renders when the shown run gets another plan, as after an edit. */
+export function usePlayer(): Player {
+  const { player } = useWorkspace()
+  useSyncExternalStore(player.subscribe, () => player.run().plan)
+  return player
+}
 
 /** Returns the slug of the algorithm whose sandbox is shown, or `undefined` in a scenario. */
-export function useSandboxSlug(): string | undefined {
-  const player = usePlayer()
-  return useSyncExternalStore(player.subscribe, () => player.run().plan.scenario.sandbox)
-}
+export const useSandboxSlug = (): string | undefined => usePlayer().run().plan.scenario.sandbox
 
-export function useIsRecordingShown(): boolean {
-  const player = usePlayer()
-  return useSyncExternalStore(player.subscribe, () => isRecordingShown(player))
-}
+export const useIsRecordingShown = (): boolean => isRecordingShown(usePlayer())
 
 /** Returns the player's state. Re-renders after a pause, seek or edit, but not as playback time advances. */
 export function usePlayerState(): PlayerState {

@@ -61,10 +61,17 @@ export function createSingleRunWorkspace(at: Micros, workspace: Workspace, run =
   return { ...source, protocol: run.plan.protocol, player }
 }
 
+export interface OpenOptions {
+  /** True after Back or Forward, where the browser history already has the workspace's entry. */
+  readonly hasEntry?: boolean
+  /** Called when the workspace is shown. It is not called if the user has opened another page meanwhile. */
+  readonly onShow?: () => void
+}
+
 export interface WorkspaceOpener {
   link(text: string): Promise<void>
-  /** Opens the workspace that `load` returns. `'popstate'` means history navigation, where the URL is already set. */
-  workspace(load: () => Promise<Workspace>, trigger?: 'popstate'): Promise<void>
+  /** Opens the workspace that `load` returns. */
+  workspace(load: () => Promise<Workspace>, options?: OpenOptions): Promise<void>
   /** Opens files that the user dropped or chose, each kind in its own view. */
   files(files: readonly File[]): Promise<void>
 }

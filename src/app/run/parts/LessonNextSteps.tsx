@@ -35,20 +35,24 @@ export function LessonNextSteps({ onBack }: { onBack: () => void }) {
   const opener = use(WorkspaceOpenerContext)
   const fix = useScenarioFix()
   const { runs, shown, beside } = usePlayerState()
+
   // In the course, Continue displaces the choices that the side panel and the timeline also have.
   const isInCourse = useRunStep() !== undefined
   const canCompare = opener && !beside && !isBaselineRun(runs[shown])
   const baseline = canCompare && origin.variants?.find(({ id }) => id === BASELINE)
+
   const { lecture, part: partIndex } = useLecturePosition()
   const isInLecture = lecture !== null && isLectureWorkspace(workspace)
   const nextPart = isInLecture && lecture.parts[partIndex + 1]
   const goal = getCurrentGoal(workspace)?.say
+
   const [showsSources, setShowsSources] = useState(false)
   const id = useId()
   const playAgain = () => {
     player.seekToStart()
     player.play()
   }
+
   return (
     <section aria-label="Next steps" className="page-timeline next-steps">
       {showsSources ? (

@@ -11,7 +11,7 @@ const ExplorePanel = lazyComponent(loadExplore, 'ExplorePanel')
 const StateGraphFigure = lazyComponent(loadExplore, 'StateGraphFigure')
 
 interface SidePanelProps {
-  /** What the user should try next. A narrow screen shows it below the caption. */
+  /** The task that the user should try next. A narrow screen shows it below the caption. */
   readonly task?: ReactNode
   /** Hides the inspector until the user opens it, as a narrow screen and a presentation do. */
   readonly startsClosed?: boolean

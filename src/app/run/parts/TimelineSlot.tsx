@@ -20,9 +20,11 @@ export function TimelineSlot({ children }: { children: ReactNode }) {
   // The history, message and chart views are part of the timeline, so selecting one keeps it visible.
   const hasOtherView = useUiStore(({ timeView }) => timeView !== 'lanes')
   const hasTool = useUiStore(({ tool }) => tool !== null)
+
   // A fault that is dragged back to its place restores the lesson's run, and its handle must stay.
   const isDragged = getPlacedFault(player.session()) !== undefined
   if (isDismissed !== isDragged && !(isOver && isDismissed)) setDismissed(isDragged)
+
   // The active tool and the answers would both use the digit keys.
   if (hasTool) return children
   const question =
@@ -35,6 +37,7 @@ export function TimelineSlot({ children }: { children: ReactNode }) {
   if (question) {
     return <AnswerButtons options={question.options} onAnswer={question.onAnswer} />
   }
+
   if (!isOver || isDismissed || hasOtherView) return children
   return <LessonNextSteps onBack={() => setDismissed(true)} fallback={children} />
 }

@@ -1,9 +1,8 @@
-import { use, useSyncExternalStore, type ReactNode } from 'react'
+import { use, type ReactNode } from 'react'
 import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { WIDE_SCREEN_QUERY, openInspector } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer } from '#ui/state/usePlayer.ts'
 import { Icon } from '#ui/components/Icon.tsx'
 import { useExerciseKind } from '#ui/state/selectors/useExerciseKind.ts'
 import { FaultToolbar } from '#ui/stage/tools/FaultToolbar.tsx'
@@ -18,8 +17,6 @@ interface ToolbarProps {
 
 /** The fault tools, followed by a page's own buttons. */
 export function Toolbar({ narrowButton, children }: ToolbarProps) {
-  const player = usePlayer()
-  const hasRounds = useSyncExternalStore(player.subscribe, () => player.run().plan.protocol.rounds !== undefined)
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
   const { table } = use(FiguresContext)
   const tableButton = table && <StateTableToggle isOpen={table !== 'closed'} />
@@ -27,7 +24,7 @@ export function Toolbar({ narrowButton, children }: ToolbarProps) {
     <ErrorBoundary view="FaultToolbar">
       <FaultToolbar trailing={isWide ? tableButton : narrowButton}>
         {children}
-        {hasRounds && <NextRoundButton />}
+        <NextRoundButton />
       </FaultToolbar>
     </ErrorBoundary>
   )

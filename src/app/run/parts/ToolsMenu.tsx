@@ -27,6 +27,7 @@ export function ToolsMenu(props: MenuProps) {
   const isManual = useIsDeliveryManual()
   const hasLogs = useLogOrder() !== null
   const { openDrawer, setPresenting, isPresenting } = useUiStore()
+
   return (
     <PopoverMenu label="Tools" {...props}>
       <Item title="Present" onAction={() => setPresenting(true)} />

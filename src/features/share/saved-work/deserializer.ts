@@ -107,8 +107,8 @@ async function restoreRun(
   isOwn: boolean,
 ): Promise<RunListEntry> {
   const { variant, source, title, kind, name = '', parent, forkedAt, isHidden = false, frontier } = saved
-  // Version 1.0 marked the original run only with this title.
-  const isOriginal = saved.isOriginal ?? title === 'Original'
+  // The file format marks the original run only with this title.
+  const isOriginal = title === 'Original'
   const { scenario, ...stored } = await loadSavedScenario(saved)
   const loaded = source === undefined ? undefined : await loadOrigin(source)
   const {

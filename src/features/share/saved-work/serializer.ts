@@ -37,7 +37,9 @@ const toSavedOrigin = ({ origin, isPreset }: Pick<RunSourceScenario, 'origin' | 
   isPreset ? origin.id : origin
 
 function serializeRun(entry: RunListEntry, workspace: Workspace, indexById: ReadonlyMap<string, number>): SavedRun {
-  const { run, variant, source, kind, title, isOriginal, name, parent, forkedAt, isHidden, frontier } = entry
+  const { run, variant, source, kind, isOriginal, name, parent, forkedAt, isHidden, frontier } = entry
+  // The file format marks the original run with this title, whatever the page calls it.
+  const title = isOriginal ? 'Original' : entry.title
   const parentIndex = parent === undefined ? undefined : indexById.get(parent)
   return {
     scenario: toLinkOrScenario(run, source ?? workspace, variant),
@@ -45,7 +47,6 @@ function serializeRun(entry: RunListEntry, workspace: Workspace, indexById: Read
     ...(source && { source: toSavedOrigin(source) }),
     ...(kind && { kind }),
     ...(title !== undefined && { title }),
-    ...(isOriginal && { isOriginal }),
     ...(name !== '' && { name }),
     ...(parentIndex !== undefined && { parent: parentIndex }),
     ...(forkedAt !== undefined && { forkedAt }),

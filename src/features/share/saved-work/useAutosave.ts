@@ -1,4 +1,4 @@
-import { useEffect } from 'react'
+import { useEffect, useLayoutEffect } from 'react'
 import { isLoadErrorShown } from '#ui/browser/load-error.ts'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
@@ -41,7 +41,8 @@ export function useAutosave(): void {
     else if (countUserRuns(replaced) > 1)
       offerAutosave(opener, 'Only the shown run was repeated with your new program.', 'Reopen the earlier runs', slot)
   })
-  useEffect(
+  // A layout effect, so that a reload at the first sight of the run already restores it.
+  useLayoutEffect(
     // The faults of the introduction are not the user's work.
     () => startAutosave(workspace, (slot) => void (workspace.isWelcome || offerReplaced(slot, workspace))),
     [workspace, offerReplaced],

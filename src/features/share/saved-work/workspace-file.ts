@@ -47,7 +47,6 @@ const runSchema = objectSchema({
   source: v.optional(originSchema),
   kind: v.optional(v.picklist(['attempt', 'solution', 'fix'], '"attempt", "solution" or "fix"')),
   title: v.optional(textSchema),
-  isOriginal: v.optional(booleanSchema),
   name: v.optional(textSchema),
   /** The index of the run that this one was forked from. `forkedAt` is the time of the fork in µs. */
   parent: v.optional(naturalSchema),

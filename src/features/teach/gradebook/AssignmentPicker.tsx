@@ -8,7 +8,7 @@ import type { Lecture } from '#runtime/lecture/schema.ts'
 import { downloadText, toSafeFileName } from '#ui/browser/download.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { textFieldClass } from '#ui/components/TextArea.tsx'
-import { updateGradingSession, useGradebook } from './store.ts'
+import { setAssignment, useGradebook } from './store.ts'
 
 const challenges = codingChallenges.map((challenge): GradingAssignment => ({
   kind: 'challenge',
@@ -58,7 +58,7 @@ export function AssignmentPicker({ lectures }: { lectures: readonly Lecture[] })
         aria-label="Assignment"
         className={`${textFieldClass} h-11`}
         value={all.findIndex((item) => isSameJsonValue(item, assignment))}
-        onChange={({ target }) => updateGradingSession({ assignment: all[Number(target.value)] })}
+        onChange={({ target }) => void setAssignment(all[Number(target.value)])}
       >
         <option value={-1}>Choose an assignment</option>
         {groups.map(
@@ -104,7 +104,7 @@ export function AssignmentPicker({ lectures }: { lectures: readonly Lecture[] })
               key={all.indexOf(offer)}
               variant="filled"
               className="py-1 text-start"
-              onClick={() => updateGradingSession({ assignment: offer })}
+              onClick={() => void setAssignment(offer)}
             >
               {`Grade as “${(offers.length === 1 && offer.title) || formatAssignmentLabel(offer)}”`}
             </Button>

@@ -101,6 +101,10 @@ export function updateGradingSession(change: Partial<GradingSession>): void {
   void storeGradingSession(session)
 }
 
+/** Sets the shown session's assignment. It waits for a session that is still opening, which would overwrite it. */
+export const setAssignment = (assignment: GradingAssignment | undefined): Promise<void> =>
+  enqueue(async () => updateGradingSession({ assignment }))
+
 export const switchGradingSession = (session: GradingSession): Promise<void> =>
   enqueue(async () => {
     await show(session)

@@ -3,11 +3,11 @@ import { useUiStore } from '#ui/state/ui-store.ts'
 import type { WorkspaceOpener } from '#ui/state/workspace.ts'
 
 /** Starts presenting a lecture, switching this page to presentation mode. */
-export const startLecture = (lecture: Lecture, opener: WorkspaceOpener, onStart: () => void): Promise<void> =>
-  opener.workspace(async () => {
-    const { openLectureAtSlide } = await import('./part-workspace.ts')
-    const workspace = await openLectureAtSlide(lecture, 0)
+export function startLecture(lecture: Lecture, opener: WorkspaceOpener, onStart: () => void): Promise<void> {
+  const load = async () => (await import('./part-workspace.ts')).openLectureAtSlide(lecture, 0)
+  const onShow = () => {
     onStart()
     useUiStore.setState({ drawer: null, isPresenting: true, isInspectorOpen: false, toast: null })
-    return workspace
-  })
+  }
+  return opener.workspace(load, { onShow })
+}

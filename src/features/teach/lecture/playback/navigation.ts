@@ -114,7 +114,7 @@ export async function goToLecturePart(
   try {
     const part = lecture.parts[partIndex]
     const left = part && !isPresenting() ? leftExercises.get(part) : undefined
-    show(
+    await show(
       left && getLecturePosition(left)?.lecture === lecture
         ? left
         : await openLectureAtSlide(lecture, partIndex, pickSlide, answers),
