@@ -2,7 +2,7 @@
 /** The script in the head of every prerendered page. Each function is serialized to text, so it must be self-contained. */
 import { freezeBase, toInlineScript } from './page-head.js'
 
-/** @typedef {{ withoutLink: string[], withLink: string[], withoutRun: string[] }} Preloads script URLs, by what the URL opens */
+/** @typedef {{ withoutLink: string[], withLink: string[], withoutRun: string[] }} Preloads URLs of scripts and style sheets, by what the URL opens */
 
 /**
  * Sets `data-opens` if the app will show something else than the prerendered markup: another `run`, a page `elsewhere`
@@ -80,8 +80,10 @@ function preloadScripts({ withoutLink, withLink, withoutRun }) {
   const hasLink = dataset['opens'] === 'run' && /#|%23/.test(location.href)
   const isOtherPage = 'returning' in dataset || /[?&]page=/.test(location.search)
   const ownUrls = hasLink ? withLink : withoutLink
-  for (const href of isOtherPage ? withoutRun : ownUrls)
-    document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', crossOrigin: '', href }))
+  for (const href of isOtherPage ? withoutRun : ownUrls) {
+    const kind = href.endsWith('.css') ? { rel: 'preload', as: 'style' } : { rel: 'modulepreload', crossOrigin: '' }
+    document.head.append(Object.assign(document.createElement('link'), kind, { href }))
+  }
 }
 
 /** Draws and records strokes on the picture of the stage. See `EarlyInput` in `src/ui/browser/prerendered-page.ts`. */

@@ -71,8 +71,10 @@ export function loadPageTemplate(folder) {
       ? stageFiles
       : [...appFiles, ...(hasRun ? [...stageFiles, ...simulatorFiles, ...scenarioFiles] : [])]
     const pageFiles = [...sharedFiles, ...(ownFiles ?? defaultRunFiles)]
+    // The first paint waits for the style sheets, so they must not queue behind the scripts.
+    const sheetUrls = hasEarlyStage ? [] : getSheets(pageFiles).map((sheet) => `./${sheet}`)
     const script = renderInlineScript(isRoot, {
-      withoutLink: getUrls(pageFiles),
+      withoutLink: [...sheetUrls, ...getUrls(pageFiles)],
       withLink: getUrls(hasRun ? [...sharedFiles, linkDecoderFile, ...(ownFiles ?? [])] : pageFiles),
       withoutRun: getUrls(appFiles),
     })
@@ -89,11 +91,7 @@ export function loadPageTemplate(folder) {
       hasEarlyStage ? removeUnusedRules(appCss, body + script + figureMarkClass) : '',
       ...rules.map((style, rule) => `[data-rule="${rule}"]{${style}}`),
     ].join('')
-    const links = hasEarlyStage
-      ? ''
-      : getSheets(pageFiles)
-          .map((sheet) => `<link rel="stylesheet" href="./${sheet}">`)
-          .join('')
+    const links = sheetUrls.map((url) => `<link rel="stylesheet" href="${url}">`).join('')
 
     /** @type {[pattern: RegExp, replace: (match: string) => string][]} */
     const changes = [
