@@ -43,7 +43,7 @@ export function drawGridMember({ id, isDown }: GridMember, at: Point, radius: nu
   const look = isDown ? 'crashed' : 'plain'
   return [
     ...drawNodeDisc(look, at, radius),
-    { text: id, look, x: at.x, y: at.y - (hasWord ? idPx * 0.45 : 0), sizePx: idPx, isBold: true },
+    { text: id, look, x: at.x, y: at.y - (hasWord ? idPx * 0.62 : 0), sizePx: idPx, isBold: true },
     ...(hasWord
       ? [{ text: nodeLooks[look].word, look, x: at.x, y: at.y + wordPx * 0.6, sizePx: wordPx } as const]
       : []),
