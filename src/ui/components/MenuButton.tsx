@@ -1,4 +1,4 @@
-import { useRef, useState, type ComponentProps, type ComponentType, type RefObject } from 'react'
+import { useRef, useState, type ComponentProps, type ComponentType, type KeyboardEvent, type RefObject } from 'react'
 import { Button } from './Button.tsx'
 
 export interface MenuProps {
@@ -17,6 +17,15 @@ interface MenuButtonProps<Props> extends ComponentProps<typeof Button> {
 export function MenuButton<Props extends object = object>({ Menu, menuProps, ...props }: MenuButtonProps<Props>) {
   const [isOpen, setOpen] = useState(false)
   const button = useRef<HTMLButtonElement>(null)
+
+  // React Aria takes the click that a key causes for a screen reader's, and then does not focus the first item.
+  const openByKey = (event: KeyboardEvent) => {
+    if (!['Enter', ' ', 'ArrowDown'].includes(event.key)) return
+    event.preventDefault()
+    event.stopPropagation()
+    setOpen(true)
+  }
+
   return (
     <>
       <Button
@@ -26,6 +35,7 @@ export function MenuButton<Props extends object = object>({ Menu, menuProps, ...
         aria-expanded={isOpen}
         onPointerEnter={Menu.load}
         onFocus={Menu.load}
+        onKeyDown={openByKey}
         onClick={() => setOpen(true)}
       />
       {isOpen && <Menu {...(menuProps as Props)} button={button} onClose={() => setOpen(false)} />}
