@@ -20,7 +20,7 @@ import { RunAnnouncer } from '#ui/live-region/RunAnnouncer.tsx'
 import { StageTargetMenu } from '#ui/stage/menu/StageTargetMenu.tsx'
 import { ManualDeliveryControls } from '#features/simulator/manual-delivery/ManualDeliveryControls.tsx'
 import { Stage } from '#ui/stage/Stage.tsx'
-import { useApplyTheme } from '#ui/state/theme.ts'
+import { useApplyTheme, useHasPresentationLayout } from '#ui/state/theme.ts'
 import { tickWhilePlaying } from '#ui/state/scheduling/playback-ticks.ts'
 import { PlaybackBar } from '#ui/timeline/transport/PlaybackBar.tsx'
 import { WorkspaceContext } from '#ui/state/workspace-context.ts'
@@ -39,6 +39,7 @@ import { getTextSlide } from '#ui/state/lecture-position.ts'
 import { useIsTableInFigure } from '#ui/state/selectors/layout.ts'
 import { RunLayout } from './RunLayout.tsx'
 import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { useSlideScale } from '#ui/slide/useSlideScale.ts'
 
 const MainDiagram = lazyComponent(() => import('#ui/timeline/views/MainDiagram.tsx'), 'MainDiagram')
 const StateTablePanel = lazyComponent<'StateTablePanel', { isBesideGraph: boolean }>(
@@ -80,6 +81,7 @@ function EmbeddedApp({ initial, params }: { initial: Workspace; params: EmbedPar
   const [workspace, setWorkspace] = useState(initial)
   const { player } = workspace
   useApplyTheme()
+  useSlideScale(useHasPresentationLayout())
   useEffect(installFocusRestorer, [])
   useEffect(() => tickWhilePlaying(player), [player])
 

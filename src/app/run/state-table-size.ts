@@ -1,6 +1,7 @@
 import type { RunPlan } from '#core/engine/plan.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { matchesPage } from '#ui/browser/page-scale.ts'
 
 export type StateTableSize = NonNullable<NonNullable<Scenario['stage']>['table']>
 
@@ -13,7 +14,7 @@ export const getDefaultStateTableSize = ({ scenario, protocol }: RunPlan): State
 
 /** Returns true if the run shows its state table from the start, on this screen. */
 export function opensWithStateTable(plan: RunPlan): boolean {
-  const fitsBelow = plan.scenario.sandbox !== undefined && matchMedia(TALL_SCREEN_QUERY).matches
-  const fits = fitsBelow || matchMedia(WIDE_SCREEN_QUERY).matches
+  const fitsBelow = plan.scenario.sandbox !== undefined && matchesPage(TALL_SCREEN_QUERY)
+  const fits = fitsBelow || matchesPage(WIDE_SCREEN_QUERY)
   return fits && getDefaultStateTableSize(plan) !== 'closed'
 }

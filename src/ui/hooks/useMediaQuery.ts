@@ -1,7 +1,12 @@
 import { useMemo, useSyncExternalStore } from 'react'
+import { pageScale, toWindowQuery } from '#ui/browser/page-scale.ts'
 
-/** Returns whether a media query matches. `matchMedia` is memoized because views render many times per second. */
-export function useMediaQuery(query: string): boolean {
+/** Returns whether a media query matches the page, which a presentation scales. */
+export const useMediaQuery = (query: string): boolean =>
+  useWindowQuery(useSyncExternalStore(pageScale.subscribe, () => toWindowQuery(query)))
+
+/** Returns whether a media query matches the window. `matchMedia` is memoized because views render many times per second. */
+export function useWindowQuery(query: string): boolean {
   const { subscribe, matches } = useMemo(() => {
     const media = matchMedia(query)
     return {

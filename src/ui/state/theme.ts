@@ -1,6 +1,5 @@
 import { useEffect } from 'react'
-import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
-import { WIDE_SCREEN_QUERY } from './actions/inspector.ts'
+import { useWindowQuery } from '#ui/hooks/useMediaQuery.ts'
 import { useUiStore, type Appearance, type Theme } from './ui-store.ts'
 
 /** Parses the `theme` of a URL or of a stored reload state. The value `projector` starts a presentation. */
@@ -14,11 +13,14 @@ export const getUrlAppearance = (): Appearance => parseAppearance(new URLSearchP
 /** Returns the theme that the page has now. A presentation is light, whatever the user's theme is. */
 export const getShownTheme = ({ theme, isPresenting }: Appearance): Theme => (isPresenting ? 'light' : theme)
 
-/** Whether the page has a presentation's layout. A narrow screen has no space for its large text. */
+/** Matches a wide window, and a small projector such as 800 × 600. */
+const PROJECTOR_QUERY = '(min-width: 1000px), (min-width: 780px) and (min-height: 450px) and (orientation: landscape)'
+
+/** Whether the page has a presentation's layout. On a phone, a slide would be too small to use. */
 export function useHasPresentationLayout(): boolean {
   const isPresenting = useUiStore((ui) => ui.isPresenting)
-  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
-  return isPresenting && isWide
+  const hasRoom = useWindowQuery(PROJECTOR_QUERY)
+  return isPresenting && hasRoom
 }
 
 /**

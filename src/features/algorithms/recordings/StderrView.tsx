@@ -40,7 +40,7 @@ export function StderrView({ node }: { node: string }) {
       <div
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling area must be reachable by keyboard
         tabIndex={0}
-        className="flex max-h-[max(8.5rem,50dvh-13.5rem)] laptop:max-h-[max(9rem,100dvh-28rem)] flex-col-reverse overflow-y-auto rounded-card border border-line bg-bg text-13"
+        className="flex max-h-[max(8.5rem,50cqh-13.5rem)] laptop:max-h-[max(9rem,100cqh-28rem)] flex-col-reverse overflow-y-auto rounded-card border border-line bg-bg text-13"
       >
         <ol>
           {rows.length === 0 && <li className="p-2 text-muted">Nothing has been recorded for this node yet.</li>}

@@ -11,6 +11,7 @@ import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { pauseOnceAt } from '#features/simulator/fault-search/FaultSearchSection.tsx'
 import { useExploration, type Case, type Moment } from './store.ts'
+import { matchesPage } from '#ui/browser/page-scale.ts'
 
 /** A witness is shown as another run of the open sandbox, so the user's own runs stay. */
 
@@ -74,5 +75,5 @@ export async function goToState(player: Player, state: number, explored: Case): 
   if (!witness) return useUiStore.getState().showToast({ text: 'The simulator could not reproduce this state.' })
   showWitness(player, witness, getEndTime(witness, explored))
   // On a narrow screen, the list would cover the graph.
-  if (matchMedia(WIDE_SCREEN_QUERY).matches) useExploration.setState({ showsMoves: true })
+  if (matchesPage(WIDE_SCREEN_QUERY)) useExploration.setState({ showsMoves: true })
 }

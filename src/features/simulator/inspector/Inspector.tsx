@@ -12,6 +12,7 @@ import { useIsTableInFigure } from '#ui/state/selectors/layout.ts'
 import { getOverallGuaranteeStatus } from '#ui/state/selectors/guarantee-status.ts'
 import { useIsDeliveryManual, useIsQueueAboveTabs } from '#ui/state/selectors/delivery-mode.ts'
 import { useIsRecordingShown, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { getPageRect } from '#ui/browser/page-scale.ts'
 
 const AlgorithmTab = lazyComponent(() => import('#features/simulator/pseudocode/AlgorithmTab.tsx'), 'AlgorithmTab')
 const ChecksTab = lazyComponent(() => import('./checks/ChecksTab.tsx'), 'ChecksTab')
@@ -169,11 +170,11 @@ function useHideClippedScrollRow(ref: RefObject<HTMLElement | null>): void {
     const frame = current?.parentElement
     if (!current || !frame) return undefined
     const update = () => {
-      const edge = current.getBoundingClientRect().bottom
+      const edge = getPageRect(current).bottom
       const hasMore = current.scrollHeight - current.scrollTop - current.clientHeight > 24
       const clipped = [...current.querySelectorAll(ROW_SELECTOR)]
         .filter((row) => row.checkVisibility())
-        .map((row) => row.getBoundingClientRect())
+        .map(getPageRect)
         .filter(({ top, bottom, height }) => top < edge && bottom > edge && height < MAX_ROW_HEIGHT_PX)
       frame.toggleAttribute('data-more', hasMore)
       frame.style.setProperty(

@@ -21,13 +21,20 @@ const getEpochStyle = (epoch: number | undefined) =>
 /** A still image scales by setting `--px`. */
 const toLength = (px: number) => `calc(${px} * var(--px, 1px))`
 
+interface LogFigureProps {
+  readonly table: StateTableModel
+  readonly size?: AreaSize
+  readonly minFontPx?: number | undefined
+}
+
 /** Draws the servers' logs, aligned by index, as a part of the main figure. A still image has a `size`, in px. */
-export function LogFigure({ table, size }: { table: StateTableModel; size?: AreaSize }) {
+export function LogFigure({ table, size, minFontPx }: LogFigureProps) {
   const titleId = useId()
   const area = useRef<HTMLDivElement>(null)
   const { width, height, smallPx } = useAreaSize(area, size)
   const hasTitle = height > MIN_HEIGHT_FOR_TITLE_EM * smallPx
-  const layout = layOutLogs(table, width, height - smallPx * (LEGEND_EM + (hasTitle ? TITLE_EM : 0)), smallPx)
+  const tableHeight = height - smallPx * (LEGEND_EM + (hasTitle ? TITLE_EM : 0))
+  const layout = layOutLogs(table, width, tableHeight, smallPx, minFontPx)
   return (
     <div ref={area} className="log-figure">
       <h2 id={titleId} className={hasTitle ? '' : 'sr-only'}>

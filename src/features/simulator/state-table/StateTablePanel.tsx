@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { StateTableDefinition } from '#core/engine/protocol/state-tables.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { useIsTableInFigure } from '#ui/state/selectors/layout.ts'
+import { useIsTableInFigure, useMinFontPx } from '#ui/state/selectors/layout.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { LogFigure } from './LogFigure.tsx'
@@ -36,7 +36,8 @@ function TableList(props: { definition: StateTableDefinition | undefined; isBesi
   const isPresenting = useUiStore((ui) => ui.isPresenting)
   const { tables, selected } = useTables(props.definition, props.isBesideGraph, isPresenting)
   const isInFigure = useIsTableInFigure() && props.isBesideGraph
-  if (isInFigure && tables[0]?.isLog) return <LogFigure table={tables[0]} />
+  const minFontPx = useMinFontPx()
+  if (isInFigure && tables[0]?.isLog) return <LogFigure table={tables[0]} minFontPx={minFontPx} />
   if (tables.length === 0) return <p className="text-14 text-muted">No state to show yet.</p>
   // oxlint-disable-next-line react/no-array-index-key -- a title may change while its table stays
   const [first, ...others] = tables.map((table, i) => <StateTableView key={i} table={table} selected={selected} />)

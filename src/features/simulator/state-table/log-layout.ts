@@ -25,10 +25,13 @@ export interface LogColumn {
 /** Longer logs keep only their newest columns, and those near a mark or the end of a log. */
 const MAX_COMPLETE_COLUMNS = 20
 const NEWEST_COLUMNS = 6
+/** In a presentation, at least this many of the newest columns show their text. */
+const MIN_WIDE_COLUMNS = 2
 /** Longer texts are cut off. */
 const MAX_CHARS = 12
 const CHAR_EM = 0.63
 const DETAIL_CHAR_EM = 0.42
+const LARGE_DETAIL_CHAR_EM = 0.5
 const PADDING_EM = 1
 const HEIGHTS_EM = { header: 1.4, flat: 1.5, tall: 2.9, most: 3.9 }
 /** The font sizes, relative to the page's small text. Below `readable`, the oldest columns become narrow instead. */
@@ -75,20 +78,40 @@ export function countNarrowColumns({ columns, rows }: StateTableModel, widthEm: 
   return savingsEm.findIndex((_, i) => sum(savingsEm.slice(0, i + 1)) >= excessEm) + 1 || savingsEm.length
 }
 
-/** Fits the logs into `width` × `height` pixels: first the font shrinks, and then the oldest cells lose their text. */
-export function layOutLogs(table: StateTableModel, width: number, height: number, smallPx: number): LogLayout {
+/**
+ * Fits the logs into `width` × `height` pixels: first the font shrinks, and then the oldest cells lose their text.
+ * With `minPx`, the oldest columns are also left out, until the rest fits in a font of that size.
+ */
+export function layOutLogs(
+  table: StateTableModel,
+  width: number,
+  height: number,
+  smallPx: number,
+  minPx?: number,
+): LogLayout {
   const { rows } = table
-  const positions = listShownPositions(table)
-  const labels = positions.map((position) => table.columns[position]?.label ?? '')
   const headerEm = Math.max(...rows.map(({ label }) => Math.min(label.length, MAX_CHARS))) * CHAR_EM + 1.6
-  const contentsEm = positions.map((position) => getContentEm(rows, position))
+  const getColumnEm = (position: number) => getContentEm(rows, position, minPx ? LARGE_DETAIL_CHAR_EM : DETAIL_CHAR_EM)
+  const getNarrowEm = (position: number) => Math.max(1.5, (table.columns[position]?.label.length ?? 0) * 0.5 + 0.3)
+
+  const shown = listShownPositions(table)
+  const getLeastEm = (position: number, i: number) =>
+    i < shown.length - MIN_WIDE_COLUMNS ? getNarrowEm(position) : getColumnEm(position)
+  const leastEms = shown.map(getLeastEm)
+  const first = leastEms.findIndex((_, i) => (headerEm + sum(leastEms.slice(i))) * (minPx ?? 0) <= width)
+  const positions = shown.slice(first)
+
+  const labels = positions.map((position) => table.columns[position]?.label ?? '')
+  const contentsEm = positions.map(getColumnEm)
   const widestEm = Math.max(...contentsEm)
   const fitsEvenly = width / (headerEm + widestEm * positions.length) >= smallPx
   const widthsEm = fitsEvenly ? contentsEm.map(() => widestEm) : contentsEm
   const getFittingPx = () => width / (headerEm + sum(widthsEm))
+  const readablePx = minPx ?? smallPx * FONT_SCALES.readable
   let narrowCount = 0
-  for (; narrowCount < positions.length && getFittingPx() < smallPx * FONT_SCALES.readable; narrowCount++)
-    widthsEm[narrowCount] = Math.max(1.5, (labels[narrowCount]?.length ?? 0) * 0.5 + 0.3)
+  for (; narrowCount < positions.length && getFittingPx() < readablePx; narrowCount++)
+    widthsEm[narrowCount] = getNarrowEm(positions[narrowCount] ?? 0)
+
   const getHighestPx = (rowEm: number) => height / (HEIGHTS_EM.header + rows.length * rowEm)
   const hasDetails = getHighestPx(HEIGHTS_EM.tall) >= smallPx
   const highestPx = getHighestPx(hasDetails ? HEIGHTS_EM.tall : HEIGHTS_EM.flat)

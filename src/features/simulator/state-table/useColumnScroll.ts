@@ -1,4 +1,5 @@
 import { useLayoutEffect, useState, type RefObject } from 'react'
+import { getPageRect } from '#ui/browser/page-scale.ts'
 
 const END_TOLERANCE_PX = 2
 /** Columns beyond the visible ones, which keep the table wider than its box. */
@@ -22,7 +23,7 @@ export function useColumnScroll(scroller: RefObject<HTMLElement | null>, fixedCo
     let isInUse = false
     let mostFitting = 0
     const follow = () => {
-      const widths = [...(table.rows[0]?.cells ?? [])].map((cell) => cell.getBoundingClientRect().width)
+      const widths = [...(table.rows[0]?.cells ?? [])].map((cell) => getPageRect(cell).width)
       let free = box.clientWidth
       for (const [index, width] of widths.slice(0, fixedCount).entries()) {
         box.style.setProperty(`--start-${index}`, `${box.clientWidth - free}px`)

@@ -13,7 +13,11 @@ import { Spotlight } from './Spotlight.tsx'
 import { usePresentation, presentationStore } from './store.ts'
 import { TypedNumberOverlay } from './TypedNumberOverlay.tsx'
 import './presentation.css'
+import '#ui/slide/slide.css'
 import { Modal } from '#ui/components/FullPageDialog.tsx'
+import { useSlideScale } from '#ui/slide/useSlideScale.ts'
+import { useFadingControls } from '#ui/slide/useFadingControls.ts'
+import { useHasPresentationLayout } from '#ui/state/theme.ts'
 
 const MainWindowLectureMenu = lazyComponent<'MainWindowLectureMenu', { showsPartTitle: boolean }>(
   () => import('#features/teach/lecture/playback/LectureMenu.tsx'),
@@ -31,6 +35,11 @@ export function PresentationLayer() {
   const isPresenting = useUiStore((ui) => ui.isPresenting)
   const isSimulator = useNavigation(({ path }) => isSimulatorPath(path))
   useWindowSync(lectureId, 'audience', workspace, createWorkspaceSwitcher(workspace, opener))
+
+  const isSlide = useHasPresentationLayout() && isSimulator
+  useSlideScale(isSlide)
+  useFadingControls(isSlide)
+
   return (
     <>
       {isPresenting && <PresentationMenu isSimulator={isSimulator} />}

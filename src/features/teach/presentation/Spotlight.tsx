@@ -3,6 +3,7 @@ import { useDismiss } from '#ui/hooks/useDismiss.ts'
 import { getElementStageTarget } from '#ui/stage/input/element-targets.ts'
 import { presentationStore } from './store.ts'
 import { getFocusedOrSelectedNode } from '#ui/stage/input/focused-node.ts'
+import { getPageRect } from '#ui/browser/page-scale.ts'
 
 const POLL_INTERVAL_MS = 100
 const MARGIN = 12
@@ -82,7 +83,7 @@ const withMargin = ({ x, y, width, height }: Box): Box => ({
 
 /** Returns an element's bounds in whole pixels, so that subpixel changes cause no re-render. */
 function boxOf(element: Element | null): Box {
-  const { x, y, width, height } = element?.getBoundingClientRect() ?? new DOMRect()
+  const { x, y, width, height } = element ? getPageRect(element) : new DOMRect()
   return { x: Math.round(x), y: Math.round(y), width: Math.round(width), height: Math.round(height) }
 }
 

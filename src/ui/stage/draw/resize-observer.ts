@@ -1,21 +1,24 @@
-import { LABEL_FONT_PX, type StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
+import type { StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
 import { clearTextWidthCache } from './svg/text-width.ts'
+import { getPageRect } from '#ui/browser/page-scale.ts'
+
+/** Removes the rounding errors of a scaled page, which could give each projector another layout. */
+const roundLength = (px: number) => Math.round(px * 4) / 4
 
 function measureStage(svg: SVGSVGElement): StageViewport | undefined {
-  const { width, height } = svg.getBoundingClientRect()
+  const bounds = getPageRect(svg)
+  const width = roundLength(bounds.width)
+  const height = roundLength(bounds.height)
   if (width === 0 || height === 0) return undefined
   const style = getComputedStyle(svg)
   const stageScale = Number(style.getPropertyValue('--stage-scale')) || 1
   // Width reserved for controls that overlap the stage's edge.
   const reserved = Number(style.getPropertyValue('--stage-reserved')) || 0
-  // Follow the root font size, which is larger on a projector.
+  // Follow the root font size, which is larger on a very large screen.
   const rootScale = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16
-  // In presentation mode, text is a fraction of the screen height, so that it is legible at any resolution.
-  const fontFraction = Number(style.getPropertyValue('--stage-font-fraction')) || 0
-  const minScale = stageScale * rootScale
-  const scale = Math.max(minScale, (innerHeight * fontFraction) / LABEL_FONT_PX)
+  const minFontPx = Number(style.getPropertyValue('--min-font-px')) || 0
   const isSmall = style.getPropertyValue('--stage-small') !== ''
-  return { width: width - reserved * rootScale, height, scale, minScale, isSmall }
+  return { width: width - reserved * rootScale, height, scale: stageScale * rootScale, minFontPx, isSmall }
 }
 
 /** Calls `onResize` immediately, on each size change, and after fonts load (which changes text widths). */

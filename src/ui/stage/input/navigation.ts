@@ -10,6 +10,7 @@ import type { StageRenderer } from '../draw/stage-renderer.ts'
 import { attachBatchedMessageDots } from '../draw/network/message-dots.ts'
 import { findEnclosingStageTarget } from './element-targets.ts'
 import { TARGET_DRAG_THRESHOLD_PX } from './pointer.ts'
+import { getPageRect } from '#ui/browser/page-scale.ts'
 import './zoom-controls.css'
 
 const MAX_ZOOM = 6
@@ -147,8 +148,8 @@ export function attachStageNavigation(svg: SVGSVGElement, renderer: StageRendere
   const onFocus = ({ target }: FocusEvent): void => {
     if (!isZoomed() || !(target instanceof SVGElement) || !svg.contains(target) || !target.matches(':focus-visible'))
       return
-    const view = svg.getBoundingClientRect()
-    const { x, y, width, height } = target.getBoundingClientRect()
+    const view = getPageRect(svg)
+    const { x, y, width, height } = getPageRect(target)
     const dx = view.x + view.width / 2 - x - width / 2
     const dy = view.y + view.height / 2 - y - height / 2
     const { k } = zoomTransform(svg)

@@ -6,6 +6,7 @@ import type { DrawnPartitionStroke } from './partition-stroke.ts'
 import type { LinkRenderer } from '../draw/network/link-layer.ts'
 import { LongPressAnimation } from '../draw/animations/long-press.ts'
 import { findEnclosingStageTarget } from './element-targets.ts'
+import { getPageRect, toPagePx } from '#ui/browser/page-scale.ts'
 
 const LONG_PRESS_MS = 500
 /** Holding a server this long crashes or restarts it. Releasing earlier cancels. */
@@ -103,7 +104,7 @@ export function attachPointerInput(
     clearTimeout(longPressTimer)
     pressEffect.end()
     if (press.target?.kind === 'message' && !canCut && !handlers.isReadOnly?.())
-      renderer.dragMessage(press.target.messageId, { x: event.clientX - press.from.x, y: event.clientY - press.from.y })
+      renderer.dragMessage(press.target.messageId, getOffset(press.from, press.last))
     if (!canCut) return
     if (!press.stroke) {
       // Events replayed from the prerendered page have no active pointer to capture.
@@ -132,8 +133,7 @@ export function attachPointerInput(
       handlers.openMenu(target, pointer)
     else if (!isClick) {
       if (target.kind !== 'message') return
-      if (!handlers.isReadOnly?.())
-        renderer.flingMessage(target.messageId, { x: pointer.x - from.x, y: pointer.y - from.y }, velocity)
+      if (!handlers.isReadOnly?.()) renderer.flingMessage(target.messageId, getOffset(from, pointer), velocity)
       handlers.toggleFault(target)
     } else if (target.kind === 'node') handlers.select(target)
     else if (target.kind === 'message' && handlers.deliverMessageManually(target.messageId)) return
@@ -183,6 +183,8 @@ export function attachPointerInput(
   }
 }
 
+const getOffset = (from: Point, to: Point): Point => ({ x: toPagePx(to.x - from.x), y: toPagePx(to.y - from.y) })
+
 export function getElementCenter(element: Element): Point {
   const { left, top, width, height } = element.getBoundingClientRect()
   return { x: left + width / 2, y: top + height / 2 }
@@ -196,7 +198,7 @@ class Stroke {
   private readonly origin: Point
 
   constructor(svg: SVGSVGElement, renderer: StageRenderer, from: Point) {
-    const { left, top } = svg.getBoundingClientRect()
+    const { left, top } = getPageRect(svg)
     this.origin = { x: left + renderer.view.x, y: top + renderer.view.y }
     this.renderer = renderer
     this.points = [this.toStage(from)]
@@ -232,6 +234,6 @@ class Stroke {
   }
 
   private toStage({ x, y }: Point): Point {
-    return { x: x - this.origin.x, y: y - this.origin.y }
+    return { x: toPagePx(x) - this.origin.x, y: toPagePx(y) - this.origin.y }
   }
 }

@@ -4,6 +4,7 @@ import { useReturnFocus } from '#ui/hooks/useReturnFocus.ts'
 import type { MenuAnchor } from '#ui/state/ui-store.ts'
 import type { FormValues, FormFieldSpec } from '../input/actions/menu-action.ts'
 import { MenuActionForm } from './MenuActionForm.tsx'
+import { getPageRect, toPagePx } from '#ui/browser/page-scale.ts'
 
 export interface MenuEntry {
   readonly id: string
@@ -108,11 +109,14 @@ function MenuPopover({ anchor, title, onClose, children }: MenuPopoverProps) {
   useLayoutEffect(() => {
     const dialog = ref.current
     if (!dialog) return
-    const { width, height } = dialog.getBoundingClientRect()
+    const { width, height } = getPageRect(dialog)
     // A style sheet can set `--centered: 1` to centre the menu on the anchor.
-    const left = anchor.x - (Number(getComputedStyle(dialog).getPropertyValue('--centered')) * width) / 2
-    dialog.style.setProperty('--x', `${Math.max(8, Math.min(left, innerWidth - width - 8))}px`)
-    dialog.style.setProperty('--y', `${Math.max(8, Math.min(anchor.y, innerHeight - height - 8))}px`)
+    const left = toPagePx(anchor.x) - (Number(getComputedStyle(dialog).getPropertyValue('--centered')) * width) / 2
+    dialog.style.setProperty('--x', `${Math.max(8, Math.min(left, toPagePx(innerWidth) - width - 8))}px`)
+    dialog.style.setProperty(
+      '--y',
+      `${Math.max(8, Math.min(toPagePx(anchor.y), toPagePx(innerHeight) - height - 8))}px`,
+    )
     dialog.querySelector<HTMLElement>('[role=menuitem], input, select')?.focus()
   }, [anchor.x, anchor.y])
   return (

@@ -5,6 +5,7 @@ import type { StageRenderer } from '../draw/stage-renderer.ts'
 import { getElementStageTarget } from '../input/element-targets.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { canApplyFaultTool } from './fault-tools.ts'
+import { getPageRect } from '#ui/browser/page-scale.ts'
 
 const BADGE_OVERHANG_PX = 8
 /** Maximum number of numbered targets: one for each of the keys 1 to 9. */
@@ -66,7 +67,7 @@ function addNumberBadge(element: SVGElement, number: number, svg: SVGSVGElement)
   const { x, y, width, height } = (element as SVGGraphicsElement).getBBox()
   const kind = getElementStageTarget(element)?.kind
   const isLink = kind === 'link'
-  const overflow = element.getBoundingClientRect().right + BADGE_OVERHANG_PX - svg.getBoundingClientRect().right
+  const overflow = getPageRect(element).right + BADGE_OVERHANG_PX - getPageRect(svg).right
   const corner = kind === 'region' ? x + width + BADGE_OVERHANG_PX : x + width - 6 - Math.max(0, overflow)
   group.moveTo(isLink ? x + width / 2 : corner, isLink ? y + height / 2 : y + 6)
   group.add('circle', 'background')

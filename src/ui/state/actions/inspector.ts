@@ -3,6 +3,7 @@ import type { OperationRecord } from '#core/engine/world.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { useUiStore, type InspectorTab } from '../ui-store.ts'
 import type { ReadableVerdict } from '#view-model/narration/verdict-summary.ts'
+import { matchesPage } from '#ui/browser/page-scale.ts'
 
 /** Seeks to the moment when a violation became detectable, and selects its operation or node. */
 export function seekToViolationEvidence(player: Player, { evidence, since }: ReadableVerdict): void {
@@ -30,7 +31,7 @@ export function openInspector(tab: InspectorTab): void {
   useUiStore.setState(({ isInspectorOpen, hasProgramEditor }) => ({
     tab,
     onboardingStep: null,
-    isInspectorOpen: isInspectorOpen || hasProgramEditor || !matchMedia(WIDE_SCREEN_QUERY).matches,
+    isInspectorOpen: isInspectorOpen || hasProgramEditor || !matchesPage(WIDE_SCREEN_QUERY),
   }))
 }
 

@@ -14,6 +14,12 @@ export function useIsLargeTextMode(): boolean {
   return hasPresentationLayout || isHugeScreen
 }
 
+/** The value of `--min-font-px` in a presentation. */
+const SLIDE_MIN_FONT_PX = 20
+
+/** Returns the size below which no label may shrink, in a presentation. */
+export const useMinFontPx = (): number | undefined => (useHasPresentationLayout() ? SLIDE_MIN_FONT_PX : undefined)
+
 export const useIsBuildingExecution = (): boolean => isBuildingExecution(useWorkspace())
 
 /** Whether the side panel is open below the figure, without covering it: in a sandbox or an execution, on an upright phone or tablet. */

@@ -15,6 +15,7 @@ import { useDiagramSelection } from '#ui/state/diagram-selection.ts'
 import { runOrRetryAsLongTask, tryWithin } from '#ui/state/scheduling/time-slicing.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { useDragStore } from './store.ts'
+import { toPagePx } from '#ui/browser/page-scale.ts'
 
 export interface DragOptions {
   readonly player: Player
@@ -103,7 +104,7 @@ export class DragGesture {
       this.move = startMove(player, fault)
     }
 
-    this.x = clamp(grip.x + clientX - this.press.clientX, coords.left, coords.right)
+    this.x = clamp(grip.x + toPagePx(clientX - this.press.clientX), coords.left, coords.right)
     this.isPending = true
     this.showMark()
     this.scheduleStep()

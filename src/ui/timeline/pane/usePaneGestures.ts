@@ -3,6 +3,7 @@ import type { Player } from '#runtime/player/player.ts'
 import type { Point } from '#view-model/scene/layout/geometry.ts'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
 import type { TimeAxisZoomState } from './useAxisZoom.ts'
+import { getLocalPoint, toPagePx } from '#ui/browser/page-scale.ts'
 
 /** Hit testing and pointer callbacks for drawn items that are not DOM elements. */
 export interface HitTestHandlers<Item> {
@@ -25,7 +26,7 @@ export function usePaneGestures<Item>(time: TimeAxisZoomState, picking: HitTestH
   const hovered = useRef<Item>(undefined)
 
   const zoom = useStableCallback((factor: number, x: number) =>
-    zoomBy(factor, x - (pane.current?.getBoundingClientRect().left ?? 0) - labelWidth),
+    zoomBy(factor, toPagePx(x - (pane.current?.getBoundingClientRect().left ?? 0)) - labelWidth),
   )
   const onWheel = useStableCallback((event: WheelEvent) => {
     const { scrollHeight = 0, clientHeight = 0 } = pane.current ?? {}
@@ -59,12 +60,9 @@ export function usePaneGestures<Item>(time: TimeAxisZoomState, picking: HitTestH
   if (!picking) return { isScrubbing }
 
   const { player, hitTest, onSelect, onHover } = picking
-  const getLocalPoint = (event: PointerEvent<HTMLElement>) => {
-    const { left, top } = event.currentTarget.getBoundingClientRect()
-    return { x: event.clientX - left, y: event.clientY - top }
-  }
+  const getPoint = (event: PointerEvent<HTMLElement>) => getLocalPoint(event, event.currentTarget)
   const hit = (event: PointerEvent<HTMLElement>) =>
-    hitTest(getLocalPoint(event), event.pointerType === 'mouse' ? HIT_RADIUS_PX.mouse : HIT_RADIUS_PX.finger)
+    hitTest(getPoint(event), event.pointerType === 'mouse' ? HIT_RADIUS_PX.mouse : HIT_RADIUS_PX.finger)
   const hover = (item: Item | undefined) => {
     if (item === hovered.current) return
     hovered.current = item
@@ -72,7 +70,7 @@ export function usePaneGestures<Item>(time: TimeAxisZoomState, picking: HitTestH
   }
   const seekTo = (event: PointerEvent<HTMLElement>) => {
     const { left } = scrollOffset()
-    player.seek(Math.round(Math.min(left + visibleWidth, Math.max(left, getLocalPoint(event).x)) / scale))
+    player.seek(Math.round(Math.min(left + visibleWidth, Math.max(left, getPoint(event).x)) / scale))
   }
   return {
     isScrubbing,

@@ -15,6 +15,7 @@ import { getNamedEvents, type NamedEvent } from '#view-model/scene/spacetime/nam
 import { useDiagramSelection } from '#ui/state/diagram-selection.ts'
 import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { getDrawnMoment } from '../furthest-moment.ts'
+import { toPagePx } from '#ui/browser/page-scale.ts'
 import './cut.css'
 
 interface CutOverlayProps {
@@ -129,7 +130,7 @@ function CutHandle({ label, events, count, x, y, scale, onMove }: CutHandleProps
     event.stopPropagation()
     if (!event.currentTarget.hasPointerCapture(event.pointerId)) return
     const left = event.currentTarget.parentElement?.getBoundingClientRect().left ?? 0
-    onMove(events.filter(({ at }) => at * scale < event.clientX - left).length)
+    onMove(events.filter(({ at }) => at * scale < toPagePx(event.clientX - left)).length)
   }
   const last = events[count - 1]
   return (

@@ -16,13 +16,14 @@ import {
 } from '#view-model/scene/spacetime/figure-layout.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
-import { useIsLargeTextMode } from '#ui/state/selectors/layout.ts'
+import { useIsLargeTextMode, useMinFontPx } from '#ui/state/selectors/layout.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { useDragStore } from '../drag/store.ts'
 import { useElementSize } from '../pane/useAxisZoom.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
 import { DiagramLayers, type ChartProps } from './DiagramLayers.tsx'
 import { LaneNames } from './LaneNames.tsx'
+import { getLocalPoint } from '#ui/browser/page-scale.ts'
 import '../pane/pane.css'
 
 const CutOverlay = lazyComponent(() => import('./CutOverlay.tsx'), 'CutOverlay')
@@ -59,12 +60,13 @@ export function FigureChart(props: FigureChartProps) {
   const pane = useRef<HTMLFieldSetElement>(null)
   const { width, height } = useElementSize(pane)
   const scale = useIsLargeTextMode() ? LARGE_TEXT_SCALE : 1
+  const minFontPx = useMinFontPx()
   const [opening] = useState(() => (stage?.diagram ? measureDiagram(getPreviewDiagram(timeline)) : DEFAULT_EXTENT))
   const extent = useRoomForFaults(opening, plan)
   const layout = useMemo(
-    () => layOutDiagram(model, extent, { width, height, scale, isCausal, hidesRoutine }),
+    () => layOutDiagram(model, extent, { width, height, scale, minFontPx, isCausal, hidesRoutine }),
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the model adds lanes as it advances
-    [model, model.lanes, extent, width, height, scale, isCausal, hidesRoutine],
+    [model, model.lanes, extent, width, height, scale, minFontPx, isCausal, hidesRoutine],
   )
   const { fontSize, namesWidth } = layout
   // A selection fades the arrows of concurrent events, which would look the same.
@@ -94,10 +96,9 @@ export function FigureChart(props: FigureChartProps) {
     if (x < coords.left || x > coords.right) pane.current?.scrollTo({ left: x - fontSize * 4, behavior: 'instant' })
   })
 
-  const hitTest = ({ currentTarget, clientX, clientY, pointerType }: PointerEvent<HTMLElement>) => {
-    const { left, top } = currentTarget.getBoundingClientRect()
-    const radius = pointerType === 'mouse' ? HIT_RADIUS_PX.mouse : HIT_RADIUS_PX.finger
-    const point = { x: clientX - left, y: clientY - top }
+  const hitTest = (event: PointerEvent<HTMLElement>) => {
+    const radius = event.pointerType === 'mouse' ? HIT_RADIUS_PX.mouse : HIT_RADIUS_PX.finger
+    const point = getLocalPoint(event, event.currentTarget)
     return findEventAtPoint(model, coords, player.getState().at, point, radius)
   }
   return (

@@ -78,13 +78,17 @@ function describeLane(player: Player, { model, coords, room = Infinity }: LaneNa
   if (driftPpm !== 0 && !usesWallClock(model.plan)) return `clock ${formatClockSpeed(driftPpm)}`
   const offset = model.clocks.offsetAt(node, at)
   if (offset !== 0) return formatTimeOffset(offset, protocol)
-  if (!state || client || coords.laneSpacing < MIN_ROLE_SPACING_PX) return ''
+  const { laneSpacing, minFontPx } = coords
+  if (!state || client || laneSpacing < MIN_ROLE_SPACING_PX) return ''
+
+  // In a presentation, the details are as large as the name.
+  const maxLines = minFontPx && laneSpacing < minFontPx * 4 ? 1 : 2
   const { kind, label, detail = '' } = protocol.view(state)
   const role = kind === 'leader' ? label.toLowerCase() : label
   const parts = [...role.split(', '), detail].filter(
     (part) => part !== '' && textWidth(part, 0.8) <= Math.max(room - 0.7, MIN_ROLE_EM),
   )
-  return parts.slice(0, 2).join('\n')
+  return parts.slice(0, maxLines).join('\n')
 }
 
 const MIN_ROLE_SPACING_PX = 56

@@ -76,7 +76,12 @@ function StepButton({ direction }: { direction: 1 | -1 }) {
   const player = usePlayer()
   const label = direction === 1 ? 'Next significant event' : 'Previous significant event'
   return (
-    <Button variant="bare" aria-label={label} onClick={() => stepToSignificantEvent(player, direction)}>
+    <Button
+      variant="bare"
+      className="timeline-step"
+      aria-label={label}
+      onClick={() => stepToSignificantEvent(player, direction)}
+    >
       <Icon name={direction === 1 ? 'forward' : 'back'} size={22} />
     </Button>
   )

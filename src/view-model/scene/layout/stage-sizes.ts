@@ -1,10 +1,12 @@
-/** The stage's size in pixels, and its font scale relative to a laptop (1.6 or more on a projector). */
+/** The stage's size in pixels, and its font scale relative to a laptop (larger in a presentation). */
 export interface StageViewport {
   readonly width: number
   readonly height: number
   readonly scale: number
   /** The smallest font scale to fall back to if node names do not fit. */
   readonly minScale?: number
+  /** No text is smaller than this. A figure shows less instead. */
+  readonly minFontPx?: number
   /** The fraction of their radius to which nodes may shrink to make space for their labels. */
   readonly minRadiusFraction?: number
   /** True beside a main figure. The graph then leaves out roles, stored items and the labels of messages. */
@@ -84,9 +86,12 @@ export function getMaxNodeRadius({ width, height, scale }: StageViewport, server
   return Math.min(radius * factor, height * 0.155, width * 0.13)
 }
 
-export function getStageElementSizes(radius: number, { width, scale }: StageViewport): StageElementSizes {
+export function getStageElementSizes(
+  radius: number,
+  { width, scale, minFontPx = 0 }: StageViewport,
+): StageElementSizes {
   const unit = radius / UNIT_RADIUS
-  const fontPx = (width < PHONE_WIDTH * scale ? PHONE_FONT_PX : LABEL_FONT_PX) * scale
+  const fontPx = Math.max(minFontPx, (width < PHONE_WIDTH * scale ? PHONE_FONT_PX : LABEL_FONT_PX) * scale)
   return {
     radius,
     client: Math.max(30 * unit, 10),

@@ -23,6 +23,8 @@ export interface SpaceTimeCoordinates {
   readonly labelRight?: number
   /** A figure is calm: its lanes are plain, its events are dots, and it ends at the playhead. Columns are always one. */
   readonly isFigure?: boolean
+  /** No label is smaller than this, as in a presentation. */
+  readonly minFontPx?: number | undefined
   readonly lanes: readonly NodeId[]
   readonly laneSpacing: number
   readonly firstLaneY: number

@@ -34,6 +34,8 @@ export interface DiagramViewport {
   readonly height: number
   /** Enlarges the text, as in a presentation. */
   readonly scale: number
+  /** The smallest font of any label. The figure then shows fewer columns at once. */
+  readonly minFontPx?: number | undefined
   readonly isCausal: boolean
   readonly hidesRoutine: boolean
 }
@@ -47,7 +49,7 @@ export interface DiagramLayout {
 
 const NARROW_PX = 600
 const MIN_FONT_PX = 11
-const COLUMN_EM = { min: 4.4, max: 32, text: 6.6 }
+const COLUMN_EM = { min: 4.4, max: 32, text: 6.6, fixedFont: 7.5 }
 const LANE_SPACING_EM = { min: 1.6, max: 18, narrowMax: 26 }
 /** A typical message in real time is at least this wide. */
 const MIN_HOP_EM = 1.05
@@ -59,21 +61,21 @@ export function layOutDiagram(
   view: DiagramViewport,
 ): DiagramLayout {
   const { plan, lanes } = model
-  const { isCausal, hidesRoutine } = view
+  const { isCausal, hidesRoutine, minFontPx = MIN_FONT_PX } = view
   const isNarrow = view.width < NARROW_PX
   const em = Math.max(
-    MIN_FONT_PX,
+    minFontPx,
     Math.min((8.5 + view.width / 115) * view.scale, view.height / (lanes.length * 2.4 + 6)),
   )
   const longestName = Math.max(...lanes.map((node) => getNodeName(plan, node).length))
   const namesWidth = Math.round(em * clamp(1 + 0.62 * longestName, isNarrow ? 4 : 6, 7))
   const width = Math.max(1, view.width - namesWidth)
 
-  const minColumn = COLUMN_EM.min * em * (isNarrow ? 0.95 : 1.1)
+  const minColumn = Math.max(COLUMN_EM.min * em * (isNarrow ? 0.95 : 1.1), COLUMN_EM.fixedFont * (view.minFontPx ?? 0))
   const scale = isCausal
     ? clamp((width - em) / extent.columns, minColumn, COLUMN_EM.max * em)
     : Math.max(width / extent.span, (MIN_HOP_EM * em) / (getMedianServerDelay(plan) || Infinity))
-  const fontSize = Math.round(isCausal ? clamp(scale / COLUMN_EM.text, Math.max(MIN_FONT_PX, em * 0.8), em) : em)
+  const fontSize = Math.round(isCausal ? clamp(scale / COLUMN_EM.text, Math.max(minFontPx, em * 0.8), em) : em)
 
   // Headings or labels are above the first lane, and labels are below the last. A low view has room for few.
   const isLow = view.height < em * (lanes.length * 3.2 + 6)
@@ -89,6 +91,7 @@ export function layOutDiagram(
     ...(isCausal && { columns: model.columns }),
     isFigure: true,
     hidesRoutine,
+    minFontPx: view.minFontPx,
     scale,
     lanes,
     laneSpacing,

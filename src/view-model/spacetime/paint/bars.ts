@@ -4,7 +4,7 @@ import { getEventX, getLaneY, getNowX, getTimeRange, getTimeX } from '#view-mode
 import { fillLabel } from '#view-model/scene/spacetime/event-labels.ts'
 import { getLaneRoleSpans } from '#view-model/scene/spacetime/role-spans.ts'
 import { circle, lineSegment, rectToPolygon, type DrawingBackend } from '#view-model/drawing/backend.ts'
-import type { PaintInput } from './input.ts'
+import { shrinkFont, type PaintInput } from './input.ts'
 import type { LabelPlacer } from './label-placer.ts'
 
 const BAR_OPACITY = 0.22
@@ -40,7 +40,7 @@ export function paintBars(pen: DrawingBackend, input: PaintInput, labels: LabelP
   pen.polygons(bars.map(rectToPolygon), palette.warning)
   pen.setOpacity(1)
   if (!coords.isFigure) return
-  const style = { fontSize: fontSize - 2, color: palette.warning, weight: 700, box: palette.bg } as const
+  const style = { fontSize: shrinkFont(input, 2), color: palette.warning, weight: 700, box: palette.bg } as const
   for (const { label, midpoint, y, left, right, top, bottom } of bars) {
     if (midpoint !== undefined)
       pen.lines([lineSegment(midpoint, top - 6, midpoint, bottom + 6)], { color: palette.warning, widthPx: 2.5 })
@@ -91,7 +91,7 @@ export function paintClockIntervals(pen: DrawingBackend, input: PaintInput, labe
     labels.reserve({ left: x, right: x, top: laneY, bottom: y })
     if (coords.laneSpacing < fontSize * 4) continue
     const text = `clock ± ${Number(errorMs.toFixed(1))} ms`
-    const style = { fontSize: fontSize - 2, color: palette.committed, weight: 600, halo: palette.bg } as const
+    const style = { fontSize: shrinkFont(input, 2), color: palette.committed, weight: 600, halo: palette.bg } as const
     const starts = [Math.max(4, center - textWidth(text, style.fontSize) / 2), center]
     labels.place(
       text,

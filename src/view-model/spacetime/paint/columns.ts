@@ -11,9 +11,9 @@ import type { MessageArrow } from '#view-model/scene/spacetime/message-arrows.ts
 import { formatDuration } from '#view-model/scene/text/durations.ts'
 import { getNodeName } from '#view-model/scene/text/format.ts'
 import { getIdLabel } from '#core/engine/protocol/labels.ts'
-import { truncateToFit, type TextMeasure } from '#view-model/drawing/text-fit.ts'
+import { truncateToFit } from '#view-model/drawing/text-fit.ts'
 import { lineSegment, rectToPolygon, type DrawingBackend } from '#view-model/drawing/backend.ts'
-import { DIAGRAM_FADED_OPACITY, lanesHaveRoomForLabels, type PaintInput } from './input.ts'
+import { DIAGRAM_FADED_OPACITY, lanesHaveRoomForLabels, getMinFontPx, shrinkFont, type PaintInput } from './input.ts'
 import { getLabelWidth, LINE_HEIGHT, slantLabel, type Label, type LabelPlacer } from './label-placer.ts'
 import type { DiagramPalette } from './palette.ts'
 
@@ -71,12 +71,13 @@ export function paintColumns(pen: DrawingBackend, input: PaintInput, layout: Col
   }
 }
 
-const MIN_FONT_PX = 10
 const NARROW_COLUMN_EM = 6.5
 
 /** Fits a text into a width: by shrinking it a little, then by breaking it into lines, and last by truncating them. */
-function fitText(text: string, fontSize: number, width: number, textWidth: TextMeasure) {
-  const minSize = Math.max(MIN_FONT_PX, fontSize * 0.82)
+function fitText(text: string, fontSize: number, width: number, input: PaintInput) {
+  const { textWidth } = input
+  const minFontPx = getMinFontPx(input)
+  const minSize = Math.max(minFontPx, fontSize * 0.82)
   const lines: string[] = []
   for (const word of text.split(/(?<=[ \n-])|(?=\()/)) {
     const line = `${lines.at(-1) ?? ''}${word}`
@@ -84,20 +85,21 @@ function fitText(text: string, fontSize: number, width: number, textWidth: TextM
       lines[lines.length - 1] = line
     else lines.push(word)
   }
-  const fits = (line: string) => textWidth(line, MIN_FONT_PX) <= width * 1.7
+  const fits = (line: string) => textWidth(line, minFontPx) <= width * 1.7
   const wrapped = lines.map((line) => truncateToFit(line.trimEnd(), fits)).join('\n')
-  const size = clamp((fontSize * width) / getLabelWidth(wrapped, fontSize, textWidth), MIN_FONT_PX, fontSize)
+  const size = clamp((fontSize * width) / getLabelWidth(wrapped, fontSize, textWidth), minFontPx, fontSize)
   return { text: wrapped, size }
 }
 
 /** `shown` is the column as far as the run has come. The headings that it does not have yet are gray. */
 function placeHeadings(
-  { model, palette, fontSize, textWidth }: PaintInput,
+  input: PaintInput,
   labels: LabelPlacer,
   { round, silence, headings }: Column,
   shown: Column | undefined,
   { left, width }: { readonly left: number; readonly width: number },
 ): void {
+  const { model, palette, fontSize, textWidth } = input
   const types = headings.slice(0, MAX_HEADINGS).map(({ text, thread }, i) => ({
     thread,
     text: i < MAX_HEADINGS - 1 || headings.length === MAX_HEADINGS ? text : '…',
@@ -113,7 +115,7 @@ function placeHeadings(
   const isSecondRequest = !model.plan.scenario.stage?.colorsByType && rows.length === 1 && headings[0]?.thread === 1
   let y = fontSize * (1.35 + (isSecondRequest ? LINE_HEIGHT : 0))
   for (const { text: title, color } of titles) {
-    const { text, size } = fitText(title, fontSize, width - 7, textWidth)
+    const { text, size } = fitText(title, fontSize, width - 7, input)
     const x = left + (width - getLabelWidth(text, size, textWidth)) / 2
     // A long word may reach into the next column's heading. It then takes the row below.
     const positions = [0, 1].map((row) => ({ x, y: y + row * fontSize * LINE_HEIGHT }))
@@ -149,7 +151,7 @@ function placeLaneLabels(
   isRaised: boolean,
 ): void {
   const { model, coords, cone, palette, textWidth } = input
-  const fontSize = input.fontSize - 1
+  const fontSize = shrinkFont(input, 1)
   const events = marks.map(({ event }) => event).filter(({ id }) => !model.bars.repeats.has(id))
   const stop = coords.columns?.stopOf(events.at(-1)?.id ?? -1)
   const y = getLaneY(coords, marks[0]?.node ?? '')
@@ -175,7 +177,7 @@ function placeLaneLabels(
   for (const event of shown) {
     const lines = getFigureLabel(event, model).split('\n').filter(Boolean)
     for (const line of lines) {
-      const { text, size } = fitText(line, fontSize, room, textWidth)
+      const { text, size } = fitText(line, fontSize, room, input)
       const width = getLabelWidth(text, size, textWidth)
       const rows = text.split('\n').length
       if (row < 0 || rows > 1 || x + width > room) {
@@ -220,7 +222,7 @@ function placeLaneLabels(
 /** Labels the arrows. A heading names their type, so a label has only the values, once for each column and color. */
 export function labelColumnArrows(input: PaintInput, labels: LabelPlacer, shapes: readonly ArrowShape[]): void {
   if (!lanesHaveRoomForLabels(input)) return
-  const fontSize = Math.max(MIN_FONT_PX, input.fontSize - 2)
+  const fontSize = shrinkFont(input, 2)
   // A traitor's messages get their labels first.
   const arrows = shapes
     .flatMap((shape) => describeArrow(input, shape, fontSize))
@@ -290,15 +292,12 @@ function describeArrow(
 }
 
 /** Returns the ways to label an arrow: level, or else along it, where a label covers fewer of its neighbors. */
-function getArrowLabels(
-  { coords, palette, textWidth }: PaintInput,
-  labeled: LabeledArrow,
-  fontSize: number,
-): readonly Label[] {
+function getArrowLabels(input: PaintInput, labeled: LabeledArrow, fontSize: number): readonly Label[] {
+  const { coords, palette, textWidth } = input
   const { arrow, points, color, column } = labeled
   const [from, to] = points
   if (!from || !to || to.x < coords.left) return []
-  const { text, size } = fitText(labeled.text, fontSize, coords.scale * 1.15, textWidth)
+  const { text, size } = fitText(labeled.text, fontSize, coords.scale * 1.15, input)
   const style = { fontSize: size, color, weight: 600, box: palette.bg } as const
   const level = (x: number, y: number) => ({
     text,

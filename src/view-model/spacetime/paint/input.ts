@@ -48,6 +48,14 @@ export function getVisibleArrows(
   )
 }
 
+const MIN_FONT_PX = 10
+
+export const getMinFontPx = ({ coords }: PaintInput): number => coords.minFontPx ?? MIN_FONT_PX
+
+/** Returns the font size of a minor label. */
+export const shrinkFont = (input: PaintInput, byPx: number): number =>
+  Math.max(getMinFontPx(input), input.fontSize - byPx)
+
 /** Whether the lanes are far enough apart for the labels of messages and events. */
 export const lanesHaveRoomForLabels = ({ coords, fontSize }: PaintInput): boolean =>
   coords.laneSpacing >= fontSize * 2.6

@@ -8,7 +8,7 @@ import { getAxisTickInterval } from '#view-model/drawing/axis-ticks.ts'
 import type { LabelPlacer } from './label-placer.ts'
 import type { DiagramPalette } from './palette.ts'
 import { lineSegment, type DrawingBackend, type StrokeStyle } from '#view-model/drawing/backend.ts'
-import { DIAGRAM_FADED_OPACITY, type PaintInput } from './input.ts'
+import { DIAGRAM_FADED_OPACITY, shrinkFont, type PaintInput } from './input.ts'
 
 /** Paints each node's lane with its roles, and ticks for its local clock if that is skewed. */
 export function paintLanes(pen: DrawingBackend, input: PaintInput, labels: LabelPlacer): void {
@@ -117,13 +117,8 @@ function getSpanLabel(state: LaneRoleAndStatus, palette: DiagramPalette) {
 
 const TICK_PX = 5
 
-function paintClock(
-  pen: DrawingBackend,
-  { model, coords, now, palette, fontSize }: PaintInput,
-  labels: LabelPlacer,
-  node: NodeId,
-  y: number,
-): void {
+function paintClock(pen: DrawingBackend, input: PaintInput, labels: LabelPlacer, node: NodeId, y: number): void {
+  const { model, coords, now, palette, fontSize } = input
   const from = Math.max(0, coords.left / coords.scale)
   const to = Math.min(now, coords.right / coords.scale)
   const ticks = model.clocks.ticks(node, from, to, getAxisTickInterval(coords.scale))
@@ -134,7 +129,7 @@ function paintClock(
   pen.lines(lines, { color: palette.ink, widthPx: 1.25 })
   for (const [i, { wall }] of ticks.entries()) {
     const text = formatTime(wall, model.plan, getAxisTickInterval(coords.scale))
-    const style = { fontSize: fontSize - 1, color: palette.muted, weight: 400, halo: palette.bg } as const
+    const style = { fontSize: shrinkFont(input, 1), color: palette.muted, weight: 400, halo: palette.bg } as const
     labels.place(text, [{ x: (xs[i] ?? 0) + 3, y: y + fontSize + 1 }], style)
   }
 }

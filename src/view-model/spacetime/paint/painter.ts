@@ -10,7 +10,7 @@ import { paintLanes } from './lanes.ts'
 import { paintNodeEvents, placeNoteLabels } from './events.ts'
 import { labelPartitionSides, paintPartitions } from './partitions.ts'
 import { lineSegment, type DrawingBackend } from '#view-model/drawing/backend.ts'
-import type { PaintInput } from './input.ts'
+import { shrinkFont, type PaintInput } from './input.ts'
 
 /** Paints the whole diagram, back to front. Labels are drawn last; those placed first win overlaps. */
 export function paintSpaceTimeDiagram(pen: DrawingBackend, input: PaintInput): void {
@@ -51,7 +51,7 @@ function paintTimeAxis(pen: DrawingBackend, input: PaintInput, labels: LabelPlac
         ? `${microsToMs(at)} ms`
         : formatTime(at, model.plan, getAxisTickInterval(coords.scale, minGapPx))
     labels.place(text, [{ x: x + 5, y: fontSize * 1.2 }], {
-      fontSize: Math.max(10, fontSize - 4),
+      fontSize: shrinkFont(input, 4),
       color: palette.muted,
       weight: 400,
     })

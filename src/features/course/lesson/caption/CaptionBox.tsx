@@ -71,10 +71,11 @@ export function CaptionBox({
   )
 }
 
-const FONT_SCALES = [1, 0.88, 0.76, 0.64, 0.54]
+const MIN_FONT_SCALE = 0.54
+const FONT_SCALES = [1, 0.88, 0.76, 0.64, MIN_FONT_SCALE]
 const PADDING_PX = 8
 
-/** Scales the font down until the text fits, so that the box never grows. */
+/** Scales the font down until the text fits, so that the figure keeps its size. */
 function useShrinkToFit(box: RefObject<HTMLElement | null>): void {
   const fitted = useRef<{ readonly content: string; readonly observer: ResizeObserver }>(undefined)
   useLayoutEffect(() => {
@@ -84,8 +85,11 @@ function useShrinkToFit(box: RefObject<HTMLElement | null>): void {
     if (!current || content === fitted.current?.content) return
     fitted.current?.observer.disconnect()
 
+    // Give a slide's caption its final height now, because a ResizeObserver must not resize its element.
+    if (isOnSlide(current)) setFontScale(current, MIN_FONT_SCALE)
+
     // A ResizeObserver also fires once at the start, after layout and before paint.
-    const observer = new ResizeObserver(() => void FONT_SCALES.some((scale) => tryFontScale(current, scale)))
+    const observer = new ResizeObserver(() => fitText(current))
     observer.observe(current)
     fitted.current = { content, observer }
   })
@@ -98,10 +102,19 @@ function useShrinkToFit(box: RefObject<HTMLElement | null>): void {
   )
 }
 
-function tryFontScale(box: HTMLElement, scale: number): boolean {
-  box.style.setProperty('--fit', String(scale))
+const isOnSlide = (box: HTMLElement) => box.closest('[data-slide]') !== null
+const setFontScale = (box: HTMLElement, scale: number) => box.style.setProperty('--fit', String(scale))
+
+/** On a slide, the box grows with its text, but only as far as the smallest font needs. */
+function fitText(box: HTMLElement): void {
   const content = box.querySelector<HTMLElement>('.caption-body')
-  return (content?.offsetHeight ?? 0) <= box.clientHeight - PADDING_PX && box.scrollHeight <= box.clientHeight
+  setFontScale(box, isOnSlide(box) ? MIN_FONT_SCALE : 1)
+  const roomPx = box.clientHeight
+
+  for (const scale of FONT_SCALES) {
+    setFontScale(box, scale)
+    if ((content?.offsetHeight ?? 0) <= roomPx - PADDING_PX && box.scrollHeight <= roomPx) return
+  }
 }
 
 /** Scrolls the caption into view when a question appears, or when the next caption's top is out of view. */

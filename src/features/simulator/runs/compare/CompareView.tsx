@@ -107,14 +107,14 @@ function DivergenceNote({ isDetailed }: { isDetailed: boolean }) {
   const { plan } = player.run()
   if (!divergence) {
     const text = isFromBeginning ? 'The runs differ from the start.' : 'The two runs are identical so far.'
-    return <p className={isDetailed ? 'text-20 font-bold' : 'text-14 text-muted'}>{text}</p>
+    return <p className={isDetailed ? 'text-20 font-bold' : 'compare-aside text-14 text-muted'}>{text}</p>
   }
   const time = formatTime(divergence.at, plan)
   return (
     <>
       <Button
         variant="link"
-        className={isDetailed ? 'text-16' : 'text-14'}
+        className={isDetailed ? 'text-16' : 'compare-aside text-14'}
         aria-label={`Go to ${time}, where the runs diverge`}
         onClick={() => seekToDivergence(player, divergence)}
       >

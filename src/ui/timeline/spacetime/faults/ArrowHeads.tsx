@@ -5,8 +5,9 @@ import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
 import { usePlayer } from '#ui/state/usePlayer.ts'
 import { DragGesture } from '../../drag/gesture.ts'
 import { useDragStore } from '../../drag/store.ts'
-import { findNearest, getArrowsInView, getLocalPoint, type Drawn, type DrawnArrow } from './drawn.ts'
+import { findNearest, getArrowsInView, type Drawn, type DrawnArrow } from './drawn.ts'
 import { getHeadHandle } from './handles.ts'
+import { getLocalPoint } from '#ui/browser/page-scale.ts'
 
 const RADIUS_PX = { mouse: 14, finger: 22 }
 /** Heads that meet at one point differ by where they come from, so a head is measured from this far up its arrow. */

@@ -15,8 +15,9 @@ import type { FaultTool } from '#ui/state/stage-targets.ts'
 import { usePlayer } from '#ui/state/usePlayer.ts'
 import { commitMove, DragGesture, startMove } from '../../drag/gesture.ts'
 import { useDragStore } from '../../drag/store.ts'
-import { findNearest, getArrowsInView, getLocalPoint, type Drawn, type DrawnArrow } from './drawn.ts'
+import { findNearest, getArrowsInView, type Drawn, type DrawnArrow } from './drawn.ts'
 import { describeArrow } from './handles.ts'
+import { getLocalPoint } from '#ui/browser/page-scale.ts'
 
 interface ToolTargetsProps {
   readonly tool: FaultTool

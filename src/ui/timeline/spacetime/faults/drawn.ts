@@ -41,12 +41,6 @@ export function getArrowsInView({ model, coords, until }: Drawn): readonly Drawn
     .filter(({ points }) => points.some(({ x }) => x >= left) && points.some(({ x }) => x <= right))
 }
 
-/** Returns the pointer's position within an element. */
-export function getLocalPoint({ clientX, clientY }: Pick<MouseEvent, 'clientX' | 'clientY'>, element: Element): Point {
-  const { left, top } = element.getBoundingClientRect()
-  return { x: clientX - left, y: clientY - top }
-}
-
 /** Returns the item with the smallest distance, if that is at most `limit`. */
 export function findNearest<Item>(items: readonly Item[], limit: number, measure: (item: Item) => number) {
   const distances = items.map(measure)

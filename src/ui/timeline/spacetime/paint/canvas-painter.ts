@@ -7,6 +7,7 @@ import type { AtRiskWritesCache } from '#ui/state/selectors/at-risk-writes.ts'
 import { getDrawnMoment } from '../../furthest-moment.ts'
 import { CanvasDrawingBackend } from './canvas-backend.ts'
 import { getPictureState, hasSameSettings, isSamePicture, OVERHANG_PX, type PictureState } from './picture-state.ts'
+import { pageScale } from '#ui/browser/page-scale.ts'
 
 const DENSE_MESSAGES_PER_PX = 1.2
 
@@ -69,7 +70,7 @@ export class SpaceTimePainter {
     const { context, pen } = this
     const { canvas } = context
     const { left, right, height } = input.coords
-    const ratio = devicePixelRatio
+    const ratio = devicePixelRatio * pageScale.getState()
 
     // Setting a size allocates a new bitmap, even if it is the same size.
     const size = { width: Math.round((right - left) * ratio), height: Math.round(height * ratio) }

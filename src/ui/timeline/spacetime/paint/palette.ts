@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react'
 import { paletteTokens, type DiagramPalette } from '#view-model/spacetime/paint/palette.ts'
+import { pageScale } from '#ui/browser/page-scale.ts'
 
 /** A canvas needs the CSS color variables resolved, including `light-dark()`. */
 function readPalette(parent: Element = document.body): DiagramPalette {
@@ -34,8 +35,10 @@ export function useDiagramPalette(): DiagramPalette | undefined {
     const queries = ['(prefers-color-scheme: dark)', '(forced-colors: active)', `(resolution: ${devicePixelRatio}dppx)`]
     for (const query of queries) matchMedia(query).addEventListener('change', refresh, { signal })
     document.fonts.addEventListener('loadingdone', refresh, { signal })
+    const unsubscribe = pageScale.subscribe(refresh)
     refresh()
     return () => {
+      unsubscribe()
       observer.disconnect()
       controller.abort()
     }
