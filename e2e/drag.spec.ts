@@ -12,8 +12,8 @@ const result = (page: Page, kind: string) => page.locator(`[data-result="${kind}
 const handle = (page: Page, name: RegExp) => diagram(page).getByRole('slider', { name })
 
 /** Opens a sandbox, paused after its opening. */
-async function openFinished(page: Page, slug: string): Promise<void> {
-  await openApp(page, `algorithms/${slug}/`)
+async function openFinished(page: Page, slug: string, query = ''): Promise<void> {
+  await openApp(page, `algorithms/${slug}/${query}`)
   await pause(page)
   await seek(page, 0.5)
   await waitForPaint(page)
@@ -22,8 +22,8 @@ async function openFinished(page: Page, slug: string): Promise<void> {
 const findEvent = (page: Page, name: RegExp) => getCenter(diagramEvent(page, name).first())
 
 /** Picks a tool in two-phase commit, and returns points on the coordinator's lane. */
-async function aimAtCoordinator(page: Page, tool: 'Kill' | 'Partition') {
-  await openFinished(page, 'two-phase-commit')
+async function aimAtCoordinator(page: Page, tool: 'Kill' | 'Partition', query = '') {
+  await openFinished(page, 'two-phase-commit', query)
   await toolButton(page, tool).click()
   const prepare = await findEvent(page, /S1 sends .*Prepare/)
   const decision = await findEvent(page, /S1 sends .*Commit/)
@@ -33,8 +33,8 @@ async function aimAtCoordinator(page: Page, tool: 'Kill' | 'Partition') {
 }
 
 /** Crashes the coordinator after its decision, and drags the crash to the votes without releasing it. Returns that point. */
-async function dragCrashToVotes(page: Page) {
-  const { duringVotes, afterDecision } = await aimAtCoordinator(page, 'Kill')
+async function dragCrashToVotes(page: Page, query = '') {
+  const { duringVotes, afterDecision } = await aimAtCoordinator(page, 'Kill', query)
   await page.mouse.click(afterDecision.x, afterDecision.y)
   await expect(result(page, 'tolerated')).toBeVisible()
 
@@ -43,6 +43,18 @@ async function dragCrashToVotes(page: Page) {
   await expect(result(page, 'blocked')).toBeVisible()
   return duringVotes
 }
+
+test('on a scaled slide, a crash follows the pointer, and a digit drops a numbered arrow', async ({ page }) => {
+  await page.setViewportSize({ width: 960, height: 540 })
+  const duringVotes = await dragCrashToVotes(page, '?theme=projector')
+  await page.mouse.up()
+  expect((await getCenter(handle(page, /^Crash S1/))).x).toBeCloseTo(duringVotes.x, -1)
+
+  await toolButton(page, 'Drop').click()
+  await expect(diagram(page).getByRole('button', { name: /^Drop/ }).filter({ hasText: '2' })).toBeInViewport()
+  await page.keyboard.press('2')
+  await expect(narration(page)).toContainText('dropped')
+})
 
 test.describe('on a laptop', () => {
   test.use(laptop)

@@ -11,7 +11,7 @@ export function ReadOnlyNotice({ trailing }: { trailing: ReactNode }) {
   // A presentation has no subtitle, so the audience would not know what was recorded.
   const namesSource = useHasPresentationLayout()
   return (
-    <div className="page-tools">
+    <div className="page-tools recording-notice">
       <button
         type="button"
         className="min-h-11 rounded-card px-2 text-13 leading-tight hover:bg-panel laptop:text-14"

@@ -1,4 +1,3 @@
-import { pointer } from 'd3-selection'
 import { memo, useLayoutEffect, useMemo, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react'
 import { microsToMs, msToMicros } from '#core/engine/protocol.ts'
 import { capitalize } from '#lib/format-text.ts'
@@ -34,6 +33,7 @@ import { withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
 import { getOutcomeColor } from './outcome-color.ts'
 import { useExploration, type Case } from './store.ts'
 import { getWitnessOrigin, goToState } from './witness-runs.ts'
+import { getLocalPoint } from '#ui/browser/page-scale.ts'
 import './state-graph.css'
 
 const MAX_POINTER_DISTANCE_PX = 44
@@ -83,8 +83,8 @@ function Executions({ report, explored }: { report: OutcomeReport; explored: Cas
   const lastOpen = path?.points.slice(0, position.step + 1).findLast(({ state }) => layout?.dots.has(state))?.state ?? 0
 
   const findDot = (event: MouseEvent) => {
-    const [x, y] = pointer(event.nativeEvent, event.currentTarget)
-    return findNearestDot([...(layout?.dots.values() ?? [])], { x, y }, MAX_POINTER_DISTANCE_PX)
+    const point = getLocalPoint(event, event.currentTarget)
+    return findNearestDot([...(layout?.dots.values() ?? [])], point, MAX_POINTER_DISTANCE_PX)
   }
   const select = (dot: Dot | undefined) => {
     setPointedId(undefined)

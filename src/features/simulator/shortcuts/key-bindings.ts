@@ -120,6 +120,9 @@ function findHandler(event: KeyboardEvent, focused: Element): Handler | undefine
   const name = getKeyName(event)
   const { tool, toolTargets, isPresenting, setPresenting } = useUiStore.getState()
   // A digit selects a tool target if a tool is active, otherwise a quiz answer, otherwise a stop.
+  const arrows = [...document.querySelectorAll<HTMLElement>('.message-target[aria-keyshortcuts]')]
+  if (arrows.length > 0 && /^\d$/.test(name))
+    return () => arrows.find((arrow) => arrow.ariaKeyShortcuts === name)?.click()
   const target = tool && toolTargets[Number(name) - 1]
   if (target) return (player) => void applyActiveFaultTool(player, target, getFocusCenter())
   if (tool && /^\d$/.test(name)) return undefined

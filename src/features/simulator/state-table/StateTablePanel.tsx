@@ -7,10 +7,11 @@ import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { LogFigure } from './LogFigure.tsx'
 import { createStateTableSelector } from './selector.ts'
 import { StateTableView } from './StateTableView.tsx'
-import { useRowFit } from './useRowFit.ts'
+import { usePanelFit } from './usePanelFit.ts'
 import { useTableDefinition } from './useTableDefinition.ts'
 import './state-table.css'
 import { buildMessageCountTables } from './message-counts.ts'
+import { useHasPresentationLayout } from '#ui/state/theme.ts'
 
 const StateGraphsView = lazyComponent(() => import('./StateGraphsView.tsx'), 'StateGraphsView')
 
@@ -24,7 +25,7 @@ const MAX_SERVERS_WITH_CELLS_BESIDE_DIAGRAM = 5
 export function StateTablePanel({ isBesideGraph = false }: { isBesideGraph?: boolean }) {
   const loaded = useTableDefinition()
   const panel = useRef<HTMLElement>(null)
-  useRowFit(panel, useUiStore((ui) => ui.isPresenting) && isBesideGraph)
+  usePanelFit(panel, useHasPresentationLayout() && isBesideGraph)
   return (
     <section ref={panel} aria-label="State table" className={`state-tables ${isBesideGraph ? 'page-table' : ''}`}>
       {loaded && <TableList key={loaded.id} definition={loaded.definition} isBesideGraph={isBesideGraph} />}

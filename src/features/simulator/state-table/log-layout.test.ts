@@ -39,6 +39,10 @@ test.each([...sandboxes, ...scenarios])('%s shows every log and every entry that
       expect(rowHeightPx * logs.rows.length).toBeLessThan(height)
       expect(fontPx).toBeGreaterThan(10)
     }
+
+    const onSlide = layOutLogs(logs, 440, 400, 20, 20)
+    expect(onSlide.columns.map(({ label }) => label)).toEqual(expect.arrayContaining(named))
+    expect(onSlide.fontPx).toBeGreaterThanOrEqual(20)
   }
 })
 

@@ -32,21 +32,34 @@ const MAX_CHARS = 12
 const CHAR_EM = 0.63
 const DETAIL_CHAR_EM = 0.42
 const LARGE_DETAIL_CHAR_EM = 0.5
+/** The width of “crashed” in a presentation, where details are as large as names. */
+const LARGE_STATUS_EM = 3.7
 const PADDING_EM = 1
 const HEIGHTS_EM = { header: 1.4, flat: 1.5, tall: 2.9, most: 3.9 }
 /** The font sizes, relative to the page's small text. Below `readable`, the oldest columns become narrow instead. */
 const FONT_SCALES = { largest: 1.35, readable: 0.92 }
 
-function listShownPositions({ columns, rows }: StateTableModel): readonly number[] {
+/** Chooses the columns to show. If they do not fit, those far from a mark and from the end of a log go first. */
+function listShownPositions(
+  { columns, rows }: StateTableModel,
+  fit: (positions: readonly number[]) => boolean,
+): readonly number[] {
   const all = columns.flatMap(({ isSeries }, position) => (isSeries ? position : []))
-  if (all.length <= MAX_COMPLETE_COLUMNS) return all
+  if (all.length <= MAX_COMPLETE_COLUMNS && fit(all)) return all
+
   const anchors = rows.flatMap(({ cells, marks = [] }) => [
     all.findLast((position) => cells[position]) ?? Infinity,
     ...marks.map(({ index }) => all.find((position) => columns[position]?.label === String(index)) ?? Infinity),
   ])
-  return all.filter(
-    (position, i) => i >= all.length - NEWEST_COLUMNS || anchors.some((anchor) => Math.abs(anchor - position) <= 1),
-  )
+  const getDistance = (position: number) => Math.min(...anchors.map((anchor) => Math.abs(anchor - position)))
+  const isWanted = (position: number, i: number) => i >= all.length - NEWEST_COLUMNS || getDistance(position) <= 1
+
+  let shown = all.length <= MAX_COMPLETE_COLUMNS ? all : all.filter(isWanted)
+  for (const spare of shown.slice(0, -1).toSorted((a, b) => getDistance(b) - getDistance(a))) {
+    if (fit(shown)) break
+    shown = shown.filter((position) => position !== spare)
+  }
+  return shown
 }
 
 function getContentEm(rows: readonly StateTableRowModel[], position: number, detailCharEm = DETAIL_CHAR_EM): number {
@@ -80,7 +93,7 @@ export function countNarrowColumns({ columns, rows }: StateTableModel, widthEm: 
 
 /**
  * Fits the logs into `width` × `height` pixels: first the font shrinks, and then the oldest cells lose their text.
- * With `minPx`, the oldest columns are also left out, until the rest fits in a font of that size.
+ * With `minPx`, columns are also left out, until the rest fits in a font of that size.
  */
 export function layOutLogs(
   table: StateTableModel,
@@ -90,16 +103,16 @@ export function layOutLogs(
   minPx?: number,
 ): LogLayout {
   const { rows } = table
-  const headerEm = Math.max(...rows.map(({ label }) => Math.min(label.length, MAX_CHARS))) * CHAR_EM + 1.6
+  const nameEm = Math.max(...rows.map(({ label }) => Math.min(label.length, MAX_CHARS))) * CHAR_EM + 1.6
+  const headerEm = Math.max(nameEm, minPx ? LARGE_STATUS_EM : 0)
   const getColumnEm = (position: number) => getContentEm(rows, position, minPx ? LARGE_DETAIL_CHAR_EM : DETAIL_CHAR_EM)
   const getNarrowEm = (position: number) => Math.max(1.5, (table.columns[position]?.label.length ?? 0) * 0.5 + 0.3)
 
-  const shown = listShownPositions(table)
-  const getLeastEm = (position: number, i: number) =>
-    i < shown.length - MIN_WIDE_COLUMNS ? getNarrowEm(position) : getColumnEm(position)
-  const leastEms = shown.map(getLeastEm)
-  const first = leastEms.findIndex((_, i) => (headerEm + sum(leastEms.slice(i))) * (minPx ?? 0) <= width)
-  const positions = shown.slice(first)
+  const positions = listShownPositions(table, (shown) => {
+    const narrowEm = sum(shown.slice(0, -MIN_WIDE_COLUMNS).map(getNarrowEm))
+    const wideEm = sum(shown.slice(-MIN_WIDE_COLUMNS).map(getColumnEm))
+    return minPx === undefined || (headerEm + narrowEm + wideEm) * minPx <= width
+  })
 
   const labels = positions.map((position) => table.columns[position]?.label ?? '')
   const contentsEm = positions.map(getColumnEm)

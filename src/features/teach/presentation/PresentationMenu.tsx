@@ -103,7 +103,7 @@ export function PresentationMenu({ isSimulator }: { isSimulator: boolean }) {
           <Icon name="more" size={28} />
         </AriaButton>
         <Popover placement="bottom start" className="stage-menu">
-          <Menu aria-label="Presentation menu" className="outline-none">
+          <Menu aria-label="Presentation menu" className="presentation-actions outline-none">
             {presentationEntries.filter(isAvailable).map((entry) => (
               <Item key={entry.title} entry={entry} onAction={choose(toFunction(entry.action))} />
             ))}

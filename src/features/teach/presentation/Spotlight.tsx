@@ -43,7 +43,7 @@ export function Spotlight() {
     return () => clearInterval(timer)
   }, [])
   return (
-    <div ref={box} className="pointer-events-none fixed inset-0 z-20">
+    <div ref={box} className="spotlight-layer pointer-events-none fixed inset-0 z-20">
       {!target && (
         <output className="absolute inset-x-0 top-3 mx-auto w-fit rounded-card bg-ink px-4 py-2 text-14 text-bg">
           Click a server or client to spotlight it. Press Esc to cancel.

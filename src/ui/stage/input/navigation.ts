@@ -10,7 +10,7 @@ import type { StageRenderer } from '../draw/stage-renderer.ts'
 import { attachBatchedMessageDots } from '../draw/network/message-dots.ts'
 import { findEnclosingStageTarget } from './element-targets.ts'
 import { TARGET_DRAG_THRESHOLD_PX } from './pointer.ts'
-import { getPageRect } from '#ui/browser/page-scale.ts'
+import { getPageRect, pageScale } from '#ui/browser/page-scale.ts'
 import './zoom-controls.css'
 
 const MAX_ZOOM = 6
@@ -27,11 +27,20 @@ const ARROWS: Readonly<Record<string, Point>> = {
 type DraggedNode = Point & { readonly id: NodeId }
 type Extent = [[number, number], [number, number]]
 
+/** D3 locates the pointer with `getScreenCTM`, which in WebKit leaves out the scale of a slide. */
+function correctScreenMatrix(svg: SVGSVGElement): void {
+  svg.getScreenCTM = () => {
+    const { left, top } = svg.getBoundingClientRect()
+    return svg.createSVGMatrix().translate(left, top).scale(pageScale.getState())
+  }
+}
+
 /**
  * Adds zooming, panning and moving nodes to the stage. It uses only input that the fault gestures leave free: a plain
  * drag on the background still draws a line. Returns a cleanup function.
  */
 export function attachStageNavigation(svg: SVGSVGElement, renderer: StageRenderer, player: Player): () => void {
+  correctScreenMatrix(svg)
   const stage = select(svg)
   const controller = new AbortController()
   const { signal } = controller

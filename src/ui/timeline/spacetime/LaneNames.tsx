@@ -82,7 +82,7 @@ function describeLane(player: Player, { model, coords, room = Infinity }: LaneNa
   if (!state || client || laneSpacing < MIN_ROLE_SPACING_PX) return ''
 
   // In a presentation, the details are as large as the name.
-  const maxLines = minFontPx && laneSpacing < minFontPx * 4 ? 1 : 2
+  const maxLines = minFontPx && laneSpacing < minFontPx * 4.5 ? 1 : 2
   const { kind, label, detail = '' } = protocol.view(state)
   const role = kind === 'leader' ? label.toLowerCase() : label
   const parts = [...role.split(', '), detail].filter(

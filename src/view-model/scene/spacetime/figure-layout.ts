@@ -49,7 +49,7 @@ export interface DiagramLayout {
 
 const NARROW_PX = 600
 const MIN_FONT_PX = 11
-const COLUMN_EM = { min: 4.4, max: 32, text: 6.6, fixedFont: 7.5 }
+const COLUMN_EM = { min: 4.4, max: 32, text: 6.6, fixedFont: 8.5 }
 const LANE_SPACING_EM = { min: 1.6, max: 18, narrowMax: 26 }
 /** A typical message in real time is at least this wide. */
 const MIN_HOP_EM = 1.05
@@ -81,7 +81,9 @@ export function layOutDiagram(
   const isLow = view.height < em * (lanes.length * 3.2 + 6)
   const top = fontSize * (isCausal ? extent.headingRows * 1.15 + (isLow ? 1.2 : 2.4) : isLow ? 3.2 : 5.2)
   const legendRoom = isNarrow ? (plan.scenario.stage?.legend ? 2.8 : 1.4) : 0.8
-  const bottom = fontSize * (isLow ? 1.8 : legendRoom + (isCausal ? 3.6 : 6.4))
+  // On a slide, the legend has its own row, and the last lane's details are larger.
+  const bottomEm = view.minFontPx ? { low: 2.4, legend: 0 } : { low: 1.8, legend: legendRoom }
+  const bottom = fontSize * (isLow ? bottomEm.low : bottomEm.legend + (isCausal ? 3.6 : 6.4))
   const gaps = Math.max(1, lanes.length - 1)
   const room = view.height - top - bottom
   const maxSpacing = isNarrow ? LANE_SPACING_EM.narrowMax : LANE_SPACING_EM.max

@@ -33,7 +33,7 @@ const instructions: Readonly<Record<FaultTool, { task: string; byMouse: string; 
 }
 
 /** The instructions while a diagram is the main figure, where a fault happens at the point that the user selects. */
-const diagramInstructions: Readonly<Partial<Record<FaultTool, { task: string; detail: string }>>> = {
+const diagramInstructions: Readonly<Record<FaultTool, { task: string; detail: string }>> = {
   drop: {
     task: 'Select a message to drop.',
     detail: 'Select any arrow. To delay a message instead, cancel and drag the head of its arrow.',
@@ -46,6 +46,7 @@ const diagramInstructions: Readonly<Partial<Record<FaultTool, { task: string; de
     task: 'Select a point on a server’s line to crash it.',
     detail: 'Then drag the crash. Just after a broadcast, it crashes while sending. After a crash, it restarts.',
   },
+  skew: { task: 'Select a node to skew its clock.', detail: 'Select its name or its line.' },
 }
 
 /** Replaces the caption with instructions while a fault tool is active. */
@@ -68,6 +69,7 @@ export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
   useUnchangedCaptionHeight()
   const onDiagram = useUiStore(({ hasArrows }) => (hasArrows ? diagramInstructions[tool] : undefined))
   function getDetail(): string {
+    if (onDiagram && tool === 'drop' && !isTouch) return `${onDiagram.detail} A digit selects a numbered arrow.`
     if (onDiagram) return onDiagram.detail
     // A sandbox is about to send a request, if it can.
     if (hasNoTargets && tool === 'drop' && isEndlessRun(player.run().plan)) return 'No message is in flight right now.'

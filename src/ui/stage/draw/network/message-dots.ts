@@ -11,6 +11,7 @@ import { CachedSvgElement } from '../svg/cached-element.ts'
 import { formatSvgPoint } from '#view-model/drawing/rounding.ts'
 import { CROWDED_PACKET_HIT_SIZE, getPacketTailLength } from './packet-layer.ts'
 import type { StageRenderer } from '../stage-renderer.ts'
+import { getLocalPoint } from '#ui/browser/page-scale.ts'
 import './message-dots.css'
 
 /** Up to this many messages, each has its own element. */
@@ -65,7 +66,7 @@ export function attachBatchedMessageDots(
   }
   const onPoint = (event: Event): void => {
     if (event.target === targets.node && event instanceof MouseEvent) {
-      const pointer = new DOMPoint(event.clientX, event.clientY).matrixTransform(layer.node.getScreenCTM()?.inverse())
+      const pointer = DOMPoint.fromPoint(getLocalPoint(event, svg)).matrixTransform(layer.node.getCTM()?.inverse())
       const [nearest] = dots.toSorted((a, b) => distance(a, pointer) - distance(b, pointer))
       if (!nearest) return
       // The other listeners then handle the event as if its target were that message.

@@ -49,7 +49,7 @@ function EditableLayer({ model, preview, coords, size, selected }: FaultLayerPro
   const handles = hasHandles ? getHandles(player, model, coords, selected) : []
   return (
     <div ref={surface} className="fault-layer" data-dragging={isDragging || undefined}>
-      {tool && <ToolTargets {...{ tool, surface }} drawn={getShown()} />}
+      {tool && <ToolTargets {...{ tool, surface }} drawn={getShown()} isMain={size === 'main'} />}
       {size === 'main' && !tool && <ArrowHeads surface={surface} getDrawn={getShown} />}
       <FaultHandles {...{ handles, surface, coords }} />
     </div>

@@ -1,5 +1,5 @@
 import { useState, type MouseEvent, type PointerEvent, type RefObject } from 'react'
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import { createDrop } from '#view-model/drag/faults.ts'
 import { aimAtLane, aimPartition, seekToSilence, type Aim } from '#view-model/drag/aim.ts'
 import { lerpPoint } from '#view-model/scene/layout/geometry.ts'
@@ -18,10 +18,13 @@ import { useDragStore } from '../../drag/store.ts'
 import { findNearest, getArrowsInView, type Drawn, type DrawnArrow } from './drawn.ts'
 import { describeArrow } from './handles.ts'
 import { getLocalPoint } from '#ui/browser/page-scale.ts'
+import { placeArrowBadges } from '#view-model/drag/arrow-badges.ts'
 
 interface ToolTargetsProps {
   readonly tool: FaultTool
   readonly drawn: Drawn
+  /** Otherwise the graph numbers the targets. */
+  readonly isMain: boolean
   readonly surface: RefObject<HTMLElement | null>
 }
 
@@ -44,11 +47,26 @@ export function ToolTargets(props: ToolTargetsProps) {
 /** More arrows than this can be dropped only with a pointer. */
 const MAX_ARROW_BUTTONS = 100
 const ARROW_RADIUS_PX = 22
+/** One for each of the keys 1 to 9. */
+const MAX_NUMBERED = 9
+const BADGE_SIZE_PX = 28
 
-function ArrowTargets({ drawn }: ToolTargetsProps) {
+/** Returns the arrows that get a number: the last ones sent before the playhead, or else the first ones. */
+function pickNumbered(arrows: readonly DrawnArrow[], { coords }: Drawn, now: Micros): readonly DrawnArrow[] {
+  const whole = arrows.filter(({ points }) => points.every(({ x }) => x >= coords.left && x <= coords.right))
+  const sentCount = whole.findLastIndex(({ arrow }) => arrow.messageId.sentAt <= now) + 1
+  return whole.slice(0, Math.max(sentCount, MAX_NUMBERED)).slice(-MAX_NUMBERED)
+}
+
+function ArrowTargets({ drawn, isMain }: ToolTargetsProps) {
   const player = usePlayer()
   const [pointed, setPointed] = useState<number>()
   const arrows = getArrowsInView(drawn).filter(({ arrow }) => isInFlight(arrow.messageId) || createDrop(arrow))
+  const numbered = isMain ? pickNumbered(arrows, drawn, player.getState().at) : []
+  const badges = placeArrowBadges(
+    numbered.map(({ points }) => points),
+    BADGE_SIZE_PX,
+  )
 
   function isInFlight(messageId: DrawnArrow['arrow']['messageId']): boolean {
     return findDroppableMessage(messageId, player.world()) !== undefined
@@ -93,7 +111,9 @@ function ArrowTargets({ drawn }: ToolTargetsProps) {
         const start = points[0]
         const tip = points.at(-1)
         if (!start || !tip) return null
-        const { x, y } = arrow.end ? lerpPoint(start, tip, 0.6) : tip
+        const index = numbered.indexOf(shape)
+        const key = index >= 0 ? String(index + 1) : undefined
+        const { x, y } = badges[index] ?? (arrow.end ? lerpPoint(start, tip, 0.6) : tip)
         const label = `Drop ${describeArrow(arrow, drawn.model)}`
         return (
           <button
@@ -101,12 +121,13 @@ function ArrowTargets({ drawn }: ToolTargetsProps) {
             type="button"
             className="message-target"
             aria-label={label}
+            aria-keyshortcuts={key}
             data-shown={arrow.id === pointed || undefined}
             data-in-flight={isInFlight(arrow.messageId) || undefined}
             style={{ left: x, top: y }}
             onClick={() => drop(shape)}
           >
-            <Icon name="close" size={14} />
+            {key ?? <Icon name="close" size={14} />}
           </button>
         )
       })}
