@@ -299,7 +299,7 @@ export class StageRenderer {
     const packets = placePacketLabels(single, occupied, layout, textWidth, !this.frame?.isPlaying)
     const numbered = this.isMotionReduced() ? placePacketOrderNumbers(packets, occupied, layout, textWidth) : packets
     this.packets.draw([...numbered, ...queued], sizes, isFalling)
-    this.waitingMessages?.decorate(queued, this.packets, sizes.pill)
+    this.waitingMessages?.decorate(queued, this.packets, sizes)
     const { positions } = this.layoutController
     if (diff) this.requestCounter.draw(diff.isTooFast ? diff.callers : undefined, scene.links, positions, sizes)
     this.undelivered.draw(markers, sizes)

@@ -23,6 +23,8 @@ export interface StageElementSizes {
   readonly label: number
   readonly small: number
   readonly pill: number
+  /** See `StageViewport`. */
+  readonly minFontPx?: number
   /** Maximum width of a message in flight, including its label. */
   readonly packet: number
   readonly cell: number
@@ -45,6 +47,10 @@ export const estimatePacketHalfSize = (
   isRoutine || crowded
     ? { x: 5 * unit, y: 5 * unit }
     : { x: Math.min(label.length * pill * 0.27 + 13 * unit, packet / 2), y: pill * 0.95 }
+
+/** Raises a font size to the stage's minimum, if it has one. */
+export const toLegiblePx = (px: number, { minFontPx = 0 }: Pick<StageViewport, 'minFontPx'>): number =>
+  Math.max(px, minFontPx)
 
 export const getClientNameFontSize = ({ small }: StageElementSizes): number => small * 1.14
 
@@ -73,6 +79,13 @@ const PHONE_WIDTH = 500
 
 export const isPhoneWidthStage = ({ width }: StageViewport): boolean => width < PHONE_WIDTH
 
+/** In multiples of the minimum font size. */
+const NARROW_SLIDE_EM = 42
+
+/** Returns true if text cannot shrink, and the stage is as narrow as one side of a comparison. */
+export const isNarrowSlideStage = ({ width, minFontPx = 0 }: StageViewport): boolean =>
+  width < NARROW_SLIDE_EM * minFontPx
+
 /** Returns true if the stage is at most slightly wider than tall, as on a phone in portrait orientation. */
 export const isPortraitStage = (box: StageViewport): boolean =>
   box.width < box.height * (isPhoneWidthStage(box) ? 1.4 : 1.3)
@@ -99,6 +112,7 @@ export function getStageElementSizes(
     label: fontPx,
     small: fontPx,
     pill: fontPx,
+    minFontPx,
     packet: Math.max(width * 0.23, fontPx * 13),
     cell: fontPx,
     cellHeight: fontPx * 1.9,

@@ -9,7 +9,7 @@ import { lerpPoint } from '#view-model/scene/layout/geometry.ts'
 import type { OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
 import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
 import { getNodeSlotRects } from '#view-model/scene/layout/nodes/reserved-space.ts'
-import type { StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
+import { toLegiblePx, type StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
 import type { SceneNode } from '#view-model/scene/stage-scene.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { useUiStore, type PredictionResultCallout } from '#ui/state/ui-store.ts'
@@ -99,7 +99,7 @@ class Bubble {
     this.group.show(false)
     if (!target || layout.box.height < MIN_HEIGHT_PX * layout.box.scale) return []
     const { box } = layout
-    const px = getFontSize(box) * box.scale
+    const px = toLegiblePx(getFontSize(box) * box.scale, box)
     const shapes = getBubbleShapes(callout, px, box.width)
     const obstacles = getObstacles(nodes, layout, occupied)
     const placed = placeCallout(target, shapes, {

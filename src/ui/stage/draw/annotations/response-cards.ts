@@ -86,7 +86,7 @@ function placeCards(
 
 const WIDTHS_EM = [17, 12, 9.8, 6]
 const PADDING_EM = { x: 0.55, y: 0.3 }
-const MAX_LINES = 3
+const MAX_LINES = { usual: 3, onSlide: 5 }
 /** The penalty per text line when scoring card layouts. Covering a link or omitting text costs at least 1. */
 const LINE_COST = 0.3
 /** Responses with more characters than this are not quoted on the stage, only in the side panel. */
@@ -95,7 +95,7 @@ const MAX_CHARS = 70
 /** Returns the possible card layouts, from the most complete to the smallest. None truncates the text. */
 function getCardShapes(
   { text: request, detail, isOk }: LastClientResponse,
-  { small }: StageElementSizes,
+  { small, minFontPx }: StageElementSizes,
 ): readonly CardShape[] {
   // Some platforms round each character's width up to whole pixels.
   const measure = (line: string): number => line.length * Math.ceil(textWidth('0', small, 'mono'))
@@ -107,7 +107,7 @@ function getCardShapes(
     )
   const wrappings = (request.length > MAX_CHARS ? [] : [joined, request])
     .flatMap((text) => WIDTHS_EM.map((width) => wrap(text, width)))
-    .filter((lines) => lines.length <= MAX_LINES)
+    .filter((lines) => lines.length <= MAX_LINES[minFontPx ? 'onSlide' : 'usual'])
   const shape = (lines: readonly string[], below: string): CardShape => ({
     lines,
     detail: below,
@@ -127,7 +127,7 @@ class ResponseCard {
   private readonly group = new CachedSvgElement('g', 'reply').set('role', 'img')
   private readonly connector = this.group.add('path', 'connector')
   private readonly paper = this.group.add('rect', 'paper').set('rx', 6)
-  private readonly lines = Array.from({ length: MAX_LINES }, () => this.group.addLazy('text', 'reply-text'))
+  private readonly lines = Array.from({ length: MAX_LINES.onSlide }, () => this.group.addLazy('text', 'reply-text'))
   private readonly detail = this.group.addLazy('text', 'reply-detail')
 
   constructor(layer: CachedSvgElement) {

@@ -17,6 +17,7 @@ import { formatSvgPoint } from '#view-model/drawing/rounding.ts'
 import { KeyedJoin } from '../svg/keyed-join.ts'
 import type { PacketLayer } from './packet-layer.ts'
 import { textWidth } from '../svg/text-width.ts'
+import { toLegiblePx, type StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
 import './waiting-messages.css'
 
 /** Further messages are drawn as dots. The list still offers them. */
@@ -84,14 +85,14 @@ export class WaitingMessageLayer {
   }
 
   /** Adds the keys, the advice and the routes to the placed packets, which `layer` has drawn. */
-  decorate(placed: readonly LabeledPacket[], layer: PacketLayer, fontPx: number): void {
+  decorate(placed: readonly LabeledPacket[], layer: PacketLayer, sizes: StageElementSizes): void {
     const { messages, keys } = getDeliveryChoices(this.player)
     const { pointedId } = manualDeliveryStore.getState()
     this.routes.join(placed, (decoration, packet) => {
       const { key: id } = packet.model
       const choice = messages.find((other) => other.id === id)
       const advice = (choice && getVisibleAdvice(choice)?.kind) ?? 'none'
-      decoration.draw(packet, layer.get(id)?.element, keys.get(id) ?? '·', fontPx, {
+      decoration.draw(packet, layer.get(id)?.element, keys.get(id) ?? '·', sizes, {
         advice,
         isPointed: id === pointedId,
       })
@@ -118,7 +119,7 @@ class WaitingMessageDecoration {
     packet: LabeledPacket,
     host: SVGElement | undefined,
     key: string,
-    fontPx: number,
+    sizes: StageElementSizes,
     { advice, isPointed }: { readonly advice: string; readonly isPointed: boolean },
   ): void {
     const { path, halfSize, text, model } = packet
@@ -126,9 +127,11 @@ class WaitingMessageDecoration {
     this.host = host
     if (host && host.dataset['advice'] !== advice) host.dataset['advice'] = advice
     host?.toggleAttribute('data-pointed', isPointed)
+
+    const fontPx = sizes.pill
     this.badge.moveTo(text === '' ? 0 : halfSize.y - halfSize.x, 0)
     this.disc.setRounded({ r: fontPx * 0.66 })
-    this.key.setTextAt(advice === 'forbidden' ? '×' : key, 0, fontPx * 0.33, fontPx * 0.93)
+    this.key.setTextAt(advice === 'forbidden' ? '×' : key, 0, fontPx * 0.33, toLegiblePx(fontPx * 0.93, sizes))
     this.route.setAll({ 'data-tone': model.tone, 'data-pointed': String(isPointed) })
     this.behind.set('d', `M${formatSvgPoint(path.start)}L${formatSvgPoint(packet)}`)
     this.ahead.set('d', `M${formatSvgPoint(packet)}L${formatSvgPoint(path.end)}`)

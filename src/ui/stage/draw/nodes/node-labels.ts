@@ -47,7 +47,11 @@ export function getLabelLines(
   const texts = isTiny
     ? { info: inside.name ? '' : model.name }
     : { info: getSideLabel(model, inside, sizes), warning: model.faultLabel || model.storageWarning, clock }
-  return Object.entries(texts).flatMap(([kind, text]) =>
+  // On a slide, a detail cannot shrink to fit the disc. It is the first line to be left out.
+  const isDetailOutside =
+    sizes.minFontPx && !sizes.crowded && !model.client && !inside.detail && !texts.info.includes(model.detail)
+  const detail = ['info', isDetailOutside ? model.detail : ''] as const
+  return [...Object.entries(texts), detail].flatMap(([kind, text]) =>
     text === '' ? [] : { kind, text: truncateToWidth(text, small, MAX_LINE_WIDTH_EM * small) },
   )
 }

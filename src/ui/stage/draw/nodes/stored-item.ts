@@ -13,6 +13,9 @@ export const getFullItemWidth = ({ text, state, version }: StoredItemCell, sizes
   sizes.cell * 1.1 +
   (state === 'confirmed' || state === 'open' ? checkWidth(sizes) : 0)
 
+/** On a slide, a box uses the gaps on both sides of its slot before its text is cut off. */
+const OVERHANG_EM = 0.7
+
 /** Returns the width of a stored item's box after its text is abbreviated to fit `maxWidth`. */
 export function getFittedItemWidth(items: StoredItemCell, maxWidth: number, sizes: StageElementSizes): number {
   const fullWidth = getFullItemWidth(items, sizes)
@@ -20,7 +23,10 @@ export function getFittedItemWidth(items: StoredItemCell, maxWidth: number, size
   const { text } = items
   const padding = fullWidth - textWidth(text, sizes.cell, 'mono')
   const abbreviated = abbreviateToWidth(text, sizes.cell, maxWidth - padding + sizes.cell * 0.5, 'mono')
-  return abbreviated.endsWith('…') ? maxWidth : Math.min(maxWidth, padding + textWidth(abbreviated, sizes.cell, 'mono'))
+  // An item with a version gives up its tag instead.
+  const overhang = items.version === undefined ? OVERHANG_EM * (sizes.minFontPx ?? 0) : 0
+  if (abbreviated.endsWith('…')) return maxWidth + overhang
+  return Math.min(maxWidth, padding + textWidth(abbreviated, sizes.cell, 'mono'))
 }
 
 const versionWidth = (version: string | undefined, { cell }: StageElementSizes): number =>

@@ -49,6 +49,7 @@ const ABBREVIATIONS: readonly (readonly [RegExp, string])[] = [
   [/^(\d+) (?:entry|entries|members)$/, '× $1'],
   [/ · .*/, ''],
   [/^(?!not? )[a-z]+ (?=\S+$)/, ''],
+  [/ \| /g, '|'],
 ]
 
 /** Fits an item's label into `width`, dropping words around its value before truncating. */

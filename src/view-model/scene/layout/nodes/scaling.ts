@@ -1,6 +1,12 @@
 import { getNodeCenterBounds } from './placement.ts'
 import type { NodeLayoutInput } from '../partition/columns.ts'
-import { isPortraitStage, getMaxNodeRadius, getStageElementSizes, type StageViewport } from '../stage-sizes.ts'
+import {
+  isNarrowSlideStage,
+  isPortraitStage,
+  getMaxNodeRadius,
+  getStageElementSizes,
+  type StageViewport,
+} from '../stage-sizes.ts'
 
 /** Maximum factor by which the scenario's distances between nodes are stretched. */
 const MAX_STRETCH = 1.5
@@ -11,7 +17,8 @@ export function fitNodesToStage(
   box: StageViewport,
   isExact = false,
 ): readonly NodeLayoutInput[] {
-  const usesPortrait = isPortraitStage(box) && authored.every(({ portraitAt }) => portraitAt)
+  const usesPortrait =
+    (isPortraitStage(box) || isNarrowSlideStage(box)) && authored.every(({ portraitAt }) => portraitAt)
   const nodes = authored.map((node) => (usesPortrait && node.portraitAt ? { ...node, at: node.portraitAt } : node))
   const positions = nodes.flatMap(({ at }) => (at ? [at] : []))
   if (isExact || positions.length < nodes.length || nodes.length < 2) return nodes

@@ -1,7 +1,7 @@
 import { memoizeWeak } from '#lib/memoize.ts'
 import type { NodeViewModel } from '../../nodes/node-model.ts'
 import type { TextWidthMeasurer } from '../occupied-areas.ts'
-import { doNamesFitInNodes, type StageElementSizes } from '../stage-sizes.ts'
+import { doNamesFitInNodes, toLegiblePx, type StageElementSizes } from '../stage-sizes.ts'
 
 /** A line of text in a server's circle. `y` is its baseline, relative to the center. */
 export interface NodeTextLine {
@@ -71,7 +71,7 @@ export function layOutNodeText(model: NodeTexts, sizes: StageElementSizes, measu
 function fitNodeText(model: NodeTexts, sizes: StageElementSizes, measure: TextWidthMeasurer): NodeTextLayout {
   const { radius, label } = sizes
   const isTiny = !doNamesFitInNodes(sizes)
-  const small = sizes.small * (isTiny ? NUMBER_SCALE : 1)
+  const small = toLegiblePx(sizes.small * (isTiny ? NUMBER_SCALE : 1), sizes)
   const name =
     getNameVariants(model.name, sizes).find((text) => nameFitsInNode(text, { ...sizes, small }, measure)) ?? ''
   const largestNamePx = Math.max(small, Math.min(isTiny ? sizes.small : sizes.name, (radius * 1.6) / measure(name, 1)))
@@ -89,7 +89,7 @@ function fitNodeText(model: NodeTexts, sizes: StageElementSizes, measure: TextWi
       for (const { scale, gap } of DENSITIES) {
         let bottom = -gap * label
         const lines = parts.map((part): [Part, NodeTextLine] => {
-          const px = part === 'name' ? namePx : label * scale
+          const px = part === 'name' ? namePx : toLegiblePx(label * scale, sizes)
           bottom += gap * label + px * NODE_TEXT_EXTENT_EM.above
           return [part, { text: texts[part], px, y: bottom }]
         })
