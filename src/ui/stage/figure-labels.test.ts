@@ -7,12 +7,13 @@ import { getTextRect } from '#view-model/scene/figures/marks.ts'
 import { isRectWithin, minPairDistance, rectsOverlap } from '#view-model/scene/layout/geometry.ts'
 import { drawFigure, estimateTextWidth } from '#view-model/scene/testing/figure-drawing.ts'
 import { getFigure, loadFigure } from './figure-registry.ts'
+import { slideViewports } from '#view-model/scene/testing/layout-overlaps.ts'
 
 const BOXES = [
   { width: 1080, height: 670, scale: 1 },
   { width: 390, height: 450, scale: 1 },
   { width: 560, height: 340, scale: 1 },
-  { width: 1800, height: 800, scale: 1.9 },
+  slideViewports.standard,
 ]
 
 async function openRun(id: string, changes: Partial<Scenario> = {}): Promise<Run> {

@@ -18,12 +18,13 @@ import { layOutSmallCluster } from '#view-model/scene/layout/stage-layout.ts'
 import type { StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
 import { getFigure, loadFigure } from './figure-registry.ts'
 import { buildFigureInput } from '#view-model/scene/figures/figure-input.ts'
+import { slideViewports } from '#view-model/scene/testing/layout-overlaps.ts'
 
 const BOXES = {
   laptop: { width: 1080, height: 620, scale: 1 },
   phone: { width: 390, height: 450, scale: 1 },
   essay: { width: 560, height: 340, scale: 1 },
-  projector: { width: 1800, height: 780, scale: 1.6 },
+  projector: slideViewports.standard,
 }
 const textWidth = (text: string, px: number) => text.length * px * 0.52
 

@@ -17,13 +17,14 @@ import type { FigureInput } from '#core/engine/world.ts'
 import { Run } from '#runtime/run.ts'
 import { verdictsAt } from '#runtime/verdicts.ts'
 import type { Figure } from '#view-model/scene/figures/figure.ts'
-import { getTextRect } from '#view-model/scene/figures/marks.ts'
+import { drawLegibleMarks, getTextRect } from '#view-model/scene/figures/marks.ts'
 import { createFigure as createSchedule } from '#view-model/scene/figures/schedule/figure.ts'
 import { getSeparateCanvas } from '#view-model/scene/figures/separate-canvas.ts'
 import { createFigure as createTree } from '#view-model/scene/figures/tree/figure.ts'
 import { isRectWithin, rectsOverlap } from '#view-model/scene/layout/geometry.ts'
 import type { StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
 import { buildFigureInput } from '#view-model/scene/figures/figure-input.ts'
+import { slideViewports } from '#view-model/scene/testing/layout-overlaps.ts'
 
 const LAPTOP = { width: 1080, height: 630, scale: 1 }
 const PHONE = { width: 390, height: 450, scale: 1 }
@@ -32,13 +33,13 @@ const BOXES = [
   PHONE,
   { width: 560, height: 340, scale: 1 },
   { width: 360, height: 200, scale: 1 },
-  { width: 1450, height: 760, scale: 1.9 },
+  slideViewports.wideHalf,
 ]
 
 const textWidth = (text: string, px: number) => 0.55 * px * text.length
 
 const drawTexts = (figure: Figure, box: StageViewport) =>
-  figure.draw({ ...getSeparateCanvas(box), at: 0, textWidth }).filter((mark) => 'text' in mark)
+  drawLegibleMarks(figure, { ...getSeparateCanvas(box), at: 0, textWidth }).filter((mark) => 'text' in mark)
 
 function findLayoutProblems(figure: Figure): readonly string[] {
   return BOXES.flatMap((box) => {
@@ -48,6 +49,7 @@ function findLayoutProblems(figure: Figure): readonly string[] {
     return texts.flatMap(({ text, rect }, i) => {
       const other = texts.slice(0, i).find((one) => rectsOverlap(one.rect, rect))
       if (other) return `${box.width} px: “${text}” overlaps “${other.text}”`
+      if ('minFontPx' in box && /.…$/.test(text)) return `${box.width} px: “${text}” is cut off`
       const isInside = isRectWithin(rect, { left: 0, top: 0, right: box.width, bottom: box.height })
       return isInside ? [] : `${box.width} px: “${text}” is outside`
     })

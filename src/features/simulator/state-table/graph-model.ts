@@ -55,6 +55,6 @@ export function toFigure(graph: StateTableGraph): { readonly figure: Figure; rea
   const figure: Figure =
     'edges' in graph
       ? { description: describeDigraph(graph), draw: (canvas) => drawVerticesAndEdges(graph, area, FONT_SIZE, canvas) }
-      : { description: describeTree(graph), draw: ({ textWidth }) => drawTree(graph, area, FONT_SIZE, textWidth) }
+      : { description: describeTree(graph), draw: (canvas) => drawTree(graph, area, FONT_SIZE, canvas) }
   return { figure, box: { width, height, scale: 1 } }
 }

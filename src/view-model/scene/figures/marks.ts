@@ -1,7 +1,14 @@
 import { getCrossPath, nodeLooks, type NodeLook } from '../nodes/node-look.ts'
 import { distance, lerpPoint, type Point, type Rect } from '../layout/geometry.ts'
 import type { TextWidthMeasurer } from '../layout/occupied-areas.ts'
-import type { ShapeMark, TextMark } from './figure.ts'
+import type { Figure, FigureCanvas, Mark, ShapeMark, TextMark } from './figure.ts'
+import { toLegiblePx } from '../layout/stage-sizes.ts'
+
+/** Returns a figure's marks, with no text below the stage's minimum font size. */
+export const drawLegibleMarks = (figure: Figure | undefined, canvas: FigureCanvas): readonly Mark[] =>
+  (figure?.draw(canvas) ?? []).map((mark) =>
+    'text' in mark ? { ...mark, sizePx: toLegiblePx(mark.sizePx, canvas.box) } : mark,
+  )
 
 const round = (value: number): number => Math.round(value * 10) / 10
 const format = ({ x, y }: Point): string => `${round(x)},${round(y)}`

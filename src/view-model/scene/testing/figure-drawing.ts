@@ -5,6 +5,7 @@ import { usesRingLayout } from '../layout/ring/threshold.ts'
 import { layOutSmallCluster } from '../layout/stage-layout.ts'
 import type { StageViewport } from '../layout/stage-sizes.ts'
 import { testStageViewports } from './layout-overlaps.ts'
+import { drawLegibleMarks } from '../figures/marks.ts'
 
 export const estimateTextWidth = (text: string, sizePx: number): number => text.length * sizePx * 0.56
 
@@ -21,6 +22,6 @@ export function drawFigure(
   const layout = figure?.placement?.layOut(nodes, box, layOutGraph) ?? layOutGraph(nodes, box)
   const { sizes, positions } = layout
   const graph = { box: layout.box, zoom: 1 }
-  const marks = figure?.draw({ box, graph, sizes, positions, at: world.at, textWidth: estimateTextWidth }) ?? []
+  const marks = drawLegibleMarks(figure, { box, graph, sizes, positions, at: world.at, textWidth: estimateTextWidth })
   return { marks, sizes, positions }
 }

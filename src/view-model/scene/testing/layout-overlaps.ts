@@ -4,11 +4,21 @@ import type { StageLayout } from '../layout/stage-layout.ts'
 import type { NodeLayoutInput } from '../layout/partition/columns.ts'
 import { getNodeSlotRects, getTextSlotRect } from '../layout/nodes/reserved-space.ts'
 
+const SLIDE_TEXT = { scale: 1.43, minFontPx: 20 }
+
+/** Stage sizes in a presentation at 16:9 and 4:3, alone and as one side of a comparison. */
+export const slideViewports = {
+  wide: { ...SLIDE_TEXT, width: 1422, height: 568 },
+  standard: { ...SLIDE_TEXT, width: 1067, height: 544 },
+  wideHalf: { ...SLIDE_TEXT, width: 711, height: 510 },
+  standardHalf: { ...SLIDE_TEXT, width: 533, height: 480 },
+}
+
 /** Stage sizes on typical screens, excluding the toolbar. */
 export const testStageViewports = {
   laptop: { width: 956, height: 540, scale: 1 },
   smallLaptop: { width: 796, height: 432, scale: 1 },
-  projector: { width: 1818, height: 668, scale: 27 / 14 },
+  projector: slideViewports.wide,
   phone: { width: 390, height: 352, scale: 1 },
   tablet: { width: 768, height: 491, scale: 1 },
   wall: { width: 3682, height: 1338, scale: 3.16 },

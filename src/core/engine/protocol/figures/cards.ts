@@ -2,7 +2,7 @@ import type { Micros, NodeId } from '../../protocol.ts'
 
 /** The graph with a card beside each server, and a summary of the run. Node ids in texts must already be names. */
 export interface CardsFigure {
-  /** A `star` has its first server above the others. `graph` keeps the layout that the graph has without a figure. */
+  /** A `star` has the server with a card above the others. `graph` keeps the graph's layout without a figure. */
   readonly shape: 'polygon' | 'ring' | 'star' | 'graph'
   readonly servers: readonly NodeId[]
   /** The cards of some or all servers. They replace the servers' rows of cells. */
@@ -26,7 +26,7 @@ export interface Hop {
   readonly to: NodeId
 }
 
-/** A title and one row of cells. The cells shrink to fit, so a card's size depends only on `as` and `note`. */
+/** A title and one row of cells. The cells shrink to fit. On a slide, they wrap instead. */
 export interface Card {
   /** The name of the card's server, for screen readers. */
   readonly label?: string

@@ -1,6 +1,6 @@
 import type { CaptionFocus } from '#core/engine/scenario/schema.ts'
 import type { Figure, FigureCanvas, Mark, ShapeMark, TextMark } from '#view-model/scene/figures/figure.ts'
-import { getTextRect } from '#view-model/scene/figures/marks.ts'
+import { drawLegibleMarks, getTextRect } from '#view-model/scene/figures/marks.ts'
 import type { Rect } from '#view-model/scene/layout/geometry.ts'
 import { setElementStageTarget } from '../../input/element-targets.ts'
 import { CachedSvgElement } from '../svg/cached-element.ts'
@@ -40,7 +40,7 @@ export class FigureLayer {
     if (inputs.every((input, i) => input === this.inputs[i])) return this.textAreas
     this.inputs = inputs
     const isDimmed = ({ key }: Mark) => focus !== undefined && key !== undefined && !focus.marks?.includes(key)
-    const marks = (figure?.draw({ ...canvas, textWidth }) ?? []).map((mark) =>
+    const marks = drawLegibleMarks(figure, { ...canvas, textWidth }).map((mark) =>
       isDimmed(mark) ? { ...mark, isDimmed: true } : mark,
     )
     const texts = marks.filter((mark) => 'text' in mark)

@@ -19,7 +19,7 @@ export function createFigure(full: CardsFigure): Figure {
   return {
     description: describe(data),
     placement: {
-      key: [shape, cards.length, ...heights, footnote === undefined].join(),
+      key: [shape, ...(data.cards?.keys() ?? []), ...heights, footnote === undefined].join(),
       layOut: createNodeLayout(data),
     },
     hidesRows: cards.length > 0 || data.hidesRows === true,
@@ -45,7 +45,7 @@ function draw(full: CardsFigure, figureCanvas: FigureCanvas): readonly Mark[] {
       ...drawCard(cards?.get(node) as Card, rect, canvas),
     ]),
     ...summary.flatMap((card, i) => drawCard(card, summaryAreas[i] as Rect, canvas)),
-    ...(footnote ? [drawSmallText(footnote, getStageBounds(box), box.height - em, canvas)] : []),
+    ...(footnote ? drawSmallText(footnote, getStageBounds(box), box.height - em, canvas) : []),
   ]
 }
 

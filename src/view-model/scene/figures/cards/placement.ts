@@ -1,5 +1,5 @@
 import type { NodeId } from '#core/engine/protocol.ts'
-import type { CardsFigure } from '#core/engine/protocol/figures/cards.ts'
+import type { Card, CardsFigure } from '#core/engine/protocol/figures/cards.ts'
 import { sum } from '#lib/lists.ts'
 import { omit } from '#lib/omit.ts'
 import {
@@ -15,7 +15,7 @@ import { CROWN_HEIGHT, getNodeRect, getStageBounds } from '../../layout/nodes/ex
 import { layOutAt } from '../../layout/stage-layout.ts'
 import { getMaxNodeRadius, getStageElementSizes, type StageViewport } from '../../layout/stage-sizes.ts'
 import type { FigureLayout } from '../figure.ts'
-import { getCardFontPx, getCardHeight, isWide, type CardCanvas } from './card.ts'
+import { getCardFontPx, getCardHeight, isWide, measureWrapping, type CardCanvas } from './card.ts'
 
 const MARGIN_PX = 6
 const FOOTNOTE_EM = 1.6
@@ -26,8 +26,21 @@ const CARD_GAP_EM = 0.9
 /** The room around a ring for the arcs of its trips. */
 export const TRIPS_EM = 3.2
 
-const getCardWidth = (box: StageViewport, em: number): number =>
-  Math.min(14 * em, box.width * (isWide(box) ? 0.26 : 0.5) - 2 * MARGIN_PX)
+/** The largest widths of a card and of the summary. They need more room where their text cannot shrink. */
+const getMaxWidths = ({ minFontPx }: StageViewport) =>
+  minFontPx
+    ? { cardEm: 20, cardShare: 0.28, summaryEm: 50, ringShare: 1 }
+    : { cardEm: 14, cardShare: 0.26, summaryEm: 36, ringShare: 0.8 }
+
+function getCardWidth(box: StageViewport, em: number): number {
+  const { cardEm, cardShare } = getMaxWidths(box)
+  return Math.min(cardEm * em, box.width * (isWide(box) ? cardShare : 0.5) - 2 * MARGIN_PX)
+}
+
+function getWrappedHeight(card: Card, width: number, wrapsCells: boolean, canvas: CardCanvas): number {
+  const { title, cells, note } = measureWrapping(card, width, canvas)
+  return getCardHeight(card, canvas.em) + title + note + (wrapsCells ? cells : 0)
+}
 
 const hasSummaryInRing = ({ shape, servers }: CardsFigure): boolean => shape === 'ring' && servers.length > 3
 
@@ -48,7 +61,7 @@ function splitStage(data: CardsFigure, box: StageViewport, em: number): { graph:
   const cardHeights = hasSummaryInRing(data) ? [] : summary.map((card) => getCardHeight(card, em))
   const bottom = height - footnoteHeight
   const top = bottom - Math.max(0, ...cardHeights)
-  const half = Math.min(width / 2, 18 * em)
+  const half = Math.min(width, getMaxWidths(box).summaryEm * em) / 2
   return { graph: { ...box, height: top }, summary: { left: width / 2 - half, right: width / 2 + half, top, bottom } }
 }
 
@@ -64,15 +77,13 @@ export const createNodeLayout =
     const data = fitToStage(full, box, em)
     const { graph } = splitStage(data, box, em)
     if (data.shape === 'graph') return layOutGraph(nodes, graph)
-    const servers = nodes.filter(({ client }) => !client)
+    const isHub = (id: NodeId) => data.shape === 'star' && data.cards?.has(id) === true
+    const servers = nodes.filter(({ client }) => !client).toSorted((a, b) => Number(isHub(b.id)) - Number(isHub(a.id)))
     const clients = nodes.filter(({ client }) => client)
     const place = (radius: number) => placeServers(data, servers.length, clients.length > 0, graph, radius, em)
     const largest = getMaxNodeRadius(box, Math.max(4, servers.length))
-    const radius = clamp(
-      minPairDistance(place(largest)) * (data.shape === 'ring' && isWide(box) ? 0.22 : 0.3),
-      em,
-      largest,
-    )
+    const isSpacious = data.shape === 'ring' && (isWide(box) || Boolean(box.minFontPx))
+    const radius = clamp(minPairDistance(place(largest)) * (isSpacious ? 0.22 : 0.3), em, largest)
     const sizes = getStageElementSizes(radius, box)
     const points = place(radius)
     // Clients alternate between the left and the right edge, between the first server and the last ones.
@@ -139,14 +150,20 @@ export function placeSummary(data: CardsFigure, servers: readonly Point[], canva
   if (!hasSummaryInRing(data)) {
     const area = splitStage(data, box, em).summary
     const width = (area.right - area.left) / summary.length
-    return summary.map((_, i) => ({ ...area, left: area.left + i * width, right: area.left + (i + 1) * width }))
+    return summary.map((card, i) => ({
+      ...area,
+      top: Math.min(area.top, area.bottom - getWrappedHeight(card, width, false, canvas)),
+      left: area.left + i * width,
+      right: area.left + (i + 1) * width,
+    }))
   }
   const center = getCentroid(servers)
   const inner = Math.min(...servers.map(({ x, y }) => Math.hypot(x - center.x, y - center.y))) - sizes.radius
-  const half = Math.max(inner * 0.8, 4 * em)
-  let top = center.y - sum(summary.map((card) => getCardHeight(card, em))) / 2
+  const half = Math.max(inner * getMaxWidths(box).ringShare, 4 * em)
+  const getHeight = (card: Card) => getWrappedHeight(card, 2 * half, true, canvas)
+  let top = center.y - sum(summary.map(getHeight)) / 2
   return summary.map((card) => {
-    const rect = { left: center.x - half, right: center.x + half, top, bottom: top + getCardHeight(card, em) }
+    const rect = { left: center.x - half, right: center.x + half, top, bottom: top + getHeight(card) }
     top = rect.bottom
     return rect
   })
@@ -161,10 +178,15 @@ const DIRECTIONS = [
 const WIDTH_FRACTIONS = [1, 0.8, 0.6]
 
 /**
- * Puts each card on the side of its server that is free, preferably away from the others and their links. The
- * result does not depend on the cards' contents, so they stay in place. A card that has no free side is left out.
+ * Puts each card on the side of its server that is free, preferably away from the others and their links. Only
+ * wrapping changes a card's size, so cards mostly stay in place. A card that has no free side is left out.
  */
 export function placeCards(data: CardsFigure, canvas: CardCanvas): ReadonlyMap<NodeId, Rect> {
+  const wrapped = placeEachCard(data, true, canvas)
+  return wrapped.size === data.cards?.size ? wrapped : placeEachCard(data, false, canvas)
+}
+
+function placeEachCard(data: CardsFigure, wrapsCells: boolean, canvas: CardCanvas): ReadonlyMap<NodeId, Rect> {
   const { box, em, sizes, positions } = canvas
   const bounds = getStageBounds(splitStage(data, box, em).graph)
   const servers = data.servers.flatMap((id) => positions.get(id) ?? [])
@@ -178,12 +200,12 @@ export function placeCards(data: CardsFigure, canvas: CardCanvas): ReadonlyMap<N
   for (const [id, card] of data.cards ?? []) {
     const node = positions.get(id)
     if (!node) continue
-    const halfHeight = getCardHeight(card, em) / 2
     const gap = sizes.radius + CARD_GAP_EM * em
     const outward = Math.hypot(node.x - center.x, node.y - center.y) || 1
     const candidates = WIDTH_FRACTIONS.flatMap((fraction) =>
       DIRECTIONS.map(({ x, y }) => {
         const half = (getCardWidth(box, em) * fraction) / 2
+        const halfHeight = getWrappedHeight(card, 2 * half, wrapsCells, canvas) / 2
         const middle = {
           x: clamp(node.x + x * (gap + half), bounds.left + half, bounds.right - half),
           y: clamp(node.y + y * (gap + halfHeight), bounds.top + halfHeight, bounds.bottom - halfHeight),

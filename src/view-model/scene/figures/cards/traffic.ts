@@ -4,6 +4,7 @@ import type { Mark } from '../figure.ts'
 import { boxPath, discPath, drawArrow, linePath } from '../marks.ts'
 import { drawCells, type CardCanvas } from './card.ts'
 import { getCentroid, TRIPS_EM } from './placement.ts'
+import { toLegiblePx } from '../../layout/stage-sizes.ts'
 
 /** Returns the part of a hop's link between the rims of its nodes, or nothing if one of them is not shown. */
 function getSegments({ from, to }: Hop, { positions, sizes }: CardCanvas): readonly { from: Point; to: Point }[] {
@@ -24,7 +25,7 @@ const PARKING_FRACTIONS = [0.15, 0.22, 0.29, 0.36, 0.43, 0.5, 0.6, 0.7]
 /** Draws each held-back message on a dashed arrow, at the first place that is free. */
 export function drawParked({ parked = [] }: CardsFigure, canvas: CardCanvas): readonly Mark[] {
   const { positions, sizes, textWidth } = canvas
-  const em = Math.max(canvas.em * 0.8, sizes.small * 0.92)
+  const em = toLegiblePx(Math.max(canvas.em * 0.8, sizes.small * 0.92), sizes)
   const taken: Rect[] = [...positions.values()].map((point) => rectAround(point, sizes.radius, sizes.radius))
   return parked.flatMap(({ text, detail = '', ...hop }) =>
     getSegments(hop, canvas).flatMap((segment): readonly Mark[] => {

@@ -3,6 +3,7 @@ import { clamp, rectAround, type Point, type Rect } from '../../layout/geometry.
 import type { TextWidthMeasurer } from '../../layout/occupied-areas.ts'
 import type { FigureCanvas, Mark, TextMark, Tone } from '../figure.ts'
 import { boxPath, discPath } from '../marks.ts'
+import { wrapAtMinFont } from '../text-blocks.ts'
 
 /** A canvas with the font size of the flow's texts. */
 export type FlowCanvas = FigureCanvas & { readonly em: number }
@@ -17,7 +18,7 @@ export const STATUS_TONES: Readonly<Record<FlowStatus, Tone>> = {
 
 /** The height of a card, including the gap below it. */
 export const CARD_EM = 2.1
-const CAPTION_EM = 1.5
+export const CAPTION_EM = 1.5
 const PADDING_EM = 0.55
 const DIAL_EM = 0.55
 
@@ -54,8 +55,12 @@ export const getCardsWidth = ({ cards = [] }: FlowNode, { em, textWidth }: FlowC
   Math.max(0, ...cards.map(({ text }) => textWidth(text, em))) + 2 * PADDING_EM * em + 1
 
 /** Stacks a node's cards from the top of `area`. If they do not all fit, the last line says how many are left out. */
-export function drawCards({ id, cards = [] }: FlowNode, area: Rect, canvas: FlowCanvas): readonly Mark[] {
+export function drawCards({ id, cards: whole = [] }: FlowNode, area: Rect, canvas: FlowCanvas): readonly Mark[] {
   const { em } = canvas
+  const cards = whole.flatMap((card) =>
+    card.isCaption ? wrapAtMinFont(card.text, area.right - area.left, canvas).map((text) => ({ ...card, text })) : card,
+  )
+
   const marks: Mark[] = []
   let top = area.top
   for (const [i, card] of cards.entries()) {

@@ -17,6 +17,7 @@ import { findLinkBend } from '../../network/link-curve.ts'
 import type { Figure, FigureCanvas, Mark, TextMark } from '../figure.ts'
 import { drawArrow, getTextRect } from '../marks.ts'
 import {
+  CAPTION_EM,
   CARD_EM,
   drawCards,
   drawHeading,
@@ -34,6 +35,8 @@ const RESULT_EM = 4.4
 /** The width from which the last column has its cards beside its nodes instead of below them. */
 const WIDE_EM = 48
 const SIDE_EM = 9.5
+/** The height that a node needs to hold its name. */
+const MIN_NODE_EM = 2.4
 /** The vertical positions of the three rows of a flow that has nodes above its columns, as fractions of the height. */
 const TIERS = { above: 0.09, columns: 0.52, below: 0.88 }
 
@@ -82,7 +85,9 @@ function layOut(flow: NodeFlow, nodes: readonly NodeLayoutInput[], box: StageVie
     const end = flow.result && index === 0 && placed.length > 1 ? Math.min(bottom, height - RESULT_EM * em) : bottom
     const slot = (end - top) / Math.max(1, placed.length)
     const cards = hasCardsBeside(column) ? 0 : Math.min((column.cardCount ?? 0) * CARD_EM * em, slot * 0.6)
-    return { placed, slot, cards }
+    // A slide has no spare height, so it reserves a line for the cards' caption, such as `stale`.
+    const hasCaption = box.minFontPx && cards > 0 && slot - cards > (CAPTION_EM + MIN_NODE_EM) * em
+    return { placed, slot, cards: cards + (hasCaption ? CAPTION_EM * em : 0) }
   })
   const radius = clamp(
     Math.min(

@@ -4,7 +4,7 @@ import { sum } from '#lib/lists.ts'
 import { clamp, type Point, type Rect } from '../../layout/geometry.ts'
 import type { NodeLayoutInput } from '../../layout/partition/columns.ts'
 import { layOutAt, type StageLayout } from '../../layout/stage-layout.ts'
-import { getStageElementSizes, type StageViewport } from '../../layout/stage-sizes.ts'
+import { getStageElementSizes, toLegiblePx, type StageViewport } from '../../layout/stage-sizes.ts'
 import type { Figure, FigureCanvas, Mark, TextMark } from '../figure.ts'
 import { drawArrow } from '../marks.ts'
 import { splitStage } from '../stage-split.ts'
@@ -15,7 +15,7 @@ const GRAPH_SHARE = 0.34
 const WIDTHS = { data: 3.1, tasks: 6, gap: 0.9, step: 3.2 }
 const HEADING_EM = 2.2
 const TAG_EM = 1.4
-const MIN_ROW_EM = 3.3
+const MIN_ROW_EM = { usual: 3.3, onSlide: 3 }
 
 /** Tasks in stages from left to right, beside the graph of the nodes that run them. */
 export const createTaskFlow = (flow: TaskFlow): Figure => ({
@@ -57,7 +57,11 @@ function draw({ stages }: TaskFlow, stage: FigureCanvas): readonly Mark[] {
   const { rest: area } = splitStage(stage.box, GRAPH_SHARE)
   const width = area.right - area.left
   const height = area.bottom - area.top
-  const em = clamp(Math.min(width / 38, height / 30), stage.sizes.small * 0.93, stage.sizes.small * 1.3)
+  const em = clamp(
+    Math.min(width / 38, height / 30),
+    toLegiblePx(stage.sizes.small * 0.93, stage.box),
+    stage.sizes.small * 1.3,
+  )
   const canvas = { ...stage, em }
   const shares = stages.map(({ inputHeading, tasks }, i) => ({
     gap: i === 0 ? 0 : inputHeading ? WIDTHS.step : WIDTHS.gap,
@@ -66,7 +70,8 @@ function draw({ stages }: TaskFlow, stage: FigureCanvas): readonly Mark[] {
   const unit = width / sum(shares.map(({ gap, own }) => gap + own))
   const headingY = area.top + em * 1.2
   const top = area.top + HEADING_EM * em
-  const capacity = Math.max(2, Math.floor((area.bottom - top) / (MIN_ROW_EM * em)))
+  const minRowEm = MIN_ROW_EM[stage.box.minFontPx ? 'onSlide' : 'usual']
+  const capacity = Math.max(2, Math.floor((area.bottom - top) / (minRowEm * em)))
   const countRows = (tasks: readonly FlowTask[]) => Math.min(tasks.length, capacity)
   const tightestRow = (area.bottom - top) / Math.max(1, ...stages.map(({ tasks }) => countRows(tasks)))
   const boxHeight = Math.min(3 * em, tightestRow - (TAG_EM + 0.3) * em)
@@ -111,9 +116,13 @@ function drawInputs({ inputs }: FlowTask, sources: readonly Rect[], box: Rect, e
   })
 }
 
-function drawTask({ tags, status, words, worker: node }: FlowTask, box: Rect, { em, textWidth }: FlowCanvas): Mark[] {
+function drawTask(
+  { tags, status, words, worker: node }: FlowTask,
+  box: Rect,
+  { em, sizes, textWidth }: FlowCanvas,
+): Mark[] {
   const width = box.right - box.left
-  const tagPx = em * 0.9
+  const tagPx = toLegiblePx(em * 0.9, sizes)
   const tag = tags
     .map((_, i) => tags.slice(0, i + 1).join(' · '))
     .findLast((text) => textWidth(text, tagPx) <= width + em)

@@ -1,25 +1,34 @@
 import type { Belief, MatrixData, MatrixRow } from '#core/engine/protocol/figures/matrix.ts'
 import { nodeLooks } from '../../nodes/node-look.ts'
 import { clamp, type Rect } from '../../layout/geometry.ts'
-import { isPortraitStage, type StageViewport } from '../../layout/stage-sizes.ts'
-import type { Figure, FigureCanvas, Mark, TextMark, Tone } from '../figure.ts'
+import { isNarrowSlideStage, isPortraitStage, type StageViewport } from '../../layout/stage-sizes.ts'
+import type { Figure, FigureCanvas, FigureLayout, Mark, TextMark, Tone } from '../figure.ts'
 import { boxPath } from '../marks.ts'
 import { splitStage } from '../stage-split.ts'
 import { drawProbe } from './probe.ts'
 
-const GRAPH_SHARE = { beside: 0.54, above: 0.62 }
+const GRAPH_SHARE = { beside: 0.54, onSlide: 0.46, above: 0.62 }
 /** The heights of the title, the column headings and the legend, and the width of the row headings. */
 const MARGINS_EM = { title: 1.9, heading: 1.5, legend: 1.7, side: 2.8 }
 const MAX_CELL_EM = { width: 5.4, height: 4.2 }
 const WORD_CELL_EM = 4.4
 const TONES = { suspect: 'warning', dead: 'ink' } as const satisfies Partial<Record<Belief['is'], Tone>>
 
-const split = (box: StageViewport) => splitStage(box, isPortraitStage(box) ? GRAPH_SHARE.above : GRAPH_SHARE.beside)
+function split(box: StageViewport) {
+  const beside = box.minFontPx && !isNarrowSlideStage(box) ? GRAPH_SHARE.onSlide : GRAPH_SHARE.beside
+  return splitStage(box, isPortraitStage(box) ? GRAPH_SHARE.above : beside)
+}
+
+/** On a slide, the probe's title has its own line below the graph. */
+const layOut: FigureLayout = (nodes, box, layOutGraph) => {
+  const { graph } = split(box)
+  return layOutGraph(nodes, { ...graph, height: graph.height - MARGINS_EM.heading * (box.minFontPx ?? 0) })
+}
 
 /** The graph with the path of one probe, beside a matrix of what each member believes about the others. */
 export const createFigure = (matrix: MatrixData): Figure => ({
   description: matrix.description,
-  placement: { key: '', layOut: (nodes, box, layOutGraph) => layOutGraph(nodes, split(box).graph) },
+  placement: { key: '', layOut },
   hidesData: true,
   draw(canvas) {
     const { graph, rest } = split(canvas.box)

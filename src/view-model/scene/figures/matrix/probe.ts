@@ -17,9 +17,10 @@ export function drawProbe({ title, hops }: Probe, graph: StageViewport, canvas: 
   const arrows = hops.flatMap((hop) => createArrow(hop, canvas) ?? [])
   const lines = arrows.map(({ line }) => line)
   const placeLabel = createLabelPlacer({ ...canvas, box: graph }, [], lines)
+  const titleY = graph.minFontPx ? graph.height - em * 0.8 : em * 1.2
   return [
     ...arrows.flatMap(({ curve, tone, isDashed }) => drawArrow(curve, { tone, strokePx: em * 0.17, isDashed })),
-    ...placeLabel({ text: title, anchor: 'start', tone: 'muted', isBold: true }, { x: em * 0.8, y: em * 1.2 }),
+    ...placeLabel({ text: title, anchor: 'start', tone: 'muted', isBold: true }, { x: em * 0.8, y: titleY }),
     ...[...groupBy(arrows, ({ text }) => text)].flatMap(([text, same]) =>
       placeLabel({ text, tone: same[0]?.tone, isBold: true }, ...same.flatMap(({ places }) => places)),
     ),

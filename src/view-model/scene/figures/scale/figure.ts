@@ -1,11 +1,12 @@
 import { scaleLinear, type ScaleLinear } from 'd3-scale'
 import type { ScaleData, ScaleMove, ScaleTrack } from '#core/engine/protocol/figures/scale.ts'
-import type { Rect } from '../../layout/geometry.ts'
+import { clamp, type Rect } from '../../layout/geometry.ts'
 import type { Figure, FigureCanvas, FigureLayout, Mark } from '../figure.ts'
 import { describeHeadline, drawHeadline } from '../headline.ts'
 import { createLabelPlacer, type LabelPlacer } from '../label-placer.ts'
 import { boxPath, discPath, drawArrow, linePath } from '../marks.ts'
 import { getSideArea, layOutBesideFigure } from '../side-area.ts'
+import { isNarrowSlideStage, type StageViewport } from '../../layout/stage-sizes.ts'
 
 interface Scale extends FigureCanvas {
   readonly toX: ScaleLinear<number, number>
@@ -15,6 +16,8 @@ interface Scale extends FigureCanvas {
 
 /** The height of the strip below the graph that a small stage has for the headline, at font scale 1. */
 const STRIP_PX = 56
+const MIN_HEADLINE_EM = 3.2
+const MIN_TRACK_PITCH_EM = 1.3
 const MAX_TRACK_PITCH_EM = 6.5
 /** Among more bars than this, those that are much thinner than a pixel are left out instead of being exaggerated. */
 const MAX_UNCROWDED_BARS = 20
@@ -23,15 +26,28 @@ const MIN_BAR_PX = 0.02
 const layOutAboveStrip: FigureLayout = (nodes, box, layOutGraph) =>
   layOutGraph(nodes, { ...box, height: box.height - STRIP_PX * box.scale })
 
+/** Gives the tracks the whole width, and a line of text each. */
+const layOutAboveTracks =
+  (count: number): FigureLayout =>
+  (nodes, box, layOutGraph) => {
+    const tracksPx = (MIN_HEADLINE_EM + count * MIN_TRACK_PITCH_EM) * (box.minFontPx ?? 0)
+    return layOutGraph(nodes, { ...box, height: clamp(box.height - tracksPx, box.height / 3, box.height / 2) })
+  }
+
+function chooseLayout({ tracks, formatTick }: ScaleData, box: StageViewport): FigureLayout {
+  if (box.isSmall) return layOutAboveStrip
+  // Tracks without an axis have their values beside them, which need the width.
+  return isNarrowSlideStage(box) && !formatTick ? layOutAboveTracks(tracks.length) : layOutBesideFigure
+}
+
 export function createFigure(data: ScaleData): Figure {
   const { headline, tracks } = data
   const texts = tracks.flatMap(({ name, text }) => (text === undefined ? [] : `${name}: ${text}`))
   return {
     description: [describeHeadline(headline), ...texts].join('; '),
     placement: {
-      key: 'scale',
-      layOut: (nodes, box, layOutGraph) =>
-        (box.isSmall ? layOutAboveStrip : layOutBesideFigure)(nodes, box, layOutGraph),
+      key: `scale ${tracks.length}`,
+      layOut: (nodes, box, layOutGraph) => chooseLayout(data, box)(nodes, box, layOutGraph),
     },
     hidesClocks: data.showsClocks === true,
     followsPlayhead: true,
@@ -47,7 +63,7 @@ function drawScale(data: ScaleData, canvas: FigureCanvas): readonly Mark[] {
   const { small } = canvas.sizes
   const side = getSideArea(canvas)
   const height = side.bottom - side.top
-  const headlineHeight = Math.min(small * 10, Math.max(small * 3.2, height * 0.22))
+  const headlineHeight = Math.min(small * 10, Math.max(small * MIN_HEADLINE_EM, height * 0.22))
   const axisHeight = formatTick ? small * 1.5 : 0
   const pitch = Math.min(small * MAX_TRACK_PITCH_EM, (height - headlineHeight - 2 * axisHeight) / tracks.length)
   const top = side.top + (height + headlineHeight - pitch * tracks.length) / 2

@@ -3,18 +3,32 @@ import type { Digraph, DigraphEdge, DigraphVertex } from '#core/engine/protocol/
 import { clamp, distance, lerpPoint, minPairDistance, rectAround } from '../../layout/geometry.ts'
 import type { Point, Rect } from '../../layout/geometry.ts'
 import type { FigureCanvas, Mark, TextMark, Tone } from '../figure.ts'
-import { fitLine, getLinesHeight, stackLines, type TextLine } from '../text-blocks.ts'
+import {
+  fitLine,
+  fitLines,
+  getLinesHeight,
+  getMinTextWidth,
+  wrapAtMinFont,
+  stackLines,
+  type TextLine,
+} from '../text-blocks.ts'
 import { TextBlockPlacer } from '../label-placer.ts'
 import { discPath, drawArrow, linePath } from '../marks.ts'
+import { toLegiblePx } from '../../layout/stage-sizes.ts'
 
 /** A lower graph has no legend, and only the first line of its verdict. */
 const LEGEND_FROM_EM = 17
 /** A smaller vertex has no room for its detail. */
 const DETAIL_FROM_EM = 2.5
+/** The width of the text in a vertex, relative to its radius. */
+const VERTEX_TEXT_WIDTH = 1.75
+/** The width of a low graph whose labels cannot shrink. */
+const LABELED_SPAN_EM = 15
+const WRAPPED_LABEL_EM = 6
 /** The distance of a curve's control point from the straight line, relative to its length. */
 const BEND = { pair: 0.3, line: 0.42 }
 
-type Canvas = Pick<FigureCanvas, 'at' | 'textWidth'>
+type Canvas = Pick<FigureCanvas, 'at' | 'box' | 'textWidth'>
 
 /** A quadratic curve. `outward` is a unit vector that points from its middle to the side of its label. */
 interface Curve {
@@ -42,16 +56,20 @@ export function describeDigraph({ title, vertices, edges, verdict = [] }: Digrap
 /** Draws the title at the top of `area`, the verdict and the legend at its bottom, and the graph in between. */
 export function drawDigraph(graph: Digraph, area: Rect, em: number, canvas: Canvas): readonly Mark[] {
   const { title, verdict = [], legend = [], isViolation } = graph
-  const fit = (line: TextLine) => fitLine(line, area.right - area.left, canvas.textWidth)
+  const width = area.right - area.left
+  const fit = (line: TextLine) => fitLine(line, width, canvas)
   const isRoomy = area.bottom - area.top > LEGEND_FROM_EM * em
   const tone = isViolation ? 'lost' : graph.edges.some(({ isInCycle }) => isInCycle) ? 'warning' : 'ink'
   const verdictLines = verdict
     .slice(0, isRoomy ? 2 : 1)
-    .map((text, i) => fit({ text, sizePx: i === 0 && isRoomy ? 1.2 * em : em, isBold: i === 0, tone }))
-  const legendLines = (isRoomy ? legend : []).map((text) => fit({ text, sizePx: 0.9 * em, tone: 'muted' }))
+    .flatMap((text, i) =>
+      fitLines<TextLine>({ text, sizePx: i === 0 && isRoomy ? 1.2 * em : em, isBold: i === 0, tone }, width, canvas),
+    )
+  const hasLegend = isRoomy && legend.every((text) => getMinTextWidth(text, canvas) <= width)
+  const legendLines = (hasLegend ? legend : []).map((text) => fit({ text, sizePx: 0.9 * em, tone: 'muted' }))
   const legendTop = area.bottom - getLinesHeight(legendLines)
   // The verdict's room is always reserved, so that the graph does not move.
-  const verdictTop = legendTop - (isRoomy ? 3.2 : 1.3) * em
+  const verdictTop = legendTop - Math.max((isRoomy ? 3.2 : 1.3) * em, getLinesHeight(verdictLines))
   const x = (area.left + area.right) / 2
   const heading = fit({ text: title, sizePx: em, isBold: true, tone: 'muted', anchor: 'start' })
   return [
@@ -64,7 +82,7 @@ export function drawDigraph(graph: Digraph, area: Rect, em: number, canvas: Canv
 
 export function drawVerticesAndEdges(graph: Digraph, area: Rect, em: number, canvas: Canvas): readonly Mark[] {
   const { vertices, order, isViolation } = graph
-  const { points, radius } = placeVertices(graph, area, em)
+  const { points, radius } = placeVertices(graph, area, em, canvas)
   const placer = new TextBlockPlacer(area, canvas.textWidth)
   const getPoint = (id: string) => points[vertices.findIndex((vertex) => vertex.id === id)]
   const edges = graph.edges.flatMap((edge) => {
@@ -93,7 +111,8 @@ export function drawVerticesAndEdges(graph: Digraph, area: Rect, em: number, can
 }
 
 /** Spreads the vertices over the area, clockwise or along its longer side. They stay in place while the edges change. */
-function placeVertices({ vertices: { length: count }, order }: Digraph, area: Rect, em: number) {
+function placeVertices({ vertices, order }: Digraph, area: Rect, em: number, canvas: Canvas) {
+  const count = vertices.length
   const width = area.right - area.left
   const height = area.bottom - area.top
   const isLine = order !== undefined || count <= 2
@@ -103,14 +122,16 @@ function placeVertices({ vertices: { length: count }, order }: Digraph, area: Re
     const angle = (2 * Math.PI * (count % 2 === 0 ? i - 0.5 : i)) / count
     return { x: Math.sin(angle), y: -Math.cos(angle) }
   })
-  const maxRadius = clamp(Math.min(width, height) / 8.2, 1.15 * em, 3 * em)
+  const minRadius = Math.max(0, ...vertices.map(({ text }) => getMinTextWidth(text, canvas))) / VERTEX_TEXT_WIDTH
+  const maxRadius = clamp(Math.min(width, height) / 8.2, Math.max(1.15 * em, minRadius), 3 * em)
   const endLabel = order ? (isVertical ? 1.6 : 4.9) * em : 0
   const spanX = width - 2 * (maxRadius + (isVertical ? 0 : endLabel)) - 0.5 * em
   const spanY = height - 2 * (maxRadius + (isVertical ? endLabel : 0)) - 0.5 * em
-  const xs = spread(shape, 'x', (area.left + area.right) / 2, isLine ? spanX : Math.min(spanX, 2.6 * spanY))
+  const maxSpanX = Math.max(2.6 * spanY, LABELED_SPAN_EM * (canvas.box.minFontPx ?? 0))
+  const xs = spread(shape, 'x', (area.left + area.right) / 2, isLine ? spanX : Math.min(spanX, maxSpanX))
   const ys = spread(shape, 'y', (area.top + area.bottom) / 2, isLine ? spanY : Math.min(spanY, 0.95 * spanX))
   const points = xs.map((x, i) => ({ x, y: ys[i] ?? 0 }))
-  return { points, radius: Math.min(maxRadius, 0.33 * minPairDistance(points)) }
+  return { points, radius: Math.min(maxRadius, Math.max(minRadius, 0.33 * minPairDistance(points))) }
 }
 
 /** Scales one coordinate of the points, so that they cover `span` around `center`. */
@@ -157,14 +178,14 @@ function drawEdge(edge: DigraphEdge, tone: Tone, curve: Curve, em: number): read
   ]
 }
 
-function getLabelLines(edge: DigraphEdge, tone: Tone, em: number, { at }: Canvas): readonly TextLine[] {
+function getLabelLines(edge: DigraphEdge, tone: Tone, em: number, { at, box }: Canvas): readonly TextLine[] {
   const { label, action, probes = [], timesOutAt, isPast } = edge
   const actions = probes.length > 0 ? probes.slice(0, 2).map((probe) => probe.label) : action ? [action] : []
   const remainingMs = timesOutAt === undefined ? [] : [Math.max(0, Math.ceil(microsToMs(timesOutAt - at)))]
   return [
     ...actions.map((text): TextLine => ({ text, sizePx: em, tone: 'client', isBold: true })),
     ...remainingMs.map((ms) => ({ text: `times out in ${ms} ms`, sizePx: em, isBold: true })),
-    ...label.map((text) => ({ text, sizePx: isPast ? 0.9 * em : em, tone })),
+    ...label.map((text) => ({ text, sizePx: isPast ? toLegiblePx(0.9 * em, box) : em, tone })),
   ]
 }
 
@@ -180,7 +201,10 @@ function placeEdgeLabel(all: readonly TextLine[], curve: Curve, em: number, plac
       ),
     )
   }
-  const versions = all.map((_, omitted) => all.slice(0, all.length - omitted))
+  const wrap = (line: TextLine) =>
+    wrapAtMinFont(line.text, WRAPPED_LABEL_EM * em, canvas).map((text) => ({ ...line, text }))
+  const whole = all.map((_, omitted) => all.slice(0, all.length - omitted))
+  const versions = canvas.box.minFontPx ? [...whole, ...whole.map((lines) => lines.flatMap(wrap))] : whole
   // A label inside a bend could be read as that of the opposite edge, so it is the last choice.
   const sidesInOrder = isStraight ? [[1, -1]] : [[1], [-1]]
   placer.place(
@@ -207,11 +231,13 @@ function placeEndLabels(
 function drawVertex(vertex: DigraphVertex, center: Point, radius: number, em: number, canvas: Canvas): readonly Mark[] {
   const { text, detail, hasEnded, node } = vertex
   const tone = hasEnded ? 'muted' : 'ink'
+  const width = VERTEX_TEXT_WIDTH * radius
+  const hasDetail = detail && radius >= DETAIL_FROM_EM * em && getMinTextWidth(detail, canvas) <= width
   const lines: readonly TextLine[] = [
     { text, sizePx: clamp(0.5 * radius, Math.min(em, radius), 1.4 * em), tone, isBold: true },
-    ...(detail && radius >= DETAIL_FROM_EM * em ? [{ text: detail, sizePx: 0.85 * em, tone: 'muted' as const }] : []),
+    ...(hasDetail ? [{ text: detail, sizePx: 0.85 * em, tone: 'muted' as const }] : []),
   ]
-  const fitted = lines.map((line) => fitLine(line, 1.75 * radius, canvas.textWidth))
+  const fitted = lines.map((line) => fitLine(line, width, canvas))
   return [
     { path: discPath(center, radius), fill: 'bg', tone, strokePx: hasEnded ? 1.5 : 2.5, node },
     ...stackLines(fitted, center).map((line): TextMark => ({ ...line, node })),

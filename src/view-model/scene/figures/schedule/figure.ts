@@ -1,4 +1,4 @@
-import type { Digraph, Schedule } from '#core/engine/protocol/figures/schedule.ts'
+import type { Schedule } from '#core/engine/protocol/figures/schedule.ts'
 import type { Rect } from '../../layout/geometry.ts'
 import type { StageViewport } from '../../layout/stage-sizes.ts'
 import type { Figure } from '../figure.ts'
@@ -10,13 +10,16 @@ import { drawSteps } from './steps.ts'
 const STEPS_SHARE = 0.58
 /** Its share of the height above a graph whose vertices are on a line. */
 const STEPS_SHARE_ABOVE_LINE = 0.66
+/** The least widths side by side, in multiples of the stage's minimum font size. */
+const MIN_COLUMN_EM = 6.5
+const MIN_GRAPH_EM = 13
 
 export const createFigure = (schedule: Schedule): Figure => ({
   description: `${describeSteps(schedule)} ${describeDigraph(schedule.graph)}`,
   isAnimated: schedule.graph.edges.some(({ timesOutAt, probes }) => timesOutAt !== undefined || probes?.length),
   draw(canvas) {
     const em = getFigureFontPx(canvas)
-    const [steps, graph] = splitStage(canvas.box, em, schedule.graph)
+    const [steps, graph] = splitStage(canvas.box, em, schedule)
     return [...drawSteps(schedule, steps, em, canvas), ...drawDigraph(schedule.graph, graph, em, canvas)]
   },
 })
@@ -27,12 +30,14 @@ function describeSteps({ title, steps, footnote = '' }: Schedule): string {
 }
 
 /** Puts the graph beside the schedule, or below it on a narrow stage. */
-function splitStage({ width, height }: StageViewport, em: number, { vertices, order }: Digraph): readonly [Rect, Rect] {
+function splitStage(box: StageViewport, em: number, { columns, graph }: Schedule): readonly [Rect, Rect] {
+  const { width, height, minFontPx = 0 } = box
+  const { vertices, order } = graph
   const margin = Math.min(1.4 * em, Math.min(width, height) / 40)
   const all = { left: margin, top: margin, right: width - margin, bottom: height - margin }
-  const x = width * STEPS_SHARE
+  const x = Math.max(width * STEPS_SHARE, columns.length * MIN_COLUMN_EM * minFontPx)
   const y = height * (order || vertices.length <= 2 ? STEPS_SHARE_ABOVE_LINE : STEPS_SHARE)
-  return width > 1.25 * height
+  return width > 1.25 * height && width - x >= MIN_GRAPH_EM * minFontPx
     ? [
         { ...all, right: x - margin },
         { ...all, left: x + margin },

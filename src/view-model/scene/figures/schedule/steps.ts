@@ -1,9 +1,8 @@
 import type { Schedule, ScheduleLock, ScheduleStep } from '#core/engine/protocol/figures/schedule.ts'
 import { sum } from '#lib/lists.ts'
-import { clamp, type Rect } from '../../layout/geometry.ts'
-import type { TextWidthMeasurer } from '../../layout/occupied-areas.ts'
+import { clamp, rectsOverlap, type Rect } from '../../layout/geometry.ts'
 import type { FigureCanvas, Mark, ShapeMark, TextMark, Tone } from '../figure.ts'
-import { fitLine, stackLines } from '../text-blocks.ts'
+import { fitLine, getMinTextWidth, stackLines, wrapAtMinFont } from '../text-blocks.ts'
 import { boxPath, linePath } from '../marks.ts'
 
 /** The height of a step with one line, in multiples of the font size. */
@@ -13,6 +12,10 @@ const TALL_ROW = 1.65
 /** Rows are never higher than if there were this many, so that the first steps do not resize them. */
 const MIN_ROWS = 11
 const MAX_COLUMN_EM = 17
+const STEP_PADDING_EM = 0.4
+const FOOTNOTE_LINE_EM = 1.5
+/** Where text cannot shrink, steps extend beyond a narrow column, and the last column gets a margin for that. */
+const NARROW_COLUMN_EM = { width: 10, margin: 2 }
 /** A lower schedule has no legend. */
 const LEGEND_FROM_EM = 28
 
@@ -34,33 +37,51 @@ interface Row {
 }
 
 /** Draws one column of steps for each transaction, with its locks as bars on the left. Time runs downward. */
-export function drawSteps(schedule: Schedule, area: Rect, em: number, { textWidth }: FigureCanvas): readonly Mark[] {
+export function drawSteps(schedule: Schedule, area: Rect, em: number, canvas: FigureCanvas): readonly Mark[] {
   const { title, columns, steps, locks, footnote } = schedule
   const width = area.right - area.left
   const height = area.bottom - area.top
   const hasLegend = height > LEGEND_FROM_EM * em
   const headingY = area.top + clamp(height / 6, 2.2 * em, 3 * em)
   const top = headingY + 0.9 * em
-  const bottom = area.bottom - ((hasLegend ? 1.6 : 0) + (footnote ? 1.5 : 0)) * em
+  const footnoteLines = footnote ? wrapAtMinFont(footnote, width, canvas) : []
+  const bottom = area.bottom - ((hasLegend ? 1.6 : 0) + footnoteLines.length * FOOTNOTE_LINE_EM) * em
   const rows = layOutRows(steps, top, bottom - 0.3 * em, em)
   const firstIndex = rows[0]?.index ?? 0
   const shownLocks = locks.filter(({ to = Infinity }) => to >= firstIndex)
 
   const getKeys = (txn: string) => [...new Set(shownLocks.flatMap((lock) => (lock.txn === txn ? lock.key : [])))]
-  const laneCount = Math.max(columns.length > 3 ? 1 : 2, ...columns.map(({ txn }) => getKeys(txn).length))
-  const columnWidth = Math.min(width / columns.length, MAX_COLUMN_EM * em)
-  const laneWidth = Math.min(1.4 * em, (0.23 * columnWidth) / laneCount)
+  const isNarrow = width / columns.length < NARROW_COLUMN_EM.width * (canvas.box.minFontPx ?? 0)
+  const laneCount = Math.max(isNarrow || columns.length > 3 ? 1 : 2, ...columns.map(({ txn }) => getKeys(txn).length))
+  const columnsWidth = width - (isNarrow ? NARROW_COLUMN_EM.margin * em : 0)
+  const columnWidth = Math.min(columnsWidth / columns.length, MAX_COLUMN_EM * em)
+  const laneWidth = isNarrow
+    ? Math.min(0.9 * em, (0.35 * columnWidth) / laneCount)
+    : Math.min(1.4 * em, (0.23 * columnWidth) / laneCount)
 
-  const columnMarks = columns.flatMap(({ txn, heading, node, isSelected, program }, i): readonly Mark[] => {
-    const columnLeft = area.left + (width - columns.length * columnWidth) / 2 + i * columnWidth
-    const left = columnLeft + laneCount * laneWidth
-    const right = columnLeft + 0.97 * columnWidth
+  const placed = columns.map((column, i) => {
+    const columnLeft = area.left + (columnsWidth - columns.length * columnWidth) / 2 + i * columnWidth
+    return { ...column, left: columnLeft + laneCount * laneWidth, right: columnLeft + 0.97 * columnWidth }
+  })
+  const boxes = placed.flatMap(({ txn, node, left, right }) =>
+    rows
+      .filter(({ step }) => step.txn === txn)
+      .map((row) => ({ ...widenToText({ ...row, left, right }, area, em, canvas), node })),
+  )
+
+  const columnMarks = placed.flatMap(({ txn, heading, node, isSelected, program, left, right }): readonly Mark[] => {
     const x = (left + right) / 2
-    const headingMark: TextMark = { text: heading, x, y: headingY, sizePx: 1.1 * em, isBold: true, node }
+    const room = isNarrow ? columnWidth : right - left
+    const text = getMinTextWidth(heading, canvas) <= 0.95 * room ? heading : (heading.split(' ')[0] ?? '')
+    const headingMark: TextMark = { text, x, y: headingY, sizePx: 1.1 * em, isBold: true, node }
+    // A transaction that has not begun has no locks, so its program can use their lanes.
+    const programLeft = right - room
+    const intruders = boxes.filter((box) => box.step.txn !== txn && box.left < right && box.right > programLeft)
+    const programTop = Math.max(top, ...intruders.map((box) => box.bottom))
     const ownLocks = shownLocks.filter((lock) => lock.txn === txn)
     return [
       ...(program
-        ? drawProgram(program, { left, right, top, bottom }, em, textWidth)
+        ? drawProgram(program, { left: programLeft, right, top: programTop, bottom }, em, canvas)
         : [
             {
               path: linePath({ x, y: top }, { x, y: bottom }),
@@ -68,24 +89,26 @@ export function drawSteps(schedule: Schedule, area: Rect, em: number, { textWidt
               strokePx: 2,
             } as const,
           ]),
-      fitLine({ ...headingMark, tone: isSelected ? 'accent' : 'ink' }, 0.95 * (right - left), textWidth),
+      fitLine({ ...headingMark, tone: isSelected ? 'accent' : 'ink' }, 0.95 * room, canvas),
       ...ownLocks.flatMap((lock) => {
         const laneLeft = left - (getKeys(txn).indexOf(lock.key) + 1) * laneWidth
-        return drawLock(lock, rows, laneLeft, laneWidth, em)
+        return drawLock(lock, rows, boxes, { left: laneLeft, width: laneWidth }, em)
       }),
-      ...rows
-        .filter(({ step }) => step.txn === txn)
-        .flatMap((row) => drawStep(row.step, { ...row, left, right }, em, textWidth))
-        .map((mark) => ({ ...mark, node })),
     ]
   })
 
   const caption = (text: string, y: number, isBold = false) =>
-    fitLine<TextMark>({ text, x: area.left, y, sizePx: em, anchor: 'start', tone: 'muted', isBold }, width, textWidth)
+    fitLine<TextMark>({ text, x: area.left, y, sizePx: em, anchor: 'start', tone: 'muted', isBold }, width, canvas)
+  const fullTitle = firstIndex > 0 ? `${title} (last ${rows.length} steps)` : title
+  const isTitleTooLong = firstIndex > 0 && getMinTextWidth(fullTitle, canvas) > width
   return [
-    caption(firstIndex > 0 ? `${title} (last ${rows.length} steps)` : title, area.top + 0.7 * em, true),
+    caption(isTitleTooLong ? `Last ${rows.length} steps` : fullTitle, area.top + 0.7 * em, true),
     ...columnMarks,
-    ...(footnote ? [{ ...caption(footnote, bottom + 0.85 * em), tone: 'ink' as const }] : []),
+    ...boxes.flatMap((box) => drawStep(box.step, box, em, canvas).map((mark) => ({ ...mark, node: box.node }))),
+    ...footnoteLines.map((text, i): Mark => ({
+      ...caption(text, bottom + (0.85 + i * FOOTNOTE_LINE_EM) * em),
+      tone: 'ink',
+    })),
     ...(hasLegend ? drawLegend(locks, area, em) : []),
   ]
 }
@@ -109,32 +132,41 @@ function layOutRows(steps: readonly ScheduleStep[], top: number, bottom: number,
   }))
 }
 
-function drawStep({ kind, text, detail }: ScheduleStep, rect: Rect, em: number, textWidth: TextWidthMeasurer) {
+/** Widens a step whose text cannot shrink enough. No other step is in its row. */
+function widenToText(box: Row & Rect, area: Rect, em: number, canvas: FigureCanvas): Row & Rect {
+  const { text, detail = '' } = box.step
+  const textPx = Math.max(getMinTextWidth(text, canvas), getMinTextWidth(detail, canvas))
+  const width = textPx + STEP_PADDING_EM * em
+  if (width <= box.right - box.left) return box
+
+  const right = Math.min(box.left + width, area.right)
+  return { ...box, left: Math.max(right - width, area.left), right }
+}
+
+function drawStep({ kind, text, detail }: ScheduleStep, rect: Rect, em: number, canvas: FigureCanvas) {
   const { textTone: tone, ...style } = STEP_STYLES[kind]
   const path = boxPath(rect, 0.4 * em)
   const lines = [
     { text, sizePx: em, tone, isBold: kind !== 'wasBlocked' },
     ...(detail ? [{ text: detail, sizePx: 0.85 * em, tone }] : []),
-  ].map((line) => fitLine(line, rect.right - rect.left - 0.4 * em, textWidth))
+  ].map((line) => fitLine(line, rect.right - rect.left - STEP_PADDING_EM * em, canvas))
   const center = { x: (rect.left + rect.right) / 2, y: (rect.top + rect.bottom) / 2 }
   return [{ path, fill: 'bg' }, { ...style, path }, ...stackLines(lines, center)] satisfies readonly Mark[]
 }
 
 /** Lists the statements that fit. They have no rows, because their order among the other steps is not known yet. */
-function drawProgram(
-  program: readonly string[],
-  area: Rect,
-  em: number,
-  textWidth: TextWidthMeasurer,
-): readonly Mark[] {
+function drawProgram(program: readonly string[], area: Rect, em: number, canvas: FigureCanvas): readonly Mark[] {
   const capacity = Math.floor((area.bottom - area.top) / (ROW_EM.min * em)) - 1
-  const shown = program.length > capacity ? [...program.slice(0, Math.max(0, capacity - 1)), '…'] : program
+  if (capacity < 1) return []
+
+  const lines = program.flatMap((text) => wrapAtMinFont(text, area.right - area.left, canvas))
+  const shown = lines.length > capacity ? [...lines.slice(0, capacity - 1), '…'] : lines
   return ['plans to:', ...shown].map((text, i) => {
     const position = { x: (area.left + area.right) / 2, y: area.top + (i + 0.5) * ROW_EM.min * em }
     return fitLine<TextMark>(
       { ...position, text, sizePx: em, tone: 'muted', isBold: i > 0 },
       area.right - area.left,
-      textWidth,
+      canvas,
     )
   })
 }
@@ -147,7 +179,13 @@ const getLockBar = (rect: Rect, isShared: boolean): ShapeMark => ({
 })
 
 /** A bar reaches from the step that acquires the lock to the one that releases it, or else past the last step. */
-function drawLock(lock: ScheduleLock, rows: readonly Row[], left: number, width: number, em: number): readonly Mark[] {
+function drawLock(
+  lock: ScheduleLock,
+  rows: readonly Row[],
+  stepBoxes: readonly Rect[],
+  { left, width }: { readonly left: number; readonly width: number },
+  em: number,
+): readonly Mark[] {
   const { key, isShared, from, to } = lock
   const first = rows.find(({ index }) => index >= from)
   const last = rows.find(({ index }) => index === to) ?? rows.at(-1)
@@ -157,7 +195,12 @@ function drawLock(lock: ScheduleLock, rows: readonly Row[], left: number, width:
   const sizePx = Math.min(em, width)
   // A longer key is named by the step beside the bar's top.
   if (key.length > 1 || sizePx < 0.7 * em) return [bar]
-  const position = { x: left + 0.4 * width, y: first.top + 0.6 * em }
+
+  const isUncovered = (row: Row) =>
+    !stepBoxes.some((box) => rectsOverlap(box, { ...row, left, right: left + 0.8 * width }))
+  const labelRow = rows.slice(rows.indexOf(first), rows.indexOf(last) + 1).find(isUncovered)
+  if (!labelRow) return [bar]
+  const position = { x: left + 0.4 * width, y: labelRow.top + 0.6 * em }
   return [bar, { ...position, text: key, sizePx, tone: isShared ? 'accent' : 'bg', isBold: true }]
 }
 

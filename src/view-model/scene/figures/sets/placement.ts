@@ -41,13 +41,17 @@ function placeInCircle(servers: Nodes, clients: Nodes, box: StageViewport) {
   const sagitta = 1 - Math.cos(Math.min(step, Math.PI / 2))
   const share = servers.length <= MAX_NODES_FOR_SHORTCUTS ? sagitta / (2.75 + 1.6 * sagitta) : step * 0.19
   const radius = Math.min(Math.max(outer * share, 14 * box.scale), getMaxNodeRadius(box, servers.length))
-  const ry = outer - 1.75 * radius
-  const rx = Math.min(ry * 1.2, box.width / 2 - 2.3 * radius)
-  const center = { x: box.width / 2, y: box.height / 2 - 2 * box.scale }
+  const sizes = getStageElementSizes(radius, box)
+
+  // A slide is low for its text. The circle leaves room for the cells of its lowest nodes, and widens instead.
+  const lift = box.minFontPx ? sizes.cellHeight / 3 : 0
+  const ry = outer - 1.75 * radius - lift
+  const rx = Math.min(Math.max(ry * 1.2, box.minFontPx ? box.width * 0.27 : 0), box.width / 2 - 2.3 * radius)
+  const center = { x: box.width / 2, y: box.height / 2 - 2 * box.scale - lift }
   const positions = new Map<string, Point>(clients.map(({ id }) => [id, center]))
   for (const [i, { id }] of servers.entries())
     positions.set(id, { x: center.x + rx * Math.sin(i * step), y: center.y - ry * Math.cos(i * step) })
-  return { sizes: getStageElementSizes(radius, box), positions }
+  return { sizes, positions }
 }
 
 /** The clients are at the top, the servers in the middle, and the labels of the sets below them. */

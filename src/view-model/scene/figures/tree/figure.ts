@@ -1,16 +1,16 @@
 import type { Tree } from '#core/engine/protocol/figures/tree.ts'
 import { groupBy } from '#lib/lists.ts'
 import { clamp, rectAround, type Point, type Rect } from '../../layout/geometry.ts'
-import type { TextWidthMeasurer } from '../../layout/occupied-areas.ts'
 import type { Figure, Mark, ShapeMark, TextMark } from '../figure.ts'
-import { fitLine, getFigureFontPx, getLinesHeight, stackLines, type TextLine } from '../text-blocks.ts'
+import { fitLine, getFigureFontPx, getLinesHeight, stackLines, type TextCanvas, type TextLine } from '../text-blocks.ts'
 import { TextBlockPlacer } from '../label-placer.ts'
 import { boxPath, discPath, drawArrow, linePath } from '../marks.ts'
 import { placeOnGrid, type TreeCell } from './grid.ts'
 import { drawMarkers, drawShares, SHARES_HEIGHT_EM } from './owners.ts'
+import { toLegiblePx } from '../../layout/stage-sizes.ts'
 
 /** The room above the first row, and between rows, for labels. In multiples of the font size. */
-const LABEL_ROOM_EM = { top: 4.2, row: 5.6 }
+const LABEL_ROOM_EM = { top: 4.2, twoLines: 3.4, row: 5.6 }
 /** A lower stage leaves out the owners' shares. */
 const SHARES_FROM_EM = 20
 /** The gap between columns, relative to the side of a square vertex. */
@@ -25,29 +25,29 @@ export const describeTree = ({ vertices }: Tree): string => vertices.map(({ desc
 export const createFigure = (tree: Tree): Figure => ({
   description: describeTree(tree),
   draw(canvas) {
-    const { box, textWidth } = canvas
+    const { box } = canvas
     const em = getFigureFontPx(canvas)
     const margin = Math.min(1.6 * em, box.width / 40)
     const area = { left: margin, top: margin, right: box.width - margin, bottom: box.height - margin / 2 }
-    if (!tree.owners || box.height < SHARES_FROM_EM * em) return drawTree(tree, area, em, textWidth)
+    if (!tree.owners || box.height < SHARES_FROM_EM * em) return drawTree(tree, area, em, canvas)
     const top = area.bottom - SHARES_HEIGHT_EM * em
     return [
-      ...drawTree(tree, { ...area, bottom: top }, em, textWidth),
-      ...drawShares(tree.owners, { ...area, top }, em, textWidth),
+      ...drawTree(tree, { ...area, bottom: top }, em, canvas),
+      ...drawShares(tree.owners, { ...area, top }, em, canvas),
     ]
   },
 })
 
-export function drawTree(tree: Tree, area: Rect, em: number, textWidth: TextWidthMeasurer): readonly Mark[] {
+export function drawTree(tree: Tree, area: Rect, em: number, canvas: TextCanvas): readonly Mark[] {
   const { owners } = tree
-  const { vertices, fontPx, gap } = placeVertices(tree, area, em, textWidth)
-  const placer = new TextBlockPlacer(area, textWidth)
+  const { vertices, fontPx, gap } = placeVertices(tree, area, em, canvas)
+  const placer = new TextBlockPlacer(area, canvas.textWidth)
   const links = vertices.map((vertex) => getLinkPoints(vertex, vertices, gap.x))
   const markers = vertices.map(({ vertex, x, rect }) => {
     const top = { x, y: rect.bottom + Math.min(0.75 * em, 0.2 * gap.y) }
     const maxWidth = 2 * Math.min(x - area.left, area.right - x)
     const room = { top, width: rect.right - rect.left + gap.x, maxWidth, height: 0.7 * gap.y }
-    return owners && drawMarkers(owners, vertex.id, room, em, textWidth)
+    return owners && drawMarkers(owners, vertex.id, room, em, canvas)
   })
 
   for (const points of links) placer.avoidLine(points)
@@ -59,38 +59,47 @@ export function drawTree(tree: Tree, area: Rect, em: number, textWidth: TextWidt
   const newestFirst = [...vertices.entries()].toSorted(([, a], [, b]) => b.column - a.column)
   for (const getPlaces of [getNotePlaces, getBranchNamePlaces]) {
     for (const [i, vertex] of newestFirst)
-      placer.place(getPlaces(vertex, markers[i]?.area.bottom ?? vertex.rect.bottom, em))
+      placer.place(getPlaces(vertex, markers[i]?.area.bottom ?? vertex.rect.bottom, em, canvas))
   }
   for (const [i, { x }] of newestFirst) {
     if (!owners || !markers[i]?.marks.length) continue
     placer.place([
-      [{ text: owners.tipLabel, x, y: markers[i].area.bottom + 0.7 * em, sizePx: 0.9 * em, tone: 'muted' }],
+      [
+        {
+          text: owners.tipLabel,
+          x,
+          y: markers[i].area.bottom + 0.7 * em,
+          sizePx: toLegiblePx(0.9 * em, canvas.box),
+          tone: 'muted',
+        },
+      ],
     ])
   }
 
   return [
     ...drawMainBands(vertices, Math.min(0.3 * gap.x, 0.55 * em)),
     ...vertices.flatMap((vertex, i) => drawLink(vertex, links[i] ?? [], em)),
-    ...vertices.flatMap((vertex) => drawVertex(vertex, tree, fontPx, textWidth)),
+    ...vertices.flatMap((vertex) => drawVertex(vertex, tree, fontPx, canvas)),
     ...markers.flatMap((one) => one?.marks ?? []),
     ...placer.texts,
   ]
 }
 
 /** Only a tree with owners has room for labels between its rows. Its vertices are square if their texts allow it. */
-function placeVertices(tree: Tree, area: Rect, em: number, textWidth: TextWidthMeasurer) {
+function placeVertices(tree: Tree, area: Rect, em: number, canvas: TextCanvas) {
   const width = area.right - area.left
   const height = area.bottom - area.top
   const side = tree.owners ? clamp(Math.min(width / 12.5, height / 6), 3 * em, 5 * em) : 1.8 * em
   const fontPx = Math.max(em, 0.32 * side)
-  const textPx = Math.max(...tree.vertices.map(({ text }) => textWidth(text, fontPx)))
+  const textPx = Math.max(...tree.vertices.map(({ text }) => canvas.textWidth(text, fontPx)))
   const vertexWidth = clamp(textPx + 0.5 * fontPx, side, width / 3)
   const gapX = COLUMN_GAP * Math.max(side, 0.6 * vertexWidth)
   const cells = placeOnGrid(tree, (width + 0.2 * gapX) / (vertexWidth + gapX))
 
   // Two rows are always reserved, so that the first fork does not move the chain.
   const rowCount = Math.max(2, ...cells.map(({ row }) => row + 1))
-  const topRoom = tree.owners ? Math.min(LABEL_ROOM_EM.top * em, 0.2 * height) : 0
+  const minTopRoom = LABEL_ROOM_EM.twoLines * (canvas.box.minFontPx ?? 0)
+  const topRoom = tree.owners ? clamp(0.2 * height, minTopRoom, LABEL_ROOM_EM.top * em) : 0
   const rowHeight = Math.min(side + (tree.owners ? LABEL_ROOM_EM.row : 0.4) * em, (height - topRoom) / rowCount)
   const vertexHeight = Math.min(side, rowHeight * (tree.owners ? 0.5 : 0.85))
   const top = area.top + topRoom + 0.75 * (height - topRoom - rowCount * rowHeight)
@@ -121,12 +130,7 @@ function drawLink({ vertex, ancestor }: PlacedVertex, points: readonly Point[], 
   return [{ ...style, path: linePath(...points.slice(0, -1)) }, ...drawArrow({ from, to }, style)]
 }
 
-function drawVertex(
-  { vertex, row, x, y, rect }: PlacedVertex,
-  tree: Tree,
-  sizePx: number,
-  textWidth: TextWidthMeasurer,
-) {
+function drawVertex({ vertex, row, x, y, rect }: PlacedVertex, tree: Tree, sizePx: number, canvas: TextCanvas) {
   const { text, status, owner: node, notes = [] } = vertex
   const ownerIndex = tree.owners?.list.findIndex(({ id }) => id === node) ?? -1
   const tone = ownerIndex < 0 ? 'muted' : ownerIndex
@@ -147,7 +151,7 @@ function drawVertex(
       strokePx: isDiscarded ? 1 : 0.11 * sizePx,
     },
     ...(notes.length > 0 ? [{ path: discPath(noteDot, 0.09 * height), fill: 'solid' as const }] : []),
-    fitLine(label, rect.right - rect.left - 4, textWidth),
+    fitLine(label, rect.right - rect.left - 4, canvas),
   ] satisfies readonly Mark[]
 }
 
@@ -183,14 +187,24 @@ function getLabelPlaces(lines: readonly TextLine[], { row, x, rect }: PlacedVert
 }
 
 /** Leaves out the last notes if not all fit. */
-function getNotePlaces(placed: PlacedVertex, below: number, em: number): readonly (readonly TextMark[])[] {
+function getNotePlaces(
+  placed: PlacedVertex,
+  below: number,
+  em: number,
+  { box }: TextCanvas,
+): readonly (readonly TextMark[])[] {
   const lines = (placed.vertex.notes ?? []).map(({ text, isViolation }, i): TextLine => ({
     text,
     sizePx: em,
     isBold: i === 0,
     tone: isViolation ? 'lost' : 'ink',
   }))
-  return lines.flatMap((_, omitted) => getLabelPlaces(lines.slice(0, lines.length - omitted), placed, below, em))
+  return lines.flatMap((_, omitted) => {
+    const kept = lines.slice(0, lines.length - omitted)
+    // A slide is low and wide, so it may have room for the notes in one line.
+    const joined = kept.slice(-1).map((last) => ({ ...last, text: kept.map(({ text }) => text).join(' · ') }))
+    return (box.minFontPx ? [kept, joined] : [kept]).flatMap((version) => getLabelPlaces(version, placed, below, em))
+  })
 }
 
 /** A branch's name prefers the place after its last vertex. */

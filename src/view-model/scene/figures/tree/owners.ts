@@ -1,36 +1,46 @@
 import type { TreeOwners } from '#core/engine/protocol/figures/tree.ts'
 import { sum } from '#lib/lists.ts'
 import type { Point, Rect } from '../../layout/geometry.ts'
-import type { TextWidthMeasurer } from '../../layout/occupied-areas.ts'
 import type { Mark } from '../figure.ts'
-import { fitLine, stackLines } from '../text-blocks.ts'
+import { fitLine, getMinTextWidth, stackLines, type TextCanvas } from '../text-blocks.ts'
 import { boxPath, discPath } from '../marks.ts'
 
 /** The height of `drawShares`, in multiples of the font size. */
 export const SHARES_HEIGHT_EM = 4.8
 
 /** Draws the owners' shares as one bar, which is also the legend of their colors. */
-export function drawShares(owners: TreeOwners, area: Rect, em: number, textWidth: TextWidthMeasurer): readonly Mark[] {
+export function drawShares(owners: TreeOwners, area: Rect, em: number, canvas: TextCanvas): readonly Mark[] {
   const { title, list } = owners
   const getX = (count: number) =>
     area.left + ((area.right - area.left) * sum(list.slice(0, count).map(({ sharePct }) => sharePct))) / 100
   const top = area.top + 1.4 * em
   const bottom = area.top + 2.1 * em
-  const segments = list.flatMap(({ id: node, name, sharePct, detail, tip, isSelected }, tone): readonly Mark[] => {
-    const left = getX(tone)
-    const right = Math.max(getX(tone), getX(tone + 1) - 3)
-    const lines = [name, `${Math.round(10 * sharePct) / 10}%${detail ? `, ${detail}` : ''}`]
-      .map((text, i) => fitLine({ text, sizePx: em, tone, node, isBold: i === 0 }, right - left, textWidth))
-      .filter(({ text }) => text !== '')
-    const path = boxPath({ left, right, top, bottom }, 0.3 * em)
-    return [
-      { path, tone, node, fill: tip === undefined ? 'soft' : 'solid', strokePx: isSelected ? 4 : 0 },
-      ...stackLines(lines, { x: (left + right) / 2, y: bottom + 1.45 * em }),
-    ]
-  })
+  const segments = list.flatMap(
+    ({ id: node, name, initial, sharePct, detail, tip, isSelected }, tone): readonly Mark[] => {
+      const left = getX(tone)
+      const right = Math.max(getX(tone), getX(tone + 1) - 3)
+      const fits = (text: string) => getMinTextWidth(text, canvas) <= right - left
+      const share = `${Math.round(10 * sharePct) / 10}%`
+      const lines = [
+        [name, initial],
+        [detail ? `${share}, ${detail}` : share, share],
+      ]
+        .flatMap((forms) => forms.find(fits) ?? [])
+        .map((text, i) => fitLine({ text, sizePx: em, tone, node, isBold: i === 0 }, right - left, canvas))
+        .filter(({ text }) => text !== '')
+      const path = boxPath({ left, right, top, bottom }, 0.3 * em)
+      return [
+        { path, tone, node, fill: tip === undefined ? 'soft' : 'solid', strokePx: isSelected ? 4 : 0 },
+        ...stackLines(lines, { x: (left + right) / 2, y: bottom + 1.45 * em }),
+      ]
+    },
+  )
   const heading = { text: title, x: area.left, y: area.top + 0.6 * em, sizePx: em, isBold: true }
   return [{ ...heading, anchor: 'start', tone: 'muted' }, ...segments]
 }
+
+/** The smallest marker that holds a letter, in multiples of the font size. */
+const TIGHT_MARKER_EM = 1.35
 
 /** The room for the markers below one vertex. */
 interface MarkerRoom {
@@ -47,9 +57,9 @@ export function drawMarkers(
   vertex: string,
   { top, width, maxWidth, height }: MarkerRoom,
   em: number,
-  textWidth: TextWidthMeasurer,
+  canvas: TextCanvas,
 ): { readonly marks: readonly Mark[]; readonly area: Rect } {
-  const size = Math.min(1.7 * em, height)
+  const size = canvas.box.minFontPx ? TIGHT_MARKER_EM * canvas.box.minFontPx : Math.min(1.7 * em, height)
   // If all owners fit below two vertices, the markers of neighbors cannot collide.
   const lineWidth = list.length * size <= 2 * width ? 2 * width : width
   const perLine = Math.max(1, Math.floor(Math.min(lineWidth, maxWidth) / size))
@@ -66,7 +76,7 @@ export function drawMarkers(
     return [
       { path: discPath(center, 0.46 * size), fill: 'solid', tone, node },
       ...(isSelected ? [{ path: discPath(center, 0.5 * size), strokePx: 2.5 }] : []),
-      fitLine({ ...center, text, sizePx: 0.58 * size, tone: 'bg', isBold: true, node }, 0.85 * size, textWidth),
+      fitLine({ ...center, text, sizePx: 0.58 * size, tone: 'bg', isBold: true, node }, 0.85 * size, canvas),
     ]
   })
   const bottom = top.y + Math.ceil(shown.length / perLine) * size
