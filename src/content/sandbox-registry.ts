@@ -4,7 +4,7 @@ import { memoizeWeak } from '#lib/memoize.ts'
 import { omit, pick } from '#lib/omit.ts'
 import type { Algorithm, AlgorithmSandbox, SandboxSetup, SandboxTopology } from './sandbox-kit/definition.ts'
 import { getFileName } from './file-name.ts'
-import { UnknownIdError, indexFilePathsById } from './protocol-registry.ts'
+import { UnknownIdError, getProtocolIdOfFile, indexFilePathsById } from './protocol-registry.ts'
 import { portableFields } from '#core/engine/scenario/fields.ts'
 import { except } from '#lib/lists.ts'
 
@@ -27,6 +27,13 @@ const filesBySlug = indexFilePathsById(Object.keys(files).map((file) => [file, g
 export const sandboxSlugs: readonly string[] = [...filesBySlug.keys()].toSorted((a, b) =>
   `${a}.ts` < `${b}.ts` ? -1 : 1,
 )
+
+/** Returns the protocol of the sandbox with this slug or scenario id, without loading the sandbox. */
+export function getSandboxProtocolId(id: string): string | undefined {
+  const file = filesBySlug.get(id)
+  if (file !== undefined) return getProtocolIdOfFile(file)
+  return id.includes('-') ? getSandboxProtocolId(id.slice(0, id.lastIndexOf('-'))) : undefined
+}
 
 /** Throws a `ScenarioError` if the algorithm has no sandbox. */
 export async function loadAlgorithmSandbox(slug: string): Promise<AlgorithmSandbox> {

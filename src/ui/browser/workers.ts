@@ -11,6 +11,9 @@ const GRACE_MS = 500
 /** An unused worker is terminated after this long, to free its memory. */
 const IDLE_MS = 60_000
 
+/** The page runs these services itself if a worker cannot be downloaded, so that failure needs no notice. */
+const servicesWithFallback: ReadonlySet<ServiceName> = new Set(['result', 'counterfactual'])
+
 export const getWorkerCount = (max = MAX_WORKERS): number => Math.min(navigator.hardwareConcurrency || 1, max)
 
 /** A service's methods, called from the page. A call rejects if its worker crashes or fails to load. */
@@ -42,7 +45,7 @@ class PoolWorker {
   connect<Name extends ServiceName>(name: Name): WorkerApi<Name> {
     const call = (method: string, ...args: unknown[]) =>
       abortable(this.#call(name, method, ...args), this.#crash.signal).catch((error: unknown) => {
-        reportIfDownloadError(error)
+        if (!servicesWithFallback.has(name)) reportIfDownloadError(error)
         throw error
       })
     return new Proxy({}, { get: (_, method: string) => call.bind(null, method) }) as WorkerApi<Name>

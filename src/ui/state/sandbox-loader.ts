@@ -1,7 +1,7 @@
 import type { SandboxRequest } from '#content/sandbox-kit/definition.ts'
 import type { TrafficSource } from '#runtime/traffic/requests.ts'
 import { algorithmGroups } from '#content/algorithm-groups.ts'
-import { loadAlgorithmSandbox, sandboxSlugs } from '#content/sandbox-registry.ts'
+import { getSandboxProtocolId, loadAlgorithmSandbox, sandboxSlugs } from '#content/sandbox-registry.ts'
 import { getAlgorithmKnobNames } from '#core/engine/protocol/applicable-settings.ts'
 import { resolveInitialConfig, type RunPlan } from '#core/engine/plan.ts'
 
@@ -15,6 +15,7 @@ export async function loadSandboxesOfProtocol(protocol: RunPlan['protocol']) {
   const loaded = await Promise.all(
     (likely.length > 0 ? likely : algorithmGroups)
       .flatMap(({ items }) => items)
+      .filter(({ slug }) => getSandboxProtocolId(slug) === protocol.id)
       .map(async ({ slug }) => {
         const sandbox = await loadAlgorithmSandbox(slug)
         const cluster = sandbox.setup(sandbox.defaultSize)

@@ -92,7 +92,7 @@ export async function openPresetScenario(id: string, variant?: string): Promise<
   return createPresetWorkspace(origin, await loadProtocolFor(origin), variant)
 }
 
-const DEFAULT_SCENARIO_ID = 'E3'
+export const DEFAULT_SCENARIO_ID = 'E3'
 
 export const openDefaultScenario = (): Promise<Workspace> => openPresetScenario(DEFAULT_SCENARIO_ID, 'opening')
 
