@@ -18,16 +18,21 @@ export function focusedControlHandlesKey(focused: Element, key: string): boolean
 }
 
 let isPointerInput = false
+/** True from a click or tap until the user moves the focus with Tab. */
+let isPointerFocus = false
 let clicked: Element | null = null
 
 function trackPointer({ type }: Event): void {
+  isPointerFocus ||= type === 'pointerdown'
   if (type === 'pointerdown') isPointerInput = true
   else if (isPointerInput) clicked = document.activeElement
 }
 
 function trackKey({ key, altKey, metaKey }: KeyboardEvent): void {
   isPointerInput = false
-  if (key === 'Tab' && !altKey && !metaKey) clicked = null
+  if (key !== 'Tab' || altKey || metaKey) return
+  clicked = null
+  isPointerFocus = false
 }
 
 /** Returns the focused control if a click or tap focused it. Ignores text fields, menus and modal dialogs. */
@@ -37,11 +42,21 @@ function getClickedControl(): HTMLElement | undefined {
   return clicked.closest('[role=menu], :modal') ? undefined : clicked
 }
 
+/** Like `getClickedControl`, but also returns a part of a figure, and a control that got the focus back from a menu. */
+export function getPointerFocus(): HTMLOrSVGElement | undefined {
+  const focused = document.querySelector<HTMLElement | SVGElement>(':focus')
+  if (!isPointerFocus || !focused || isTextField(focused)) return undefined
+  return focused.closest('[role=menu], :modal') ? undefined : focused
+}
+
 /**
  * Runs keyboard shortcuts, and returns a function that stops listening. A control that the user reached by keyboard
  * gets each key first. A control that was only clicked does not: the shortcut runs, and the control loses the focus.
  */
-export function listenForShortcuts(find: FindShortcut): () => void {
+export function listenForShortcuts(
+  find: FindShortcut,
+  getControl: () => HTMLOrSVGElement | undefined = getClickedControl,
+): () => void {
   // These listeners are shared by all callers; adding one again has no effect. `click` and `change` are needed because
   // a label focuses its input on `click`, and an open <select> sends no event before `change`.
   for (const type of ['pointerdown', 'pointerup', 'click', 'change'])
@@ -50,7 +65,7 @@ export function listenForShortcuts(find: FindShortcut): () => void {
 
   const onKey = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.altKey || isFromContentEditable(event)) return
-    const control = getClickedControl()
+    const control = getControl()
     // Escape first closes whatever is open.
     const isCapturing = event.eventPhase === Event.CAPTURING_PHASE
     if (isCapturing && (!control || event.key === 'Escape')) return

@@ -1,3 +1,4 @@
+import { clickerKeyDirections } from '#features/teach/lecture/slide/slide-keys.ts'
 import { useEffect, useMemo, useState, type ReactNode } from 'react'
 import type { Lecture } from '#runtime/lecture/schema.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -16,8 +17,8 @@ import { withoutCustomPausePoints, withoutUserEdits } from './short-links.ts'
 import { fitsInQrCode } from './encoder.ts'
 import { getRunChecksumIfCheap } from '#features/share/link/workspace-link.ts'
 
-/** Keys that close the dialog: the shortcut that opens it, and the two keys of a presentation clicker. */
-const closingKeys = ['e', 'PageUp', 'PageDown']
+/** Keys that close the dialog: the shortcut that opens it, and the keys of a presentation clicker. */
+const closingKeys = ['e', ...Object.keys(clickerKeyDirections)]
 
 /** Full-page dialog with a QR code for the current moment or a lecture. Pauses the run. */
 export function QrDialog() {

@@ -11,9 +11,10 @@ type KeyRow = readonly [key: string, description: string]
 
 const keys: readonly KeyRow[] = [
   ['Space', 'play or pause'],
-  ['← →', 'previous or next event'],
+  ['← →', 'previous or next event, unless you are presenting'],
   ['Shift + ← →', 'previous or next significant event'],
   ['Page Up, Page Down', 'previous or next question, answer or pause point'],
+  ['← ↑, → ↓', 'while presenting: the same as Page Up and Page Down'],
   ['↓ ↑', 'on the timeline: move back or forward by 10% of the run'],
   ['Shift + ↓ ↑', 'on the timeline: move back or forward by 1% of the run'],
   ['Home, End', 'go to the start or end'],
@@ -42,6 +43,7 @@ const letterKeys: readonly KeyRow[] = [
   ['Shift + A', 'show the pseudocode, also while presenting'],
   ['R', 'show all runs'],
   ['E', 'show a QR code that links to this point in the run'],
+  ['< >', 'previous or next event, also while presenting'],
   ['M, Shift + M', 'next or previous message event'],
   ['N, Shift + N', 'next or previous event on the selected node'],
   ['V', 'run until a guarantee is violated'],
@@ -51,7 +53,7 @@ const letterKeys: readonly KeyRow[] = [
   ['\\', 'clear the playback loop'],
   ['U', 'undo'],
   ['A', 'add a pause point here'],
-  ['.', 'play or pause'],
+  ['.', 'play or pause (while presenting: black screen)'],
   ['B', 'black screen (press any key to return)'],
   ['O', 'spotlight the selected node'],
   ['Shift + D', 'draw on the graph'],

@@ -5,6 +5,7 @@ import { toggleRunComparison } from '#features/simulator/runs/compare/compared-r
 import { openNewPausePointForm } from '#features/teach/pause-points/store.ts'
 import { toggleDiagnosticLog } from '#features/simulator/logs/view-state.ts'
 import { textSlideKeyDirections } from '#features/teach/lecture/slide/slide-keys.ts'
+import { listenForClicker } from '#features/teach/presentation/clicker-keys.ts'
 import { presentationKeyBindings } from '#features/teach/presentation/shortcuts.ts'
 import { toggleTimelineView } from '#ui/timeline/views/TimelineViewSwitch.tsx'
 import { getMenuActions } from '#ui/stage/input/actions/target-actions.ts'
@@ -41,6 +42,8 @@ const playbackKeys: Readonly<Record<string, Handler>> = {
 /** The single-key shortcuts. Inactive inside panels and dialogs, and can be turned off (WCAG 2.1.4). */
 const letterShortcuts: Readonly<Record<string, Handler>> = {
   '.': (player) => player.toggle(),
+  '<': (player) => player.stepEvent(-1),
+  '>': (player) => player.stepEvent(1),
   h: () => toggleTimelineView('calls'),
   t: () => toggleTimelineView('messages'),
   g: () => toggleTimelineView('charts'),
@@ -87,12 +90,19 @@ const modifierShortcuts: Readonly<Record<string, Handler>> = {
   'Shift+z': (player) => player.redo(),
 }
 
-export const installKeyBindings = (player: Player, navigate: Navigate, isTextSlide = false): (() => void) =>
-  listenForShortcuts((event, focused) => {
+export function installKeyBindings(player: Player, navigate: Navigate, isTextSlide = false): () => void {
+  const stopClicker = listenForClicker(navigate, () => useUiStore.getState().isPresenting)
+  const stopShortcuts = listenForShortcuts((event, focused) => {
     const find = isTextSlide ? findTextSlideHandler : event.ctrlKey || event.metaKey ? findModifierHandler : findHandler
     const handler = find(event, focused)
     return handler && (() => handler(player, navigate))
   })
+
+  return () => {
+    stopClicker()
+    stopShortcuts()
+  }
+}
 
 /** The shortcuts that do not act on a run, and so also work on a title or text slide. */
 const textSlideShortcuts = new Set(['Escape', '?', 'e', 'f', 'b', 'Shift+s', 'Shift+d'])

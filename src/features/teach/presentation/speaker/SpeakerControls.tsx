@@ -86,8 +86,8 @@ export function SpeakerKeyHelp({ hasRun }: { hasRun: boolean }) {
     <div className="mt-4 border-t border-line pt-3 text-14 text-muted">
       <p>
         {hasRun
-          ? 'Page Up, Page Down: previous or next pause point · Space: play or pause · ← →: previous or next event · number, then Enter: go to that pause point · Single-key shortcuts: “.” play or pause, “B” black screen, “X” compare two runs, “[” and “]” set loop start and end, “\\” clear loop'
-          : 'Page Up or ←: previous part · Page Down, → or Space: next part · Single-key shortcut: “B” black screen'}
+          ? 'Page Up, Page Down or arrow keys: previous or next pause point · Space: play or pause · number, then Enter: go to that pause point · Single-key shortcuts: “<” and “>” previous or next event, “B” or “.” black screen, “X” compare two runs, “[” and “]” set loop start and end, “\\” clear loop'
+          : 'Page Up, ← or ↑: previous part · Page Down, →, ↓ or Space: next part · Single-key shortcuts: “B” or “.” black screen'}
       </p>
       <Checkbox checked={isOn} onChange={setLetterKeys}>
         Enable single-key shortcuts

@@ -8,7 +8,9 @@ import { stepToAdjacentSlide } from '#features/teach/lecture/playback/navigation
 import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
 import { getWorkspaceTitle } from '#ui/state/shared-workspace.ts'
+import { listenForClicker } from '../clicker-keys.ts'
 import { joinWindowToLecture, usePresentation } from '../store.ts'
+import { usePrefetch } from '../usePrefetch.ts'
 import { TypedNumberOverlay } from '../TypedNumberOverlay.tsx'
 import { Logo } from '#ui/components/Icon.tsx'
 import { ToastBar } from '#ui/notifications/ToastBar.tsx'
@@ -28,6 +30,7 @@ import { Button } from '#ui/components/Button.tsx'
 export function SpeakerWindow({ lectureId }: { lectureId: string }) {
   const [workspace, setWorkspace] = useState<Workspace>()
   useApplyTheme()
+  usePrefetch(workspace)
   useEffect(() => void joinWindowToLecture(lectureId), [lectureId])
   const sync = useWindowSync(lectureId, 'speaker', workspace, setWorkspace)
   useEffect(() => workspace && trackCurrentSlide(workspace), [workspace])
@@ -35,6 +38,7 @@ export function SpeakerWindow({ lectureId }: { lectureId: string }) {
   const step = useStableCallback(
     (direction: 1 | -1) => void (workspace && stepToAdjacentSlide(workspace, setWorkspace, direction)),
   )
+  useEffect(() => listenForClicker(step), [step])
   const slide = useLecturePosition(() => workspace && getTextSlide(workspace))
   useEffect(
     () => workspace && listenForSpeakerKeys(workspace.player, step, slide !== undefined),

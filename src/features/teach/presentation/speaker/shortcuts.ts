@@ -1,8 +1,7 @@
 import type { Player } from '#runtime/player/player.ts'
 import { toggleRunComparison } from '#features/simulator/runs/compare/compared-runs.ts'
-import { textSlideKeyDirections } from '#features/teach/lecture/slide/slide-keys.ts'
 import { digitKeyBindings, toggleBlackout } from '../shortcuts.ts'
-import { listenForShortcuts, focusedControlHandlesKey } from '#ui/browser/keyboard-shortcuts.ts'
+import { listenForShortcuts, isTextField } from '#ui/browser/keyboard-shortcuts.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { setLoopBoundAtPlayhead } from '#ui/timeline/stepping/loop-range.ts'
 
@@ -11,17 +10,9 @@ export function togglePlaybackUnlessEnded(player: Player): void {
   if (player.getState().status !== 'ended') player.toggle()
 }
 
-/** The speaker window's playback keys, including Page Up and Page Down from a presentation clicker. */
-const navigationKeys: Readonly<Record<string, (player: Player, step: (direction: 1 | -1) => void) => void>> = {
-  PageUp: (_, step) => step(-1),
-  PageDown: (_, step) => step(1),
-  ArrowLeft: (player) => player.stepEvent(-1),
-  ArrowRight: (player) => player.stepEvent(1),
-  ' ': togglePlaybackUnlessEnded,
-}
-
 const letterShortcuts: Readonly<Record<string, (player: Player) => void>> = {
-  '.': togglePlaybackUnlessEnded,
+  '<': (player) => player.stepEvent(-1),
+  '>': (player) => player.stepEvent(1),
   b: toggleBlackout,
   x: toggleRunComparison,
   '[': (player) => setLoopBoundAtPlayhead(player, 'from'),
@@ -36,15 +27,14 @@ export const listenForSpeakerKeys = (
   isTextSlide: boolean,
 ): (() => void) =>
   listenForShortcuts(({ key, ctrlKey, metaKey }, focused) => {
-    if (ctrlKey || metaKey) return undefined
-    if (focused.matches('input[type=number]') && focusedControlHandlesKey(focused, key)) return undefined
-    if (key === ' ' && focused.matches('button, input')) return undefined
-    if (isTextSlide) {
-      const direction = textSlideKeyDirections[key]
-      if (direction) return focused.closest('[role=menu]') ? undefined : () => step(direction)
-      if (key.toLowerCase() !== 'b') return undefined
+    if (ctrlKey || metaKey || isTextField(focused)) return undefined
+    if (key === ' ') {
+      if (focused.closest('button, input, [role=menu]')) return undefined
+      return isTextSlide ? () => step(1) : () => togglePlaybackUnlessEnded(player)
     }
-    const action =
-      navigationKeys[key] ?? (useUiStore.getState().letterKeys ? letterShortcuts[key.toLowerCase()] : undefined)
-    return action && (() => action(player, step))
+
+    const name = key.toLowerCase()
+    if (!useUiStore.getState().letterKeys || (isTextSlide && name !== 'b')) return undefined
+    const action = letterShortcuts[name]
+    return action && (() => action(player))
   })
