@@ -18,7 +18,7 @@ export const slowTests = [
   'src/content/tests/!(golden-transcripts).test.ts',
   'src/content/sandbox-kit/membership.test.ts',
   'src/content/tests/scenarios/*.test.ts',
-  'src/features/**/{guarantee-lists,lab-link,fix-summary,textbook-names,scenario-captions}.test.ts',
+  'src/features/**/{guarantee-lists,lab-link,fix-summary,textbook-names,all-slides,scenario-captions}.test.ts',
   'src/features/algorithms/sandbox/{tasks,traffic,placed-faults}.test.ts',
   'src/features/course/notes/notes.test.ts',
   'src/features/share/qr/encoder.test.ts',

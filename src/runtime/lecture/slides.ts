@@ -1,3 +1,6 @@
+import { isFaultOrRepair } from '#core/engine/faults/interventions.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
 import { isMomentAfter } from '#runtime/player/stepping.ts'
 import {
@@ -8,7 +11,7 @@ import {
 import type { LecturePart } from './schema.ts'
 import { scenariosProduceSameRun } from '#core/engine/scenario/user-edits.ts'
 import { locateAllPausePoints } from '#runtime/player/position.ts'
-import type { RunListEntry } from '#runtime/player/run-list.ts'
+import { getShownRunEntry, type RunListEntry } from '#runtime/player/run-list.ts'
 import {
   answerPausePoint,
   setPlayhead,
@@ -140,7 +143,20 @@ export const findAuthoredRunIndex = (runs: readonly RunListEntry[], authoredRun:
 /** Returns true if two runs have the same events, and the first has lesson stops whenever the second has. */
 const isSameAuthoredRun = ({ plan }: Run, { plan: authored }: Run): boolean =>
   (getApplicablePausePoints(plan).length > 0 || getApplicablePausePoints(authored).length === 0) &&
-  scenariosProduceSameRun(plan.scenario, authored.scenario)
+  scenariosProduceSameRun(withoutTraffic(plan), withoutTraffic(authored))
+
+/** Leaves out a sandbox's requests, because playback adds some after a fault. */
+function withoutTraffic({ scenario }: RunPlan) {
+  return isEndlessRun({ scenario }) ? { ...scenario, script: scenario.script.filter(isFaultOrRepair) } : scenario
+}
+
+/** Makes playback pause at a slide of the shown run, even if its stop was answered before a rewind. */
+export function reopenSlideStop(session: PlayerSession, slide: Slide | undefined): PlayerSession {
+  const answers = new Map(session.answers)
+  const located = slide && 'stopIndex' in slide && locateAllPausePoints(getShownRunEntry(session).run)[slide.stopIndex]
+  if (located) answers.delete(getPausePointAnswerKey(located.stop))
+  return { ...session, answers, narration: 'each' }
+}
 
 /**
  * Moves the player to a slide. Earlier questions count as answered or skipped, and later answers are cleared.

@@ -6,10 +6,10 @@ import type { Workspace } from './workspace.ts'
 
 /** The current position in a lecture. Unaffected by opening other scenarios, and restored after a reload. */
 export interface LecturePosition {
-  /** The lecture being presented, or `null` outside a lecture. */
+  /** The lecture that was opened, and that the URL and Share name. To step through slides, use `getRunningLecture`. */
   readonly lecture: Lecture | null
   readonly part: number
-  /** Index of the current slide within the part, or `null` if there is none to return to. */
+  /** Index of the current slide within the part, or `null` if no lecture is running. */
   readonly slide: number | null
   /** The quiz answers given so far, each keyed by the text and question of its pause point. */
   readonly answers: readonly (readonly [stop: string, given: PausePointAnswer])[]
@@ -19,9 +19,19 @@ const NO_LECTURE: LecturePosition = { lecture: null, part: 0, slide: null, answe
 
 export const useLecturePosition = create<LecturePosition>()(() => NO_LECTURE)
 
+/** A run that is presented by itself. Its part names no scenario, because it is never opened again, saved or shared. */
+const OPEN_RUN_LECTURE: Lecture = { lecture: 1, title: '', parts: [{}] }
+
+/** Returns the lecture that the clicker steps through, and its current part. */
+export function getRunningLecture(): { readonly lecture: Lecture; readonly part: LecturePart } {
+  const position = useLecturePosition.getState()
+  const lecture = position.lecture ?? OPEN_RUN_LECTURE
+  return { lecture, part: lecture.parts[position.part] ?? {} }
+}
+
 const positions = new WeakMap<Player, LecturePosition>()
 
-/** Whether the workspace belongs to the lecture, as opposed to a scenario opened in between. */
+/** Whether the workspace is a part of an opened lecture. A run that is opened in between or presented by itself is not. */
 export const isLectureWorkspace = (workspace: Workspace): boolean =>
   (getLecturePosition(workspace)?.lecture ?? null) !== null
 

@@ -44,4 +44,20 @@ export function askAdHocQuestion(player: Player, question: SideQuestion): void {
     return outcome
   }
   useStore.setState({ player, run: player.run(), pending: { ...question, onAnswer }, outcome: '' })
+
+  // Playback gives the answer away, whichever key or window starts it.
+  if (player.getState().status === 'playing') return
+  const unsubscribe = player.subscribe(() => {
+    if (player.getState().status !== 'playing') return
+    unsubscribe()
+    useStore.setState({ pending: null })
+  })
+}
+
+/** Reveals the answer to the open on-demand question. Returns false if there is none. */
+export function skipAdHocQuestion(player: Player): boolean {
+  const { run, pending } = useStore.getState()
+  if (!pending || run !== player.run()) return false
+  pending.onAnswer('skip')
+  return true
 }

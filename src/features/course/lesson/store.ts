@@ -41,14 +41,13 @@ export function getFadingNarrationMode(id: string, progress: Readonly<Record<str
 
 /** Returns the narration mode for the displayed run. Presentations and demos ignore the learner's preference. */
 function getNarrationMode(workspace: Workspace): PausingMode {
-  if (stopsAtPausePoints(workspace)) return 'each'
+  if (stopsAtPausePoints(workspace) || useUiStore.getState().isPresenting) return 'each'
   const { runs, shown } = workspace.player.getState()
   const entry = runs[shown]
   const state = useLessonStore.getState()
   const wantsNarration = state.workspace === workspace && state.wantsNarration === true
   if (!workspace.isPreset || wantsNarration || !entry || !isBaseRun(entry)) return 'full'
   if (hasEditedPausePoints(entry, workspace.origin)) return 'each'
-  if (useUiStore.getState().isPresenting) return 'full'
   const { telling, scenarios } = useLearnerProgress.getState()
   return telling === 'fading' ? getFadingNarrationMode(workspace.origin.id, scenarios) : telling
 }

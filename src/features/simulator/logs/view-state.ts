@@ -18,6 +18,17 @@ export function useLogOrder(): LogSortOrder | null {
 export const showDiagnosticLog = (player: Player, order: LogSortOrder | null): void =>
   useUiStore.setState({ logs: { player, order } })
 
+/** Applies (1) or undoes (-1) the fix of a scenario that shows logs: the causal order. Returns false if nothing changes. */
+export function stepLogOrder(player: Player, direction: 1 | -1): boolean {
+  const authored = player.run().plan.scenario.logs
+  const shown = getLogOrder(player, useUiStore.getState().logs)
+  if (!authored || !shown) return false
+
+  const order = direction === 1 ? 'cause' : authored
+  showDiagnosticLog(player, order)
+  return order !== shown
+}
+
 export function toggleDiagnosticLog(player: Player): void {
   // The view would show simulated log lines. A recorded server has a real log, in the Node tab.
   if (isRecordingShown(player)) {

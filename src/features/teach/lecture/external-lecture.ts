@@ -3,7 +3,7 @@ import { toAudienceLecture, withoutImages } from '#runtime/link/lecture-link.ts'
 import { buildCourseLectures, getPresetLectures } from '#features/course/catalog/preset-lectures.ts'
 import { universityCourses } from '#features/course/catalog/syllabi.ts'
 
-const getBuiltInLectures = (): readonly Lecture[] => [
+export const getBuiltInLectures = (): readonly Lecture[] => [
   ...getPresetLectures(),
   ...universityCourses.flatMap((course) => Object.values(buildCourseLectures(course)).flat()),
 ]

@@ -1,7 +1,10 @@
+import { isEndlessRun } from '#core/engine/run/extension.ts'
+import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
+import type { Run } from '#runtime/run.ts'
 import type { Lecture, LecturePart } from '#runtime/lecture/schema.ts'
 import { getSlides, type Slide, goToSlide } from '#runtime/lecture/slides.ts'
 import { locateAllPausePoints } from '#runtime/player/position.ts'
-import { getApplicablePausePoints } from '#runtime/player/pause-points.ts'
+import { getApplicablePausePoints, getReachedPausePoints } from '#runtime/player/pause-points.ts'
 import { openDefaultScenario, openPresetScenario, openLinkedWorkspace, type Workspace } from '#ui/state/workspace.ts'
 import { getRunWithFixApplied } from '#ui/state/actions/fixed-runs.ts'
 import { addOriginalRun } from '#features/course/lesson/counterfactual/original-run.ts'
@@ -69,7 +72,7 @@ export async function openLectureAtSlide(
 /** Returns true for a sandbox in which nothing was prepared. It is one slide, whatever the lecturer does in it. */
 export function isFreeSandbox(workspace: Workspace, part: LecturePart): boolean {
   const { plan } = getPreparedRun(workspace)
-  const isPrepared = part.run !== undefined && (plan.script.length > 0 || getApplicablePausePoints(plan).length > 0)
+  const isPrepared = (part.run !== undefined && plan.script.length > 0) || getApplicablePausePoints(plan).length > 0
   return plan.scenario.sandbox !== undefined && !isPrepared && !part.goal
 }
 
@@ -77,11 +80,14 @@ export function getPartSlides(workspace: Workspace, part: LecturePart): readonly
   if (isFreeSandbox(workspace, part)) return [{ kind: 'begin', isFixed: false }]
   const authored = workspace.player.getState().runs[findPreparedRunIndex(workspace)]?.run ?? getPreparedRun(workspace)
   const fixed = getRunWithFixApplied(authored, workspace)
-  return getSlides(
-    locateAllPausePoints(authored),
-    fixed && (getApplicablePausePoints(fixed.plan).length > 0 ? locateAllPausePoints(fixed) : []),
-    part,
-  )
+  const slides = getSlides(locateStops(authored), fixed && locateStops(fixed), part)
+  return isEndlessRun(authored.plan) ? slides.filter(({ kind }) => kind !== 'end') : slides
+}
+
+/** Returns the stops of a run, as far as its budget allows it to be simulated. */
+function locateStops(run: Run) {
+  if (getApplicablePausePoints(run.plan).length === 0) return []
+  return ignoreScenarioError(() => locateAllPausePoints(run)) ?? getReachedPausePoints(run.timeline)
 }
 
 /** Seeks to `slide`, first restoring the lecturer's prepared run if an edit replaced it. */

@@ -14,6 +14,7 @@ import { useShareLink } from '#features/share/link/useShareLink.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import { createRewoundCopy } from '#ui/state/shared-workspace.ts'
+import { isPresentedAlone, presentOpenRun } from '#features/teach/lecture/playback/slide-sync.ts'
 import { openSpeakerWindow } from './shortcuts.ts'
 
 /** Lets a lecturer edit a run's title and pause points (stops), then share or present it. */
@@ -97,9 +98,11 @@ function ShareDemo() {
 }
 
 /** Presents the demo from the start, discarding the answers given during rehearsal. */
-function startDemo({ player }: Workspace): void {
+function startDemo(workspace: Workspace): void {
+  const { player } = workspace
   player.seekToStart()
   player.setSession({ ...player.session(), answers: new Map(), stop: null, isPreparedDemo: true }, false)
+  if (isPresentedAlone(workspace)) presentOpenRun(workspace)
   useUiStore.setState({ isPresenting: true, isInspectorOpen: false, toast: null })
   openSpeakerWindow()
 }

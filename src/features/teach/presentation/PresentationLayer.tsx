@@ -1,14 +1,14 @@
 import { createWorkspaceSwitcher } from '#features/teach/lecture/playback/navigation.ts'
 import { useWindowSync } from './speaker/WindowSync.ts'
-import { usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { useWorkspace } from '#ui/state/usePlayer.ts'
 import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { isSimulatorPath } from '#ui/browser/page-url.ts'
-import { useLecturePosition } from '#ui/state/lecture-position.ts'
 import { useNavigation } from '#ui/state/navigation.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { ThirdPartyWarning } from '#features/teach/lecture/ThirdPartyWarning.tsx'
 import { DrawingCanvas } from './DrawingCanvas.tsx'
+import { usePrefetch } from './usePrefetch.ts'
 import { Spotlight } from './Spotlight.tsx'
 import { usePresentation, presentationStore } from './store.ts'
 import { TypedNumberOverlay } from './TypedNumberOverlay.tsx'
@@ -31,6 +31,7 @@ export function PresentationLayer() {
   const isPresenting = useUiStore((ui) => ui.isPresenting)
   const isSimulator = useNavigation(({ path }) => isSimulatorPath(path))
   useWindowSync(lectureId, 'audience', workspace, createWorkspaceSwitcher(workspace, opener))
+  usePrefetch(isPresenting ? workspace : undefined)
   return (
     <>
       {isPresenting && <PresentationMenu isSimulator={isSimulator} />}
@@ -43,23 +44,12 @@ export function PresentationLayer() {
   )
 }
 
-/** The row above the projected figure: the position in the lecture, or else the run's title. */
-function TitleRow() {
-  const isInLecture = useLecturePosition(({ lecture }) => lecture !== null)
-  const title = usePlayerSelector((player) => player.run().plan.scenario.title)
-  return (
-    <div className="lecture-position flex min-h-11 items-center gap-3">
-      {isInLecture ? (
-        <MainWindowLectureMenu showsPartTitle />
-      ) : (
-        <p aria-hidden="true" className="truncate text-24 font-bold">
-          {title}
-        </p>
-      )}
-      <ThirdPartyWarning />
-    </div>
-  )
-}
+const TitleRow = () => (
+  <div className="lecture-position flex min-h-11 items-center gap-3">
+    <MainWindowLectureMenu showsPartTitle />
+    <ThirdPartyWarning />
+  </div>
+)
 
 const endBlackout = () => presentationStore.setState({ isBlackedOut: false })
 

@@ -35,9 +35,11 @@ export const presentationKeyBindings: Readonly<Record<string, () => void>> = {
   ...digitKeyBindings,
 }
 
-/** Opens the speaker window, starting a lecture if needed. Does nothing inside an iframe. */
+/** Opens the speaker window, and presents in this one. Does nothing inside an iframe. */
 export function openSpeakerWindow(): void {
   if (self !== top) return
+  if (!useUiStore.getState().isPresenting) useUiStore.getState().setPresenting(true)
+
   const lectureId = joinWindowToLecture()
   const query = new URLSearchParams(location.search)
   query.delete('theme')

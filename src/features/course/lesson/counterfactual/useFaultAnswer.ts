@@ -17,7 +17,10 @@ export function prepareAnswers({ scenario }: RunPlan): void {
   enqueueResultJob(() => runInWorker('result', (api) => api.load(scenario))).catch(() => undefined)
 }
 
-async function findAnswer({ scenario, authored }: RunPlan, explained: ExplainedEdit): Promise<FaultAnswer | undefined> {
+export async function findAnswer(
+  { scenario, authored }: RunPlan,
+  explained: ExplainedEdit,
+): Promise<FaultAnswer | undefined> {
   // Without the fault, the later moves of a manual schedule would name messages that were never sent.
   if (usesManualDelivery(scenario)) return undefined
   return callResultWorker((api) => api.findAnswer(scenario, authored, explained))

@@ -6,7 +6,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import { useDropdown } from '#ui/hooks/useDropdown.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
 import { countWithNoun } from '#lib/format-text.ts'
 import { SharedContentLabel } from '../SharedContentLabel.tsx'
@@ -63,12 +63,14 @@ export function LectureMenu({
   const { lecture, part: partIndex } = useLecturePosition()
   const isPresenting = useUiStore((ui) => ui.isPresenting)
   const { isOpen, setOpen, wrapperRef, choose } = useDropdown()
-  if (!lecture) return null
+  // A run that is presented by itself has no other part to choose, and no lecture to save or leave.
+  if (!lecture) return showsPartTitle && <RunTitle />
   const { parts, title } = lecture
   const exercise = parts.findIndex(({ goal }) => goal) + 1
   const position = `${partIndex + 1} of ${parts.length}`
   const current = parts[partIndex]
   const isAside = !isLectureWorkspace(workspace)
+  const hasPartTitle = showsPartTitle && !isAside && current && !current.slide
   const label = exercise > 0 && !current?.goal && !isPresenting ? `${position} · exercise: ${exercise}` : position
   return (
     <div ref={wrapperRef} className="flex min-w-0 items-center gap-2">
@@ -82,8 +84,10 @@ export function LectureMenu({
           className={`flex min-h-11 max-w-full items-center gap-2 rounded-card px-2 text-14 text-muted hover:text-ink ${isAside ? 'max-laptop:hidden' : ''}`}
         >
           <span className="lecture-title truncate max-laptop:hidden">{title}</span>
-          <span className="tabular-nums laptop:shrink-0 max-laptop:truncate">{label}</span>
-          {showsPartTitle && !isAside && current && !current.slide && <PartTitle part={current} />}
+          {!(hasPartTitle && parts.length === 1) && (
+            <span className="tabular-nums laptop:shrink-0 max-laptop:truncate">{label}</span>
+          )}
+          {hasPartTitle && <PartTitle part={current} />}
         </MenuButton>
         <Popover placement="bottom" className="stage-menu">
           <Menu aria-label={`Parts of “${title}”`} className="outline-none">
@@ -113,6 +117,12 @@ export function LectureMenu({
     </div>
   )
 }
+
+const RunTitle = () => (
+  <p aria-hidden="true" className="truncate text-24 font-bold">
+    {usePlayerSelector((player) => player.run().plan.scenario.title)}
+  </p>
+)
 
 const PartTitle = ({ part }: { part: LecturePart }) => (
   <span className="ms-2 truncate text-28 font-bold text-ink">{usePartTitle(part)}</span>

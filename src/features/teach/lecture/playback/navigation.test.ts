@@ -1,9 +1,8 @@
-import { beforeEach, expect, test } from 'vitest'
-import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
+import { afterEach, beforeEach, expect, test } from 'vitest'
 import type { Lecture } from '#runtime/lecture/schema.ts'
 import { createPlayer } from '#runtime/player/player.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
+import { openPresetScenario } from '#ui/state/workspace.ts'
 import { createRewoundCopy } from '#ui/state/shared-workspace.ts'
 import { createWorkspaceLink } from '#features/share/link/workspace-link.ts'
 import { toggleRunComparison } from '#features/simulator/runs/compare/compared-runs.ts'
@@ -11,43 +10,14 @@ import { addFixRun } from '#features/course/lesson/ShowFixButton.tsx'
 import { openLectureAtSlide } from '../part-workspace.ts'
 import { getTextSlide, useLecturePosition } from '#ui/state/lecture-position.ts'
 import { restoreLecturePosition, lecturePositionSync } from './position-sync.ts'
-import { isAtExerciseSlide, trackCurrentSlide } from './slide-sync.ts'
+import { isAtExerciseSlide } from './slide-sync.ts'
 import { createWorkspaceSwitcher, goToLecturePart, stepToAdjacentSlide } from './navigation.ts'
+import { FakeWindow } from './testing/fake-window.ts'
 
 const lecture: Lecture = {
   lecture: 1,
   title: 'Tuesday',
   parts: [{ scenario: 'A1' }, { scenario: 'C1', from: 1, to: 1 }],
-}
-
-/** Summarizes the displayed scenario, time, caption, answer and comparison as one string. */
-function describeView({ origin, player }: Workspace): string {
-  const { at, stop, beside, status } = player.getState()
-  const text = stop?.at === at ? (stop.stop.ask ?? stop.stop.say) : status
-  const run = isUneditedRun(player.run().plan) ? 'original' : 'changed'
-  return [origin.id, at, text, stop?.answer ?? 'open', run, beside ? 'with the fix' : 'alone'].join(' · ')
-}
-
-class FakeWindow {
-  workspace: Workspace | undefined
-  private stopTracking: () => void = () => undefined
-  readonly show = (workspace: Workspace): void => {
-    this.stopTracking()
-    this.workspace = workspace
-    this.stopTracking = trackCurrentSlide(workspace)
-  }
-
-  get player() {
-    return this.workspace?.player ?? expect.unreachable('no workspace is shown yet')
-  }
-
-  get view() {
-    return this.workspace ? describeView(this.workspace) : ''
-  }
-
-  async press(direction: 1 | -1 = 1): Promise<void> {
-    if (this.workspace) await stepToAdjacentSlide(this.workspace, this.show, direction)
-  }
 }
 
 let page: FakeWindow
@@ -56,23 +26,14 @@ beforeEach(async () => {
   useUiStore.setState({ toast: null })
   await goToLecturePart(lecture, 0, page.show)
 })
+afterEach(() => page.close())
 
 test('steps through the whole lecture and back, reporting both ends', async () => {
-  const pressUntilToast = async (direction: 1 | -1) => {
-    const views: string[] = []
-    useUiStore.setState({ toast: null })
-    while (!useUiStore.getState().toast && views.length < 50) {
-      // A second press skips the playback.
-      if (page.player.getState().status !== 'playing') views.push(page.view)
-      await page.press(direction)
-    }
-    return views
-  }
-  const forward = await pressUntilToast(1)
+  const forward = await page.walk(1)
   expect(useUiStore.getState().toast?.text).toBe('This is the end of the lecture.')
   expect(forward.filter((view) => view.includes('with the fix'))).not.toEqual([])
   expect(forward.at(-1)).toMatch(/^C1 .* skip/)
-  expect(await pressUntilToast(-1)).toEqual(forward.toReversed())
+  expect(await page.walk(-1)).toEqual(forward.toReversed())
   expect(useUiStore.getState().toast?.text).toBe('This is the beginning of the lecture.')
 })
 
@@ -127,7 +88,7 @@ test('a student leaves an exercise only through the menu, and finds their run ag
     0,
     createWorkspaceSwitcher(exercise, { workspace: ignore, link: ignore, files: ignore }),
   )
-  page = new FakeWindow()
+  page.show(await openPresetScenario('A1'))
   await goToLecturePart(homework, 1, page.show)
   expect(page.workspace).toBe(exercise)
 })
@@ -141,14 +102,17 @@ function playToEnd({ player }: FakeWindow): void {
 }
 
 const detours: Readonly<Record<string, () => unknown>> = {
-  'an intervention': () => page.player.intervene({ do: 'crash', node: 'd2' }),
   'an intervention played to the end': () => {
     page.player.intervene({ do: 'crash', node: 'd2' })
+    page.player.play()
     playToEnd(page)
   },
   'a step back': () => page.player.stepEvent(-1),
   'a rewind': () => page.player.seekToStart(),
-  'the fix': () => page.workspace && addFixRun(page.workspace),
+  'the fix': () => {
+    if (page.workspace) addFixRun(page.workspace)
+    playToEnd(page)
+  },
   'two runs side by side': () => {
     page.player.seekToStart()
     page.player.intervene({ do: 'crash', node: 'd2' })
@@ -202,7 +166,7 @@ test.each(['unedited', 'with a user edit'])('restores the slide after a reload (
     useLecturePosition.setState({ lecture: null, part: 0, slide: null, answers: [] })
     await restoreLecturePosition(loaded, stored)
     page.show(loaded)
-    if (isChanged) await page.press()
+    if (isChanged) await page.press(-1)
     expect(page.view).toBe(before)
   }
 })
@@ -218,7 +182,6 @@ test('presents a custom run edited after its annotations, and resumes after a de
   player.seek(6_000_000)
   player.intervene({ do: 'crash', node: 'n3' })
   const run = await createWorkspaceLink(createRewoundCopy(workspace))
-  page = new FakeWindow()
   await goToLecturePart({ lecture: 1, title: '', parts: [{ run }, { scenario: 'F1' }] }, 0, page.show)
   await page.press()
   await page.press()

@@ -1,16 +1,17 @@
 import { ScenarioError } from '#core/engine/scenario/errors.ts'
+import { parseScenario } from '#core/engine/scenario/parser.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import { parseLecture, type LecturePart } from '#runtime/lecture/schema.ts'
-import { openPartAtStart } from '../part-workspace.ts'
+import { isFreeSandbox, openPartAtStart } from '../part-workspace.ts'
 import {
-  isLectureWorkspace,
+  getRunningLecture,
   getLecturePosition,
   setLecturePosition,
   useLecturePosition,
   activateLecturePosition,
 } from '#ui/state/lecture-position.ts'
 import { rememberPreparedRun, getPreparedRun, findPreparedRunIndex } from '../prepared-run.ts'
-import { syncSlideFromPlayer } from './slide-sync.ts'
+import { isPresentedAlone, syncSlideFromPlayer } from './slide-sync.ts'
 import * as v from 'valibot'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
@@ -34,6 +35,20 @@ async function restorePartContext(workspace: Workspace, part: LecturePart | unde
   if (part.goal) assignExercise(workspace, { ...part.goal, part }, authored)
 }
 
+/** Describes a prepared run that no part names. A recording is left out, because it is large and cannot be edited. */
+function storePreparedRun(workspace: Workspace): Pick<StoredLecturePosition, 'prepared'> {
+  if (!isPresentedAlone(workspace) || workspace.origin.recording) return {}
+  const { scenario, authored } = getPreparedRun(workspace).plan
+  return { prepared: { scenario, authored } }
+}
+
+/** Throws `ScenarioError`. */
+function restorePreparedRun(workspace: Workspace, prepared: StoredLecturePosition['prepared']): void {
+  if (!prepared) return
+  const run = workspace.player.run().derive(parseScenario(prepared.scenario), parseScenario(prepared.authored))
+  rememberPreparedRun(workspace, run)
+}
+
 export interface LecturePositionSync {
   /** Returns the current position in the lecture, or `undefined` if nothing is being presented. */
   read(workspace: Workspace): StoredLecturePosition | undefined
@@ -46,22 +61,24 @@ export const lecturePositionSync: LecturePositionSync = {
   read: (workspace) => {
     syncSlideFromPlayer(workspace)
     const { lecture, part, slide, answers } = useLecturePosition.getState()
-    if (!lecture && slide === null) return undefined
-    const isAside = lecture !== null && !isLectureWorkspace(workspace)
+    if (slide === null) return undefined
+    const isAside = getLecturePosition(workspace) === undefined
     return {
       part,
-      ...(slide !== null && { scene: slide }),
+      scene: slide,
       answers: answers.map(([stop, answer]) => [stop, answer]),
       ...(isAside && { isAside }),
       lecture,
+      ...storePreparedRun(workspace),
     }
   },
-  apply: async (workspace, { lecture: received, part, scene: slide = null, answers = [], isAside }) => {
+  apply: async (workspace, { lecture: received, part, scene: slide = 0, answers = [], isAside, prepared }) => {
     try {
       const lecture =
         received === undefined ? useLecturePosition.getState().lecture : received && parseLecture(received)
       const position = { lecture, part, slide, answers }
       const isNew = getLecturePosition(workspace) === undefined
+      restorePreparedRun(workspace, prepared)
       if (!isAside) setLecturePosition(position, workspace)
       useLecturePosition.setState(position)
       if (!isAside && isNew) await restorePartContext(workspace, lecture?.parts[part])
@@ -87,10 +104,11 @@ export function persistLecturePosition(workspace: Workspace): () => void {
 /** Restores the lecture position after a reload, and seeks to its slide unless another run was displayed. */
 export async function restoreLecturePosition(workspace: Workspace, stored: unknown): Promise<void> {
   const { success, output } = v.safeParse(lecturePositionSchema, stored)
-  if (!success) return
+  // A run that was presented by itself is an ordinary page if its link is opened again.
+  if (!success || !(output.lecture || useUiStore.getState().isPresenting)) return
   await lecturePositionSync.apply(workspace, output)
   activateLecturePosition(workspace)
-  if (output.isAside || output.scene === undefined) return
+  if (output.isAside || output.scene === undefined || isFreeSandbox(workspace, getRunningLecture().part)) return
   const { shown } = workspace.player.getState()
   // A student's attempt can be equal to the run with the fix.
   if (getCurrentGoal(workspace)?.isExercise && findEditedAttemptIndex(workspace) === shown) return

@@ -1,65 +1,99 @@
-import { getFractionalSlideIndex, getSlides, getResumeSlide, type Slide } from '#runtime/lecture/slides.ts'
+import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
+import { getFractionalSlideIndex, getResumeSlide, type Slide } from '#runtime/lecture/slides.ts'
 import { getReachedPausePoints } from '#runtime/player/pause-points.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
-import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
+import { areBrokenAndFixedRuns, findBrokenAndFixedRuns, hasFixApplied } from '#ui/state/actions/fixed-runs.ts'
 import { getCurrentGoal, isGoalAttemptRun } from '#features/course/lesson/goal/current-goal.ts'
-import { getPartSlides } from '../part-workspace.ts'
+import { getPartSlides, isFreeSandbox } from '../part-workspace.ts'
 import {
   activateLecturePosition,
+  getLecturePosition,
+  getRunningLecture,
   isLectureWorkspace,
   leaveLecture,
+  setLecturePosition,
   useLecturePosition,
 } from '#ui/state/lecture-position.ts'
-import { findPreparedRunIndex } from '../prepared-run.ts'
+import { findPreparedRunIndex, getPreparedRun, rememberPreparedRun } from '../prepared-run.ts'
 
 /** Keeps the lecture position in sync with the workspace's player. Returns a function that stops tracking. */
 export function trackCurrentSlide(workspace: Workspace): () => void {
   activateLecturePosition(workspace)
-  const update = () => syncSlideFromPlayer(workspace)
-  update()
+  const presentIfIdle = () => {
+    if (useUiStore.getState().isPresenting && useLecturePosition.getState().slide === null) presentOpenRun(workspace)
+  }
+  presentIfIdle()
+  syncSlideFromPlayer(workspace)
+
   const unsubscribers = [
-    workspace.player.subscribe(update),
+    workspace.player.subscribe(() => syncSlideFromPlayer(workspace)),
+    useLecturePosition.subscribe(presentIfIdle),
     useUiStore.subscribe(({ isPresenting }, before) => {
-      if (isPresenting === before.isPresenting) return
-      // Without a lecture, slides are tracked only while presentation mode is on.
-      if (before.isPresenting && !useLecturePosition.getState().lecture) leaveLecture(workspace)
-      else update()
+      if (isPresenting) presentIfIdle()
+      else if (before.isPresenting && isPresentedAlone(workspace)) leaveLecture(workspace)
     }),
   ]
   return () => unsubscribers.forEach((unsubscribe) => unsubscribe())
 }
 
+/** Returns true if the workspace's lecture was made by `presentOpenRun`. */
+export const isPresentedAlone = (workspace: Workspace): boolean => getLecturePosition(workspace)?.lecture === null
+
+/** Starts a lecture whose only part is the shown run, with its edits, at the slide that the playhead has reached. */
+export function presentOpenRun(workspace: Workspace): void {
+  const { player } = workspace
+  const { runs, shown, beside } = player.getState()
+  const [broken] = (beside && findBrokenAndFixedRuns(runs, shown, workspace)) ?? []
+  rememberPreparedRun(workspace, broken?.run ?? player.run())
+
+  const slide = Math.max(Math.floor(getShownSlidePosition(workspace, true) ?? 0), 0)
+  const position = { lecture: null, part: 0, slide, answers: [...player.session().answers] }
+  setLecturePosition(position, workspace)
+  useLecturePosition.setState(position)
+}
+
+/** Presents the original run if the user has gone back to it from the edited run that they presented by itself. */
+export function presentOriginalIfShown(workspace: Workspace): void {
+  const run = workspace.player.run()
+  const isOriginal = isUneditedRun(run.plan) && !hasFixApplied(run, workspace) && !workspace.player.getState().beside
+  if (!isOriginal || !isPresentedAlone(workspace)) return
+  if (!isUneditedRun(getPreparedRun(workspace).plan)) presentOpenRun(workspace)
+}
+
 /** Updates the lecture position from the player. Ignores runs that are not part of the lecture. */
 export function syncSlideFromPlayer(workspace: Workspace): void {
-  const { lecture, slide: storedSlide, answers } = useLecturePosition.getState()
-  const tracksSlides = lecture
-    ? isLectureWorkspace(workspace)
-    : storedSlide !== null || useUiStore.getState().isPresenting
-  if (!tracksSlides) return
+  const { slide: storedSlide, answers } = useLecturePosition.getState()
+  if (storedSlide === null || !getLecturePosition(workspace)) return
+
   const position = getShownSlidePosition(workspace)
-  const slide = position === undefined ? null : getResumeSlide(getCurrentSlides(workspace), storedSlide, position)
-  if (slide === null) return
+  if (position === undefined) return
+
+  const slides = getCurrentSlides(workspace)
+  const { lecture, part } = getRunningLecture()
+  // After the last run has ended, a rewind to its start plays it again.
+  const startsAgain = position === 0 && slides[storedSlide]?.kind === 'end' && part === lecture.parts.at(-1)
+  const slide = startsAgain ? 0 : getResumeSlide(slides, Math.min(storedSlide, slides.length - 1), position)
   const newAnswers = [...workspace.player.session().answers]
   if (slide === storedSlide && JSON.stringify(newAnswers) === JSON.stringify(answers)) return
   useLecturePosition.setState({ slide, answers: newAnswers })
 }
 
-/** Returns the current scenario's slides. Outside a lecture, omits those that the simulation has not reached yet. */
-function getCurrentSlides(workspace: Workspace): readonly Slide[] {
-  const { lecture, part } = useLecturePosition.getState()
-  return lecture
-    ? getPartSlides(workspace, lecture.parts[part] ?? {})
-    : getSlides(getReachedPausePoints(workspace.player.run().timeline), undefined, {})
-}
+export const getCurrentSlides = (workspace: Workspace): readonly Slide[] =>
+  getPartSlides(workspace, getRunningLecture().part)
 
 /** Returns true from when the lecture reaches the part's exercise until it goes to another slide. */
 export const isAtExerciseSlide = (workspace: Workspace): boolean =>
   isLectureWorkspace(workspace) &&
   getCurrentSlides(workspace)[useLecturePosition.getState().slide ?? -1]?.kind === 'exercise'
 
-/** Returns the slide index at the playhead (fractional between slides), or `undefined` for an unrelated run. */
-export function getShownSlidePosition(workspace: Workspace): number | undefined {
+/**
+ * Returns the slide index at the playhead (fractional between slides), or `undefined` for an unrelated run. The fix is
+ * unrelated until the lecture has reached it, unless `acceptsEarlyFix` is set.
+ */
+export function getShownSlidePosition(workspace: Workspace, acceptsEarlyFix = false): number | undefined {
+  if (isFreeSandbox(workspace, getRunningLecture().part)) return 0
+
   const { at, moment, stop, status, runs, shown, beside } = workspace.player.getState()
   if (!beside && isGoalAttemptRun(runs[shown]) && getCurrentGoal(workspace)?.isExercise) {
     const exercise = getCurrentSlides(workspace).findIndex(({ kind }) => kind === 'exercise')
@@ -69,7 +103,7 @@ export function getShownSlidePosition(workspace: Workspace): number | undefined 
   if (!(beside ? isComparingWithFix(workspace, authoredIndex) : shown === authoredIndex)) return undefined
   const slides = getCurrentSlides(workspace)
   const current = slides[useLecturePosition.getState().slide ?? -1]
-  if (beside && current?.kind !== 'end' && !current?.isFixed) return undefined
+  if (beside && !acceptsEarlyFix && current?.kind !== 'end' && !current?.isFixed) return undefined
   const located = getReachedPausePoints(workspace.player.run().timeline)
   const stopIndex = located.findIndex(({ index }) => index === stop?.index)
   return getFractionalSlideIndex(slides, located, {

@@ -1,0 +1,117 @@
+/** What the clicker's forward button does in a run that has no next slide, such as after an unplanned fault. */
+import type { RunPlan } from '#core/engine/plan.ts'
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
+import { getEditTime, getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { getPlacedFault, seekToResult } from '#runtime/player/session.ts'
+import { getQuietPeriodUs } from '#runtime/player/stepping.ts'
+import { findExplainedEdit } from '#view-model/narration/explained-edit.ts'
+import { enqueueResultJob, getRunKey } from '#ui/state/result-worker.ts'
+import { skipAdHocQuestion } from '#features/course/lesson/ad-hoc-question.ts'
+import { findAnswer } from '#features/course/lesson/counterfactual/useFaultAnswer.ts'
+
+/**
+ * Reveals an open question's answer, plays the shown run to its result or, during playback, jumps there. Returns false
+ * if the result is already shown. With `playsScript`, a sandbox without a fault plays its prepared requests.
+ */
+export async function advanceToResult(player: Player, playsScript: boolean): Promise<boolean> {
+  if (skipAdHocQuestion(player)) return true
+
+  const { status, stop } = player.getState()
+  if (status === 'asking' && stop?.stop.options) {
+    player.stepStop(1)
+    return true
+  }
+
+  // Under manual delivery, the run waits for the user's moves.
+  if (player.world().isManual) return false
+  return isEndlessRun(player.run().plan) ? advanceSandbox(player, playsScript) : advanceToEnd(player)
+}
+
+function advanceToEnd(player: Player): boolean {
+  const { status, at } = player.getState()
+  // A fault at the very end has had no effect yet. Playing extends the run.
+  const hasEditAtEnd = getUserScriptEdits(player.run().plan).some((edit) => getEditTime(edit) === at)
+  if (status === 'ended' && !hasEditAtEnd) return false
+
+  if (status === 'playing') player.seekToEnd()
+  else if (status === 'ended') player.play()
+  else player.continueFromStop()
+  return true
+}
+
+/** True while a press waits for the time of a result. Further presses are ignored, so that they do not skip it. */
+let isWaiting = false
+
+async function advanceSandbox(player: Player, playsScript: boolean): Promise<boolean> {
+  if (isWaiting) return true
+  const fault = findLastFault(player)
+  if (!fault && !playsScript) return false
+
+  const { status, at } = player.getState()
+  const isBeforeEffect = status !== 'playing' && at <= (fault?.at ?? 0)
+  if (!isBeforeEffect) {
+    isWaiting = true
+    const resultAt = await findResultTime(player).finally(() => (isWaiting = false))
+    if (at >= resultAt) return false
+
+    if (status === 'playing') {
+      jumpTo(player, resultAt)
+      return true
+    }
+  }
+
+  player.continueFromStop()
+  void pauseAtResult(player)
+  return player.getState().status !== 'paused'
+}
+
+/** Returns the fault or repair that the caption explains after the whole script has played. */
+function findLastFault(player: Player) {
+  const { plan } = player.run()
+  const explained = findExplainedEdit(plan, Infinity, getPlacedFault(player.session())?.at)
+  const edit = explained && getUserScriptEdits(plan)[explained.index]
+  return edit && { ...explained, at: getEditTime(edit) }
+}
+
+const findLastResultTime = memoizeWeak(async (plan: RunPlan, index: number, lastIndex: number) => {
+  // A run that is too large to compare has no result.
+  const answer = await enqueueResultJob(() => findAnswer(plan, { index, lastIndex })).catch(() => undefined)
+  return answer?.results.at(-1)?.at
+})
+
+async function findResultTime(player: Player): Promise<Micros> {
+  const { plan, timeline } = player.run()
+  const fault = findLastFault(player)
+  const found = fault && (await findLastResultTime(plan, fault.index, fault.lastIndex))
+  // Playback follows a fault with requests, which change its result.
+  if (getRunKey(player.run().plan) !== getRunKey(plan)) return findResultTime(player)
+
+  const scriptEndsAt = msToMicros(plan.script.at(-1)?.atMs ?? 0) + getQuietPeriodUs(plan)
+  const earliest = fault ? fault.at + 1 : msToMicros(plan.authored.endMs)
+  return Math.min(Math.max(found ?? scriptEndsAt, earliest), timeline.limitAt)
+}
+
+function jumpTo(player: Player, resultAt: Micros): void {
+  const session = seekToResult(player.session(), { at: resultAt, resultAt })
+  player.setSession({ ...session, placed: null }, false)
+}
+
+/** Pauses when playback reaches the result, unless the user has paused or changed the run by then. */
+async function pauseAtResult(player: Player): Promise<void> {
+  const resultAt = await findResultTime(player)
+  const { start } = player.playback()
+
+  const check = () => {
+    const { status, at } = player.getState()
+    const isSamePlayback = status === 'playing' && player.playback().start === start
+    if (isSamePlayback && at < resultAt) return
+
+    unsubscribe()
+    if (isSamePlayback) jumpTo(player, resultAt)
+  }
+  // A listener must not change the player while it is still notifying the others.
+  const unsubscribe = player.onFrame(() => queueMicrotask(check))
+}
