@@ -31,6 +31,7 @@ import { readDownload, download } from './pages/share.ts'
 import { killByKey } from './pages/stage.ts'
 import { answers, goal, narration } from './pages/narration.ts'
 import { nextStop, seekToEnd } from './pages/playback.ts'
+import { goToNextSlide } from './pages/presentation.ts'
 
 /** Live voting through the embedded MQTT broker, and counting hands when there is no broker. */
 
@@ -77,7 +78,7 @@ test('a phone joins by QR code and votes, and Enter reveals the results', async 
   const ana = await newIsolatedPage(browser, phone)
   await ana.goto(joinUrl)
   expect(await ana.evaluate(() => 'subtle' in crypto)).toBe(false)
-  await nextStop(page)
+  await goToNextSlide(page)
   await expect(roomDialog(ana).getByRole('heading')).toHaveText(QUESTION)
   await roomButton(ana, 'In a separate file').tap()
   await expect(roomStatus(page)).toContainText('1 of 1 have voted')
@@ -259,7 +260,7 @@ test('without a broker, counts hands and opens no WebSocket', async ({ page }) =
   await expect(panel).toContainText('This copy of Faultline has no message broker')
   await panel.getByLabel('Count raised hands').check()
   await press(page, 'Escape')
-  await nextStop(page)
+  await goToNextSlide(page)
   await page.getByLabel('Raised hands for answer 1').fill('30')
   await page.getByLabel('Raised hands for answer 2').fill('12')
   await press(page, 'Enter')

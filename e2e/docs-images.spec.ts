@@ -10,7 +10,7 @@ import { openRoom, roomButton, roomStatus, test } from './pages/classroom.ts'
 import { comparePane } from './pages/compare.ts'
 import { answers, narration, question, skipQuestion } from './pages/narration.ts'
 import { applyFix, nextStop, pause, seek, seekToEnd, waitForPaint } from './pages/playback.ts'
-import { openSpeaker } from './pages/presentation.ts'
+import { goToNextSlide, openSpeaker } from './pages/presentation.ts'
 import { scanQrCode } from './pages/qr-reader.ts'
 import { killNode } from './pages/stage.ts'
 
@@ -147,7 +147,7 @@ test.describe('takes a picture of @soak', () => {
     await openRoom(page)
     const student = await newIsolatedPage(browser, phone)
     await student.goto((await scanQrCode(page)).text)
-    await nextStop(page)
+    await goToNextSlide(page)
     await expect(answers(page)).toBeVisible()
     await roomButton(student, 'In a separate file').tap()
     await expect(roomStatus(page)).toContainText('1 of 1 have voted')

@@ -4,6 +4,7 @@ import { drawer, dropFile, laptop, newIsolatedPage, notice, openApp, phone, wait
 import { openRoom, roomButton, roomStatus, test } from './pages/classroom.ts'
 import { answers } from './pages/narration.ts'
 import { nextStop } from './pages/playback.ts'
+import { goToNextSlide } from './pages/presentation.ts'
 
 test.use(laptop)
 
@@ -100,7 +101,7 @@ for (const [state, tag] of [
       const student = await newIsolatedPage(browser, phone)
       await student.addInitScript(breakStorage, state)
       await student.goto(`${server.localUrl}?room=${code}`)
-      await nextStop(page)
+      await goToNextSlide(page)
       await roomButton(student, 'In a separate file').tap()
       await expect(roomStatus(page)).toContainText('1 of 1 have voted')
     })

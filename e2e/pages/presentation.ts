@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test'
-import { waitUntilReady } from './app-shell.ts'
+import { toast, waitUntilReady } from './app-shell.ts'
 
 /** Page object for the audience window and the speaker window of a lecture. */
 
@@ -42,4 +42,41 @@ export async function startPresenting(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Tools', exact: true }).click()
   await page.getByRole('menuitem', { name: 'Present', exact: true }).click()
   await expect(page.locator('html')).toHaveAttribute('data-presenting')
+}
+
+/** Waits until the presentation has downloaded everything that it can show. */
+export const waitForPrefetch = (page: Page): Promise<void> => page.locator('html[data-prefetched]').waitFor()
+
+/** Presses Page Down and, if that starts playback, presses it again to jump to the slide. */
+export const goToNextSlide = (page: Page): Promise<void> =>
+  // No frame may pass between the presses. Playback could otherwise reach the slide, and the second press would skip it.
+  page.evaluate(async () => {
+    for (let presses = 0; presses < 2; presses++) {
+      const event = new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true, cancelable: true })
+      document.activeElement?.dispatchEvent(event)
+      // React renders in a microtask.
+      await Promise.resolve()
+      if (!document.querySelector('[aria-label="Playback controls"] [aria-label="Pause"]')) return
+    }
+  })
+
+/** Presses Page Down to the end of the lecture, and calls `onSlide` at each slide. A sandbox by itself has no end. */
+export async function walkSlides(page: Page, onSlide: (index: number) => unknown): Promise<void> {
+  const end = toast(page).filter({ hasText: 'This is the end of the lecture.' })
+  // The stored position names the part and the slide. The fix of a scenario with logs only sorts them.
+  const readPosition = () =>
+    page.evaluate(() => [
+      sessionStorage.getItem('faultline.presentation'),
+      document.querySelector('[aria-label="Server logs"]')?.textContent,
+      document.querySelector('.toast')?.textContent,
+    ])
+
+  for (let index = 0; (await end.count()) === 0; index++) {
+    await waitUntilReady(page)
+    await onSlide(index)
+
+    const before = await readPosition()
+    await goToNextSlide(page)
+    await expect.poll(readPosition, { intervals: [20] }).not.toEqual(before)
+  }
 }

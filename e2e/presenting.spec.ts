@@ -1,0 +1,121 @@
+import { expect, test, type Page } from '@playwright/test'
+import { openApp, openDrawer, press, projector, waitUntilReady } from './pages/app-shell.ts'
+import { comparePanes, fixCost } from './pages/compare.ts'
+import { narration, question } from './pages/narration.ts'
+import {
+  blackScreen,
+  choosePresentationAction,
+  goToNextSlide,
+  startPresenting,
+  waitForPrefetch,
+  walkSlides,
+} from './pages/presentation.ts'
+import { expectDown, nodeCircle } from './pages/stage.ts'
+import { getPresetPath, loadPreset, presetIds } from './presets.ts'
+
+/** Presenting with a clicker, after the network has gone down. */
+
+test.use(projector)
+
+const expectNoLoadError = (page: Page) => expect(page.locator('html')).not.toHaveAttribute('data-load-error')
+
+/** A route also turns off the HTTP cache, so the page has only what it keeps in memory. */
+async function cutNetwork(page: Page): Promise<void> {
+  await waitForPrefetch(page)
+  await page.context().route('**', (route) => route.abort())
+}
+
+const checkSlides = (page: Page) => walkSlides(page, () => expectNoLoadError(page))
+
+async function presentLecture(page: Page, title: string): Promise<void> {
+  await openApp(page, 'teach/present/')
+  await page.getByRole('button', { name: `Present: ${title}`, exact: true }).click()
+  await cutNetwork(page)
+  await checkSlides(page)
+}
+
+async function presentFix(page: Page, path: string): Promise<void> {
+  await openApp(page, path)
+  await startPresenting(page)
+  await cutNetwork(page)
+  await checkSlides(page)
+  await expect(comparePanes(page)).toHaveCount(2)
+  await expect(fixCost(page)).toBeVisible()
+}
+
+test('a lecture runs to its end without the network', async ({ page }) => {
+  await presentLecture(page, 'Real outages')
+  await expect(page.getByRole('button', { name: /4 of 4/ })).toBeVisible()
+})
+
+test('a scenario shows its fix and its panels without the network', async ({ page }) => {
+  await presentFix(page, 'scenarios/last-write-wins-clock-skew/')
+  await openDrawer(page, 'Share')
+  await waitUntilReady(page)
+  await press(page, 'Escape')
+  await choosePresentationAction(page, 'Pseudocode')
+  await waitUntilReady(page)
+  await expectNoLoadError(page)
+  await expect(page).toHaveURL(/scenarios\/last-write-wins-clock-skew\//)
+})
+
+test('a clicker handles an unplanned fault without the network', async ({ page }) => {
+  await openApp(page, 'scenarios/write-concern/?theme=projector')
+  await waitForPrefetch(page)
+  await page.context().setOffline(true)
+  await goToNextSlide(page)
+  const prepared = (await question(page).textContent()) ?? ''
+
+  await test.step('the arrows and the period work after a click', async () => {
+    await nodeCircle(page, 'S3').click()
+    await press(page, 'ArrowDown')
+    await expect(narration(page)).toContainText('Correct:')
+    await choosePresentationAction(page, 'Toggle dark mode')
+    await expect(page.getByRole('menu')).toBeHidden()
+    await press(page, 'ArrowUp')
+    await expect(question(page)).toHaveText(prepared)
+    await press(page, '.')
+    await expect(blackScreen(page)).toBeVisible()
+    await press(page, '.')
+    await expect(blackScreen(page)).toBeHidden()
+  })
+
+  await test.step('forward plays to the result, and then returns', async () => {
+    await press(page, 'ArrowRight', 'k', '2')
+    await page.getByRole('button', { name: 'What will happen?' }).click()
+    await press(page, 'PageDown')
+    await expect(question(page)).toBeHidden()
+    await press(page, 'End')
+    await expectDown(page, 'S2')
+    await expect(narration(page)).toContainText('none of Ana’s writes is lost')
+    await press(page, 'PageDown')
+    await expect(narration(page)).toContainText('Correct:')
+  })
+
+  await checkSlides(page)
+  await expect(fixCost(page)).toBeVisible()
+})
+
+test('every ready-made lecture runs without the network @soak', async ({ page, browser }) => {
+  await openApp(page, 'teach/present/')
+  const buttons = page.getByRole('button', { name: /^Present: / })
+  const labels = await buttons.evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel ?? ''))
+  expect(labels).not.toEqual([])
+
+  for (const label of labels) {
+    const fresh = await browser.newPage()
+    await test.step(label, () => presentLecture(fresh, label.replace('Present: ', '')))
+    await fresh.close()
+  }
+})
+
+for (const id of presetIds) {
+  test(`${id} runs to the end of its fix without the network @soak`, async ({ page }) => {
+    const { variants = [] } = await loadPreset(id)
+    if (variants.some((variant) => variant.id === 'fixed')) return presentFix(page, getPresetPath(id))
+
+    await openApp(page, `${getPresetPath(id)}?theme=projector`)
+    await cutNetwork(page)
+    await checkSlides(page)
+  })
+}
