@@ -60,7 +60,7 @@ export const goToNextSlide = (page: Page): Promise<void> =>
     }
   })
 
-/** Presses Page Down to the end of the lecture, and calls `onSlide` at each slide. A sandbox by itself has no end. */
+/** Presses Page Down to the end of the lecture, and calls `onSlide` at each slide. A sandbox alone has no end. */
 export async function walkSlides(page: Page, onSlide: (index: number) => unknown): Promise<void> {
   const end = toast(page).filter({ hasText: 'This is the end of the lecture.' })
   // The stored position names the part and the slide. The fix of a scenario with logs only sorts them.

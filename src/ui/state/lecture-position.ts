@@ -19,7 +19,7 @@ const NO_LECTURE: LecturePosition = { lecture: null, part: 0, slide: null, answe
 
 export const useLecturePosition = create<LecturePosition>()(() => NO_LECTURE)
 
-/** A run that is presented by itself. Its part names no scenario, because it is never opened again, saved or shared. */
+/** A run that is presented alone. Its part names no scenario, because it is never opened again, saved or shared. */
 const OPEN_RUN_LECTURE: Lecture = { lecture: 1, title: '', parts: [{}] }
 
 /** Returns the lecture that the clicker steps through, and its current part. */
@@ -31,7 +31,7 @@ export function getRunningLecture(): { readonly lecture: Lecture; readonly part:
 
 const positions = new WeakMap<Player, LecturePosition>()
 
-/** Whether the workspace is a part of an opened lecture. A run that is opened in between or presented by itself is not. */
+/** Whether the workspace is a part of an opened lecture. A run that is opened in between or presented alone is not. */
 export const isLectureWorkspace = (workspace: Workspace): boolean =>
   (getLecturePosition(workspace)?.lecture ?? null) !== null
 

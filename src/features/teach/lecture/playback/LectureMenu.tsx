@@ -63,7 +63,7 @@ export function LectureMenu({
   const { lecture, part: partIndex } = useLecturePosition()
   const isPresenting = useUiStore((ui) => ui.isPresenting)
   const { isOpen, setOpen, wrapperRef, choose } = useDropdown()
-  // A run that is presented by itself has no other part to choose, and no lecture to save or leave.
+  // A run that is presented alone has no other part to choose, and no lecture to save or leave.
   if (!lecture) return showsPartTitle && <RunTitle />
   const { parts, title } = lecture
   const exercise = parts.findIndex(({ goal }) => goal) + 1

@@ -14,7 +14,7 @@ export const lecturePositionSchema = v.strictObject({
   isAside: v.optional(v.boolean()),
   /** The lecture, sent together with the workspace. If omitted, the receiver keeps its current lecture. */
   lecture: v.optional(v.unknown()),
-  /** A run that is presented by itself, as it was when the presentation started. */
+  /** A run that is presented alone, as it was when the presentation started. */
   prepared: v.optional(v.strictObject({ scenario: v.unknown(), authored: v.unknown() })),
 })
 

@@ -104,7 +104,7 @@ export function persistLecturePosition(workspace: Workspace): () => void {
 /** Restores the lecture position after a reload, and seeks to its slide unless another run was displayed. */
 export async function restoreLecturePosition(workspace: Workspace, stored: unknown): Promise<void> {
   const { success, output } = v.safeParse(lecturePositionSchema, stored)
-  // A run that was presented by itself is an ordinary page if its link is opened again.
+  // A run that was presented alone is an ordinary page if its link is opened again.
   if (!success || !(output.lecture || useUiStore.getState().isPresenting)) return
   await lecturePositionSync.apply(workspace, output)
   activateLecturePosition(workspace)

@@ -49,7 +49,7 @@ test('a presentation can start at the fix, and asks its questions again after a 
   expect((await page.walk(1, true)).slice(1)).toEqual(views.slice(1))
 })
 
-test('a run is presented by itself after its lecture is left, and so is the next run', async () => {
+test('a run is presented alone after its lecture is left, and so is the next run', async () => {
   const part = await openLectureAtSlide({ lecture: 1, title: '', parts: [{ scenario: 'E3', to: 1 }] }, 0)
   page.show(part)
   useUiStore.setState({ isPresenting: true })

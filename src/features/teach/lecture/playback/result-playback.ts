@@ -1,4 +1,4 @@
-/** What the clicker's forward button does in a run that has no next slide, such as after an unplanned fault. */
+/** Handles the clicker's forward button in a run that has no next slide, such as after an unplanned fault. */
 import type { RunPlan } from '#core/engine/plan.ts'
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'

@@ -53,7 +53,7 @@ export function presentOpenRun(workspace: Workspace): void {
   useLecturePosition.setState(position)
 }
 
-/** Presents the original run if the user has gone back to it from the edited run that they presented by itself. */
+/** Presents the original run if the user has gone back to it from the edited run that they presented alone. */
 export function presentOriginalIfShown(workspace: Workspace): void {
   const run = workspace.player.run()
   const isOriginal = isUneditedRun(run.plan) && !hasFixApplied(run, workspace) && !workspace.player.getState().beside

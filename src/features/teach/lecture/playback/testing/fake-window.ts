@@ -37,7 +37,7 @@ export class FakeWindow {
     if (this.workspace) await stepToAdjacentSlide(this.workspace, this.show, direction)
   }
 
-  /** Presents a run by itself. */
+  /** Presents a run alone. */
   present(workspace: Workspace): void {
     this.close()
     leaveLecture(workspace)
