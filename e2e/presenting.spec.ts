@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test'
-import { openApp, openDrawer, press, projector, waitUntilReady } from './pages/app-shell.ts'
+import { openApp, openDrawer, press, waitUntilReady } from './pages/app-shell.ts'
 import { comparePanes, fixCost } from './pages/compare.ts'
 import { narration, question } from './pages/narration.ts'
 import {
@@ -12,10 +12,12 @@ import {
 } from './pages/presentation.ts'
 import { expectDown, nodeCircle } from './pages/stage.ts'
 import { getPresetPath, loadPreset, presetIds } from './presets.ts'
+import { expectLegibleSlide, recordCanvasText } from './pages/slide-text.ts'
 
 /** Presenting with a clicker, after the network has gone down. */
 
-test.use(projector)
+test.use({ viewport: { width: 1280, height: 720 }, contextOptions: { reducedMotion: 'reduce' } })
+test.beforeEach(({ page }) => recordCanvasText(page))
 
 const expectNoLoadError = (page: Page) => expect(page.locator('html')).not.toHaveAttribute('data-load-error')
 
@@ -25,7 +27,11 @@ async function cutNetwork(page: Page): Promise<void> {
   await page.context().route('**', (route) => route.abort())
 }
 
-const checkSlides = (page: Page) => walkSlides(page, () => expectNoLoadError(page))
+const checkSlides = (page: Page) =>
+  walkSlides(page, async (index) => {
+    await expectNoLoadError(page)
+    await expectLegibleSlide(page, `slide ${index + 1}`)
+  })
 
 async function presentLecture(page: Page, title: string): Promise<void> {
   await openApp(page, 'teach/present/')
@@ -104,6 +110,7 @@ test('every ready-made lecture runs without the network @soak', async ({ page, b
 
   for (const label of labels) {
     const fresh = await browser.newPage()
+    await recordCanvasText(fresh)
     await test.step(label, () => presentLecture(fresh, label.replace('Present: ', '')))
     await fresh.close()
   }

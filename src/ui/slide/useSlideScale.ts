@@ -20,7 +20,8 @@ export function useSlideScale(isEnabled: boolean): void {
     const { signal } = listeners
     addEventListener('resize', fit, { signal })
     // A part of the page that loads later brings its own style sheet.
-    document.head.addEventListener('load', scaleStyleSheets, { signal, capture: true })
+    const onLoad = ({ target }: Event) => scaleStyleSheet((target as Partial<LinkStyle>).sheet)
+    document.head.addEventListener('load', onLoad, { signal, capture: true })
 
     return () => {
       listeners.abort()
@@ -33,15 +34,14 @@ export function useSlideScale(isEnabled: boolean): void {
 function setScale(scale: number): void {
   document.documentElement.style.setProperty('--page-scale', String(scale))
   pageScale.setState(scale)
-  scaleStyleSheets()
+  for (const sheet of document.styleSheets) scaleStyleSheet(sheet)
 }
 
 /** Makes every breakpoint refer to the size of the slide, so that its layout does not depend on the window's size. */
-function scaleStyleSheets(): void {
-  for (const sheet of document.styleSheets) {
-    // A browser extension or a translator can add a style sheet that the page may not read.
-    if (sheet.href === null || new URL(sheet.href).origin === location.origin) scaleRules(sheet.cssRules)
-  }
+function scaleStyleSheet(sheet: CSSStyleSheet | null | undefined): void {
+  // A browser extension or a translator can add a style sheet that the page may not read.
+  const isForeign = sheet?.href && new URL(sheet.href).origin !== location.origin
+  if (sheet && !isForeign) scaleRules(sheet.cssRules)
 }
 
 const authoredQueries = new WeakMap<CSSMediaRule, string>()

@@ -125,7 +125,7 @@ const RunTitle = () => (
 )
 
 const PartTitle = ({ part }: { part: LecturePart }) => (
-  <span className="ms-2 truncate text-28 font-bold text-ink">{usePartTitle(part)}</span>
+  <span className="ms-2 truncate text-24 font-bold text-ink">{usePartTitle(part)}</span>
 )
 
 async function importIntoEditor(lecture: Lecture): Promise<void> {
