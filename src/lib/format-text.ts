@@ -15,6 +15,8 @@ export const fillTemplate = (text: string, values: Readonly<Record<string, strin
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
-/** Formats a value, with only commas between the items of a list: `1,2,null`. */
-export const formatFlatValue = (value: unknown): string =>
-  Array.isArray(value) ? value.map(formatFlatValue).join(',') : String(value)
+/** Formats a value, with only commas between the items of a list: `1,2,nothing`. */
+export function formatFlatValue(value: unknown): string {
+  const shown: unknown = value ?? 'nothing'
+  return Array.isArray(shown) ? shown.map(formatFlatValue).join(',') : String(shown)
+}

@@ -35,6 +35,7 @@ function observe(protocol: Protocol, requests: readonly Request[]) {
     captions: trace
       .filter(({ kind }) => ['call', 'return', 'script', 'note'].includes(kind))
       .map((event) => narrateEvent(event, { plan: run.plan, trace })),
+    labels: trace.flatMap((event) => (event.kind === 'send' ? protocol.label(event.message).text : [])),
     history: getHistoryForExport(run, []),
   }
 }
@@ -64,6 +65,15 @@ describe.each(protocols.filter((protocol) => getClientOps(protocol).length > 0))
       ({ semantics, takes, defaults = {} }) => semantics && takes.some((field) => !(field in defaults)),
     )
     expect(incomplete).toEqual([])
+  })
+
+  test('no message label or caption prints a missing value', () => {
+    // Reads come first, so that they find nothing.
+    const requests = operations
+      .toSorted((a, b) => a.takes.length - b.takes.length)
+      .map(({ op, semantics }) => ({ op, ...(semantics === 'write' && { value: null }) }))
+    const { labels, captions } = observe(protocol, requests)
+    expect([...new Set([...labels, ...captions])].filter((text) => /\b(null|undefined)\b/.test(text))).toEqual([])
   })
 
   test('omitting an argument is the same as giving its default, and violates no guarantee', () => {

@@ -1,5 +1,6 @@
 import type { NodeId, Value } from '#core/engine/protocol.ts'
 import type { MessageLabel } from '#core/engine/protocol/visuals.ts'
+import { formatFlatValue } from '#lib/format-text.ts'
 
 /** A client request. `session` (new at each client boot) and `serial` let a server recognize a retry. */
 export interface ClientRequestMessage {
@@ -50,10 +51,11 @@ export function labelClientMessage(message: ClientServerMessage): MessageLabel {
 
 function formatRequest({ op, key, value }: ClientRequestMessage): string {
   if (!key) return op
-  return value === undefined ? `${op} ${key}` : `${op} ${key} = ${String(value)}`
+  return value === undefined ? `${op} ${key}` : `${op} ${key} = ${formatFlatValue(value)}`
 }
 
 function formatResponse({ outcome, value, key }: ClientResponseMessage): string {
   const detail = key ?? value
-  return detail === undefined ? outcome : `${outcome} ${String(detail)}`
+  if (detail === null) return `${outcome}, no value`
+  return detail === undefined ? outcome : `${outcome} ${formatFlatValue(detail)}`
 }

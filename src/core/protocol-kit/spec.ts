@@ -3,6 +3,7 @@ import type { MessageLabel } from '#core/engine/protocol/visuals.ts'
 import type { NodeEventBase, NodeStartEvent, NoteSignificance, OpRequestEvent } from '#core/engine/protocol.ts'
 import type { ProtocolKnob, SafetyRule } from '#core/engine/protocol/settings.ts'
 import type { ClientRequestMessage } from './client-messages.ts'
+import { formatFlatValue } from '#lib/format-text.ts'
 
 /** The declarations of one protocol. The types of its messages, events and settings are inferred from them. */
 export interface Spec {
@@ -58,7 +59,7 @@ function formatFields(sent: Message): string {
 function formatField(value: unknown): string {
   if (Array.isArray(value))
     return value.map((item) => (item === null || item === undefined ? '' : formatField(item))).join()
-  return typeof value === 'object' && value !== null ? JSON.stringify(value) : String(value)
+  return typeof value === 'object' && value !== null ? JSON.stringify(value) : formatFlatValue(value)
 }
 
 /** The spec's messages of these types. By default, all of them. */

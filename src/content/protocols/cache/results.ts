@@ -13,7 +13,7 @@ import {
   type ResultRules,
 } from '#kit'
 import type { State } from './protocol.ts'
-import type { Config } from './spec.ts'
+import { formatValue, type Config } from './spec.ts'
 
 type Context = ResultContext<State, Config>
 
@@ -56,7 +56,7 @@ function explainOutlivedLease({ check, at }: ComparedResult, context: Context): 
   if (check !== 'linearizable' || !server || !hit) return undefined
 
   const read = run.worldAt(at).operations.find(({ op, returnedAt }) => op.op === 'read' && returnedAt === at)
-  const isFromHit = read && read.calledAt <= hit.at && String(read.value) === hit.values['value']
+  const isFromHit = read && read.calledAt <= hit.at && formatValue(read.value ?? null) === hit.values['value']
   const hasExpired = getNotesUntil(hit.at, context, 'leaseExpired').some(({ values }) => values['cache'] === hit.node)
   if (!isFromHit || !hasExpired) return undefined
 
@@ -139,7 +139,7 @@ function explainDelay(result: ComparedResult, context: Context): string | undefi
 }
 
 function explainRead(result: ComparedResult, context: Context): string | undefined {
-  const value = String(result.request?.value)
+  const value = formatValue(result.request?.value ?? null)
   const hit = findNoteBeforeResult(result, context, 'hit')
   const miss = findNoteBeforeResult(result, context, 'miss', 'queries')
   if (hit && !miss && hit.values['value'] === value)

@@ -83,7 +83,8 @@ export function toWrite(request: ClientRequestMessage): Write {
   return { id, session, serial, key: getKey(request), value }
 }
 
-export const formatValue = (value: Value): string => (Array.isArray(value) ? JSON.stringify(value) : String(value))
+export const formatValue = (value: Value): string =>
+  Array.isArray(value) ? JSON.stringify(value) : String(value ?? 'nothing')
 
 export const formatEntry = ({ key, value }: Entry): string => `${key} = ${formatValue(value)}`
 

@@ -1,4 +1,5 @@
 import {
+  formatFlatValue,
   defineSpec,
   message,
   microsToMs,
@@ -22,7 +23,7 @@ export interface Update {
   readonly client: NodeId
 }
 
-export const formatUpdate = ({ key, value }: Update): string => `${key} = ${String(value)}`
+export const formatUpdate = ({ key, value }: Update): string => `${key} = ${formatFlatValue(value)}`
 
 /** The chain configuration that the master maintains. `chain` lists the head first and the tail last. */
 interface Membership {

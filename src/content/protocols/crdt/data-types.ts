@@ -289,7 +289,7 @@ export function readMultiValueRegister(set: OrSet): Value {
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
 export const formatValue = (value: Value): string =>
-  Array.isArray(value) ? `{${value.map(formatValue).join(', ')}}` : String(value)
+  Array.isArray(value) ? `{${value.map(formatValue).join(', ')}}` : String(value ?? 'nothing')
 
 /** Returns each key with the value that a client would read, sorted by key. */
 export function readValues({ counters, sets, registers, siblings }: Payload): (readonly [string, Value])[] {

@@ -355,7 +355,7 @@ class Replica extends ProtocolNode<typeof spec> {
     const removal = crdt.orSetRemoveDelta(set, (other) => crdt.isSameElement(other, element), this.wallTime)
     if (Object.keys(removal.removed).length === 0) {
       this.finishUpdate(request, 'ok')
-      this.note('cannotRemove', { element: String(element), key, client: request.from })
+      this.note('cannotRemove', { element: crdt.formatValue(element), key, client: request.from })
     } else if (this.rule('tombstones')) {
       this.update(request, { sets: { [key]: removal } })
     } else {

@@ -1,4 +1,5 @@
 import {
+  formatFlatValue,
   chunkedListAt,
   chunkedListPush,
   chunkedListReplace,
@@ -80,7 +81,7 @@ export function listSlots(first: number, last: number): number[] {
 export function formatValue(value: SlotValue): string {
   if ('txn' in value) return `${value.kind.toUpperCase()} ${value.txn.name}`
   if (value.kind === 'no-op') return 'no-op'
-  return value.kind === 'read' ? `read ${value.key}` : `${value.key}=${String(value.value)}`
+  return value.kind === 'read' ? `read ${value.key}` : `${value.key}=${formatFlatValue(value.value)}`
 }
 
 /** Formats ascending slot numbers as `1–3, 7, 8`. */

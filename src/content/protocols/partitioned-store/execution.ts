@@ -131,7 +131,10 @@ function describeOutcome(replica: Replica, call: Call) {
   if (procedure === 'read')
     return { procedure, what: `${table} has ${readValues(replica, key).join(', ') || 'no rows'}` }
   const row = findWrittenRow(replica, call)
-  return { procedure, what: row ? `${table} ${row.number} = ${String(row.value)}` : `${table} has no free rows` }
+  return {
+    procedure,
+    what: row ? `${table} ${row.number} = ${String(row.value ?? 'nothing')}` : `${table} has no free rows`,
+  }
 }
 
 /** Returns true if a call occupies its partition, because it is running or waiting for the other partitions. */

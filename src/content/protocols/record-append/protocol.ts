@@ -1,4 +1,5 @@
 import {
+  formatFlatValue,
   counterMetric,
   createRowVisual,
   defineProtocol,
@@ -54,7 +55,7 @@ const paper = 'Ghemawat, Gobioff & Leung 2003, The Google File System'
 const spec = defineSpec({
   messages: {
     put: message<Put>('write', ({ place, entry }) => ({
-      text: `${place}: ${String(entry.value)}`,
+      text: `${place}: ${formatFlatValue(entry.value)}`,
       routine: false,
       carries: [entry.id],
     })),
@@ -127,7 +128,7 @@ class Primary extends Chunkserver {
     const entry = { id, value }
     this.disk = { file: [...this.disk.file, entry] }
     const offset = this.disk.file.length
-    this.note('places', { client, value: String(value), place: offset })
+    this.note('places', { client, value: formatFlatValue(value), place: offset })
     this.sendToOthers({ type: 'put', place: offset, entry })
     const append = { offset, id, client, awaiting: getOtherMembers(this) }
     if (this.rule('all-copies-first')) this.finishOrWait(append)
@@ -151,7 +152,7 @@ class Primary extends Chunkserver {
 
   /** Acknowledges an append to its client, and drops other pending attempts for the same record. */
   private acknowledge({ offset, id, client, awaiting }: PendingAppend) {
-    const value = String(this.disk.file[offset - 1]?.value ?? null)
+    const value = formatFlatValue(this.disk.file[offset - 1]?.value ?? null)
     this.pending = this.pending.filter((other) => other.id !== id)
     this.note(awaiting.length === 0 ? 'done' : 'doesNotWait', { value, place: offset, client })
     this.send(client, { type: 'response', id, outcome: 'ok' })
@@ -325,7 +326,7 @@ function checkReplicas({ files }: ReplicaState, record: AckedRecord | undefined)
 
 const missingRecord = ({ id, value, writer }: AckedRecord, node: NodeId, reason: string): CheckOutcome => ({
   violation: {
-    why: `${writer}’s append of ${String(value)} was acknowledged, but ${node} ${reason}.`,
+    why: `${writer}’s append of ${formatFlatValue(value)} was acknowledged, but ${node} ${reason}.`,
     nodes: [node],
     entries: [id],
   },
@@ -335,7 +336,8 @@ const missingRecord = ({ id, value, writer }: AckedRecord, node: NodeId, reason:
 const MAX_LISTED = 3
 
 function describeRead({ recordCount, invalidCount, missed }: ReadCheck): string {
-  const names = missed.length > MAX_LISTED ? missed.length : missed.map(({ value }) => String(value)).join(', ')
+  const names =
+    missed.length > MAX_LISTED ? missed.length : missed.map(({ value }) => formatFlatValue(value)).join(', ')
   return [
     `counted ${recordCount} record${recordCount === 1 ? '' : 's'}.`,
     ...(invalidCount > 0 ? [`Gaps and duplicates counted as records: ${invalidCount}.`] : []),
@@ -408,7 +410,7 @@ const visuals = ({ context: { disk } }: NodeState<State>): readonly ProtocolVisu
       const at = i + 1
       if (entry === null)
         return { at, text: '–', state: 'empty', description: `No record has arrived for offset ${at}.` }
-      const text = String(entry.value)
+      const text = formatFlatValue(entry.value)
       return { at, text, description: `Record ${text} at offset ${at}.`, op: entry.id }
     }),
   ),
@@ -466,7 +468,7 @@ export const protocol = defineProtocol(
       leaf.machine === primary ? { kind: 'leader', label: 'PRIMARY' } : { kind: 'follower', label: 'secondary' },
     label: (sent) =>
       sent.type === 'request' && sent.op === 'append'
-        ? { text: `append ${String(sent.value)}`, routine: false, carries: [sent.id] }
+        ? { text: `append ${formatFlatValue(sent.value)}`, routine: false, carries: [sent.id] }
         : undefined,
     visuals,
     keepsLog: true,

@@ -1,4 +1,4 @@
-import { chunkedListAt, toChunkedList, type ChunkedList, type NodeId, type Value } from '#kit'
+import { formatFlatValue, chunkedListAt, toChunkedList, type ChunkedList, type NodeId, type Value } from '#kit'
 
 /** A client request in the log. Unlike a Raft entry, it does not record the view in which it was added. */
 export interface Entry {
@@ -22,7 +22,7 @@ export const getEntry = (log: Log, opNumber: number): Entry | undefined => chunk
 /** Formats an entry as `x = 1` or `read x`. An entry of an initial log is shown by its name. */
 export function formatEntry({ client, op, key, value }: Entry): string {
   if (client === null) return key
-  return op === 'read' ? `read ${key}` : `${key} = ${String(value)}`
+  return op === 'read' ? `read ${key}` : `${key} = ${formatFlatValue(value)}`
 }
 
 /**
