@@ -23,7 +23,28 @@ export function SharedContentLabel({ only }: { only?: ExternalContent }) {
   const isGoal = useExerciseKind() === 'goal'
   if (external === undefined || external !== (only ?? external)) return null
   // Anyone can add a goal to a link, so its shorter label must also say that the text is not Faultline's.
-  return <p className="shared-label">{isGoal ? 'Shared exercise, not part of Faultline' : text}</p>
+  return (
+    <p ref={reserveHeight} className="shared-label">
+      {isGoal ? 'Shared exercise, not part of Faultline' : text}
+    </p>
+  )
+}
+
+/** Sets `--label-height` on the label's parent. The figures are positioned absolutely, so the label cannot push them down. */
+function reserveHeight(label: HTMLElement): () => void {
+  const style = label.parentElement?.style
+  const measure = () => style?.setProperty('--label-height', `${label.offsetTop + label.offsetHeight}px`)
+  // Resizing the figures inside the observer's callback would report a loop error.
+  let frame = 0
+  const observer = new ResizeObserver(() => (frame = requestAnimationFrame(measure)))
+  observer.observe(label)
+  measure()
+
+  return () => {
+    observer.disconnect()
+    cancelAnimationFrame(frame)
+    style?.removeProperty('--label-height')
+  }
 }
 
 /** Returns the kind of content that came from a link and has not been saved in this browser. */
