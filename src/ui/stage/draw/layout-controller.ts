@@ -10,7 +10,7 @@ import { fitNodesToStage, scaleFontForNodeCount } from '#view-model/scene/layout
 import { lerpPoint } from '#view-model/scene/layout/geometry.ts'
 import { layOutSmallCluster, applyPartitionToLayout, type StageLayout } from '#view-model/scene/layout/stage-layout.ts'
 import { clipPartitionToGraph } from '#view-model/scene/layout/partition/clipping.ts'
-import type { NodeLayoutInput } from '#view-model/scene/layout/partition/columns.ts'
+import { getPlannedSides, type NodeLayoutInput } from '#view-model/scene/layout/partition/columns.ts'
 import type { StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
 import type { NodePositions } from '#view-model/scene/network/flight-path.ts'
 import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
@@ -129,7 +129,9 @@ export class NodeLayoutController {
   /** Recomputes the automatic layout if the nodes, their topology or the stage's size changed. */
   private layOutNodes({ nodes }: WorldSnapshot, plan: RunPlan, placement: Figure['placement']): void {
     if (!this.stageBox) return
-    const ids = nodes.map((view) => view.state.id).join() + getTopologyKey(plan) + placement?.key
+    const plannedSides = getPlannedSides(plan.authored)
+    const ids =
+      nodes.map((view) => view.state.id).join() + getTopologyKey(plan) + placement?.key + plannedSides.join('|')
     if (this.automaticLayout && ids === this.nodeIdsKey) return
     const layOut = this.getLayoutFunction(nodes.length, plan)
     if (!layOut) return
@@ -138,7 +140,7 @@ export class NodeLayoutController {
     const layoutNodes = nodes.map(({ state: { id }, client }) => ({ ...planned.get(id), id, client, name: nameOf(id) }))
     const isExact = plan.scenario.stage?.exact
     const layOutGraph = (placed: readonly NodeLayoutInput[], box: StageViewport) =>
-      layOut(fitNodesToStage(placed, box, isExact), getAuthoredSides(plan), box)
+      layOut(fitNodesToStage(placed, box, isExact), plannedSides, box)
     const next = findLegibleLayout(
       scaleFontForNodeCount(this.stageBox, nodes.length),
       (box) => placement?.layOut(layoutNodes, box, layOutGraph) ?? layOutGraph(layoutNodes, box),
@@ -186,10 +188,6 @@ export class NodeLayoutController {
 const getTopologyKey = memoizeWeak((plan: RunPlan): string =>
   usesForceLayout(plan) ? String(plan.scenario.network?.topology) : '',
 )
-
-/** Returns the node groups of the scenario's first scripted partition, so they can be placed apart early. */
-const getAuthoredSides = ({ authored }: RunPlan): readonly (readonly NodeId[])[] =>
-  authored.script.find((intervention) => intervention.do === 'partition')?.sides ?? []
 
 const interpolatePositions = (from: NodePositions, to: NodePositions, progress: number): NodePositions =>
   new Map([...to].map(([id, target]) => [id, lerpPoint(from.get(id) ?? target, target, progress)]))

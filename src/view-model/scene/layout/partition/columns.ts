@@ -1,6 +1,7 @@
 import type { NodeId } from '#core/engine/protocol.ts'
 import { clamp } from '../geometry.ts'
 import type { StageViewport } from '../stage-sizes.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 
 export interface NodeLayoutInput {
   readonly id: NodeId
@@ -25,6 +26,20 @@ type Group = readonly NodeLayoutInput[]
 /** Groups nodes by their side of a network partition, in scenario order. Omits empty sides. */
 export const groupNodesBySide = (nodes: Group, sides: readonly (readonly NodeId[])[]): readonly Group[] =>
   sides.map((side) => nodes.filter((node) => side.includes(node.id))).filter((group) => group.length > 0)
+
+/**
+ * Returns the sides of the first partition that was written into a scenario, so that they can be placed apart early. A
+ * partition that was drawn, or added in a sandbox, was made for the nodes as they stood, and must not move them.
+ */
+export function getPlannedSides({
+  script,
+  sandbox,
+}: Pick<Scenario, 'script' | 'sandbox'>): readonly (readonly NodeId[])[] {
+  if (sandbox !== undefined) return []
+
+  const partitions = script.filter((intervention) => intervention.do === 'partition')
+  return partitions.find(({ along }) => along === undefined)?.sides ?? []
+}
 
 /** Minimum fraction of the stage's width for each of two columns. */
 const MIN_WIDTH_FRACTION = 0.38
