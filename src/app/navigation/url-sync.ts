@@ -7,10 +7,11 @@ import { getLecturePosition, useLecturePosition } from '#ui/state/lecture-positi
 import { saveLastVisitedScenario } from '#ui/state/navigation.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { getShownRunSource, type Workspace } from '#ui/state/workspace.ts'
-import { createLinkWithoutChecksum, createWorkspaceLink } from '#features/share/link/workspace-link.ts'
+import { createLinkWithoutChecksum, createViewLink } from '#features/share/link/workspace-link.ts'
 import { isUnknownScenarioPath } from './run-paths.ts'
 import { RECORDING_FILE_PAGE } from '#features/algorithms/recordings/handover.ts'
 import { claimEntryForWorkspace, isAtWorkspaceEntry, pushEntry, replaceWorkspaceEntry } from './history.ts'
+import { getShownView, subscribeToShownView } from '#ui/state/link-view.ts'
 
 const DEBOUNCE_MS = 400
 
@@ -30,19 +31,21 @@ async function getWorkspacePath(workspace: Workspace): Promise<string> {
 
 /** Returns true if the run and the playback position are as opened. A sandbox opens running, so it may have played on. */
 function isAsOpened({ player, pristine }: Workspace): boolean {
-  if (!pristine) return false
-  const { at, status } = player.getState()
+  const { at, status, beside } = player.getState()
+  if (!pristine || beside) return false
   const { plan } = player.run()
   if (!isEndlessRun(plan)) return player.run() === pristine.run && at === pristine.at
   const isSameRun = hasSameJsonText(plan.script, pristine.run.plan.script) && plan.config === pristine.run.plan.config
   return isSameRun && (status === 'playing' || at === pristine.at)
 }
 
+const createShownLink = (workspace: Workspace) => createViewLink(workspace, getShownView(workspace.player))
+
 /**
  * Returns the workspace's URL. It has a fragment only if the run or the playback position differs from what the path
  * alone opens. Returns `undefined` if the run is too large for a link (the share panel then offers a file).
  */
-async function getWorkspacePage(workspace: Workspace, createLink = createWorkspaceLink): Promise<string | undefined> {
+async function getWorkspacePage(workspace: Workspace, createLink = createShownLink): Promise<string | undefined> {
   const { origin, variant } = getShownRunSource(workspace)
   const path = await getWorkspacePath(workspace)
   try {
@@ -95,6 +98,7 @@ export function syncUrlWithWorkspace(workspace: Workspace): () => void {
   }
   const unsubscribes = [
     workspace.player.subscribe(onChange),
+    subscribeToShownView(workspace.player, onChange),
     // After the user leaves a lecture, a reload must not reopen it.
     useLecturePosition.subscribe(({ lecture }, previous) => {
       if (lecture !== previous.lecture) onChange()

@@ -36,7 +36,11 @@ export const opener: WorkspaceOpener = {
   async link(text) {
     const practicePage = findPracticeLinkPage(text)
     if (practicePage) return navigate(practicePage)
-    return opener.workspace(async () => (await import('#features/teach/lecture/link-opener.ts')).openLink(text))
+    return opener.workspace(async () => {
+      const workspace = await (await import('#features/teach/lecture/link-opener.ts')).openLink(text)
+      // A link without a view closes the panels of the previous run.
+      return { ...workspace, view: workspace.view ?? {} }
+    })
   },
 
   async files(files) {

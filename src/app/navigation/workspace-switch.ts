@@ -9,6 +9,7 @@ import { loadRunPage } from '../run/page-loader.ts'
 import { showPageFromUrl } from './history.ts'
 import { pushWorkspaceEntry, saveWorkspaceEntry } from './url-sync.ts'
 import { getWorkspace, useWorkspaceStore } from './workspace-store.ts'
+import { showLinkedView } from '#ui/state/link-view.ts'
 
 /** Shows `workspace` when its page has loaded. If that download fails or `signal` aborts, the open workspace stays. */
 export async function showWorkspace(workspace: Workspace, options: OpenOptions, signal: AbortSignal): Promise<void> {
@@ -38,6 +39,7 @@ async function replaceWorkspace(workspace: Workspace, { hasEntry, onShow }: Open
     useWorkspaceStore.setState({ workspace, verifyLink: createLinkVerifier(workspace) })
     useUiStore.setState({ selection: null, menu: null, notice: null, graphMainFor: null, onboardingStep })
     if (!keepsExplore) closeExplore()
+    showLinkedView(workspace)
     showPageFromUrl()
     onShow?.()
   })

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { ScenarioError } from '#core/engine/scenario/errors.ts'
-import { hasMainDiagram } from '#core/engine/scenario/main-diagram.ts'
+import { hasMainDiagram, hasTwoFigures } from '#core/engine/scenario/main-diagram.ts'
 import { ShareLinkError } from '#runtime/link/error.ts'
 import { isAbortError } from '#ui/state/scheduling/long-task.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
@@ -39,7 +39,10 @@ import { getTextSlide } from '#ui/state/lecture-position.ts'
 import { useIsTableInFigure } from '#ui/state/selectors/layout.ts'
 import { RunLayout } from './RunLayout.tsx'
 import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { showLinkedView } from '#ui/state/link-view.ts'
+import { useIsComparing } from './run-state.ts'
 
+const CompareView = lazyComponent(() => import('#features/simulator/runs/compare/CompareView.tsx'), 'CompareView')
 const MainDiagram = lazyComponent(() => import('#ui/timeline/views/MainDiagram.tsx'), 'MainDiagram')
 const StateTablePanel = lazyComponent<'StateTablePanel', { isBesideGraph: boolean }>(
   () => import('#features/simulator/state-table/StateTablePanel.tsx'),
@@ -53,7 +56,9 @@ const TextSlideView = lazyComponent<'TextSlideView', { slide: TextSlide }>(
 export async function loadEmbeddedPage({ search, hash }: Location): Promise<ReactNode> {
   const params = parseEmbedParams(search)
   useUiStore.setState({ isEmbedded: true })
-  return <EmbeddedApp initial={await openInitialWorkspace(params, hash)} params={params} />
+  const workspace = await openInitialWorkspace(params, hash)
+  showLinkedView(workspace)
+  return <EmbeddedApp initial={workspace} params={params} />
 }
 
 /** Opens the link in the URL, or else the named scenario or sandbox, or else the default scenario. */
@@ -98,6 +103,7 @@ function EmbeddedApp({ initial, params }: { initial: Workspace; params: EmbedPar
     if (!host) return undefined
     return connectEmbedHost(host, workspace, (next) => {
       useUiStore.setState({ selection: null, menu: null, notice: null, toast: null })
+      showLinkedView({ ...next, view: next.view ?? {} })
       setWorkspace(next)
     })
   }, [workspace, params])
@@ -126,23 +132,22 @@ const EmbeddedSlide = ({ slide }: { slide: TextSlide }) => (
 
 function EmbeddedRun({ title, hasControls }: { title: string; hasControls: boolean }) {
   const { player, origin } = useWorkspace()
-  const hasDiagram = hasMainDiagram(origin)
-  const [showsGraph, setShowsGraph] = useState(false)
+  const isComparing = useIsComparing()
+  const showsGraph = useUiStore((ui) => ui.graphMainFor === player)
+  const swap = () => useUiStore.setState({ graphMainFor: showsGraph ? null : player })
 
   const figure = (
     <>
-      <ManualDeliveryControls />
-      {hasDiagram && !showsGraph ? <MainDiagram isSmall={false} /> : <Stage player={player} />}
-      {!hasDiagram && <FigureTable />}
       <ThirdPartyWarning />
+      {isComparing ? <CompareView /> : <EmbeddedFigure showsGraph={showsGraph} />}
       <NoticeBar />
     </>
   )
   const verdicts = (
     <div className="page-verdicts">
       <EmbedVerdictBar>
-        {hasDiagram && (
-          <button type="button" className="embed-swap" onClick={() => setShowsGraph(!showsGraph)}>
+        {hasTwoFigures(origin) && (
+          <button type="button" className="embed-swap" onClick={swap}>
             {showsGraph ? 'Show diagram' : 'Show graph'}
           </button>
         )}
@@ -162,8 +167,8 @@ function EmbeddedRun({ title, hasControls }: { title: string; hasControls: boole
         className="page-embedded"
         beforeFigure={<h1 className="sr-only">{title}</h1>}
         figure={figure}
-        controls={verdicts}
-        caption={<CaptionBand />}
+        controls={!isComparing && verdicts}
+        caption={!isComparing && <CaptionBand />}
         timeline={<TimelineSlot>{playback}</TimelineSlot>}
       />
       <StageTargetMenu />
@@ -173,8 +178,20 @@ function EmbeddedRun({ title, hasControls }: { title: string; hasControls: boole
   )
 }
 
-/** The logs of a scenario that is about them. The graph has room for only a few entries. */
-const FigureTable = () => useIsTableInFigure() && <StateTablePanel isBesideGraph />
+function EmbeddedFigure({ showsGraph }: { showsGraph: boolean }) {
+  const { player, origin } = useWorkspace()
+  const showsDiagram = hasMainDiagram(origin) && !showsGraph
+  const isTableInFigure = useIsTableInFigure()
+  const hasTable = useUiStore((ui) => ui.isStateTableOpen ?? isTableInFigure)
+
+  return (
+    <>
+      <ManualDeliveryControls />
+      {showsDiagram ? <MainDiagram isSmall={false} /> : <Stage player={player} keepsGraph={showsGraph} />}
+      {hasTable && !showsDiagram && <StateTablePanel isBesideGraph />}
+    </>
+  )
+}
 
 function FullAppLink() {
   return (

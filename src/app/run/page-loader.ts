@@ -10,7 +10,7 @@ import { isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import type { RunPage } from './run-page.ts'
-import { opensWithStateTable } from './state-table-size.ts'
+import { opensWithStateTable } from '#ui/state/selectors/state-table-size.ts'
 
 const pages = {
   welcome: async () => (await import('./pages/welcome.tsx')).welcomePage,

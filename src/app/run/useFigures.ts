@@ -8,14 +8,18 @@ import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
 import { useWorkspace, usePlayer } from '#ui/state/usePlayer.ts'
 import { useIsPanelBelowStage } from '#ui/state/selectors/layout.ts'
 import type { Figures, RunPage } from './run-page.ts'
-import { getDefaultStateTableSize, TALL_SCREEN_QUERY, type StateTableSize } from './state-table-size.ts'
+import {
+  getDefaultStateTableSize,
+  TALL_SCREEN_QUERY,
+  type StateTableSize,
+} from '#ui/state/selectors/state-table-size.ts'
 
 export function useFigures(page: RunPage): Figures {
   // Server logs replace the state: an operator sees nothing else.
   const showsState = useLogOrder() === null
   const mainFigure = useMainFigure()
   const tableSize = useStateTableSize()
-  const hasRoom = useHasRoomForTable(page)
+  const hasRoom = useHasRoomForTable(page, mainFigure)
 
   const main = showsState && page.allowsDiagram ? mainFigure : undefined
   const table = showsState && hasRoom ? tableSize : undefined
@@ -33,13 +37,13 @@ function useMainFigure(): Figures['main'] {
   return wantsGraph || needsGraph ? 'graph' : 'diagram'
 }
 
-function useHasRoomForTable({ table }: RunPage): boolean {
+function useHasRoomForTable({ table }: RunPage, main: Figures['main']): boolean {
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
   const isTall = useMediaQuery(TALL_SCREEN_QUERY)
   const isDocked = useIsPanelBelowStage()
 
   if (isWide) return table !== 'nowhere'
-  return table === 'besideOrBelow' && isTall && !isDocked
+  return table === 'besideOrBelow' && isTall && !isDocked && main !== 'diagram'
 }
 
 /** Returns the size of the state table beside the graph: the user's choice, or else the scenario's default. */

@@ -10,7 +10,7 @@ import { isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
 import { tickWhilePlaying } from '#ui/state/scheduling/playback-ticks.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
-import { getDefaultStateTableSize, opensWithStateTable } from '../run/state-table-size.ts'
+import { getDefaultStateTableSize, opensWithStateTable } from '#ui/state/selectors/state-table-size.ts'
 
 /** If a link's run takes longer to simulate, the app is loaded meanwhile, for its progress bar and Cancel button. */
 const LONG_TASK_MS = 1000
@@ -65,12 +65,13 @@ const waitForLongTask = () =>
     check()
   })
 
-/** Returns false if the run needs a notice or an explanation, or if it shows logs instead of a figure. */
-function canShowWithoutApp({ player, shareLinkHasCustomText, origin, notice }: Workspace): boolean {
+/** Returns false if the run needs a notice or an explanation, or if it shows logs or a link's own figures. */
+function canShowWithoutApp({ player, shareLinkHasCustomText, origin, notice, view }: Workspace): boolean {
   const ui = useUiStore.getState()
   const needsText = Boolean(notice ?? ui.notice ?? shareLinkHasCustomText) || isRecordingShown(player)
   const showsLogs = player.run().plan.scenario.logs !== undefined
-  return !needsText && !showsLogs && !origin.program && !ui.isPresenting
+  const hasOtherFigures = Boolean(view?.comparison ?? view?.figure ?? view?.table ?? view?.logs ?? view?.timeline)
+  return !needsText && !showsLogs && !hasOtherFigures && !origin.program && !ui.isPresenting
 }
 
 function showWorkspace(workspace: Workspace, slot: Element, input: EarlyInput): void {

@@ -78,8 +78,12 @@ export async function openFirstPage(
     await restoreLecturePosition(await ensureWorkspace(), saved.lecturePosition)
   }
 
+  if (!hasRun) return undefined
+
   // A broken link falls back to the default run.
-  return hasRun ? ensureWorkspace() : undefined
+  const workspace = await ensureWorkspace()
+  if (workspace.view) (await import('#ui/state/link-view.ts')).showLinkedView(workspace)
+  return workspace
 }
 
 /** Restores this tab's autosaved workspace after a reload. The URL alone would restore only one of its runs. */
@@ -88,7 +92,7 @@ async function restoreTabWorkspace(): Promise<Workspace | undefined> {
   if (slot === undefined) return undefined
   try {
     const { restoreAfterReload } = await import('#features/share/saved-work/deserializer.ts')
-    return await restoreAfterReload(slot)
+    return await restoreAfterReload(slot, location.hash)
   } catch (error) {
     await showOpenError(error)
     return undefined

@@ -93,8 +93,8 @@ export function toAudienceLecture(lecture: Lecture): Lecture {
   return { ...lecture, parts }
 }
 
-/** Removes the speaker notes, correct answers and explanations from a link document. */
-export function stripAnswersFromRunLink(run: LinkPayload): LinkPayload {
+/** Removes the speaker notes, correct answers and explanations from a link document, and its view, which may hold a second run. */
+export function stripAnswersFromRunLink({ view: _, ...run }: LinkPayload): LinkPayload {
   const { base, edits, stopsDiff } = run
   return {
     ...run,

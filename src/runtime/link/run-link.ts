@@ -36,8 +36,8 @@ export function decodeRunLink(text: string): LinkPayload {
   throw new ShareLinkError('The link contains a lecture, not a run.', 'Open it in a new tab.')
 }
 
-/** Returns the link with the student's details added and its moment removed. Throws `ShareLinkError`. */
+/** Returns the link with the student's details added and its moment and view removed. Throws `ShareLinkError`. */
 export function createSubmissionLink(link: string, handedIn: StudentDetails): string {
-  const { moment: _, ...run } = decodeRunLink(link)
+  const { moment: _, view: __, ...run } = decodeRunLink(link)
   return encodeRunLink({ ...run, handedIn })
 }

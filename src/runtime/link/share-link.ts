@@ -20,6 +20,7 @@ import { applyPausePointDiff, diffPausePoints } from './pause-point-diff.ts'
 import { RecordingEditError } from '#core/engine/tape.ts'
 import { narrationFields } from '#core/engine/scenario/fields.ts'
 import { pick } from '#lib/omit.ts'
+import { isDefaultView, type LinkView } from './codec/view.ts'
 
 /** A fingerprint stored in a link, used on opening to detect whether the run still plays the same. */
 export interface RunFingerprint {
@@ -46,6 +47,7 @@ export interface RunOpenedFromLink extends Omit<RunToShare, keyof RunFingerprint
   readonly authored: Scenario
   /** The sender's checksum and protocol version. Absent if the link has no checksum. */
   readonly shared?: RunFingerprint
+  readonly view?: LinkView
   readonly handedIn?: StudentDetails
   /** True if the run differs from the authored one, so that the scenario's expectations do not apply. */
   readonly isEdited: boolean
@@ -84,10 +86,14 @@ export function createShareLink(run: RunToShare, protocol: Protocol): string {
   })
 }
 
+/** Returns a link that opens the same run with `view`. Throws `ShareLinkError` if it is too large. */
+export const addLinkView = (link: string, view: LinkView): string =>
+  isDefaultView(view) ? link : encodeRunLink({ ...decodeRunLink(link), view })
+
 /** Opens a URL or link fragment. Throws `ShareLinkError` if it is invalid. The caller must compare the checksum. */
 export async function openShareLink(text: string, loader: ScenarioLoader): Promise<RunOpenedFromLink> {
   const document = decodeRunLink(text)
-  const { base, variant, moment, movedNodes, handedIn, protocolVersion, checksum } = document
+  const { base, variant, moment, movedNodes, view, handedIn, protocolVersion, checksum } = document
   const isPreset = 'preset' in base
   const isListed = (preset: string) => loader.ids.some((id) => id.toLowerCase() === preset.toLowerCase())
   // The ids of sandboxes, such as `raft-5`, and of recordings are not listed.
@@ -127,6 +133,7 @@ export async function openShareLink(text: string, loader: ScenarioLoader): Promi
       authored: { ...withoutPausePoints(annotatedFor), ...(builtInStops && { stops: builtInStops }) },
       ...(moment && { moment }),
       ...(movedNodes && { movedNodes }),
+      ...(view && { view }),
       ...(handedIn && { handedIn }),
       isEdited,
       ...(hasChecksum(document) && { shared: { protocolVersion, checksum } }),

@@ -3,7 +3,7 @@ import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { RunFingerprint, RunOpenedFromLink } from '#runtime/link/share-link.ts'
-import type { RunSourceScenario } from '#runtime/player/run-list.ts'
+import { getShownRunEntry, type RunSourceScenario } from '#runtime/player/run-list.ts'
 import { createPlayer, type Player } from '#runtime/player/player.ts'
 import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
 import { getScenarioProtocolId, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
@@ -13,6 +13,7 @@ import type { PageNotice } from './ui-store.ts'
 import { simulateRunWithProgress } from './scheduling/time-slicing.ts'
 import { createTimeSlicedRun } from './scheduling/time-sliced-run.ts'
 import { type LongTaskContext } from './scheduling/long-task.ts'
+import type { LinkComparison, LinkView } from '#runtime/link/codec/view.ts'
 
 export interface Workspace {
   /** The scenario before its variant is applied. */
@@ -26,6 +27,8 @@ export interface Workspace {
   readonly sharedScript?: readonly Intervention[]
   /** Whether the share link contains text that is not part of the library scenario. */
   readonly shareLinkHasCustomText?: boolean
+  /** The figures and panels that the link asks for. */
+  readonly view?: LinkView | undefined
   /** The run and time as first opened. While both are unchanged, the URL needs no share link fragment. */
   readonly pristine?: { readonly run: Run; readonly at: Micros }
   /** Whether the link comes from the user's own browser history. */
@@ -131,13 +134,43 @@ async function createValidatedRun(
 
 /** Opens a share link, paused at the linked moment. Throws a user-readable `ShareLinkError`, without side effects. */
 export async function openLinkedWorkspace(text: string, task?: LongTaskContext): Promise<Workspace> {
+  const shown = await openLinkedRun(text, task)
+  const comparison = shown.view?.comparison
+  return comparison ? addComparedRun(shown, await openLinkedRun(comparison.link, task), comparison) : shown
+}
+
+async function addComparedRun(shown: Workspace, other: Workspace, comparison: LinkComparison): Promise<Workspace> {
+  const { toComparedEntries, hasCustomRunLabel } = await import('#runtime/link/comparison.ts')
+  const toEntry = (side: Workspace) => ({ ...getShownRunEntry(side.player.session()), source: getShownRunSource(side) })
+  const runs = toComparedEntries(comparison, toEntry(shown), toEntry(other))
+
+  const { player } = shown
+  const isOnLeft = runs[0].run === player.run()
+  player.setSession({ ...player.session(), runs, shown: isOnLeft ? 0 : 1 }, false)
+  player.compare(isOnLeft ? 1 : 0)
+
+  const { origin, isPreset, protocol } = isOnLeft ? shown : other
+  const hasCustomText = [shown, other].some((side) => side.shareLinkHasCustomText)
+  const isDifferent = other.shared && other.shared.checksum !== other.player.run().timeline.checksum()
+  return {
+    ...shown,
+    origin,
+    isPreset,
+    protocol,
+    sharedScript: runs.flatMap(({ run }) => run.plan.script),
+    shareLinkHasCustomText: hasCustomText || hasCustomRunLabel(comparison, origin),
+    ...(isDifferent && { notice: { text: 'The compared run differs from the one that was shared.', actions: [] } }),
+  }
+}
+
+async function openLinkedRun(text: string, task?: LongTaskContext): Promise<Workspace> {
   const { openShareLink, shareLinkHasCustomText, linkHasOnlySandboxText } = await importShareLink()
   const opened = await openShareLink(text, {
     ids: scenarioIds,
     loadScenario: loadScenarioPrefetchProtocol,
     loadProtocolFor,
   })
-  const { origin, isPreset, variant, scenario, moment, movedNodes, shared } = opened
+  const { origin, isPreset, variant, scenario, moment, movedNodes, view, shared } = opened
   const protocol = await loadProtocolFor(scenario)
   const run = await createValidatedRun(opened, protocol, task)
   const at = Math.min(moment?.at ?? 0, run.plan.endsAt)
@@ -147,6 +180,7 @@ export async function openLinkedWorkspace(text: string, task?: LongTaskContext):
     isPreset,
     protocol,
     player,
+    view,
     sharedScript: run.plan.script,
     shareLinkHasCustomText: shareLinkHasCustomText(opened) && !(await linkHasOnlySandboxText(opened, loadScenario)),
     ...(shared && { shared }),

@@ -3,7 +3,7 @@ import { DeliverButton } from '#features/simulator/manual-delivery/ManualDeliver
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { useSandboxSlug } from '#ui/state/usePlayer.ts'
+import { useSandboxSlug, useWorkspace } from '#ui/state/usePlayer.ts'
 import { MessageCard } from '#features/simulator/state-table/MessageCard.tsx'
 import { FixAppliedBanner } from '#features/simulator/runs/compare/FixAppliedBanner.tsx'
 import { FeaturedSettings } from '#features/algorithms/sandbox/FeaturedSettings.tsx'
@@ -18,7 +18,7 @@ import { TitleBar } from '../parts/TitleBar.tsx'
 import { Toolbar } from '../parts/Toolbar.tsx'
 import { FiguresContext, type RunPage } from '../run-page.ts'
 import { useRunTitle } from '../run-state.ts'
-import { TALL_SCREEN_QUERY } from '../state-table-size.ts'
+import { TALL_SCREEN_QUERY } from '#ui/state/selectors/state-table-size.ts'
 import { scenarioPage } from './scenario.tsx'
 
 /** An algorithm's own page, with its settings, requests and tasks. */
@@ -54,13 +54,14 @@ function TitleMenu() {
   return <AlgorithmMenu title={useRunTitle()} />
 }
 
-/** Each sandbox opens on its pseudocode, unless the user is editing the setup. */
+/** Each sandbox opens on its pseudocode, unless the user is editing the setup or a link names a tab. */
 function AlgorithmTabOpener() {
   const slug = useSandboxSlug()
+  const linkedTab = useWorkspace().view?.tab
   useEffect(() => {
     const { tab, openTab } = useUiStore.getState()
-    if (slug !== undefined && tab !== 'script') openTab('algorithm')
-  }, [slug])
+    if (slug !== undefined && tab !== 'script' && tab !== linkedTab) openTab('algorithm')
+  }, [slug, linkedTab])
   return null
 }
 

@@ -3,15 +3,24 @@ import { ShareLinkError } from '#runtime/link/error.ts'
 import { toPageHref } from '#ui/browser/page-url.ts'
 import { useWorkspace } from '#ui/state/usePlayer.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
-import { createWorkspaceLink } from './workspace-link.ts'
+import { createViewLink } from './workspace-link.ts'
 import { toAudienceLecture, encodeFittingLectureLink } from '#runtime/link/lecture-link.ts'
 import type { Lecture } from '#runtime/lecture/schema.ts'
+import type { LinkView } from '#runtime/link/codec/view.ts'
+import { getShownView, subscribeToShownView } from '#ui/state/link-view.ts'
+import { pick } from '#lib/omit.ts'
 
 export type ShareLinkResult = { readonly link: string } | { readonly problem: string }
 
-async function tryCreateLink(workspace: Workspace): Promise<ShareLinkResult> {
+/** A copy of the shown run, such as a demo from its start, gets only the figure and not the author's panels. */
+function getViewToShare(workspace: Workspace, shown: Workspace): LinkView {
+  const view = getShownView(shown.player)
+  return workspace.player === shown.player ? view : pick(view, ['figure', 'table'])
+}
+
+async function tryCreateLink(workspace: Workspace, view: LinkView): Promise<ShareLinkResult> {
   try {
-    return { link: await createWorkspaceLink(workspace) }
+    return { link: await createViewLink(workspace, view) }
   } catch (error) {
     if (!(error instanceof ShareLinkError)) throw error
     return { problem: error.message }
@@ -20,22 +29,24 @@ async function tryCreateLink(workspace: Workspace): Promise<ShareLinkResult> {
 
 /**
  * Returns the workspace's link (`null` at first) and a function that rebuilds it. The link is rebuilt automatically
- * when the player's state changes, but not as playback time advances.
+ * when the player's state or the view changes, but not as playback time advances.
  */
 function useRefreshableLink(workspace: Workspace): readonly [ShareLinkResult | null, () => void] {
   const [result, setResult] = useState<ShareLinkResult | null>(null)
+  const shown = useWorkspace()
   const latestRequest = useRef(0)
   const update = useCallback(async () => {
     latestRequest.current += 1
     const request = latestRequest.current
-    const next = await tryCreateLink(workspace)
+    const next = await tryCreateLink(workspace, getViewToShare(workspace, shown))
     if (request === latestRequest.current) setResult(next)
-  }, [workspace])
+  }, [workspace, shown])
   const refresh = useCallback(() => void update(), [update])
   useEffect(() => {
     refresh()
     return workspace.player.subscribe(refresh)
   }, [workspace, refresh])
+  useEffect(() => subscribeToShownView(shown.player, refresh), [shown, refresh])
   return [result, refresh]
 }
 

@@ -12,6 +12,8 @@ import {
   mayExceedStepLimit,
 } from '#core/engine/run/budget.ts'
 import { Timeline } from '#core/engine/timeline.ts'
+import type { LinkView } from '#runtime/link/codec/view.ts'
+import { createPlayer } from '#runtime/player/player.ts'
 
 /** Returns the URL hash for the displayed run and moment. Throws `ShareLinkError`, also if the run is too long. */
 export async function createWorkspaceLink(workspace: Workspace): Promise<string> {
@@ -71,3 +73,16 @@ const STEPS_IN_RENDER = 5000
 /** Returns the run's checksum if it is known or cheap to compute, otherwise ''. */
 export const getRunChecksumIfCheap = (timeline: Timeline): string =>
   ignoreScenarioError(() => timeline.advanceChecksum(STEPS_IN_RENDER)) ? timeline.checksum() : ''
+
+/** Returns the URL hash that also opens `view`, and the comparison if there is one. Throws `ShareLinkError`. */
+export async function createViewLink(workspace: Workspace, view: LinkView): Promise<string> {
+  const { addLinkView } = await import('#runtime/link/share-link.ts')
+  const { runs, shown, beside } = workspace.player.getState()
+  const link = await createWorkspaceLink(workspace)
+  const other = beside && runs[beside.index]
+  if (!other) return addLinkView(link, view)
+
+  const { toLinkComparison } = await import('#runtime/link/comparison.ts')
+  const otherLink = await createWorkspaceLink({ ...workspace, player: createPlayer({ run: other.run, runs, at: 0 }) })
+  return addLinkView(link, { ...view, comparison: toLinkComparison(runs, shown, beside.index, otherLink) })
+}

@@ -1,4 +1,4 @@
-import { useMemo } from 'react'
+import { useEffect, useMemo } from 'react'
 import { formatTime } from '#view-model/scene/text/format.ts'
 import { EmbedSection } from '#features/share/embed/EmbedSection.tsx'
 import { Button } from '#ui/components/Button.tsx'
@@ -27,7 +27,8 @@ export function SharePanel() {
   const openDrawer = useUiStore((ui) => ui.openDrawer)
   const workspace = useWorkspace()
   const lecture = useLecturePosition((position) => position.lecture)
-  const { at } = usePlayerState()
+  const { at, status } = usePlayerState()
+  useEffect(() => workspace.player.pause(), [workspace])
   const { plan, timeline } = workspace.player.run()
   const result = useShareLink(workspace)
   const isFileOnly = plan.scenario.recording !== undefined && result !== null && 'problem' in result
@@ -35,7 +36,8 @@ export function SharePanel() {
   return (
     <SideDrawer title="Share" onClose={() => openDrawer(null)}>
       {lecture && isLectureWorkspace(workspace) && <LectureLink lecture={lecture} />}
-      <TitledSection title={`This run, paused at ${formatTime(at, plan)}`}>
+      <TitledSection title={status === 'playing' ? 'This run' : `This run, paused at ${formatTime(at, plan)}`}>
+        {status === 'playing' && <p className="mb-2 text-14">Pause the run to share the moment on screen.</p>}
         {result && 'link' in result && <ShareLinkBox link={result.link} title={plan.scenario.title} />}
         {result && 'problem' in result && <p className="text-14">{result.problem}</p>}
         <p className="mt-4 text-14">
@@ -61,8 +63,8 @@ export function SharePanel() {
       <IfEditable>
         <TitledSection title="All runs">
           <p className="mb-2 text-14 text-muted">
-            The link and the file contain only the current run. To keep all runs and their names, save your work in this
-            browser or as a file.
+            The link contains only the runs on screen, and the file only the current run. To keep all runs and their
+            names, save your work in this browser or as a file.
           </p>
           <Button variant="outline" onClick={() => openDrawer('saved')}>
             Saved work…

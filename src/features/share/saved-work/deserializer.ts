@@ -39,6 +39,8 @@ import { type LongTaskContext } from '#ui/state/scheduling/long-task.ts'
 import { type Run } from '#runtime/run.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import { clusterFields } from '#core/engine/scenario/fields.ts'
+import type { LinkView } from '#runtime/link/codec/view.ts'
+import { decodeRunLink } from '#runtime/link/run-link.ts'
 
 /** Opens the text of a saved workspace or scenario file. Throws `FileOpenError` if any part of it is invalid. */
 export async function openFileText(content: string, file: string): Promise<Workspace> {
@@ -181,9 +183,23 @@ export async function openAutosave(record: AutosaveRecord): Promise<Workspace> {
   return { ...workspace, shareLinkHasCustomText: hasThirdPartyText, autosaveId: id }
 }
 
-/** Restores this tab's workspace after a reload. Returns `undefined` if there is none; throws `FileOpenError`. */
-export async function restoreAfterReload(slot: string): Promise<Workspace | undefined> {
+/** Restores this tab's workspace after a reload, with the view in `link`. Returns `undefined` if there is none; throws `FileOpenError`. */
+export async function restoreAfterReload(slot: string, link: string): Promise<Workspace | undefined> {
   const records = await workspaceDb.getAll('autosaves').catch(() => [])
   const record = parseAutosaveRecords(records).find(({ id }) => id === slot)
-  return record && openAutosave(record)
+  if (!record) return undefined
+
+  const workspace = await openAutosave(record)
+  const view = readView(link)
+  if (view?.comparison) workspace.player.compare(view.comparison.other.index)
+  return { ...workspace, view }
+}
+
+function readView(link: string): LinkView | undefined {
+  try {
+    return decodeRunLink(link).view
+  } catch {
+    // The URL holds a lecture, or no link.
+    return undefined
+  }
 }

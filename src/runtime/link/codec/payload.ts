@@ -10,6 +10,7 @@ import type { FieldCoder } from './field-coder.ts'
 import { MAX_INFLATED_LINK_BYTES, deflateJson, MAX_INFLATED_PART_BYTES, inflateJson } from './deflate.ts'
 import type { PausePointDiff } from '../pause-point-diff.ts'
 import { codeInterventions } from './interventions.ts'
+import { codeView, isDefaultView, type LinkView } from './view.ts'
 
 export interface LinkPayload {
   readonly base: { readonly preset: string } | { readonly scenario: Scenario }
@@ -21,6 +22,7 @@ export interface LinkPayload {
   readonly handedIn?: StudentDetails
   readonly moment?: LinkMoment
   readonly movedNodes?: readonly DraggedNodePosition[]
+  readonly view?: LinkView
   readonly protocolVersion: number
   /** The run's four-character checksum. */
   readonly checksum: string
@@ -71,28 +73,42 @@ export function codePayload(
   })
   const protocolVersion = fields.uint('protocolVersion', document?.protocolVersion)
   const checksum = codeChecksum(fields, document?.checksum)
-  const title = document?.edits.title
-  const hasMoved = (document?.movedNodes?.length ?? 0) > 0
-  // Each optional part at the end follows a flag, so that a later version can add another.
-  const text = fields.flag('more', title !== undefined || hasMoved) ? fields.text('title', title) : undefined
-  const movedNodes =
-    text !== undefined && fields.flag('more', hasMoved) ? codeMovedNodes(fields, document?.movedNodes) : undefined
-  const titleEdit = text === undefined || (movedNodes && text === '') ? {} : { title: text }
-  if (movedNodes && fields.flag('more')) {
-    throw new ShareLinkError(
-      'The link was created by a newer version of Faultline and contains data that this version cannot read.',
-      RELOAD_PAGE_HINT,
-    )
-  }
+  const { title, movedNodes = [], view } = codeTail(fields, document)
   return {
     base,
     ...(variant !== undefined && { variant }),
-    edits: { ...edits, ...titleEdit },
+    edits: { ...edits, ...(title !== undefined && { title }) },
     ...(moment && { moment }),
-    ...(movedNodes && { movedNodes }),
+    ...(movedNodes.length > 0 && { movedNodes }),
+    ...(view && { view }),
     protocolVersion,
     checksum,
   }
+}
+
+type PayloadTail = Pick<LinkPayload, 'movedNodes' | 'view'> & { readonly title?: string | undefined }
+
+/** Encodes or decodes the optional parts at the end. Each follows a flag, so that a later version can add another. */
+function codeTail(fields: FieldCoder, document?: LinkPayload): PayloadTail {
+  const needsView = !isDefaultView(document?.view)
+  const needsNodes = needsView || (document?.movedNodes?.length ?? 0) > 0
+  const needsTitle = needsNodes || document?.edits.title !== undefined
+  if (!fields.flag('more', needsTitle)) return {}
+
+  const text = fields.text('title', document?.edits.title)
+  if (!fields.flag('more', needsNodes)) return { title: text }
+
+  const title = text === '' ? undefined : text
+  const movedNodes = codeMovedNodes(fields, document?.movedNodes)
+  if (!fields.flag('more', needsView)) return { title, movedNodes }
+
+  const view = codeView(fields, document?.view)
+  if (!fields.flag('more')) return { title, movedNodes, view }
+
+  throw new ShareLinkError(
+    'The link was created by a newer version of Faultline and contains data that this version cannot read.',
+    RELOAD_PAGE_HINT,
+  )
 }
 
 const POSITION_BITS = 10

@@ -35,10 +35,11 @@ export function CompareView() {
 function CompareFooter({ pair: [a, b] }: { pair: readonly [RunListEntry, RunListEntry] }) {
   const player = usePlayer()
   const openDrawer = useUiStore((ui) => ui.openDrawer)
+  const isEmbedded = useUiStore((ui) => ui.isEmbedded)
   const isFix = areBrokenAndFixedRuns(a.run, b.run, useWorkspace())
   const cost = useFixCost(isFix ? [a, b] : undefined)
   const { status } = usePlayerState()
-  const endsStep = useRunStep() !== undefined && status === 'ended'
+  const endsStep = useRunStep() !== undefined && status === 'ended' && !isEmbedded
   return (
     <section aria-label={cost ? 'Cost of the fix' : 'Where the two runs diverge'} className="compare-outcome">
       <div className="min-w-0 flex-1">
@@ -60,14 +61,16 @@ function CompareFooter({ pair: [a, b] }: { pair: readonly [RunListEntry, RunList
         >
           Done
         </Button>
-        {isFix && (
+        {isFix && !isEmbedded && (
           <Button variant="link" className="text-14" onClick={() => tryToBreak(player, b)}>
             Try to break the fix
           </Button>
         )}
-        <Button variant="link" className="text-14" onClick={() => openDrawer('compare')}>
-          Details
-        </Button>
+        {!isEmbedded && (
+          <Button variant="link" className="text-14" onClick={() => openDrawer('compare')}>
+            Details
+          </Button>
+        )}
       </div>
     </section>
   )

@@ -1,6 +1,6 @@
 import type { RunPlan } from '#core/engine/plan.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { WIDE_SCREEN_QUERY } from '../actions/inspector.ts'
 
 export type StateTableSize = NonNullable<NonNullable<Scenario['stage']>['table']>
 

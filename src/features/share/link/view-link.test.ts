@@ -1,0 +1,96 @@
+import { beforeEach, expect, test, vi } from 'vitest'
+import { getComparedRuns, getRunLabel } from '#features/simulator/runs/compare/compared-runs.ts'
+import { computeFixCost } from '#features/simulator/runs/compare/fix-cost.ts'
+import { addFixRun } from '#features/course/lesson/ShowFixButton.tsx'
+import { ShareLinkError } from '#runtime/link/error.ts'
+import { addLinkView } from '#runtime/link/share-link.ts'
+import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
+import { getShownView, showLinkedView } from '#ui/state/link-view.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { openLinkedWorkspace, openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
+import { getPlannedSides } from '#view-model/scene/layout/partition/columns.ts'
+import { createViewLink, createWorkspaceLink } from './workspace-link.ts'
+
+vi.stubGlobal('matchMedia', () => ({ matches: true }))
+const resetUi = () => useUiStore.setState(useUiStore.getInitialState())
+beforeEach(resetUi)
+
+const share = (workspace: Workspace) => createViewLink(workspace, getShownView(workspace.player))
+
+function describeComparison(workspace: Workspace) {
+  const state = workspace.player.getState()
+  const pair = getComparedRuns(state)
+  if (!pair) throw new Error('no comparison')
+
+  const [left, right] = pair
+  return {
+    sides: pair.map((entry) => [getRunLabel(entry), entry.run.timeline.checksum(), entry.forkedAt]),
+    isLeftShown: left.run === workspace.player.run(),
+    moments: [state.moment, state.beside?.moment],
+    cost: areBrokenAndFixedRuns(left.run, right.run, workspace) && computeFixCost(left.run, right.run, workspace),
+  }
+}
+
+test('the default view adds nothing to a link', async () => {
+  const workspace = await openPresetScenario('E3')
+  expect(await share(workspace)).toBe(await createWorkspaceLink(workspace))
+})
+
+test('a link keeps the table, the chart, the tab and the selected node', async () => {
+  const selection = { kind: 'node', id: 'n2' } as const
+  const panels = { isStateTableOpen: true, timeView: 'charts', tab: 'node', selection } as const
+  useUiStore.setState(panels)
+  const link = await share(await openPresetScenario('E3'))
+
+  resetUi()
+  showLinkedView(await openLinkedWorkspace(link))
+  expect(useUiStore.getState()).toMatchObject(panels)
+})
+
+test.each([
+  ['E3', 0],
+  ['E3', 1],
+  ['A6', 1],
+])('a link keeps the fix of %s with run %i active', async (id, shown) => {
+  const sent = await openPresetScenario(id)
+  addFixRun(sent)
+  sent.player.show(shown)
+  sent.player.seekToEnd()
+
+  const received = await openLinkedWorkspace(await share(sent))
+  expect(describeComparison(received)).toEqual(describeComparison(sent))
+  expect(received.shareLinkHasCustomText).toBe(false)
+})
+
+test('a link keeps a compared fork, and its name counts as third-party text', async () => {
+  const sent = await openPresetScenario('E3')
+  sent.player.seekToEnd()
+  sent.player.seek(1000)
+  sent.player.intervene({ do: 'crash', node: 'n2' })
+  sent.player.rename(1, 'Without S2')
+  sent.player.compare(0)
+
+  const received = await openLinkedWorkspace(await share(sent))
+  expect(describeComparison(received)).toEqual(describeComparison(sent))
+  expect(received.shareLinkHasCustomText).toBe(true)
+})
+
+test('ignores an unknown node, and rejects an invalid second run', async () => {
+  const link = await share(await openPresetScenario('E3'))
+  showLinkedView(await openLinkedWorkspace(addLinkView(link, { node: 'n99' })))
+  expect(useUiStore.getState().selection).toBeNull()
+
+  const label = { index: 0, kind: undefined, title: undefined, name: undefined }
+  const comparison = { link: link.slice(0, -3), shown: label, other: label, forkedAt: undefined }
+  await expect(openLinkedWorkspace(addLinkView(link, { comparison }))).rejects.toThrow(ShareLinkError)
+})
+
+test('a partition in a shared demo does not rearrange the servers', async () => {
+  const sent = await openPresetScenario('raft-5')
+  sent.player.intervene({ do: 'partition', sides: [['n1'], ['n2', 'n3', 'n4', 'n5']] })
+  sent.player.annotate({ title: 'Demo', stops: [{ when: 1, say: 'S1 is isolated.' }] })
+
+  const { authored } = (await openLinkedWorkspace(await share(sent))).player.run().plan
+  expect(authored.script).toContainEqual(expect.objectContaining({ do: 'partition' }))
+  expect(getPlannedSides(authored)).toEqual([])
+})

@@ -1,0 +1,68 @@
+/** Converts between the entries of two compared runs and their labels in a link. */
+import { toXmlSafeText } from '#core/engine/primitives/xml-safe-text.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { RunListEntry } from '#runtime/player/run-list.ts'
+import { MAX_RUN_LABEL_CHARS, type ComparedRunLabel, type LinkComparison } from './codec/view.ts'
+
+/** Most comparisons show a fix, so a link leaves out this title. */
+const FIX_TITLE = 'with the fix'
+const ORIGINAL_TITLE = 'Original'
+
+/** Describes the comparison of the runs at the indexes `shown` and `other`. `link` opens the other run. */
+export function toLinkComparison(
+  runs: readonly RunListEntry[],
+  shown: number,
+  other: number,
+  link: string,
+): LinkComparison {
+  const left = runs[Math.min(shown, other)]
+  const right = runs[Math.max(shown, other)]
+  const forkedAt = right?.parent === left?.id ? right?.forkedAt : undefined
+  return { link, shown: toLabel(runs, shown), other: toLabel(runs, other), forkedAt }
+}
+
+function toLabel(runs: readonly RunListEntry[], index: number): ComparedRunLabel {
+  const { kind, title, name } = runs[index] as RunListEntry
+  const hasUsualTitle = kind === 'fix' && title === FIX_TITLE
+  return {
+    index,
+    kind,
+    title: hasUsualTitle ? undefined : title?.slice(0, MAX_RUN_LABEL_CHARS),
+    name: name === '' ? undefined : name.slice(0, MAX_RUN_LABEL_CHARS),
+  }
+}
+
+/** Returns the run list of a linked comparison: the run on the left, and the run on the right. */
+export function toComparedEntries(
+  comparison: LinkComparison,
+  shown: RunListEntry,
+  other: RunListEntry,
+): readonly [RunListEntry, RunListEntry] {
+  const first = withLabel(shown, comparison.shown)
+  const second = withLabel(other, comparison.other)
+  const [left, right] = comparison.shown.index < comparison.other.index ? [first, second] : [second, first]
+
+  const { forkedAt } = comparison
+  const isFork = forkedAt !== undefined && forkedAt <= right.run.plan.endsAt
+  return [
+    { ...left, id: 'A' },
+    { ...right, id: 'B', ...(isFork && { parent: 'A', forkedAt }) },
+  ]
+}
+
+function withLabel(entry: RunListEntry, label: ComparedRunLabel): RunListEntry {
+  const { kind, name = '' } = label
+  const title = label.title ?? (kind === 'fix' ? FIX_TITLE : undefined)
+  return {
+    ...entry,
+    name: toXmlSafeText(name),
+    ...(kind && { kind }),
+    ...(title !== undefined && { title: toXmlSafeText(title), isOriginal: title === ORIGINAL_TITLE }),
+  }
+}
+
+/** Returns true if a run has a name or a title that the sender may have written. */
+export function hasCustomRunLabel({ shown, other }: LinkComparison, { variants = [] }: Scenario): boolean {
+  const knownTitles = new Set([undefined, ORIGINAL_TITLE, ...variants.map(({ title }) => title)])
+  return [shown, other].some(({ name, title }) => name !== undefined || !knownTitles.has(title))
+}

@@ -1,0 +1,80 @@
+/** Converts between the UI store and the view in a link. */
+import type { LinkView } from '#runtime/link/codec/view.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { WIDE_SCREEN_QUERY } from './actions/inspector.ts'
+import { getDefaultStateTableSize } from './selectors/state-table-size.ts'
+import { useUiStore } from './ui-store.ts'
+import type { Workspace } from './workspace.ts'
+
+const getDefaultTab = (player: Player) => (player.run().plan.scenario.sandbox === undefined ? 'evidence' : 'algorithm')
+
+/** Returns the figures and panels on screen that differ from those with which the shown run opens. */
+export function getShownView(player: Player): LinkView {
+  const { graphMainFor, logs, timeView, isTimelineOpen, isTimeViewExpanded, selection } = useUiStore.getState()
+  const hasOtherLogs = logs?.player === player && logs.order !== (player.run().plan.scenario.logs ?? null)
+  const hasTimeline = isTimelineOpen || timeView !== 'lanes'
+
+  return {
+    figure: graphMainFor === player ? 'graph' : undefined,
+    table: getChangedTable(player),
+    logs: hasOtherLogs ? (logs.order ?? 'closed') : undefined,
+    timeline: hasTimeline ? { id: timeView, isExpanded: isTimeViewExpanded } : undefined,
+    tab: getChangedTab(player),
+    node: selection?.kind === 'node' ? selection.id : undefined,
+  }
+}
+
+function getChangedTable(player: Player): LinkView['table'] {
+  const { isStateTableOpen, isInspectorOpen, tab } = useUiStore.getState()
+  const isOpenByDefault = getDefaultStateTableSize(player.run().plan) !== 'closed'
+  // On a narrow screen, the table is a tab.
+  const isOpen = (isInspectorOpen && tab === 'state') || (isStateTableOpen ?? isOpenByDefault)
+
+  if (isOpen === isOpenByDefault) return undefined
+  return isOpen ? 'open' : 'closed'
+}
+
+function getChangedTab(player: Player): LinkView['tab'] {
+  const { tab, isInspectorOpen, isPresenting, isEmbedded } = useUiStore.getState()
+  // A link does not start a search, and the queue opens by itself.
+  if (tab === 'explore' || tab === 'queue' || tab === getDefaultTab(player) || isEmbedded) return undefined
+
+  const isOnScreen = isInspectorOpen || (!isPresenting && matchMedia(WIDE_SCREEN_QUERY).matches)
+  return isOnScreen ? tab : undefined
+}
+
+/** Calls `listener` when the result of `getShownView` changes. Returns a cleanup function. */
+export function subscribeToShownView(player: Player, listener: () => void): () => void {
+  let last = JSON.stringify(getShownView(player))
+  return useUiStore.subscribe(() => {
+    const next = JSON.stringify(getShownView(player))
+    if (next === last) return
+    last = next
+    listener()
+  })
+}
+
+/** Opens the figures and panels of a workspace's link. A narrow screen keeps its side panel closed, to show the figure. */
+export function showLinkedView({ player, view }: Workspace): void {
+  if (!view) return
+
+  const { figure, table, logs, tab } = view
+  const node = player.world().nodes.find(({ state }) => state.id === view.node)
+  // An embed has no room below its figure.
+  const fitsTimeline = !useUiStore.getState().isEmbedded || view.timeline?.isExpanded
+  const timeline = fitsTimeline ? view.timeline : undefined
+  // A recording has no simulated logs.
+  const hasLogs = logs !== undefined && !player.run().plan.protocol.tape
+
+  useUiStore.setState({
+    graphMainFor: figure === 'graph' ? player : null,
+    isStateTableOpen: table && table === 'open',
+    logs: hasLogs ? { player, order: logs === 'closed' ? null : logs } : null,
+    timeView: timeline?.id ?? 'lanes',
+    isTimelineOpen: timeline !== undefined,
+    isTimeViewExpanded: timeline?.isExpanded ?? false,
+    tab: tab ?? getDefaultTab(player),
+    selection: node ? { kind: 'node', id: node.state.id } : null,
+    isSelectionForAction: false,
+  })
+}
