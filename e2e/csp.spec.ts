@@ -52,7 +52,7 @@ test('no view, export, batch run, history check or embed violates the CSP @soak'
     await press(page, 'Escape')
   }
   await openDrawer(page, 'Share')
-  for (const kind of ['SVG', 'PNG']) await download(page, `Save the graph as ${kind}`)
+  for (const kind of ['SVG', 'PNG']) await download(page, `Save the figure as ${kind}`)
   await press(page, 'Escape')
   await runBatch(page, '100')
   await press(page, 'Escape')

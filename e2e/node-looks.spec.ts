@@ -37,7 +37,7 @@ test('the graph, the table, the lanes, an export and the worksheet follow the co
   await expect(page.locator('.lane-byzantine')).toHaveCSS('fill', colors.byzantine)
 
   await openDrawer(page, 'Share')
-  const svg = (await readDownload(await download(page, 'Save the graph as SVG'))).toString('utf8')
+  const svg = (await readDownload(await download(page, 'Save the figure as SVG'))).toString('utf8')
   for (const color of Object.values(colors)) expect(svg).toContain(color)
   expect(svg, 'the mixed fill of the crashed node').toContain('rgb(228, 128, 188)')
 

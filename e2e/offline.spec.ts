@@ -58,7 +58,7 @@ test.describe('the single-file build', () => {
     await expect(guaranteeItem(other, 'Durability of acknowledged writes')).toContainText('violated')
     await runBatch(other, '100')
     await openDrawer(other, 'Share')
-    const svg = await readDownload(await download(other, 'Save the graph as SVG'))
+    const svg = await readDownload(await download(other, 'Save the figure as SVG'))
     expect(svg.toString('utf8')).toContain('url(data:font/woff2;base64,')
     await other.keyboard.press('Escape')
     await dropFile(

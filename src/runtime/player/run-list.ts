@@ -72,16 +72,18 @@ export function getComparedMoment(session: UndoablePlayerState, id: string | nul
   const entry = session.runs[index]
   if (!entry || index === session.shown) return undefined
 
-  const { timeline } = entry.run
-  const { moment } = session
+  return { index, moment: getCorrespondingMoment(entry.run, getShownRunEntry(session).run, session.moment) }
+}
+
+/** Returns the moment in the first run that corresponds to `moment` in the second. */
+export function getCorrespondingMoment({ timeline }: Run, { timeline: shown }: Run, moment: RunMoment): RunMoment {
   timeline.advanceTo(Math.min(moment.at, timeline.plan.endsAt))
 
-  const shown = getShownRunEntry(session).run.timeline
   // The last step of an instant is known only once the timeline has been simulated through it.
   shown.advanceTo(moment.at)
 
   const isWithinInstant = moment.step < shown.momentAt(moment.at).step
   const isSharedStep = isWithinInstant && moment.step <= countStepsBeforeDivergence(timeline, shown)
   const step = isSharedStep ? moment.step : timeline.momentAt(moment.at).step
-  return { index, moment: { at: moment.at, step } }
+  return { at: moment.at, step }
 }

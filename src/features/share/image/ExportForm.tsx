@@ -6,12 +6,12 @@ import { TitledSection } from '#ui/components/TitledSection.tsx'
 import { navigate } from '#ui/state/navigation.ts'
 import { getShownTheme } from '#ui/state/theme.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer } from '#ui/state/usePlayer.ts'
+import { useWorkspace } from '#ui/state/usePlayer.ts'
 import { GifControls } from './GifControls.tsx'
 import { type MediaExportOptions, type MediaExportSize, type MediaExportTheme, getMediaFileName } from './settings.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
-import { OffscreenStage } from './OffscreenStage.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
+import { OffscreenStage } from './OffscreenStage.tsx'
+import { getExportSubject } from './subject.ts'
 
 /** Resolves the page's theme to light or dark. */
 function getCurrentTheme(): MediaExportTheme {
@@ -21,7 +21,7 @@ function getCurrentTheme(): MediaExportTheme {
 }
 
 export function ExportForm() {
-  const player = usePlayer()
+  const workspace = useWorkspace()
   const [options, setOptions] = useState<MediaExportOptions>(() => ({ size: 'wide', theme: getCurrentTheme() }))
   return (
     <TitledSection title="Export as image">
@@ -48,10 +48,10 @@ export function ExportForm() {
       <ul>
         <li className="flex items-center justify-between gap-3 border-b border-line py-1 text-14">
           <span>
-            <span className="font-semibold">Graph</span>{' '}
+            <span className="font-semibold">Figure</span>{' '}
             <span className="text-muted">at the current time, with the caption</span>
           </span>
-          <SaveAs save={(kind) => exportStageImage(player, kind, options)} />
+          <SaveAs save={(kind) => exportStageImage(workspace, kind, options)} />
         </li>
         <li className="flex items-center justify-between gap-3 border-b border-line py-1 text-14">
           <span>
@@ -75,7 +75,7 @@ function SaveAs({ save }: { save: (kind: ImageFormat) => Promise<void> }) {
           key={kind}
           variant="link"
           className="text-14"
-          aria-label={`Save the graph as ${kind.toUpperCase()}`}
+          aria-label={`Save the figure as ${kind.toUpperCase()}`}
           onClick={() => void save(kind)}
         >
           {kind.toUpperCase()}
@@ -85,13 +85,11 @@ function SaveAs({ save }: { save: (kind: ImageFormat) => Promise<void> }) {
   )
 }
 
-async function exportStageImage(player: Player, format: ImageFormat, options: MediaExportOptions): Promise<void> {
+async function exportStageImage(workspace: Workspace, format: ImageFormat, options: MediaExportOptions): Promise<void> {
+  const { player } = workspace
   const run = player.run()
   const { at, moment } = player.getState()
-  const stage = await OffscreenStage.open(
-    { run, hidesOutcome: isOutcomeHidden(player), movedNodes: player.session().movedNodes },
-    options,
-  )
+  const stage = new OffscreenStage(getExportSubject(workspace), options)
   try {
     const svg = await stage.renderSvg(at, moment, true)
     const { plan } = run

@@ -1,20 +1,21 @@
 import { useState } from 'react'
 import type { PlaybackLoopInterval } from '#runtime/player/session.ts'
-import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
 import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
 import { getRecentNarratedEvents } from '#view-model/narration/caption.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { Select } from '#ui/components/Select.tsx'
 import { formatPlaybackLoop } from '#ui/timeline/stepping/loop-range.ts'
-import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
+import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import { exceedsDuration, getRecentInterval, type MediaExportOptions } from './settings.ts'
 import { cancelGifExport, exportGif, MAX_GIF_DURATION_MS, useGifProgress } from './gif-export.ts'
+import { getExportSubject } from './subject.ts'
 
 const MAX_START_EVENTS = 8
 
 export function GifControls({ options }: { options: MediaExportOptions }) {
-  const player = usePlayer()
+  const workspace = useWorkspace()
+  const { player } = workspace
   const { loop, at, moment } = usePlayerState()
   const progress = useGifProgress((state) => state.progress)
   const run = player.run()
@@ -26,10 +27,7 @@ export function GifControls({ options }: { options: MediaExportOptions }) {
     loop ?? (startEvent ? { from: startEvent.at, to: at } : getRecentInterval(at, plan.pace))
   const isEmpty = interval.from >= interval.to
   const isTruncated = exceedsDuration(interval, plan.pace, MAX_GIF_DURATION_MS)
-  const save = () => {
-    const { movedNodes } = player.session()
-    void exportGif({ run, hidesOutcome: isOutcomeHidden(player), movedNodes, interval, options })
-  }
+  const save = () => void exportGif({ ...getExportSubject(workspace), interval, options })
   return (
     <>
       <div className="flex items-center justify-between gap-3 py-1 text-14">

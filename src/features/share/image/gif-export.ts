@@ -1,5 +1,5 @@
 import type { PlaybackLoopInterval } from '#runtime/player/session.ts'
-import { OffscreenStage, type RunForMediaExport } from './OffscreenStage.ts'
+import { OffscreenStage } from './OffscreenStage.tsx'
 import { getFrameTimes, getMediaFileName, type MediaExportOptions } from './settings.ts'
 import { transfer } from 'comlink'
 import { create } from 'zustand'
@@ -7,13 +7,14 @@ import { reserveWorker } from '#ui/browser/workers.ts'
 import { loadSvgImage, downloadBlob } from '#ui/browser/download.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import type { AnimationFrameClock } from '#ui/stage/draw/animations/animator.ts'
+import type { MediaExportSubject } from './subject.ts'
 
 /** The encoder holds all frames in memory, so a GIF is short, has few frames and is smaller than an exported image. */
 export const MAX_GIF_DURATION_MS = 15_000
 const FRAME_MS = 100
 const SCALE = 0.75
 
-interface VideoRequest extends RunForMediaExport {
+interface VideoRequest extends MediaExportSubject {
   readonly interval: PlaybackLoopInterval
   readonly options: MediaExportOptions
 }
@@ -25,13 +26,13 @@ interface RecordingHooks {
 
 /** Renders a GIF frame by frame without blocking the page. Rejects with the signal's reason if aborted. */
 async function recordVideo(
-  { run, hidesOutcome, movedNodes, interval, options }: VideoRequest,
+  { interval, options, ...subject }: VideoRequest,
   { signal, onFrame }: RecordingHooks,
 ): Promise<Blob> {
-  const { timeline, plan } = run
+  const { timeline, plan } = subject.run
   const frameTimes = getFrameTimes(interval, plan.pace, FRAME_MS, MAX_GIF_DURATION_MS)
   const clock = new SteppedClock()
-  const stage = await OffscreenStage.open({ run, hidesOutcome, movedNodes }, options, clock)
+  const stage = new OffscreenStage(subject, options, clock)
   const width = stage.width * SCALE
   const height = stage.height * SCALE
   const context = new OffscreenCanvas(width, height).getContext('2d', { willReadFrequently: true })

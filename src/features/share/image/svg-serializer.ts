@@ -70,7 +70,7 @@ function serializeElement(element: Element, parent: Style): string {
   return content === '' ? `<${tagName}${attributes}/>` : `<${tagName}${attributes}>${content}</${tagName}>`
 }
 
-const isTransparent = (paint: string | undefined) =>
+export const isTransparent = (paint: string | undefined) =>
   paint === 'none' || paint === 'transparent' || paint === 'rgba(0, 0, 0, 0)'
 
 function isVisible({ tagName, textContent }: Element, { visibility }: CSSStyleDeclaration, inherited: Style): boolean {
@@ -84,7 +84,7 @@ const toRgb = (channels: string[]): string =>
   `rgb(${channels.map((share) => Math.round(255 * Number(share))).join(', ')})`
 
 /** Replaces `px` units, URL quotes and mixed colors, which SVG viewers other than browsers do not accept. */
-const toPortableValue = (value: string): string =>
+export const toPortableValue = (value: string): string =>
   value
     .replaceAll(/(\d)px/g, '$1')
     .replaceAll(/url\("([^"]*)"\)/g, 'url($1)')

@@ -38,7 +38,7 @@ export function StateGraphsView(props: { definition: StateTableDefinition; selec
   )
 }
 
-function StateGraphView({ graph }: { graph: StateTableGraph }) {
+export function StateGraphView({ graph }: { graph: StateTableGraph }) {
   const svg = useRef<SVGSVGElement>(null)
   const { figure, box } = useMemo(() => toFigure(graph), [graph])
   useEffect(() => {

@@ -11,11 +11,10 @@ import { useRowFit } from './useRowFit.ts'
 import { useTableDefinition } from './useTableDefinition.ts'
 import './state-table.css'
 import { buildMessageCountTables } from './message-counts.ts'
+import { replacesLogsInGraph } from './table-model.ts'
 
 const StateGraphsView = lazyComponent(() => import('./StateGraphsView.tsx'), 'StateGraphsView')
 
-/** Up to this many servers, the graph has room for their logs even beside the table. */
-const MAX_SERVERS_WITH_LOGS = 3
 /** With more servers than this, cells of any kind cover the links on a phone or a projector. */
 const MAX_SERVERS_WITH_CELLS = 6
 /** The limit if a diagram, such as a hash ring, takes half of the stage. */
@@ -60,11 +59,7 @@ function useTables(definition: StateTableDefinition | undefined, canReplaceLogs:
   const maxServers = protocol.figure ? MAX_SERVERS_WITH_CELLS_BESIDE_DIAGRAM : MAX_SERVERS_WITH_CELLS
   const isCrowded = isSpaceTight && nodes.filter(({ client }) => !client).length > maxServers
   const [first] = tables
-  const isLogInTable =
-    canReplaceLogs &&
-    first !== undefined &&
-    (isCrowded ||
-      ((isAboutTable || first.rows.length > MAX_SERVERS_WITH_LOGS) && first.columns.some(({ isSeries }) => isSeries)))
+  const isLogInTable = canReplaceLogs && first !== undefined && (isCrowded || replacesLogsInGraph(first, isAboutTable))
   useEffect(() => {
     if (!isLogInTable) return undefined
     useUiStore.setState({ isLogInTable })

@@ -14,7 +14,14 @@ import { Prose } from '#ui/components/Prose.tsx'
 
 const MAX_VALUE_CHARS = 24
 
-export function StateTableView({ table, selected }: { table: StateTableModel; selected: string | undefined }) {
+interface StateTableViewProps {
+  readonly table: StateTableModel
+  readonly selected: string | undefined
+  /** Renders all rows at once, for an image. */
+  readonly isWhole?: boolean
+}
+
+export function StateTableView({ table, selected, isWhole = false }: StateTableViewProps) {
   const titleId = useId()
   const scroller = useRef<HTMLElement>(null)
   const fixedCount = table.columns.findIndex(({ isSeries }) => isSeries) + 1
@@ -26,7 +33,7 @@ export function StateTableView({ table, selected }: { table: StateTableModel; se
   const { title, columns, rows, legend, footnote } = dropOldestColumns(table, seriesLimit)
   const narrowCells = rows.flatMap(({ cells }) => cells.slice(fixedCount - 1, fixedCount - 1 + narrowCount))
   const example = narrowCells.findLast((cell) => cell?.epoch !== undefined && cell.detail)
-  const { isLong, rowLimit, onScroll } = useLazyRows(rows.length)
+  const { isLong, rowLimit, onScroll } = useLazyRows(isWhole ? 0 : rows.length)
   // Spread the columns out if there is room. A series needs all of it, and so does a single column of sentences.
   const hasSentence =
     columns.length === 1 && rows.some(({ cells }) => cells.some((cell) => (cell?.text.length ?? 0) > MAX_VALUE_CHARS))

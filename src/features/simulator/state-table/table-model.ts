@@ -127,6 +127,13 @@ function getRisksByIndex(protocol: Protocol, state: NodeState, risks: AckedWrite
   return new Map(log?.items.map(({ at, op = '' }) => [String(at), risks.get(op)]))
 }
 
+/** Up to this many servers, the graph has room for their logs even beside the table. */
+const MAX_SERVERS_WITH_LOGS = 3
+
+/** Returns true if the graph beside `table` need not draw the servers' logs. */
+export const replacesLogsInGraph = ({ rows, columns }: StateTableModel, isInFigure: boolean): boolean =>
+  (isInFigure || rows.length > MAX_SERVERS_WITH_LOGS) && columns.some(({ isSeries }) => isSeries)
+
 /** Returns `table` without its oldest series columns, so that at most `count` remain. */
 export function dropOldestColumns(table: StateTableModel, count: number): StateTableModel {
   const { columns, rows } = table

@@ -4,12 +4,13 @@ import { Stage } from '#ui/stage/Stage.tsx'
 import type { RunListEntry } from '#runtime/player/run-list.ts'
 import { usePlayer, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import { WorkspaceContext } from '#ui/state/workspace-context.ts'
-import { describeRunFork } from '#view-model/narration/compare/setup-differences.ts'
-import { getComparedRunIndexes, getRunLabel, getComparedRunMoments, useComparedRuns } from './compared-runs.ts'
-import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
+import { getComparedRunIndexes, getRunLabel, getComparedRunMoments, getComparedRuns } from './compared-runs.ts'
 import type { Timeline } from '#core/engine/timeline.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
 import type { Player, PlayerState } from '#runtime/player/player.ts'
+import { describeRunFork } from '#view-model/narration/compare/setup-differences.ts'
+import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
 
 /** Shows one of two compared runs. Clicking or focusing it makes it the run that the user's faults apply to. */
 export function ComparedRunPane({ entry, children }: { entry: RunListEntry; children?: ReactNode }) {
@@ -46,7 +47,7 @@ function ScopedStage() {
 function SideTitle({ entry }: { entry: RunListEntry }) {
   const player = usePlayer()
   const state = usePlayerState()
-  const text = useTitle(entry)
+  const text = getComparedRunTitle(entry, useWorkspace())
   const pair: readonly number[] = getComparedRunIndexes(state) ?? []
   const others = state.runs.filter((candidate, index) => !candidate.isHidden && !pair.includes(index))
   if (others.length === 0) return <h2 className="compare-title">{text}</h2>
@@ -67,16 +68,15 @@ function SideTitle({ entry }: { entry: RunListEntry }) {
   )
 }
 
-function useTitle(entry: RunListEntry): string {
-  const workspace = useWorkspace()
-  const { runs } = usePlayerState()
-  const other = useComparedRuns()?.find((candidate) => candidate !== entry)
+export function getComparedRunTitle(entry: RunListEntry, workspace: Workspace): string {
+  const state = workspace.player.getState()
+  const other = getComparedRuns(state)?.find((candidate) => candidate !== entry)
   const name = getRunLabel(entry)
   const fix = workspace.origin.variants?.find(({ id }) => id === 'fixed')
   if (fix && other && areBrokenAndFixedRuns(other.run, entry.run, workspace)) {
     return `${name}: ${fix.title}`
   }
-  const parent = runs.find(({ id }) => id === entry.parent)
+  const parent = state.runs.find(({ id }) => id === entry.parent)
   return parent ? `${name}: ${describeRunFork(entry, parent)}` : name
 }
 

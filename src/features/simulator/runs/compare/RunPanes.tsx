@@ -5,15 +5,21 @@ import { useComparedRuns, stopComparing, getRunLabel, getComparedRunMoments } fr
 import { ComparedRunPane } from './ComparedRunPane.tsx'
 import { ViolationIcon, Icon } from '#ui/components/Icon.tsx'
 import { formatList } from '#view-model/scene/text/format.ts'
-import { type RunOutcomeSummary, summarizeComparedRuns } from '#view-model/narration/compare/outcomes.ts'
+import {
+  type ComparedRunAtMoment,
+  type RunOutcomeSummary,
+  summarizeComparedRuns,
+} from '#view-model/narration/compare/outcomes.ts'
 import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
 import type { RunListEntry } from '#runtime/player/run-list.ts'
 import { Button } from '#ui/components/Button.tsx'
+import type { Workspace } from '#ui/state/workspace.ts'
 
 export function RunPanes() {
   const pair = useComparedRuns()
-  const summaries = useOutcomeSummaries()
+  const workspace = useWorkspace()
+  const summaries = usePlayerSelector((player) => summarizeSides(getComparedRunMoments(player), workspace))
   const { runs, shown } = usePlayerState()
   const isPhone = useMediaQuery('(max-width: 559px), (max-width: 699px) and (min-height: 600px)')
   if (!pair) return null
@@ -32,7 +38,7 @@ export function RunPanes() {
   )
 }
 
-function SideOutcome({ summary, isFirst }: { summary: RunOutcomeSummary | undefined; isFirst: boolean }) {
+export function SideOutcome({ summary, isFirst }: { summary: RunOutcomeSummary | undefined; isFirst: boolean }) {
   // If the outcomes are the same, say so only once.
   if (!summary)
     return (
@@ -75,18 +81,17 @@ const formatRemainingViolations = (violated: readonly string[], why: string | un
     ? `Remaining problem: ${why}`
     : `Still violated: ${formatGuarantees(violated)}`
 
-/** Returns both runs' outcomes up to the playhead, or `undefined` if they do not differ meaningfully. */
-function useOutcomeSummaries(): readonly [RunOutcomeSummary, RunOutcomeSummary] | undefined {
-  const workspace = useWorkspace()
-  return usePlayerSelector((player) => {
-    const [a, b] = getComparedRunMoments(player)
-    const summaries = a && b && summarizeComparedRuns(a, b)
-    if (!summaries) return undefined
-    // Trust the author that the fix is an improvement, even if it removes no violation.
-    const isFix = isUneditedRun(a.run.plan) && areBrokenAndFixedRuns(a.run, b.run, workspace)
-    const isBetter = isFix && summaries[1].tone === 'plain' && !summaries[1].isNeutral
-    return isBetter ? [summaries[0], { ...summaries[1], tone: 'kept' }] : summaries
-  })
+/** Returns both runs' outcomes up to their moments, or `undefined` if they do not differ meaningfully. */
+export function summarizeSides(
+  [a, b]: readonly ComparedRunAtMoment[],
+  workspace: Workspace,
+): readonly [RunOutcomeSummary, RunOutcomeSummary] | undefined {
+  const summaries = a && b && summarizeComparedRuns(a, b)
+  if (!summaries) return undefined
+  // Trust the author that the fix is an improvement, even if it removes no violation.
+  const isFix = isUneditedRun(a.run.plan) && areBrokenAndFixedRuns(a.run, b.run, workspace)
+  const isBetter = isFix && summaries[1].tone === 'plain' && !summaries[1].isNeutral
+  return isBetter ? [summaries[0], { ...summaries[1], tone: 'kept' }] : summaries
 }
 
 function SideSwitch({ pair }: { pair: readonly [RunListEntry, RunListEntry] }) {

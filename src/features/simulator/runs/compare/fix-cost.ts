@@ -90,6 +90,9 @@ const withScaledUnit = (number: string, unit: string, scale: number): string =>
 
 const cache = new WeakMap<Run, FixCostSummary | undefined>()
 
+/** Returns the cost that `useFixCost` has computed for a run with the fix. */
+export const getKnownFixCost = (fixed: Run): FixCostSummary | undefined => cache.get(fixed)
+
 /** The delay before the fix's cost is computed, so that the two compared runs render first. */
 const DELAY_MS = 100
 

@@ -1,0 +1,313 @@
+import { hasMainDiagram, hasTwoFigures } from '#core/engine/scenario/main-diagram.ts'
+import { drawDiagram } from '#ui/timeline/spacetime/picture.ts'
+import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import { getQuestionHiddenNodes } from '#runtime/player/spoilers.ts'
+import type { Run } from '#runtime/run.ts'
+import { getThemePalette } from '#ui/timeline/spacetime/paint/palette.ts'
+import type { DiagramPalette } from '#view-model/spacetime/paint/palette.ts'
+import { escapeHtml } from '#view-model/drawing/html.ts'
+import { getEmbeddedFontCss } from '#ui/browser/embedded-fonts.ts'
+import { getLostOrAtRiskWrites } from '#ui/state/selectors/at-risk-writes.ts'
+import { addResponseCards } from '#ui/stage/draw/annotations/response-cards.ts'
+import { FaultAnimations } from '#ui/stage/draw/animations/faults.ts'
+import { StageRenderer } from '#ui/stage/draw/stage-renderer.ts'
+import type { AnimationFrameClock } from '#ui/stage/draw/animations/animator.ts'
+import { buildStageFrame } from '#ui/stage/draw/frame-diff.ts'
+import { getFigure, loadFigure } from '#ui/stage/figure-registry.ts'
+import { serializeSvg } from './svg-serializer.ts'
+import './offscreen-stage.css'
+import { formatTime } from '#view-model/scene/text/format.ts'
+import { getStageCaption, type StageCaption } from '#view-model/narration/caption.ts'
+import { truncateToWidth, textWidth } from '#ui/stage/draw/svg/text-width.ts'
+import { wrapText } from '#view-model/scene/text/text-wrapping.ts'
+import { mediaExportSizes, type MediaExportOptions } from './settings.ts'
+import type { MediaExportSubject } from './subject.ts'
+import { loadStateTables } from '#content/protocol-displays.ts'
+import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
+import { SideOutcome, summarizeSides } from '#features/simulator/runs/compare/RunPanes.tsx'
+import { buildStateTableModels, replacesLogsInGraph } from '#features/simulator/state-table/table-model.ts'
+import { getCorrespondingMoment } from '#runtime/player/run-list.ts'
+import { getDefaultStateTableSize } from '#ui/state/selectors/state-table-size.ts'
+import { WorkspaceContext } from '#ui/state/workspace-context.ts'
+import { ExportedTables } from './ExportedTables.tsx'
+import { OffscreenHtml } from './OffscreenHtml.ts'
+import { drawStaticViolationLine } from '#ui/stage/draw/annotations/violation-line.ts'
+
+/** Text is enlarged because exported images are viewed at small sizes or from a distance. */
+const FONT_SCALE = 1.1
+
+/** The share of the image that the state table or the second figure takes, as on the page. */
+const SIDE_FRACTION = 0.44
+const TABLE_PADDING_PX = 16
+/** The heights above and below a compared graph. They are fixed, so that the nodes stay in place in a GIF. */
+const SIDE_TITLE_PX = 64
+const VERDICT_PX = 112
+
+type Area = Readonly<Record<'x' | 'y' | 'width' | 'height', number>>
+
+interface Frame {
+  readonly run: Run
+  readonly moment: RunMoment
+  readonly isPaused: boolean
+}
+
+/** Renders the page's figure at any moment of a run as SVG, off screen, for image and video export. */
+export class OffscreenStage {
+  readonly width: number
+  readonly height: number
+  private readonly subject: MediaExportSubject
+  private readonly container = document.createElement('div')
+  private readonly html = new OffscreenHtml(this.container)
+  /** The graph of each area. It is kept between frames, for its animations. */
+  private readonly graphs = new Map<string, { readonly svg: SVGSVGElement; readonly renderer: StageRenderer }>()
+  private readonly palette: DiagramPalette
+  private readonly clock: AnimationFrameClock | undefined
+
+  /** `clock` drives the animations and defaults to the page's clock. */
+  constructor(subject: MediaExportSubject, { size, theme }: MediaExportOptions, clock?: AnimationFrameClock) {
+    this.subject = subject
+    this.clock = clock
+    this.palette = getThemePalette(theme)
+    this.width = mediaExportSizes[size].width
+    this.height = mediaExportSizes[size].height
+
+    const { container } = this
+    container.className = 'offscreen-stage'
+    container.dataset['theme'] = theme
+    container.inert = true
+    container.style.width = `${this.width}px`
+    container.style.height = `${this.height}px`
+    document.body.append(container)
+  }
+
+  /** Returns a complete SVG file. `isPaused` adds the labels that are shown only while playback is paused. */
+  async renderSvg(at: Micros, { step }: RunMoment, isPaused: boolean): Promise<string> {
+    const { subject, width, height, palette } = this
+    const { run, sides } = subject
+    const fonts = await getEmbeddedFontCss()
+
+    const moment = { at, step }
+    const frame = { run, moment, isPaused }
+    const area = { x: 0, y: 0, width, height: height - LEGEND_PX }
+    const figure = await (sides.length > 0 ? this.drawComparison(frame, area) : this.drawRun(frame, area))
+
+    return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" font-family="'Atkinson Hyperlegible Next Variable', 'Atkinson Hyperlegible Next', system-ui, sans-serif">
+<title>${escapeHtml(run.plan.scenario.title)}</title>
+<style>${fonts}</style>
+<rect width="${width}" height="${height}" fill="${palette.bg}"/>
+${figure}
+${renderLegend(subject, moment, { width, y: area.height, palette })}
+</svg>
+`
+  }
+
+  close(): void {
+    for (const { renderer } of this.graphs.values()) renderer.dispose()
+    this.html.close()
+    this.container.remove()
+  }
+
+  private async drawRun(frame: Frame, area: Area): Promise<string> {
+    const { isGraphMain, hasTable } = this.subject
+    const hasSecondFigure = isGraphMain && hasTwoFigures(frame.run.plan.scenario)
+    if (!hasTable && !hasSecondFigure) return this.drawFigure(frame, area)
+
+    const [mainArea, side] = splitArea(area)
+    const [tableArea, secondArea] = hasTable && hasSecondFigure ? splitArea(side) : [side, side]
+    const table = hasTable ? await this.drawTables(frame, tableArea) : undefined
+    const main = await this.drawFigure(frame, mainArea, { keepsGraph: isGraphMain, hidesLogs: table?.hasLogs })
+    const second = hasSecondFigure ? await this.drawFigure(frame, secondArea) : ''
+    return main + (table?.markup ?? '') + second
+  }
+
+  private async drawComparison(frame: Frame, { width, height }: Area): Promise<string> {
+    const { subject, html, palette } = this
+    const sides = subject.sides.map((side) => ({
+      ...side,
+      moment: side.run === frame.run ? frame.moment : getCorrespondingMoment(side.run, frame.run, frame.moment),
+    }))
+    const summaries = summarizeSides(sides, subject.workspace)
+    const half = width / 2
+    const verdictY = height - VERDICT_PX
+
+    const parts: string[] = []
+    for (const [index, { run, moment, title }] of sides.entries()) {
+      const row = (y: number, bottom: number): Area => ({ x: index * half, y, width: half, height: bottom - y })
+      const heading = <h2 className="px-6 pt-3 text-20 leading-tight font-bold">{title}</h2>
+      const verdict = (
+        <div className="grid" style={{ minHeight: VERDICT_PX }}>
+          <SideOutcome summary={summaries?.[index]} isFirst={index === 0} />
+        </div>
+      )
+      parts.push(
+        place(html.draw(heading, half, SIDE_TITLE_PX).markup, row(0, SIDE_TITLE_PX)),
+        await this.drawGraph({ ...frame, run, moment }, row(SIDE_TITLE_PX, verdictY)),
+        place(html.draw(verdict, half, VERDICT_PX).markup, row(verdictY, height)),
+      )
+    }
+    return `${parts.join('')}<path d="M${half} 0V${height}" stroke="${palette.line}" stroke-width="2"/>`
+  }
+
+  private async drawTables(frame: Frame, area: Area) {
+    const { workspace, selected } = this.subject
+    const { plan, timeline } = frame.run
+    const source = {
+      definition: plan.protocol.source ? undefined : await loadStateTables(plan.protocol.id),
+      world: timeline.worldAt(frame.moment),
+      plan,
+      spoilers: this.getHiddenNodes(frame),
+      selected,
+      getRisks: () => this.getRisks(frame),
+    }
+    const tables = buildStateTableModels(source)
+    const hasLogs = tables[0] && replacesLogsInGraph(tables[0], getDefaultStateTableSize(plan) !== 'closed')
+
+    const maxHeight = area.height - TABLE_PADDING_PX
+    const content = (
+      <WorkspaceContext value={workspace}>
+        <ExportedTables source={source} tables={tables} height={maxHeight} />
+      </WorkspaceContext>
+    )
+    const { markup, height } = this.html.draw(content, area.width - 2 * TABLE_PADDING_PX, maxHeight)
+    const centered = `<g transform="translate(${TABLE_PADDING_PX} ${(area.height - height) / 2})">${markup}</g>`
+    return { markup: place(centered, area), hasLogs }
+  }
+
+  /** Draws the scenario's main figure, or with `keepsGraph` its graph. */
+  private async drawFigure(frame: Frame, area: Area, options: GraphOptions = {}): Promise<string> {
+    const { run, moment, isPaused } = frame
+    if (options.keepsGraph || !hasMainDiagram(run.plan.scenario)) return this.drawGraph(frame, area, options)
+
+    const style = { palette: this.palette, hidesOutcome: this.subject.hidesOutcome, isPlaying: !isPaused }
+    return place(drawDiagram(run, moment, toViewport(area), style), area)
+  }
+
+  private async drawGraph(frame: Frame, area: Area, options: GraphOptions = {}): Promise<string> {
+    const { keepsGraph = false, hidesLogs = false } = options
+    const { run, moment, isPaused } = frame
+    const { movedNodes, selected, hidesOutcome } = this.subject
+    await loadFigure(run.plan)
+
+    const hidden = this.getHiddenNodes(frame)
+    const hasFigure = !keepsGraph || !isSeparateFigure(run.plan.scenario.stage?.figure)
+    const figureOptions = { hidden, selected, isOutcomeHidden: hidesOutcome }
+    const { svg, renderer } = this.getGraph(area)
+    svg.toggleAttribute('data-resting', isPaused)
+    renderer.hideRows(hidesLogs)
+    if (isPaused && !hidesOutcome) drawStaticViolationLine(renderer, run, moment)
+    renderer.draw({
+      ...buildStageFrame(run, moment, moment.at),
+      risks: this.getRisks(frame),
+      figure: hasFigure ? getFigure(run, moment, moment.at, figureOptions) : undefined,
+      keepsGraph,
+      hidden,
+      movedNodes,
+      isPlaying: !isPaused,
+    })
+
+    await renderer.layoutController.loading
+    return place(serializeSvg(svg), area)
+  }
+
+  private getGraph(area: Area) {
+    const key = `${area.x} ${area.y}`
+    const known = this.graphs.get(key)
+    if (known) return known
+
+    const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg')
+    svg.setAttribute('class', 'stage')
+    this.container.append(svg)
+
+    const renderer = new StageRenderer(svg, () => false, this.clock)
+    renderer.faultEffects = new FaultAnimations(renderer)
+    addResponseCards(renderer)
+    renderer.resize(toViewport(area))
+    this.graphs.set(key, { svg, renderer })
+    return { svg, renderer }
+  }
+
+  private getHiddenNodes({ run, moment }: Frame): ReadonlySet<NodeId> {
+    return this.subject.hidesOutcome ? getQuestionHiddenNodes(run.plan, moment.at) : new Set()
+  }
+
+  private getRisks({ run, moment }: Frame): ReturnType<typeof getLostOrAtRiskWrites> {
+    return this.subject.hidesOutcome ? new Map() : getLostOrAtRiskWrites(run, moment)
+  }
+}
+
+interface GraphOptions {
+  readonly keepsGraph?: boolean
+  readonly hidesLogs?: boolean | undefined
+}
+
+const toViewport = ({ width, height }: Area) => ({ width, height, scale: FONT_SCALE })
+
+/** Moves markup to an area, and clips it there. */
+const place = (markup: string, { x, y, width, height }: Area): string =>
+  `<svg x="${x}" y="${y}" width="${width}" height="${height}">${markup}</svg>`
+
+/** An area with a lower ratio of width to height is split into rows. */
+const MIN_ASPECT_FOR_COLUMNS = 1.5
+
+/** Splits off a smaller part, on the right or at the bottom. */
+function splitArea(area: Area): readonly [main: Area, side: Area] {
+  const isWide = area.width / area.height >= MIN_ASPECT_FOR_COLUMNS
+  const [start, size] = isWide ? (['x', 'width'] as const) : (['y', 'height'] as const)
+  const sidePx = Math.round(area[size] * SIDE_FRACTION)
+  const mainPx = area[size] - sidePx
+  return [
+    { ...area, [size]: mainPx },
+    { ...area, [start]: area[start] + mainPx, [size]: sidePx },
+  ]
+}
+
+/** The height of the strip at the bottom of an exported image, which has the title, time and caption. */
+
+const LEGEND_PX = 112
+const MARGIN_PX = 28
+const TITLE_PX = 19
+const CAPTION_PX = 24
+const LINE_PX = 31
+const CAPTION_LINES = 2
+
+interface LegendLayout {
+  readonly width: number
+  readonly y: number
+  readonly palette: DiagramPalette
+}
+
+/** Compared runs have their verdicts in the figure, so their caption is only the cost of a fix. */
+function getCaption(
+  { run, sides, fixCost }: MediaExportSubject,
+  moment: RunMoment,
+): Pick<StageCaption, 'tone' | 'text'> {
+  if (sides.length === 0) return getStageCaption(run, moment)
+  return { tone: 'plain', text: fixCost === undefined ? '' : `Cost of the fix: ${fixCost}` }
+}
+
+function renderLegend(subject: MediaExportSubject, moment: RunMoment, { width, y, palette }: LegendLayout): string {
+  const { plan } = subject.run
+  const { tone, text } = getCaption(subject, moment)
+  const maxWidth = width - 2 * MARGIN_PX
+  const time = formatTime(moment.at, plan)
+  const title = truncateToWidth(plan.scenario.title, TITLE_PX, maxWidth - textWidth(time, TITLE_PX) - MARGIN_PX)
+  const lines = wrapText(text, (line) => textWidth(line, CAPTION_PX) <= maxWidth, CAPTION_LINES)
+
+  const textElement = (content: string, x: number, baseline: number, attributes: string) =>
+    `<text x="${x}" y="${y + baseline}" ${attributes}>${escapeHtml(content)}</text>`
+  const small = `font-size="${TITLE_PX}" fill="${palette.muted}"`
+  const large = `font-size="${CAPTION_PX}" font-weight="600" fill="${tone === 'broken' ? palette.lost : palette.ink}"`
+  return [
+    `<rect y="${y}" width="${width}" height="${LEGEND_PX}" fill="${palette.bg}"/>`,
+    `<path d="M0 ${y}H${width}" stroke="${palette.line}" stroke-width="2"/>`,
+    textElement(title, MARGIN_PX, 32, `${small} font-weight="700"`),
+    textElement(
+      time,
+      width - MARGIN_PX,
+      32,
+      `${small} font-weight="600" text-anchor="end" font-variant-numeric="tabular-nums"`,
+    ),
+    ...lines.map((line, index) => textElement(line, MARGIN_PX, 66 + index * LINE_PX, large)),
+  ].join('')
+}
