@@ -94,7 +94,8 @@ export function toAudienceLecture(lecture: Lecture): Lecture {
 }
 
 /** Removes the speaker notes, correct answers and explanations from a link document, and its view, which may hold a second run. */
-export function stripAnswersFromRunLink({ view: _, ...run }: LinkPayload): LinkPayload {
+export function stripAnswersFromRunLink(payload: LinkPayload): LinkPayload {
+  const { view: _, ...run } = payload
   const { base, edits, stopsDiff } = run
   return {
     ...run,

@@ -36,7 +36,7 @@ function getChangedTable(player: Player): LinkView['table'] {
 
 function getChangedTab(player: Player): LinkView['tab'] {
   const { tab, isInspectorOpen, isPresenting, isEmbedded } = useUiStore.getState()
-  // A link does not start a search, and the queue opens by itself.
+  // A link does not start a search, and the queue opens automatically.
   if (tab === 'explore' || tab === 'queue' || tab === getDefaultTab(player) || isEmbedded) return undefined
 
   const isOnScreen = isInspectorOpen || (!isPresenting && matchMedia(WIDE_SCREEN_QUERY).matches)

@@ -140,7 +140,7 @@ export async function openLinkedWorkspace(text: string, task?: LongTaskContext):
 }
 
 async function addComparedRun(shown: Workspace, other: Workspace, comparison: LinkComparison): Promise<Workspace> {
-  const { toComparedEntries, hasCustomRunLabel } = await import('#runtime/link/comparison.ts')
+  const { toComparedEntries, hasCustomRunLabel } = await import('./link-comparison.ts')
   const toEntry = (side: Workspace) => ({ ...getShownRunEntry(side.player.session()), source: getShownRunSource(side) })
   const runs = toComparedEntries(comparison, toEntry(shown), toEntry(other))
 

@@ -82,7 +82,7 @@ function drawText(node: Text, style: CSSStyleDeclaration, parent: DOMRect): stri
   return lines.join('')
 }
 
-/** Returns the lines into which the browser has wrapped a text, without the spaces around them. */
+/** Returns the lines into which the browser has wrapped a text node, without the spaces around them. */
 function splitIntoLines(node: Text): readonly { readonly text: string; readonly box: DOMRect }[] {
   const lines: Range[] = []
   const character = new Range()

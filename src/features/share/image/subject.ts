@@ -10,7 +10,7 @@ import { getShownView } from '#ui/state/link-view.ts'
 import { getDefaultStateTableSize } from '#ui/state/selectors/state-table-size.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 
-/** What an exported image shows. It is a snapshot, because the user can go on while a GIF is recorded. */
+/** The content of an exported image. It is a snapshot, because the user can go on while a GIF is recorded. */
 export interface MediaExportSubject {
   readonly workspace: Workspace
   readonly run: Run

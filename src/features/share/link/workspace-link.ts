@@ -82,7 +82,7 @@ export async function createViewLink(workspace: Workspace, view: LinkView): Prom
   const other = beside && runs[beside.index]
   if (!other) return addLinkView(link, view)
 
-  const { toLinkComparison } = await import('#runtime/link/comparison.ts')
+  const { toLinkComparison } = await import('#ui/state/link-comparison.ts')
   const otherLink = await createWorkspaceLink({ ...workspace, player: createPlayer({ run: other.run, runs, at: 0 }) })
   return addLinkView(link, { ...view, comparison: toLinkComparison(runs, shown, beside.index, otherLink) })
 }

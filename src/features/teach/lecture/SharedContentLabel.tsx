@@ -31,7 +31,7 @@ export function SharedContentLabel({ only }: { only?: ExternalContent }) {
 }
 
 /** Sets `--label-height` on the label's parent. The figures are positioned absolutely, so the label cannot push them down. */
-function reserveHeight(label: HTMLElement): () => void {
+function reserveHeight(label: HTMLParagraphElement): () => void {
   const style = label.parentElement?.style
   const measure = () => style?.setProperty('--label-height', `${label.offsetTop + label.offsetHeight}px`)
   // Resizing the figures inside the observer's callback would report a loop error.

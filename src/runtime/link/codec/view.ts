@@ -14,7 +14,7 @@ const CHOICES = {
 
 type Choice<Name extends keyof typeof CHOICES> = (typeof CHOICES)[Name][number] | undefined
 
-/** What the sender of a link had on screen, where that differs from the scenario's default. */
+/** The sender's figures and panels, where they differ from the scenario's default. */
 export interface LinkView {
   readonly figure?: Choice<'figure'>
   readonly table?: Choice<'table'>

@@ -19,7 +19,10 @@ import type { PausePoint } from '#core/engine/scenario/schema.ts'
 import type { PausePointAnswer } from '#runtime/player/session.ts'
 import { Icon } from '#ui/components/Icon.tsx'
 
-const RunPanes = lazyComponent(() => import('#features/simulator/runs/compare/RunPanes.tsx'), 'RunPanes')
+const RunPanes = lazyComponent<'RunPanes', object>(
+  () => import('#features/simulator/runs/compare/RunPanes.tsx'),
+  'RunPanes',
+)
 
 /** Shows the lecturer the current simulation or slide, a preview of what follows, and the speaker notes. */
 export const SpeakerOverview = ({ slide }: { slide: TextSlide | undefined }) => (

@@ -9,7 +9,7 @@ import { getShownView, showLinkedView } from '#ui/state/link-view.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { openLinkedWorkspace, openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
 import { getPlannedSides } from '#view-model/scene/layout/partition/columns.ts'
-import { createViewLink, createWorkspaceLink } from './workspace-link.ts'
+import { createViewLink, createWorkspaceLink } from '#features/share/link/workspace-link.ts'
 
 vi.stubGlobal('matchMedia', () => ({ matches: true }))
 const resetUi = () => useUiStore.setState(useUiStore.getInitialState())

@@ -2,7 +2,7 @@
 import { toXmlSafeText } from '#core/engine/primitives/xml-safe-text.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { RunListEntry } from '#runtime/player/run-list.ts'
-import { MAX_RUN_LABEL_CHARS, type ComparedRunLabel, type LinkComparison } from './codec/view.ts'
+import { MAX_RUN_LABEL_CHARS, type ComparedRunLabel, type LinkComparison } from '#runtime/link/codec/view.ts'
 
 /** Most comparisons show a fix, so a link leaves out this title. */
 const FIX_TITLE = 'with the fix'
