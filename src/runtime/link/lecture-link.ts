@@ -93,8 +93,9 @@ export function toAudienceLecture(lecture: Lecture): Lecture {
   return { ...lecture, parts }
 }
 
-/** Removes the speaker notes, correct answers and explanations from a link document. */
-export function stripAnswersFromRunLink(run: LinkPayload): LinkPayload {
+/** Removes the speaker notes, correct answers and explanations from a link document, and its view, which may hold a second run. */
+export function stripAnswersFromRunLink(payload: LinkPayload): LinkPayload {
+  const { view: _, ...run } = payload
   const { base, edits, stopsDiff } = run
   return {
     ...run,
