@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { Router } from 'express'
 import { root } from '../process.mjs'
 import { appPathPattern, createSiteServer } from './server.mjs'
+import { sendPage } from './compression.mjs'
 
 /** Container bridges, VM networks and tunnels, which phones cannot reach. */
 const virtualInterface = /^(docker|br-|veth|virbr|vmnet|vbox|vEthernet|VirtualBox|VMware|u?tun|tap|wg|tailscale|zt)/i
@@ -47,7 +48,7 @@ const classroomRoutes = (folder, address) =>
         '<meta name="faultline-broker" content="/room">',
         host && `<meta name="faultline-address" content="http://${host}:${request.socket.localPort}/">`,
       ]
-      response.send(page.replace('<head>', `<head>${tags.join('')}`))
+      await sendPage(request, response, page.replace('<head>', `<head>${tags.join('')}`))
     })
 
 /**

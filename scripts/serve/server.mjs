@@ -3,10 +3,9 @@ import { once } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
 import { createServer, STATUS_CODES } from 'node:http'
 import { join } from 'node:path'
-import { constants } from 'node:zlib'
-import compression from 'compression'
 import express from 'express'
 import { root } from '../process.mjs'
+import { sendPage, serveCompressed } from './compression.mjs'
 
 /** Matches a page's URL path, also if a mail client has encoded a link's # as %23. Captures the page's folder. */
 export const appPathPattern = /^(\/(?:[\w-]+\/)*)(?:index\.html)?(?:%23[^/]*)?$/
@@ -35,10 +34,11 @@ function sendError(error, _request, response, _next) {
 }
 
 /** Responds to a missing file with the site's `404.html`. @param {string} folder @returns {express.ErrorRequestHandler} */
-const sendNotFoundPage = (folder) => (error, _request, response, next) => {
+const sendNotFoundPage = (folder) => (error, request, response, next) => {
   const file = join(folder, '404.html')
   if (error.status !== 404 || !existsSync(file)) return next(error)
-  response.status(404).set('cache-control', 'no-store').type('html').send(readFileSync(file))
+  response.status(404).set('cache-control', 'no-store').type('html')
+  return sendPage(request, response, readFileSync(file, 'utf8'))
 }
 
 /**
@@ -50,10 +50,8 @@ const sendNotFoundPage = (folder) => (error, _request, response, next) => {
  * @param {boolean} [options.compress] true by default
  */
 export function createSiteServer({ folder = join(root, 'dist'), whenBuilt, routes, compress = true } = {}) {
-  const app = express().disable('x-powered-by')
+  const app = express().disable('x-powered-by').set('compression', compress)
   app.use(rejectMalformedPath)
-  // A small window limits the memory that each slow client can hold.
-  if (compress) app.use(compression({ brotli: { params: { [constants.BROTLI_PARAM_LGWIN]: 18 } } }))
   app.use(async ({ path }, response, next) => {
     await Promise.allSettled([whenBuilt?.(path)])
     // The name of an asset contains a hash of its content.
@@ -67,7 +65,7 @@ export function createSiteServer({ folder = join(root, 'dist'), whenBuilt, route
     request.originalUrl = request.url
     next()
   })
-  app.use(express.static(folder, { fallthrough: false, acceptRanges: false }))
+  app.use(serveCompressed(folder), express.static(folder, { fallthrough: false, acceptRanges: false }))
   app.use(sendNotFoundPage(folder), sendError)
   return createServer((request, response) => {
     const reject = () => void response.writeHead(400).end()

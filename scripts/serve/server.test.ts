@@ -6,10 +6,13 @@ import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import fc from 'fast-check'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { WebSocket } from 'ws'
 import { createClassroomServer } from './classroom-server.mjs'
 import { createSiteServer, listen } from './server.mjs'
+import { gzip } from 'node:zlib'
+
+vi.mock('node:zlib', { spy: true })
 
 const host = '127.0.0.1'
 const numRuns = Number(process.env['FUZZ_RUNS'] ?? 300)
@@ -128,6 +131,29 @@ describe.each([
     expect(response.headers.get('content-encoding')).toBe(encoding)
     expect(response.headers.get('cache-control')).toContain('immutable')
     expect(await response.text()).toBe(script)
+  })
+
+  test.each(['hall.js', 'hall/index.html'])(
+    'compresses %s once for all clients, and again after a build',
+    async (file) => {
+      const headers = { 'accept-encoding': 'gzip' }
+      for (const content of [`${port} ${script}`, `${port} rebuilt ${script}`]) {
+        write(file, content)
+        vi.mocked(gzip).mockClear()
+
+        const responses = await Promise.all(Array.from({ length: 20 }, () => get(`/${file}`, headers)))
+        for (const response of responses) expect(await response.text()).toBe(content)
+        expect(gzip).toHaveBeenCalledOnce()
+      }
+
+      const etag = (await get(`/${file}`, headers)).headers.get('etag')
+      const revalidated = await get(`/${file}`, { ...headers, 'if-none-match': etag, 'cache-control': 'max-age=0' })
+      expect([revalidated.status, revalidated.headers.get('vary')]).toEqual([304, 'Accept-Encoding'])
+    },
+  )
+
+  test.each(['/.vite/build.json', '/..%2fsecret.txt'])('does not serve a compressed copy of %s', async (path) => {
+    expect((await get(path, { 'accept-encoding': 'gzip' })).ok).toBe(false)
   })
 
   test('responds to a missing file with a 404 that is not cached', async () => {
