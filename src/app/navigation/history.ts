@@ -1,7 +1,7 @@
 /** The app's entries in the browser history. */
 import { readPagePath, toHrefWithSiteParams } from '#ui/browser/page-url.ts'
 import { isSimulatorShown, preferTeachSectionFlag, useNavigation } from '#ui/state/navigation.ts'
-import { markOwnLink } from '#features/share/link/link-checks.ts'
+import { markOwnLink, withFullLink } from '#features/share/link/link-checks.ts'
 
 /** Returns a `history.state` value. It distinguishes the app's history entries from URLs that the user enters. */
 const createEntryId = () => `faultline ${Math.random()}`
@@ -36,12 +36,14 @@ export function claimEntryForWorkspace(): void {
   workspaceEntry = isSimulatorShown() ? history.state : undefined
 }
 
-export const pushEntry = (page: string): void => history.pushState(createEntryId(), '', toHrefWithSiteParams(page))
+export const pushEntry = (page: string, fullLink?: string): void =>
+  history.pushState(withFullLink(createEntryId(), fullLink), '', toHrefWithSiteParams(page))
 
 export const replaceEntry = (page: string): void =>
   history.replaceState(createEntryId(), '', toHrefWithSiteParams(page))
 
-export function replaceWorkspaceEntry(page: string, isOwn: boolean): void {
+export function replaceWorkspaceEntry(page: string, isOwn: boolean, fullLink?: string): void {
+  workspaceEntry = withFullLink(workspaceEntry, fullLink)
   if (isOwn) workspaceEntry = markOwnLink(workspaceEntry)
   history.replaceState(workspaceEntry, '', toHrefWithSiteParams(page, ['workshop', 'figure-of']))
   currentAddress = location.href

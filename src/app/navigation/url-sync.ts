@@ -11,6 +11,7 @@ import { createLinkWithoutChecksum, createWorkspaceLink } from '#features/share/
 import { isUnknownScenarioPath } from './run-paths.ts'
 import { RECORDING_FILE_PAGE } from '#features/algorithms/recordings/handover.ts'
 import { claimEntryForWorkspace, isAtWorkspaceEntry, pushEntry, replaceWorkspaceEntry } from './history.ts'
+import type { LinkOptions } from '#runtime/link/speaker-notes.ts'
 
 const DEBOUNCE_MS = 400
 
@@ -42,18 +43,32 @@ function isAsOpened({ player, pristine }: Workspace): boolean {
  * Returns the workspace's URL. It has a fragment only if the run or the playback position differs from what the path
  * alone opens. Returns `undefined` if the run is too large for a link (the share panel then offers a file).
  */
-async function getWorkspacePage(workspace: Workspace, createLink = createWorkspaceLink): Promise<string | undefined> {
+async function getWorkspacePage(
+  workspace: Workspace,
+  createLink: typeof createWorkspaceLink,
+  options?: LinkOptions,
+): Promise<string | undefined> {
   const { origin, variant } = getShownRunSource(workspace)
   const path = await getWorkspacePath(workspace)
   try {
-    const lecture = await getLectureUrlHash(workspace)
+    const lecture = await getLectureUrlHash(workspace, options)
     const isPristine = !lecture && isAsOpened(workspace) && workspace.player.session().movedNodes.length === 0
     if (isPristine) return variant === undefined ? path : `${path}?variant=${variant}`
-    return `${path}${lecture ?? (await createLink(workspace))}`
+    return `${path}${lecture ?? (await createLink(workspace, options))}`
   } catch (error) {
     if (!(error instanceof ShareLinkError)) throw error
     return origin.recording && RECORDING_FILE_PAGE
   }
+}
+
+/** Returns the workspace's URL for the address bar, the same URL with speaker notes, and its fragment if they differ. */
+async function getWorkspaceEntry(workspace: Workspace, createLink = createWorkspaceLink) {
+  const [page, fullPage] = await Promise.all([
+    getWorkspacePage(workspace, createLink),
+    getWorkspacePage(workspace, createLink, { keepsNotes: true }),
+  ])
+  const fullLink = fullPage === page ? undefined : fullPage?.match(/#.*/)?.[0]
+  return { page, fullPage, fullLink }
 }
 
 /** Saves the open run's URL in the browser history. With `isOwn`, a reload shows no third-party warning. */
@@ -61,14 +76,14 @@ async function updateWorkspaceEntry(workspace: Workspace, isOwn: boolean, isStal
   const { onboardingStep, isPresenting } = useUiStore.getState()
   if (onboardingStep === 'stage' || !isAtWorkspaceEntry()) return
 
-  const page = await getWorkspacePage(workspace)
+  const { page, fullPage, fullLink } = await getWorkspaceEntry(workspace)
   // After Back, the URL already names the page that is about to open.
   if (page === undefined || isStale() || !isAtWorkspaceEntry()) return
-  replaceWorkspaceEntry(page, isOwn)
+  replaceWorkspaceEntry(page, isOwn, fullLink)
 
   const { isWelcome, shareLinkHasCustomText } = workspace
   if (!page.startsWith('/scenarios/') || isWelcome || shareLinkHasCustomText || isPresenting) return
-  saveLastVisitedScenario(getShownRunSource(workspace).origin.id, page)
+  saveLastVisitedScenario(getShownRunSource(workspace).origin.id, fullPage ?? page)
 }
 
 /** Keeps the URL in sync with the workspace while playback is stopped, and in a sandbox always. Returns a cleanup function. */
@@ -112,6 +127,8 @@ export const saveWorkspaceEntry = (current: Workspace): Promise<void> =>
   updateWorkspaceEntry(current, !current.shareLinkHasCustomText)
 
 export async function pushWorkspaceEntry(workspace: Workspace): Promise<void> {
-  const page = workspace.isWelcome ? '/?welcome' : await getWorkspacePage(workspace, createLinkWithoutChecksum)
-  pushEntry(page ?? '/simulator/')
+  if (workspace.isWelcome) return pushEntry('/?welcome')
+
+  const { page = '/simulator/', fullLink } = await getWorkspaceEntry(workspace, createLinkWithoutChecksum)
+  pushEntry(page, fullLink)
 }

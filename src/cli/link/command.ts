@@ -9,13 +9,14 @@ import { getScenarioLabel } from '../shared/names.ts'
 
 const usage = `Encodes a scenario as a link, or decodes a link into its scenario.
 
-  faultline link encode <scenario | sandbox | file.json>
+  faultline link encode <scenario | sandbox | file.json> [--full]
   faultline link decode <link>
 
-A link is a full URL, or the part that starts at the #. decode prints the scenario as JSON, which encode and sim accept.`
+A link is a full URL, or the part that starts at the #. decode prints the scenario as JSON, which encode and sim accept.
+encode leaves out the speaker notes, unless you pass --full.`
 
 export async function runLinkCommand(args: readonly string[]): Promise<ExitStatus> {
-  const { values, positionals } = parseArguments(usage, args, {})
+  const { values, positionals } = parseArguments(usage, args, { full: { type: 'boolean' } })
   const [verb, name, ...more] = positionals
   if (values.help || verb === 'help') {
     console.log(usage)
@@ -25,17 +26,19 @@ export async function runLinkCommand(args: readonly string[]): Promise<ExitStatu
     const problem = args.length === 0 ? 'Missing arguments' : `Invalid arguments: '${args.join(' ')}'`
     throw new UsageError(`${problem}. Pass encode and a scenario, or decode and a link.`, usage)
   }
-  await (verb === 'encode' ? encode(name) : decode(name))
+  await (verb === 'encode' ? encode(name, values.full ?? false) : decode(name))
   return 0
 }
 
 /** Prints a share link. Simulates the run first, so a scenario that the app would reject gets no link. */
-async function encode(name: string): Promise<void> {
+async function encode(name: string, keepsNotes: boolean): Promise<void> {
   const { origin, isPreset, variant, scenario, protocol } = await loadScenarioArgument(name)
   assertKnownCheckIds(scenario, protocol)
   const { timeline, plan } = Run.create(scenario, protocol)
   const run = { origin, isPreset, ...(variant !== undefined && { variant }), scenario: plan.scenario }
-  const text = createShareLink({ ...run, protocolVersion: protocol.version, checksum: timeline.checksum() }, protocol)
+  const text = createShareLink({ ...run, protocolVersion: protocol.version, checksum: timeline.checksum() }, protocol, {
+    keepsNotes,
+  })
   printEscapedLines([text])
   if (text.length > MAX_CONVENIENT_LINK_LENGTH) {
     printError(`This link has ${text.length} characters, so some apps may truncate it. Share the file instead.`)

@@ -22,10 +22,9 @@ export function toStudentRunLink(link: string): string {
  */
 export function createPollQuestionLink(part: string, stop: PausePoint, isClosed: boolean): string {
   const { stopsDiff: _, ...run } = decodeRunLink(part)
-  const { note: __, ...publicStop } = stop
   return encodeRunLink({
     ...run,
-    edits: { ...run.edits, stops: [isClosed ? publicStop : stripPausePointAnswers(publicStop)] },
+    edits: { ...run.edits, stops: [isClosed ? stop : stripPausePointAnswers(stop)] },
   })
 }
 

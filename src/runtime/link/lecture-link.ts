@@ -6,17 +6,17 @@ import { unwrapLinkBody } from './envelope.ts'
 import { COPY_LINK_AGAIN_HINT, toShareLinkError, ShareLinkError } from './error.ts'
 import { decodeRunLink, encodeRunLink } from './run-link.ts'
 import { bundleHasLecture, encodeLinkBundle, decodeLinkBundle } from './codec/bundle.ts'
-import { isRecord } from '#core/engine/scenario/errors.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { LinkPayload } from './codec/payload.ts'
 import { stripPausePointAnswers } from './pause-point-diff.ts'
+import type { LinkOptions } from './speaker-notes.ts'
 
 /** Encodes a lecture as a link. Throws `ShareLinkError` if it is too large or contains an invalid run link. */
-export function encodeLectureLink(lecture: Lecture): string {
+export function encodeLectureLink(lecture: Lecture, options?: LinkOptions): string {
   const runs = lecture.parts.flatMap(({ run }) => (run === undefined ? [] : [decodeRunLink(run)]))
   // The runs are stored after the lecture, in the order of their parts.
   const parts = lecture.parts.map((part) => (part.run === undefined ? part : { ...part, run: '' }))
-  return encodeLinkBundle({ lecture: { ...lecture, parts }, runs })
+  return encodeLinkBundle({ lecture: { ...lecture, parts }, runs }, options)
 }
 
 /** Replaces the images on a lecture's slides with their descriptions. */
@@ -26,14 +26,18 @@ export const withoutImages = (lecture: Lecture): Lecture => ({
 })
 
 /** Like `encodeLectureLink`, but leaves out the images if the link has no room for them. */
-export function encodeFittingLectureLink(lecture: Lecture): { readonly link: string; readonly lacksImages: boolean } {
+export function encodeFittingLectureLink(
+  lecture: Lecture,
+  options?: LinkOptions,
+): { readonly link: string; readonly lacksImages: boolean } {
   const imageChars = sum(lecture.parts.map(({ slide }) => slide?.image?.data?.length ?? 0))
   try {
-    if (imageChars < untrustedInputLimits.linkChars) return { link: encodeLectureLink(lecture), lacksImages: false }
+    if (imageChars < untrustedInputLimits.linkChars)
+      return { link: encodeLectureLink(lecture, options), lacksImages: false }
   } catch (error) {
     if (!(error instanceof ShareLinkError) || imageChars === 0) throw error
   }
-  return { link: encodeLectureLink(withoutImages(lecture)), lacksImages: true }
+  return { link: encodeLectureLink(withoutImages(lecture), options), lacksImages: true }
 }
 
 /** Decodes a link to a lecture. Throws only `ShareLinkError`, whatever the input. */
@@ -58,7 +62,7 @@ export function* decodeLectureWithProgress(text: string): Generator<number, Lect
     }
     for (const run of runs) {
       yield links.length / runs.length
-      links.push(encodeRunLink(run))
+      links.push(encodeRunLink(run, { keepsNotes: true }))
     }
     const parts = parsed.parts.map((part) => ({
       ...part,
@@ -93,7 +97,7 @@ export function toAudienceLecture(lecture: Lecture): Lecture {
   return { ...lecture, parts }
 }
 
-/** Removes the speaker notes, correct answers and explanations from a link document. */
+/** Removes the correct answers and explanations from a link document. */
 export function stripAnswersFromRunLink(run: LinkPayload): LinkPayload {
   const { base, edits, stopsDiff } = run
   return {
@@ -107,13 +111,11 @@ export function stripAnswersFromRunLink(run: LinkPayload): LinkPayload {
 const withoutStopAnswers = <T extends object>(part: T): T =>
   'stops' in part ? { ...part, stops: stripPausePointAnswers(part.stops) } : part
 
-/** Removes the answers and lesson notes from a scenario or a variant's patch, including nested variants. */
+/** Removes the answers from a scenario or a variant's patch, including nested variants. */
 function withoutSolutions(part: object): object {
-  const { lesson, variants, ...rest }: Readonly<Record<string, unknown>> = { ...withoutStopAnswers(part) }
-  const { notes: _, ...publicLesson } = isRecord(lesson) ? lesson : {}
+  const { variants, ...rest }: Readonly<Record<string, unknown>> = { ...withoutStopAnswers(part) }
   return {
     ...rest,
-    ...(lesson !== undefined && { lesson: isRecord(lesson) ? publicLesson : lesson }),
     ...(Array.isArray(variants) && {
       variants: variants.map((variant: { patch: object }) => ({ ...variant, patch: withoutSolutions(variant.patch) })),
     }),

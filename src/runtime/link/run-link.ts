@@ -8,16 +8,17 @@ import {
   decodeLinkBody,
   encodeVersionedLink,
 } from './codec/bundle.ts'
+import type { LinkOptions } from './speaker-notes.ts'
 
 /** Encodes a run in link format A. Throws `ShareLinkError` if it is too large. */
 export const encodeLinkFormatA = (document: LinkPayload): string =>
   encodeVersionedLink('A', (fields) => codePayload(fields, document))
 
 /** Encodes a run in link format C if it has custom texts, which C compresses better, and otherwise in format A. */
-export function encodeRunLink(document: LinkPayload): string {
+export function encodeRunLink(document: LinkPayload, options?: LinkOptions): string {
   const { base, edits, stopsDiff, handedIn } = document
   const hasTexts = 'scenario' in base || edits.title !== undefined || edits.stops !== undefined || stopsDiff || handedIn
-  return hasTexts ? encodeLinkBundle({ runs: [document] }) : encodeLinkFormatA(document)
+  return hasTexts ? encodeLinkBundle({ runs: [document] }, options) : encodeLinkFormatA(document)
 }
 
 /** Decodes a link to a run. Throws only `ShareLinkError`, whatever the input. */

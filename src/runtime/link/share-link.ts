@@ -20,6 +20,7 @@ import { applyPausePointDiff, diffPausePoints } from './pause-point-diff.ts'
 import { RecordingEditError } from '#core/engine/tape.ts'
 import { narrationFields } from '#core/engine/scenario/fields.ts'
 import { pick } from '#lib/omit.ts'
+import type { LinkOptions } from './speaker-notes.ts'
 
 /** A fingerprint stored in a link, used on opening to detect whether the run still plays the same. */
 export interface RunFingerprint {
@@ -61,10 +62,11 @@ export interface ScenarioLoader {
 export const MAX_CONVENIENT_LINK_LENGTH = 1800
 
 /** Creates a share link for a run. Throws `ShareLinkError` if the run is too large. */
-export function createShareLink(run: RunToShare, protocol: Protocol): string {
+export function createShareLink(run: RunToShare, protocol: Protocol, options?: LinkOptions): string {
   const { origin, isPreset, variant, moment, movedNodes, protocolVersion, checksum, hasStaleText = false } = run
   if (origin.recording && !isPreset)
     throw new ShareLinkError('A recording does not fit in a link.', 'Send its file instead.')
+  const encode = (payload: LinkPayload) => encodeRunLink(payload, options)
   const base = resolveScenario(origin, variant, protocol)
   // Keep the built-in stops, so that the opened run can tell that they were written for a different run.
   const keepsBaseStops = isPreset && hasStaleText && !run.scenario.stops?.length
@@ -72,11 +74,11 @@ export function createShareLink(run: RunToShare, protocol: Protocol): string {
   const common = { ...(moment && { moment }), ...(movedNodes && { movedNodes }), protocolVersion, checksum }
   if (!edits) {
     const scenario = { ...toStandaloneScenario({ scenario: run.scenario, hasStaleText }, isPreset), expect: [] }
-    return encodeRunLink({ base: { scenario }, edits: {}, ...common })
+    return encode({ base: { scenario }, edits: {}, ...common })
   }
   const { stops, ...others } = edits
   const stopsDiff = stops && diffPausePoints(base.stops ?? [], stops)
-  return encodeRunLink({
+  return encode({
     base: isPreset ? { preset: origin.id } : { scenario: origin },
     ...(variant !== undefined && { variant }),
     ...(stopsDiff ? { edits: others, stopsDiff } : { edits }),

@@ -23,3 +23,17 @@ const OWN_SUFFIX = / own$/
 export const markOwnLink = (state: unknown): string => `${String(state).replace(OWN_SUFFIX, '')} own`
 
 export const isOwnLink = (link: string): boolean => link === location.hash && OWN_SUFFIX.test(String(history.state))
+
+/** The address bar has no speaker notes. For a reload and for Back, `history.state` starts with the link that has them. */
+const FULL_LINK_PREFIX = /^(#\S+) /
+
+export function withFullLink(state: unknown, fullLink: string | undefined): string {
+  const rest = String(state).replace(FULL_LINK_PREFIX, '')
+  return fullLink === undefined ? rest : `${fullLink} ${rest}`
+}
+
+/** Returns the address bar's link with its speaker notes, and any other link unchanged. */
+export function restoreFullLink(link: string): string {
+  if (link !== location.hash) return link
+  return FULL_LINK_PREFIX.exec(String(history.state))?.[1] ?? link
+}

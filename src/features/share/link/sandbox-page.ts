@@ -7,7 +7,7 @@ export async function getSandboxPage(workspace: Workspace): Promise<Workspace['p
   const algorithm = algorithmCatalog.find(({ slug }) => slug === workspace.player.run().plan.scenario.sandbox)
   if (!algorithm) return undefined
   // If the run is too large for a link, the page opens the default sandbox.
-  const link = await createWorkspaceLink(workspace).catch(() => '')
+  const link = await createWorkspaceLink(workspace, { keepsNotes: true }).catch(() => '')
   return {
     href: `/algorithms/${algorithm.slug}/${link}`,
     title: `${algorithm.name} sandbox`,

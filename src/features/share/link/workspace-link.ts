@@ -12,9 +12,10 @@ import {
   mayExceedStepLimit,
 } from '#core/engine/run/budget.ts'
 import { Timeline } from '#core/engine/timeline.ts'
+import type { LinkOptions } from '#runtime/link/speaker-notes.ts'
 
 /** Returns the URL hash for the displayed run and moment. Throws `ShareLinkError`, also if the run is too long. */
-export async function createWorkspaceLink(workspace: Workspace): Promise<string> {
+export async function createWorkspaceLink(workspace: Workspace, options?: LinkOptions): Promise<string> {
   const { timeline, plan } = workspace.player.run()
   try {
     // A run that the user extended has a larger step budget than the page that opens the link.
@@ -32,16 +33,17 @@ export async function createWorkspaceLink(workspace: Workspace): Promise<string>
       'Shorten the run, or reduce the number of requests.',
     )
   }
-  return createLinkWithChecksum(timeline.checksum(), workspace)
+  return createLinkWithChecksum(timeline.checksum(), workspace, options)
 }
 
 /** Creates a share link without simulating the run. The link has no checksum, so its replay is not verified. */
-export const createLinkWithoutChecksum = (workspace: Workspace): Promise<string> =>
-  createLinkWithChecksum('AAAA', workspace, 1)
+export const createLinkWithoutChecksum = (workspace: Workspace, options?: LinkOptions): Promise<string> =>
+  createLinkWithChecksum('AAAA', workspace, options, 1)
 
 export async function createLinkWithChecksum(
   checksum: string,
   workspace: Workspace,
+  options?: LinkOptions,
   protocolVersion?: number,
 ): Promise<string> {
   const { createShareLink } = await import('#runtime/link/share-link.ts')
@@ -62,6 +64,7 @@ export async function createLinkWithChecksum(
       checksum,
     },
     protocol,
+    options,
   )
 }
 

@@ -82,7 +82,7 @@ function tryCreateLink(
     ...fingerprint,
   }
   try {
-    return createShareLink(shared, protocol)
+    return createShareLink(shared, protocol, { keepsNotes: true })
   } catch (error) {
     if (!(error instanceof ShareLinkError)) throw error
     return undefined

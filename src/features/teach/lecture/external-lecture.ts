@@ -2,6 +2,7 @@ import { isSameLecture, type Lecture } from '#runtime/lecture/schema.ts'
 import { toAudienceLecture, withoutImages } from '#runtime/link/lecture-link.ts'
 import { buildCourseLectures, getPresetLectures } from '#features/course/catalog/preset-lectures.ts'
 import { universityCourses } from '#features/course/catalog/syllabi.ts'
+import { withoutSpeakerNotes } from '#runtime/link/speaker-notes.ts'
 
 const getBuiltInLectures = (): readonly Lecture[] => [
   ...getPresetLectures(),
@@ -15,7 +16,7 @@ export const isExternalLecture = (lecture: Lecture, saved: readonly { readonly l
     (known) =>
       known.title === lecture.title &&
       // Also match the audience version, which omits the lecturer's notes, and links without images.
-      [known, toAudienceLecture(known)]
+      [known, withoutSpeakerNotes(known), toAudienceLecture(known)]
         .flatMap((version) => [version, withoutImages(version)])
         .some((version) => isSameLecture(version, lecture)),
   )

@@ -1,18 +1,21 @@
 import type { Workspace } from '#ui/state/workspace.ts'
 import { getLecturePosition } from '#ui/state/lecture-position.ts'
 import { type Lecture } from '#runtime/lecture/schema.ts'
+import type { LinkOptions } from '#runtime/link/speaker-notes.ts'
 
 /** Builds and parses lecture URLs. A prefix such as `part=3%23` in the hash opens the third scenario. */
 
-/** Each lecture's encoded link. Cached because encoding is slow, and the URL is updated on every pause. */
-const linkCache = new WeakMap<Lecture, string>()
+/** Each lecture's encoded links. Cached because encoding is slow, and the URL is updated on every pause. */
+const publicLinks = new WeakMap<Lecture, string>()
+const fullLinks = new WeakMap<Lecture, string>()
 
 /** Returns the URL hash of the lecture, or `undefined` outside a lecture. Throws `ShareLinkError` if it is too large. */
-export async function getLectureUrlHash(workspace: Workspace): Promise<string | undefined> {
+export async function getLectureUrlHash(workspace: Workspace, options?: LinkOptions): Promise<string | undefined> {
   const { lecture, part = 0 } = getLecturePosition(workspace) ?? {}
   if (!lecture) return undefined
   const { encodeFittingLectureLink } = await import('#runtime/link/lecture-link.ts')
-  const link = linkCache.get(lecture) ?? encodeFittingLectureLink(lecture).link
+  const linkCache = options?.keepsNotes ? fullLinks : publicLinks
+  const link = linkCache.get(lecture) ?? encodeFittingLectureLink(lecture, options).link
   linkCache.set(lecture, link)
   return withPartNumber(link, part)
 }

@@ -61,7 +61,8 @@ function getExerciseNotice(lecture: Lecture): Pick<Workspace, 'notice'> {
   const { goal } = lecture.parts[partIndex] ?? {}
   if (!goal) return {}
   const onClick = () => {
-    location.hash = withPartNumber(encodeFittingLectureLink(lecture).link, partIndex)
+    // The router removes an entered link from the address bar at once.
+    location.hash = withPartNumber(encodeFittingLectureLink(lecture, { keepsNotes: true }).link, partIndex)
   }
   const text = `Part ${partIndex + 1} of this lecture is an exercise: “${goal.say}”`
   return { notice: { text, actions: [{ label: 'Go to exercise', onClick }] } }

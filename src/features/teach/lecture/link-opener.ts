@@ -1,5 +1,5 @@
 import { openLinkedWorkspace, type Workspace } from '#ui/state/workspace.ts'
-import { isOwnLink } from '#features/share/link/link-checks.ts'
+import { isOwnLink, restoreFullLink } from '#features/share/link/link-checks.ts'
 
 /** Returns true if the link's hash starts with `C`, as a lecture's does. Does not validate the link. */
 const isBundleLink = (text: string): boolean => /(?:#|%23)C[^#]*$/.test(text)
@@ -8,6 +8,6 @@ const isBundleLink = (text: string): boolean => /(?:#|%23)C[^#]*$/.test(text)
 export async function openLink(text: string): Promise<Workspace> {
   const isOwn = isOwnLink(text)
   const open = isBundleLink(text) ? (await import('./link-bundle.ts')).openShareLinkBundle : openLinkedWorkspace
-  const workspace = await open(text)
+  const workspace = await open(restoreFullLink(text))
   return isOwn ? { ...workspace, shareLinkHasCustomText: false } : workspace
 }

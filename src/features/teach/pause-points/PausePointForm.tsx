@@ -109,7 +109,7 @@ export function PausePointForm({ draft, listed, title, savedMessage }: StopFormP
       )}
       <TextArea
         label="Speaker note"
-        hint="Shown only in the speaker view."
+        hint="Shown only in the speaker view. Only the full link and files contain it."
         error={errors.note}
         value={draft.note}
         onChange={(note) => change({ note })}

@@ -6,7 +6,6 @@ import { openNewPausePointForm, annotateRunOrToast } from '#features/teach/pause
 import { PausePointList } from '#features/teach/pause-points/PausePointList.tsx'
 import { useMemo } from 'react'
 import { CommitOnBlurTextField } from '#ui/components/form-fields.tsx'
-import { MAX_QR_URL_BYTES, utf8ByteLength } from '#features/share/qr/encoder.ts'
 import { ShareLinkBox } from '#features/share/link/ShareLinkBox.tsx'
 import { downloadScenario } from '#features/share/panel/scenario-download.ts'
 import { toShareUrl } from '#features/share/link/share-url.ts'
@@ -15,6 +14,11 @@ import { useUiStore } from '#ui/state/ui-store.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import { createRewoundCopy } from '#ui/state/shared-workspace.ts'
 import { openSpeakerWindow } from './shortcuts.ts'
+import { withoutSpeakerNotes } from '#runtime/link/speaker-notes.ts'
+import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
+import { createWorkspaceLink } from '#features/share/link/workspace-link.ts'
+import { showOpenError } from '#features/share/link/link-checks.ts'
+import { copyToClipboard } from '#ui/browser/clipboard.ts'
 
 /** Lets a lecturer edit a run's title and pause points (stops), then share or present it. */
 export function PausePointsPanel() {
@@ -57,11 +61,8 @@ function ShareDemo() {
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- the rewound workspace also depends on the run
   const rewound = useMemo(() => createRewoundCopy(workspace), [workspace, run])
   const result = useShareLink(rewound)
-  const bytes = result && 'link' in result ? utf8ByteLength(toShareUrl(result.link)) : 0
-  const size = `${bytes} bytes; the limit is ${MAX_QR_URL_BYTES}`
-  const tooLong = run.plan.scenario.stops?.length
-    ? `The link is too long for a QR code that can be scanned from the back of the room (${size}). Share the link instead, or show a QR code for the run without its pause points.`
-    : `The link is too long (${size}), so its QR code would be too dense to scan from a distance. Share the link instead.`
+  const hasNotes = !hasSameJsonText(run.plan.scenario, withoutSpeakerNotes(run.plan.scenario))
+
   return (
     <TitledSection title="Share and present">
       <p className="mb-2 text-14 text-muted">
@@ -70,7 +71,6 @@ function ShareDemo() {
       </p>
       {result && 'link' in result && <ShareLinkBox link={result.link} title={run.plan.scenario.title} />}
       {result && 'problem' in result && <p className="text-14">{result.problem}</p>}
-      {bytes > MAX_QR_URL_BYTES && <p className="mt-2 text-14">{tooLong}</p>}
       <div className="mt-3 flex flex-col items-start gap-2">
         <Button
           variant="outline"
@@ -81,6 +81,17 @@ function ShareDemo() {
         >
           Show QR code
         </Button>
+        {hasNotes && (
+          <>
+            <p className="mt-2 text-14">
+              The link and the QR code leave out your speaker notes. The full link and the file contain them, so do not
+              give those to students.
+            </p>
+            <Button variant="outline" onClick={() => void copyFullLink(rewound).catch(showOpenError)}>
+              Copy full link, with notes
+            </Button>
+          </>
+        )}
         <Button variant="outline" onClick={() => downloadScenario(workspace)}>
           Save as scenario file
         </Button>
@@ -94,6 +105,16 @@ function ShareDemo() {
       </div>
     </TitledSection>
   )
+}
+
+async function copyFullLink(workspace: Workspace): Promise<void> {
+  const link = await createWorkspaceLink(workspace, { keepsNotes: true })
+  const isCopied = await copyToClipboard(toShareUrl(link))
+  useUiStore.getState().showToast({
+    text: isCopied
+      ? 'Full link copied. It contains your speaker notes.'
+      : 'The browser blocked access to the clipboard. Save the file instead.',
+  })
 }
 
 /** Presents the demo from the start, discarding the answers given during rehearsal. */

@@ -14,6 +14,7 @@ import { getPrimedModel } from './primer.ts'
 import { pausePointDiffSchema } from '../pause-point-diff.ts'
 import { createJsonCompressor } from './text-model.ts'
 import { MAX_LECTURE_PARTS } from '#runtime/lecture/schema.ts'
+import { withoutSpeakerNotes, type LinkOptions } from '../speaker-notes.ts'
 
 /** The content of a version C link: one run with custom texts, or a lecture's JSON followed by its runs. */
 export interface LinkBundle {
@@ -39,8 +40,10 @@ export function decodeLinkBody<Decoded>(body: Uint8Array, code: (fields: FieldCo
   return decoded
 }
 
-export const encodeLinkBundle = (bundle: LinkBundle): string =>
-  encodeVersionedLink('C', (fields) => codeBundle(fields, bundle))
+/** Encodes a link that has custom texts. It leaves out the speaker notes by default. */
+export const encodeLinkBundle = (bundle: LinkBundle, { keepsNotes }: LinkOptions = {}): string =>
+  encodeVersionedLink('C', (fields) => codeBundle(fields, keepsNotes ? bundle : withoutSpeakerNotes(bundle)))
+
 export const decodeLinkBundle = (body: Uint8Array): LinkBundle => decodeLinkBody(body, (fields) => codeBundle(fields))
 
 /** Returns true if a bundle holds a lecture. Decodes only its first flag. */

@@ -201,7 +201,9 @@ async function copyLink(recipient: 'audience' | 'colleague'): Promise<void> {
   try {
     const lecture = getEditedLecture()
     const isFull = recipient === 'colleague'
-    const { link, lacksImages } = encodeFittingLectureLink(isFull ? lecture : toAudienceLecture(lecture))
+    const { link, lacksImages } = encodeFittingLectureLink(isFull ? lecture : toAudienceLecture(lecture), {
+      keepsNotes: isFull,
+    })
     const isCopied = await copyToClipboard(toShareUrl(isFull ? withPartNumber(link, -1) : link))
     const success = lacksImages ? `Link copied. ${OMITTED_IMAGES_NOTE}` : 'Link copied.'
     showToast({

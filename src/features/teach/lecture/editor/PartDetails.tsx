@@ -113,7 +113,7 @@ async function editOnStage({ key, part }: PartItem, title: string, opener: Works
   const toLecture = () => useUiStore.getState().openDrawer('lecture')
   const applyChanges = async (workspace: Workspace) => {
     const source = await preloadPartInfo({
-      run: await createWorkspaceLink(createRewoundCopy(workspace)),
+      run: await createWorkspaceLink(createRewoundCopy(workspace), { keepsNotes: true }),
     })
     updateLecturePart(key, (current) => withPartSource(current, source))
     // The run is now saved as part of the lecture.

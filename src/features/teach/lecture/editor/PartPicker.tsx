@@ -186,7 +186,7 @@ function OpenWorkspacePicker() {
 
 /** Converts the open run, rewound to its start, into an entry of a lecture. */
 const createPart = async (workspace: Workspace): Promise<LecturePart> =>
-  preloadPartInfo({ run: await createWorkspaceLink(createRewoundCopy(workspace)) })
+  preloadPartInfo({ run: await createWorkspaceLink(createRewoundCopy(workspace), { keepsNotes: true }) })
 
 const ChallengePicker = () => (
   <section className="pt-6">

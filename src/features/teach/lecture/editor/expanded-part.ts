@@ -79,7 +79,9 @@ function syncPart(key: string, { scenario, variant, run: link }: LecturePart, wo
   const sync = async (previous: Promise<void>) => {
     await previous
     const isUnchanged = player.run() === first
-    const source = isUnchanged ? original : await preloadPartInfo({ run: await createWorkspaceLink(workspace) })
+    const source = isUnchanged
+      ? original
+      : await preloadPartInfo({ run: await createWorkspaceLink(workspace, { keepsNotes: true }) })
     updateLecturePart(key, (part) => withPartSource(part, source))
   }
   player.subscribe(() => {
