@@ -3,9 +3,17 @@ import { Button } from '#ui/components/Button.tsx'
 import type { DrawerId } from '#ui/state/ui-store.ts'
 import { toShareUrl, shareLinkDeployment } from '#features/share/link/share-url.ts'
 import type { ShareLinkResult } from '#features/share/link/useShareLink.ts'
-import { MAX_QR_URL_BYTES, utf8ByteLength, encodeQrCode, isReachableFromPhones } from './encoder.ts'
+import {
+  MAX_QR_URL_BYTES,
+  utf8ByteLength,
+  encodeQrCode,
+  isReachableFromPhones,
+  isDenseQrCode,
+  qrToSvgImage,
+} from './encoder.ts'
 import { QrCode } from './QrCode.tsx'
 import { closeQrDialog } from '#features/share/link/qr-dialog-store.ts'
+import { downloadSvgAsImage, toSafeFileName } from '#ui/browser/download.ts'
 
 interface QrPosterProps {
   readonly title: string
@@ -44,10 +52,24 @@ export function LargeQrCode({
               'This page is embedded in another page, so test the QR code with your own phone first.'}
           </p>
         )}
+        {code && isDenseQrCode(code) && (
+          <p className="text-18 font-semibold">
+            This code is dense, so it may not scan from the back of a room. Put it on a handout, or send the link.
+          </p>
+        )}
+        {code && (
+          <Button
+            variant="outline"
+            className="self-start"
+            onClick={() => void downloadSvgAsImage(toSafeFileName(`${title} QR`, 'png'), qrToSvgImage(code), 'png')}
+          >
+            Save QR code as image
+          </Button>
+        )}
         {children}
       </div>
       {code && <QrCode label="QR code for the address below" modules={code} />}
-      {code && <p className="qr-url text-16">{url}</p>}
+      {code && <p className="qr-url line-clamp-3 text-16">{url}</p>}
       {result && !code && (
         <QrError reason={describeProblem(result, url)} fallbackDrawer={fallbackDrawer}>
           {isReachableFromPhones && shortenOptions}
@@ -60,8 +82,8 @@ export function LargeQrCode({
 function describeProblem(result: ShareLinkResult, url: string): string {
   if ('problem' in result) return result.problem
   if (!isReachableFromPhones)
-    return 'Phones cannot open this page because it is only available on this computer. To show a QR code, open Faultline from a web address.'
-  return `The link is ${utf8ByteLength(url) - MAX_QR_URL_BYTES} bytes too long for a QR code that can be scanned from the back of the room. The limit is ${MAX_QR_URL_BYTES} bytes.`
+    return 'Phones cannot open this page because it is only available on this computer. To show a QR code, open Faultline from a web address, or start it with “npm start -- --classroom”.'
+  return `The link is ${utf8ByteLength(url) - MAX_QR_URL_BYTES} bytes too long for a QR code. The limit is ${MAX_QR_URL_BYTES} bytes.`
 }
 
 interface QrErrorProps {

@@ -8,7 +8,7 @@ import { Run } from '#runtime/run.ts'
 import { addWorkloadOp } from '#features/simulator/setup/edits/workload.ts'
 import { createLinkWithChecksum } from '#features/share/link/workspace-link.ts'
 import { openPresetScenario } from '#ui/state/workspace.ts'
-import { MAX_QR_URL_BYTES, encodeQrCode, qrToSvgPath, type QrModules } from './encoder.ts'
+import { MAX_QR_URL_BYTES, encodeQrCode, qrToSvgPath, type QrModules, isDenseQrCode } from './encoder.ts'
 import { createStarterScenario } from '#features/simulator/setup/edits/new-scenario.ts'
 
 const HOST = 'https://somebody.example.org/faultline/at/'
@@ -26,8 +26,8 @@ function decode(modules: QrModules, scale = 3) {
 }
 
 describe('encodeQrCode', () => {
-  test('round-trips any URL up to the maximum length', () => {
-    const urls = fc.string({ unit: letters, minLength: 1, maxLength: MAX_QR_URL_BYTES - 1 }).map((text) => `${text}a`)
+  test('round-trips short URLs', () => {
+    const urls = fc.string({ unit: letters, minLength: 1, maxLength: 366 }).map((text) => `${text}a`)
     fc.assert(
       fc.property(urls, (url) => {
         const code = encodeQrCode(url)
@@ -37,12 +37,17 @@ describe('encodeQrCode', () => {
     )
   })
 
-  test('uses version 12 for the longest URL and rejects one more byte', () => {
+  test('uses version 40 for the longest URL and rejects one more byte', () => {
     const longest = HOST.padEnd(MAX_QR_URL_BYTES, 'a')
     const code = encodeQrCode(longest)
-    expect(code && decode(code)).toMatchObject({ version: 12, data: longest })
+    expect(code && decode(code)).toMatchObject({ version: 40, data: longest })
     expect(encodeQrCode(`${longest}a`)).toBeUndefined()
-    expect(encodeQrCode('ä'.repeat(184))).toBeUndefined()
+    expect(encodeQrCode('ä'.repeat(1477))).toBeUndefined()
+  })
+
+  test('calls a code dense above version 12', () => {
+    const codes = [367, 368].map((bytes) => encodeQrCode(HOST.padEnd(bytes, 'a')) ?? [])
+    expect(codes.map(isDenseQrCode)).toEqual([false, true])
   })
 })
 

@@ -5,14 +5,13 @@ import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts
 import { gradeGoalSubmission } from '#grading/goal/grader.ts'
 import { decodeLectureLink } from '#runtime/link/lecture-link.ts'
 import { createShareLink, openShareLink } from '#runtime/link/share-link.ts'
-import { MAX_QR_URL_BYTES } from './encoder.ts'
 import { createLecturePartLink } from './short-links.ts'
 import { createStarterScenario } from '#features/simulator/setup/edits/new-scenario.ts'
 
 const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
 const safeMode = await loadScenario('E3')
 const protocol = await loadProtocolById(safeMode.protocol)
-const fits = (link: string) => 'https://course.example/faultline/'.length + link.length <= MAX_QR_URL_BYTES
+const fits = (link: string) => link.length <= 334
 const goal = { say: 'Lose nothing.', reached: { expect: [{ measure: 'ackedLost', max: 0 }], faultsMax: 1 } }
 const linkMeta = { protocolVersion: 2, checksum: 'AAAA' }
 

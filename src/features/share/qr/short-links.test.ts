@@ -5,7 +5,7 @@ import { loadProtocolById } from '#content/protocol-registry.ts'
 import { createPlayer } from '#runtime/player/player.ts'
 import { Run } from '#runtime/run.ts'
 import { openPresetScenario, openLinkedWorkspace, type Workspace } from '#ui/state/workspace.ts'
-import { MAX_QR_URL_BYTES, utf8ByteLength } from './encoder.ts'
+import { utf8ByteLength } from './encoder.ts'
 import { withoutCustomPausePoints, withoutUserEdits } from './short-links.ts'
 import { createStarterScenario } from '#features/simulator/setup/edits/new-scenario.ts'
 
@@ -34,7 +34,7 @@ test('withoutCustomStops keeps the run and the moment, and fits in a QR code', a
   expect(shorter.player.getState().at).toBe(1_000_000)
   expect(run.plan.scenario.title).toBe('Asynchronous replication')
   expect(run.plan.scenario.stops).not.toEqual(scenario.stops)
-  expect(utf8ByteLength(await createWorkspaceLink(shorter))).toBeLessThan(MAX_QR_URL_BYTES / 2)
+  expect(utf8ByteLength(await createWorkspaceLink(shorter))).toBeLessThan(184)
 })
 
 test('withoutCustomStops removes all stops from a custom scenario', async () => {
@@ -45,7 +45,7 @@ test('withoutCustomStops removes all stops from a custom scenario', async () => 
   const workspace: Workspace = { origin: scenario, isPreset: false, protocol: raft, player }
   const shorter = shorten(workspace)
   const link = await createWorkspaceLink(shorter)
-  expect(utf8ByteLength(link)).toBeLessThan(MAX_QR_URL_BYTES / 2)
+  expect(utf8ByteLength(link)).toBeLessThan(184)
   const opened = await openLinkedWorkspace(link)
   expect(opened.shared?.checksum).toBe(player.run().timeline.checksum())
   expect(opened.player.run().plan).toMatchObject({ script: player.run().plan.script, scenario: { stops: [] } })
