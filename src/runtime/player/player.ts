@@ -51,6 +51,7 @@ import {
   type PlayerOptions,
   type PlayerSession,
   type ShownPausePoint,
+  extendShownRunPastScript,
 } from './session.ts'
 import { getPausePointAnswerKey, type PausingMode } from './pause-points.ts'
 import { findManualDeliveryPause, withoutStaleDeliveries, extendRunForManualDelivery } from './manual-delivery.ts'
@@ -319,7 +320,7 @@ export function createPlayer(options: PlayerOptions): Player {
     const run = before.derive({ ...scenario, endMs }, authored)
 
     const keepsPlaying = isEndless && state.status === 'playing'
-    move((session) => showRunWithNewSetup(session, run), keepsPlaying)
+    move((session) => extendShownRunPastScript(showRunWithNewSetup(session, run)), keepsPlaying)
   }
 
   return {
@@ -349,13 +350,13 @@ export function createPlayer(options: PlayerOptions): Player {
     stepSignificant: (direction) => move((session) => stepPlayhead(session, direction, 'significant')),
     stepStop: (direction) => move((session) => stepToPausePoint(session, direction)),
     seekToStart: () => move((session) => seekToTime(session, 0)),
-    seekToEnd: () => move((session) => seekToTime(session, Infinity)),
+    seekToEnd: () => move((session) => seekToTime(extendShownRunPastScript(session), Infinity)),
     setSpeed: (speed) => change((session) => ({ ...session, speed: Math.min(Math.max(speed, MIN_SPEED), MAX_SPEED) })),
 
     intervene,
     editScript: (interventions) => {
       const run = getRunForEdit().edit(interventions)
-      move((session) => showRunAfterScriptEdit(session, run))
+      move((session) => extendShownRunPastScript(showRunAfterScriptEdit(session, run)))
     },
     editSetup,
     annotate: (annotations) => {

@@ -28,6 +28,7 @@ import {
   type PausingMode,
 } from './pause-points.ts'
 import { findNotableMoments } from './notable-moments.ts'
+import { extendPastScript } from '../settled-time.ts'
 
 /** An answer to a stop's question: the index of an option, or `'skip'` to see the outcome without answering. */
 export type PausePointAnswer = number | 'skip'
@@ -388,4 +389,10 @@ export function continueAfterRunEnd(session: PlayerSession): PlayerSession {
 export function extendShownRun(session: PlayerSession): PlayerSession {
   const entry = getShownRunEntry(session)
   return replaceRunListEntry(session, { ...entry, run: entry.run.extend() })
+}
+
+export function extendShownRunPastScript(session: PlayerSession): PlayerSession {
+  const entry = getShownRunEntry(session)
+  const run = extendPastScript(entry.run)
+  return run === entry.run ? session : replaceRunListEntry(session, { ...entry, run })
 }

@@ -1,16 +1,31 @@
-import type { Protocol } from '#core/engine/protocol.ts'
+import type { Micros, Protocol } from '#core/engine/protocol.ts'
 import { withoutPausePoints } from '#core/engine/scenario/parser.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { createPlayer } from '#runtime/player/player.ts'
 import { assertKnownCheckIds } from '#runtime/verdicts.ts'
-import { simulateRunWithProgress } from './scheduling/time-slicing.ts'
+import { simulateRunWithProgress, runTimeSliced } from './scheduling/time-slicing.ts'
 import { createTimeSlicedRun } from './scheduling/time-sliced-run.ts'
 import type { Workspace } from './workspace.ts'
+import { extendPastScript } from '#runtime/settled-time.ts'
 
 /** Creates a workspace for a scenario that the user built. Throws a `ScenarioError` if it is invalid. */
-export async function createUserWorkspace(scenario: Scenario, protocol: Protocol): Promise<Workspace> {
+export async function createUserWorkspace(
+  scenario: Scenario,
+  protocol: Protocol,
+  opensAt: Micros = 0,
+): Promise<Workspace> {
   assertKnownCheckIds(scenario, protocol)
-  const run = createTimeSlicedRun(scenario, protocol, withoutPausePoints(scenario))
+  let run = createTimeSlicedRun(scenario, protocol, withoutPausePoints(scenario))
   await simulateRunWithProgress(run)
-  return { origin: scenario, isPreset: false, protocol, player: createPlayer({ run, at: 0 }) }
+  await runTimeSliced(() => {
+    run = extendPastScript(run)
+    return true
+  })
+
+  return {
+    origin: scenario,
+    isPreset: false,
+    protocol,
+    player: createPlayer({ run, at: Math.min(opensAt, run.plan.endsAt) }),
+  }
 }

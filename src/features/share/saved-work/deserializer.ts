@@ -39,6 +39,7 @@ import { type LongTaskContext } from '#ui/state/scheduling/long-task.ts'
 import { type Run } from '#runtime/run.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import { clusterFields } from '#core/engine/scenario/fields.ts'
+import { createUserWorkspace } from '#ui/state/user-workspace.ts'
 
 /** Opens the text of a saved workspace or scenario file. Throws `FileOpenError` if any part of it is invalid. */
 export async function openFileText(content: string, file: string): Promise<Workspace> {
@@ -50,13 +51,8 @@ export async function openFileText(content: string, file: string): Promise<Works
     return workspace
   }
   return withFilePath(file, '', async () => {
-    const protocol = await loadProtocolFor(parsed)
-    assertKnownCheckIds(parsed, protocol)
-    const run = createTimeSlicedRun(parsed, protocol, withoutPausePoints(parsed))
-    await simulateRunWithProgress(run)
     const opensAt = msToMicros(Number(parsed.recording?.['opensAtMs'] ?? 0))
-    const player = createPlayer({ run, at: Math.min(opensAt, run.plan.endsAt) })
-    const workspace = { origin: parsed, isPreset: false, protocol, player }
+    const workspace = await createUserWorkspace(parsed, await loadProtocolFor(parsed), opensAt)
     // No URL can hold a recording, so a reload needs an autosave.
     if (parsed.recording) markWorkspaceSaved(workspace)
     return workspace

@@ -1,12 +1,14 @@
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import type { TraceEvent } from '#core/engine/trace.ts'
-import type { Run } from '#runtime/run.ts'
+import type { Run } from './run.ts'
 
 // Durations in seconds of playback.
 /** A run has settled if nothing new happens for this long. Most timeouts are shorter. */
 const QUIET_SECONDS = 15
 const MAX_SECONDS = 60
+/** An entry that is scheduled further than this beyond the timeline does not extend it. */
+const MAX_EXTENSION_SECONDS = 3600
 
 /**
  * Returns the time by which the consequences of a fault at `from` have shown: the end of a scenario, or in a sandbox
@@ -36,6 +38,17 @@ export function findSettledTime({ plan, timeline }: Pick<Run, 'plan' | 'timeline
 
   const { idleSince = lastAt } = timeline.worldAt(timeline.momentAt(scannedAt))
   return Math.max(lastAt, idleSince) + 1
+}
+
+/** Extends a sandbox's timeline past its last fault or action and the consequences. Returns any other run unchanged. */
+export function extendPastScript(run: Run): Run {
+  const { plan } = run
+  const horizon = plan.endsAt + msToMicros(MAX_EXTENSION_SECONDS * plan.pace)
+  const last = plan.script.findLast(({ atMs }) => msToMicros(atMs) <= horizon)
+  if (!last || !isEndlessRun(plan)) return run
+
+  const settledAt = findSettledTime(run, msToMicros(last.atMs))
+  return run.extendPast(Math.min(settledAt, run.timeline.limitAt))
 }
 
 function getRepetitionKey(event: TraceEvent): string {
