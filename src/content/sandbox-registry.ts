@@ -106,8 +106,11 @@ async function createSandboxScenario(id: string, slug: string, setup: SandboxSet
   return { v: 1, id, sandbox: slug, ...text, seed: 1, endMs, script: [], ...setup, expect: [] }
 }
 
-/** Returns a sandbox with a scenario's cluster and requests, but without its script, its text and its disabled rules. */
-export function convertToSandbox(scenario: Scenario, slug: string): Promise<Scenario> {
+export const convertToSandbox = (scenario: Scenario, slug: string): Promise<Scenario> =>
+  createSandboxScenario(`${slug}-from-${scenario.id}`, slug, toSandboxSetup(scenario))
+
+/** Returns a scenario's cluster and requests, without its script, its text and its disabled rules. */
+export function toSandboxSetup(scenario: Scenario): SandboxSetup {
   const { nodes, clients, stage, network, workload } = scenario
 
   // The nodes that the script adds are gone, and so is everything that names them.
@@ -129,15 +132,7 @@ export function convertToSandbox(scenario: Scenario, slug: string): Promise<Scen
     stage: stage && omit(stage, 'covered', 'without'),
   }
 
-  const setup = pick(cleaned, [
-    ...except(portableFields, 'quietMs'),
-    'protocol',
-    'knobs',
-    'deletedServers',
-    'checks',
-    'stage',
-  ])
-  return createSandboxScenario(`${slug}-from-${scenario.id}`, slug, setup)
+  return pick(cleaned, [...except(portableFields, 'quietMs'), 'protocol', 'knobs', 'deletedServers', 'checks', 'stage'])
 }
 
 const MAX_RACK_SIZE = 8

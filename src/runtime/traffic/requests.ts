@@ -52,14 +52,36 @@ export function addTraffic(
       if (sendAt === undefined) continue
 
       const world = simulateTo(run, sendAt)
-      const created = create?.(count + 1, showOnly(side, world), options.action) ?? []
-      const next = withRequests(run, sendAt, assignToSide(created, side, world))
-      count += Number(next !== run)
+      const createOnSide = (number: number) => create?.(number, showOnly(side, world), options.action) ?? []
+      const nextCount = findNextCount(run, world, count, createOnSide)
+      const next = withRequests(run, sendAt, assignToSide(createOnSide(nextCount), side, world))
+      if (next !== run) count = nextCount
       run = next
     }
     if (run !== before) at = findEndOfRound(run, at)
   }
   return { run, count }
+}
+
+/**
+ * Returns the number of the request after request `count`. Skips the numbers for which `create` repeats a value of the
+ * run, so that a lost write can be told from a surviving one.
+ */
+export function findNextCount(
+  { plan }: Run,
+  world: WorldSnapshot,
+  count: number,
+  create: (count: number) => readonly SandboxOperation[],
+): number {
+  const scheduled = [...(plan.scenario.workload ?? []), ...plan.script.filter((entry) => entry.do === 'op')]
+  const operations = [...scheduled, ...world.operations.map(({ op }) => op)]
+  const used = new Set(operations.map(({ value }) => value).filter((value) => value !== undefined))
+
+  for (let next = count + 1; next <= count + 1 + used.size; next++) {
+    if (create(next).every(({ value }) => value === undefined || !used.has(value))) return next
+  }
+  // The value does not depend on the number, as with the amount of a transfer.
+  return count + 1
 }
 
 const toMicros = ({ plan }: Run, seconds: number): Micros => msToMicros(plan.pace * seconds)

@@ -5,6 +5,9 @@ import { loadScenario } from '#content/scenario-registry.ts'
 import { createRunPlan } from '#core/engine/plan.ts'
 import { CUSTOM_SANDBOX_ID } from '#features/simulator/setup/edits/new-scenario.ts'
 import { loadSandboxesOfProtocol, loadSandboxRequests } from '#ui/state/sandbox-loader.ts'
+import { openPresetScenario } from '#ui/state/workspace.ts'
+import { createUserWorkspace } from '#ui/state/user-workspace.ts'
+import { sendMainRequest } from './requests.ts'
 
 test.each(sandboxSlugs)('a custom sandbox with the settings of %s has the same requests', async (slug) => {
   const scenario = { ...(await loadScenario(slug)), sandbox: CUSTOM_SANDBOX_ID }
@@ -13,4 +16,24 @@ test.each(sandboxSlugs)('a custom sandbox with the settings of %s has the same r
   const requests = await loadSandboxRequests(createRunPlan(scenario, protocol))
   const expected = (await loadAlgorithmSandbox(slug)).requests
   expect(requests.map(({ label }) => label)).toEqual(expected.map(({ label }) => label))
+})
+
+test('Write skips the values that the run already uses', async () => {
+  const { player, origin } = await openPresetScenario('primary-backup')
+  player.editSetup({ ...origin, workload: [1, 3].map((value) => ({ atMs: 500, op: 'write', key: 'x', value })) })
+  await sendMainRequest(player)
+  await sendMainRequest(player)
+  expect(player.run().plan.script).toMatchObject([{ value: 2 }, { value: 4 }])
+})
+
+test('the timeline reaches the failover after a crash that is scheduled beyond its end', async () => {
+  const { player, origin, protocol } = await openPresetScenario('primary-backup')
+  const script = [{ atMs: 1490, do: 'crash', node: 'n1' } as const]
+  player.editScript(script)
+  const fromFile = await createUserWorkspace({ ...origin, script }, protocol)
+
+  for (const { plan, timeline } of [player.run(), fromFile.player.run()]) {
+    const election = timeline.trace.find((event) => event.kind === 'note' && event.note === 'elected')
+    expect(election?.at).toBeLessThan(plan.endsAt)
+  }
 })

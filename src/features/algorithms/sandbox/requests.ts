@@ -9,11 +9,12 @@ import { tryEdit } from '#ui/state/actions/interventions.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { getNodeName } from '#view-model/scene/text/format.ts'
 import { loadSandboxRequests } from '#ui/state/sandbox-loader.ts'
+import { findNextCount } from '#runtime/traffic/requests.ts'
 
 const getNextCount = (player: Player): number => getTrafficLog(player).count + 1
 
-const createInterventions = (player: Player, request: SandboxRequest) =>
-  createRequestEntries(request, getNextCount(player), player.world())
+const createInterventions = (player: Player, request: SandboxRequest, count = getNextCount(player)) =>
+  createRequestEntries(request, count, player.world())
 
 /** Returns false if the request names a node that the user's cluster does not have. */
 export function canSendSandboxRequest(player: Player, request: SandboxRequest): boolean {
@@ -53,8 +54,10 @@ export function sendSandboxRequest(player: Player, request: SandboxRequest): voi
   )
   if (request.restartsRun === 'withNewSeed' || (request.restartsRun && !hasFaults))
     return void restartWithRequest(player, request)
-  const count = getNextCount(player)
-  const interventions = createInterventions(player, request)
+
+  const world = player.world()
+  const count = findNextCount(player.run(), world, getTrafficLog(player).count, (next) => request.create(next, world))
+  const interventions = createInterventions(player, request, count)
   // A crashed server ignores an operator's command, so nothing would happen.
   const isDown = (id?: string) => player.world().nodes.some(({ state }) => state.id === id && state.up === 'down')
   if (interventions.every((entry) => 'node' in entry && isDown(entry.node)))

@@ -7,7 +7,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { CommitOnBlurTextField, NumberFieldRow, SelectFieldRow } from '#ui/components/form-fields.tsx'
 import { Icon } from '#ui/components/Icon.tsx'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { getNewClusterScenario, getScenarioWithProtocol } from './changes.ts'
+import { getNewClusterScenario } from './changes.ts'
 import { getScenarioRegions, getServerKinds, nextFreeNodeId } from './edits/node-specs.ts'
 import {
   addNode,
@@ -75,7 +75,7 @@ export function ClusterSection() {
 const LoadedProtocolSelect = () => <ProtocolSelect titles={use(loadProtocolTitles())} />
 
 function ProtocolSelect({ titles }: { titles: ReadonlyMap<string, string> }) {
-  const { plan, replace } = useRunSetup()
+  const { plan, switchProtocol } = useRunSetup()
   const { id, title } = plan.protocol
   const choices = [...new Map(titles).set(id, title)].map(([value, label]) => ({ value, label: label }))
   return (
@@ -83,7 +83,7 @@ function ProtocolSelect({ titles }: { titles: ReadonlyMap<string, string> }) {
       label="Protocol"
       value={id}
       choices={choices.toSorted((a, b) => a.label.localeCompare(b.label))}
-      onChange={(other) => replace((workspace) => getScenarioWithProtocol(workspace, other))}
+      onChange={switchProtocol}
     />
   )
 }

@@ -6,9 +6,11 @@ import { openPresetScenario, openLinkedWorkspace, type Workspace } from '#ui/sta
 import { restoreWorkspace } from '#features/share/saved-work/deserializer.ts'
 import { serializeWorkspace } from '#features/share/saved-work/serializer.ts'
 import { createWorkspaceLink } from '#features/share/link/workspace-link.ts'
-import { changeRunSetup, createCustomWorkspace, getScenarioWithProtocol } from './changes.ts'
-import { CUSTOM_SANDBOX_ID } from './edits/new-scenario.ts'
+import { changeRunSetup, openWithProtocol } from './changes.ts'
 import { addNode } from './edits/nodes.ts'
+import { protocolIds } from '#content/protocol-registry.ts'
+import { sandboxSlugs } from '#content/sandbox-registry.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
 
 const addServer = ({ player }: Workspace) => changeRunSetup(player, (scenario) => addNode(scenario, 'n'))
 
@@ -50,10 +52,12 @@ test('an invalid change leaves the run as it is', async () => {
   expect(player.getState().canUndo).toBe(false)
 })
 
-test('a sandbox with another protocol is still a sandbox, but no longer has the algorithm’s name', async () => {
-  const workspace = await openPresetScenario('raft')
-  const { origin } = await createCustomWorkspace(await getScenarioWithProtocol(workspace, 'primary-backup'), workspace)
-  expect(origin).toMatchObject({ sandbox: CUSTOM_SANDBOX_ID, title: 'My cluster', protocol: 'primary-backup' })
+test.each(protocolIds)('a sandbox that switches to %s starts from that protocol’s own cluster', async (id) => {
+  const { origin, isPreset } = await openWithProtocol(await openPresetScenario('raft'), id)
+  expect(origin).toMatchObject({ protocol: id, sandbox: expect.any(String) })
+
+  const sandboxes = await Promise.all(sandboxSlugs.map((slug) => loadScenario(slug)))
+  expect(isPreset).toBe(sandboxes.some(({ protocol }) => protocol === id))
 })
 
 test('a link keeps a crash while sending, a text setting and the link guarantees', async () => {

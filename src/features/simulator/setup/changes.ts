@@ -1,4 +1,4 @@
-import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
+import { loadProtocolById, loadProtocolFor, getProtocolName } from '#content/protocol-registry.ts'
 import { withDeletedServersListed } from '#core/engine/scenario/deleted-servers.ts'
 import { toStandaloneScenario } from '#core/engine/scenario/parser.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
@@ -12,7 +12,7 @@ import type { Player } from '#runtime/player/player.ts'
 import { createUserWorkspace } from '#ui/state/user-workspace.ts'
 import { warnIfEditInvalidatesLesson } from '#ui/state/actions/interventions.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { getShownRunSource, type Workspace, type WorkspaceOpener } from '#ui/state/workspace.ts'
+import { getShownRunSource, type Workspace, type WorkspaceOpener, openPresetScenario } from '#ui/state/workspace.ts'
 import { hasUnsavedChanges, markWorkspaceSaved } from '#features/share/saved-work/unsaved-changes.ts'
 import {
   CUSTOM_SANDBOX_ID,
@@ -26,6 +26,10 @@ import { getAlgorithmKnobNames, hasNodeInitiatedCommands } from '#core/engine/pr
 import { expandNodeCounts } from './edits/node-specs.ts'
 import { addNode } from './edits/nodes.ts'
 import { describeSetupError } from './setup-error.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
+import { loadSandboxesOfProtocol } from '#ui/state/sandbox-loader.ts'
+import { getScenarioProtocolId, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { toSandboxSetup } from '#content/sandbox-registry.ts'
 
 type SetupUpdate = (scenario: Scenario, protocol: Protocol) => Scenario
 
@@ -114,13 +118,29 @@ export async function replaceWorkspaceUndoably(
     useUiStore.getState().showToast({ text: `Opened “${title}”.`, undo })
 }
 
-/** Returns the shown cluster with the protocol `id` and at least one request. */
-export async function getScenarioWithProtocol({ player }: Workspace, id: string): Promise<Scenario> {
+/** Opens the protocol `id`. A sandbox becomes that protocol's sandbox, and a scenario keeps its cluster. */
+export async function openWithProtocol(workspace: Workspace, id: string): Promise<Workspace> {
+  if (!isEndlessRun(workspace.player.run().plan))
+    return createCustomWorkspace(await getScenarioWithProtocol(workspace, id), workspace)
+
   const protocol = await loadProtocolById(id)
-  const { scenario, authored, protocol: previous } = player.run().plan
-  const endMs = scenario.sandbox === undefined ? scenario.endMs : authored.endMs
+  const sandboxes = await loadSandboxesOfProtocol(protocol)
+  const main = sandboxes.find(({ slug }) => slug === getProtocolName(id)) ?? sandboxes[0]
+  // A pristine page would replace the user's work without an offer to reopen it.
+  if (main) return omit(await openPresetScenario(main.slug), 'pristine')
+
+  // A protocol without a sandbox starts from the cluster of its first scenario.
+  const scenarioId = scenarioIds.find((other) => getScenarioProtocolId(other) === id)
+  const setup = scenarioId === undefined ? {} : toSandboxSetup(await loadScenario(scenarioId))
+  return createCustomWorkspace({ ...createStarterScenario(protocol), ...setup, sandbox: CUSTOM_SANDBOX_ID }, workspace)
+}
+
+/** Returns the shown cluster with the protocol `id` and at least one request. */
+async function getScenarioWithProtocol({ player }: Workspace, id: string): Promise<Scenario> {
+  const protocol = await loadProtocolById(id)
+  const { scenario, protocol: previous } = player.run().plan
   const title = scenario.title === previous.title ? protocol.title : scenario.title
-  const switched = switchScenarioProtocol({ ...scenario, title, endMs }, protocol)
+  const switched = switchScenarioProtocol({ ...scenario, title }, protocol)
   if (hasNodeInitiatedCommands(protocol)) return switched
   const lacksClient = hasNodeInitiatedCommands(previous) && expandNodeCounts(switched).clients.length === 0
   return addWorkloadOp(lacksClient ? addNode(switched, 'c') : switched, protocol)

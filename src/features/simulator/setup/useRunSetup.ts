@@ -4,7 +4,7 @@ import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
-import { changeRunSetup, createCustomWorkspace, replaceWorkspaceUndoably } from './changes.ts'
+import { changeRunSetup, createCustomWorkspace, replaceWorkspaceUndoably, openWithProtocol } from './changes.ts'
 
 /** Returns the shown run's plan. `change` edits its scenario, and `replace` opens another scenario in its place. */
 export function useRunSetup() {
@@ -14,6 +14,8 @@ export function useRunSetup() {
   return {
     plan: workspace.player.run().plan,
     change: (update: Parameters<typeof changeRunSetup>[1]) => changeRunSetup(workspace.player, update),
+    switchProtocol: (id: string) =>
+      void replaceWorkspaceUndoably(opener, workspace, () => openWithProtocol(workspace, id)),
     replace: (create: (current: Workspace) => Scenario | Promise<Scenario>) =>
       void replaceWorkspaceUndoably(opener, workspace, async () =>
         createCustomWorkspace(await create(workspace), workspace),

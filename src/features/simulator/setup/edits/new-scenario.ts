@@ -66,7 +66,7 @@ export function createStarterScenario(protocol: Protocol, knobs: Knobs = {}): Sc
 /** Switches a scenario to another protocol. Keeps the cluster and drops everything protocol-specific. */
 export function switchScenarioProtocol(scenario: Scenario, protocol: Protocol): Scenario {
   const { nodes, clients } = expandNodeCounts(scenario)
-  const { id, title, sandbox, network = {} } = scenario
+  const { id, title, network = {} } = scenario
   const links = network.links?.map((link) => omit(link, 'extraDelays'))
   const typical = getTypicalCluster(
     protocol,
@@ -76,7 +76,6 @@ export function switchScenarioProtocol(scenario: Scenario, protocol: Protocol): 
   return {
     ...omit(createStarterScenario(protocol), 'pace'),
     ...(id === CUSTOM_ID && { title }),
-    ...(sandbox !== undefined && { sandbox: CUSTOM_SANDBOX_ID }),
     ...pick(scenario, except(portableFields, 'workload', 'quietMs')),
     // Extra delays may name the old protocol's messages.
     network: { ...omit(network, 'extraDelays'), ...(links && { links }) },
