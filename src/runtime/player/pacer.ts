@@ -104,7 +104,7 @@ export class Pacer {
 const startPlayback = ({ moment }: PlayerSession): Playback => ({ start: { ...moment }, elapsedMs: 0, fastForward: 1 })
 
 /** Returns true if two plans differ at most in their end or their annotations. */
-function hasSameEvents(a: RunPlan, b: RunPlan): boolean {
+export function hasSameEvents(a: RunPlan, b: RunPlan): boolean {
   if (a === b) return true
   if (a.config !== b.config || a.script.length !== b.script.length) return false
   return a.script.every((entry, i) => entry === b.script[i])

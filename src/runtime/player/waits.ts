@@ -4,9 +4,15 @@ import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { getFirstEditTime } from '#core/engine/scenario/user-edits.ts'
 import type { Run } from '#runtime/run.ts'
 import { getCaptionCues } from './caption-pacing.ts'
-import { findActivitiesAround, fitInterval, LEAD_IN_MS, type FastForwardInterval } from './fast-forward.ts'
+import {
+  findActivitiesAround,
+  fitInterval,
+  LEAD_IN_MS,
+  type FastForwardInterval,
+  fitIntervals,
+} from './fast-forward.ts'
 import { findLastNotableTime } from './notable-moments.ts'
-import { getApplicablePausePoints } from './pause-points.ts'
+import { getApplicablePausePoints, getReachedPausePoints } from './pause-points.ts'
 import { getShownRunEntry } from './run-list.ts'
 import type { PlayerSession } from './session.ts'
 
@@ -21,6 +27,8 @@ const MAX_WAIT_MS = 90_000
 /** The uneventful rest of a run begins `afterMs` after its last notable event, and is played in `durationMs`. */
 const DEMO_TAIL = { afterMs: 2000, durationMs: 1500 }
 const EDITED_TAIL = { afterMs: 4000, durationMs: 5000 }
+/** The time in which a long gap between two actions of a demo is played. */
+const DEMO_GAP_MS = 5000
 /** A smaller speedup is not worth the change of pace. */
 const MIN_FACTOR = 2
 
@@ -35,8 +43,31 @@ export function findWaits(session: PlayerSession, startedAt: Micros): readonly F
   const isWatchingClosely = session.speed < 1 || session.loop !== null || usesManualDelivery(plan.scenario)
   if (isWatchingClosely || getCaptionCues(plan).length > 0) return []
 
-  const waits = findWaitsInRun(run, session, startedAt + TIME_TO_ACT_MS * plan.pace)
+  const earliest = startedAt + TIME_TO_ACT_MS * plan.pace
+  const gap = findGapInDemo(run, session.exactAt, earliest)
+  if (gap) return gap
+
+  const waits = findWaitsInRun(run, session, earliest)
   return waits.flatMap((wait) => (wait && wait.factor >= MIN_FACTOR ? wait : []))
+}
+
+/** Shortens the way to the next action or pause point of a demo in a sandbox, which may have run for minutes. */
+function findGapInDemo(
+  { plan, timeline }: Run,
+  at: Micros,
+  earliest: Micros,
+): readonly FastForwardInterval[] | undefined {
+  if (!isEndlessRun(plan) || getApplicablePausePoints(plan).length === 0) return undefined
+
+  const stopTimes = getReachedPausePoints(timeline).map(({ moment }) => moment.at)
+  const times = [...stopTimes, ...plan.script.map(({ atMs }) => msToMicros(atMs))].toSorted((a, b) => a - b)
+  const previous = times.findLast((time) => time <= at) ?? 0
+  const next = times.find((time) => time > at) ?? 0
+
+  const from = Math.max(previous + TIME_TO_ACT_MS * plan.pace, earliest)
+  const to = next - LEAD_IN_MS * plan.pace
+  const isLong = to - from >= MIN_FACTOR * DEMO_GAP_MS * plan.pace
+  return isLong ? fitIntervals(timeline, from, to, DEMO_GAP_MS) : undefined
 }
 
 function findWaitsInRun(run: Run, { exactAt, isPreparedDemo }: PlayerSession, earliest: Micros) {

@@ -2,6 +2,7 @@ import { isFault, isFaultOrRepair } from '#core/engine/faults/interventions.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import { getUserEditsUpTo } from '#core/engine/scenario/user-edits.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
 
 /** Indexes into the user's edits. */
 export interface ExplainedEdit {
@@ -27,3 +28,11 @@ export function findExplainedEdit(plan: RunPlan, at: Micros, placedAt?: Micros):
   const placed = hasOnlyFaults ? actions[position] : undefined
   return { index: (placed ?? last).index, lastIndex: last.index }
 }
+
+/**
+ * Returns the plan whose edits a sandbox explains. A pause point makes the faults a part of the authored run, but a demo
+ * still has to show their results.
+ */
+export const getExplainedPlan = memoizeWeak((plan: RunPlan): RunPlan =>
+  plan.scenario.stops?.length ? { ...plan, authored: { ...plan.authored, script: [] } } : plan,
+)

@@ -12,6 +12,7 @@ import { mqttBrokerConfig, useClassroomRoleStore } from '#features/teach/classro
 import { toggleDiagnosticLog, useLogOrder } from '#features/simulator/logs/view-state.ts'
 import { IfEditable } from '#ui/components/IfEditable.tsx'
 import { canOpenDrawer } from '#ui/state/selectors/read-only-recording.ts'
+import { prepareDemo } from '#features/teach/pause-points/demo.ts'
 
 const drawers: readonly { readonly id: DrawerId; readonly title: string; readonly isNarrowOnly?: true }[] = [
   { id: 'share', title: 'Share', isNarrowOnly: true },
@@ -39,6 +40,7 @@ export function ToolsMenu(props: MenuProps) {
           onAction={() => toggleManualDelivery(player)}
         />
         <Item title="Explore what can happen" onAction={() => openExplore()} />
+        <Item title="Add a title and a question" onAction={() => prepareDemo(player)} />
         <Item title="Edit setup" onAction={() => openInspector('script')} />
       </IfEditable>
       {drawers

@@ -11,13 +11,16 @@ import { RunContinueLink } from '#features/course/progress/RunContinueLink.tsx'
 import { recordStepDone } from '#features/course/path/storage.ts'
 import { findTaskAnswer, getShownAnswer, useTaskAnswers } from './task-progress.ts'
 import { useAlgorithmSandbox } from './useAlgorithmSandbox.ts'
+import { getUserPausePoints } from '#runtime/player/pause-points.ts'
 import './try-this.css'
 
 /** A sandbox's three tasks. The compact form, for a phone, shows one at a time. */
 export function TryThis({ isCompact = false }: { isCompact?: boolean }) {
   const slug = useSandboxSlug() ?? ''
   const sandbox = useAlgorithmSandbox()
-  return sandbox && <TaskList key={slug} {...{ slug, sandbox, isCompact }} />
+  // The tasks could give away the answer to a demo's question, and “Show me” would replace its run.
+  const isDemo = usePlayerSelector((player) => getUserPausePoints(player.run().plan).length > 0)
+  return sandbox && !isDemo && <TaskList key={slug} {...{ slug, sandbox, isCompact }} />
 }
 
 /** Loads the space-time diagram's model only for a sandbox that has a task in the diagram. */

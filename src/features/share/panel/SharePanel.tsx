@@ -20,6 +20,8 @@ import type { Lecture } from '#runtime/lecture/schema.ts'
 import { openQrDialog } from '#features/share/link/qr-dialog-store.ts'
 import { getRunChecksumIfCheap } from '#features/share/link/workspace-link.ts'
 import { IfEditable } from '#ui/components/IfEditable.tsx'
+import { prepareDemo } from '#features/teach/pause-points/demo.ts'
+import { getUserPausePoints } from '#runtime/player/pause-points.ts'
 
 const ExportForm = lazyComponent(() => import('#features/share/image/ExportForm.tsx'), 'ExportForm')
 
@@ -34,6 +36,7 @@ export function SharePanel() {
 
   return (
     <SideDrawer title="Share" onClose={() => openDrawer(null)}>
+      <IfEditable>{!lecture && <DemoSection />}</IfEditable>
       {lecture && isLectureWorkspace(workspace) && <LectureLink lecture={lecture} />}
       <TitledSection title={`This run, paused at ${formatTime(at, plan)}`}>
         {result && 'link' in result && <ShareLinkBox link={result.link} title={plan.scenario.title} />}
@@ -74,6 +77,19 @@ export function SharePanel() {
       <OpenLink />
       <OfflineSection />
     </SideDrawer>
+  )
+}
+
+function DemoSection() {
+  const { player } = useWorkspace()
+  const isDemo = getUserPausePoints(player.run().plan).length > 0
+  return (
+    <TitledSection title="Demo for a class">
+      {isDemo && <p className="mb-2 text-14">The link below opens at this moment, and skips any earlier question.</p>}
+      <Button variant="outline" onClick={() => prepareDemo(player)}>
+        {isDemo ? 'Edit, or share from the start' : 'Add a title and a question'}
+      </Button>
+    </TitledSection>
   )
 }
 

@@ -16,6 +16,8 @@ import {
 import { TextArea, textFieldClass, FieldErrorMessage } from '#ui/components/TextArea.tsx'
 import { type ListedPausePoint, hasSameAnchor } from './placement.ts'
 import { getRunLetter } from '#runtime/player/edits.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
+import type { PausePoint } from '#core/engine/scenario/schema.ts'
 
 interface StopFormProps {
   readonly draft: PausePointDraft
@@ -49,6 +51,12 @@ export function PausePointForm({ draft, listed, title, savedMessage }: StopFormP
     setSaveErrors({})
     setPausePointDraft(player, { ...draft, ...patch })
   }
+  const close = ({ ask, when }: PausePoint) => {
+    removePausePointDraft(player, draft)
+    // A link to a later moment would skip the new question and show its answer.
+    const isNewQuestion = !listed && ask !== undefined && typeof when === 'number'
+    if (isNewQuestion && msToMicros(when) < player.getState().at) player.seek(msToMicros(when))
+  }
   const save = () => {
     setSubmitted(true)
     if (Object.keys(validateDraft(draft)).length === 0) {
@@ -56,7 +64,7 @@ export function PausePointForm({ draft, listed, title, savedMessage }: StopFormP
       const stop = draftToPausePoint(draft)
       const nextStops = listed ? stops.with(listed.index, stop) : [...stops, stop]
       const saveError = annotateRun(player, { stops: nextStops }, savedMessage)
-      if (!saveError) return removePausePointDraft(player, draft)
+      if (!saveError) return close(stop)
       setSaveErrors(toDraftErrors(saveError))
     }
     // Wait for the render that marks the invalid fields.
@@ -83,6 +91,7 @@ export function PausePointForm({ draft, listed, title, savedMessage }: StopFormP
       <TextArea
         inputRef={sayField}
         label="Caption"
+        hint="Optional if you ask a question."
         error={errors.say}
         value={draft.say}
         onChange={(say) => change({ say })}

@@ -5,7 +5,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
 import { usePausePointDrafts, openPausePointForm, annotateRunOrToast } from './store.ts'
 import { PausePointForm } from './PausePointForm.tsx'
-import { swapPausePointContents, listPausePoints, type ListedPausePoint } from './placement.ts'
+import { swapPausePointContents, listPausePoints, type ListedPausePoint, hasSameAnchor } from './placement.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
 import { microsToMs } from '#core/engine/protocol.ts'
 import { showPausePoint } from './navigation.ts'
@@ -46,7 +46,7 @@ export function PausePointList({ isStandalone = false }: StopListProps) {
       {drafts
         .filter(({ of }) => stops.every(({ key }) => key !== of))
         .map((draft) => {
-          const [anchor] = draft.places
+          const anchor = draft.places.find(({ when }) => hasSameAnchor(when, draft.when))
           return (
             <section key={draft.of} className="mb-3 rounded-card border-[1.5px] border-ink bg-bg px-3">
               <h3 className="pt-2 text-16 font-semibold">{newTitle(anchor?.time)}</h3>
@@ -54,7 +54,7 @@ export function PausePointList({ isStandalone = false }: StopListProps) {
             </section>
           )
         })}
-      {stops.length === 0 && <NoStops />}
+      {stops.length === 0 && drafts.length === 0 && <NoStops />}
       <ol>
         {stops.map((listed, position) => (
           <StopRow
@@ -153,7 +153,7 @@ function StopRow({ listed, number, isStandalone, draft, onEarlier, onLater }: St
           <span key={detail}>{detail}</span>
         ))}
       </p>
-      <p className="line-clamp-2 text-16 wrap-anywhere">{stop.say}</p>
+      <p className="line-clamp-2 text-16 wrap-anywhere">{stop.say || stop.ask}</p>
       {mayBeUntrue && (
         <p className="flex flex-wrap items-center gap-x-2 text-14">
           This text was written before the run was changed. Is it still true?

@@ -75,7 +75,8 @@ export function countAnswerInputs({ answers }: PausePointDraft): number {
 export function validateDraft(draft: PausePointDraft): DraftErrors {
   const { options = [], ask } = draftToPausePoint(draft)
   const answers = ask === undefined ? undefined : validateAnswers(options)
-  return { ...(isBlank(draft.say) && { say: 'Enter a caption.' }), ...(answers !== undefined && { answers }) }
+  const isEmpty = isBlank(draft.say) && ask === undefined
+  return { ...(isEmpty && { say: 'Enter a caption or a question.' }), ...(answers !== undefined && { answers }) }
 }
 
 function validateAnswers(options: NonNullable<PausePoint['options']>): string | undefined {

@@ -9,12 +9,13 @@ import { type ListedPausePoint, getPausePointAnchors } from './placement.ts'
 import { assertXmlSafeText } from '#core/engine/primitives/xml-safe-text.ts'
 import { ScenarioError } from '#core/engine/scenario/errors.ts'
 import type { RunAnnotations } from '#core/engine/plan.ts'
+import { revealInspectorTab } from '#ui/state/actions/inspector.ts'
 
-type FocusField = 'say' | 'ask'
+type FocusField = 'say' | 'ask' | 'title'
 
 interface StopEditorState {
   readonly drafts: ReadonlyMap<Player, readonly PausePointDraft[]>
-  readonly focusRequest: { readonly stopKey: string; readonly field: FocusField } | null
+  readonly focusRequest: { readonly stopKey?: string; readonly field: FocusField } | null
 }
 
 /** The store of unsaved pause points. It is global so that they survive playback and switching tabs. */
@@ -42,6 +43,11 @@ export function usePausePointDrafts(): readonly PausePointDraft[] {
 
 export const useFocusRequest = (draft: PausePointDraft): FocusField | undefined =>
   useStopEditor(({ focusRequest }) => (focusRequest?.stopKey === draft.of ? focusRequest.field : undefined))
+
+export const requestTitleFocus = (): void => useStopEditor.setState({ focusRequest: { field: 'title' } })
+
+export const useIsTitleFocusRequested = (): boolean =>
+  useStopEditor(({ focusRequest }) => focusRequest?.field === 'title')
 
 export const clearFocusRequest = (): void => useStopEditor.setState({ focusRequest: null })
 
@@ -81,11 +87,8 @@ export const openPausePointForm = (
 /** Opens the list of pause points in the side panel, even in presentation mode, which normally hides it. */
 export function showPausePointEditor(): void {
   setCollapsibleOpen('stops', true)
-  useUiStore.setState(({ isPresenting, isInspectorOpen }) => ({
-    tab: 'script',
-    drawer: null,
-    isInspectorOpen: isInspectorOpen || isPresenting,
-  }))
+  useUiStore.setState({ drawer: null })
+  revealInspectorTab('script')
 }
 
 /** Reopens the forms for pause points that were open when the page was closed. Skips invalid ones. */

@@ -1,5 +1,5 @@
 import { locateAllPausePoints } from '#runtime/player/position.ts'
-import { showPausePointEditor } from '#features/teach/pause-points/store.ts'
+import { prepareDemo } from '#features/teach/pause-points/demo.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { SideDrawer } from '#ui/components/SideDrawer.tsx'
 import { TitledSection } from '#ui/components/TitledSection.tsx'
@@ -24,7 +24,7 @@ export function PausePointsDrawer() {
         </p>
         <PausePointButtons onNavigate={close} />
         <p className="mt-5 mb-3 text-14">Add your own pause points, with captions, questions and private notes.</p>
-        <Button variant="outline" onClick={showPausePointEditor}>
+        <Button variant="outline" onClick={() => prepareDemo(player)}>
           Prepare a demo
         </Button>
       </TitledSection>

@@ -2,9 +2,15 @@ import { formatTime } from '#view-model/scene/text/format.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { TitledSection } from '#ui/components/TitledSection.tsx'
 import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
-import { openNewPausePointForm, annotateRunOrToast } from '#features/teach/pause-points/store.ts'
+import {
+  openNewPausePointForm,
+  annotateRunOrToast,
+  clearFocusRequest,
+  useIsTitleFocusRequested,
+  usePausePointDrafts,
+} from '#features/teach/pause-points/store.ts'
 import { PausePointList } from '#features/teach/pause-points/PausePointList.tsx'
-import { useMemo } from 'react'
+import { useMemo, useEffect, useRef } from 'react'
 import { CommitOnBlurTextField } from '#ui/components/form-fields.tsx'
 import { ShareLinkBox } from '#features/share/link/ShareLinkBox.tsx'
 import { downloadScenario } from '#features/share/panel/scenario-download.ts'
@@ -26,13 +32,30 @@ export function PausePointsPanel() {
   usePlayerState()
   const rename = (title: string) =>
     title !== '' && annotateRunOrToast(player, { title }, `Renamed the demo to “${title}”.`)
+  const isAdding = usePausePointDrafts().some(({ of }) => of === '')
+
+  const titleRow = useRef<HTMLDivElement>(null)
+  const isFocusRequested = useIsTitleFocusRequested()
+  useEffect(() => {
+    if (!isFocusRequested) return undefined
+    // The menu or drawer that opened this panel first returns the focus to its button.
+    const frame = requestAnimationFrame(() => {
+      const input = titleRow.current?.querySelector('input')
+      input?.focus()
+      input?.select()
+      titleRow.current?.scrollIntoView({ block: 'start' })
+      clearFocusRequest()
+    })
+    return () => cancelAnimationFrame(frame)
+  }, [isFocusRequested])
+
   return (
     <>
-      <div className="mb-6">
+      <div ref={titleRow} className="mb-3">
         <CommitOnBlurTextField label="Title" value={player.run().plan.scenario.title} onChange={rename} />
       </div>
       <TitledSection title="Pause points">
-        <p className="mb-3 text-14">
+        <p hidden={isAdding} className="mb-3 text-14">
           Start playback and inject the faults you want to show. Add a pause point wherever you want to explain
           something or ask a question.
         </p>
@@ -66,8 +89,7 @@ function ShareDemo() {
   return (
     <TitledSection title="Share and present">
       <p className="mb-2 text-14 text-muted">
-        The link, QR code and file all open at the start of the run. After the last pause point and the last event,
-        playback fast-forwards to the end.
+        The link, QR code and file all open at the start of the run. Playback fast-forwards through long waits.
       </p>
       {result && 'link' in result && <ShareLinkBox link={result.link} title={run.plan.scenario.title} />}
       {result && 'problem' in result && <p className="text-14">{result.problem}</p>}

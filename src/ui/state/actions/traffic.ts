@@ -4,20 +4,22 @@ import { loadSandboxTraffic } from '../sandbox-loader.ts'
 import { useTrafficSetting } from '../traffic-setting.ts'
 import { useUiStore } from '../ui-store.ts'
 
-/** Ends the wait for playback, by player. */
-const cancellations = new WeakMap<Player, () => void>()
+/** The traffic that waits for playback, by player. */
+const pending = new WeakMap<Player, { readonly cancel: () => void; readonly add: () => void }>()
+
+/** Adds the traffic for a fault that was injected during a pause, without waiting for playback. */
+export const addPendingTraffic = (player: Player): void => pending.get(player)?.add()
 
 /** Follows the fault or repair that the user has just injected with traffic, as soon as the run plays. */
 export async function followWithTraffic(player: Player): Promise<void> {
   const action = findLatestAction(player)
   const sandbox = await loadSandboxTraffic(player.run().plan)
-  cancellations.get(player)?.()
+  pending.get(player)?.cancel()
 
-  const follow = () => {
-    // The user may have undone the action, or may still be placing faults.
-    const isWaiting = player.getState().status !== 'playing' && sandbox.traffic !== 'rerun'
-    if (isWaiting || findLatestAction(player) !== action) return
-    cancellations.get(player)?.()
+  const add = () => {
+    // The user may have undone the action.
+    if (findLatestAction(player) !== action) return
+    cancel()
     if (!useTrafficSetting.getState().isOn) return
 
     const editCount = player.session().past.length
@@ -26,13 +28,18 @@ export async function followWithTraffic(player: Player): Promise<void> {
     if (toast?.editCount === editCount)
       useUiStore.setState({ toast: { ...toast, editCount: player.session().past.length } })
   }
+  const follow = () => {
+    // During a pause, the user may still be placing faults.
+    if (player.getState().status === 'playing' || sandbox.traffic === 'rerun') add()
+  }
+
   // A listener must not change the player while it is still notifying the others.
-  const unsubscribe = player.subscribe(() => queueMicrotask(() => cancellations.get(player) === cancel && follow()))
+  const unsubscribe = player.subscribe(() => queueMicrotask(() => pending.get(player)?.cancel === cancel && follow()))
   const cancel = () => {
     unsubscribe()
-    cancellations.delete(player)
+    pending.delete(player)
   }
-  cancellations.set(player, cancel)
+  pending.set(player, { cancel, add })
   follow()
 }
 

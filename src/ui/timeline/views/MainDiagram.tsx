@@ -5,6 +5,7 @@ import type { Player } from '#runtime/player/player.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer, useWorkspace } from '#ui/state/usePlayer.ts'
 import { SpaceTimeView } from '../spacetime/SpaceTimeView.tsx'
+import { hasSameEvents } from '#runtime/player/pacer.ts'
 
 /** The diagram of a scenario with `stage.diagram`. It is small while the graph is the main figure. */
 export function MainDiagram({ isSmall }: { isSmall: boolean }) {
@@ -30,7 +31,7 @@ function pauseWhileIdle(player: Player): () => void {
   let mustResume = false
   const update = () => {
     const { status, at } = player.getState()
-    const isChangedWhileIdle = idleSince !== undefined && player.run().plan !== plan
+    const isChangedWhileIdle = idleSince !== undefined && !hasSameEvents(player.run().plan, plan)
     plan = player.run().plan
     idleSince = player.world().idleSince
     if (!isEndlessRun(plan)) return

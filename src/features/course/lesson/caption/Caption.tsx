@@ -3,7 +3,7 @@ import type { Player } from '#runtime/player/player.ts'
 import { getPlacedFault } from '#runtime/player/session.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
-import { getUserEditsUpTo } from '#core/engine/scenario/user-edits.ts'
+import { getUserEditsUpTo, isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
 import { GoalStatusBar, useLearnerGoalText, GoalHint } from '../goal/GoalStatusBar.tsx'
@@ -11,10 +11,11 @@ import { getCurrentGoal } from '../goal/current-goal.ts'
 import { useIsGoalHintOpen } from '../store.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer, usePlayerState, usePlayerSelector, useSandboxSlug, useWorkspace } from '#ui/state/usePlayer.ts'
-import { findExplainedEdit, type ExplainedEdit } from '#view-model/narration/explained-edit.ts'
+import { findExplainedEdit, type ExplainedEdit, getExplainedPlan } from '#view-model/narration/explained-edit.ts'
 import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
 import { CaptionBox, useScrollToCaption } from './CaptionBox.tsx'
 import { ShowFixButton } from '../ShowFixButton.tsx'
+import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
 
 const EditEffectCaption = lazyComponent(() => import('../counterfactual/EditEffectCaption.tsx'), 'EditEffectCaption')
 const ResultCaption = lazyComponent(() => import('../counterfactual/ResultCaption.tsx'), 'ResultCaption')
@@ -51,7 +52,10 @@ function findEditKey(player: Player): string | undefined {
 function findSandboxEdit(player: Player): ExplainedEdit | undefined {
   const { plan } = player.run()
   if (!isEndlessRun(plan)) return undefined
-  return findExplainedEdit(plan, player.getState().at, getPlacedFault(player.session())?.at)
+
+  // A result would give away the answer to a demo's question.
+  if (isUneditedRun(plan) && isOutcomeHidden(player)) return undefined
+  return findExplainedEdit(getExplainedPlan(plan), player.getState().at, getPlacedFault(player.session())?.at)
 }
 
 function NarrationCaption() {

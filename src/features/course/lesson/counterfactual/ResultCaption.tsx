@@ -1,11 +1,11 @@
-import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
+import { getUserScriptEdits, getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { getShownRunEntry } from '#runtime/player/run-list.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { interventionIcons } from '#ui/timeline/lanes/intervention-icons.ts'
 import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
-import type { ExplainedEdit } from '#view-model/narration/explained-edit.ts'
+import { getExplainedPlan, type ExplainedEdit } from '#view-model/narration/explained-edit.ts'
 import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
 import { buildResultCaption, buildStaleCaption, type ResultCaptionModel } from './result-caption.ts'
@@ -15,12 +15,14 @@ import { getFaultsKey, useFaultAnswer } from './useFaultAnswer.ts'
 export function ResultCaption(explained: ExplainedEdit) {
   const { player, sharedScript } = useWorkspace()
   const { answer, isStale } = useFaultAnswer(explained)
-  const getEdit = () => getUserScriptEdits(player.run().plan)[explained.index]
+  const getEdit = () => getUserScriptEdits(getExplainedPlan(player.run().plan))[explained.index]
   const { tone, heading, text, detail, result } = usePlayerSelector((): ResultCaptionModel => {
     const edit = getEdit()
     if (!edit) return getPlayerCaption(player)
     if (isStale) return buildStaleCaption(player, edit, answer)
-    return buildResultCaption(player, edit, answer, sharedScript?.includes(edit.intervention) === true)
+
+    const isAuthored = !getAddedInterventions(player.run().plan).includes(edit.intervention)
+    return buildResultCaption(player, edit, answer, isAuthored || sharedScript?.includes(edit.intervention) === true)
   })
 
   const isMain = result?.line === 'text'

@@ -8,7 +8,7 @@ import { runInWorker } from '#ui/browser/workers.ts'
 import { callResultWorker, enqueueResultJob, getRunKey } from '#ui/state/result-worker.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '#ui/state/usePlayer.ts'
 import type { FaultAnswer } from '#view-model/narration/counterfactual/results/answer.ts'
-import type { ExplainedEdit } from '#view-model/narration/explained-edit.ts'
+import { getExplainedPlan, type ExplainedEdit } from '#view-model/narration/explained-edit.ts'
 
 export const getFaultsKey = memoizeWeak(({ script }: RunPlan) => JSON.stringify(script.filter(isFaultOrRepair)))
 
@@ -47,7 +47,7 @@ export function useFaultAnswer({ index, lastIndex }: ExplainedEdit): FoundAnswer
       if (!isCurrent()) return
       const asked = player.run().plan
       // A run that is too large to compare keeps its narration.
-      const answer = await findAnswer(asked, { index, lastIndex }).catch(() => undefined)
+      const answer = await findAnswer(getExplainedPlan(asked), { index, lastIndex }).catch(() => undefined)
       // While the pointer moves, no answer is still current when it arrives.
       if (isCurrent() || player.getState().isPreview) setFound({ plan: asked, index, lastIndex, answer })
     })
