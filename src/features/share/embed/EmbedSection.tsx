@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { Select, Checkbox } from '#ui/components/Select.tsx'
 import { TitledSection } from '#ui/components/TitledSection.tsx'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { CopyableTextBox } from '#features/share/link/ShareLinkBox.tsx'
 import { shareLinkDeployment } from '#features/share/link/share-url.ts'
 import { buildEmbedSnippet } from './snippet.ts'
@@ -13,14 +13,14 @@ const themes = [
 ] as const
 
 export function EmbedSection({ link }: { link: string }) {
-  const { origin } = useWorkspace()
+  const title = usePlayerSelector((player) => player.run().plan.scenario.title)
   const [options, setOptions] = useState<EmbedOptions>({ hasControls: true, shouldAutoplay: false, theme: '' })
   // This page has no URL that another page could embed.
   if (shareLinkDeployment.reach === 'nowhere') return null
 
   const change = (patch: Partial<EmbedOptions>) => setOptions({ ...options, ...patch })
   const url = buildEmbedUrl(shareLinkDeployment.url, link, options)
-  const code = buildEmbedSnippet(url, `${origin.title} · Faultline`)
+  const code = buildEmbedSnippet(url, `${title} · Faultline`)
   return (
     <TitledSection title="Embed">
       <p className="text-14">

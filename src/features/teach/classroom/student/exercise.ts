@@ -15,6 +15,7 @@ import { markWorkspaceSaved } from '#features/share/saved-work/unsaved-changes.t
 import { showOpenError } from '#features/share/link/link-checks.ts'
 import { usePhoneStore, useStudentViewStore, type ReceivedRoomExercise } from './phone-store.ts'
 import { workStorageItem } from '#ui/state/work-storage.ts'
+import { getWorkspaceTitle } from '#ui/state/shared-workspace.ts'
 
 /** Opens the room's exercises on a phone, and keeps the student's work on each while something else is shown. */
 
@@ -118,7 +119,7 @@ export async function openRoomExercise(exercise: ReceivedRoomExercise, current: 
     const known = workspaces.get(exercise.id)
     const workspace = known && !mayBeOutdated(known) ? known : await loadExercise(exercise)
     workspaces.set(exercise.id, workspace)
-    addToList(exercise, workspace.origin.title)
+    addToList(exercise, getWorkspaceTitle(workspace))
     return workspace
   }
   if (findRoomExercise(current)?.id !== exercise.id || mayBeOutdated(current)) await opener.workspace(open)
