@@ -28,7 +28,7 @@ import {
   type PausingMode,
 } from './pause-points.ts'
 import { findNotableMoments } from './notable-moments.ts'
-import { extendPastScript } from '../settled-time.ts'
+import { extendPastScript } from './settled-time.ts'
 
 /** An answer to a stop's question: the index of an option, or `'skip'` to see the outcome without answering. */
 export type PausePointAnswer = number | 'skip'

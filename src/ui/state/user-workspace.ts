@@ -6,7 +6,7 @@ import { assertKnownCheckIds } from '#runtime/verdicts.ts'
 import { simulateRunWithProgress, runTimeSliced } from './scheduling/time-slicing.ts'
 import { createTimeSlicedRun } from './scheduling/time-sliced-run.ts'
 import type { Workspace } from './workspace.ts'
-import { extendPastScript } from '#runtime/settled-time.ts'
+import { extendPastScript } from '#runtime/player/settled-time.ts'
 
 /** Creates a workspace for a scenario that the user built. Throws a `ScenarioError` if it is invalid. */
 export async function createUserWorkspace(

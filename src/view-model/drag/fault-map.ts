@@ -12,7 +12,7 @@ import { formatList, formatTime, getNodeName } from '#view-model/scene/text/form
 import type { MovableFault } from './faults.ts'
 import { getGaps, type Gap } from './gaps.ts'
 import { drawRun, Ruler, type DrawnRun, type Span, type Track } from './ruler.ts'
-import { findSettledTime } from '#runtime/settled-time.ts'
+import { findSettledTime } from '#runtime/player/settled-time.ts'
 
 /** A fault map shows what one more fault would cause, for each place at which the user can put it. */
 

@@ -16,7 +16,7 @@ import type { SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinat
 import { setPin } from '#view-model/scene/spacetime/pins.ts'
 import type { MovableFault } from './faults.ts'
 import { drawRun, Ruler, type Placement } from './ruler.ts'
-import { findSettledTime } from '#runtime/settled-time.ts'
+import { findSettledTime } from '#runtime/player/settled-time.ts'
 
 /** The run with the fault at one place. */
 interface Attempt {
