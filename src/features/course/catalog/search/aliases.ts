@@ -28,6 +28,7 @@ export const pageSearchAliases: Readonly<Record<string, string>> = {
   '/scenarios/raft-partial-partition/': 'CheckQuorum, pre-vote',
   '/scenarios/gossip-and-anti-entropy/': 'flooding',
   '/scenarios/quorums-and-linearizability/': 'ABD, Attiya–Bar-Noy–Dolev, atomic register',
+  '/scenarios/write-concern/': 'lost write',
   '/scenarios/sloppy-quorums/': 'hinted handoff',
   '/scenarios/cap-theorem/': 'Brewer’s theorem',
   '/scenarios/non-repeatable-reads/':

@@ -154,3 +154,7 @@ test('the name of a scenario finds it', () => {
   const isFound = (id: string) => searchSite(getScenarioName(id)).hits.some((hit) => hit.id === id)
   expect(scenarioIds.filter((id) => !isFound(id))).toEqual([])
 })
+
+test.each(['split brain', 'lost write'])('“%s” finds Write concern', (query) => {
+  expect(searchSite(query).hits.map(({ path }) => path)).toContain('/scenarios/write-concern/')
+})

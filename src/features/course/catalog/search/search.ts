@@ -145,10 +145,11 @@ const getHit = (id: string, match: SiteSearchHit['match'] = 'text'): readonly Si
   return entry ? [{ ...entry, match }] : []
 }
 
-/** Adds to the search results the scenarios of each algorithm whose name matches the query. */
+/** Adds to the search results the scenarios of each algorithm whose name or keyword matches the query. */
 function withScenarios(hits: readonly SiteSearchHit[]): readonly SiteSearchHit[] {
+  const meant = hits.filter((hit) => isNamed(hit) || hit.matchedPhrase !== undefined)
   const ids = algorithmsInCourseOrder
-    .filter((item) => hits.some((hit) => isNamed(hit) && hit.id === getAlgorithmPath(item)))
+    .filter((item) => meant.some((hit) => hit.id === getAlgorithmPath(item)))
     .flatMap(({ scenarios }) => scenarios)
   return [...hits, ...ids.filter((id) => hits.every((hit) => hit.id !== id)).flatMap((id) => getHit(id))]
 }

@@ -11,7 +11,7 @@ import { createRewoundCopy, getWorkspaceTitle } from '#ui/state/shared-workspace
 import { hasUserChanges } from '#features/share/saved-work/unsaved-changes.ts'
 import { createWorkspaceLink } from '#features/share/link/workspace-link.ts'
 import { useWorkspace } from '#ui/state/usePlayer.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+import { type Workspace, openPresetScenario } from '#ui/state/workspace.ts'
 import { showOpenError } from '#features/share/link/link-checks.ts'
 import { isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
 import { codingChallenges } from '#content/challenges/registry.ts'
@@ -26,6 +26,7 @@ import { addAndEditPart, PART_DRAG_TYPE, type DraggedPart } from './PartList.tsx
 import { addLecturePart, useLectureEditor } from './store.ts'
 import { readSlideImage } from './image-file.ts'
 import { PartNumberBadge } from './PartRow.tsx'
+import { getScenarioPath, recordingIds } from '#content/scenario-registry.ts'
 
 const sandboxSlugsByPath = new Map(algorithmCatalog.map((entry) => [getAlgorithmPath(entry), entry.slug]))
 
@@ -40,6 +41,15 @@ export function PartPicker({ field }: { field: RefObject<HTMLInputElement | null
         },
       ]
     : scenarioGroups.map(({ chapter, items }) => ({ title: chapter.title, cards: items }))
+
+  const findHit = (path: string | undefined) => found?.hits.find((hit) => hit.path === path)
+  const challenges = codingChallenges.filter(({ path }) => !found || findHit(path))
+  const recordings = recordingIds.flatMap((id) => {
+    const hit = findHit(getScenarioPath(id))
+    return hit ? { id, title: hit.title } : []
+  })
+  const isEmpty = sections[0]?.cards.length === 0 && challenges.length === 0 && recordings.length === 0
+
   const showSandboxes = () => {
     // The space lets the user type an algorithm's name next.
     setQuery('sandbox ')
@@ -53,7 +63,7 @@ export function PartPicker({ field }: { field: RefObject<HTMLInputElement | null
       </div>
       {!found && <SlidePicker onShowSandboxes={showSandboxes} />}
       {!found && <OpenWorkspacePicker />}
-      {found && sections[0]?.cards.length === 0 && <p className="pt-6 text-muted">No scenarios match your search.</p>}
+      {isEmpty && <p className="pt-6 text-muted">No scenarios match your search.</p>}
       {sections
         .filter(({ cards }) => cards.length > 0)
         .map(({ title, cards }) => (
@@ -66,7 +76,8 @@ export function PartPicker({ field }: { field: RefObject<HTMLInputElement | null
             </ul>
           </section>
         ))}
-      {!found && <ChallengePicker />}
+      {recordings.length > 0 && <RecordingPicker recordings={recordings} />}
+      {challenges.length > 0 && <ChallengePicker challenges={challenges} />}
     </section>
   )
 }
@@ -188,7 +199,29 @@ function OpenWorkspacePicker() {
 const createPart = async (workspace: Workspace): Promise<LecturePart> =>
   preloadPartInfo({ run: await createWorkspaceLink(createRewoundCopy(workspace), { keepsNotes: true }) })
 
-const ChallengePicker = () => (
+function RecordingPicker({ recordings }: { recordings: readonly Pick<PartCard, 'id' | 'title'>[] }) {
+  const add = async (id: string, title: string) => addLecturePart(await createPart(await openPresetScenario(id)), title)
+  return (
+    <section className="pt-6">
+      <h3 className="text-18 font-bold">Recordings</h3>
+      <ul className="flex flex-wrap gap-2 py-3 text-14">
+        {recordings.map(({ id, title }) => (
+          <li key={id}>
+            <Button
+              variant="outline"
+              aria-label={`Add ${title}`}
+              onClick={() => void add(id, title).catch(showOpenError)}
+            >
+              {title}
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+const ChallengePicker = ({ challenges }: { challenges: readonly CodingChallenge[] }) => (
   <section className="pt-6">
     <h3 className="text-18 font-bold">Challenges</h3>
     <p className="max-w-prose text-14 text-muted">
@@ -200,7 +233,7 @@ const ChallengePicker = () => (
       graded work, consider writing your own challenge file.
     </p>
     <ul className="flex flex-wrap gap-2 py-3 text-14">
-      {codingChallenges.map((challenge) => (
+      {challenges.map((challenge) => (
         <li key={challenge.id}>
           <Button
             variant="outline"
