@@ -45,7 +45,7 @@ const annotationsOf = (workspace: Workspace) => ({
 })
 
 test('a link refers to the base scenario, stays short and keeps the title and stops', async () => {
-  const link = await createWorkspaceLink(await createAnnotatedRun())
+  const link = await createWorkspaceLink(await createAnnotatedRun(), { keepsNotes: true })
   expect(decodeRunLink(link).base).toEqual({ preset: 'E1' })
   expect(link.length).toBeLessThan(MAX_CONVENIENT_LINK_LENGTH / 2)
   expect(annotationsOf(await openLinkedWorkspace(link))).toEqual({ title, stops })
@@ -111,8 +111,9 @@ const stopsOf = ({ player }: Workspace) => listPausePoints(player.run()).map(({ 
 
 /** Ways to export a run and open it again. */
 const roundTrips: Readonly<Record<string, (workspace: Workspace) => Promise<Workspace>>> = {
-  'its link': async (workspace) => openLinkedWorkspace(await createWorkspaceLink(workspace)),
-  'a lecture': async (workspace) => openLecturePart({ run: await createWorkspaceLink(createRewoundCopy(workspace)) }),
+  'its full link': async (workspace) => openLinkedWorkspace(await createWorkspaceLink(workspace, { keepsNotes: true })),
+  'a lecture': async (workspace) =>
+    openLecturePart({ run: await createWorkspaceLink(createRewoundCopy(workspace), { keepsNotes: true }) }),
   'saved work': (workspace) => restoreWorkspace(serializeWorkspace(workspace), 'slot'),
   'a scenario file': ({ player, isPreset }) =>
     openFileText(JSON.stringify(toStandaloneScenario(runToSharedScenario(player.run()), isPreset)), 'demo.json'),

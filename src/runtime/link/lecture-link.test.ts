@@ -16,6 +16,7 @@ const createLink = (scenario: Partial<Scenario>) =>
   createShareLink(
     { origin, isPreset: true, scenario: { ...origin, ...scenario }, protocolVersion: 2, checksum: 'K7QX' },
     protocol,
+    { keepsNotes: true },
   )
 /** Returns the stops with `change` applied to the last one. */
 const withLast = (change: Partial<PausePoint>) =>
@@ -38,7 +39,7 @@ test('a lecture round-trips through its link', () => {
       { run: createLink({ seed: 9 }) },
     ],
   }
-  expect(decodeLectureLink(encodeLectureLink(lecture))).toEqual(lecture)
+  expect(decodeLectureLink(encodeLectureLink(lecture, { keepsNotes: true }))).toEqual(lecture)
 })
 
 describe('edited stops round-trip through a stop diff', () => {
