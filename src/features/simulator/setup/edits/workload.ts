@@ -135,10 +135,11 @@ export function fillMissingRequestArgs(
   // Prefer the last server, because the first often has a special role.
   const key = isKeyValid ? spec.key : serverArgument.in === 'pair' ? choices[0] : choices.at(-1)
   const repeats = spec.every !== undefined || spec.poissonPerSecond !== undefined
+  const requests = [...(scenario.workload ?? []), ...scenario.script.filter((entry) => entry.do === 'op')]
   const needsValue = takes.includes('value') && spec.value === undefined && !repeats
   return {
     ...spec,
     ...(key !== undefined && { key }),
-    ...(needsValue && { value: operation.exampleValue ?? nextUniqueWriteValue(operation, scenario.workload ?? []) }),
+    ...(needsValue && { value: operation.exampleValue ?? nextUniqueWriteValue(operation, requests) }),
   }
 }

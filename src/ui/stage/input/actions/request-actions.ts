@@ -154,7 +154,10 @@ function buildOperationFields(
   const key = usable(keysIn(ops)).at(-1) ?? usable(keysIn(plan.workload))[0] ?? 'x'
   const keyField: FormFieldSpec =
     serverField?.name === 'key' ? serverField : { name: 'key', label: 'Key', kind: 'text', value: key }
-  const value = operation.exampleValue ?? nextUniqueWriteValue(operation, ops)
+  // A compare-and-set expects a value that has been written already.
+  const scheduled =
+    operation.semantics === 'cas' ? [] : [...plan.workload, ...plan.script.filter((entry) => entry.do === 'op')]
+  const value = operation.exampleValue ?? nextUniqueWriteValue(operation, [...ops, ...scheduled])
   const valueField = (name: string, label: string, initial: number | string) =>
     ({ name, label, kind: 'value', value: String(initial) }) as const
   const valueFields =
