@@ -12,6 +12,7 @@ import { recordStepDone } from '#features/course/path/storage.ts'
 import { findTaskAnswer, getShownAnswer, useTaskAnswers } from './task-progress.ts'
 import { useAlgorithmSandbox } from './useAlgorithmSandbox.ts'
 import { getUserPausePoints } from '#runtime/player/pause-points.ts'
+import { usePausePointDrafts } from '#features/teach/pause-points/store.ts'
 import './try-this.css'
 
 /** A sandbox's three tasks. The compact form, for a phone, shows one at a time. */
@@ -20,7 +21,8 @@ export function TryThis({ isCompact = false }: { isCompact?: boolean }) {
   const sandbox = useAlgorithmSandbox()
   // The tasks could give away the answer to a demo's question, and “Show me” would replace its run.
   const isDemo = usePlayerSelector((player) => getUserPausePoints(player.run().plan).length > 0)
-  return sandbox && !isDemo && <TaskList key={slug} {...{ slug, sandbox, isCompact }} />
+  const isWritingDemo = usePausePointDrafts().length > 0
+  return sandbox && !isDemo && !isWritingDemo && <TaskList key={slug} {...{ slug, sandbox, isCompact }} />
 }
 
 /** Loads the space-time diagram's model only for a sandbox that has a task in the diagram. */

@@ -49,6 +49,15 @@ export function PausePointsPanel() {
     return () => cancelAnimationFrame(frame)
   }, [isFocusRequested])
 
+  // The panel is much shorter without the form, so it would otherwise be scrolled past the link.
+  const shareSection = useRef<HTMLDivElement>(null)
+  const wasAdding = useRef(isAdding)
+  useEffect(() => {
+    const isFirst = player.run().plan.scenario.stops?.length === 1
+    if (wasAdding.current && !isAdding && isFirst) shareSection.current?.scrollIntoView({ block: 'start' })
+    wasAdding.current = isAdding
+  }, [player, isAdding])
+
   return (
     <>
       <div ref={titleRow} className="mb-3">
@@ -60,14 +69,16 @@ export function PausePointsPanel() {
           something or ask a question.
         </p>
         <div className="mb-3 flex flex-wrap items-center gap-x-3">
-          <Button variant="filled" onClick={() => openNewPausePointForm(player)}>
-            Add a pause point here
+          <Button variant={isAdding ? 'link' : 'filled'} onClick={() => openNewPausePointForm(player)}>
+            {isAdding ? 'Use the current time' : 'Add a pause point here'}
           </Button>
           <CurrentTime />
         </div>
         <PausePointList />
       </TitledSection>
-      <ShareDemo />
+      <div ref={shareSection}>
+        <ShareDemo />
+      </div>
     </>
   )
 }

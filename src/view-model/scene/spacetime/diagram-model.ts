@@ -168,9 +168,9 @@ export function getSpaceTimeDiagram(
   return diagram
 }
 
-/** Only a sandbox's opening run is shown in advance. What follows the user's own change is for the user to predict. */
+/** Only a sandbox's opening run is shown in advance. The user predicts what follows a change, or a demo's question. */
 export const hasPreview = (plan: RunPlan): boolean =>
-  Boolean(plan.scenario.sandbox && plan.scenario.stage?.diagram) && isUneditedRun(plan)
+  Boolean(plan.scenario.sandbox && plan.scenario.stage?.diagram) && isUneditedRun(plan) && !plan.scenario.stops?.length
 
 const MAX_PREVIEW_STEPS = 1000
 
