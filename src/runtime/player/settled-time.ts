@@ -14,7 +14,11 @@ const MAX_EXTENSION_SECONDS = 3600
  * Returns the time by which the consequences of a fault at `from` have shown: the end of a scenario, or in a sandbox
  * the time just after the last event that is not a repetition. Heartbeats and retries may go on forever.
  */
-export function findSettledTime({ plan, timeline }: Pick<Run, 'plan' | 'timeline'>, from: Micros): Micros {
+export function findSettledTime(
+  { plan, timeline }: Pick<Run, 'plan' | 'timeline'>,
+  from: Micros,
+  quietSeconds = QUIET_SECONDS,
+): Micros {
   if (!isEndlessRun(plan)) return plan.endsAt
 
   const second = msToMicros(plan.pace)
@@ -22,8 +26,8 @@ export function findSettledTime({ plan, timeline }: Pick<Run, 'plan' | 'timeline
   const seen = new Set<string>()
   let lastAt = from
   let scannedAt = from - 1
-  while (scannedAt < Math.min(lastAt + QUIET_SECONDS * second, limit)) {
-    const until = lastAt + QUIET_SECONDS * second
+  while (scannedAt < Math.min(lastAt + quietSeconds * second, limit)) {
+    const until = lastAt + quietSeconds * second
     timeline.advanceTo(until)
     const [first, last] = [scannedAt, until].map((at) => timeline.traceCount(timeline.momentAt(at)))
     for (const event of timeline.trace.slice(first, last)) {
@@ -47,7 +51,8 @@ export function extendPastScript(run: Run): Run {
   const last = plan.script.findLast(({ atMs }) => msToMicros(atMs) <= horizon)
   if (!last || !isEndlessRun(plan)) return run
 
-  const settledAt = findSettledTime(run, msToMicros(last.atMs))
+  // A consequence may follow a long silence, such as a client's timeout.
+  const settledAt = findSettledTime(run, msToMicros(last.atMs), MAX_SECONDS)
   return run.extendPast(Math.min(settledAt, run.timeline.limitAt))
 }
 
