@@ -1,3 +1,4 @@
+// @vitest-environment happy-dom
 import { expect, test } from 'vitest'
 import { openPresetScenario } from '#ui/state/workspace.ts'
 import { openNewPausePointForm, restorePausePointDrafts, setPausePointDraft, getPausePointDrafts } from './store.ts'
