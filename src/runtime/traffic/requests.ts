@@ -75,10 +75,11 @@ export function findNextCount(
 ): number {
   const scheduled = [...(plan.scenario.workload ?? []), ...plan.script.filter((entry) => entry.do === 'op')]
   const operations = [...scheduled, ...world.operations.map(({ op }) => op)]
-  const used = new Set(operations.map(({ value }) => value).filter((value) => value !== undefined))
+  // A value without a number, such as a transaction's steps, is meant to be repeated.
+  const used = new Set(operations.map(({ value }) => value).filter((value) => /\d/.test(JSON.stringify(value ?? null))))
 
   for (let next = count + 1; next <= count + 1 + used.size; next++) {
-    if (create(next).every(({ value }) => value === undefined || !used.has(value))) return next
+    if (create(next).every(({ value }) => !used.has(value))) return next
   }
   // The value does not depend on the number, as with the amount of a transfer.
   return count + 1
