@@ -12,6 +12,7 @@ import { isUnknownScenarioPath } from './run-paths.ts'
 import { RECORDING_FILE_PAGE } from '#features/algorithms/recordings/handover.ts'
 import { claimEntryForWorkspace, isAtWorkspaceEntry, pushEntry, replaceWorkspaceEntry } from './history.ts'
 import { getShownView, subscribeToShownView } from '#ui/state/link-view.ts'
+import type { LinkOptions } from '#runtime/link/speaker-notes.ts'
 
 const DEBOUNCE_MS = 400
 
@@ -39,24 +40,39 @@ function isAsOpened({ player, pristine }: Workspace): boolean {
   return isSameRun && (status === 'playing' || at === pristine.at)
 }
 
-const createShownLink = (workspace: Workspace) => createViewLink(workspace, getShownView(workspace.player))
+const createShownLink = (workspace: Workspace, options?: LinkOptions) =>
+  createViewLink(workspace, getShownView(workspace.player), options)
 
 /**
  * Returns the workspace's URL. It has a fragment only if the run or the playback position differs from what the path
  * alone opens. Returns `undefined` if the run is too large for a link (the share panel then offers a file).
  */
-async function getWorkspacePage(workspace: Workspace, createLink = createShownLink): Promise<string | undefined> {
+async function getWorkspacePage(
+  workspace: Workspace,
+  createLink: typeof createShownLink,
+  options?: LinkOptions,
+): Promise<string | undefined> {
   const { origin, variant } = getShownRunSource(workspace)
   const path = await getWorkspacePath(workspace)
   try {
-    const lecture = await getLectureUrlHash(workspace)
+    const lecture = await getLectureUrlHash(workspace, options)
     const isPristine = !lecture && isAsOpened(workspace) && workspace.player.session().movedNodes.length === 0
     if (isPristine) return variant === undefined ? path : `${path}?variant=${variant}`
-    return `${path}${lecture ?? (await createLink(workspace))}`
+    return `${path}${lecture ?? (await createLink(workspace, options))}`
   } catch (error) {
     if (!(error instanceof ShareLinkError)) throw error
     return origin.recording && RECORDING_FILE_PAGE
   }
+}
+
+/** Returns the workspace's URL for the address bar, the same URL with speaker notes, and its fragment if they differ. */
+async function getWorkspaceEntry(workspace: Workspace, createLink = createShownLink) {
+  const [page, fullPage] = await Promise.all([
+    getWorkspacePage(workspace, createLink),
+    getWorkspacePage(workspace, createLink, { keepsNotes: true }),
+  ])
+  const fullLink = fullPage === page ? undefined : fullPage?.match(/#.*/)?.[0]
+  return { page, fullPage, fullLink }
 }
 
 /** Saves the open run's URL in the browser history. With `isOwn`, a reload shows no third-party warning. */
@@ -64,14 +80,14 @@ async function updateWorkspaceEntry(workspace: Workspace, isOwn: boolean, isStal
   const { onboardingStep, isPresenting } = useUiStore.getState()
   if (onboardingStep === 'stage' || !isAtWorkspaceEntry()) return
 
-  const page = await getWorkspacePage(workspace)
+  const { page, fullPage, fullLink } = await getWorkspaceEntry(workspace)
   // After Back, the URL already names the page that is about to open.
   if (page === undefined || isStale() || !isAtWorkspaceEntry()) return
-  replaceWorkspaceEntry(page, isOwn)
+  replaceWorkspaceEntry(page, isOwn, fullLink)
 
   const { isWelcome, shareLinkHasCustomText } = workspace
   if (!page.startsWith('/scenarios/') || isWelcome || shareLinkHasCustomText || isPresenting) return
-  saveLastVisitedScenario(getShownRunSource(workspace).origin.id, page)
+  saveLastVisitedScenario(getShownRunSource(workspace).origin.id, fullPage ?? page)
 }
 
 /** Keeps the URL in sync with the workspace while playback is stopped, and in a sandbox always. Returns a cleanup function. */
@@ -116,6 +132,8 @@ export const saveWorkspaceEntry = (current: Workspace): Promise<void> =>
   updateWorkspaceEntry(current, !current.shareLinkHasCustomText)
 
 export async function pushWorkspaceEntry(workspace: Workspace): Promise<void> {
-  const page = workspace.isWelcome ? '/?welcome' : await getWorkspacePage(workspace, createLinkWithoutChecksum)
-  pushEntry(page ?? '/simulator/')
+  if (workspace.isWelcome) return pushEntry('/?welcome')
+
+  const { page = '/simulator/', fullLink } = await getWorkspaceEntry(workspace, createLinkWithoutChecksum)
+  pushEntry(page, fullLink)
 }

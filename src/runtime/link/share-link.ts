@@ -21,6 +21,7 @@ import { RecordingEditError } from '#core/engine/tape.ts'
 import { narrationFields } from '#core/engine/scenario/fields.ts'
 import { pick } from '#lib/omit.ts'
 import { isDefaultView, type LinkView } from './codec/view.ts'
+import type { LinkOptions } from './speaker-notes.ts'
 
 /** A fingerprint stored in a link, used on opening to detect whether the run still plays the same. */
 export interface RunFingerprint {
@@ -63,10 +64,11 @@ export interface ScenarioLoader {
 export const MAX_CONVENIENT_LINK_LENGTH = 1800
 
 /** Creates a share link for a run. Throws `ShareLinkError` if the run is too large. */
-export function createShareLink(run: RunToShare, protocol: Protocol): string {
+export function createShareLink(run: RunToShare, protocol: Protocol, options?: LinkOptions): string {
   const { origin, isPreset, variant, moment, movedNodes, protocolVersion, checksum, hasStaleText = false } = run
   if (origin.recording && !isPreset)
     throw new ShareLinkError('A recording does not fit in a link.', 'Send its file instead.')
+  const encode = (payload: LinkPayload) => encodeRunLink(payload, options)
   const base = resolveScenario(origin, variant, protocol)
   // Keep the built-in stops, so that the opened run can tell that they were written for a different run.
   const keepsBaseStops = isPreset && hasStaleText && !run.scenario.stops?.length
@@ -74,11 +76,11 @@ export function createShareLink(run: RunToShare, protocol: Protocol): string {
   const common = { ...(moment && { moment }), ...(movedNodes && { movedNodes }), protocolVersion, checksum }
   if (!edits) {
     const scenario = { ...toStandaloneScenario({ scenario: run.scenario, hasStaleText }, isPreset), expect: [] }
-    return encodeRunLink({ base: { scenario }, edits: {}, ...common })
+    return encode({ base: { scenario }, edits: {}, ...common })
   }
   const { stops, ...others } = edits
   const stopsDiff = stops && diffPausePoints(base.stops ?? [], stops)
-  return encodeRunLink({
+  return encode({
     base: isPreset ? { preset: origin.id } : { scenario: origin },
     ...(variant !== undefined && { variant }),
     ...(stopsDiff ? { edits: others, stopsDiff } : { edits }),
@@ -87,8 +89,8 @@ export function createShareLink(run: RunToShare, protocol: Protocol): string {
 }
 
 /** Returns a link that opens the same run with `view`. Throws `ShareLinkError` if it is too large. */
-export const addLinkView = (link: string, view: LinkView): string =>
-  isDefaultView(view) ? link : encodeRunLink({ ...decodeRunLink(link), view })
+export const addLinkView = (link: string, view: LinkView, options?: LinkOptions): string =>
+  isDefaultView(view) ? link : encodeRunLink({ ...decodeRunLink(link), view }, options)
 
 /** Opens a URL or link fragment. Throws `ShareLinkError` if it is invalid. The caller must compare the checksum. */
 export async function openShareLink(text: string, loader: ScenarioLoader): Promise<RunOpenedFromLink> {

@@ -14,9 +14,10 @@ import {
 import { Timeline } from '#core/engine/timeline.ts'
 import type { LinkView } from '#runtime/link/codec/view.ts'
 import { createPlayer } from '#runtime/player/player.ts'
+import type { LinkOptions } from '#runtime/link/speaker-notes.ts'
 
 /** Returns the URL hash for the displayed run and moment. Throws `ShareLinkError`, also if the run is too long. */
-export async function createWorkspaceLink(workspace: Workspace): Promise<string> {
+export async function createWorkspaceLink(workspace: Workspace, options?: LinkOptions): Promise<string> {
   const { timeline, plan } = workspace.player.run()
   try {
     // A run that the user extended has a larger step budget than the page that opens the link.
@@ -34,16 +35,17 @@ export async function createWorkspaceLink(workspace: Workspace): Promise<string>
       'Shorten the run, or reduce the number of requests.',
     )
   }
-  return createLinkWithChecksum(timeline.checksum(), workspace)
+  return createLinkWithChecksum(timeline.checksum(), workspace, options)
 }
 
 /** Creates a share link without simulating the run. The link has no checksum, so its replay is not verified. */
-export const createLinkWithoutChecksum = (workspace: Workspace): Promise<string> =>
-  createLinkWithChecksum('AAAA', workspace, 1)
+export const createLinkWithoutChecksum = (workspace: Workspace, options?: LinkOptions): Promise<string> =>
+  createLinkWithChecksum('AAAA', workspace, options, 1)
 
 export async function createLinkWithChecksum(
   checksum: string,
   workspace: Workspace,
+  options?: LinkOptions,
   protocolVersion?: number,
 ): Promise<string> {
   const { createShareLink } = await import('#runtime/link/share-link.ts')
@@ -64,6 +66,7 @@ export async function createLinkWithChecksum(
       checksum,
     },
     protocol,
+    options,
   )
 }
 
@@ -75,14 +78,17 @@ export const getRunChecksumIfCheap = (timeline: Timeline): string =>
   ignoreScenarioError(() => timeline.advanceChecksum(STEPS_IN_RENDER)) ? timeline.checksum() : ''
 
 /** Returns the URL hash that also opens `view`, and the comparison if there is one. Throws `ShareLinkError`. */
-export async function createViewLink(workspace: Workspace, view: LinkView): Promise<string> {
+export async function createViewLink(workspace: Workspace, view: LinkView, options?: LinkOptions): Promise<string> {
   const { addLinkView } = await import('#runtime/link/share-link.ts')
   const { runs, shown, beside } = workspace.player.getState()
-  const link = await createWorkspaceLink(workspace)
+  const link = await createWorkspaceLink(workspace, options)
   const other = beside && runs[beside.index]
-  if (!other) return addLinkView(link, view)
+  if (!other) return addLinkView(link, view, options)
 
   const { toLinkComparison } = await import('#ui/state/link-comparison.ts')
-  const otherLink = await createWorkspaceLink({ ...workspace, player: createPlayer({ run: other.run, runs, at: 0 }) })
-  return addLinkView(link, { ...view, comparison: toLinkComparison(runs, shown, beside.index, otherLink) })
+  const otherLink = await createWorkspaceLink(
+    { ...workspace, player: createPlayer({ run: other.run, runs, at: 0 }) },
+    options,
+  )
+  return addLinkView(link, { ...view, comparison: toLinkComparison(runs, shown, beside.index, otherLink) }, options)
 }

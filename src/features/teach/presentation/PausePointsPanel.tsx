@@ -2,11 +2,16 @@ import { formatTime } from '#view-model/scene/text/format.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { TitledSection } from '#ui/components/TitledSection.tsx'
 import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
-import { openNewPausePointForm, annotateRunOrToast } from '#features/teach/pause-points/store.ts'
+import {
+  openNewPausePointForm,
+  annotateRunOrToast,
+  clearFocusRequest,
+  useIsTitleFocusRequested,
+  usePausePointDrafts,
+} from '#features/teach/pause-points/store.ts'
 import { PausePointList } from '#features/teach/pause-points/PausePointList.tsx'
-import { useMemo } from 'react'
+import { useMemo, useEffect, useRef } from 'react'
 import { CommitOnBlurTextField } from '#ui/components/form-fields.tsx'
-import { MAX_QR_URL_BYTES, utf8ByteLength } from '#features/share/qr/encoder.ts'
 import { ShareLinkBox } from '#features/share/link/ShareLinkBox.tsx'
 import { downloadScenario } from '#features/share/panel/scenario-download.ts'
 import { toShareUrl } from '#features/share/link/share-url.ts'
@@ -16,6 +21,11 @@ import type { Workspace } from '#ui/state/workspace.ts'
 import { createRewoundCopy } from '#ui/state/shared-workspace.ts'
 import { isPresentedAlone, presentOpenRun } from '#features/teach/lecture/playback/slide-sync.ts'
 import { openSpeakerWindow } from './shortcuts.ts'
+import { withoutSpeakerNotes } from '#runtime/link/speaker-notes.ts'
+import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
+import { createWorkspaceLink } from '#features/share/link/workspace-link.ts'
+import { showOpenError } from '#features/share/link/link-checks.ts'
+import { copyToClipboard } from '#ui/browser/clipboard.ts'
 
 /** Lets a lecturer edit a run's title and pause points (stops), then share or present it. */
 export function PausePointsPanel() {
@@ -23,25 +33,53 @@ export function PausePointsPanel() {
   usePlayerState()
   const rename = (title: string) =>
     title !== '' && annotateRunOrToast(player, { title }, `Renamed the demo to “${title}”.`)
+  const isAdding = usePausePointDrafts().some(({ of }) => of === '')
+
+  const titleRow = useRef<HTMLDivElement>(null)
+  const isFocusRequested = useIsTitleFocusRequested()
+  useEffect(() => {
+    if (!isFocusRequested) return undefined
+    // The menu or drawer that opened this panel first returns the focus to its button.
+    const frame = requestAnimationFrame(() => {
+      const input = titleRow.current?.querySelector('input')
+      input?.focus()
+      input?.select()
+      titleRow.current?.scrollIntoView({ block: 'start' })
+      clearFocusRequest()
+    })
+    return () => cancelAnimationFrame(frame)
+  }, [isFocusRequested])
+
+  // The panel is much shorter without the form, so it would otherwise be scrolled past the link.
+  const shareSection = useRef<HTMLDivElement>(null)
+  const wasAdding = useRef(isAdding)
+  useEffect(() => {
+    const isFirst = player.run().plan.scenario.stops?.length === 1
+    if (wasAdding.current && !isAdding && isFirst) shareSection.current?.scrollIntoView({ block: 'start' })
+    wasAdding.current = isAdding
+  }, [player, isAdding])
+
   return (
     <>
-      <div className="mb-6">
+      <div ref={titleRow} className="mb-3">
         <CommitOnBlurTextField label="Title" value={player.run().plan.scenario.title} onChange={rename} />
       </div>
       <TitledSection title="Pause points">
-        <p className="mb-3 text-14">
+        <p hidden={isAdding} className="mb-3 text-14">
           Start playback and inject the faults you want to show. Add a pause point wherever you want to explain
           something or ask a question.
         </p>
         <div className="mb-3 flex flex-wrap items-center gap-x-3">
-          <Button variant="filled" onClick={() => openNewPausePointForm(player)}>
-            Add a pause point here
+          <Button variant={isAdding ? 'link' : 'filled'} onClick={() => openNewPausePointForm(player)}>
+            {isAdding ? 'Use the current time' : 'Add a pause point here'}
           </Button>
           <CurrentTime />
         </div>
         <PausePointList />
       </TitledSection>
-      <ShareDemo />
+      <div ref={shareSection}>
+        <ShareDemo />
+      </div>
     </>
   )
 }
@@ -58,20 +96,15 @@ function ShareDemo() {
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- the rewound workspace also depends on the run
   const rewound = useMemo(() => createRewoundCopy(workspace), [workspace, run])
   const result = useShareLink(rewound)
-  const bytes = result && 'link' in result ? utf8ByteLength(toShareUrl(result.link)) : 0
-  const size = `${bytes} bytes; the limit is ${MAX_QR_URL_BYTES}`
-  const tooLong = run.plan.scenario.stops?.length
-    ? `The link is too long for a QR code that can be scanned from the back of the room (${size}). Share the link instead, or show a QR code for the run without its pause points.`
-    : `The link is too long (${size}), so its QR code would be too dense to scan from a distance. Share the link instead.`
+  const hasNotes = !hasSameJsonText(run.plan.scenario, withoutSpeakerNotes(run.plan.scenario))
+
   return (
     <TitledSection title="Share and present">
       <p className="mb-2 text-14 text-muted">
-        The link, QR code and file all open at the start of the run. After the last pause point and the last event,
-        playback fast-forwards to the end.
+        The link, QR code and file all open at the start of the run. Playback fast-forwards through long waits.
       </p>
       {result && 'link' in result && <ShareLinkBox link={result.link} title={run.plan.scenario.title} />}
       {result && 'problem' in result && <p className="text-14">{result.problem}</p>}
-      {bytes > MAX_QR_URL_BYTES && <p className="mt-2 text-14">{tooLong}</p>}
       <div className="mt-3 flex flex-col items-start gap-2">
         <Button
           variant="outline"
@@ -82,6 +115,17 @@ function ShareDemo() {
         >
           Show QR code
         </Button>
+        {hasNotes && (
+          <>
+            <p className="mt-2 text-14">
+              The link and the QR code leave out your speaker notes. The full link and the file contain them, so do not
+              give those to students.
+            </p>
+            <Button variant="outline" onClick={() => void copyFullLink(rewound).catch(showOpenError)}>
+              Copy full link, with notes
+            </Button>
+          </>
+        )}
         <Button variant="outline" onClick={() => downloadScenario(workspace)}>
           Save as scenario file
         </Button>
@@ -95,6 +139,16 @@ function ShareDemo() {
       </div>
     </TitledSection>
   )
+}
+
+async function copyFullLink(workspace: Workspace): Promise<void> {
+  const link = await createWorkspaceLink(workspace, { keepsNotes: true })
+  const isCopied = await copyToClipboard(toShareUrl(link))
+  useUiStore.getState().showToast({
+    text: isCopied
+      ? 'Full link copied. It contains your speaker notes.'
+      : 'The browser blocked access to the clipboard. Save the file instead.',
+  })
 }
 
 /** Presents the demo from the start, discarding the answers given during rehearsal. */

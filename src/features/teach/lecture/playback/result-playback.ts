@@ -7,7 +7,7 @@ import { memoizeWeak } from '#lib/memoize.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { getPlacedFault, seekToResult } from '#runtime/player/session.ts'
 import { getQuietPeriodUs } from '#runtime/player/stepping.ts'
-import { findExplainedEdit } from '#view-model/narration/explained-edit.ts'
+import { findExplainedEdit, getExplainedPlan } from '#view-model/narration/explained-edit.ts'
 import { enqueueResultJob, getRunKey } from '#ui/state/result-worker.ts'
 import { skipAdHocQuestion } from '#features/course/lesson/ad-hoc-question.ts'
 import { findAnswer } from '#features/course/lesson/counterfactual/useFaultAnswer.ts'
@@ -70,7 +70,7 @@ async function advanceSandbox(player: Player, playsScript: boolean): Promise<boo
 
 /** Returns the fault or repair that the caption explains after the whole script has played. */
 function findLastFault(player: Player) {
-  const { plan } = player.run()
+  const plan = getExplainedPlan(player.run().plan)
   const explained = findExplainedEdit(plan, Infinity, getPlacedFault(player.session())?.at)
   const edit = explained && getUserScriptEdits(plan)[explained.index]
   return edit && { ...explained, at: getEditTime(edit) }
@@ -78,7 +78,9 @@ function findLastFault(player: Player) {
 
 const findLastResultTime = memoizeWeak(async (plan: RunPlan, index: number, lastIndex: number) => {
   // A run that is too large to compare has no result.
-  const answer = await enqueueResultJob(() => findAnswer(plan, { index, lastIndex })).catch(() => undefined)
+  const answer = await enqueueResultJob(() => findAnswer(getExplainedPlan(plan), { index, lastIndex })).catch(
+    () => undefined,
+  )
   return answer?.results.at(-1)?.at
 })
 
