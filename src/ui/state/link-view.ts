@@ -5,6 +5,7 @@ import { WIDE_SCREEN_QUERY } from './actions/inspector.ts'
 import { getDefaultStateTableSize } from './selectors/state-table-size.ts'
 import { useUiStore } from './ui-store.ts'
 import type { Workspace } from './workspace.ts'
+import { getUserPausePoints } from '#runtime/player/pause-points.ts'
 
 const getDefaultTab = (player: Player) => (player.run().plan.scenario.sandbox === undefined ? 'evidence' : 'algorithm')
 
@@ -38,6 +39,8 @@ function getChangedTab(player: Player): LinkView['tab'] {
   const { tab, isInspectorOpen, isPresenting, isEmbedded } = useUiStore.getState()
   // A link does not start a search, and the queue opens automatically.
   if (tab === 'explore' || tab === 'queue' || tab === getDefaultTab(player) || isEmbedded) return undefined
+  // The Setup tab has the editor of a demo, with the answers to its questions.
+  if (tab === 'script' && getUserPausePoints(player.run().plan).length > 0) return undefined
 
   const isOnScreen = isInspectorOpen || (!isPresenting && matchMedia(WIDE_SCREEN_QUERY).matches)
   return isOnScreen ? tab : undefined
