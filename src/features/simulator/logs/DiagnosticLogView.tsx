@@ -34,6 +34,7 @@ export function DiagnosticLogView({ order, onSort, onClose }: DiagnosticLogViewP
   const latestId = usePlayerSelector((player) => getLogLines(player, 'cause').at(-1)?.id)
   const pane = useRef<HTMLOListElement>(null)
   // Scroll to the selected line, or else the latest one, wherever the sort order puts it.
+  useClippedLines(pane)
   useStackedLayout(
     pane,
     lines.findIndex(({ id }) => id === (selectedId ?? latestId)),
@@ -121,6 +122,20 @@ function useStackedLayout(list: RefObject<HTMLElement | null>, revealIndex: numb
     return () => observer.disconnect()
   })
 }
+
+/** Sets `data-clipped` on the lines that are not wholly in view. A slide hides them, instead of showing half a line. */
+function useClippedLines(list: RefObject<HTMLElement | null>): void {
+  useLayoutEffect(() => {
+    const mark = ({ target, intersectionRatio }: IntersectionObserverEntry) =>
+      target.toggleAttribute('data-clipped', intersectionRatio < MIN_VISIBLE_FRACTION)
+    const options = { root: list.current, threshold: MIN_VISIBLE_FRACTION }
+    const observer = new IntersectionObserver((entries) => entries.forEach(mark), options)
+    for (const line of list.current?.children ?? []) observer.observe(line)
+    return () => observer.disconnect()
+  })
+}
+
+const MIN_VISIBLE_FRACTION = 0.95
 
 function stackLines(list: HTMLElement, revealIndex: number): void {
   const lines = [...list.querySelectorAll('li')].toSorted((a, b) => getPosition(a) - getPosition(b))

@@ -2,7 +2,7 @@ import { useId, useRef, type CSSProperties } from 'react'
 import { durabilityLabels } from '#lib/durability-status.ts'
 import { NodeName } from '#ui/components/NodeName.tsx'
 import { getNodeLook, nodeLooks } from '#view-model/scene/nodes/node-look.ts'
-import { layOutLogs, type LogColumn, type LogLayout } from './log-layout.ts'
+import { fitBlockName, layOutLogs, type LogColumn, type LogLayout } from './log-layout.ts'
 import type { StateTableCellModel, StateTableModel, StateTableRowModel } from './table-model.ts'
 import { useAreaSize, type AreaSize } from './useAreaSize.ts'
 import './log-figure.css'
@@ -91,8 +91,8 @@ function LogRow({ row, layout, legend }: LogRowProps) {
       </th>
       {block && covered.length > 0 && (
         <td colSpan={covered.length}>
-          <span className="log-entry" data-status="block">
-            <span>{block.name}</span>
+          <span className="log-entry" data-status="block" title={block.name}>
+            <span>{fitBlockName(block.name, covered, layout)}</span>
           </span>
           {renderMarks(covered.at(-1))}
         </td>

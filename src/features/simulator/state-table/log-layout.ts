@@ -144,3 +144,9 @@ export function layOutLogs(
     })),
   }
 }
+
+/** Returns the longest form of a block's name that fits over `columns`: `snapshot 1–80`, `1–80`, or nothing. */
+export function fitBlockName(name: string, columns: readonly LogColumn[], { fontPx }: LogLayout): string {
+  const widthEm = sum(columns.map(({ widthPx }) => widthPx)) / fontPx
+  return [name, name.replace(/.* /, '')].find(({ length }) => length * 0.55 + 0.5 <= widthEm) ?? ''
+}

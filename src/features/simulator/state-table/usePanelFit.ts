@@ -53,7 +53,8 @@ function fit(panel: HTMLElement): void {
   const isTooHigh = () => panel.scrollHeight > panel.clientHeight
   const parts = OPTIONAL_PARTS.flatMap((selector) => [...panel.querySelectorAll<HTMLElement>(selector)].toReversed())
   reset(panel)
-  if (!isTooHigh()) return
+  // The figure of the logs fits itself.
+  if (!isTooHigh() || panel.querySelector('.log-figure')) return
 
   for (const part of parts) part.hidden = true
   for (const scale of FONT_SCALES) {

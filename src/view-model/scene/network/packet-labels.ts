@@ -113,7 +113,9 @@ export function placePacketOrderNumbers(
   stage: StageMetrics,
   measure: TextWidthMeasurer,
 ): readonly LabeledPacket[] {
-  const { small, unit, crowded } = stage.sizes
+  const { small, unit, crowded, minFontPx } = stage.sizes
+  // A ring of nodes records no occupied areas, and a slide's large numbers would cover the names.
+  if (crowded && minFontPx) return packets
   if (crowded) return packets.map((packet) => ({ ...packet, numberOffset: { x: small, y: small } }))
   const occupied = packets.flatMap(({ model, x, y, text, labelOffset, halfSize }): Rect[] => {
     const body = rectAround({ x, y }, halfSize.x, halfSize.y)

@@ -1,4 +1,4 @@
-import type { Point } from '#view-model/scene/layout/geometry.ts'
+import { rectAround, type Point } from '#view-model/scene/layout/geometry.ts'
 import { getCutAfterEvents } from '#view-model/scene/spacetime/consistent-cut.ts'
 import { getEventX, getLaneY, getNowX, getTimeX } from '#view-model/scene/spacetime/coordinates.ts'
 import { getNamedEvents } from '#view-model/scene/spacetime/named-events.ts'
@@ -67,15 +67,30 @@ function paintCut(
 
 /** Joins the lanes of the nodes that contradict each other, after the latest event. */
 export function paintViolation(pen: DrawingBackend, input: PaintInput): void {
-  const { coords, palette, fontSize, now, violation = [] } = input
+  const { palette, fontSize } = input
+  const place = locateViolation(input)
+  if (!place) return
+
+  const { sign, ys } = place
+  pen.lines([lineSegment(sign.x, Math.min(...ys), sign.x, Math.max(...ys))], { color: palette.lost, widthPx: 3 })
+  for (const y of ys) pen.glyph(circle, { x: sign.x, y }, fontSize * 0.3, palette.lost)
+  paintViolationSign(pen, input, sign)
+}
+
+/** Keeps the labels clear of the violation's sign, which is painted last. */
+export function reserveViolationSign(input: PaintInput, labels: LabelPlacer): void {
+  const place = locateViolation(input)
+  // On a single lane, the sign is beside the label that explains it.
+  if (place && place.ys.length > 1) labels.reserve(rectAround(place.sign, input.fontSize / 2, input.fontSize / 2))
+}
+
+function locateViolation({ coords, fontSize, now, violation = [] }: PaintInput) {
   const ys = violation.flatMap((node) => getLaneY(coords, node) ?? [])
-  if (ys.length === 0) return
+  if (ys.length === 0) return undefined
+
   const x = Math.min(getNowX(coords, now) + fontSize * 0.4, (coords.labelRight ?? coords.right) - fontSize * 0.7)
   const top = Math.min(...ys)
-  const bottom = Math.max(...ys)
-  pen.lines([lineSegment(x, top, x, bottom)], { color: palette.lost, widthPx: 3 })
-  for (const y of ys) pen.glyph(circle, { x, y }, fontSize * 0.3, palette.lost)
-  paintViolationSign(pen, input, { x, y: top + Math.min(bottom - top, coords.laneSpacing) / 2 })
+  return { ys, sign: { x, y: top + Math.min(Math.max(...ys) - top, coords.laneSpacing) / 2 } }
 }
 
 export function paintViolationSign(

@@ -16,7 +16,13 @@ import { findNamedEvent, getNamedEvents } from '#view-model/scene/spacetime/name
 import { getPillStyle } from './columns.ts'
 import { getLabelWidth, LINE_HEIGHT, type LabelPlacer } from './label-placer.ts'
 import { circle, type DrawingBackend } from '#view-model/drawing/backend.ts'
-import { DIAGRAM_FADED_OPACITY, getDiagramIconScale, lanesHaveRoomForLabels, type PaintInput } from './input.ts'
+import {
+  DIAGRAM_FADED_OPACITY,
+  getDiagramIconScale,
+  lanesHaveRoomForLabels,
+  getMinFontPx,
+  type PaintInput,
+} from './input.ts'
 
 export function paintNodeEvents(pen: DrawingBackend, input: PaintInput, labels: LabelPlacer): void {
   const { model, coords, cone, palette, writeRisks, dirtyX, isDense } = input
@@ -78,11 +84,12 @@ interface LabelBlock extends SpaceTimeEventMarker {
 
 /** `from` and `to` are halfway to the lane's previous and next labels. */
 function placeBlock(
-  { coords, cone, palette, fontSize, textWidth }: PaintInput,
+  input: PaintInput,
   labels: LabelPlacer,
   block: LabelBlock,
   [from, to]: readonly [number, number],
 ): void {
+  const { coords, cone, palette, fontSize, textWidth } = input
   const { event, node, text, isName, hasName, kind } = block
   const x = event.at * coords.scale
   const y = getLaneY(coords, node) ?? -Infinity
@@ -112,7 +119,7 @@ function placeBlock(
   const placeClear = (size: number, aligns: readonly number[]) =>
     place(size, labels.filterClear(text, getPositions(size, aligns), { fontSize: size, ...style }))
   // A centered label is the easiest to match with its event.
-  const small = Math.max(10, fontSize * 0.8)
+  const small = Math.max(getMinFontPx(input), fontSize * 0.8)
   const centered = [0.5]
   const anywhere = [0.5, 0, 1]
   if (placeClear(fontSize, centered) || placeClear(small, centered) || placeClear(fontSize, anywhere)) return

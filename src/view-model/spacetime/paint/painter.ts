@@ -5,7 +5,7 @@ import { LabelPlacer } from './label-placer.ts'
 import { getAvoidedArrows, paintMessageArrows, paintPreviewArrows } from './arrows.ts'
 import { paintBars, paintClockIntervals } from './bars.ts'
 import { paintColumns } from './columns.ts'
-import { paintCuts, paintRollbacks, paintViolation } from './cuts.ts'
+import { paintCuts, paintRollbacks, paintViolation, reserveViolationSign } from './cuts.ts'
 import { paintLanes } from './lanes.ts'
 import { paintNodeEvents, placeNoteLabels } from './events.ts'
 import { labelPartitionSides, paintPartitions } from './partitions.ts'
@@ -16,6 +16,7 @@ import { shrinkFont, type PaintInput } from './input.ts'
 export function paintSpaceTimeDiagram(pen: DrawingBackend, input: PaintInput): void {
   const { repeatLabelX: left, labelRight: right = input.coords.right, height, columns, isFigure } = input.coords
   const labels = new LabelPlacer({ left, right, top: 0, bottom: height }, getAvoidedArrows(input), input.textWidth)
+  reserveViolationSign(input, labels)
   if (columns) paintColumns(pen, input, columns, labels)
   else {
     if (isFigure) paintTimeAxis(pen, input, labels)

@@ -17,6 +17,8 @@ export interface StoredItemsLayoutSlot extends Point {
   readonly maxDepth?: number
   /** Horizontal range that a row near the edge of the stage may use if it is too wide to be centered. */
   readonly stretch?: Pick<Rect, 'left' | 'right'>
+  /** The other nodes' stretched rows, which the rows below the first keep clear of. */
+  readonly avoids?: readonly Rect[]
 }
 
 /** Space reserved around a node for its stored items, its text and a client's list of at-risk or lost writes. */
@@ -69,7 +71,7 @@ export function reserveSpaceAroundNodes(
     slotsById.set(node.id, { ...slots, text, receipt })
   }
   const receipts = new Set([...slotsById.values()].map(({ receipt }) => receipt))
-  return new Map(
+  const grown = new Map<NodeId, ReservedSpace>(
     [...slotsById].map(([id, slots]) => {
       const own = getNodeSlotRects(slots, sizes)
       const others = taken.filter((rect) => !own.some(({ left, top }) => left === rect.left && top === rect.top))
@@ -80,6 +82,15 @@ export function reserveSpaceAroundNodes(
       return [id, { ...slots, cells: { ...slots.cells, depth, maxDepth, ...stretch } }]
     }),
   )
+  return sizes.minFontPx ? withStretchedRowsAvoided(grown, sizes) : grown
+}
+
+/** In a slide's large text, a stretched row reaches the space into which its neighbor's rows grow downward. */
+function withStretchedRowsAvoided(slotsById: ReadonlyMap<NodeId, ReservedSpace>, sizes: StageElementSizes) {
+  const avoids = [...slotsById.values()].flatMap(({ cells }) =>
+    cells.stretch ? { ...getStoredItemsRect(cells, sizes), ...cells.stretch } : [],
+  )
+  return new Map([...slotsById].map(([id, slots]) => [id, { ...slots, cells: { ...slots.cells, avoids } }]))
 }
 
 /** Returns how far a row of stored items at the edge of the stage can extend inward without hitting anything. */
