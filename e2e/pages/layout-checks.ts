@@ -22,11 +22,13 @@ export async function expectUsableLayout(page: Page, state: string): Promise<voi
     // Exempt: chart marks (spaced by their data, and also shown in lists) and inline links.
     // The rows of a state table are denser only if the pointer is a mouse.
     const exempt = `.cell, .chart *, .histogram-bars *, p a${matchMedia('(pointer: fine)').matches ? ', .state-table *' : ''}`
+    // On a slide, the controls are scaled with it.
+    const minPx = 43.9 * Math.min(1, Number(document.documentElement.style.getPropertyValue('--page-scale') || 1))
     const small = [...document.querySelectorAll('button, a, summary, select, input, textarea')]
       .filter((control) => !control.matches('[type=checkbox], [type=radio], [type=file]'))
       .filter((control) => !control.matches(exempt) && control.checkVisibility())
       .map((control) => ({ control, box: control.getBoundingClientRect() }))
-      .filter(({ box }) => box.width > 1 && (box.width < 43.9 || (box.height < 43.9 && box.height > 1)))
+      .filter(({ box }) => box.width > 1 && (box.width < minPx || (box.height < minPx && box.height > 1)))
     return {
       tooWide: Math.max(0, scrollWidth - innerWidth),
       // The simulator must fit the viewport. The other pages scroll.

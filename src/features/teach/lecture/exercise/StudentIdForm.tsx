@@ -29,7 +29,7 @@ export function StudentIdForm() {
     await opener.workspace(async () => {
       const workspace = await openStudentVariant(part, studentId)
       storedStudentId.write(studentId)
-      if (position) setLecturePosition({ ...position, slide: null, answers: [] }, workspace)
+      if (position) setLecturePosition({ ...position, slide: 0, answers: [] }, workspace)
       close()
       return workspace
     })
