@@ -1,4 +1,4 @@
-import { beforeEach, expect, test, vi } from 'vitest'
+import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { getComparedRuns, getRunLabel } from '#features/simulator/runs/compare/compared-runs.ts'
 import { computeFixCost } from '#features/simulator/runs/compare/fix-cost.ts'
 import { addFixRun } from '#features/course/lesson/ShowFixButton.tsx'
@@ -14,6 +14,10 @@ import { createViewLink, createWorkspaceLink } from '#features/share/link/worksp
 vi.stubGlobal('matchMedia', () => ({ matches: true }))
 const resetUi = () => useUiStore.setState(useUiStore.getInitialState())
 beforeEach(resetUi)
+afterAll(() => {
+  vi.unstubAllGlobals()
+  resetUi()
+})
 
 const share = (workspace: Workspace) => createViewLink(workspace, getShownView(workspace.player))
 
@@ -93,4 +97,14 @@ test('a partition in a shared demo does not rearrange the servers', async () => 
   const { authored } = (await openLinkedWorkspace(await share(sent))).player.run().plan
   expect(authored.script).toContainEqual(expect.objectContaining({ do: 'partition' }))
   expect(getPlannedSides(authored)).toEqual([])
+})
+
+test('a link that calls the broken run “with the fix” counts as the sender’s own text', async () => {
+  const workspace = await openLinkedWorkspace('#AHk8SMgQSJ9OPQyWi7QVfOZQXUXuAlhGChg8bEfNyJBWM')
+  expect(workspace.shareLinkHasCustomText).toBe(true)
+})
+
+test('a link that compares two protocols is rejected', async () => {
+  const link = '#AIB7RMgQSJ9OPQyWi7QVfOZQXU0L3vWfrE0VuoBVFGHIh1I0'
+  await expect(openLinkedWorkspace(link)).rejects.toThrow('two different protocols')
 })

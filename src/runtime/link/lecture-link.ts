@@ -10,10 +10,12 @@ import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { LinkPayload } from './codec/payload.ts'
 import { stripPausePointAnswers } from './pause-point-diff.ts'
 import type { LinkOptions } from './speaker-notes.ts'
+import { omit } from '#lib/omit.ts'
 
 /** Encodes a lecture as a link. Throws `ShareLinkError` if it is too large or contains an invalid run link. */
 export function encodeLectureLink(lecture: Lecture, options?: LinkOptions): string {
-  const runs = lecture.parts.flatMap(({ run }) => (run === undefined ? [] : [decodeRunLink(run)]))
+  // A view may hold a second run, with speaker notes.
+  const runs = lecture.parts.flatMap(({ run }) => (run === undefined ? [] : [omit(decodeRunLink(run), 'view')]))
   // The runs are stored after the lecture, in the order of their parts.
   const parts = lecture.parts.map((part) => (part.run === undefined ? part : { ...part, run: '' }))
   return encodeLinkBundle({ lecture: { ...lecture, parts }, runs }, options)

@@ -1,8 +1,9 @@
 /** Converts between the entries of two compared runs and their labels in a link. */
 import { toXmlSafeText } from '#core/engine/primitives/xml-safe-text.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { RunListEntry } from '#runtime/player/run-list.ts'
 import { MAX_RUN_LABEL_CHARS, type ComparedRunLabel, type LinkComparison } from '#runtime/link/codec/view.ts'
+import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
+import { COPY_LINK_AGAIN_HINT, ShareLinkError } from '#runtime/link/error.ts'
 
 /** Most comparisons show a fix, so a link leaves out this title. */
 const FIX_TITLE = 'with the fix'
@@ -32,12 +33,15 @@ function toLabel(runs: readonly RunListEntry[], index: number): ComparedRunLabel
   }
 }
 
-/** Returns the run list of a linked comparison: the run on the left, and the run on the right. */
+/** Returns the run list of a linked comparison: the run on the left, and the run on the right. Throws `ShareLinkError`. */
 export function toComparedEntries(
   comparison: LinkComparison,
   shown: RunListEntry,
   other: RunListEntry,
 ): readonly [RunListEntry, RunListEntry] {
+  if (shown.run.plan.protocol.id !== other.run.plan.protocol.id)
+    throw new ShareLinkError('The link compares runs of two different protocols.', COPY_LINK_AGAIN_HINT)
+
   const first = withLabel(shown, comparison.shown)
   const second = withLabel(other, comparison.other)
   const [left, right] = comparison.shown.index < comparison.other.index ? [first, second] : [second, first]
@@ -61,8 +65,13 @@ function withLabel(entry: RunListEntry, label: ComparedRunLabel): RunListEntry {
   }
 }
 
-/** Returns true if a run has a name or a title that the sender may have written. */
-export function hasCustomRunLabel({ shown, other }: LinkComparison, { variants = [] }: Scenario): boolean {
-  const knownTitles = new Set([undefined, ORIGINAL_TITLE, ...variants.map(({ title }) => title)])
-  return [shown, other].some(({ name, title }) => name !== undefined || !knownTitles.has(title))
+/** Returns true if a run has a name, or a title that Faultline would not give it. The sender may have written those. */
+export function hasCustomRunLabel({ name, title, kind, run, source }: RunListEntry): boolean {
+  if (name !== '' || !source) return true
+
+  const isFix = source.variant === 'fixed'
+  if (kind === 'fix' && !isFix) return true
+  if (title === FIX_TITLE) return !isFix
+  if (title === ORIGINAL_TITLE) return !isUneditedRun(run.plan)
+  return title !== undefined && title !== source.origin.variants?.find(({ id }) => id === source.variant)?.title
 }

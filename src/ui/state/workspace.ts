@@ -158,7 +158,7 @@ async function addComparedRun(shown: Workspace, other: Workspace, comparison: Li
     isPreset,
     protocol,
     sharedScript: runs.flatMap(({ run }) => run.plan.script),
-    shareLinkHasCustomText: hasCustomText || hasCustomRunLabel(comparison, origin),
+    shareLinkHasCustomText: hasCustomText || runs.some(hasCustomRunLabel),
     ...(isDifferent && { notice: { text: 'The compared run differs from the one that was shared.', actions: [] } }),
   }
 }

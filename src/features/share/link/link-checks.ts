@@ -32,8 +32,11 @@ export function withFullLink(state: unknown, fullLink: string | undefined): stri
   return fullLink === undefined ? rest : `${fullLink} ${rest}`
 }
 
-/** Returns the address bar's link with its speaker notes, and any other link unchanged. */
+/** The full versions of the links by which the page leads back to the user's own runs. */
+export const ownFullLinks = new Map<string, string>()
+
+/** Returns the address bar's link, or one of `ownFullLinks`, with its speaker notes. Returns any other link unchanged. */
 export function restoreFullLink(link: string): string {
-  if (link !== location.hash) return link
-  return FULL_LINK_PREFIX.exec(String(history.state))?.[1] ?? link
+  const inHistory = link === location.hash ? FULL_LINK_PREFIX.exec(String(history.state))?.[1] : undefined
+  return inHistory ?? ownFullLinks.get(link) ?? link
 }

@@ -11,6 +11,8 @@ import type { Player, PlayerState } from '#runtime/player/player.ts'
 import { describeRunFork } from '#view-model/narration/compare/setup-differences.ts'
 import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
+import { getAddedInterventions, subtractInterventions } from '#core/engine/scenario/user-edits.ts'
+import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
 
 /** Shows one of two compared runs. Clicking or focusing it makes it the run that the user's faults apply to. */
 export function ComparedRunPane({ entry, children }: { entry: RunListEntry; children?: ReactNode }) {
@@ -76,6 +78,16 @@ export function getComparedRunTitle(entry: RunListEntry, workspace: Workspace): 
   if (fix && other && areBrokenAndFixedRuns(other.run, entry.run, workspace)) {
     return `${name}: ${fix.title}`
   }
+
+  // The name is then the title, so only a fault that the other side lacks is worth adding.
+  if (entry.title !== undefined && entry.name === '') {
+    const { plan } = entry.run
+    const faults = subtractInterventions(getAddedInterventions(plan), other?.run.plan.script ?? [])
+    return faults[0]
+      ? `${name}: ${describeIntervention(faults[0], plan)}${faults.length > 1 ? ', and more' : ''}`
+      : name
+  }
+
   const parent = state.runs.find(({ id }) => id === entry.parent)
   return parent ? `${name}: ${describeRunFork(entry, parent)}` : name
 }
