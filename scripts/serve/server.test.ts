@@ -1,18 +1,15 @@
 /** Vitest fails on any uncaught exception, so these tests also show that no request can end the server's process. */
 import { once } from 'node:events'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync, utimesSync } from 'node:fs'
 import type { Server } from 'node:http'
 import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import fc from 'fast-check'
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
 import { createClassroomServer } from './classroom-server.mjs'
 import { createSiteServer, listen } from './server.mjs'
-import { gzip } from 'node:zlib'
-
-vi.mock('node:zlib', { spy: true })
 
 const host = '127.0.0.1'
 const numRuns = Number(process.env['FUZZ_RUNS'] ?? 300)
@@ -133,24 +130,28 @@ describe.each([
     expect(await response.text()).toBe(script)
   })
 
-  test.each(['hall.js', 'hall/index.html'])(
-    'compresses %s once for all clients, and again after a build',
-    async (file) => {
-      const headers = { 'accept-encoding': 'gzip' }
-      for (const content of [`${port} ${script}`, `${port} rebuilt ${script}`]) {
-        write(file, content)
-        vi.mocked(gzip).mockClear()
+  test.each(['hall.js', 'hall.css'])('compresses %s once for all clients, and again after a build', async (file) => {
+    const headers = { 'accept-encoding': 'gzip' }
+    const writeAt = (content: string, seconds: number) => {
+      write(file, content)
+      utimesSync(join(folder, file), seconds, seconds)
+    }
+    const read = async () => (await get(`/${file}`, headers)).text()
 
-        const responses = await Promise.all(Array.from({ length: 20 }, () => get(`/${file}`, headers)))
-        for (const response of responses) expect(await response.text()).toBe(content)
-        expect(gzip).toHaveBeenCalledOnce()
-      }
+    writeAt(`old ${script}`, 1)
+    expect(new Set(await Promise.all(Array.from({ length: 20 }, read)))).toEqual(new Set([`old ${script}`]))
 
-      const etag = (await get(`/${file}`, headers)).headers.get('etag')
-      const revalidated = await get(`/${file}`, { ...headers, 'if-none-match': etag, 'cache-control': 'max-age=0' })
-      expect([revalidated.status, revalidated.headers.get('vary')]).toEqual([304, 'Accept-Encoding'])
-    },
-  )
+    // With the same size and time, the file is not even read again.
+    writeAt(`new ${script}`, 1)
+    expect(await read()).toBe(`old ${script}`)
+
+    writeAt(`new ${script}`, 2)
+    expect(await read()).toBe(`new ${script}`)
+
+    const etag = (await get(`/${file}`, headers)).headers.get('etag')
+    const revalidated = await get(`/${file}`, { ...headers, 'if-none-match': etag, 'cache-control': 'max-age=0' })
+    expect([revalidated.status, revalidated.headers.get('vary')]).toEqual([304, 'Accept-Encoding'])
+  })
 
   test.each(['/.vite/build.json', '/..%2fsecret.txt'])('does not serve a compressed copy of %s', async (path) => {
     expect((await get(path, { 'accept-encoding': 'gzip' })).ok).toBe(false)

@@ -13,8 +13,15 @@ const otherPages =
 /** Large parts that few presentations show. They come last, in case the network fails early. */
 const rareParts = /\/(node_modules|src\/.*\b(challenges?|classroom|interpreter|recordings?|editor|batch|explore))\b/
 
+/** The parts that the clicker and a fault lead to. They come first. */
+const usualParts =
+  /\/src\/(app\/run\/parts|ui|view-model|worker\/result|features\/(course\/lesson|simulator\/runs|teach\/lecture\/playback))\b/
+
+/** @param {string} id */
+const getRank = (id) => (rareParts.test(id) ? 2 : usualParts.test(id) ? 0 : 1)
+
 /**
- * Returns the files that `roots` can load. Those behind the fewest lazy imports come first.
+ * Returns the files that `roots` can load. Within a rank, those behind the fewest lazy imports come first.
  * @param {readonly string[]} roots @param {import('../../config/chunks.js').Graph} graph
  * @param {import('vite').Rolldown.OutputBundle} bundle @returns {FileGroups}
  */
@@ -35,7 +42,7 @@ function listFiles(roots, graph, bundle) {
   const chunks = Object.values(bundle).filter((file) => file.type === 'chunk')
   /** @type {FileGroups} */
   const groups = {}
-  for (const id of [...entries].toSorted((a, b) => Number(rareParts.test(a)) - Number(rareParts.test(b)))) {
+  for (const id of [...entries].toSorted((a, b) => getRank(a) - getRank(b))) {
     const group = getProtocolFolder(id) ?? ''
     const own = chunks.filter(({ moduleIds, facadeModuleId }) => facadeModuleId === id || moduleIds.includes(id))
     groups[group] = [...(groups[group] ?? []), ...own.map(({ fileName }) => fileName)]
