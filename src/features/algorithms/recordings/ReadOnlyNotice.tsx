@@ -17,8 +17,8 @@ export function ReadOnlyNotice({ trailing }: { trailing: ReactNode }) {
         className="min-h-11 rounded-card px-2 text-13 leading-tight hover:bg-panel laptop:text-14"
         onClick={() => revealInspectorTab('script')}
       >
-        {namesSource && <b>{`Recording of ${String(scenario.recording?.['source'])}`} · </b>}
-        {protocol.tape?.isExcerpt ? scenario.question : getReadOnlyReason()}
+        {namesSource && <b>{`Recording of ${String(scenario.recording?.['source'])}`} </b>}
+        <span className="recording-reason">{protocol.tape?.isExcerpt ? scenario.question : getReadOnlyReason()}</span>
       </button>
       {trailing}
     </div>

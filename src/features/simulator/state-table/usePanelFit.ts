@@ -51,15 +51,18 @@ function reset(panel: HTMLElement): void {
 /** Hides as few parts as possible. The text shrinks only if the first table alone is too large. */
 function fit(panel: HTMLElement): void {
   const isTooHigh = () => panel.scrollHeight > panel.clientHeight
+  // A series scrolls to its newest columns instead.
+  const scroller = panel.querySelector(':scope > :first-child:not([data-series]) > .state-scroller')
+  const isTooWide = () => scroller !== null && scroller.scrollWidth > scroller.clientWidth + 1
   const parts = OPTIONAL_PARTS.flatMap((selector) => [...panel.querySelectorAll<HTMLElement>(selector)].toReversed())
   reset(panel)
   // The figure of the logs fits itself.
-  if (!isTooHigh() || panel.querySelector('.log-figure')) return
+  if (panel.querySelector('.log-figure') || !(isTooHigh() || isTooWide())) return
 
   for (const part of parts) part.hidden = true
   for (const scale of FONT_SCALES) {
     panel.style.setProperty('--fit', String(scale))
-    if (!isTooHigh()) break
+    if (!isTooHigh() && !isTooWide()) break
   }
 
   for (const part of parts.toReversed()) {

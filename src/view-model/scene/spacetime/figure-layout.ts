@@ -62,7 +62,7 @@ export function layOutDiagram(
 ): DiagramLayout {
   const { plan, lanes } = model
   const { isCausal, hidesRoutine, minFontPx = MIN_FONT_PX } = view
-  const isNarrow = view.width < NARROW_PX
+  const isNarrow = view.width < NARROW_PX && !view.minFontPx
   const em = Math.max(
     minFontPx,
     Math.min((8.5 + view.width / 115) * view.scale, view.height / (lanes.length * 2.4 + 6)),

@@ -165,7 +165,7 @@ function Notes({ hasRun }: { hasRun: boolean }) {
   usePlayerState()
   const run = usePlayer().run()
   const lesson = hasRun ? run.plan.scenario.lesson : undefined
-  const noNotes = hasRun ? 'This run has no notes.' : 'This slide has no notes.'
+  const noNotes = hasRun ? 'This run has no general notes.' : 'This slide has no notes.'
   const notes = isUneditedRun(run.plan) ? lesson?.notes : undefined
   const partNote = useLecturePosition(({ lecture, part }) => lecture?.parts[part]?.note)
   return (

@@ -23,19 +23,9 @@ export const layOutNodeCollections = (
     const { stretch, ...rest } = slot
     const wider = i === 0 &&
       stretch && { stretch: { left: stretch.left - position.x, right: stretch.right - position.x } }
-    const width = i === 0 ? slot.width : getClearWidth(slot, position.y + y, sizes)
+    const width = i === 0 ? slot.width : (slot.lowerWidth ?? slot.width)
     return layOutCells(collection, { ...rest, ...wider, width, x: slot.x - position.x, y }, lines, sizes)
   })
-
-/** A row keeps this width even beside a stretched row, which rarely uses all of its space. */
-const MIN_ROW_EM = 7
-
-/** Returns the width of a centered row at `y` that touches none of the slot's `avoids`. */
-function getClearWidth({ x, width, avoids = [] }: StoredItemsLayoutSlot, y: number, sizes: StageElementSizes): number {
-  const level = avoids.filter(({ top, bottom }) => Math.abs((top + bottom) / 2 - y) < sizes.cellHeight)
-  const gaps = level.map(({ left, right }) => Math.max(left - x, x - right))
-  return Math.min(width, Math.max(2 * Math.min(...gaps), MIN_ROW_EM * sizes.cell))
-}
 
 /** Like `layOutNodeCollections`, but wraps the first row if it is too wide and all of its lines fit. */
 export const layOutWrappedCollections: typeof layOutNodeCollections = (collections, slot, position, sizes) => {

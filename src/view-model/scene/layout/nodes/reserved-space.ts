@@ -17,8 +17,8 @@ export interface StoredItemsLayoutSlot extends Point {
   readonly maxDepth?: number
   /** Horizontal range that a row near the edge of the stage may use if it is too wide to be centered. */
   readonly stretch?: Pick<Rect, 'left' | 'right'>
-  /** The other nodes' stretched rows, which the rows below the first keep clear of. */
-  readonly avoids?: readonly Rect[]
+  /** The width of the rows below the first, if it is less than `width`. */
+  readonly lowerWidth?: number
 }
 
 /** Space reserved around a node for its stored items, its text and a client's list of at-risk or lost writes. */
@@ -71,7 +71,7 @@ export function reserveSpaceAroundNodes(
     slotsById.set(node.id, { ...slots, text, receipt })
   }
   const receipts = new Set([...slotsById.values()].map(({ receipt }) => receipt))
-  const grown = new Map<NodeId, ReservedSpace>(
+  return new Map(
     [...slotsById].map(([id, slots]) => {
       const own = getNodeSlotRects(slots, sizes)
       const others = taken.filter((rect) => !own.some(({ left, top }) => left === rect.left && top === rect.top))
@@ -79,18 +79,11 @@ export function reserveSpaceAroundNodes(
       const fixed = others.filter((rect) => !receipts.has(rect))
       const maxDepth = getDepth(slots, fixed, box, sizes)
       const stretch = getStretch(slots.cells, others, box, sizes)
-      return [id, { ...slots, cells: { ...slots.cells, depth, maxDepth, ...stretch } }]
+      // In a slide's large text, a lower row would use the whole width, and cover a neighbor's row.
+      const lower = sizes.minFontPx ? { lowerWidth: getFreeWidthBelow(slots) } : {}
+      return [id, { ...slots, cells: { ...slots.cells, depth, maxDepth, ...stretch, ...lower } }]
     }),
   )
-  return sizes.minFontPx ? withStretchedRowsAvoided(grown, sizes) : grown
-}
-
-/** In a slide's large text, a stretched row reaches the space into which its neighbor's rows grow downward. */
-function withStretchedRowsAvoided(slotsById: ReadonlyMap<NodeId, ReservedSpace>, sizes: StageElementSizes) {
-  const avoids = [...slotsById.values()].flatMap(({ cells }) =>
-    cells.stretch ? { ...getStoredItemsRect(cells, sizes), ...cells.stretch } : [],
-  )
-  return new Map([...slotsById].map(([id, slots]) => [id, { ...slots, cells: { ...slots.cells, avoids } }]))
 }
 
 /** Returns how far a row of stored items at the edge of the stage can extend inward without hitting anything. */
@@ -137,15 +130,14 @@ export function clipStoredItemsAtPartition(
   return { ...slots, cells: { ...cells, ...(shorter && { stretch: shorter }) } }
 }
 
+const getFreeWidthBelow = ({ cells, text }: ReservedSpace): number =>
+  text.lines > 0 ? Math.min(cells.width, text.width) : cells.width
+
 /** Returns the free height from the top of the row to the next obstacle or the bottom of the stage. */
-function getDepth(
-  { cells, text }: ReservedSpace,
-  others: readonly Rect[],
-  box: StageViewport,
-  sizes: StageElementSizes,
-): number {
+function getDepth(slots: ReservedSpace, others: readonly Rect[], box: StageViewport, sizes: StageElementSizes): number {
+  const { cells } = slots
   if (cells.width === 0) return 0
-  const width = text.lines > 0 ? Math.min(cells.width, text.width) : cells.width
+  const width = getFreeWidthBelow(slots)
   const { left, right, top } = getStoredItemsRect({ ...cells, width }, sizes)
   const below = others.filter((rect) => rect.left < right && rect.right > left && rect.bottom > top)
   return Math.min(getStageBounds(box).bottom, ...below.map((rect) => rect.top - STAGE_MARGIN_PX)) - top
