@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { Player } from '#runtime/player/player.ts'
+import { getUserPausePoints } from '#runtime/player/pause-points.ts'
 import { getPlacedFault } from '#runtime/player/session.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
@@ -17,13 +18,16 @@ import { CaptionBox, useScrollToCaption } from './CaptionBox.tsx'
 import { ShowFixButton } from '../ShowFixButton.tsx'
 import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
 
-const EditEffectCaption = lazyComponent(() => import('../counterfactual/EditEffectCaption.tsx'), 'EditEffectCaption')
+const loadEffectCaptions = () => import('../counterfactual/EditEffectCaption.tsx')
+const EditEffectCaption = lazyComponent(loadEffectCaptions, 'EditEffectCaption')
+const DemoResultCaption = lazyComponent(loadEffectCaptions, 'DemoResultCaption')
 const ResultCaption = lazyComponent(() => import('../counterfactual/ResultCaption.tsx'), 'ResultCaption')
 
 /** The caption at the playhead: the narration or, after a user edit, the effect of that edit. */
 export function Caption() {
   const editKey = usePlayerSelector(findEditKey)
   const explained = usePlayerSelector(findSandboxEdit)
+  const isDemoOver = usePlayerSelector(isScenarioDemoOver)
   // The key remounts on each edit, so that the previous caption is replaced at once. A drag is one edit.
   const [key, setKey] = useState(editKey)
   const isPlaced = usePlayer().session().placed !== null
@@ -34,11 +38,20 @@ export function Caption() {
   const { isPreview } = usePlayerState()
   const isHintOpen = useIsGoalHintOpen()
   if (isHintOpen) return <GoalHint />
-  if (explained) return <ResultCaption {...explained} fallback={<NarrationCaption />} />
+
+  const narration = <NarrationCaption />
+  if (explained) return <ResultCaption {...explained} fallback={narration} />
 
   // A dragged fault may pass its original place.
   const isEdited = editKey !== undefined || (isPreview && !isSandbox)
-  return isEdited ? <EditEffectCaption key={key} fallback={<NarrationCaption />} /> : <NarrationCaption />
+  if (isEdited) return <EditEffectCaption key={key} fallback={narration} />
+  return isDemoOver ? <DemoResultCaption fallback={narration}>{narration}</DemoResultCaption> : narration
+}
+
+function isScenarioDemoOver(player: Player): boolean {
+  const { plan } = player.run()
+  if (isEndlessRun(plan) || usesManualDelivery(plan.scenario)) return false
+  return player.getState().at >= plan.endsAt && getUserPausePoints(plan).length > 0 && !isOutcomeHidden(player)
 }
 
 /** Identifies the user's last edit of a scenario up to the playhead. */

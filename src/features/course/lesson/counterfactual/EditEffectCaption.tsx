@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useEffect, useState, type ReactNode } from 'react'
 import { findLastEdit, getEditTime, hasExactlyOneEdit } from '#core/engine/scenario/user-edits.ts'
 import { isFault } from '#core/engine/faults/interventions.ts'
 import { resultLabels } from '#core/engine/protocol/results.ts'
@@ -10,7 +10,7 @@ import { isEditEffectStillTrue, refreshEditEffectCounts } from '#view-model/narr
 import type { Player } from '#runtime/player/player.ts'
 import { getPlacedFault, simulateToTime } from '#runtime/player/session.ts'
 import { getUnansweredQuestions } from '#runtime/player/pause-points.ts'
-import { getStageCaption } from '#view-model/narration/caption.ts'
+import { getStageCaption, type StageCaption } from '#view-model/narration/caption.ts'
 import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
 import { MIN_CAPTION_MS, useHeldEffect } from './useHeldEffect.ts'
@@ -21,6 +21,8 @@ import { Button } from '#ui/components/Button.tsx'
 import { classifyFinding } from '#view-model/narration/counterfactual/results/classification.ts'
 import { getRunVerdictSummary, getViolatedProperties } from '#view-model/narration/verdict-summary.ts'
 import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import type { Run } from '#runtime/run.ts'
+import { findDemoResult } from './demo-result.ts'
 import { buildEffectCaption, editHasEffect } from './effect-caption.ts'
 import { describeEditWithDuration } from '#view-model/narration/counterfactual/text/user-edit.ts'
 import {
@@ -141,6 +143,32 @@ export function EditEffectCaption() {
         !hasGoal && <PredictionPrompt />
       )}
       {hasGoal && <GoalStatusBar />}
+    </CaptionBox>
+  )
+}
+
+/** The last caption of a demo that was made from a scenario. Shows `children` while there is no result. */
+export function DemoResultCaption({ children }: { children?: ReactNode }) {
+  const workspace = useWorkspace()
+  usePlayerState()
+  const run = workspace.player.run()
+  const [found, setFound] = useState<{ run: Run; caption: StageCaption | undefined }>()
+
+  useEffect(() => {
+    let isCurrent = true
+    // A run that cannot be compared keeps its narration.
+    findDemoResult(workspace)
+      .then((caption) => isCurrent && setFound({ run, caption }))
+      .catch(() => undefined)
+    return () => void (isCurrent = false)
+  }, [workspace, run])
+
+  if (found?.run !== run || !found.caption) return children
+  const { tone, heading, text, detail } = found.caption
+  return (
+    <CaptionBox tone={tone} heading={heading} text={text} action={<BigPlayButton />}>
+      {detail && <p className="caption-detail">{detail}</p>}
+      <GoalStatusBar />
     </CaptionBox>
   )
 }
