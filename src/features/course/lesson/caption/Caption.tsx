@@ -68,7 +68,9 @@ function findSandboxEdit(player: Player): ExplainedEdit | undefined {
 
   // A result would give away the answer to a demo's question.
   if (isUneditedRun(plan) && isOutcomeHidden(player)) return undefined
-  return findExplainedEdit(getExplainedPlan(plan), player.getState().at, getPlacedFault(player.session())?.at)
+
+  const placedAt = getPlacedFault(player.session())?.at
+  return findExplainedEdit(player.run(), player.getState().at, placedAt, getExplainedPlan(plan))
 }
 
 function NarrationCaption() {

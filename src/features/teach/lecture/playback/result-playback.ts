@@ -71,7 +71,7 @@ async function advanceSandbox(player: Player, playsScript: boolean): Promise<boo
 /** Returns the fault or repair that the caption explains after the whole script has played. */
 function findLastFault(player: Player) {
   const plan = getExplainedPlan(player.run().plan)
-  const explained = findExplainedEdit(plan, Infinity, getPlacedFault(player.session())?.at)
+  const explained = findExplainedEdit(player.run(), Infinity, getPlacedFault(player.session())?.at, plan)
   const edit = explained && getUserScriptEdits(plan)[explained.index]
   return edit && { ...explained, at: getEditTime(edit) }
 }

@@ -21,7 +21,7 @@ export function tryFault(base: Run, fault: Intervention, rules: ResultRules | un
   return ignoreScenarioError(() => {
     const run = base.edit([...base.plan.script, fault])
     const edits = getUserScriptEdits(run.plan)
-    const { index = -1, lastIndex = -1 } = findExplainedEdit(run.plan, Infinity, msToMicros(fault.atMs)) ?? {}
+    const { index = -1, lastIndex = -1 } = findExplainedEdit(run, Infinity, msToMicros(fault.atMs)) ?? {}
     const edit = edits[index]
     // The result of a later repair covers the new fault only if it is the one that is repaired.
     const isOfFault = edit?.intervention.atMs === fault.atMs || edits[index - 1]?.intervention.atMs === fault.atMs

@@ -28,6 +28,9 @@ export function describeEditWithDuration(
   moment: RunMoment,
   isFromLink = false,
 ): string {
+  if ('sentAtMs' in edit.intervention && isSkipped(run, edit, moment))
+    return `“${describeIntervention(edit.intervention, run.plan)}” matches no message in this run.`
+
   const time = isMove(edit) ? ` at ${formatTime(msToMicros(edit.intervention.atMs), run.plan)}` : ''
   const text = isFromLink
     ? `Action in this run${time}: ${describeInterventionGroup(getEditInterventions(edit), run.plan)}.`

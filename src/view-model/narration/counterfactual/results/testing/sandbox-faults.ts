@@ -126,7 +126,7 @@ export class SandboxUser {
   get answer(): FaultAnswer {
     const { plan } = this.player.run()
     const placedAt = getPlacedFault(this.player.session())?.at
-    const explained = getUserScriptEdits(plan)[findExplainedEdit(plan, Infinity, placedAt)?.index ?? -1]
+    const explained = getUserScriptEdits(plan)[findExplainedEdit(this.player.run(), Infinity, placedAt)?.index ?? -1]
     return this.findAnswer((explained ?? this.edit).intervention, this.edit)
   }
 

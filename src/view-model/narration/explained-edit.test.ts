@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest'
+import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
+import { SandboxUser } from './counterfactual/results/testing/sandbox-faults.ts'
+import { describeEditWithDuration } from './counterfactual/text/user-edit.ts'
+import { findExplainedEdit } from './explained-edit.ts'
+
+function getExplained({ player }: SandboxUser) {
+  const run = player.run()
+  return getUserScriptEdits(run.plan)[findExplainedEdit(run, Infinity)?.index ?? -1]?.intervention
+}
+
+test('a drop whose message is no longer sent is neither explained nor said to have happened', async () => {
+  const user = (await SandboxUser.open('paxos')).drop(2)
+  expect(getExplained(user)).toMatchObject({ do: 'drop', from: 'n3' })
+
+  user.wait(60).cutOff(['n3']).wait(60)
+  expect(getExplained(user)).toMatchObject({ do: 'partition' })
+  expect(user.answer.results.at(-1)?.kind).toBe('delayed')
+
+  const { player, edit } = user
+  expect(describeEditWithDuration(edit, player.run(), player.getState().moment)).toMatch(/^“Drop .* matches no message/)
+})
