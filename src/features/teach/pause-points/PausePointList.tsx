@@ -9,7 +9,7 @@ import { swapPausePointContents, listPausePoints, type ListedPausePoint, hasSame
 import { formatTime } from '#view-model/scene/text/format.ts'
 import { microsToMs } from '#core/engine/protocol.ts'
 import { showPausePoint } from './navigation.ts'
-import type { PausePointDraft } from './draft.ts'
+import { withCurrentAnchors, type PausePointDraft } from './draft.ts'
 
 interface StopListProps {
   /** True if the list is shown without the simulation. Hides the actions that need a playback position. */
@@ -23,7 +23,7 @@ export function PausePointList({ isStandalone = false }: StopListProps) {
   usePlayerState()
   const run = player.run()
   const stops = useMemo(() => listPausePoints(run), [run])
-  const drafts = usePausePointDrafts()
+  const drafts = usePausePointDrafts().map((draft) => withCurrentAnchors(draft, run.plan))
 
   /** Returns a handler that swaps a pause point with its neighbour. `undefined` if either never occurs in the run. */
   const getSwapHandler = (listed: ListedPausePoint, position: number, delta: 1 | -1) => {

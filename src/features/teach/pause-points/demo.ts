@@ -6,9 +6,8 @@ import type { Player } from '#runtime/player/player.ts'
 import { extendShownRunPastScript } from '#runtime/player/session.ts'
 import { addPendingTraffic } from '#ui/state/actions/traffic.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
-import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
 import { toDraft } from './draft.ts'
-import type { PausePointAnchor } from './placement.ts'
+import { getActionAnchor, type PausePointAnchor } from './placement.ts'
 import { hasPausePointDrafts, requestTitleFocus, setPausePointDraft, showPausePointEditor } from './store.ts'
 import { runOrRetryAsLongTask } from '#ui/state/scheduling/time-slicing.ts'
 
@@ -41,7 +40,7 @@ function createQuestionDraft(player: Player) {
 
   const anchors = new Map([[nowMs, toAnchor(nowMs)]])
   for (const action of offered) {
-    anchors.set(action.atMs, { ...toAnchor(action.atMs), event: describeIntervention(action, plan) })
+    anchors.set(action.atMs, getActionAnchor(action, plan))
   }
   return toDraft({ when: chosen?.atMs ?? nowMs, say: '' }, '', [...anchors.values()])
 }

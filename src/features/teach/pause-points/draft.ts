@@ -1,7 +1,8 @@
 import * as v from 'valibot'
 import type { ScenarioError } from '#core/engine/scenario/errors.ts'
 import { pausePointTimeSchema, type PausePoint } from '#core/engine/scenario/schema.ts'
-import type { PausePointAnchor } from './placement.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { hasSameAnchor, updateAnchor, type PausePointAnchor } from './placement.ts'
 
 /** The contents of the form for a pause point (a "stop"). Also saved in browser storage. */
 export const draftSchema = v.object({
@@ -10,7 +11,14 @@ export const draftSchema = v.object({
   when: pausePointTimeSchema,
   /** The pause times that the user can choose from: a fixed time, or right after an event. */
   places: v.pipe(
-    v.array(v.object({ when: pausePointTimeSchema, time: v.string(), event: v.exactOptional(v.string()) })),
+    v.array(
+      v.object({
+        when: pausePointTimeSchema,
+        time: v.string(),
+        event: v.exactOptional(v.string()),
+        action: v.exactOptional(v.string()),
+      }),
+    ),
     v.readonly(),
   ),
   say: v.string(),
@@ -43,6 +51,14 @@ export function toDraft(stop: PausePoint, key: string, places: readonly PausePoi
     because,
     note,
   }
+}
+
+/** Returns the draft with the current times of its faults, which the user can drag while the form is open. */
+export function withCurrentAnchors(draft: PausePointDraft, plan: RunPlan): PausePointDraft {
+  const anchors = draft.places.map((anchor) => updateAnchor(anchor, draft.places, plan))
+  const chosen = anchors[draft.places.findIndex(({ when }) => hasSameAnchor(when, draft.when))]
+  const distinct = new Map(anchors.map((anchor) => [JSON.stringify(anchor.when), anchor]))
+  return { ...draft, when: chosen?.when ?? draft.when, places: [...distinct.values()] }
 }
 
 const isBlank = (text: string) => text.trim() === ''

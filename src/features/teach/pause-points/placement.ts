@@ -3,7 +3,11 @@ import type { RunMoment } from '#core/engine/timeline.ts'
 import { getPausePointAnswerKey, locatePausePoints, getPausePointsForExport } from '#runtime/player/pause-points.ts'
 import type { Run } from '#runtime/run.ts'
 import { toUniqueKeys } from '#ui/components/react-keys.ts'
-import { microsToMs } from '#core/engine/protocol.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
+import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
+import { microsToMs, msToMicros } from '#core/engine/protocol.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
 import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
 
@@ -46,6 +50,33 @@ export interface PausePointAnchor {
   readonly when: PausePoint['when']
   readonly time: string
   readonly event?: string
+  /** The kind and target of the scripted action that is the event. They stay the same when it is dragged. */
+  readonly action?: string
+}
+
+const getActionKey = (action: Intervention): string => JSON.stringify(action, ['do', 'node', 'client'])
+
+export const getActionAnchor = (action: Intervention, plan: RunPlan): PausePointAnchor => ({
+  when: action.atMs,
+  time: formatTime(msToMicros(action.atMs), plan),
+  event: describeIntervention(action, plan),
+  action: getActionKey(action),
+})
+
+/** Moves an anchor with its action. If the action is gone, only the time remains. `all` includes the other anchors. */
+export function updateAnchor(
+  anchor: PausePointAnchor,
+  all: readonly PausePointAnchor[],
+  plan: RunPlan,
+): PausePointAnchor {
+  if (anchor.action === undefined) return anchor
+
+  const isAlike = (entry: Intervention) => getActionKey(entry) === anchor.action
+  const isOffered = ({ atMs }: Intervention) =>
+    all.some(({ when, action }) => when === atMs && action === anchor.action)
+  const unmoved = plan.script.findLast((entry) => isAlike(entry) && entry.atMs === anchor.when)
+  const current = unmoved ?? getAddedInterventions(plan).findLast((entry) => isAlike(entry) && !isOffered(entry))
+  return current ? getActionAnchor(current, plan) : { when: anchor.when, time: anchor.time }
 }
 
 /** Returns the ways to place a pause point at `moment`: by time, or after each protocol event at that time. */

@@ -1,6 +1,8 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest'
 import { openPresetScenario } from '#ui/state/workspace.ts'
+import { prepareDemo } from './demo.ts'
+import { withCurrentAnchors } from './draft.ts'
 import { openNewPausePointForm, restorePausePointDrafts, setPausePointDraft, getPausePointDrafts } from './store.ts'
 
 test('restores a saved stop draft with all its text and skips invalid drafts', async () => {
@@ -14,4 +16,19 @@ test('restores a saved stop draft with all its text and skips invalid drafts', a
   restorePausePointDrafts(reloaded, structuredClone([...getPausePointDrafts(player), { say: 'of another version' }]))
   expect(getPausePointDrafts(reloaded)).toEqual(getPausePointDrafts(player))
   expect(getPausePointDrafts(reloaded)).toHaveLength(1)
+})
+
+test('an open question follows its fault, and no longer names a deleted one', async () => {
+  const { player } = await openPresetScenario('E1')
+  const { script } = player.run().plan
+  player.seek(1_000_000)
+  player.intervene({ do: 'crash', node: 'n2' })
+  prepareDemo(player)
+  const getDraft = () => withCurrentAnchors(getPausePointDrafts(player)[0]!, player.run().plan)
+
+  player.editScript([...script, { atMs: 280, do: 'crash', node: 'n2', reaching: ['n1'] }])
+  expect(getDraft()).toMatchObject({ when: 280, places: [{ when: 280, time: '0.28 s' }] })
+
+  player.editScript(script)
+  expect(getDraft().places).toEqual([{ when: 1000, time: '1.00 s' }])
 })
