@@ -1,4 +1,5 @@
 import type { Verdict } from '#core/checkers/verdict.ts'
+import { findDivergedWrites } from '#core/checkers/durability/write-durability.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
 import { getNodeName } from '#view-model/scene/text/format.ts'
@@ -11,7 +12,7 @@ import { findStoredDataDiff, findNodeLabelDiff } from '../counterfactual/compara
 import { findLeaderDiff } from '../counterfactual/comparators/leadership.ts'
 import { describeFinding } from '../counterfactual/text/finding.ts'
 import { findImpactMetricChange, type RunComparator } from '../counterfactual/comparators/comparator.ts'
-import { findLostWritesDiff } from '../counterfactual/comparators/writes.ts'
+import { findLostWritesDiff, getWriteDurabilityClaim } from '../counterfactual/comparators/writes.ts'
 import { shortenGuaranteeTitle } from '../counterfactual/text/phrases.ts'
 import type { Run } from '#runtime/run.ts'
 import { metricsAt, verdictsAt } from '#runtime/verdicts.ts'
@@ -77,10 +78,25 @@ const describeWith =
     return finding && toOutcomeText(finding, state)
   }
 
+/** If both runs have writes at risk, counting them in only the better run would make that run look worse. */
+const findComparableWritesDiff: RunComparator = (state, other) => {
+  const finding = findLostWritesDiff(state, other)
+  const own = finding?.now[0]
+  const worse = finding?.without[0]
+  if (!finding || own?.is !== 'writes' || own.outcome !== 'atRisk' || worse?.is !== 'writes') return finding
+  if (worse.outcome !== 'lost' && worse.outcome !== 'outOfReach') return finding
+
+  // Diverged replicas lose writes without a further fault, so that risk is always named.
+  const hasDiverged = findDivergedWrites(state.writeStatuses).length > 0
+  const isSharedRisk = getWriteDurabilityClaim('atRisk', other, own.writer).writes.length > 0
+  if (hasDiverged || !isSharedRisk) return finding
+  return { ...finding, now: [getWriteDurabilityClaim(worse.outcome, state, own.writer)] }
+}
+
 /** Ways to describe a difference, in order of importance to users. */
 const describers: readonly ((run: CheckedRun, other: CheckedRun) => OutcomeText | undefined)[] = [
   describeWith(withCostOrCauseClaims(findImpactMetricChange)),
-  describeWith(withCostOrCauseClaims(findLostWritesDiff)),
+  describeWith(withCostOrCauseClaims(findComparableWritesDiff)),
   describeGuarantee,
   describeWith(findLeaderDiff),
   describeWith(findResponseDiff),

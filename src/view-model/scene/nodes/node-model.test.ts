@@ -138,6 +138,6 @@ test('names at-risk writes that are not the newest, and accounts for other repli
     return models.map(({ storageWarning }) => storageWarning)
   }
   expect([[], ['y = 3'], ['x = 2']].flatMap((ops) => warningsFor(ops))).toEqual(['', 'only copy', 'only copy: x = 2'])
-  expect(warningsFor(['y = 3'], stubNodeWithStatus(stubNode('n2'), 'down'))).toEqual(['replicas crashed', ''])
+  expect(warningsFor(['y = 3'], stubNodeWithStatus(stubNode('n2'), 'down'))).toEqual(['only live copy', ''])
   expect(warningsFor(['y = 3'], stubNode('n2'))).toEqual(['', ''])
 })

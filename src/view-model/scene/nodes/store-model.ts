@@ -36,11 +36,8 @@ export function getAtRiskWritesWarning(
   // A box already labels its lost items.
   const rows = store.filter(({ as }) => as === 'row')
   const atRiskOps = getAtRiskWriteIds(store)
-  const atRisk = atRiskOps.some((op) => onDisks.has(op))
-    ? describe('risk', 'replicas crashed')
-    : atRiskOps.some((op) => shared.has(op))
-      ? ''
-      : describe('risk', 'only copy')
+  const warning = atRiskOps.some((op) => onDisks.has(op)) ? 'only live copy' : 'only copy'
+  const atRisk = atRiskOps.some((op) => shared.has(op)) ? '' : describe('risk', warning)
   return atRisk || describe('lost', durabilityLabels.lost, rows)
 }
 

@@ -115,3 +115,16 @@ test('the summary counts as many at-risk writes as the stage marks', async () =>
   expect(getLostOrAtRiskWrites(second.run, second.moment).size).toBe(24)
   expect(summarizeComparedRuns(first, second)?.[1].text).toBe('24 of Ana’s writes are unavailable.')
 })
+
+test('a risk that both runs share is not held against the fix', async () => {
+  const workspace = await openPresetScenario('E1')
+  const run = workspace.player.run()
+  const [a, b] = [run, getRunWithFixApplied(run, workspace) ?? run].map((side) => {
+    side.timeline.advanceTo(side.plan.endsAt)
+    return { run: side, moment: side.timeline.momentAt(2_350_000) }
+  })
+  expect(a && b && summarizeComparedRuns(a, b)).toMatchObject([
+    { text: 'Five acknowledged writes are unavailable.' },
+    { text: 'No acknowledged write is unavailable yet.' },
+  ])
+})
