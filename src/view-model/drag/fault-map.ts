@@ -171,5 +171,5 @@ export function joinBands(bands: readonly CrashBand[]): readonly CrashBand[] {
 export function describeBand({ from, to, reaching }: CrashBand, plan: RunPlan): string {
   const times = `between ${formatTime(from, plan)} and ${formatTime(to, plan)}`
   const receivers = reaching && formatList(reaching.map((id) => getNodeName(plan, id)))
-  return receivers ? `${times} while sending, and reaches only ${receivers}` : times
+  return receivers ? `${times} while sending, and sends only to ${receivers}` : times
 }

@@ -108,7 +108,7 @@ function DraggedMark({ surface }: Pick<FaultHandlesProps, 'surface'>) {
 function getHint({ isBehind, entries: [entry] }: Drag, plan: RunPlan): string | undefined {
   if (isBehind) return 'Release to see the result'
   if (entry?.do !== 'crash' || !entry.reaching) return undefined
-  return `While sending: reaches only ${formatList(entry.reaching.map((id) => getNodeName(plan, id)))}`
+  return `While sending: sent only to ${formatList(entry.reaching.map((id) => getNodeName(plan, id)))}`
 }
 
 /** A series of key presses on one handle. Like a drag, it is one undo step. */

@@ -38,7 +38,7 @@ export function describeIntervention(intervention: Intervention, plan: RunPlan):
     const nodes = formatList(intervention.reaching.map(name))
     return nodes === ''
       ? `Crash ${node} while sending, reaching no node`
-      : `Crash ${node} while sending, reaching only ${nodes}`
+      : `Crash ${node} while sending, sent only to ${nodes}`
   }
   if (isLifecycleIntervention(intervention)) return lifecycleLabels[intervention.do](node)
   if (isOnOffNodeFault(intervention))
