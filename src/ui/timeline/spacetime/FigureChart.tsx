@@ -59,8 +59,9 @@ export function FigureChart(props: FigureChartProps) {
   const { stage } = plan.scenario
   const pane = useRef<HTMLFieldSetElement>(null)
   const { width, height } = useElementSize(pane)
-  const scale = useIsLargeTextMode() ? LARGE_TEXT_SCALE : 1
   const minFontPx = useMinFontPx()
+  // On a slide, even larger text would leave no room for labels between the lanes.
+  const scale = useIsLargeTextMode() && !minFontPx ? LARGE_TEXT_SCALE : 1
   const [opening] = useState(() => (stage?.diagram ? measureDiagram(getPreviewDiagram(timeline)) : DEFAULT_EXTENT))
   const extent = useRoomForFaults(opening, plan)
   const layout = useMemo(

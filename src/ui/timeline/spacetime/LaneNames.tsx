@@ -82,11 +82,11 @@ function describeLane(player: Player, { model, coords, room = Infinity }: LaneNa
   if (!state || client || laneSpacing < MIN_ROLE_SPACING_PX) return ''
 
   // In a presentation, the details are as large as the name.
-  const maxLines = minFontPx && laneSpacing < minFontPx * 4.5 ? 1 : 2
+  const maxLines = minFontPx && laneSpacing < minFontPx * 4 ? 1 : 2
   const { kind, label, detail = '' } = protocol.view(state)
   const role = kind === 'leader' ? label.toLowerCase() : label
   const parts = [...role.split(', '), detail].filter(
-    (part) => part !== '' && textWidth(part, 0.8) <= Math.max(room - 0.7, MIN_ROLE_EM),
+    (part) => part !== '' && textWidth(part, minFontPx ? 1 : 0.8) <= Math.max(room - 0.7, MIN_ROLE_EM),
   )
   return parts.slice(0, maxLines).join('\n')
 }

@@ -68,7 +68,7 @@ export function layOutDiagram(
     Math.min((8.5 + view.width / 115) * view.scale, view.height / (lanes.length * 2.4 + 6)),
   )
   const longestName = Math.max(...lanes.map((node) => getNodeName(plan, node).length))
-  const namesWidth = Math.round(em * clamp(1 + 0.62 * longestName, isNarrow ? 4 : 6, 7))
+  const namesWidth = Math.round(em * clamp(1 + 0.62 * longestName, view.minFontPx ? 7 : isNarrow ? 4 : 6, 7))
   const width = Math.max(1, view.width - namesWidth)
 
   const minColumn = Math.max(COLUMN_EM.min * em * (isNarrow ? 0.95 : 1.1), COLUMN_EM.fixedFont * (view.minFontPx ?? 0))
@@ -82,7 +82,7 @@ export function layOutDiagram(
   const top = fontSize * (isCausal ? extent.headingRows * 1.15 + (isLow ? 1.2 : 2.4) : isLow ? 3.2 : 5.2)
   const legendRoom = isNarrow ? (plan.scenario.stage?.legend ? 2.8 : 1.4) : 0.8
   // On a slide, the legend has its own row, and the last lane's details are larger.
-  const bottomEm = view.minFontPx ? { low: 2.4, legend: 0 } : { low: 1.8, legend: legendRoom }
+  const bottomEm = view.minFontPx ? { low: 3.1, legend: 0 } : { low: 1.8, legend: legendRoom }
   const bottom = fontSize * (isLow ? bottomEm.low : bottomEm.legend + (isCausal ? 3.6 : 6.4))
   const gaps = Math.max(1, lanes.length - 1)
   const room = view.height - top - bottom

@@ -31,7 +31,7 @@ export const sandbox: AlgorithmSandbox = {
     diagram: true,
     outerLanes: ['n2', 'n1'],
     clientLanes: false,
-    legend: 'x starts as null. A miss issues a token, which a SET needs and a DELETE cancels.',
+    legend: 'x starts without a value. A miss issues a token, which a SET needs and a DELETE cancels.',
   },
   tasks: [
     {
