@@ -86,7 +86,7 @@ function describeLane(player: Player, { model, coords, room = Infinity }: LaneNa
   const { kind, label, detail = '' } = protocol.view(state)
   const role = kind === 'leader' ? label.toLowerCase() : label
   const parts = [...role.split(', '), detail].filter(
-    (part) => part !== '' && textWidth(part, minFontPx ? 1 : 0.8) <= Math.max(room - 0.7, MIN_ROLE_EM),
+    (part) => part !== '' && textWidth(part, minFontPx ? 0.9 : 0.8) <= Math.max(room - 0.7, MIN_ROLE_EM),
   )
   return parts.slice(0, maxLines).join('\n')
 }

@@ -17,6 +17,7 @@ import {
   getDiagramIconScale,
   getVisibleArrows,
   lanesHaveRoomForLabels,
+  shrinkFont,
   type PaintInput,
 } from './input.ts'
 
@@ -201,7 +202,7 @@ export function paintLossGlyph(
 function labelArrows(input: PaintInput, labels: LabelPlacer, shapes: readonly ArrowShape[]): void {
   const { model, coords, palette, cone, textWidth } = input
   const { plan } = model
-  const fontSize = input.fontSize - (coords.isFigure ? 2 : 0)
+  const fontSize = coords.isFigure ? shrinkFont(input, 2) : input.fontSize
   const { colorsByType } = plan.scenario.stage ?? {}
   const labeled = shapes.filter(
     ({ arrow, isRoutine }) => (colorsByType || !isRoutine) && (!cone || cone.includesArrow(arrow)),
