@@ -99,12 +99,6 @@ export async function findOverflowingControls(page: Page): Promise<readonly stri
   )
 }
 
-export const getMinFontSizePx = (page: Page, selector: string): Promise<number> =>
-  page.locator(selector).evaluateAll((elements) => {
-    const visible = elements.filter((element) => element.getBoundingClientRect().width > 0)
-    return Math.min(...visible.map((element) => Number.parseFloat(getComputedStyle(element).fontSize)))
-  })
-
 /** Returns the text of questions, answers and toolbar buttons that overflow their box. */
 export const findClippedText = (page: Page): Promise<readonly string[]> =>
   page

@@ -17,7 +17,7 @@ const keys: readonly KeyRow[] = [
   ['← ↑, → ↓', 'while presenting: the same as Page Up and Page Down'],
   ['↓ ↑', 'on the timeline: move back or forward by 10% of the run'],
   ['Shift + ↓ ↑', 'on the timeline: move back or forward by 1% of the run'],
-  ['Home, End', 'go to the start or end'],
+  ['Home, End', 'go to the start or end (while presenting, End stops at each pause point)'],
   ['Tab, ↑ ↓', 'move between nodes, messages and links in the graph'],
   ['Enter', 'open the menu for the focused item'],
   ['Delete', 'drop the focused message or cut the focused link'],

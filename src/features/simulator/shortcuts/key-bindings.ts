@@ -128,7 +128,10 @@ const findModifierHandler = (event: KeyboardEvent, focused: Element): Handler | 
 
 function findHandler(event: KeyboardEvent, focused: Element): Handler | undefined {
   const name = getKeyName(event)
-  const { tool, toolTargets, isPresenting, setPresenting } = useUiStore.getState()
+  const { tool, toolTargets, isPresenting, setPresenting, drawer, openDrawer } = useUiStore.getState()
+  // A drawer that is still loading cannot close itself.
+  if (drawer && name === 'Escape' && !document.querySelector('.panel, dialog[open]')) return () => openDrawer(null)
+
   // A digit selects a tool target if a tool is active, otherwise a quiz answer, otherwise a stop.
   const arrows = [...document.querySelectorAll<HTMLElement>('.message-target[aria-keyshortcuts]')]
   if (arrows.length > 0 && /^\d$/.test(name))
