@@ -13,7 +13,7 @@ import { resumeGoalAttempt } from '#features/course/lesson/goal/attempt.ts'
 import { assignExercise } from '#features/course/lesson/goal/current-goal.ts'
 import { enablePausePoints, setLecturePosition, type LecturePosition } from '#ui/state/lecture-position.ts'
 import { getPreparedRun, findPreparedRunIndex, rememberPreparedRun } from './prepared-run.ts'
-import { simulateRunWithProgress } from '#ui/state/scheduling/time-slicing.ts'
+import { scheduler, simulateRunWithProgress } from '#ui/state/scheduling/time-slicing.ts'
 import { type LongTaskContext } from '#ui/state/scheduling/long-task.ts'
 import { toShareLinkError } from '#runtime/link/error.ts'
 
@@ -93,6 +93,14 @@ function locateStops(run: Run) {
 /** Seeks to `slide`, first restoring the lecturer's prepared run if an edit replaced it. */
 export function showSlide(workspace: Workspace, slide: Slide | undefined, answers?: LecturePosition['answers']): void {
   if (!slide) return
+
+  // Each command builds on the one before, so a slow computer must not defer any. A program stays interruptible.
+  const seek = () => seekToSlide(workspace, slide, answers)
+  if (workspace.origin.program) seek()
+  else scheduler.withoutYielding(seek)
+}
+
+function seekToSlide(workspace: Workspace, slide: Slide, answers?: LecturePosition['answers']): void {
   if (slide.kind === 'exercise') return resumeGoalAttempt(workspace)
   const { player } = workspace
   const authoredIndex = () => findPreparedRunIndex(workspace)
