@@ -86,7 +86,7 @@ export const data: Part = {
             'stragglers-and-hedged-requests',
           ],
           experiment: ['load-balancing'],
-          optional: { watch: ['session-state', 'retries-under-load'], experiment: ['retry-storms'] },
+          optional: { watch: ['session-state', 'retries-under-load', 'oltp-and-olap'], experiment: ['retry-storms'] },
         },
         {
           id: 'sharding',

@@ -58,7 +58,7 @@ export const foundations: Part = {
           keywords: 'health check, liveness probe',
           watch: ['failure-detectors', 'failure-detectors-timeouts'],
           experiment: ['failure-detectors'],
-          optional: { watch: ['partial-partitions', 'swim-membership'], experiment: ['swim'] },
+          optional: { watch: ['partial-partitions', 'swim-membership', 'overlapping-failures'], experiment: ['swim'] },
         },
       ],
     },

@@ -15,13 +15,7 @@ export const realSystems: Part = {
           watch: ['serial-execution', 'multi-partition-transactions'],
           experiment: ['serial-execution'],
           optional: {
-            watch: [
-              'k-safety',
-              'partition-keys',
-              'interactive-transactions',
-              'reads-during-a-partition',
-              'oltp-and-olap',
-            ],
+            watch: ['k-safety', 'partition-keys', 'interactive-transactions', 'reads-during-a-partition'],
           },
         },
       ],

@@ -63,9 +63,9 @@ export const replication: Part = {
           optional: {
             watch: [
               'sloppy-quorums',
-              'overlapping-failures',
               'read-repair-and-anti-entropy',
               'quorums-with-timestamps',
+              'pacelc-latency-and-consistency',
             ],
           },
         },
@@ -107,7 +107,7 @@ export const replication: Part = {
           summary: 'A partition separates the replicas of a store while clients keep sending requests.',
           watch: ['cap-theorem', 'cap-what-availability-means'],
           optional: {
-            watch: ['partition-detection', 'partition-detection-even-splits', 'pacelc-latency-and-consistency'],
+            watch: ['partition-detection', 'partition-detection-even-splits'],
           },
         },
         {

@@ -33,7 +33,7 @@ export const scenario: Scenario = {
     'The database runs one call at a time, as VoltDB does on each shard. Other databases run reports concurrently with short transactions, which can slow down both. To make the run easy to follow, S1 takes 100 ms to process a withdrawal, and the report takes as long as twenty withdrawals.',
   card: {
     minutes: 6,
-    needs: ['serial-execution'],
+    needs: ['queueing-and-pooled-capacity'],
     terms: ['OLTP', 'OLAP', 'tail latency'],
   },
   protocol: 'partitioned-store',

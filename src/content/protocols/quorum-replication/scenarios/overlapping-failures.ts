@@ -26,7 +26,7 @@ export const scenario: Scenario = {
     'The run compresses a day into 24 seconds. Each server independently picks one of the 24 hours. On 62% of days, at least two of the seven servers pick the same hour. If an outage can start at any minute, outages overlap on 87% of days.',
   card: {
     minutes: 7,
-    needs: ['read-and-write-quorums'],
+    needs: ['availability-mttf-and-mttr'],
     terms: ['quorum', 'redundancy', 'replica'],
   },
   protocol: 'quorum',
