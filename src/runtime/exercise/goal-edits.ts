@@ -39,6 +39,11 @@ export function createGoalEditRules(exercise: ExerciseSpec, protocol: Protocol):
       const placed = actions.reduce((before, action) => placeAction(before, action, exercise), script)
       return joinCutsIntoPartition(placed, exercise) ?? placed
     },
+    setTime(script, entry, atMs) {
+      const moved = { ...entry, atMs }
+      const passesRepair = script.some((repair) => canEndFault(repair, entry) && repair.atMs <= atMs)
+      return passesRepair ? moveEntry(script, entry, moved, exercise) : script.with(script.indexOf(entry), moved)
+    },
     drag(entry) {
       if (entry.do !== 'crash' || getPermission(goal, 'crash') !== 'move') return entry
       return { ...(findNearest(authored.script, entry) ?? entry), atMs: entry.atMs }

@@ -10,6 +10,8 @@ type Script = readonly Intervention[]
 export interface EditRules {
   /** Returns the script after the user has done `actions`. Unchanged entries stay the same objects. */
   place(script: Script, actions: Script): Script
+  /** Returns the script after the user has typed a new time for `entry`. */
+  setTime(script: Script, entry: Intervention, atMs: number): Script
   /** Returns a dragged entry without the changes that are not allowed along with its new time. */
   drag(entry: Intervention): Intervention
   /** Returns the scenario with the setting from the start. Absent if the time of the change is up to the user. */

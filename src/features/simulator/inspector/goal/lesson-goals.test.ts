@@ -5,7 +5,7 @@ import { getPermission } from '#core/checkers/learner-goal.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { createRunPlan } from '#core/engine/plan.ts'
 import { getApplicableKnobs, getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
-import { subtractInterventions } from '#core/engine/scenario/user-edits.ts'
+import { getAddedInterventions, subtractInterventions } from '#core/engine/scenario/user-edits.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import { omit } from '#lib/omit.ts'
 import {
@@ -265,6 +265,18 @@ test('a fault that is tried again later takes its repair along', async () => {
   const user = await GoalUser.open('failover-to-a-stale-replica')
   for (const atMs of [100, 200, 1500]) user.at(atMs).useTool('kill', 'n2')
   expect(user.player.run().plan.script).toContainEqual({ atMs: 1600, do: 'restart', node: 'n2' })
+})
+
+test('a typed time takes the repair along only if the fault would pass it', async () => {
+  const user = await GoalUser.open('failover-to-a-stale-replica')
+  const getTimes = () => getAddedInterventions(user.player.run().plan).map(({ atMs }) => atMs)
+  for (const atMs of [500, 600]) user.at(atMs).useTool('kill', 'n2')
+
+  user.enterTime({ atMs: 300, do: 'crash', node: 'n2' })
+  expect(getTimes()).toEqual([300, 600])
+
+  user.enterTime({ atMs: 1500, do: 'crash', node: 'n2' })
+  expect(getTimes()).toEqual([1500, 1800])
 })
 
 test('a move is one undo step', async () => {

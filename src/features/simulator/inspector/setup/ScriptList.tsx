@@ -13,11 +13,19 @@ import { toUniqueKeys } from '#ui/components/react-keys.ts'
 import { tryEdit, warnIfEditInvalidatesLesson } from '#ui/state/actions/interventions.ts'
 import { NumberInput } from '#ui/components/ProtocolKnobs.tsx'
 import type { EditPermission } from '#core/checkers/learner-goal.ts'
+import { getEditRules } from '#runtime/player/edit-rules.ts'
 import type { Player } from '#runtime/player/player.ts'
 
 export function editScript(player: Player, script: readonly Intervention[]): void {
   const before = player.run()
   if (tryEdit(() => player.editScript(script))) warnIfEditInvalidatesLesson(player, before)
+}
+
+/** Gives an entry of the shown run's script a new time. */
+export function setEntryTime(player: Player, entry: Intervention, atMs: number): void {
+  const { script } = player.run().plan
+  const forGoal = getEditRules(player)?.setTime(script, entry, atMs)
+  editScript(player, forGoal ?? script.with(script.indexOf(entry), { ...entry, atMs }))
 }
 
 interface ScriptListProps {
@@ -42,7 +50,7 @@ export function ScriptList({ getAccess }: ScriptListProps) {
         description={describeIntervention(intervention, plan)}
         status={statuses[index]}
         access={access}
-        onMove={(atMs) => editScript(player, plan.script.with(index, { ...intervention, atMs }))}
+        onMove={(atMs) => setEntryTime(player, intervention, atMs)}
         onDelete={() => editScript(player, plan.script.toSpliced(index, 1))}
       />
     )

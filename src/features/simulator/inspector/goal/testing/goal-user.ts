@@ -17,7 +17,7 @@ import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
 import { changeProtocolSetting } from '#ui/state/actions/settings.ts'
 import type { FaultTool, StageClickTarget } from '#ui/state/stage-targets.ts'
 import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
-import { editScript } from '../../setup/ScriptList.tsx'
+import { editScript, setEntryTime } from '../../setup/ScriptList.tsx'
 import { applyToMessage, listMessageOptions } from '../goal-actions.ts'
 
 /** A learner who has chosen Your turn, and calls only the commands that the tools and buttons call. */
@@ -77,10 +77,10 @@ export class GoalUser {
   /** Types a new time into the row of an action. Throws if the script does not have that action. */
   enterTime(moved: Intervention): this {
     const { script } = this.player.run().plan
-    const index = script.findIndex((entry) => isSameJsonValue({ ...entry, atMs: moved.atMs }, moved))
-    if (index < 0) throw new Error(`No control produces ${JSON.stringify(moved)}.`)
+    const old = script.find((entry) => isSameJsonValue({ ...entry, atMs: moved.atMs }, moved))
+    if (!old) throw new Error(`No control produces ${JSON.stringify(moved)}.`)
 
-    editScript(this.player, script.with(index, moved))
+    setEntryTime(this.player, old, moved.atMs)
     return this
   }
 
