@@ -7,6 +7,9 @@ import { largestCases } from './testing/largest-cases.ts'
 
 const work = vi.hoisted(() => ({ overlapTests: 0 }))
 
+// Test files share modules, and those that an earlier file has loaded would not use the mock.
+vi.hoisted(() => vi.resetModules())
+
 vi.mock(import('./space-time/geometry.ts'), async (importOriginal) => {
   const geometry = await importOriginal()
   const count =
@@ -44,7 +47,9 @@ it('draws a large exam diagram in full', async () => {
     return `P${p}: ${events.join(', ')}`
   })
   const loaded = await loadWorksheetCase(['space-time', ...rows].join('\n'))
+  work.overlapTests = 0
   expect(drawWithinLimit(loaded, loaded.kind.solve(loaded.parsed), display).notice).toBeUndefined()
+  expect(work.overlapTests).toBeGreaterThan(0)
 })
 
 it('keeps the answers of a diagram whose figure is too large', async () => {

@@ -68,8 +68,9 @@ test.each([
   expect(scoreField(field, { x: chosen.split('') }, { x: 'abcd'.split('') })).toBe(score)
 })
 
-test('each conflict in a history is a valid reason, but not with an unrelated read', () => {
-  const reads = ['nil', '1', '1', 'nil'].map((value, at): HistoryOperation => ({
+/** Lists the valid reasons for a history in which A writes 1 until `writeEnd`, and B reads `values` from time 1 on. */
+function listReasons(values: readonly string[], writeEnd: number, keepsRealTime: boolean): string[] {
+  const reads = values.map((value, at): HistoryOperation => ({
     client: 1,
     action: 'read',
     key: 'x',
@@ -79,10 +80,17 @@ test('each conflict in a history is a valid reason, but not with an unrelated re
   }))
   const history: HistoryCase = {
     clients: ['A', 'B'].map((name) => ({ name, line: 0 })),
-    operations: [{ client: 0, action: 'write', key: 'x', value: '1', start: 0, end: 9 }, ...reads],
+    operations: [{ client: 0, action: 'write', key: 'x', value: '1', start: 0, end: writeEnd }, ...reads],
     isTimed: true,
     initial: [['', 'nil']],
   }
-  const { keys } = createConflictReason(history, false)
-  expect(keys.map(({ conflict }) => String(conflict))).toEqual(['B.2,B.4', 'B.3,B.4', 'B.2,B.3,B.4'])
+  return createConflictReason(history, keepsRealTime).keys.map(({ conflict }) => String(conflict))
+}
+
+test('each conflict in a history is a valid reason, but not with an unrelated read', () => {
+  expect(listReasons(['nil', '1', '1', 'nil'], 9, false)).toEqual(['B.2,B.4', 'B.3,B.4', 'B.2,B.3,B.4'])
+})
+
+test('a stale read is a valid reason alone, or with an earlier read of the new value', () => {
+  expect(listReasons(['nil', '1', 'nil', '1'], 3.5, true)).toEqual(['B.3', 'B.2,B.3'])
 })
