@@ -26,7 +26,12 @@ const finders = [
 /** Returns everything that the comparison and the protocol find, in the protocol's words. */
 export function findResults(comparison: Comparison): readonly FoundResult[] {
   const { rules, from, delayed } = comparison
-  const compared = finders.flatMap((find) => find(comparison))
+  const found = finders.flatMap((find) => find(comparison))
+  // The reason why something is blocked is in the present tense, so it must be true after the action.
+  const compared = found.map((result) =>
+    result.kind === 'blocked' && result.at < from ? { ...result, at: from } : result,
+  )
+
   const explained = compared.flatMap((result) => {
     // If the response itself is delayed, a retry in the meantime is not the reason.
     if (result.kind === 'delayed' && result.request && result.at === delayed?.at) return result

@@ -25,7 +25,7 @@ export async function findFalseClaims(user: SandboxUser): Promise<readonly strin
   const { scenario, authored } = user.player.run().plan
   const run = Run.create(scenario, await loadProtocolFor(scenario), authored).extendPast(until)
   run.timeline.advanceTo(until)
-  const from = msToMicros(getEditInterventions(user.edit)[0]?.atMs ?? 0)
+  const from = msToMicros(getEditInterventions(user.explainedEdit)[0]?.atMs ?? 0)
 
   const isOrdered = results.every(({ at }, i) => (i === 0 ? at === from : at > (results[i - 1]?.at ?? 0)))
   const checks = [checkWording, checkKind, checkUndelivered, checkTense, checkQuorum, checkRequests]

@@ -123,11 +123,16 @@ export class SandboxUser {
     return edit
   }
 
-  get answer(): FaultAnswer {
+  /** The edit that the caption explains. A fault that was placed in the past may precede the last one. */
+  get explainedEdit(): UserScriptEdit {
     const { plan } = this.player.run()
     const placedAt = getPlacedFault(this.player.session())?.at
     const explained = getUserScriptEdits(plan)[findExplainedEdit(this.player.run(), Infinity, placedAt)?.index ?? -1]
-    return this.findAnswer((explained ?? this.edit).intervention, this.edit)
+    return explained ?? this.edit
+  }
+
+  get answer(): FaultAnswer {
+    return this.findAnswer(this.explainedEdit.intervention, this.edit)
   }
 
   findAnswer(action: Intervention, lastEdit?: UserScriptEdit): FaultAnswer {
