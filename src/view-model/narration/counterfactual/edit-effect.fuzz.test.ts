@@ -55,6 +55,7 @@ const pinned: Readonly<Record<string, string>> = {
   'A6/unwatched 1798628024': 'the oracle could not count the services of an added server',
   'I12/fixed 1798636501': 'a drifting clock made a redundant heal look like a change',
   'E5/fixed 1798636741': 'the oracle expected server names in a contrast of two counts',
+  'K16/fixed 1798777434': 'the time until the next message ignored that the dropped one was delayed',
 }
 
 defineMultiSeedTest('counterfactual narration agrees with the oracle under random edits', 5, checkSeed)

@@ -184,7 +184,7 @@ function findDifference(
     ) ?? findAddedRequestOutcome(run, without, edit)
   if (severe) return severe
   // If a dropped message had no other effect, report when the next one arrived.
-  const nextDelivery = findResentMessageClaim(run, edit)
+  const nextDelivery = findResentMessageClaim(run, without, edit)
   if (nextDelivery && !firstMatch(findLeaderDiff, ...minorComparators, findNoLeaderInEitherRun))
     return noEffect(nextDelivery)
   return firstMatch(harmInBoth(getHarmClaim), findLeaderDiff, ...minorComparators, findNoLeaderInEitherRun)

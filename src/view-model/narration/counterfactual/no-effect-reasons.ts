@@ -8,6 +8,7 @@ import type { VisibleState } from './visible-state.ts'
 import type { CounterfactualClaim, NoEffectReason } from './claims.ts'
 import { isNodeLocalEvent } from './divergence.ts'
 import { usesWallClock } from '#core/engine/protocol/clock-use.ts'
+import { isSameJsonValue } from '#lib/json-equality.ts'
 import { omit } from '#lib/omit.ts'
 
 /** Explains a user edit that did nothing: not applied (yet), already in effect, or skewing a clock that is not read. */
@@ -103,6 +104,7 @@ const eventsSinceEdit = ({ run: { timeline }, moment, editAt }: VisibleState): r
 /** For a dropped message, returns a claim about when the next message of the same type arrived. */
 export function findResentMessageClaim(
   state: VisibleState,
+  without: VisibleState,
   { intervention }: UserScriptEdit,
 ): CounterfactualClaim | undefined {
   if (intervention.do !== 'drop') return undefined
@@ -112,8 +114,8 @@ export function findResentMessageClaim(
     const cause = event.kind === 'undelivered' ? trace[event.cause] : undefined
     return cause?.kind === 'script' && plan.script[cause.line] === intervention
   })
-  const sent = trace[lost?.send ?? -1]
-  if (!lost || sent?.kind !== 'send') return undefined
+  if (!lost) return undefined
+
   const { from, to, type, sentAt } = lost.messageId
   const next = events
     .filter((event) => event.kind === 'deliver')
@@ -121,6 +123,13 @@ export function findResentMessageClaim(
       ({ messageId }) =>
         messageId.from === from && messageId.to === to && messageId.type === type && messageId.sentAt > sentAt,
     )
-  const after = (next?.at ?? 0) - sent.arrivesAt
+
+  // A delayed message was due later than its send event says.
+  const delivery = eventsSinceEdit(without).find(
+    (event) => event.kind === 'deliver' && isSameJsonValue(event.messageId, lost.messageId),
+  )
+  if (!next || !delivery) return undefined
+
+  const after = next.at - delivery.at
   return after > 0 ? { is: 'resent', from, to, after } : undefined
 }
