@@ -40,13 +40,13 @@ async function findResults(
   return searchForResults(request, protocol, { ...options, onProgress: throttle(report) })
 }
 
-const SOLUTION_TIMEOUT_SECONDS = 2
+const SOLUTION_SEARCH_TIME = { seconds: 2, maxSeconds: 20 }
 
 async function findSolution(exercise: ExerciseSpec, seed: number, report: FaultSearchProgressListener) {
   const protocol = await loadProtocolFor(exercise.authored)
   return findSimplestGoalSolution(exercise, protocol, {
     seed,
-    seconds: SOLUTION_TIMEOUT_SECONDS,
+    ...SOLUTION_SEARCH_TIME,
     onProgress: throttle(report),
   })
 }

@@ -28,6 +28,8 @@ interface SolverOptions {
   readonly seed?: number
   /** The approximate search time on one laptop core. Converted to steps, so the result is deterministic. */
   readonly seconds: number
+  /** The search time while no solution has been found. Defaults to `seconds`. */
+  readonly maxSeconds?: number
   readonly onProgress?: (progress: { readonly runs: number }) => void
 }
 
@@ -35,7 +37,7 @@ interface SolverOptions {
 export function findSimplestGoalSolution(
   { goal, authored: scenario }: ExerciseSpec,
   protocol: Protocol,
-  { seed = 0, seconds, onProgress }: SolverOptions,
+  { seed = 0, seconds, maxSeconds = seconds, onProgress }: SolverOptions,
 ): { readonly found?: GoalSolution; readonly runs: number } {
   const authored = createRunPlan(stripNarration(scenario), protocol).scenario
   const runner = new TrialRunner(protocol)
@@ -64,8 +66,9 @@ export function findSimplestGoalSolution(
   }
   const initial = [...requiredSettings(goal, protocol), ...authored.script]
   consider(initial)
-  for (let i = 0; runner.stepsUsed < seconds * SIM_STEPS_PER_CPU_SECOND; i++)
-    consider(randomMutations(initial, baseline, goal, createKeyedRng(seed).scope(i)))
+
+  const hasTimeLeft = () => runner.stepsUsed < (best ? seconds : maxSeconds) * SIM_STEPS_PER_CPU_SECOND
+  for (let i = 0; hasTimeLeft(); i++) consider(randomMutations(initial, baseline, goal, createKeyedRng(seed).scope(i)))
   return { ...(best && { found: best }), runs }
 }
 

@@ -6,11 +6,13 @@ import type { useFaultSearch } from './useFaultSearch.ts'
 interface SearchButtonProps {
   readonly search: ReturnType<typeof useFaultSearch<unknown>>
   readonly label: string
+  /** The status of a search that has stopped, if it does not look for failures. */
+  readonly stoppedText?: string
   readonly children?: ReactNode
 }
 
 /** Starts, stops and resumes a search, and shows its status. A single button does all three, to keep the focus. */
-export function FaultSearchButton({ search: { state, start, stop }, label, children }: SearchButtonProps) {
+export function FaultSearchButton({ search: { state, start, stop }, label, stoppedText, children }: SearchButtonProps) {
   const isRunning = state?.status === 'running'
   const text = isRunning ? 'Stop' : state?.status === 'stopped' ? 'Resume search' : label
   return (
@@ -25,7 +27,7 @@ export function FaultSearchButton({ search: { state, start, stop }, label, child
         </div>
       )}
       <output className="mt-2 block text-14 empty:hidden">
-        {state?.status === 'stopped' && describeFaultSearchProgress(state, true)}
+        {state?.status === 'stopped' && (stoppedText ?? describeFaultSearchProgress(state, true))}
         {state?.status === 'failed' && `The search failed: ${state.reason}`}
       </output>
     </>

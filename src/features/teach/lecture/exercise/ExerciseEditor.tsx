@@ -164,10 +164,16 @@ function SimplestSolution({
   const { state } = search
   const solution = state?.status === 'found' ? state.found : undefined
   const count = solution?.changeCount.faults ?? 0
+  const runs = state?.runs ?? 0
+  const tried = `${formatNumber(runs)} ${plural(runs, 'run', 'runs')}`
   return (
     <div className="mt-3">
-      <FaultSearchButton search={search} label="Find the simplest solution">
-        {state && `${formatNumber(state.runs)} ${plural(state.runs, 'run', 'runs')} so far`}
+      <FaultSearchButton
+        search={search}
+        label="Find the simplest solution"
+        stoppedText={`The search stopped after ${tried} without a result. A solution may still exist.`}
+      >
+        {`${tried} so far`}
       </FaultSearchButton>
       <output className="mt-2 block text-14 empty:hidden">
         {solution && (
