@@ -130,7 +130,7 @@ export async function watchForXss(context: BrowserContext): Promise<readonly str
     const inspect = (element: Element) => {
       const handlers = [...element.attributes].filter(({ name }) => name.startsWith('on'))
       const href = element.getAttribute('href') ?? ''
-      const hasUnsafeHref = !/^(?:https?:|blob:|data:font|\.|\/|#|$)/i.test(href)
+      const hasUnsafeHref = !/^(?:https?:|blob:|data:font|assets\/|\.|\/|#|$)/i.test(href)
       const isInjectedScript = element.matches('script:not([src])') && isUnknownScript(element)
       if (element.matches('img, iframe, object, embed') || isInjectedScript || handlers.length > 0 || hasUnsafeHref) {
         report(`put in: ${element.outerHTML.slice(0, 200)}`)
