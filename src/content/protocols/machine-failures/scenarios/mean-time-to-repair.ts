@@ -69,7 +69,7 @@ export const scenario: Scenario = {
     textbook: 'Mean and median time to repair',
     principle:
       'When repair times vary widely, a few long failures cause most of the downtime. Downtime depends on the mean time to repair, not the median.',
-    goal: 'Change one setting to halve the total downtime. The failure rate must stay the same.',
+    goal: 'Change one setting to cut the total downtime by at least 40%. The failure rate must stay the same.',
     reached: {
       expect: [
         {
@@ -79,8 +79,8 @@ export const scenario: Scenario = {
         },
         {
           measure: 'downHours',
-          max: 218.66,
-          missed: 'The total downtime was {came} hours. It must be at most 218.66 hours.',
+          max: 262.39,
+          missed: 'The total downtime was {came} hours. It must be at most 262.39 hours.',
         },
       ],
       faultsMax: 0,

@@ -76,15 +76,9 @@ export const scenario: Scenario = {
     textbook: 'Pooled capacity (one queue for all servers)',
     principle:
       'With separate queues, jobs wait while other servers are idle. A shared queue reduces waiting without adding servers.',
-    goal: 'Keep one server per company. Slow down one server so that the mean response time doubles.',
+    goal: 'Keep one server per company. Slow down one server so that its queue keeps growing, and at most 900 jobs finish instead of 921.',
     reached: {
-      expect: [
-        {
-          measure: 'answeredAfterMs',
-          min: 917.9,
-          missed: 'The mean response time was {came} ms. It must be at least 917.9 ms.',
-        },
-      ],
+      expect: [{ measure: 'served', max: 900, missed: 'Finished jobs: {came}. At most 900 may finish.' }],
       faultsMax: 1,
       faultKinds: ['slow'],
       may: {},

@@ -41,14 +41,17 @@ const MAX_MESSAGES = 80
 export function listMessageOptions(player: Player): { options: readonly MessageOption[]; isPartial: boolean } {
   const { plan, timeline } = player.run()
   const sends = timeline.trace.filter((event) => event.kind === 'send').filter(({ at, arrivesAt }) => arrivesAt > at)
+  const lost = new Set(timeline.trace.flatMap((event) => (event.kind === 'undelivered' ? event.send : [])))
 
   const sentCount = partitionPoint(sends, ({ at }) => at < player.getState().at)
   const first = Math.max(0, Math.min(sentCount - MAX_MESSAGES / 4, sends.length - MAX_MESSAGES))
 
   const getName = (id: string) => getNodeName(plan, id)
-  const options = sends.slice(first, first + MAX_MESSAGES).map(({ at, arrivesAt, messageId, message }) => {
+  const options = sends.slice(first, first + MAX_MESSAGES).map(({ id: send, at, arrivesAt, messageId, message }) => {
     const route = `${getName(messageId.from)} → ${getName(messageId.to)}`
-    const title = `${formatTime(at, plan)}, ${route}: ${formatMessageLabel(plan.protocol, message, getName)}`
+    // Copies of a message look alike, and a narrow list cuts off the end of a title.
+    const status = lost.has(send) ? '(lost) ' : ''
+    const title = `${status}${formatTime(at, plan)}, ${route}: ${formatMessageLabel(plan.protocol, message, getName)}`
     return { id: messageIdToKey(messageId), title, messageId, at: Math.floor((at + arrivesAt) / 2) }
   })
   return { options, isPartial: sends.length > MAX_MESSAGES }

@@ -18,6 +18,7 @@ import type { StageClickTarget } from '#ui/state/stage-targets.ts'
 import { createFault, getMovableFaults } from '#view-model/drag/faults.ts'
 import { FaultMove } from '#view-model/drag/move.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
+import { listMessageOptions } from './goal-actions.ts'
 import { GoalUser } from './testing/goal-user.ts'
 
 // Manual delivery and the Traitor tab ask for the screen's width, and mark the page as loading.
@@ -147,6 +148,8 @@ test.each<[string, string, Attempt]>([
         .choose('c1', 'op-stamp')
         .choose('n2', 'skew', { offsetMs: 2000 }),
   ],
+  ['A11', 'slowing a server until it hardly responds', (user) => user.choose('s2', 'slow', { delayMs: 500 })],
+  ['C6', 'halving the time to repair', (user) => user.set({ knob: 'ttrHours', value: 0.925 })],
   ['D6', 'healing the one link', (user) => user.at(2000).choose(link('S1', 'S2'), 'heal')],
   [
     'J8',
@@ -277,6 +280,14 @@ test('a typed time takes the repair along only if the fault would pass it', asyn
 
   user.enterTime({ atMs: 1500, do: 'crash', node: 'n2' })
   expect(getTimes()).toEqual([1500, 1800])
+})
+
+test('the list of messages marks the copy that is already lost', async () => {
+  const user = await GoalUser.open('B5')
+  user.set({ knob: 'copies', value: 2 }).readStatus()
+
+  const titles = listMessageOptions(user.player).options.map(({ title }) => title)
+  expect(titles.slice(-2)).toEqual(['(lost) 0.030 s, Ben → Ana: ACK 3', '0.030 s, Ben → Ana: ACK 3'])
 })
 
 test('a move is one undo step', async () => {
