@@ -2,7 +2,7 @@ import { isFaultOrRepair } from '#core/engine/faults/interventions.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { ScenarioError } from '#core/engine/scenario/errors.ts'
 import { isReleaseOrTimeout } from '#core/engine/network/scheduler-moves.ts'
-import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
+import { describeIntervention, describeScriptEntry } from '#view-model/scene/text/intervention-labels.ts'
 import type { UntimedIntervention, Player } from '#runtime/player/player.ts'
 import { getPausePointsForExport } from '#runtime/player/pause-points.ts'
 import type { Run } from '#runtime/run.ts'
@@ -62,7 +62,7 @@ function applyAsReplacement(player: Player, interventions: readonly UntimedInter
 
   const describeOnlyIn = (entries: typeof script, others: typeof script) => {
     const first = entries.find((entry) => !others.includes(entry))
-    return first && `“${describeIntervention(first, plan)}” at ${formatTime(msToMicros(first.atMs), plan)}`
+    return first && `“${describeScriptEntry(first, plan)}” at ${formatTime(msToMicros(first.atMs), plan)}`
   }
   const added = describeOnlyIn(script, plan.script)
   const removed = describeOnlyIn(plan.script, script)

@@ -129,6 +129,12 @@ export function describeIntervention(intervention: Intervention, plan: RunPlan):
   }
 }
 
+/** Returns the label of an entry that the user can edit. It also names the server that a request goes to. */
+export function describeScriptEntry(entry: Intervention, plan: RunPlan): string {
+  const server = entry.do === 'op' && entry.client && entry.to ? ` (to ${getNodeName(plan, entry.to)})` : ''
+  return `${describeIntervention(entry, plan)}${server}`.replaceAll(/(?<= )@leader\b/g, 'the leader')
+}
+
 export const getByzantineStrategyLabel = (strategy: string, { protocol }: RunPlan): string =>
   getByzantineStrategies(protocol).get(strategy)?.label ?? strategy
 

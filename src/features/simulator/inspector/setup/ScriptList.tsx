@@ -5,7 +5,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { usePlayer, usePlayerState, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import type { InterventionStatus } from '#core/engine/world.ts'
-import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
+import { describeScriptEntry } from '#view-model/scene/text/intervention-labels.ts'
 import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
 import { countWithNoun } from '#lib/format-text.ts'
 import { Icon } from '#ui/components/Icon.tsx'
@@ -47,7 +47,7 @@ export function ScriptList({ getAccess }: ScriptListProps) {
       <InterventionRow
         key={keys[index]}
         intervention={intervention}
-        description={describeIntervention(intervention, plan)}
+        description={describeScriptEntry(intervention, plan)}
         status={statuses[index]}
         access={access}
         onMove={(atMs) => setEntryTime(player, intervention, atMs)}
