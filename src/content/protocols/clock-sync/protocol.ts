@@ -159,7 +159,7 @@ const bestSampleAccuracy = defineStepInvariant(
     const error = getClientError(event, after)
     return (
       Math.abs(error) > bound + CLOCK_ROUNDING_US &&
-      `${after.id} corrects its clock to an error of ${formatSignedMs(error)} ms, although one of its last eight samples has an error bound of ${formatMs(bound)} ms.`
+      `${after.id} chooses a correction that leaves an error of ${formatSignedMs(error)} ms, although one of its last eight samples has an error bound of ${formatMs(bound)} ms.`
     )
   },
 )

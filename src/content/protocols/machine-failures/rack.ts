@@ -87,12 +87,12 @@ export const spec = defineSpec({
     hasMoved: 'The spare has taken over, so service {service} in {node} is up again.',
     losesAll:
       'The last working machine for service {service} in {node} fails, so the service is down until a machine is rebuilt.',
-    isBack: 'A machine has been rebuilt after {days} days, so service {service} in {node} is up again.',
+    isBack: 'A machine has been rebuilt, so service {service} in {node} is up again.',
     spareBreaks:
       'A spare for service {service} in {node} fails. Users are not affected, and the rebuild takes {hours} h.',
     spareBreaksUnseen:
       'A spare server for service {service} in {node} fails. Spares are not monitored, so the failure goes undetected.',
-    spareIsBack: 'A spare for service {service} in {node} has been rebuilt after {days} days.',
+    spareIsBack: 'A spare for service {service} in {node} has been rebuilt.',
   },
 })
 
@@ -342,7 +342,7 @@ class Rack extends ProtocolNode<typeof spec> {
   private completeRepair(slot: Slot, machine: Machine) {
     const { service, serviceIndex, machineIndex } = slot
     const machines = service.machines.with(machineIndex, this.startMachine(machine))
-    const values = { service: serviceIndex + 1, days: microsToModelDays(this.now - machine.since) }
+    const values = { service: serviceIndex + 1 }
     if (isServiceUp(service)) {
       this.update(slot, { machines })
       this.note('spareIsBack', values, 'routine')

@@ -32,7 +32,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'The write waits until the lease of the unreachable cache expires.',
     },
     {
-      text: 'Use Set up to slow a cache’s clock. Do the same to it, and click Read all after the write.',
+      text: 'Use Set up to slow a cache’s clock. Partition it, click Write, and Read all after the OK.',
       setUp: [
         { do: 'drift', node: 'n3', driftPpm: -500_000 },
         click('Write'),

@@ -45,7 +45,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'The DELETE has invalidated the fill token, so the cache rejects the old value.',
     },
     {
-      text: 'Use Set up to switch off fill tokens, and do the same.',
+      text: 'Use Set up to switch off fill tokens. Hold a SET, click Write, and release the SET.',
       rulesOff: ['fill-tokens'],
       setUp: startFill,
       steps: [holdFill, click('Write')],

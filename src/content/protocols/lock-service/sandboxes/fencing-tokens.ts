@@ -93,7 +93,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'The storage has seen token {seen}, so it rejects the request with token {token}.',
     },
     {
-      text: 'Use Set up to switch off fencing, and do the same.',
+      text: 'Use Set up to switch off fencing. Pause Ana before her write, and resume her after Ben’s.',
       rulesOff: ['fencing'],
       setUp: [note('checked', { node: 'c1' }), wait(20)],
       steps: pauseAna,

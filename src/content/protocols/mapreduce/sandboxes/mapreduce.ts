@@ -56,7 +56,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'Its completed map tasks run again, because their output was on its local disk.',
     },
     {
-      text: 'Use Set up to switch off the rerun of completed map tasks, and do the same.',
+      text: 'Use Set up to switch off the rerun of completed map tasks. Kill a worker that has one.',
       rulesOff: ['rerun-completed-maps'],
       setUp: completeMapTask,
       steps: [crash(anyWorker)],

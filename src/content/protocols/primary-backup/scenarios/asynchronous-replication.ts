@@ -109,7 +109,7 @@ export const scenario: Scenario = {
     { atMs: 2345, say: 'S1 crashes. It has acknowledged 235 writes.', hides: ['n2'] },
     { atMs: 2345, say: 'The last five writes were never sent. Only S1’s disk has them.', eye: { nodes: ['n1'] } },
     { atMs: 2545, say: 'An operator promotes S2, which has only 230 writes.' },
-    { atMs: 2850, say: 'The clients still send requests to S1, so they get no response.' },
+    { atMs: 2850, say: 'The clients sent their last requests to S1, so they get no response.' },
   ],
   lesson: {
     textbook: 'Asynchronous replication (replication lag)',

@@ -107,7 +107,7 @@ export const scenario: Scenario = {
         {
           check: 'acked-writes-survive',
           holds: true,
-          missed: 'No acknowledged write may be lost, or still be in doubt when the run ends.',
+          missed: 'S1 must keep x and y, and no acknowledged write may be lost.',
         },
       ],
       faultsMax: 0,
