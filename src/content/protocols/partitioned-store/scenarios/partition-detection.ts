@@ -147,7 +147,7 @@ export const scenario: Scenario = {
       faultsMax: 0,
       may: { move: ['heal'] },
     },
-    hint: 'No server is declared dead until the failure detection timeout expires, 1.5 s after its last heartbeat. Heal the partition early enough for another heartbeat to arrive. They are 500 ms apart.',
+    hint: 'No server is declared dead until the failure detection timeout expires, 1.5 s after its last heartbeat. Heal the partition early enough for another heartbeat to arrive. Heartbeats are 500 ms apart.',
     solution: [...partition(1205, 2005), discardB],
     notes:
       'Expect the objection “but it has transactions”. It does, and each side is perfectly consistent with itself. Then show the fix, followed by the variant in which A simply crashes. B shuts down even though there is no partition, because a crash and a partition look the same to B. Orders placed before the failure is detected are blocked, and a client that times out sooner sees the outcome “unknown”. A third server resolves the dilemma, because the side with two of the three servers can continue.',

@@ -49,7 +49,7 @@ export function listMessageOptions(player: Player): { options: readonly MessageO
   const getName = (id: string) => getNodeName(plan, id)
   const options = sends.slice(first, first + MAX_MESSAGES).map(({ id: send, at, arrivesAt, messageId, message }) => {
     const route = `${getName(messageId.from)} → ${getName(messageId.to)}`
-    // Copies of a message look alike, and a narrow list cuts off the end of a title.
+    // The status tells copies of a message apart. It comes first, because a narrow list cuts off the end of a title.
     const status = lost.has(send) ? '(lost) ' : ''
     const title = `${status}${formatTime(at, plan)}, ${route}: ${formatMessageLabel(plan.protocol, message, getName)}`
     return { id: messageIdToKey(messageId), title, messageId, at: Math.floor((at + arrivesAt) / 2) }
