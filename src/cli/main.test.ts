@@ -1,5 +1,5 @@
 import { spawn, spawnSync } from 'node:child_process'
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
@@ -66,8 +66,24 @@ describe.runIf(process.platform === 'linux')('on Linux', () => {
     expect(inShell(script, 'help', 'check')).toMatchObject({ status: 2, stderr: `The output ${noSpace}` })
   })
 
-  test('no descendant of a node survives a SIGKILL of the runner', async () => {
+  /** Stops the runner as soon as it has started a node, as a busy machine may do. */
+  const stopAfterSpawn = `
+    import childProcess from 'node:child_process'
+    import { syncBuiltinESMExports } from 'node:module'
+    const { spawn } = childProcess
+    childProcess.spawn = (file, ...rest) => {
+      const child = spawn(file, ...rest)
+      if (file === 'sh') process.kill(process.pid, 'SIGSTOP')
+      return child
+    }
+    syncBuiltinESMExports()`
+
+  test.each([
+    ['during a run', []],
+    ['while it starts the node', ['--import', `data:text/javascript,${encodeURIComponent(stopAfterSpawn)}`]],
+  ])('no descendant of a node survives a SIGKILL of the runner %s', async (_, nodeOptions) => {
     const file = join(folder, 'pids')
+    rmSync(file, { force: true })
     const sleepers = [
       'setsid sleep 600 & echo $!',
       // Only its environment leads to the first, and only its session to the second.
@@ -76,7 +92,8 @@ describe.runIf(process.platform === 'linux')('on Linux', () => {
       'setsid env -i sleep 600 & echo $!',
     ]
     const script = `{ ${sleepers.join('; ')}; } > pids.part; mv pids.part pids; sleep 600`
-    const runner = spawn(process.execPath, [executable, ...runEcho, '--', 'sh', '-c', script], { cwd: folder })
+    const args = [...nodeOptions, executable, ...runEcho, '--', 'sh', '-c', script]
+    const runner = spawn(process.execPath, args, { cwd: folder })
     await eventually(() => expect(existsSync(file)).toBe(true)).finally(() => runner.kill('SIGKILL'))
     const isAlive = (pid: string) =>
       existsSync(`/proc/${pid}`) && !/\) Z /.test(readFileSync(`/proc/${pid}/stat`, 'utf8'))

@@ -22,14 +22,20 @@ export interface NodeProcessListener {
 /**
  * Starts a shell that kills a node's processes when the runner ends. The runner cannot handle SIGKILL, but the shell's
  * stdin closes even then. The shell starts Node only at that point, to save memory.
+ *
+ * It starts before the node, because the runner can be killed between the two. The node's pid follows on stdin.
  */
-function startWatchdog(pid: number, mark: string): ChildProcess {
-  const script = `${processTreeSource}\nsignalProcessTree(${pid}, '${mark}', 'SIGKILL')`
+function startWatchdog(mark: string): ChildProcess {
+  const script = `${processTreeSource}\nsignalProcessTree(Number(process.argv[1]) || undefined, '${mark}', 'SIGKILL')`
   const command = [process.execPath, '--input-type=module', '--eval', script]
-  const watchdog = spawn('/bin/sh', ['-c', 'read line; "$@" || kill -s KILL -- "-$0"', `${pid}`, ...command], {
+  const shellScript = 'read pid; read end; "$@" $pid || kill -s KILL -- "-${pid:?}"'
+  const watchdog = spawn('/bin/sh', ['-c', shellScript, 'watchdog', ...command], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
   })
+
+  watchdog.unref()
+  watchdog.stdin?.on('error', () => {})
   return watchdog.on('error', () => {})
 }
 
@@ -43,8 +49,11 @@ export class NodeProcess {
   private unsent = ''
 
   constructor([file = '', ...args]: readonly string[], listener: NodeProcessListener) {
+    if (!isWindows) this.watchdog = startWatchdog(this.mark)
     const child = spawn(file, args, { detached: !isWindows, env: { ...process.env, FAULTLINE_PROCESS: this.mark } })
     this.child = child
+    if (child.pid !== undefined) this.watchdog?.stdin?.write(`${child.pid}\n`)
+
     const fail = (problem: string) => this.isKilled || listener.onFailure(problem)
     for (const stream of ['stdout', 'stderr'] as const) {
       let rest = ''
@@ -79,7 +88,6 @@ export class NodeProcess {
       child.on('close', report)
       setTimeout(report, DRAIN_MS).unref()
     })
-    if (!isWindows && child.pid !== undefined) this.watchdog = startWatchdog(child.pid, this.mark)
   }
 
   /** Queues a line for stdin. `flush` writes all queued lines with one system call. */

@@ -13,7 +13,7 @@ function readProcFile(path) {
 /**
  * Returns the processes that are in the session of `root` or have `mark` in their environment, and their descendants.
  * Finds them only on Linux.
- * @param {number} root @param {string} mark
+ * @param {number | undefined} root @param {string} mark
  */
 function listProcessTree(root, mark) {
   const pids = (existsSync('/proc/self/stat') ? readdirSync('/proc') : []).map(Number).filter(Boolean)
@@ -22,21 +22,23 @@ function listProcessTree(root, mark) {
     const [, , parent, , session] = stat.slice(stat.lastIndexOf(')')).split(' ').map(Number)
     return { pid, parent, session }
   })
-  const tree = new Set([root, ...pids.filter((pid) => readProcFile(`${pid}/environ`).includes(mark))])
+  const tree = new Set(pids.filter((pid) => readProcFile(`${pid}/environ`).includes(mark)))
+  if (root !== undefined) tree.add(root)
   for (const member of tree) {
     for (const { pid, parent, session } of processes) if (parent === member || session === member) tree.add(pid)
   }
-  tree.delete(root)
-  return [...tree]
+  return [...tree].filter((pid) => pid !== root)
 }
 
 /**
- * Sends a signal to the process group of `root`, and to every other process that `root` has started.
- * @param {number} root @param {string} mark @param {'SIGSTOP' | 'SIGCONT' | 'SIGKILL'} signal
+ * Sends a signal to the process group of `root`, and to every other process that `root` has started. If `root` is
+ * not known, `mark` identifies it.
+ * @param {number | undefined} root @param {string} mark @param {'SIGSTOP' | 'SIGCONT' | 'SIGKILL'} signal
  */
 export function signalProcessTree(root, mark, signal) {
   const signaled = new Set()
-  let targets = [-root, ...listProcessTree(root, mark)]
+  const group = root === undefined ? [] : [-root]
+  let targets = [...group, ...listProcessTree(root, mark)]
   while (targets.length > 0) {
     for (const target of targets) {
       signaled.add(target)
