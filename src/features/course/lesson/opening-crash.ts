@@ -7,6 +7,8 @@ import { useUiStore } from '#ui/state/ui-store.ts'
 
 const LEAD_MS = 1
 
+const waitingPlayers = new WeakSet<Player>()
+
 function findOpeningCrash(player: Player) {
   const { runs, shown } = player.getState()
   const { plan } = player.run()
@@ -34,6 +36,7 @@ export function awaitOpeningCrash(player: Player): (() => void) | undefined {
   if (player.getState().at === 0) player.seek(crash.waitsAt)
   if (!isAtOpeningCrash(player)) return undefined
 
+  waitingPlayers.add(player)
   const waiting = player.session()
   const resumeLesson = () => {
     player.setSession(waiting, true)
@@ -49,6 +52,12 @@ export function awaitOpeningCrash(player: Player): (() => void) | undefined {
 
   return () => {
     unsubscribe()
-    if (isAtOpeningCrash(player)) player.seekToStart()
+    leaveOpeningCrash(player)
   }
+}
+
+/** Rewinds a run that still waits for the student's crash. */
+export function leaveOpeningCrash(player: Player): void {
+  const wasWaiting = waitingPlayers.delete(player)
+  if (wasWaiting && isAtOpeningCrash(player)) player.seekToStart()
 }

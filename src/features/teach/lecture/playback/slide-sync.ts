@@ -5,6 +5,7 @@ import { useUiStore } from '#ui/state/ui-store.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import { areBrokenAndFixedRuns, findBrokenAndFixedRuns, hasFixApplied } from '#ui/state/actions/fixed-runs.ts'
 import { getCurrentGoal, isGoalAttemptRun } from '#features/course/lesson/goal/current-goal.ts'
+import { leaveOpeningCrash } from '#features/course/lesson/opening-crash.ts'
 import { getPartSlides, isFreeSandbox } from '../part-workspace.ts'
 import {
   activateLecturePosition,
@@ -43,6 +44,8 @@ export const isPresentedAlone = (workspace: Workspace): boolean => getLecturePos
 /** Starts a lecture whose only part is the shown run, with its edits, at the slide that the playhead has reached. */
 export function presentOpenRun(workspace: Workspace): void {
   const { player } = workspace
+  leaveOpeningCrash(player)
+
   const { runs, shown, beside } = player.getState()
   const [broken] = (beside && findBrokenAndFixedRuns(runs, shown, workspace)) ?? []
   rememberPreparedRun(workspace, broken?.run ?? player.run())
