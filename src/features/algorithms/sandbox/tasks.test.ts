@@ -339,6 +339,7 @@ describe('the status of a task', () => {
     expect(readStatus(player, sandbox, task)).toBe('Step 1 of 2 done')
 
     player.intervene(getTaskStatus(player, sandbox, task)!.repair!)
+    expect(describeTaskStatus(getTaskStatus(player, sandbox, task)!, undefined, false)).toBe('Press Play to continue')
     expect(readStatus(player, sandbox, task)).toBe(text)
     expect(playUntilDone(player, sandbox, task) !== undefined).toBe(isDone)
   })
