@@ -1,4 +1,0 @@
-declare module '*/solution.js?raw' {
-  const text: string
-  export default text
-}

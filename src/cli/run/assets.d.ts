@@ -1,4 +1,0 @@
-declare module '*/process-tree.js?raw' {
-  const text: string
-  export default text
-}

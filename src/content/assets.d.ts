@@ -1,4 +1,0 @@
-declare module '#docs/safety-rules.md?raw' {
-  const text: string
-  export default text
-}

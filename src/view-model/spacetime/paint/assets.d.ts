@@ -1,4 +1,0 @@
-declare module '*/node-colors.css?raw' {
-  const text: string
-  export default text
-}
