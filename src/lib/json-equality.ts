@@ -1,5 +1,5 @@
 /** Compares plain data, ignoring the order of keys. */
-export const isSameJsonValue = (a: unknown, b: unknown): boolean => canonicalJson(a) === canonicalJson(b)
+export const isSameJsonValue = (a: unknown, b: unknown): boolean => a === b || canonicalJson(a) === canonicalJson(b)
 
 /** Returns JSON text with sorted keys. */
 export const canonicalJson = (value: unknown): string =>

@@ -28,9 +28,12 @@ const getWorldBefore = memoizeWeak((event: TraceEvent, timeline: Timeline) =>
   timeline.worldAt(timeline.momentOfStep(event.step - 1)),
 )
 
+const hasFields = (entry: object, fields: object): boolean =>
+  Object.entries(fields).every(([name, value]) => isSameJsonValue(Reflect.get(entry, name), value))
+
 /** Returns true if `entries` begins with entries that have all the fields of `wanted`. */
 const beginsWith = (entries: readonly object[], wanted: readonly object[]): boolean =>
-  wanted.every((fields, i) => entries[i] && isSameJsonValue({ ...entries[i], ...fields }, entries[i]))
+  wanted.every((fields, i) => entries[i] && hasFields(entries[i], fields))
 
 const clickCache = createWeakCache<string | undefined>()
 
