@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict'
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -172,7 +172,7 @@ describe('in a fresh clone', () => {
   test('an interrupted build is finished in the background, and SIGTERM to npm ends the server', limit, async () => {
     // The first test usually interrupts the second stage, but that stage may also have finished.
     const record = join(cwd, 'dist/.vite/build.json')
-    writeFileSync(record, JSON.stringify({ ...JSON.parse(readFileSync(record, 'utf8')), stage: 'app' }))
+    writeFileSync(record, JSON.stringify({ ...JSON.parse(readFileSync(record, 'utf8')), steps: ['app'] }))
     const output = await withServer(
       cwd,
       async (url, { waitForOutput }) => {
@@ -186,6 +186,10 @@ describe('in a fresh clone', () => {
       { signal: 'SIGTERM' },
     )
     assert.doesNotMatch(output, /Building/)
+
+    // The browser tests then use this site, which saves a build. They rebuild it if it does not match their sources.
+    rmSync(join(root, 'dist'), { recursive: true, force: true })
+    cpSync(join(cwd, 'dist'), join(root, 'dist'), { recursive: true })
   })
 
   test('an unchanged tree is not built again, and SIGKILL to npm ends the server', limit, async () => {
@@ -193,7 +197,7 @@ describe('in a fresh clone', () => {
     assert.doesNotMatch(output, /Building|are ready/)
   })
 
-  // The tests above run `npm start`, and `.ci/run` runs `npm test`.
+  // The tests above run `npm start`, and `.ci/run` runs all that `npm test` does, through the same script.
   for (const { command, status } of readmeCommands.filter((entry) => !/^npm (start|test)$/.test(entry.command))) {
     test(`README: ${command}`, limit, async () => {
       const [program, ...args] = command.split(' ')

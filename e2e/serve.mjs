@@ -1,9 +1,11 @@
 /** Builds the site if it is out of date, and serves it on the given port with the same server as `npm start`. */
-import { buildSite } from '../scripts/build/site.mjs'
+import { buildSite, pageSteps } from '../scripts/build/site.mjs'
 import { createSiteServer, listen } from '../scripts/serve/server.mjs'
 
+const steps = process.env['E2E'] === 'journeys' ? pageSteps : undefined
+
 // Playwright shows only the standard error of its server.
-const { done } = await buildSite({ log: console.error })
+const { done } = await buildSite({ steps, log: console.error })
 await done
 
 // Compression would only cost time on loopback.

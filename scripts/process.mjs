@@ -4,6 +4,9 @@ import { fileURLToPath } from 'node:url'
 
 export const root = fileURLToPath(new URL('..', import.meta.url))
 
+/** Node's flags for a process that simulates many runs. A larger young generation needs fewer garbage collections. */
+export const simulationFlags = ['--min-semi-space-size=64', '--max-semi-space-size=64']
+
 const isWindows = process.platform === 'win32'
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP']
 

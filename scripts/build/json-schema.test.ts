@@ -22,7 +22,7 @@ test('public/scenario.schema.json is up to date', async () => {
   await expect(`${JSON.stringify(schema, null, 1)}\n`).toMatchFileSnapshot('../../public/scenario.schema.json')
 })
 
-test('accepts every built-in scenario, variant, recording and sandbox', async () => {
+test('accepts every built-in scenario, variant, recording and sandbox', { tags: 'slow' }, async () => {
   const scenarios = await Promise.all([...scenarioIds, ...recordingIds].map((id) => loadScenario(id)))
   const variants = scenarios.flatMap((base) => (base.variants ?? []).map(({ id }) => applyScenarioVariant(base, id)))
   const sandboxes = await Promise.all(sandboxSlugs.map((slug) => loadSandboxScenario(slug, loadScenario)))

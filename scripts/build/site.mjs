@@ -1,6 +1,6 @@
 /**
  * Builds the site into `dist` in two stages: first the app with its first screen, then everything in
- * `secondStageOutputs`. Each step is a child process, so a server in this process keeps responding.
+ * `laterSteps`. Each step is a child process, so a server in this process keeps responding.
  *
  * As a script (`npm run build`), it rebuilds everything, and also builds the command-line tools into `.cache`.
  */
@@ -10,26 +10,31 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { lock } from 'proper-lockfile'
 import { buildCli } from './node-bundle.mjs'
-import { root, runProcess } from '../process.mjs'
+import { root, runProcess, simulationFlags } from '../process.mjs'
 import { listFiles, hashSources } from './source-digest.mjs'
 
 const dist = join(root, 'dist')
-/** Records the last completed build stage, so that an interrupted stage is never reused. */
+/** Records the completed steps, so that the output of an interrupted step is never reused. */
 const recordFile = join(dist, '.vite/build.json')
 
-/** The URL paths that each step of the second stage writes. The first match counts. */
-const secondStageOutputs = {
-  thumbnails: /^\/pictures\.json$/,
-  searchText: /^\/search-text\.json$/,
-  book: /^\/(book|notes|course\/[^/]+\/(read|notes))(\/|$)/,
-  previews: /^\/previews\//,
-  serviceWorker: /^\/sw\.js$/,
-  singleFile: /^\/faultline\.html$/,
-  cli: /^\/faultline\.mjs$/,
-  pages: /^\/sitemap\.xml$|^\/(?!(assets|icons|room)\b)[\w-]+(\/|$)/,
+/**
+ * The steps of the second stage, by the names of their scripts. `writes` matches the URL paths of a step's files, and
+ * the first match counts.
+ * @type {Record<string, { writes: RegExp, needs?: string[] }>}
+ */
+const laterSteps = {
+  thumbnails: { writes: /^\/pictures\.json$/ },
+  'search-text': { writes: /^\/search-text\.json$/ },
+  book: { writes: /^\/(book|notes|course\/[^/]+\/(read|notes))(\/|$)/ },
+  previews: { writes: /^\/previews\//, needs: ['pages'] },
+  'service-worker': { writes: /^\/sw\.js$/, needs: ['book', 'pages', 'search-text'] },
+  'single-file': { writes: /^\/faultline\.html$/, needs: ['book', 'pages', 'search-text'] },
+  cli: { writes: /^\/faultline\.mjs$/, needs: ['book'] },
+  pages: { writes: /^\/sitemap\.xml$|^\/(?!(assets|icons|room)\b)[\w-]+(\/|$)/, needs: ['thumbnails'] },
 }
 
-/** @typedef {'nothing' | 'app' | 'site'} Stage the last stage that was completed */
+/** The steps that write the site's pages. The journeys of `npm test` need no others. */
+export const pageSteps = ['pages', 'book']
 
 /** Returns a key for the build's inputs: the sources, and the variables that `vite.config.ts` reads. */
 const currentInput = () =>
@@ -38,24 +43,23 @@ const currentInput = () =>
 /** Returns a file's size in bytes, or undefined if it is missing. @param {string} file relative to `dist` */
 const sizeOf = (file) => statSync(join(dist, file), { throwIfNoEntry: false })?.size
 
-/** Returns how much of `dist` was built from this input and is still intact. @param {string} input @returns {Stage} */
-function builtStage(input) {
+/** Returns the steps whose files were built from this input and are still intact. @param {string} input @returns {string[]} */
+function listBuiltSteps(input) {
   try {
-    /** @type {{ input: string, stage: Stage, sizes: [file: string, bytes: number][] }} */
+    /** @type {{ input: string, steps: string[], sizes: [file: string, bytes: number][] }} */
     const record = JSON.parse(readFileSync(recordFile, 'utf8'))
-    return record.input === input && record.sizes.every(([file, bytes]) => sizeOf(file) === bytes)
-      ? record.stage
-      : 'nothing'
+    const isIntact = record.input === input && record.sizes.every(([file, bytes]) => sizeOf(file) === bytes)
+    return isIntact ? record.steps : []
   } catch {
-    return 'nothing'
+    return []
   }
 }
 
-/** Records a completed stage, unless a source changed while it was built. @param {string} input @param {Stage} stage */
-function recordStage(input, stage) {
+/** Records the completed steps, unless a source changed while they ran. @param {string} input @param {string[]} steps */
+function recordSteps(input, steps) {
   if (currentInput() !== input) return
   const files = listFiles(dist).filter((file) => join(dist, file) !== recordFile)
-  writeFileSync(recordFile, JSON.stringify({ input, stage, sizes: files.map((file) => [file, sizeOf(file)]) }))
+  writeFileSync(recordFile, JSON.stringify({ input, steps, sizes: files.map((file) => [file, sizeOf(file)]) }))
 }
 
 /**
@@ -79,7 +83,8 @@ async function withDistLocked(isNeeded, build, onWait) {
 /** Runs a script in `steps`. Rejects if it fails; the script has then printed the reason. @param {string} name */
 async function runStep(name) {
   const script = `scripts/build/steps/${name}.mjs`
-  const problem = await runProcess(process.execPath, [join(root, script)], { limitMinutes: 20, detached: false })
+  const args = [...simulationFlags, join(root, script)]
+  const problem = await runProcess(process.execPath, args, { limitMinutes: 20, detached: false })
   if (problem) throw new Error(`The build failed in ${script}: ${problem}.`)
 }
 
@@ -92,44 +97,56 @@ async function runStep(name) {
 
 /**
  * Brings `dist` up to date. Resolves as soon as the app can be served, while the rest is still being built.
- * @param {{ force?: boolean, log?: (message: string) => void }} options `force` rebuilds even if no source has changed
+ * @param {object} options
+ * @param {boolean} [options.force] rebuilds even if no source has changed
+ * @param {string[] | undefined} [options.steps] limits the second stage to these steps, and those that they need
+ * @param {(message: string) => void} [options.log]
  * @returns {Promise<Build>}
  */
-export async function buildSite({ force = false, log }) {
+export async function buildSite({ force = false, steps = Object.keys(laterSteps), log }) {
   const input = currentInput()
   await withDistLocked(
-    () => force || builtStage(input) === 'nothing',
+    () => force || !listBuiltSteps(input).includes('app'),
     async () => {
       log?.('Building the app …')
       await runStep('app')
-      recordStage(input, 'app')
+      recordSteps(input, ['app'])
     },
     () => console.log('Waiting for another build to finish …'),
   )
 
-  const isIncomplete = () => builtStage(input) !== 'site'
-  /** The steps in progress, by their key in `secondStageOutputs`. @type {Record<string, Promise<unknown>>} */
-  let steps = {}
+  function isIncomplete() {
+    const built = listBuiltSteps(input)
+    return steps.some((name) => !built.includes(name))
+  }
+
+  /** The steps that have been started or were built earlier, by name. @type {Map<string, Promise<unknown>>} */
+  const started = new Map()
+
+  /** @param {string} name @returns {Promise<unknown>} */
+  function startStep(name) {
+    const { needs = [] } = laterSteps[name] ?? {}
+    const step = started.get(name) ?? Promise.all(needs.map(startStep)).then(() => runStep(name))
+    started.set(name, step)
+    return step
+  }
+
   const done = withDistLocked(isIncomplete, async () => {
-    const thumbnails = runStep('thumbnails')
-    const searchText = runStep('search-text')
-    const book = runStep('book')
-    const pages = thumbnails.then(() => runStep('pages'))
-    const serviceWorker = Promise.all([book, pages, searchText]).then(() => runStep('service-worker'))
-    const previews = pages.then(() => runStep('previews'))
-    const cli = book.then(() => runStep('cli'))
-    const singleFile = Promise.all([book, pages, searchText]).then(() => runStep('single-file'))
-    steps = { thumbnails, searchText, book, pages, previews, serviceWorker, cli, singleFile }
+    for (const name of listBuiltSteps(input)) started.set(name, Promise.resolve())
+    const wanted = steps.map(startStep)
+
     // If one step fails, the lock is kept until the others have ended.
-    await Promise.allSettled(Object.values(steps))
-    await Promise.all(Object.values(steps))
-    recordStage(input, 'site')
+    await Promise.allSettled(started.values())
+    await Promise.all(wanted)
+    recordSteps(input, [...started.keys()])
   })
+
   /** @param {string} path */
   function whenBuilt(path) {
-    const [step] = Object.entries(secondStageOutputs).find(([, pattern]) => pattern.test(path)) ?? []
-    return step === undefined ? undefined : (steps[step] ?? done)
+    const [name] = Object.entries(laterSteps).find(([, { writes }]) => writes.test(path)) ?? []
+    return name === undefined ? undefined : (started.get(name) ?? done)
   }
+
   return { isComplete: !isIncomplete(), whenBuilt, done }
 }
 
