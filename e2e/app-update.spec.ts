@@ -31,7 +31,7 @@ test.describe('when the app is updated while open', () => {
     await expect.poll(isLoaded).toBe(true)
   }
 
-  test('asks for a reload, which keeps recent edits and a draft stop @soak', async ({ page }) => {
+  test('asks for a reload, which keeps recent edits and a draft stop', async ({ page }) => {
     await expandSection(page, 'Setup', 'Pause points')
     await stopActionButton(page, 'Add a pause point here').click()
     await stopForm(page).getByLabel('Caption').fill('Nobody has noticed.')
@@ -51,7 +51,7 @@ test.describe('when the app is updated while open', () => {
     await openDrawer(page, 'Share')
   })
 
-  test('two tabs that reload at different times each keep their work @soak', async ({ page, context }) => {
+  test('two tabs that reload at different times each keep their work', async ({ page, context }) => {
     const other = await context.newPage()
     await other.goto(`${host.url}simulator/`)
     await waitUntilReady(other)

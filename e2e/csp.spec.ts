@@ -29,7 +29,7 @@ async function collectCspViolations(page: Page): Promise<readonly string[]> {
   return violations
 }
 
-test('no view, export, batch run, history check or embed violates the CSP @soak', async ({ page }) => {
+test('no view, export, batch run, history check or embed violates the CSP', async ({ page }) => {
   const violations = await collectCspViolations(page)
   await page.setViewportSize(laptop.viewport)
   await openApp(page)

@@ -69,7 +69,7 @@ test('a changed bound discards the answer, and a cancelled search gives none', a
   await expect.poll(() => page.workers().length).toBe(0)
 })
 
-test('after a partition, the answer is about the run on screen, and healing is a choice @soak', async ({ page }) => {
+test('after a partition, the answer is about the run on screen, and healing is a choice', async ({ page }) => {
   await openApp(page, 'algorithms/chang-roberts/')
   await pause(page)
   await press(page, 'Home')
@@ -86,7 +86,7 @@ test('after a partition, the answer is about the run on screen, and healing is a
   await expect(panel(page)).not.toContainText('What can go wrong')
 })
 
-test('a rule that the user has switched off carries over @soak', async ({ page }) => {
+test('a rule that the user has switched off carries over', async ({ page }) => {
   await openApp(page, 'algorithms/paxos/')
   await showAllRules(page)
   await inspector(page)
@@ -110,7 +110,7 @@ test('tries random runs where chance decides', async ({ page }) => {
 test.describe('on a phone', () => {
   test.use(phone)
 
-  test('a tap selects a bivalent configuration, and the answer follows the moment only on request @soak', async ({
+  test('a tap selects a bivalent configuration, and the answer follows the moment only on request', async ({
     page,
   }) => {
     await explore(page, 'flp')

@@ -303,7 +303,7 @@ test.describe('the service worker, under a subpath', () => {
     expect(logins).toBe(0)
   })
 
-  test('the app is installable @soak', async ({ page }) => {
+  test('the app is installable', async ({ page }) => {
     await visit(page)
     const session = await page.context().newCDPSession(page)
     const { errors } = await session.send('Page.getAppManifest')
@@ -313,7 +313,7 @@ test.describe('the service worker, under a subpath', () => {
     expect(installabilityErrors.map(({ errorId }) => errorId).filter((id) => id !== 'in-incognito')).toEqual([])
   })
 
-  test('an embed registers no service worker @soak', async ({ page }) => {
+  test('an embed registers no service worker', async ({ page }) => {
     await page.goto(`${host.url}?embed=1`)
     await waitUntilReady(page)
     expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0)

@@ -30,11 +30,8 @@ function breakStorage(state: string): void {
   if (state === 'blocked') IDBFactory.prototype.open = fail
 }
 
-for (const [state, tag] of [
-  ['full', ''],
-  ['blocked', ' @soak'],
-] as const)
-  test.describe(`with ${state} storage${tag}`, () => {
+for (const state of ['full', 'blocked'] as const)
+  test.describe(`with ${state} storage`, () => {
     test.beforeEach(({ page }) => page.addInitScript(breakStorage, state))
     const expectWarning = (page: Page, text: string) =>
       expect(notice(page).last()).toContainText(`Browser storage is ${state}, so ${text}`)
