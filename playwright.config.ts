@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from 'node:fs'
 import { register } from 'node:module'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
@@ -17,6 +18,14 @@ const appUrl = `http://127.0.0.1:${process.env['E2E_PORT']}/`
 
 /** `E2E=all` adds the tests tagged `@soak`, which cover every scenario, screen size and theme. */
 const isSoak = process.env['E2E'] === 'all'
+
+/** `E2E=journeys` runs only the tests tagged `@journey`. Loading the other files would take as long as two of them. */
+const journeys = process.env['E2E'] === 'journeys' && {
+  grep: /@journey/,
+  testMatch: readdirSync(join(root, 'e2e')).filter(
+    (name) => name.endsWith('.spec.ts') && readFileSync(join(root, 'e2e', name), 'utf8').includes('@journey'),
+  ),
+}
 
 /** Only a page that hangs takes this long for one step, even on a slow and busy machine. */
 const STEP_TIMEOUT_MS = 3 * 60_000
@@ -55,8 +64,10 @@ export default defineConfig({
   reporter: [['list'], ['json', { outputFile: join(root, '.cache/browser.json') }]],
   forbidOnly: true,
   ...(!isSoak && { grepInvert: /@soak/ }),
+  ...journeys,
   fullyParallel: true,
-  workers: Math.min(availableParallelism(), 8),
+  // A test that waits for playback can share a core, because the page then only draws fewer frames.
+  workers: Math.min(availableParallelism() + 1, 8),
   timeout: (isSoak ? 10 : 4) * STEP_TIMEOUT_MS,
   expect: { timeout: STEP_TIMEOUT_MS, toPass: { timeout: STEP_TIMEOUT_MS } },
   webServer: {

@@ -313,7 +313,7 @@ describe('a mistake gets an error that names its place and the remedy', () => {
     ['simulate', simulate],
     ['explore', explore],
   ])('in %s', (_, run) => {
-    test.each(mistakes)('%s', (_name, changes, error) => {
+    test.each(mistakes)('%s', { tags: 'slow' }, (_name, changes, error) => {
       expect(() => run(define(changes))).toThrow(error)
       expect(() => run(define(changes))).toThrow(ProtocolError)
     })

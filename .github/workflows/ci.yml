@@ -11,7 +11,7 @@ permissions:
 
 jobs:
   test:
-    name: ${{ matrix.os }}, Node ${{ matrix.node }}
+    name: ${{ matrix.job }} (${{ matrix.os }}, Node ${{ matrix.node }})
     runs-on: ${{ matrix.os }}
     # The site and the releases are built on Linux, so only a failure there blocks them.
     continue-on-error: ${{ matrix.os != 'ubuntu-latest' }}
@@ -19,6 +19,17 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+        # The arguments of `.ci/run`. Without any, it runs all of these one after another, except `quick`, which is `npm test`.
+        job:
+          - quick
+          - checks
+          - unit --shard=1/3
+          - unit --shard=2/3
+          - unit --shard=3/3
+          - browser --shard=1/3
+          - browser --shard=2/3
+          - browser --shard=3/3
         include:
           - { os: ubuntu-latest, node: 20 }
           - { os: macos-latest, node: 22 }
@@ -29,7 +40,7 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.job }}
         shell: bash
         # A step that times out fails. A job that times out is canceled, even with `continue-on-error`.
         timeout-minutes: 90
@@ -37,7 +48,7 @@ jobs:
         if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: browser-tests-${{ matrix.os }}
+          name: browser-tests-${{ matrix.os }}-${{ strategy.job-index }}
           path: .cache/e2e
           include-hidden-files: true
           if-no-files-found: ignore

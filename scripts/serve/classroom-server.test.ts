@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Tests the lecturer and phone clients against a real broker: the embedded one, or Mosquitto with `BROKER=mosquitto`.
  * `PHONES` sets the class size; the soak test uses 1,000.

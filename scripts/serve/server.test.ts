@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Vitest fails on any uncaught exception, so these tests also show that no request can end the server's process. */
 import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync, utimesSync } from 'node:fs'

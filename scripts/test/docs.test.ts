@@ -98,14 +98,14 @@ function existsOrMatches(pathOrGlob: string): boolean {
   return [...paths].some((path) => path.startsWith(prefix) && posix.matchesGlob(path, glob))
 }
 
-test('a glob in a command must match a file', () => {
+test('a glob in a command must match a file', { tags: 'slow' }, () => {
   expect(existsOrMatches('src/content/protocols/<folder>/{sandboxes,scenarios}/*.ts')).toBe(true)
   expect(existsOrMatches('src/content/*.test.mjs')).toBe(false)
   expect(existsOrMatches('src/content/protocols/*/missing')).toBe(false)
 })
 
 describe.each(pages)('%s', (page) => {
-  test('has no broken links, images or anchors', () => {
+  test('has no broken links, images or anchors', { tags: 'slow' }, () => {
     const broken = linksOf(page).filter(
       ({ path, anchor }) =>
         !paths.has(path) || (anchor !== undefined && path.endsWith('.md') && !anchorsOf(path).includes(anchor)),
@@ -187,7 +187,7 @@ test('docs/extending.md shows the example protocol as it is tested', () => {
 })
 
 // To update the page, run `npx vitest run scripts/test/docs.test.ts -u`.
-test('docs/protocols.md lists every protocol', async () => {
+test('docs/protocols.md lists every protocol', { tags: 'slow' }, async () => {
   const sandboxes = await Promise.all(algorithmsInCourseOrder.map(({ slug }) => loadScenario(slug)))
   const rows = await Promise.all(
     protocolIds

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Installs the npm package in an empty folder, and follows docs/library.md there. */
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'

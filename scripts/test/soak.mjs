@@ -133,10 +133,6 @@ const soakSuites = [
     start: (firstSeed) => runUnitTests(listImporters('fast-check'), { PROPERTY_SEED: `${firstSeed}` }),
   },
   {
-    name: 'every case of the sweeps that CI samples',
-    start: () => runUnitTests(listImporters('#testing/sweep.ts'), { PROPERTY_SEED: '' }),
-  },
-  {
     name: 'random faults on all protocols, 500 seeds each',
     start: (firstSeed) =>
       runUnitTests(
@@ -144,8 +140,8 @@ const soakSuites = [
           'faults.test.ts',
           'auto-increment.test.ts',
           'random-script.test.ts',
-          'src/content/tests/protocols.test.ts',
-          'src/content/tests/false-positives.test.ts',
+          'src/content/tests/protocols.shared.test.ts',
+          'src/content/tests/false-positives.shared.test.ts',
         ],
         {
           SEEDS: '500',
@@ -165,7 +161,7 @@ const soakSuites = [
     name: 'batch expectations of all scenarios, and 200 seeds of each fixed variant',
     start: () =>
       runUnitTests(
-        ['src/content/tests/scenarios.test.ts', 'src/content/tests/scenarios/', 'crash-combinations.test.ts'],
+        ['scenarios.shared.test.ts', 'scenario.test.ts', 'scenarios.test.ts', 'crash-combinations.test.ts'],
         {
           SEEDS: '200',
         },
@@ -178,22 +174,22 @@ const soakSuites = [
   {
     name: 'fault search for every safety rule and every goal',
     start: (firstSeed) =>
-      runUnitTests(['src/content/tests/fault-search.test.ts'], { SEARCH: 'all', FIRST_SEED: `${firstSeed}` }),
+      runUnitTests(['src/content/tests/fault-search.shared.test.ts'], { SEARCH: 'all', FIRST_SEED: `${firstSeed}` }),
   },
   {
     name: 'exploration: 1,000 random runs of each sandbox, and larger cases without the reductions',
     start: (firstSeed) =>
-      runUnitTests(['src/content/tests/exploration.test.ts'], { SEEDS: '1000', FIRST_SEED: `${firstSeed}` }),
+      runUnitTests(['src/content/tests/exploration.shared.test.ts'], { SEEDS: '1000', FIRST_SEED: `${firstSeed}` }),
   },
   {
     name: 'exploration: the outcomes contain the end of 50 runs with random faults in each sandbox',
     start: (firstSeed) =>
-      runUnitTests(['src/runtime/explore/fit.test.ts'], { SEEDS: '50', FIRST_SEED: `${firstSeed}` }),
+      runUnitTests(['src/runtime/explore/fit.shared.test.ts'], { SEEDS: '50', FIRST_SEED: `${firstSeed}` }),
   },
   {
     name: 'per-student variants of every goal',
     start: (firstSeed) =>
-      runUnitTests(['src/grading/goal/student-variants.test.ts'], { VARIANTS: 'all', FIRST_SEED: `${firstSeed}` }),
+      runUnitTests(['src/grading/goal/student-variants.shared.test.ts'], { SEEDS: '3', FIRST_SEED: `${firstSeed}` }),
   },
   {
     name: 'narration after 4,000 random interventions',
@@ -213,7 +209,7 @@ const soakSuites = [
   {
     name: 'results of random faults in every sandbox',
     start: (firstSeed) =>
-      runUnitTests(['src/view-model/narration/counterfactual/results/answer.fuzz.test.ts'], {
+      runUnitTests(['src/view-model/narration/counterfactual/results/answer.fuzz.shared.test.ts'], {
         SEEDS: '30',
         FIRST_SEED: `${firstSeed}`,
       }),

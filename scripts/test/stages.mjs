@@ -1,11 +1,11 @@
 /**
- * `npm test` runs the quick unit tests and a browser test of each main journey. With `--rest`, this script runs all the
- * other checks of `.ci/run` instead. It stops at the first stage that fails.
+ * Runs the stages of the named jobs, and stops at the first stage that fails. `npm test` is the job `quick`. Without a
+ * name, this script runs all other jobs, as `.ci/run` does. `--shard=1/3` selects a third of the unit or browser tests.
  */
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { parseArgs } from 'node:util'
-import { buildSite } from '../build/site.mjs'
+import { buildSite, pageSteps } from '../build/site.mjs'
 import { installBrowser, installOtherBrowsers } from './browsers.mjs'
 import { runNpm, root, runProcess } from '../process.mjs'
 
@@ -13,7 +13,8 @@ import { runNpm, root, runProcess } from '../process.mjs'
 /** @typedef {{ file: string, seconds: number }} FileTiming */
 /** @typedef {{ name: string, start: () => Promise<string>, count?: () => Counts, files?: () => FileTiming[] }} Stage */
 
-const { values } = parseArgs({ options: { rest: { type: 'boolean' } } })
+const { values, positionals } = parseArgs({ options: { shard: { type: 'string' } }, allowPositionals: true })
+const shard = values.shard === undefined ? [] : [`--shard=${values.shard}`]
 
 /** Only a stage that hangs takes this long. */
 const limitMinutes = 120
@@ -71,63 +72,90 @@ const inParallel = (tasks) => async () => {
   return problems.filter(Boolean).join('; ')
 }
 
-/** Builds the site, unless `dist` is up to date. @type {Stage} */
-const build = {
-  name: 'build',
-  start: () =>
-    buildSite({})
-      .then(({ done }) => done)
-      .then(() => '', String),
-}
+/** Builds the site, unless `dist` is up to date. @param {string[]} [steps] */
+const build = (steps) =>
+  buildSite({ steps, log: console.log })
+    .then(({ done }) => done)
+    .then(() => '', String)
 
-/** @param {'quick' | 'slow'} kind @returns {Stage} */
-const unitTests = (kind) => ({
-  name: `${kind} unit tests`,
-  start: () =>
-    runScript('unit', ['--reporter=default', '--reporter=json', `--outputFile.json=${unitReport}`], { UNIT: kind }),
+/** @param {string[]} args */
+const runUnitTests = (...args) =>
+  runScript('unit', [
+    ...args,
+    ...shard,
+    // Vitest would otherwise write a missing golden file, and pass.
+    '--update=none',
+    '--reporter=default',
+    '--reporter=json',
+    `--outputFile.json=${unitReport}`,
+  ])
+
+const unitResults = {
   files: getUnitTimings,
-  count: () => {
+  count() {
     const { numPassedTests, numFailedTests } = readReport(unitReport)
     return { passed: numPassedTests, failed: numFailedTests }
   },
-})
+}
 
-/** @param {string} name @param {string} filter @returns {Stage} */
-const browserTests = (name, filter) => ({
-  name,
-  // A failure can take a whole timeout, so a broken build must not run every test.
-  start: () => runScript('e2e', [filter, '--max-failures=5']),
+/** A failure can take a whole timeout, so a broken build must not run every test. @param {'journeys' | ''} selection */
+const runBrowserTests = (selection) => runScript('e2e', [...shard, '--max-failures=5'], { E2E: selection })
+
+const browserResults = {
   files: getBrowserTimings,
-  count: () => {
+  count() {
     const { expected, unexpected } = readReport(browserReport).stats
     return { passed: expected, failed: unexpected }
   },
-})
+}
 
-/** @type {Stage[]} */
-const stages = values.rest
-  ? [
-      {
-        name: 'format, lint with types, dead code and the README in a fresh clone',
-        start: inParallel({
-          format: () => runScript('format', ['--check']),
-          lint: () => runScript('lint'),
-          'dead code': () => runNode('node_modules/knip/bin/knip.js'),
-          'fresh clone': () => runNode('--test', '.ci/newcomer.mjs'),
-          'installing Firefox and WebKit': installOtherBrowsers,
-        }),
-      },
-      build,
-      { name: 'size budget', start: () => runNode('scripts/test/size-budget.mjs') },
-      unitTests('slow'),
-      browserTests('other browser tests', '--grep-invert=@journey'),
-    ]
-  : [
-      unitTests('quick'),
-      { name: 'Chromium', start: installBrowser },
-      build,
-      browserTests('journeys', '--grep=@journey'),
-    ]
+/** @type {Record<string, Stage[]>} */
+const jobs = {
+  quick: [
+    {
+      name: 'quick unit tests, while the pages are built',
+      start: inParallel({
+        'unit tests': () => runUnitTests('--tagsFilter=!slow'),
+        build: () => build(pageSteps),
+        Chromium: installBrowser,
+      }),
+      ...unitResults,
+    },
+    { name: 'journeys in a browser', start: () => runBrowserTests('journeys'), ...browserResults },
+  ],
+  checks: [
+    {
+      name: 'format, lint, types, dead code and the README in a fresh clone',
+      start: inParallel({
+        format: () => runScript('format', ['--check']),
+        lint: () => runScript('lint'),
+        types: () => runScript('typecheck'),
+        'dead code': () => runNode('node_modules/knip/bin/knip.js'),
+        'fresh clone': () => runNode('--test', '.ci/newcomer.mjs'),
+      }),
+    },
+  ],
+  unit: [{ name: 'unit tests', start: () => runUnitTests(), ...unitResults }],
+  browser: [
+    {
+      name: 'build and browsers',
+      start: inParallel({
+        build: () => build(),
+        browsers: async () => (await installBrowser()) || installOtherBrowsers(),
+      }),
+    },
+    { name: 'size budget', start: () => runNode('scripts/test/size-budget.mjs') },
+    { name: 'browser tests', start: () => runBrowserTests(''), ...browserResults },
+  ],
+}
+
+const jobNames = positionals.length > 0 ? positionals : Object.keys(jobs).filter((name) => name !== 'quick')
+const unknownName = jobNames.find((name) => !Object.hasOwn(jobs, name))
+if (unknownName !== undefined) {
+  console.error(`There is no job '${unknownName}'. Use one of ${Object.keys(jobs).join(', ')}.`)
+  process.exit(2)
+}
+const stages = jobNames.flatMap((name) => jobs[name] ?? [])
 
 /**
  * Reads a test report, or returns `fallback` if the tests did not produce one.
@@ -152,8 +180,8 @@ const files = []
 /** @param {number} seconds */
 const formatSeconds = (seconds) => `${seconds.toFixed(1).padStart(7)} s`
 
-for (const stage of stages) {
-  console.log(`\n── ${stage.name}`)
+for (const [index, stage] of stages.entries()) {
+  console.log(`\n── Stage ${index + 1} of ${stages.length}: ${stage.name}`)
   const startedAt = performance.now()
   const problem = await stage.start()
   const seconds = (performance.now() - startedAt) / 1000
@@ -171,6 +199,6 @@ for (const stage of stages) {
 const slowest = files.toSorted((a, b) => b.seconds - a.seconds).slice(0, 10)
 console.log(['\nStages:', ...times, ...(slowest.length > 0 ? ['Slowest test files:'] : [])].join('\n'))
 for (const { file, seconds } of slowest) console.log(`${formatSeconds(seconds)}  ${file}`)
-if (!values.rest) console.log('\nBefore you open a pull request, run all checks with .ci/run.')
+if (jobNames.includes('quick')) console.log('\nBefore you open a pull request, run all checks with .ci/run.')
 console.log(`\n${total.passed} passed, ${total.failed} failed`)
 process.exitCode = total.failed > 0 ? 1 : 0

@@ -5,7 +5,7 @@ import { fromProtocol } from './from-protocol.ts'
 import { ProtocolNode, setup } from '#core/protocol-kit/node.ts'
 import { defineSpec, message, type EventOf } from '#core/protocol-kit/spec.ts'
 
-/** `src/content/tests/xstate-actors.test.ts` runs the built-in protocols. */
+/** `protocols.shared.test.ts` runs the built-in protocols. */
 
 const spec = defineSpec({
   messages: { ping: message('PING'), pong: message('PONG') },

@@ -1,32 +1,11 @@
+// @module-tag slow
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { createActor, SimulatedClock } from 'xstate'
-import { loadProtocolById, loadProtocolFor, protocolIds } from '#content/protocol-registry.ts'
-import { loadAlgorithmSandbox, sandboxSlugs } from '#content/sandbox-registry.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import { fromProtocol, type ClusterOptions, type ClusterReply } from './from-protocol.ts'
+import { createActor } from 'xstate'
+import { loadProtocolById } from '#content/protocol-registry.ts'
+import { fromProtocol } from './from-protocol.ts'
+import { startCluster } from './testing/test-cluster.ts'
 
 const raft = await loadProtocolById('raft')
-
-function startCluster(protocol: Protocol, options: ClusterOptions) {
-  const clock = new SimulatedClock()
-  const cluster = createActor(fromProtocol(protocol, options), { clock })
-
-  const replies: ClusterReply[] = []
-  const errors: unknown[] = []
-  cluster.on('reply', (reply) => replies.push(reply))
-  cluster.subscribe({ error: (error) => errors.push(error) })
-  cluster.start()
-
-  const getNode = (id: string) => cluster.getSnapshot().children[id]?.getSnapshot()
-  const findLeaders = () => Object.keys(cluster.getSnapshot().children).filter((id) => getNode(id)?.matches('leader'))
-  const advance = (ms: number) => {
-    for (let i = 0; i < ms; i++) clock.increment(1)
-  }
-  return { cluster, replies, errors, getNode, findLeaders, advance }
-}
 
 afterEach(() => void vi.useRealTimers())
 
@@ -115,41 +94,4 @@ describe('Raft as XState actors', () => {
     cluster.send({ type: 'crash', node: 'n4' })
     expect(String(errors[0])).toMatch(/"n4".*n1/)
   })
-})
-
-/** The simulated time between two of the test's events. */
-const PAUSE_MS = 50
-const FINAL_PAUSE_MS = 150
-
-test.each(protocolIds)('%s starts with its default settings, and survives a restart of every node', async (id) => {
-  const { cluster, errors, advance } = startCluster(await loadProtocolById(id), {
-    nodes: id === 'two-generals' ? 2 : 3,
-  })
-  advance(PAUSE_MS)
-
-  for (const node of Object.keys(cluster.getSnapshot().children)) {
-    cluster.send({ type: 'crash', node })
-    cluster.send({ type: 'restart', node })
-  }
-  advance(FINAL_PAUSE_MS)
-
-  expect(errors).toEqual([])
-})
-
-test.each(sandboxSlugs)('the cluster of the sandbox %s handles its requests', async (slug) => {
-  const { requests } = await loadAlgorithmSandbox(slug)
-  const scenario = await loadScenario(slug)
-  const protocol = await loadProtocolFor(scenario)
-  const world = new Simulation(createRunPlan(scenario, protocol)).world()
-
-  const { nodes, clients = 1, knobs = {} } = scenario
-  const { cluster, errors, advance } = startCluster(protocol, { nodes, clients, knobs })
-
-  for (const [index, { create }] of requests.entries()) {
-    advance(PAUSE_MS)
-    for (const operation of create(index + 1, world)) cluster.send({ type: 'request', ...operation })
-  }
-  advance(FINAL_PAUSE_MS)
-
-  expect(errors).toEqual([])
 })

@@ -119,7 +119,7 @@ const roundTrips: Readonly<Record<string, (workspace: Workspace) => Promise<Work
     openFileText(JSON.stringify(toStandaloneScenario(runToSharedScenario(player.run()), isPreset)), 'demo.json'),
 }
 
-test('stops survive any sequence of edits and any export format', async () => {
+test('stops survive any sequence of edits and any export format', { tags: 'slow' }, async () => {
   const edit = fc.tuple(fc.constantFrom(...Object.keys(edits)), fc.integer({ min: 1, max: 4000 }))
   const routes = fc.constantFrom(...Object.keys(roundTrips))
   await fc.assert(

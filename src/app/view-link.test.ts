@@ -55,7 +55,7 @@ test.each([
   ['E3', 0],
   ['E3', 1],
   ['A6', 1],
-])('a link keeps the fix of %s with run %i active', async (id, shown) => {
+])('a link keeps the fix of %s with run %i active', { tags: 'slow' }, async (id, shown) => {
   const sent = await openPresetScenario(id)
   addFixRun(sent)
   sent.player.show(shown)

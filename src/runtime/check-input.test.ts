@@ -20,7 +20,7 @@ test('a cut link to an unjoined server does not suspend the convergence check', 
   expect(converges(add, cut)).toBe(false)
 })
 
-test('the recovery simulation stays within its step limit, even at a very fast pace', async () => {
+test('the recovery simulation stays within its step limit, even at a very fast pace', { tags: 'slow' }, async () => {
   const scenario = await loadScenario('E1')
   const run = simulateTestRunToEnd(
     Run.create({ ...scenario, pace: 3_600_000 }, await loadProtocolById(scenario.protocol)),

@@ -92,7 +92,7 @@ describe('Run.edit', () => {
 })
 
 describe('Run.extend', () => {
-  it('matches a fresh run with the later end, wherever the checkpoints are', () => {
+  it('matches a fresh run with the later end, wherever the checkpoints are', { tags: 'slow' }, () => {
     for (let endMs = 4000; endMs <= 8000; endMs += 400) {
       const later = simulateTestRunToEnd(createCounterTestRun({ endMs })).extend()
       const expected = createCounterTestRun({ endMs: later.plan.scenario.endMs })

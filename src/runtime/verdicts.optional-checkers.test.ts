@@ -241,7 +241,7 @@ const cases: readonly { check: string; passing: Scenario; change: Partial<Scenar
   },
 ]
 
-test.each(cases)('$check detects a violation: $why', async ({ check, passing, change, why }) => {
+test.each(cases)('$check detects a violation: $why', { tags: 'slow' }, async ({ check, passing, change, why }) => {
   expect(await verdictOf(check, passing)).toMatchObject({ holds: true })
   const changed = await verdictOf(check, { ...passing, ...change })
   expect(changed).toMatchObject({ holds: false, why: expect.stringMatching(why) })

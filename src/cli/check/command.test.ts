@@ -191,7 +191,7 @@ describe('text output', () => {
     expect(out).toContain('3 histories: 2 hold, 0 violated, 1 undecided; 1 of 2 as expected')
   })
 
-  test('uses the singular for a count of 1', async () => {
+  test('uses the singular for a count of 1', { tags: 'slow' }, async () => {
     await check(historyFile('write 1'))
     expect(out).toContain('register, 1 operation, ')
     await runSimCommand(['E3', '--seeds', '1'])
@@ -299,7 +299,7 @@ test("accepts Maelstrom's workload names, which imply an empty initial state", a
 })
 
 describe('sim --history', () => {
-  test('exports JSON and EDN that check can read', async () => {
+  test('exports JSON and EDN that check can read', { tags: 'slow' }, async () => {
     for (const format of ['json', 'edn']) {
       out = ''
       await runSimCommand(['E3', '--history', format])

@@ -34,7 +34,7 @@ write('class/c.js', "\nserve('echo'")
 const wrong = write('class/d.js', "serve('echo', (r) => reply(r, 1))")
 const classArgs = ['1', join(folder, 'class'), '--runs', '1']
 
-test('gives every file its own result', async () => {
+test('gives every file its own result', { tags: 'slow' }, async () => {
   expect(await judge(...classArgs, join(folder, 'absent.js'), '--json', '--points', '5')).toBe(2)
   expect(JSON.parse(out).results).toMatchObject([
     { status: 'graded', points: 5, marks: [{ kind: 'identical' }] },
@@ -51,7 +51,7 @@ test('prints a counterexample with a link, and exits with 1', async () => {
   expect(out).toMatch(/Shortest counterexample[^]*Open this run: https:\/\/example\.org\/x\/#C/)
 })
 
-test('joined shards give the same results and table as one run', async () => {
+test('joined shards give the same results and table as one run', { tags: 'slow' }, async () => {
   const table = join(folder, 'out.csv')
   await judge(...classArgs, '--json', '--out', table)
   const whole = [out, readFileSync(table, 'utf8')]
@@ -105,10 +105,13 @@ describe('--format gradescope', () => {
   })
 })
 
-test('a worker that throws, exits, hangs or runs out of memory affects only its own job', async () => {
-  const script = write(
-    'worker.mjs',
-    `import { parentPort } from 'node:worker_threads'
+test(
+  'a worker that throws, exits, hangs or runs out of memory affects only its own job',
+  { tags: 'slow' },
+  async () => {
+    const script = write(
+      'worker.mjs',
+      `import { parentPort } from 'node:worker_threads'
     parentPort.on('message', (job) => {
       if (job === 'throw') throw new Error('broken')
       if (job === 'exit') process.exit()
@@ -116,21 +119,22 @@ test('a worker that throws, exits, hangs or runs out of memory affects only its 
       for (const all = []; job === 'leak'; ) all.push(new Array(100_000).fill(0))
       parentPort.postMessage({ status: 'graded', summary: job })
     })`,
-  )
-  const run = async (jobs: readonly unknown[], timeoutMs: number) => {
-    const results = await gradeInWorkers(pathToFileURL(script), jobs as GradingJob[], {
-      workers: 2,
-      timeoutMs,
-      heapMb: 16,
-    })
-    return results.map(({ summary }) => summary.replace(/.*the grader /, ''))
-  }
-  expect(await run(['hang'], 100)).toEqual(['did not finish within 0.1 seconds.'])
-  expect(await run(['throw', 'a', 'exit', 'leak', 'b'], 600_000)).toEqual([
-    'failed (broken).',
-    'a',
-    'stopped unexpectedly.',
-    'ran out of memory.',
-    'b',
-  ])
-})
+    )
+    const run = async (jobs: readonly unknown[], timeoutMs: number) => {
+      const results = await gradeInWorkers(pathToFileURL(script), jobs as GradingJob[], {
+        workers: 2,
+        timeoutMs,
+        heapMb: 16,
+      })
+      return results.map(({ summary }) => summary.replace(/.*the grader /, ''))
+    }
+    expect(await run(['hang'], 100)).toEqual(['did not finish within 0.1 seconds.'])
+    expect(await run(['throw', 'a', 'exit', 'leak', 'b'], 600_000)).toEqual([
+      'failed (broken).',
+      'a',
+      'stopped unexpectedly.',
+      'ran out of memory.',
+      'b',
+    ])
+  },
+)

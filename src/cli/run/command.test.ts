@@ -13,6 +13,7 @@ afterEach(() => vi.restoreAllMocks())
 
 test.runIf(hasPython && process.platform !== 'win32')(
   'the program in the documentation runs, and its recording has no local path',
+  { tags: 'slow' },
   async () => {
     const page = readFileSync(new URL('../../../docs/real-programs.md', import.meta.url), 'utf8')
     const program = join(folder, 'kv.py')
@@ -35,22 +36,26 @@ test.runIf(hasPython && process.platform !== 'win32')(
 test.each([
   ['body.echo', 0, [5, 6]],
   ['null', 1, [5]],
-])('--test-count on the named server, with the response %s, exits with %i', async (echo, status, seeds) => {
-  const program = `require('node:readline').createInterface(process.stdin).on('line', (line) => {
+])(
+  '--test-count on the named server, with the response %s, exits with %i',
+  { tags: 'slow' },
+  async (echo, status, seeds) => {
+    const program = `require('node:readline').createInterface(process.stdin).on('line', (line) => {
     const { src, body } = JSON.parse(line)
     const reply = { type: body.type + '_ok', in_reply_to: body.msg_id, echo: ${echo} }
     console.log(JSON.stringify({ src: 'n1', dest: src, body: reply }))
   })`
-  const script = join(folder, 'echo.json')
-  writeFileSync(script, JSON.stringify([{ atMs: 0, do: 'op', client: 'c1', op: 'echo', value: 'hello' }]))
-  const log = vi.spyOn(console, 'log').mockImplementation(() => {})
-  const options =
-    '-w echo --nodes n1 --test-count 2 --seed 5 --seconds 0.05 --rate 0 --timeout 50000 --init-timeout 50 --max-lag 50000 --json'
+    const script = join(folder, 'echo.json')
+    writeFileSync(script, JSON.stringify([{ atMs: 0, do: 'op', client: 'c1', op: 'echo', value: 'hello' }]))
+    const log = vi.spyOn(console, 'log').mockImplementation(() => {})
+    const options =
+      '-w echo --nodes n1 --test-count 2 --seed 5 --seconds 0.05 --rate 0 --timeout 50000 --init-timeout 50 --max-lag 50000 --json'
 
-  const args = [...options.split(' '), '--script', script, '--out', out, '--', process.execPath, '-e', program]
-  expect(await runProgramCommand(args)).toBe(status)
-  expect(log.mock.calls.map(([line]) => JSON.parse(String(line)).seed)).toEqual(seeds)
-})
+    const args = [...options.split(' '), '--script', script, '--out', out, '--', process.execPath, '-e', program]
+    expect(await runProgramCommand(args)).toBe(status)
+    expect(log.mock.calls.map(([line]) => JSON.parse(String(line)).seed)).toEqual(seeds)
+  },
+)
 
 test('a program that cannot start gives exit status 2, and keeps the earlier recording', async () => {
   writeFileSync(out, 'earlier')

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
 import type { MaelstromBody } from '#core/recording/maelstrom-lines.ts'
 import type { MaelstromRunSettings } from './plan.ts'

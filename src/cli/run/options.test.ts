@@ -69,7 +69,7 @@ test.each([
   expect(createTopology(name, listServers(6))['n1']).toEqual(neighbors)
 })
 
-test.each(topologyNames)('a %s of any size is symmetric and connected', (name) => {
+test.each(topologyNames)('a %s of any size is symmetric and connected', { tags: 'slow' }, (name) => {
   for (let count = 1; count <= 26; count++) {
     const topology = createTopology(name, listServers(count))
     const reached = new Set(['n0'])

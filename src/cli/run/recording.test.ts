@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { parseScenario } from '#core/engine/scenario/parser.ts'
 import type { TraceEvent } from '#core/engine/trace.ts'

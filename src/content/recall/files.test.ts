@@ -73,7 +73,7 @@ function measureCue(questions: readonly RecallQuestion[], cue: RegExp): number {
 }
 
 describe.each(names)('%s.yaml', (name) => {
-  test('is named after a topic, and lists at least five valid questions', () => {
+  test('is named after a topic, and lists at least five valid questions', { tags: 'slow' }, () => {
     const questions = readFile(name)
     expect(
       topics.some(({ id }) => id === name),

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { createRunPlan } from '#core/engine/plan.ts'

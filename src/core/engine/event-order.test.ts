@@ -256,7 +256,7 @@ describe('event.random', () => {
   })
 })
 
-test('throws with the time if an instant never finishes', () => {
+test('throws with the time if an instant never finishes', { tags: 'slow' }, () => {
   const forever = scriptedCommands(10, 'n1', scriptOnEventCmd('aTimeout', startTimerCmd('a', 0)), startTimerCmd('a', 0))
   const simulation = new Simulation(
     createRunPlan(scriptedScenario({ script: [forever] }), scriptedProtocol, undefined, unlimitedRunBudget),

@@ -35,7 +35,7 @@ function getDeliveries(run: TestRun): ReadonlyMap<string, string> {
 }
 
 describe('keyed draws: an intervention changes only what it causes', () => {
-  test('a message that is still sent keeps its delay and its random loss', () => {
+  test('a message that is still sent keeps its delay and its random loss', { tags: 'slow' }, () => {
     let compared = 0
     const anyScript = fc.array(intervention, { minLength: 1, maxLength: 3 })
     fc.assert(

@@ -185,7 +185,7 @@ describe('any input gives a runnable plan or a readable `ScenarioError`', () => 
     fc.integer({ min: -3, max: 200 }),
   )
 
-  test('a valid scenario with one value replaced at random', () => {
+  test('a valid scenario with one value replaced at random', { tags: 'slow' }, () => {
     const valid = allFieldsTestScenario({ nodes: 3 })
     const allPaths = paths(allFieldsTestScenario()).map((path) => ({ scenario: allFieldsTestScenario(), path }))
     const validPaths = paths(valid).map((path) => ({ scenario: valid, path }))
@@ -199,7 +199,7 @@ describe('any input gives a runnable plan or a readable `ScenarioError`', () => 
     expect(accepted).toBeGreaterThan(10)
   })
 
-  test('a workload far beyond what the client can handle', () => {
+  test('a workload far beyond what the client can handle', { tags: 'slow' }, () => {
     const flood = { atMs: 0, poissonPerSecond: 1e9, client: 'c1', op: 'add', key: 'x' } as const
     expect(canRun({ ...allFieldsTestScenario(), workload: [flood] })).toBe(true)
   })

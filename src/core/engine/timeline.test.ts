@@ -52,7 +52,7 @@ const observe = (timeline: Timeline, moment: RunMoment) => ({
 const fewRuns = { numRuns: propertyRuns(15) }
 
 describe('a run is a pure function of a scenario and its script', () => {
-  test('the same seed gives the same trace and checksum, with or without recording', () => {
+  test('the same seed gives the same trace and checksum, with or without recording', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(anyScript, anySeed, (script, seed) => {
         const first = runTimeline(script, seed)
@@ -108,7 +108,7 @@ describe('a run is a pure function of a scenario and its script', () => {
 })
 
 describe('replay from checkpoints', () => {
-  test('restores the same state as an uninterrupted run at any step', () => {
+  test('restores the same state as an uninterrupted run at any step', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(anyScript, anySeed, fc.infiniteStream(fc.nat()), (script, seed, picks) => {
         const straight = createTimeline(script, seed)
@@ -170,7 +170,7 @@ describe('forking near a checkpoint', () => {
     ['', {}],
     [', with limited bandwidth', { kbps: 400 }],
     [', on FIFO links', { fifo: true, delayMs: [1, 9] }],
-  ])('a fork before, at or after the checkpoint matches a fresh run%s', (_, network) => {
+  ])('a fork before, at or after the checkpoint matches a fresh run%s', { tags: 'slow' }, (_, network) => {
     const original = finished(denseTimeline(network))
     expect(original.frontier.step).toBeGreaterThan(1024)
     const around = new Set([505, 511, 512, 513, 520, 1023, 1024, 1025].map((step) => original.momentOfStep(step).at))
@@ -286,7 +286,7 @@ describe('forks', () => {
 })
 
 describe('moments, steps and the trace', () => {
-  test("each step's events have its number and time, and `traceCount` counts them", () => {
+  test("each step's events have its number and time, and `traceCount` counts them", { tags: 'slow' }, () => {
     fc.assert(
       fc.property(anyScript, anySeed, (script, seed) => {
         const timeline = runTimeline(script, seed)

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
 import type { HistoryModelName } from '#core/checkers/history/history.ts'
 import { checkHistory } from '#core/checkers/history/check.ts'

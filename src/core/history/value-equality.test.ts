@@ -45,7 +45,7 @@ describe('register values are compared as in Clojure', () => {
   ]
   const values = groups.flatMap((group, groupIndex) => group.map((text) => ({ text, groupIndex })))
 
-  test.each(values)('$text', ({ text, groupIndex }) => {
+  test.each(values)('$text', { tags: 'slow' }, ({ text, groupIndex }) => {
     const holds = (other: string) =>
       checkHistoryText(buildSequentialEdnHistory(`write ${text}`, `read nil -> ${other}`), { model: 'register' }).holds
     expect(values.filter((other) => holds(other.text))).toEqual(

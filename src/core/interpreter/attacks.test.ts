@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
 import { toXmlSafeText } from '#core/engine/primitives/xml-safe-text.ts'
 import { Run } from '#runtime/run.ts'

@@ -1,35 +1,8 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { gradeExerciseSolution, toExerciseSolution } from '#runtime/exercise/grade.ts'
 import { mayMentionTime, mayMentionServerNumber } from '#runtime/exercise/variant-transform.ts'
-import { deriveStudentVariant, sampleStudentVariants, type StudentVariant } from '#runtime/exercise/student-variant.ts'
-import type { ExerciseGoal } from '#runtime/lecture/schema.ts'
-import { createShareLink } from '#runtime/link/share-link.ts'
-import { decodeLectureLink, encodeLectureLink, toAudienceLecture } from '#runtime/link/lecture-link.ts'
-import { createSubmissionLink } from '#runtime/link/run-link.ts'
-import { gradeGoalSubmission } from './grader.ts'
-import { loadGoalExercise } from './exercise.ts'
-
-/** `VARIANTS=all` tests every goal, with ids that start at `FIRST_SEED`. */
-const isSoak = process.env['VARIANTS'] === 'all'
-const firstId = Number(process.env['FIRST_SEED'] ?? 1)
-
-async function setExercise(scenario: string, changes: Partial<ExerciseGoal> = {}) {
-  const { goal: say = '', reached = { expect: [] } } = (await loadScenario(scenario)).lesson ?? {}
-  const parts = [{ scenario, goal: { say, reached, perStudent: {}, ...changes } }]
-  const [part = {}] = decodeLectureLink(encodeLectureLink(toAudienceLecture({ lecture: 1, title: '', parts }))).parts
-  const exercise = await loadGoalExercise(part)
-  const { protocol } = exercise
-  const derive = (id: string) => deriveStudentVariant(exercise, id, protocol)
-  const grade = ({ authored, solution }: StudentVariant, id: string | undefined, studentIds: readonly string[]) => {
-    const run: Scenario = { ...authored, ...solution }
-    const shared = { origin: authored, isPreset: false, scenario: run, protocolVersion: 1, checksum: 'AAAA' }
-    const text = createSubmissionLink(createShareLink(shared, protocol), { name: 'Ana', why: '', id })
-    return gradeGoalSubmission({ kind: 'goal', title: '', part }, { studentIds, texts: [{ name: '', text }] })
-  }
-  return { exercise, protocol, derive, grade }
-}
+import { sampleStudentVariants, type StudentVariant } from '#runtime/exercise/student-variant.ts'
+import { setExercise } from './testing/set-exercise.ts'
 
 const describeTransform = ({ transform: { renamed, shiftMs } }: StudentVariant) =>
   [...renamed.map(({ from, to }) => `${from.name}→${to.name}`), `+${shiftMs}`].join(' ')
@@ -116,20 +89,10 @@ test.each([
   expect(mayMentionServerNumber(text)).toBe(expected)
 })
 
-describe.runIf(isSoak)('every goal', async () => {
-  const scenarios = isSoak ? await Promise.all(scenarioIds.map(loadScenario)) : []
-  const ids = [0, 1, 2].map((offset) => `s${firstId + offset}@example.edu`)
-  test.each(scenarios.filter(({ lesson }) => lesson?.reached).map(({ id }) => id))(
-    '%s gives solvable variants that the grader accepts',
-    async (scenario) => {
-      const { exercise, protocol, derive, grade } = await setExercise(scenario)
-      const report = sampleStudentVariants(exercise, ids, protocol)
-      const [id = ''] = ids
-      const variant = derive(id)
-      process.stdout.write(`${scenario} ${JSON.stringify(report)} ${variant.problem ?? describeTransform(variant)}\n`)
-      expect(variant.problem).not.toBe('noSolution')
-      expect(gradeExerciseSolution(toExerciseSolution(variant.authored), variant, protocol).state).not.toBe('reached')
-      expect(await grade(variant, id, [id])).toMatchObject({ score: 1 })
-    },
-  )
+test('a sample of variants counts the students, and the runs that they get', async () => {
+  const { exercise, protocol } = await setExercise('E3')
+  expect(sampleStudentVariants(exercise, [ana, ben, ana], protocol)).toMatchObject({
+    studentCount: 3,
+    distinctCount: 2,
+  })
 })

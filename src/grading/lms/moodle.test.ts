@@ -113,7 +113,7 @@ describe('grading again', () => {
     .map(([score, details]) => createResult(score, details))
   const toStored = ({ grade: points, feedback }: MoodleStudent) => ({ points, feedback })
 
-  test('gives the same as grading once, also if the result has changed', () => {
+  test('gives the same as grading once, also if the result has changed', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(anyResult, anyResult, fc.boolean(), (first, second, hadSite) => {
         const once = toStored(gradeInMoodle(createStudent(1), second))

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { strFromU8 } from 'fflate'
 import { expect, test } from 'vitest'
 import { decodeRunLink } from '#runtime/link/run-link.ts'

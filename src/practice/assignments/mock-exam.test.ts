@@ -13,30 +13,35 @@ const time = chapters.filter(({ id }) => id === 'time-and-logical-clocks')
 const allTypes = (await Promise.all(topics.map(loadTopicTypes))).flat()
 const getMarks = (type: string) => allTypes.find(({ entry }) => entry.id === type)?.entry.marks ?? NaN
 
-test('an exam fits its time, repeats no question, and asks only about the chosen chapters', async () => {
-  const settings = [fc.subarray([...chapters], { minLength: 1 }), fc.constantFrom(15, 30, 60), fc.nat()] as const
-  await fc.assert(
-    fc.asyncProperty(...settings, async (chosen, wantedMinutes, seed) => {
-      const { questions, minutes } = await planMockExam(chosen, wantedMinutes, seed)
-      expect(minutes).toBeLessThanOrEqual(wantedMinutes)
-      expect(minutes).toBe(Math.ceil(1.5 * sum(questions.map(({ type }) => getMarks(type)))))
-      const keys = questions.map((address) =>
-        isAuthoredType(address.type) ? address.type : getQuestionUrlPath(address),
-      )
-      expect(new Set(keys).size).toBe(questions.length)
-      // A short exam has every question that its chapters offer.
-      const longest = minutes < wantedMinutes ? (await planMockExam(chosen, 2 * wantedMinutes, seed)).minutes : minutes
-      expect(minutes).toBe(longest)
-      for (const { type, size } of questions) {
-        expect(chosen.flatMap((chapter) => chapter.topics)).toContain(findQuestionTopic(type))
-        expect(size).toBe(isAuthoredType(type) ? undefined : 'exam')
-      }
-    }),
-    { numRuns: 10 },
-  )
-})
+test(
+  'an exam fits its time, repeats no question, and asks only about the chosen chapters',
+  { tags: 'slow' },
+  async () => {
+    const settings = [fc.subarray([...chapters], { minLength: 1 }), fc.constantFrom(15, 30, 60), fc.nat()] as const
+    await fc.assert(
+      fc.asyncProperty(...settings, async (chosen, wantedMinutes, seed) => {
+        const { questions, minutes } = await planMockExam(chosen, wantedMinutes, seed)
+        expect(minutes).toBeLessThanOrEqual(wantedMinutes)
+        expect(minutes).toBe(Math.ceil(1.5 * sum(questions.map(({ type }) => getMarks(type)))))
+        const keys = questions.map((address) =>
+          isAuthoredType(address.type) ? address.type : getQuestionUrlPath(address),
+        )
+        expect(new Set(keys).size).toBe(questions.length)
+        // A short exam has every question that its chapters offer.
+        const longest =
+          minutes < wantedMinutes ? (await planMockExam(chosen, 2 * wantedMinutes, seed)).minutes : minutes
+        expect(minutes).toBe(longest)
+        for (const { type, size } of questions) {
+          expect(chosen.flatMap((chapter) => chapter.topics)).toContain(findQuestionTopic(type))
+          expect(size).toBe(isAuthoredType(type) ? undefined : 'exam')
+        }
+      }),
+      { numRuns: 10 },
+    )
+  },
+)
 
-test('an exam has every main topic of its chapters, and a fair share of written marks', async () => {
+test('an exam has every main topic of its chapters, and a fair share of written marks', { tags: 'slow' }, async () => {
   const settings = [
     fc.subarray([...chapters], { minLength: 1 }),
     fc.constantFrom(15, 30, 45, 60, 90, 120),
@@ -89,10 +94,14 @@ test.each([
   ['time-and-logical-clocks', 120, 2],
   ['leaderless-replication', 45, 7],
   ['consensus', 120, 0],
-])('an exam on %s uses its %i minutes although the recall questions run out', async (id, minutes, seed) => {
-  const chosen = chapters.filter((chapter) => chapter.id === id)
-  expect((await planMockExam(chosen, minutes, seed)).minutes).toBe(minutes)
-})
+])(
+  'an exam on %s uses its %i minutes although the recall questions run out',
+  { tags: 'slow' },
+  async (id, minutes, seed) => {
+    const chosen = chapters.filter((chapter) => chapter.id === id)
+    expect((await planMockExam(chosen, minutes, seed)).minutes).toBe(minutes)
+  },
+)
 
 test('a topic’s set has each recall question once and each generated type at both sizes, and links restore them', async () => {
   for (const topic of topics.filter(({ id }) => ['availability', 'lamport-clocks'].includes(id))) {

@@ -1,6 +1,6 @@
+// @module-tag slow
 import { expect, it, vi } from 'vitest'
 import { MAX_FIGURE_SIZE, measureFigureSize } from '#practice/figure/figure.ts'
-import { sweep } from '#testing/sweep.ts'
 import { drawWithinLimit, isSolutionWithinLimit } from './figure-limit.ts'
 import { loadWorksheetCase } from './kind-registry.ts'
 import { largestCases } from './testing/largest-cases.ts'
@@ -27,7 +27,7 @@ vi.mock(import('./space-time/geometry.ts'), async (importOriginal) => {
 
 const display = { layout: 'wide', view: { clock: 'vector' } } as const
 
-it.each(sweep(largestCases))('bounds the work of drawing %s', async (_, text) => {
+it.each(largestCases)('bounds the work of drawing %s', async (_, text) => {
   const { kind, parsed } = await loadWorksheetCase(text)
   const solution = kind.solve(parsed)
   const shown = isSolutionWithinLimit(solution) ? solution : undefined

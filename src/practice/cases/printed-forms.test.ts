@@ -149,7 +149,7 @@ it.each([
   ['q.enq', 'q.deq()=9 q.deq()=9 q.deq()=1'],
   ['s.push', 's.pop()=9 s.pop()=9 s.pop()=1'],
   ['k.append', 'k.get()=98 k.get()=89 k.get()=1'],
-])('decides twelve operations of which nine concurrent ones are %s', (method, results) => {
+])('decides twelve operations of which nine concurrent ones are %s', { tags: 'slow' }, (method, results) => {
   const rows = Array.from({ length: 9 }, (_, i) => `P${i}: ${method}(${i + 1})`)
   expect(solve(`history / ${rows.join(' / ')} / Z: ${results}`)).toMatchObject({ sequential: false })
 })

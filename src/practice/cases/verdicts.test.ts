@@ -123,7 +123,7 @@ describe('schedule', () => {
 it.each<[string, WorksheetCaseKind, WorksheetEditor]>([
   ['history', history, historyEditor],
   ['schedule', schedule, scheduleEditor],
-])('keeps a valid %s and its comments after any action', (id, kind, editor) => {
+])('keeps a valid %s and its comments after any action', { tags: 'slow' }, (id, kind, editor) => {
   for (const [seed, example] of editor.examples.entries()) {
     const random = createSequentialRng(seed, id)
     let text: string = example.text.replaceAll('\n', ' # note\n')

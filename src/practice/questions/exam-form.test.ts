@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
 import type { HistoryCase, HistoryOperation } from '#practice/cases/history/notation.ts'
 import { questionCatalog } from './catalog.ts'

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { readdirSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { loadProtocolById } from '#content/protocol-registry.ts'
@@ -6,7 +7,6 @@ import { runScenarioHeadless } from '#runtime/verdicts.ts'
 import { loadWorksheetCase } from '#practice/cases/kind-registry.ts'
 import { PAGE_WIDTH_PT } from '#practice/figure/figure.ts'
 import { findFigureDefects } from '#practice/figure/defects.ts'
-import { sweep } from '#testing/sweep.ts'
 import { describeUnreadableField } from './answers.ts'
 import { loadQuestionType } from './question-registry.ts'
 import { generateQuestion, type QuestionAnswer } from './question-type.ts'
@@ -101,7 +101,7 @@ describe.each(types)('%s', (name, size, type) => {
   })
 
   it('draws legible figures that fit a page and a phone', () => {
-    sweep([...getQuestions().entries()]).forEach(([seed, given]) => {
+    for (const [seed, given] of getQuestions().entries()) {
       for (const layout of ['print', 'wide', 'narrow'] as const) {
         const blank = type.draw(given, {}, { layout, isChecked: false })
         const answers = [type.getKey(given), getWrongAnswers(given)[0]?.answer ?? {}]
@@ -109,7 +109,7 @@ describe.each(types)('%s', (name, size, type) => {
         expect([blank, ...checked].flatMap(findFigureDefects), `seed ${seed}, ${layout}`).toEqual([])
         expect(blank.width).toBeLessThanOrEqual(layout === 'narrow' ? MAX_PHONE_WIDTH_PT : PAGE_WIDTH_PT)
       }
-    })
+    }
   })
 
   it('opens in the worksheet and in the simulator', async () => {

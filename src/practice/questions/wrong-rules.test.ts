@@ -1,6 +1,6 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { groupBy, sum } from '#lib/lists.ts'
-import { sweep } from '#testing/sweep.ts'
 import { questionCatalog } from './catalog.ts'
 import { readDiagramQuestion, type DiagramQuestion } from './logical-time/diagram-question.ts'
 import { loadLatestQuestionType } from './question-registry.ts'
@@ -106,7 +106,7 @@ function listClockStrategies(isVector: boolean): [string, Strategy][] {
   ]
 }
 
-describe.each(sweep(questionCatalog))('$id', (entry) => {
+describe.each(questionCatalog)('$id', (entry) => {
   it.each(questionSizes)('%s: no misconception and no lazy strategy comes near full marks', async (size) => {
     const { type } = await loadLatestQuestionType(entry)
     const kinds = type.traps.map((trap) =>

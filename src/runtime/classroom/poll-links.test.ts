@@ -19,23 +19,27 @@ const customStop: PausePoint = {
   note: 'Wait for the back row.',
 }
 
-test.each([true, false])('hides speaker notes, and the answer until voting closes (preset: %s)', (isPreset) => {
-  const withStop = { ...createRunPlan(scenario, protocol).scenario, stops: [customStop] }
-  const origin = isPreset ? scenario : withStop
-  const part = toStudentRunLink(
-    createShareLink({ origin, isPreset, scenario: withStop, protocolVersion: 1, checksum: 'AAAA' }, protocol),
-  )
-  const open = createPollQuestionLink(part, customStop, false)
-  const closed = createPollQuestionLink(part, customStop, true)
-  expect(JSON.stringify([part, open].map(decodeRunLink))).not.toMatch(/crown|back row|"right":true/)
-  expect(JSON.stringify(decodeRunLink(closed))).not.toMatch(/back row/)
-  expect(decodePollQuestionLink(open)).toMatchObject({ ask: customStop.ask, options: [{ say: 'S1' }, { say: 'S2' }] })
-  expect(decodePollQuestionLink(closed)).toMatchObject({ options: customStop.options, because: customStop.because })
-  expect([decodePollQuestionLink(part.slice(0, -3)), decodePollQuestionLink('#Cnothing')]).toEqual([
-    undefined,
-    undefined,
-  ])
-})
+test.each([true, false])(
+  'hides speaker notes, and the answer until voting closes (preset: %s)',
+  { tags: 'slow' },
+  (isPreset) => {
+    const withStop = { ...createRunPlan(scenario, protocol).scenario, stops: [customStop] }
+    const origin = isPreset ? scenario : withStop
+    const part = toStudentRunLink(
+      createShareLink({ origin, isPreset, scenario: withStop, protocolVersion: 1, checksum: 'AAAA' }, protocol),
+    )
+    const open = createPollQuestionLink(part, customStop, false)
+    const closed = createPollQuestionLink(part, customStop, true)
+    expect(JSON.stringify([part, open].map(decodeRunLink))).not.toMatch(/crown|back row|"right":true/)
+    expect(JSON.stringify(decodeRunLink(closed))).not.toMatch(/back row/)
+    expect(decodePollQuestionLink(open)).toMatchObject({ ask: customStop.ask, options: [{ say: 'S1' }, { say: 'S2' }] })
+    expect(decodePollQuestionLink(closed)).toMatchObject({ options: customStop.options, because: customStop.because })
+    expect([decodePollQuestionLink(part.slice(0, -3)), decodePollQuestionLink('#Cnothing')]).toEqual([
+      undefined,
+      undefined,
+    ])
+  },
+)
 
 test('keeps one vote result per day in a lecture link, and none in the audience copy', () => {
   const lastYear = { day: 20_000, question: 7, counts: [3, 1] }

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
 import type { CodingChallenge } from '#content/challenges/challenge.ts'
 import { codingChallenges } from '#content/challenges/registry.ts'

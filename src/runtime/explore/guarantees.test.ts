@@ -42,21 +42,25 @@ describe('guarantees', () => {
     })
   })
 
-  test('an invariant that needs step numbers is listed as unchecked', async () => {
+  test('an invariant that needs step numbers is listed as unchecked', { tags: 'slow' }, async () => {
     const problem = withInvariant(await load(paxos), (state, { step }) => ({ state: step < 0 ? null : state }))
     expect(checkGuarantees(problem)).toMatchObject({ checked: [{ id: 'one-value' }], unchecked: [{ id: 'extra' }] })
   })
 
-  test('checks the clients’ history: a Raft follower that answers reads returns an old value', async () => {
-    const workload = [
-      { op: 'write', key: 'x', value: 1, to: 'n1' },
-      { op: 'read', key: 'x', to: 'n2' },
-    ]
-    const scenario = { ...(await loadScenario('raft-3')), knobs: { readMode: 'local' }, workload }
-    const report = checkGuarantees(await load(scenario, { bounds: { timeouts: 2 } }), { checks: ['linearizable'] })
-    expect(report.counterexample?.verdict.check).toBe('linearizable')
-    expect(report.assumptions).toContain('The clocks do not advance, except during a restart.')
-  })
+  test(
+    'checks the clients’ history: a Raft follower that answers reads returns an old value',
+    { tags: 'slow' },
+    async () => {
+      const workload = [
+        { op: 'write', key: 'x', value: 1, to: 'n1' },
+        { op: 'read', key: 'x', to: 'n2' },
+      ]
+      const scenario = { ...(await loadScenario('raft-3')), knobs: { readMode: 'local' }, workload }
+      const report = checkGuarantees(await load(scenario, { bounds: { timeouts: 2 } }), { checks: ['linearizable'] })
+      expect(report.counterexample?.verdict.check).toBe('linearizable')
+      expect(report.assumptions).toContain('The clocks do not advance, except during a restart.')
+    },
+  )
 
   test('a clock can advance: ReadIndex needs responses to heartbeats that were sent after the read arrived', async () => {
     const workload = [{ op: 'read', key: 'x' }]
@@ -87,14 +91,18 @@ describe('guarantees', () => {
     expect([report.isFinished, report.warnings.join(' ')]).toEqual([true, expect.stringMatching(warning)])
   })
 
-  test('a property that is not guaranteed counts if only a rule that is off violates it', async () => {
-    const flp = { ...(await loadScenario('flp')), rulesOff: ['wait-for-n-minus-f'] }
-    const report = checkGuarantees(await load(flp, { bounds: { crashes: 1, rounds: 1 } }))
-    expect(report).toMatchObject({ outcome: 'violated', counterexample: { verdict: { check: 'termination' } } })
-    // Agreement fails in best-effort broadcast with or without this rule.
-    const broadcast = { ...(await loadScenario('best-effort-broadcast')), rulesOff: ['discard-duplicates'] }
-    expect(checkGuarantees(await load(broadcast))).toMatchObject({ outcome: 'holds', notGuaranteed: [{}, {}] })
-  })
+  test(
+    'a property that is not guaranteed counts if only a rule that is off violates it',
+    { tags: 'slow' },
+    async () => {
+      const flp = { ...(await loadScenario('flp')), rulesOff: ['wait-for-n-minus-f'] }
+      const report = checkGuarantees(await load(flp, { bounds: { crashes: 1, rounds: 1 } }))
+      expect(report).toMatchObject({ outcome: 'violated', counterexample: { verdict: { check: 'termination' } } })
+      // Agreement fails in best-effort broadcast with or without this rule.
+      const broadcast = { ...(await loadScenario('best-effort-broadcast')), rulesOff: ['discard-duplicates'] }
+      expect(checkGuarantees(await load(broadcast))).toMatchObject({ outcome: 'holds', notGuaranteed: [{}, {}] })
+    },
+  )
 
   test('a liveness guarantee is not checked if some timer is always running', async () => {
     const scenario = { ...(await loadScenario('viewstamped-replication')), workload: [], script: [] }

@@ -1,12 +1,10 @@
 import { expect, test } from 'vitest'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { loadAlgorithmSandbox, sandboxSlugs } from '#content/sandbox-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
 import { createRunPlan } from '#core/engine/plan.ts'
-import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { checkGuarantees } from './guarantees.ts'
-import { listVariants, loadProblem, loadSandboxCase } from './loader.ts'
+import { loadProblem } from './loader.ts'
 import type { Problem } from './problem.ts'
 import { loadUserCase, loadUserVariants } from './user-case.ts'
 
@@ -58,25 +56,4 @@ test('a request at a server that the small case lacks keeps the user’s cluster
 test('the case for a rule has no other rule off', async () => {
   const scenario = await loadCase('paxos', { rulesOff: ['adopt-accepted'] }, { without: 'promise-is-durable' })
   expect(scenario.rulesOff).toEqual(['promise-is-durable'])
-})
-
-test('every size of every sandbox has a valid case, as the user’s cluster and as a bound', async () => {
-  for (const slug of sandboxSlugs) {
-    const { exploration, sizes, setup } = await loadAlgorithmSandbox(slug)
-    for (const size of exploration ? sizes.filter((count) => count <= 9) : []) {
-      await loadCase(`${slug}-${size}`)
-      const servers = toNodeSpecs('n', setup(size).nodes).length
-      expect(toNodeSpecs('n', (await loadCase(slug, {}, { servers })).nodes), slug).toHaveLength(servers)
-    }
-  }
-})
-
-test('every variant of a sandbox’s case is valid, and keeps its requests', async () => {
-  for (const slug of sandboxSlugs) {
-    for (const variant of await listVariants(slug)) {
-      const { scenario } = (await loadSandboxCase(slug, { variant }))!
-      const { workload } = createRunPlan(scenario, await loadProtocolFor(scenario)).scenario
-      expect(workload, slug).toEqual(variant.workload ?? workload)
-    }
-  }
 })

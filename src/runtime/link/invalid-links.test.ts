@@ -114,7 +114,7 @@ describe('malicious links fail only with LinkError', () => {
   test.each([
     ['on a preset', link],
     ['with a whole scenario', scenarioLink],
-  ])('a valid link %s with flipped bytes and a corrected CRC', (_, good) => {
+  ])('a valid link %s with flipped bytes and a corrected CRC', { tags: 'slow' }, (_, good) => {
     const body = Buffer.from(good.slice(2), 'base64url').subarray(good === scenarioLink ? 4 : 3)
     expect(wrapLinkBody('A', body)).toBe(good)
     const change = fc.tuple(fc.nat(body.length - 1), fc.integer({ min: 1, max: 255 }))
@@ -156,7 +156,7 @@ describe('malicious links fail only with LinkError', () => {
     )
   })
 
-  test('a run with too much content cannot be encoded', () => {
+  test('a run with too much content cannot be encoded', { tags: 'slow' }, () => {
     const texts = Array.from({ length: 10 }, (_, i) => 'é'.repeat(9000 + i))
     expect(() => encodeLinkFormatA({ base: { preset: 'E3' }, edits: { knobs: { texts } }, ...fingerprint })).toThrow(
       'The run cannot be shared as a link: it contains too much data. Save the run as a file instead.',

@@ -77,7 +77,7 @@ test('returns the text next to each link as its label, even for a truncated link
 })
 
 // With backtracking, texts of this length would take hours.
-test('does not hang on very long and pathological texts', () => {
+test('does not hang on very long and pathological texts', { tags: 'slow' }, () => {
   const texts = [
     'x'.repeat(2_000_000) + first,
     `${'x'.repeat(2_000_000)} ${first}`,

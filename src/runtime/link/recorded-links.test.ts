@@ -18,16 +18,20 @@ describe.each(corpus)('$name', ({ link, document }) => {
     expect(decodeRunLink(link)).toEqual(document)
   })
 
-  test('opens and runs, with the same checksum if self-contained and not changed by a new version', async () => {
-    const { base, protocolVersion, checksum } = decodeRunLink(link)
-    const { origin, scenario } = await openShareLink(link, loader)
-    expect(origin.id).toBe('preset' in base ? base.preset : base.scenario.id)
-    const protocol = await loadProtocolFor(scenario)
-    const plan = createRunPlan(scenario, protocol)
-    const simulation = new Simulation(plan)
-    simulation.runTo(plan.endsAt)
-    expect(simulation.steps).toBeGreaterThan(0)
-    const isReproducible = 'scenario' in base && protocolVersion >= (unchangedSince[protocol.id] ?? protocol.version)
-    expect(simulation.checksum()).toMatch(isReproducible ? checksum : /^\w{4}$/)
-  })
+  test(
+    'opens and runs, with the same checksum if self-contained and not changed by a new version',
+    { tags: 'slow' },
+    async () => {
+      const { base, protocolVersion, checksum } = decodeRunLink(link)
+      const { origin, scenario } = await openShareLink(link, loader)
+      expect(origin.id).toBe('preset' in base ? base.preset : base.scenario.id)
+      const protocol = await loadProtocolFor(scenario)
+      const plan = createRunPlan(scenario, protocol)
+      const simulation = new Simulation(plan)
+      simulation.runTo(plan.endsAt)
+      expect(simulation.steps).toBeGreaterThan(0)
+      const isReproducible = 'scenario' in base && protocolVersion >= (unchangedSince[protocol.id] ?? protocol.version)
+      expect(simulation.checksum()).toMatch(isReproducible ? checksum : /^\w{4}$/)
+    },
+  )
 })

@@ -65,7 +65,7 @@ describe('a sandbox', () => {
     expect(verdicts.filter(({ why }) => /Infinity|ends at|ended/.test(why))).toEqual([])
   })
 
-  it('has a short link after an hour', async () => {
+  it('has a short link after an hour', { tags: 'slow' }, async () => {
     const player = play()
     playForSeconds(player, 3600)
     player.intervene({ do: 'op', op: 'write', key: 'x', value: 2 }, { do: 'crash', node: 'n1' })

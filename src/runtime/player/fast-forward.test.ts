@@ -31,7 +31,7 @@ const toSeconds = (speeds: readonly number[]) => (speeds.length * FRAME_MS) / 10
 const inSeconds = (player: Player, seconds: number) => player.getState().at + seconds * 1000 * player.run().plan.pace
 
 describe('a wait', () => {
-  test('for a timeout after a fault is shortened, but leaves time to act', async () => {
+  test('for a timeout after a fault is shortened, but leaves time to act', { tags: 'slow' }, async () => {
     const player = await play('cache-leases', 40)
     player.intervene({ do: 'crash', node: 'n1' })
     const speeds = playFor(player, 15)
@@ -39,7 +39,7 @@ describe('a wait', () => {
     expect(Math.max(...speeds)).toBeGreaterThan(3)
   })
 
-  test('is not shortened for a user who has slowed playback', async () => {
+  test('is not shortened for a user who has slowed playback', { tags: 'slow' }, async () => {
     const player = await play('cache-leases', 40)
     player.intervene({ do: 'crash', node: 'n1' })
     player.setSpeed(0.5)
@@ -50,7 +50,7 @@ describe('a wait', () => {
     ['heartbeats', 'raft-5'],
     ['periodic rounds', 'cristian'],
     ['a lease in which the user may want to write', 'cache-leases'],
-  ])('does not include %s', async (_, id) => {
+  ])('does not include %s', { tags: 'slow' }, async (_, id) => {
     expect(Math.max(...playFor(await play(id), 60))).toBeCloseTo(1)
   })
 
@@ -85,6 +85,7 @@ describe('an expected consequence', () => {
 
   test.each([6.5, 12, 35, 200])(
     'is reached in 7 s instead of %d s, and both ends play at normal pace',
+    { tags: 'slow' },
     async (wait) => {
       const { player, at } = await crashAndExpect(wait)
       const speeds = playTo(player, at)

@@ -71,7 +71,7 @@ describe('interventions', () => {
     expect(getTestRunFinalWorld(player.run())).toEqual(freshWorld(player))
   })
 
-  test('a run built by seeking and forking equals a fresh run of the same script', () => {
+  test('a run built by seeking and forking equals a fresh run of the same script', { tags: 'slow' }, () => {
     const kinds = fc.constantFrom('crash', 'restart', 'pause', 'resume')
     const node = fc.constantFrom('n1', 'n2', 'n3')
     const scripts = fc.array(fc.tuple(fc.integer({ min: 0, max: 900 }), kinds, node), {

@@ -87,7 +87,7 @@ describe('a large sandbox', () => {
     return simulateTestRunToEnd(Run.create({ ...busy, sandbox: 'raft' }, protocol))
   }
 
-  test('continues past the ordinary limit, and keeps the checksum that links have stored', () => {
+  test('continues past the ordinary limit, and keeps the checksum that links have stored', { tags: 'slow' }, () => {
     const run = record(raft)
     const ordinary = record(unscalableRaft)
     expect(run.timeline.limitAt).toBeGreaterThan(2 * ordinary.timeline.limitAt)
@@ -96,7 +96,7 @@ describe('a large sandbox', () => {
     expect(run.annotate({ title: 'Forked at its end' }).timeline.checksum()).toBe(ordinary.timeline.checksum())
   })
 
-  test('has another checksum after a later intervention, also when it is simulated again', () => {
+  test('has another checksum after a later intervention, also when it is simulated again', { tags: 'slow' }, () => {
     const run = record(raft)
     const crashed = run.intervene(run.timeline.momentOfStep(5000), { atMs: 0, do: 'crash', node: 'n2' })
     expect(crashed.timeline.checksum()).not.toBe(run.timeline.checksum())

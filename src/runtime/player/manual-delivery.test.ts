@@ -94,7 +94,7 @@ describe('playback under manual delivery', () => {
     expect(player.run().plan.endsAt).toBeGreaterThan(player.getState().at)
   })
 
-  it('narrates a move as a delivery, and fits 100 moves into a short link', async () => {
+  it('narrates a move as a delivery, and fits 100 moves into a short link', { tags: 'slow' }, async () => {
     const player = startElection(await openManualRaft())
     const captions = Array.from({ length: 99 }, () => {
       makeMoves(player, 1)

@@ -89,12 +89,16 @@ describe('a prepared demo', () => {
     expect(player.getState().status).toBe('playing')
   })
 
-  test('plays at the normal pace for its author, and leaves more time after an intervention', async () => {
-    expect(secondsToEnd(await demo(false))).toBeGreaterThan(60)
-    const player = await demo(true)
-    player.intervene({ do: 'restart', node: 'n3' })
-    expect(secondsToEnd(player)).toBeGreaterThan(5)
-  })
+  test(
+    'plays at the normal pace for its author, and leaves more time after an intervention',
+    { tags: 'slow' },
+    async () => {
+      expect(secondsToEnd(await demo(false))).toBeGreaterThan(60)
+      const player = await demo(true)
+      player.intervene({ do: 'restart', node: 'n3' })
+      expect(secondsToEnd(player)).toBeGreaterThan(5)
+    },
+  )
 })
 
 test('asks a question that was skipped on opening when the user steps back to it', async () => {

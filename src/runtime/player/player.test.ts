@@ -33,7 +33,7 @@ describe('playback', () => {
     expect(getTestPlayheadMs(player)).toBeCloseTo(100)
   })
 
-  test('slow motion accumulates no rounding error', () => {
+  test('slow motion accumulates no rounding error', { tags: 'slow' }, () => {
     const player = createTestPlayer({ pace: 20 })
     player.setSpeed(0.001)
     player.play()
@@ -68,7 +68,7 @@ describe('playback', () => {
     expect(getTestPlayerRunIds(player)).toEqual(['A'])
   })
 
-  test('reaches the same world with frames of any length', () => {
+  test('reaches the same world with frames of any length', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 90 }), { maxLength: 40 }), (frames) => {
         const player = createTestPlayer()

@@ -60,7 +60,7 @@ test('playing past the end extends the budget, up to a fixed limit', () => {
   expect(extendStepBudget({ ...budget, maxSteps: 900_000 }, 2).maxSteps).toBe(untrustedInputLimits.extendedSteps)
 })
 
-test('time slices of any length give the same run', () => {
+test('time slices of any length give the same run', { tags: 'slow' }, () => {
   const expected = simulateTestRunToEnd(Run.create(scenario, protocol).extend())
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 4 }), (sliceMs) => {

@@ -36,7 +36,7 @@ const edits = fc.array(fc.record({ slots, changed: fc.subarray([0, 1, 2, 3, 4]),
 test.each([
   ['font elements', toFont],
   ['other text nodes', (text: string) => document.createTextNode(text)],
-])('React updates a paragraph whose text is replaced with %s', async (_, createNode) => {
+])('React updates a paragraph whose text is replaced with %s', { tags: 'slow' }, async (_, createNode) => {
   await fc.assert(
     fc.asyncProperty(slots, edits, async (initial, steps) => {
       const paragraph = document.createElement('p')

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { momentAtMs, runDefaultScenario, loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
+import { momentAtMs, loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
 import { getRunVerdictSummary } from '#view-model/narration/verdict-summary.ts'
 import { describeViolationChanges, describeRoleChange } from './RunAnnouncer.tsx'
 

@@ -53,7 +53,7 @@ function draw(run: Run, ms: number, box: StageViewport) {
 }
 
 describe.each(slugs)('the cards of %s', (slug) => {
-  test('stay inside the stage, and cover neither each other nor a node', async () => {
+  test('stay inside the stage, and cover neither each other nor a node', { tags: 'slow' }, async () => {
     const { sizes: counts, defaultSize, topologies } = await loadAlgorithmSandbox(slug)
     for (const count of counts.filter((size) => size <= 9)) {
       const run = await createRun(getSandboxScenarioId(slug, count, topologies?.[0]))
@@ -80,7 +80,7 @@ describe.each(slugs)('the cards of %s', (slug) => {
     }
   })
 
-  test('can be drawn under any faults and settings', async () => {
+  test('can be drawn under any faults and settings', { tags: 'slow' }, async () => {
     const { plan } = await createRun(slug)
     for (let seed = 1; seed <= 6; seed++) {
       const scenario = createArbitraryScenario(plan.protocol, [plan.scenario], seed)

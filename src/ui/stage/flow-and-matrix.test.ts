@@ -72,17 +72,18 @@ function findTextProblems(run: Run): readonly string[] {
 
 describe('texts neither overlap nor leave the stage', () => {
   const slugs = ['chain-replication', 'cache-ttl', 'cache-invalidation', 'cache-leases', 'load-balancing', 'mapreduce']
-  test.each(slugs)('in every size of %s', async (slug) => {
+  test.each(slugs)('in every size of %s', { tags: 'slow' }, async (slug) => {
     for (const size of (await loadAlgorithmSandbox(slug)).sizes)
       expect(findTextProblems(await createRun(`${slug}-${size}`)), `${size} servers`).toEqual([])
   })
 
   const ids = ['swim-3', 'swim-6', 'swim-12', 'swim-64', 'C5', 'E9', 'K1', 'K2', 'K6', 'K13', 'K14', 'K15', 'A11']
-  test.each(ids)('in %s', async (id) => expect(findTextProblems(await createRun(id))).toEqual([]))
+  test.each(ids)('in %s', { tags: 'slow' }, async (id) => expect(findTextProblems(await createRun(id))).toEqual([]))
 })
 
 test.each(['cache', 'chain-replication', 'mapreduce', 'services', 'swim'])(
   'the figure of %s has only finite coordinates under random faults',
+  { tags: 'slow' },
   async (id) => {
     const protocol = await loadProtocolById(id)
     for (let seed = 1; seed <= 6; seed++) {

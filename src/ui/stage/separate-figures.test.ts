@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
 import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
 import { figures as lockingFigures } from '#content/protocols/locking/figures.ts'

@@ -50,7 +50,7 @@ function drawTexts(run: Run, atMs: number, box: typeof LAPTOP) {
 }
 
 describe.each(SLUGS)('the sets of %s', (slug) => {
-  test('have texts that stay apart and on the stage, at every size and with faults', async () => {
+  test('have texts that stay apart and on the stage, at every size and with faults', { tags: 'slow' }, async () => {
     const { sizes } = await loadAlgorithmSandbox(slug)
     for (const size of sizes) {
       const scenario = await loadScenario(`${slug}-${size}`)
@@ -76,7 +76,7 @@ describe.each(SLUGS)('the sets of %s', (slug) => {
     }
   })
 
-  test('can be drawn with random settings and faults', async () => {
+  test('can be drawn with random settings and faults', { tags: 'slow' }, async () => {
     const sandbox = await loadScenario(slug)
     const protocol = await loadProtocolFor(sandbox)
     const knobs = sandbox.knobs?.['algorithm'] ? sandbox.knobs : {}
@@ -89,7 +89,7 @@ describe.each(SLUGS)('the sets of %s', (slug) => {
   })
 })
 
-test('the quorums are the replicas that the coordinator counted', () => {
+test('the quorums are the replicas that the coordinator counted', { tags: 'slow' }, () => {
   let compared = 0
   for (let seed = 1; seed <= 40; seed++) {
     const run = Run.create(
@@ -151,7 +151,7 @@ test('shows that a group has lost its leader', async () => {
   expect(await describeAt('I15', 200)).toContain('no leader, 2 of 3 left. G2: B = 1000, locked by T1.')
 })
 
-test('shows the one shard that has no replica left', async () => {
+test('shows the one shard that has no replica left', { tags: 'slow' }, async () => {
   expect((await describeAt('A8', 2500))?.match(/Shard \d, 0 of 3 left/g)).toEqual(['Shard 2, 0 of 3 left'])
 })
 

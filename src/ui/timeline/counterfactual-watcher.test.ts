@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { momentAtMs, runDefaultScenario } from '#view-model/narration/testing/sample-runs.ts'
+import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
+import { momentAtMs } from '#view-model/narration/testing/sample-runs.ts'
 import { isCounterfactualUpToDate } from './counterfactual-watcher.ts'
 
 test('a result goes stale with age or after a newer edit, and lasts longer at high speed', () => {

@@ -40,7 +40,7 @@ function describe(player: Player): string {
   return `${describeEditWithDuration(edit, run, moment)} ${now}`
 }
 
-test('a fault that is moved earlier or later is compared with its original place', async () => {
+test('a fault that is moved earlier or later is compared with its original place', { tags: 'slow' }, async () => {
   const player = await openAtEnd('E6')
   drag(player, 1, 5400)
   expect(describe(player)).toBe('You moved the heal to 5.40 s. So none of Ana’s writes is lost.')
@@ -78,7 +78,7 @@ test('a fault can be dragged back to exactly its original time', async () => {
   expect(isUneditedRun(player.run().plan)).toBe(true)
 })
 
-test('notices that the run ends before a moved fault shows its harm', async () => {
+test('notices that the run ends before a moved fault shows its harm', { tags: 'slow' }, async () => {
   const player = await openAtEnd('E6')
   const isCutShort = () => endsBeforeHarmShows(player.run(), player.getState().moment)
   drag(player, 1, 5400)
@@ -94,7 +94,7 @@ test('says that a fault which does no harm comes after the last request', async 
   expect(describe(player)).toContain('You moved “Crash S1” to 5.00 s, after the last request.')
 })
 
-test('faults at the same time move as one edit', async () => {
+test('faults at the same time move as one edit', { tags: 'slow' }, async () => {
   const player = await openAtEnd('E6')
   const crashes = ['n2', 'n3'].map((node) => ({ atMs: 1000, do: 'crash' as const, node }))
   const run = player.run().derive({ ...player.run().plan.scenario, stops: [], script: crashes })

@@ -1,5 +1,5 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { sweep } from '#testing/sweep.ts'
 import { essayChapters } from './book/chapters.ts'
 import type { EssayFigure, FigureCaptionRule } from './figure/types.ts'
 import { loadFigureSource, compileEssay } from './compiler.ts'
@@ -52,20 +52,17 @@ describe.each(essayChapters)('$id', async ({ markdown }) => {
   })
 
   const liveComputed = parseEssay(text).essay.figures.filter(({ over }) => over === undefined)
-  test.each(sweep(liveComputed))(
-    '$id always has an authored caption and uses each caption at least once',
-    async (figure) => {
-      const usedRules = new Set<FigureCaptionRule | undefined>()
-      const uncaptioned: string[] = []
-      for (const { snapshot } of exploreFigure(figure, await loadFigureSource(figure))) {
-        const rule = findCaptionRule(snapshot, createMetricReader(snapshot))
-        usedRules.add(rule)
-        if (!rule) uncaptioned.push(JSON.stringify([snapshot.setting, snapshot.run.plan.script, snapshot.moment.at]))
-      }
-      expect(uncaptioned.slice(0, 3)).toEqual([])
-      expect(figure.says.filter((rule) => !usedRules.has(rule))).toEqual([])
-    },
-  )
+  test.each(liveComputed)('$id always has an authored caption and uses each caption at least once', async (figure) => {
+    const usedRules = new Set<FigureCaptionRule | undefined>()
+    const uncaptioned: string[] = []
+    for (const { snapshot } of exploreFigure(figure, await loadFigureSource(figure))) {
+      const rule = findCaptionRule(snapshot, createMetricReader(snapshot))
+      usedRules.add(rule)
+      if (!rule) uncaptioned.push(JSON.stringify([snapshot.setting, snapshot.run.plan.script, snapshot.moment.at]))
+    }
+    expect(uncaptioned.slice(0, 3)).toEqual([])
+    expect(figure.says.filter((rule) => !usedRules.has(rule))).toEqual([])
+  })
 })
 
 const stripBold = (text: string): string => text.replaceAll('**', '')

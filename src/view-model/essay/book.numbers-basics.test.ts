@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import type { State as RaftServerState } from '#content/protocols/raft/server.ts'
 import { getEntriesAfterSnapshot } from '#content/protocols/raft/log.ts'

@@ -108,7 +108,7 @@ describe('untrusted essay files', () => {
     await expect(open(text)).rejects.toMatchObject({ name: 'EssayError', message: expect.stringContaining(message) })
   })
 
-  test('either parses a randomly corrupted file or reports a valid line number', () => {
+  test('either parses a randomly corrupted file or reports a valid line number', { tags: 'slow' }, () => {
     const fragments = fc.constantFrom('', '\n\n', '- ', '> ', '```', '!!x ', ...'\n[]({}:*`<&#|"\t'.split(''))
     const mutation = fc.tuple(fc.nat(example.length), fc.nat(12), fragments)
     fc.assert(

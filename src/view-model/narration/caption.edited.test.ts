@@ -50,7 +50,7 @@ test('D2: reports the lost write while the timestamp invariant still holds', asy
   )
 })
 
-test('E2: counts writes that a crashed server would roll back on restart as lost', async () => {
+test('E2: counts writes that a crashed server would roll back on restart as lost', { tags: 'slow' }, async () => {
   const authoredRun = await loadLibraryRunForTest('E2')
   const run = authoredRun.intervene({ at: 1_280_000, step: 0 }, { atMs: 1280, do: 'crash', node: 'n3' })
   expect(captionTextAt(run, 7000)).toMatch(/^Ana got an OK for 30 writes that are now lost\./)

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { applyRandomEdits, pickTestScenario } from './counterfactual/testing/edited-runs.ts'
 import { describeAppliedEdits } from './counterfactual/testing/run-checks.ts'

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { Run } from '#runtime/run.ts'
 import { simulateTestRunToEnd } from '#runtime/testing/finished-run.ts'
-import { momentAtMs, runDefaultScenario } from './testing/sample-runs.ts'
+import { runDefaultScenario } from './testing/default-run.ts'
+import { momentAtMs } from './testing/sample-runs.ts'
 import { getStageCaption, getRecentNarratedEvents } from './caption.ts'
 
 test('shows each authored caption cue until the next one', () => {

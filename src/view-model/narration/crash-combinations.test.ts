@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { loadScenario } from '#content/scenario-registry.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'

@@ -1,12 +1,7 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
-import { scenarioIds } from '#content/scenario-registry.ts'
-import {
-  momentAtMs,
-  runLibraryScenario,
-  runDefaultScenario,
-  loadLibraryRunForTest,
-  runWithInterventions,
-} from './testing/sample-runs.ts'
+import { runDefaultScenario } from './testing/default-run.ts'
+import { momentAtMs, runLibraryScenario, loadLibraryRunForTest, runWithInterventions } from './testing/sample-runs.ts'
 import { getOperationTableRows, type OperationTableRow } from './operation-rows.ts'
 
 const formatRow = ({ clientName, request, outcomeText, detail }: OperationTableRow) =>
@@ -96,17 +91,6 @@ test('shows a transaction as committed with its steps, or as rolled back', async
     'Ana transaction: committed, finds ana = 1 and ben = 1, writes ana = 0',
     'Ben transaction: rolled back',
   ])
-})
-
-test('shows no raw JSON or node ids in any scenario', async () => {
-  for (const id of scenarioIds) {
-    const run = await runLibraryScenario(id)
-    const ids = run.plan.nodes.filter(({ name, ...node }) => name !== node.id).map((node) => node.id)
-    for (const row of rowsAt(run, run.plan.scenario.endMs)) {
-      expect(row).not.toMatch(/[[\]{}"]|undefined/)
-      expect(row.split(/[^\w-]+/).filter((word) => ids.includes(word))).toEqual([])
-    }
-  }
 })
 
 test('H3: keeps a crashed replica that lost its state in the replica total', async () => {

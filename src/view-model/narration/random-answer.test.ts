@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { protocol } from '#content/protocols/primary-backup/protocol.ts'
 import { loadScenario } from '#content/scenario-registry.ts'

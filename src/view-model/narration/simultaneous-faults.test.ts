@@ -6,12 +6,13 @@ import { describeInterventionGroup } from '#view-model/scene/text/intervention-l
 import { getStageCaption } from './caption.ts'
 import { describeUserEdit } from './counterfactual/text/user-edit.ts'
 import { getRunPairAt } from './counterfactual/run-pair.ts'
-import { momentAtMs, runLibraryScenario, runDefaultScenario, runWithInterventions } from './testing/sample-runs.ts'
+import { runDefaultScenario } from './testing/default-run.ts'
+import { momentAtMs, runLibraryScenario, runWithInterventions } from './testing/sample-runs.ts'
 
 const crashes = (atMs: number, ...nodes: readonly string[]): Intervention[] =>
   nodes.map((node) => ({ atMs, do: 'crash', node }))
 
-test('the verdict and the caption name all servers that crashed together', async () => {
+test('the verdict and the caption name all servers that crashed together', { tags: 'slow' }, async () => {
   const run = await runLibraryScenario('A8')
   const verdict = verdictsAt(run, momentAtMs(run, 6000)).find(({ check }) => check === 'acked-writes-survive')
   expect(verdict?.why).toMatch(/its last live copies disappeared when n2, n3 and n4 crashed at 2005 ms\./)

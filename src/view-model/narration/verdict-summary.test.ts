@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { momentAtMs, runDefaultScenario } from './testing/sample-runs.ts'
+import { runDefaultScenario } from './testing/default-run.ts'
+import { momentAtMs } from './testing/sample-runs.ts'
 import { getRunVerdictSummary } from './verdict-summary.ts'
 
 test('lists a lost write before other violations, with its explanation and time', () => {

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { getUserEditsUpTo } from '#core/engine/scenario/user-edits.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
 import { getNodeNameInSentence, formatTime } from '#view-model/scene/text/format.ts'

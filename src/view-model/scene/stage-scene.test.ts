@@ -113,7 +113,7 @@ describe('buildStageScene on scenario E3', () => {
   })
 })
 
-test('a scene is the same whether or not earlier scenes were built', () => {
+test('a scene is the same whether or not earlier scenes were built', { tags: 'slow' }, () => {
   const script = [
     { atMs: 1000, do: 'slow', node: 'n2', delayMs: 30 },
     { atMs: 1500, do: 'pause', node: 'n3' },

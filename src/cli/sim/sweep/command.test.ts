@@ -55,6 +55,7 @@ test('G2: stale reads occur exactly when R + W ≤ 3', async () => {
 describe('sweep shards', () => {
   test.each([[[]], [['--json']], [['--read', 'splitVotes']]])(
     'joined in any order match the unsharded output exactly: %j',
+    { tags: 'slow' },
     async (more) => {
       expect(await runSim('join', shard3, shard1, shard2, ...more)).toEqual(await runSim(...sweepArgs, ...more))
     },

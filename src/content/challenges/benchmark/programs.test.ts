@@ -3,7 +3,7 @@ import { toProgramFields } from '#core/engine/program/user-program.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { benchmarkPrograms } from './programs.ts'
 
-test.each(benchmarkPrograms)('$id loads', async ({ text }) => {
+test.each(benchmarkPrograms)('$id loads', { tags: 'slow' }, async ({ text }) => {
   await expect(loadProtocolFor(toProgramFields(text))).resolves.toBeDefined()
 })
 

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { loadProblem, loadSandboxCase, type ProblemRequest } from '#runtime/explore/loader.ts'
 import { StateGraph } from '#runtime/explore/outcomes.ts'

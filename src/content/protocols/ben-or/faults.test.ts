@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
 import { crashAt } from '#content/protocols/testing/intervention-builders.ts'

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { createRunPlan } from '#core/engine/plan.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
 import { compileStatechart, type StatechartSnapshot } from '#core/engine/statechart/compiler.ts'
 import { createKeyedRng } from '#core/engine/primitives/keyed-rng.ts'
@@ -6,7 +7,6 @@ import { resolveInitialConfig } from '#core/engine/plan.ts'
 import type { InFlightMessage } from '#core/engine/world.ts'
 import { bootNode } from '#core/protocol-kit/node.ts'
 import { consecutiveTestSeeds } from '#content/protocols/testing/random-test-seeds.ts'
-import { isFullSweep } from '#testing/sweep.ts'
 import { protocol } from './protocol.ts'
 import { getPhaseIndex, machine, type Config, type Message, type State } from './server.ts'
 import { getDeliveryHint, summarizeValency, type UndeliveredMessage } from './valency.ts'
@@ -122,35 +122,32 @@ describe('valency', () => {
     expect(outcomes.filter((valency) => valency === '01')).toHaveLength(16)
   })
 
-  test.runIf(isFullSweep)(
-    'equals the result of a search through the handlers, also with crashes and lost messages',
-    () => {
-      const found = new Set<string | undefined>()
-      for (const seed of consecutiveTestSeeds(1, 12)) {
-        const { pick, chance } = createKeyedRng(seed)
-        let cluster = startCluster(pick('inputs', ['0 1 1', '1 0 1', '1 1 0']))
-        for (let step = 0; step < 24; step++) {
-          const valency = getValency(cluster)
-          found.add(valency)
-          expect(valency, `seed ${seed}, step ${step}`).toBe(searchValency(cluster))
-          const before = cluster
-          const early = cluster.messages.filter(({ round }) => round <= 2)
-          const bivalent = early.filter((message) => getValency(deliver(before, message)) === '01')
-          if (early.length === 0 || valency === '') break
-          const message = pick(
-            `message ${step}`,
-            bivalent.length > 0 && chance(`plays well ${step}`, 0.8) ? bivalent : early,
-          )
-          if (chance(`crash ${step}`, 0.05))
-            cluster = { ...before, nodes: cluster.nodes.filter(({ context }) => context.self !== message.from) }
-          else if (chance(`loss ${step}`, 0.05))
-            cluster = { ...before, messages: cluster.messages.filter((other) => other !== message) }
-          else cluster = deliver(cluster, message)
-        }
+  test('equals the result of a search through the handlers, also with crashes and lost messages', () => {
+    const found = new Set<string | undefined>()
+    for (const seed of consecutiveTestSeeds(1, 12)) {
+      const { pick, chance } = createKeyedRng(seed)
+      let cluster = startCluster(pick('inputs', ['0 1 1', '1 0 1', '1 1 0']))
+      for (let step = 0; step < 24; step++) {
+        const valency = getValency(cluster)
+        found.add(valency)
+        expect(valency, `seed ${seed}, step ${step}`).toBe(searchValency(cluster))
+        const before = cluster
+        const early = cluster.messages.filter(({ round }) => round <= 2)
+        const bivalent = early.filter((message) => getValency(deliver(before, message)) === '01')
+        if (early.length === 0 || valency === '') break
+        const message = pick(
+          `message ${step}`,
+          bivalent.length > 0 && chance(`plays well ${step}`, 0.8) ? bivalent : early,
+        )
+        if (chance(`crash ${step}`, 0.05))
+          cluster = { ...before, nodes: cluster.nodes.filter(({ context }) => context.self !== message.from) }
+        else if (chance(`loss ${step}`, 0.05))
+          cluster = { ...before, messages: cluster.messages.filter((other) => other !== message) }
+        else cluster = deliver(cluster, message)
       }
-      expect([...found]).toEqual(expect.arrayContaining(['0', '1', '01']))
-    },
-  )
+    }
+    expect([...found]).toEqual(expect.arrayContaining(['0', '1', '01']))
+  })
 
   test.each([
     ['0 1 1', { coin: 'local' }, 'Valency is not computed for random coins.'],

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, test } from 'vitest'
 import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
 import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'

@@ -31,7 +31,7 @@ describe('without traitors', () => {
     [7, 1, 36],
     [7, 2, 156],
     [10, 3, 3609],
-  ])('%i generals send (n − 1) + (n − 1)(n − 2) + … messages in OM(%i): %i', (n, m, messages) => {
+  ])('%i generals send (n − 1) + (n − 1)(n − 2) + … messages in OM(%i): %i', { tags: 'slow' }, (n, m, messages) => {
     expect(agree(createGeneralsScenario('oral', n, m))).toMatchObject({ messages, decisions: 'A'.repeat(n - 1) })
   })
 
@@ -130,19 +130,23 @@ describe('every behaviour of the traitors', () => {
     ['oral', 4, []],
     ['signed', 3, []],
     ['signed', 4, []],
-  ] as const)('with %s messages and m = 1, one traitor among %i generals violates %j', (algorithm, n, expected) => {
-    const ids = Array.from({ length: n }, (_, i) => `n${i + 1}`)
-    const violated = ids.flatMap((traitor) => {
-      const path = traitor === 'n1' ? traitor : `n1:${traitor}`
-      return findViolations(
-        algorithm,
-        n,
-        1,
-        ids.slice(1).flatMap((to) => (to === traitor ? [] : [[path, to]])),
-      )
-    })
-    expect([...new Set(violated)]).toEqual(expected)
-  })
+  ] as const)(
+    'with %s messages and m = 1, one traitor among %i generals violates %j',
+    { tags: 'slow' },
+    (algorithm, n, expected) => {
+      const ids = Array.from({ length: n }, (_, i) => `n${i + 1}`)
+      const violated = ids.flatMap((traitor) => {
+        const path = traitor === 'n1' ? traitor : `n1:${traitor}`
+        return findViolations(
+          algorithm,
+          n,
+          1,
+          ids.slice(1).flatMap((to) => (to === traitor ? [] : [[path, to]])),
+        )
+      })
+      expect([...new Set(violated)]).toEqual(expected)
+    },
+  )
 })
 
 describe('four generals with signed messages', () => {

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect } from 'vitest'
 import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'

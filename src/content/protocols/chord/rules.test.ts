@@ -28,7 +28,7 @@ const lookupScenario = (nodes: number, overrides: Partial<Scenario> = {}): Scena
 }
 
 describe('§4.3 lookups', () => {
-  test.each([1, 2, 3, 7, 16, 64])('finds the owner of every point among %i peers', (nodes) => {
+  test.each([1, 2, 3, 7, 16, 64])('finds the owner of every point among %i peers', { tags: 'slow' }, (nodes) => {
     const peers = peerIds(nodes)
     const owners = [...keys.keys()].map(
       (_, point) => peers.find((id) => getPeerPoint(ring, peers, id) >= point) ?? 'n1',

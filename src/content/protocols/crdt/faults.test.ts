@@ -1,3 +1,4 @@
+// @module-tag slow
 import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
 import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
 import type { RandomScenarioOverrides } from '#content/protocols/testing/random-faults.ts'

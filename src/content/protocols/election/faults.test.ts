@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, test } from 'vitest'
 import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
 import { crashAt } from '#content/protocols/testing/intervention-builders.ts'

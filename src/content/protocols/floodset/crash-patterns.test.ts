@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { runToEnd } from './testing/harness.ts'

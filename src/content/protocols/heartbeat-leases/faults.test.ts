@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect } from 'vitest'
 import type { NodeSnapshot } from '#core/engine/world.ts'
 import type { RandomScenarioOverrides } from '#content/protocols/testing/random-faults.ts'

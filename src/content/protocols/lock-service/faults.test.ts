@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect } from 'vitest'
 import { createRandomFaultScript } from '#core/engine/testing/random-fault-script.ts'
 import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
 import { createRandomFaultScenario } from '#content/protocols/testing/random-faults.ts'

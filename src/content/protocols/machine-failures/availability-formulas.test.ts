@@ -1,9 +1,9 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
 import { sampleExponential } from '#core/engine/primitives/random.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { runScenarioHeadless } from '#runtime/verdicts.ts'
 import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { isFullSweep } from '#testing/sweep.ts'
 import { HOURS_PER_YEAR } from './rack.ts'
 import { protocol } from './protocol.ts'
 import { fiveRackScenario, MS_PER_MODEL_YEAR } from './testing/scenarios.ts'
@@ -49,7 +49,7 @@ describe('without a spare, downtime is AFR × TTR', () => {
     expect(isNear(long, 9 * 1.2, 1000)).toBe(true)
   })
 
-  test.runIf(isFullSweep)('at 5 % AFR, at least one of 100 machines fails in 99.3 % of years', () => {
+  test('at 5 % AFR, at least one of 100 machines fails in 99.3 % of years', () => {
     const years = Array.from({ length: 1000 }, (_, i) => measure({ knobs: { machines: 1 }, seed: i + 1 }))
     const fraction = years.filter(({ failures }) => failures !== 0).length / years.length
     // A fraction e⁻⁵ of the years has no failure: 6.7 ± 7.8 out of 1,000.
@@ -67,7 +67,7 @@ describe('with a spare, downtime is failover time plus double failures', () => {
   })
 
   // Uses 80 % AFR, because at 5 % double failures are too rare to measure: 1.9 in 10,000 years.
-  test.runIf(isFullSweep)('both machines are down for (AFR × TTR)² of the time', () => {
+  test('both machines are down for (AFR × TTR)² of the time', () => {
     const fraction = unavailability(80, 336) ** 2
     const metric = runAndAverage(25, { afrPct: 80, ttrHours: 336, failoverSeconds: 1 })
     const overlaps = (fraction * HOURS_PER_YEAR * 25_000) / 168

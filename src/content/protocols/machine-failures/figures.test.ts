@@ -46,7 +46,7 @@ describe('availability summary of 100 servers over a year', () => {
     expect(budgets.filter(({ used }) => used <= 1).map(({ upPct }) => upPct)).toEqual(targets)
   })
 
-  test('bars cover exactly the times when a rack has a service down, under random faults', () => {
+  test('bars cover exactly the times when a rack has a service down, under random faults', { tags: 'slow' }, () => {
     for (let seed = 0; seed < 20; seed++) {
       const faulty = createRandomFaultScenario(protocol, seed, frequentFailures)
       const { timeline, plan } = Run.create(faulty, protocol)

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
 import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
 import { DELAY_ONLY_FAULTS } from '#core/protocol-kit/tolerated-faults.ts'

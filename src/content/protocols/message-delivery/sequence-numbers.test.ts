@@ -112,7 +112,7 @@ describe('with acknowledgements', () => {
     expect(runDeliveryScenario({ ...acknowledged, script }).effects()).toEqual(['m1', 'm2', 'm3'])
   })
 
-  test('with bounded loss, all messages are delivered exactly once and in order', () => {
+  test('with bounded loss, all messages are delivered exactly once and in order', { tags: 'slow' }, () => {
     const lost = fc.array(fc.tuple(fc.integer({ min: 1, max: 8 }), fc.boolean()), { maxLength: 10 })
     fc.assert(
       fc.property(lost, (losses) => {
@@ -124,7 +124,7 @@ describe('with acknowledgements', () => {
   })
 
   // A message is delivered if any of its five copies arrives: (1 − 0.3⁵)³ = 0.993, (1 − 0.9⁵)³ = 0.069.
-  test('five sends deliver all three messages in 99% of runs at 30% loss, 7% at 90%', () => {
+  test('five sends deliver all three messages in 99% of runs at 30% loss, 7% at 90%', { tags: 'slow' }, () => {
     const successRate = (lossPct: number): number => {
       const seeds = Array.from({ length: 400 }, (_, i) => i + 1)
       const complete = seeds.filter((seed) => {

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
 import { resolveInitialConfig } from '#core/engine/plan.ts'

@@ -33,7 +33,7 @@ describe('commit wait (Corbett et al. 2012, Spanner, §4.1.2)', () => {
     return measure({ knobs: { waitOutMs }, workload, script })['ackedLost']
   }
 
-  test('loses no later write if the wait is twice the clock error', () => {
+  test('loses no later write if the wait is twice the clock error', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 400 }).chain((errorMs) => {

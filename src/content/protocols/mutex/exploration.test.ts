@@ -11,13 +11,13 @@ async function load(slug: string, changes?: SandboxChanges) {
 
 const listOutcomes = (problem: Problem) => new StateGraph(problem).report.outcomes.map(({ name }) => name)
 
-test('the basic form of Maekawa can deadlock', async () => {
+test('the basic form of Maekawa can deadlock', { tags: 'slow' }, async () => {
   const problem = (await load('maekawa')) as Problem
   expect(listOutcomes(problem)).toContain('The nodes deadlock')
   expect(checkGuarantees(problem).notGuaranteed[0]?.verdict.why).toMatch(/^Deadlock/)
 })
 
-test('with deadlock handling, Maekawa grants every request', async () => {
+test('with deadlock handling, Maekawa grants every request', { tags: 'slow' }, async () => {
   const problem = (await load('maekawa', { knobs: { deadlockHandling: true } })) as Problem
   const { outcome, checked } = checkGuarantees(problem)
   expect(outcome).toBe('holds')

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'

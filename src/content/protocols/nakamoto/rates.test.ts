@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import type { Metric } from '#core/engine/protocol.ts'
 import { unlimitedRunBudget } from '#core/engine/run/budget.ts'

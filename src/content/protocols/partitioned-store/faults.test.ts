@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { NodeState } from '#core/engine/protocol.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { createRandomFaultScript } from '#core/engine/testing/random-fault-script.ts'

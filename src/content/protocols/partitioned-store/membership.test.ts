@@ -34,6 +34,7 @@ const findSurvivingSide = (count: number, sides: readonly (readonly string[])[])
 describe('network partitions', () => {
   test.each([2, 3, 4, 5, 6])(
     'in every split of %i hosts, only the side that passes detection keeps serving',
+    { tags: 'slow' },
     (count) => {
       const splits = allSplits(hostIds(count)).filter((sides) => sides.length > 1)
       for (const groups of splits) {

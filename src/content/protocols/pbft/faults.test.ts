@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, test } from 'vitest'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { scenario as withoutCommitPhase } from './scenarios/pbft-commit-phase.ts'

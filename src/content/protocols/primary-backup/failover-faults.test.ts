@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect } from 'vitest'
 import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
 import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect } from 'vitest'
 import { chunkedListSlice } from '#core/engine/primitives/chunked-list.ts'
 import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect } from 'vitest'
 import { createFaultFreeOverrides } from '#content/protocols/testing/fault-free-scenarios.ts'
 import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'

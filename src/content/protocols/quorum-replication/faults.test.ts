@@ -1,3 +1,4 @@
+// @module-tag slow
 import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'

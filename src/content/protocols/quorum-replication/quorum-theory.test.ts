@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
 import { createRunPlan } from '#core/engine/plan.ts'
 import { Simulation } from '#core/engine/simulation.ts'

@@ -81,7 +81,7 @@ test('`majority-to-commit`: a write acknowledged by an isolated leader is lost',
  * Figure 8 with the no-op enabled. Only n1 has 70 entries of term 2, which is more than one batch, so 64 of them reach
  * a majority before n1's no-op does. n2 accepts the first batch at 1,440 ms, after 70 rejections.
  */
-test('`count-only-current-term`: entries of an older term are applied, then overwritten', () => {
+test('`count-only-current-term`: entries of an older term are applied, then overwritten', { tags: 'slow' }, () => {
   const oldEntries = Array.from({ length: 70 }, (_, i) => ({ term: 2, key: `k${i}`, value: i }))
   const first = { term: 1, key: 'w', value: 0 }
   const scenario = createScenario({

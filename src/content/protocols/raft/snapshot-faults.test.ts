@@ -1,3 +1,4 @@
+// @module-tag slow
 import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 

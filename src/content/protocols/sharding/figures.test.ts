@@ -62,6 +62,7 @@ describe('the ring when three shards become four', () => {
 
   test.each([undefined, ...(scenario.variants ?? []).map(({ id }) => id)])(
     'variant %s: the arcs cover the ring once, in proportion to the keys',
+    { tags: 'slow' },
     (variant) => {
       const { arcs = [], headline } = ringAt(320, variant)
       expect(arcs.map(({ from }) => from)).toEqual([0, ...arcs.slice(0, -1).map(({ to }) => to)])
@@ -72,30 +73,34 @@ describe('the ring when three shards become four', () => {
   )
 })
 
-test.each(schemeIds)('%s: every key lies on an arc of its owner, under random faults', (placement) => {
-  let movedKeys = 0
-  for (let seed = 1; seed <= 6; seed++) {
-    const getRing = createRingGetter(
-      createRandomFaultScenario(protocol, seed, () => ({
-        nodes: 6,
-        knobs: { placement, tokens: seed, drawsTokens: true },
-        script: [
-          { atMs: 200, do: 'op', node: 'n1', op: 'join', key: 'n5' },
-          { atMs: 1200, do: 'op', node: 'n1', op: 'leave', key: 'n2' },
-        ],
-      })),
-    )
-    for (const ms of [100, 210, 600, 1210, 3000]) {
-      const { keys = [], arcs = [] } = getRing(ms)
-      for (const { name, at, owner, status } of keys) {
-        const arc = arcs.find(({ from, to }) => from <= at && at < to)
-        // Only the preloaded keys are sure to have existed before the change.
-        const mayBeNew = status === 'stays' && !/^k\d+$/.test(name)
-        const drawn = [arc?.owner, arc && isChanged(arc) && !mayBeNew]
-        expect(drawn, `seed ${seed}, ${ms} ms, ${name}`).toEqual([owner, status !== 'stays'])
-        movedKeys += Number(status !== 'stays')
+test.each(schemeIds)(
+  '%s: every key lies on an arc of its owner, under random faults',
+  { tags: 'slow' },
+  (placement) => {
+    let movedKeys = 0
+    for (let seed = 1; seed <= 6; seed++) {
+      const getRing = createRingGetter(
+        createRandomFaultScenario(protocol, seed, () => ({
+          nodes: 6,
+          knobs: { placement, tokens: seed, drawsTokens: true },
+          script: [
+            { atMs: 200, do: 'op', node: 'n1', op: 'join', key: 'n5' },
+            { atMs: 1200, do: 'op', node: 'n1', op: 'leave', key: 'n2' },
+          ],
+        })),
+      )
+      for (const ms of [100, 210, 600, 1210, 3000]) {
+        const { keys = [], arcs = [] } = getRing(ms)
+        for (const { name, at, owner, status } of keys) {
+          const arc = arcs.find(({ from, to }) => from <= at && at < to)
+          // Only the preloaded keys are sure to have existed before the change.
+          const mayBeNew = status === 'stays' && !/^k\d+$/.test(name)
+          const drawn = [arc?.owner, arc && isChanged(arc) && !mayBeNew]
+          expect(drawn, `seed ${seed}, ${ms} ms, ${name}`).toEqual([owner, status !== 'stays'])
+          movedKeys += Number(status !== 'stays')
+        }
       }
     }
-  }
-  expect(movedKeys).toBeGreaterThan(20)
-})
+    expect(movedKeys).toBeGreaterThan(20)
+  },
+)

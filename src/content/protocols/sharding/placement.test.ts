@@ -49,13 +49,17 @@ describe('hash mod n', () => {
 })
 
 describe('consistent hashing (Karger et al. 1997): smoothness and balance', () => {
-  test.each([2, 3, 4, 9])('adding a shard to n = %i moves 1 / (n + 1) of the keys, averaged over 60 rings', (n) => {
-    const fractions = prefixes(60).map((prefix) => resize('ring', n, n + 1, { prefix }).fraction)
-    expect(mean(fractions)).toBeGreaterThan(0.95 / (n + 1))
-    expect(mean(fractions)).toBeLessThan(1.05 / (n + 1))
-  })
+  test.each([2, 3, 4, 9])(
+    'adding a shard to n = %i moves 1 / (n + 1) of the keys, averaged over 60 rings',
+    { tags: 'slow' },
+    (n) => {
+      const fractions = prefixes(60).map((prefix) => resize('ring', n, n + 1, { prefix }).fraction)
+      expect(mean(fractions)).toBeGreaterThan(0.95 / (n + 1))
+      expect(mean(fractions)).toBeLessThan(1.05 / (n + 1))
+    },
+  )
 
-  test('3 to 4 shards, 100 tokens: 25 ± 8 % move and max load < 1.4 × mean in 98 % of rings', () => {
+  test('3 to 4 shards, 100 tokens: 25 ± 8 % move and max load < 1.4 × mean in 98 % of rings', { tags: 'slow' }, () => {
     const rings = prefixes(100).map((prefix) => resize('ring', 3, 4, { prefix }))
     const near = rings.filter(({ fraction }) => Math.abs(fraction - 0.25) < 0.08)
     const even = rings.filter(({ after }) => maxOverMean(getLoads(after, keys(1000))) < 1.4)
@@ -63,7 +67,7 @@ describe('consistent hashing (Karger et al. 1997): smoothness and balance', () =
     expect(even.length).toBeGreaterThanOrEqual(98)
   })
 
-  test('with one token per shard, the largest of 4 shards has about twice the mean load', () => {
+  test('with one token per shard, the largest of 4 shards has about twice the mean load', { tags: 'slow' }, () => {
     const spread = prefixes(200).map((prefix) =>
       maxOverMean(getLoads(resize('ring', 3, 4, { prefix, tokens: 1 }).after, keys(1000))),
     )
@@ -72,7 +76,7 @@ describe('consistent hashing (Karger et al. 1997): smoothness and balance', () =
     expect(mean(spread)).toBeLessThan(2.25)
   })
 
-  test('the standard deviation of the moved fraction falls like 1 / √tokens', () => {
+  test('the standard deviation of the moved fraction falls like 1 / √tokens', { tags: 'slow' }, () => {
     const deviation = (tokens: number): number => {
       const fractions = prefixes(80).map((prefix) => resize('ring', 3, 4, { prefix, tokens, count: 2000 }).fraction)
       const average = mean(fractions)

@@ -57,6 +57,7 @@ const changeSetting: Edit = (input) => {
   const { scenario, protocol, atMs, rng } = input
   const config = resolveInitialConfig(scenario, protocol)
   const knobs = Object.entries(protocol.knobs).filter(([, knob]) => appliesWithSettings(knob, config))
+  if (knobs.length === 0) return {}
   const [name, knob] = rng.pick('knob', knobs)
   const value = drawKnobValue(knob, rng)
   return knob.isFixed || rng.chance('initial', 0.5)

@@ -49,6 +49,7 @@ test.each([
   { k: 2, p: 0.5, copies: 2, alone: 0.1875, joint: 0.5625 },
 ])(
   'with loss rate $p and $copies copies, the outcomes of $k messages match the formulas',
+  { tags: 'slow' },
   ({ k, p, copies, alone, joint }) => {
     const q = p ** copies
     expect(q * (1 - q) ** (k - 1)).toBeCloseTo(alone, 10)

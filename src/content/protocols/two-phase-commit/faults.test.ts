@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect } from 'vitest'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'

@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
 import { defineFaultToleranceTests, type FaultTestRun } from '#content/protocols/testing/fault-tolerance-suite.ts'

@@ -83,7 +83,7 @@ describe('inconclusive results', () => {
   })
 })
 
-it('reports progress that never decreases', () => {
+it('reports progress that never decreases', { tags: 'slow' }, () => {
   const fractions: number[] = []
   const onProgress = (fraction: number): void => void fractions.push(fraction)
   checkLinearizability(randomRegister({ count: 20_000, clients: 5, seed: 1 }), { onProgress })

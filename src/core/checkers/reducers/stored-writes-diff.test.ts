@@ -58,7 +58,7 @@ const change = fc.record(
 )
 
 describe('createStoredWritesDiffer', () => {
-  it('agrees with a full comparison of all copies', () => {
+  it('agrees with a full comparison of all copies', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(context, fc.array(change, { maxLength: 20 }), (first, changes) => {
         const diffReplica = createStoredWritesDiffer(protocol)

@@ -184,7 +184,7 @@ describe('checkSequentialConsistency', () => {
 })
 
 describe('large histories', () => {
-  it('accepts 3000 calls with reads from lagging followers', () => {
+  it('accepts 3000 calls with reads from lagging followers', { tags: 'slow' }, () => {
     const calls = Array.from({ length: 1000 }, (_, i) => [
       anaCalls.writes('x', i),
       benCalls.reads('x', i < 3 ? null : i - 3),
@@ -203,7 +203,7 @@ describe('large histories', () => {
     expect(checkSequentialConsistency(buildTestHistory(calls), 5000).holds).toBe(true)
   })
 
-  it('detects a non-monotonic read at the end of 2001 calls', () => {
+  it('detects a non-monotonic read at the end of 2001 calls', { tags: 'slow' }, () => {
     const elements = Array.from({ length: 1000 }, (_, i) => i)
     const calls = elements.flatMap((i) => [
       anaCalls.appends('l', i),

@@ -65,7 +65,7 @@ describe('a reliable link', () => {
   })
 })
 
-test('a reliable FIFO link always delivers every message once and in order', () => {
+test('a reliable FIFO link always delivers every message once and in order', { tags: 'slow' }, () => {
   const kinds = ['pause', 'slow', 'partition', 'cut', 'slowLink', 'bandwidth', 'hold'] as const
   const types = Array.from({ length: 30 }, (_, i) => `m${i}`)
   const stream = types.map((type, i) => scriptedSend(5 * i, 'n1', 'n2', type))

@@ -1,23 +1,11 @@
-import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { loadScenario } from '#content/scenario-registry.ts'
-import { createRandomFaultScenario } from '#content/protocols/testing/random-faults.ts'
-import { loadProtocolById, protocolIds } from '#content/protocol-registry.ts'
+import { loadProtocolById } from '#content/protocol-registry.ts'
 import { Run } from '#runtime/run.ts'
 import { simulateTestRunToEnd } from '#runtime/testing/finished-run.ts'
-import { chunkedListSlice } from '../primitives/chunked-list.ts'
 import type { Intervention } from '../faults/interventions.ts'
-import { createRunPlan } from '../plan.ts'
 import { applyScenarioVariant } from '../scenario/parser.ts'
-import {
-  getLeaderlessTime,
-  getLeadershipIntervals,
-  createBatchRoleChangeReducer,
-  getRoleChangeReducer,
-  getRoleChanges,
-  getTermIntervals,
-} from './role-history.ts'
-import { Simulation } from '../simulation.ts'
+import { getLeaderlessTime, getLeadershipIntervals, getRoleChanges, getTermIntervals } from './role-history.ts'
 
 /** Runs a scenario to its end and returns the role changes up to `atMs`. */
 async function loadRoleChanges(id: string, atMs: number, script?: readonly Intervention[], variant?: string) {
@@ -68,21 +56,4 @@ test('startup counts as leaderless time only until the first leader is elected',
   expect(first).toMatchObject({ from: 0, leaders: [] })
   expect(getLeaderlessTime(intervals, 1000)).toBe(1000)
   expect(getLeaderlessTime(intervals, first?.to ?? 0)).toBe(0)
-})
-
-test('the fast role reducer finds the same leaders as the full one under random faults', async () => {
-  const protocols = await Promise.all(protocolIds.map(loadProtocolById))
-  fc.assert(
-    fc.property(fc.constantFrom(...protocols), fc.nat(1e6), (protocol, seed) => {
-      const plan = createRunPlan(createRandomFaultScenario(protocol, seed), protocol)
-      const reducers = [getRoleChangeReducer(protocol), createBatchRoleChangeReducer(protocol)]
-      const simulation = new Simulation(plan, { reducers })
-      simulation.runTo(plan.endsAt)
-      const [full, fast] = reducers.map((reducer) =>
-        getLeadershipIntervals(chunkedListSlice(simulation.getReducerState(reducer))),
-      )
-      expect(fast).toEqual(full)
-    }),
-    { numRuns: 30 },
-  )
 })

@@ -21,15 +21,19 @@ it.each([
   ['raft-snapshots', 'snapshotTaken'],
   ['two-generals', 'staysInCamp'],
   ['viewstamped-replication', 'entersView'],
-])('the opening of %s reaches the note %s within six seconds, and repairs its faults', async (slug, note) => {
-  const { player } = await openPresetScenario(slug)
-  playForSeconds(player, 6)
-  const { timeline } = player.run()
-  const shown = timeline.trace.slice(0, timeline.traceCount(player.getState().moment))
-  expect(shown).toContainEqual(expect.objectContaining({ note }))
-  playForSeconds(player, 10)
-  expect(player.world().nodes.filter(({ state }) => state.up !== 'up')).toEqual([])
-})
+])(
+  'the opening of %s reaches the note %s within six seconds, and repairs its faults',
+  { tags: 'slow' },
+  async (slug, note) => {
+    const { player } = await openPresetScenario(slug)
+    playForSeconds(player, 6)
+    const { timeline } = player.run()
+    const shown = timeline.trace.slice(0, timeline.traceCount(player.getState().moment))
+    expect(shown).toContainEqual(expect.objectContaining({ note }))
+    playForSeconds(player, 10)
+    expect(player.world().nodes.filter(({ state }) => state.up !== 'up')).toEqual([])
+  },
+)
 
 it.each([
   ['failure-detectors', 1, [{ do: 'crash', node: 'n2' }]],

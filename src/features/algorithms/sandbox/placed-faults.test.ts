@@ -1,41 +1,11 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
 import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
-import { isFault, type Intervention } from '#core/engine/faults/interventions.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import { createPlayer, type Player } from '#runtime/player/player.ts'
-import { recordRestart } from '#runtime/tasks/attribution.ts'
-import { demonstrateTask } from '#runtime/tasks/demonstration.ts'
 import { getOverallGuaranteeStatus } from '#ui/state/selectors/guarantee-status.ts'
-import { createFault } from '#view-model/drag/faults.ts'
-import { FaultMove } from '#view-model/drag/move.ts'
-import { DiagramUser, diagramSlugs } from '#view-model/drag/testing/diagram-user.ts'
+import { DiagramUser } from '#view-model/drag/testing/diagram-user.ts'
 import { SandboxUser } from '#view-model/narration/counterfactual/results/testing/sandbox-faults.ts'
 import { findTaskAnswer, getShownAnswer } from './task-progress.ts'
-
-function place(player: Player, entry: Intervention): void {
-  const at = msToMicros(entry.atMs)
-  const fault = { ...createFault(entry, at, player.run().plan), moveTo: () => [entry] }
-  new FaultMove(player, fault).commit({ at })
-}
-
-test.for(diagramSlugs)('in %s, a task’s last fault ticks it off if it is placed in the past', async (slug) => {
-  const { tasks, requests } = await loadAlgorithmSandbox(slug)
-  const shown = (await SandboxUser.open(slug)).player.run()
-
-  for (const task of tasks) {
-    const demonstration = demonstrateTask(task, requests, shown, [{ ...shown.plan.scenario, script: [] }])
-    const last = demonstration?.scenario.script.at(-1)
-    if (!demonstration || !last || !isFault(last)) continue
-
-    const { scenario, doneAt, restartButton } = demonstration
-    const run = shown.derive({ ...scenario, script: scenario.script.slice(0, -1) }, shown.plan.authored)
-    if (restartButton) recordRestart(restartButton, run.plan)
-    const player = createPlayer({ run, at: 0 })
-    player.seek(Math.min(doneAt, msToMicros(last.atMs) + 1))
-    place(player, last)
-    expect.soft(findTaskAnswer(player, await loadAlgorithmSandbox(slug), task), task.text).toBeDefined()
-  }
-})
+import { place } from './testing/place-fault.ts'
 
 test('the task of two-phase commit is done by dragging the crash into the blocking window', async () => {
   const sandbox = await loadAlgorithmSandbox('two-phase-commit')

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'

@@ -1,124 +1,24 @@
+// @module-tag slow
 import { beforeEach, describe, expect, it } from 'vitest'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { getSandboxScenarioId, loadAlgorithmSandbox, sandboxSlugs } from '#content/sandbox-registry.ts'
+import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
 import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { wait, type SandboxTask } from '#content/sandbox-kit/tasks.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
 import { toMessageRef } from '#core/engine/network/message-id.ts'
 import { msToMicros } from '#core/engine/protocol.ts'
 import { createPlayer, type Player } from '#runtime/player/player.ts'
 import { playForSeconds } from '#runtime/player/testing/test-player.ts'
-import { Run } from '#runtime/run.ts'
 import { demonstrateTask } from '#runtime/tasks/demonstration.ts'
 import { createTaskForecaster } from '#runtime/tasks/forecast.ts'
-import { getTaskActions, needsSetUp } from '#runtime/tasks/steps.ts'
 import { changeProtocolSetting } from '#ui/state/actions/settings.ts'
-import { useDiagramSelection } from '#ui/state/diagram-selection.ts'
 import { getOverallGuaranteeStatus } from '#ui/state/selectors/guarantee-status.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { sendSandboxRequest } from './requests.ts'
 import { setUpTask, showTask } from './task-actions.ts'
 import { findTaskAnswer, getTaskContext } from './task-progress.ts'
-import { isTaskSelected } from './task-selection.ts'
 import { describeTaskStatus, getTaskStatus } from './task-status.ts'
+import { ANCHOR, openPlayer, playUntilDone, clearSelection } from './testing/task-player.ts'
 
-const ANCHOR = { x: 0, y: 0 }
-/** The most seconds of playback that a student has to watch. */
-const PATIENCE_SECONDS = 60
-
-async function openPlayer(id: string): Promise<Player> {
-  const scenario = await loadScenario(id)
-  return createPlayer({ run: Run.create(scenario, await loadProtocolFor(scenario)), at: 0 })
-}
-
-/** Plays until the task is ticked off, and returns its answer. */
-function playUntilDone(player: Player, sandbox: AlgorithmSandbox, task: SandboxTask): string | undefined {
-  player.play()
-  for (let second = 0; second < PATIENCE_SECONDS; second++) {
-    const answer = findTaskAnswer(player, sandbox, task, isTaskSelected)
-    if (answer !== undefined) return answer
-    player.tick(1000)
-  }
-  return undefined
-}
-
-const clearSelection = () => useDiagramSelection.setState({ picked: undefined, cut: undefined })
 beforeEach(clearSelection)
-
-describe.each(sandboxSlugs)('the tasks of %s', async (slug) => {
-  const sandbox = await loadAlgorithmSandbox(slug)
-  const { tasks, sizes, defaultSize, topologies } = sandbox
-
-  it('are not done by the opening run', async () => {
-    const player = await openPlayer(slug)
-    for (let second = 0; second < PATIENCE_SECONDS; second += 4) {
-      player.seek(msToMicros(second * player.run().plan.pace))
-      expect(tasks.filter((task) => findTaskAnswer(player, sandbox, task, isTaskSelected) !== undefined)).toEqual([])
-    }
-  })
-
-  it('are not done by Set up alone', async () => {
-    const player = await openPlayer(slug)
-    for (const task of tasks.filter(needsSetUp)) {
-      await setUpTask(player, sandbox, task, ANCHOR)
-      expect(player.getState(), task.text).toMatchObject({ status: 'paused', canUndo: true })
-      expect(getTaskStatus(player, sandbox, task)?.phase, task.text).not.toBe('notSetUp')
-      if (!task.text.includes('Press Play')) player.seekToEnd()
-      expect(findTaskAnswer(player, sandbox, task, isTaskSelected), task.text).toBeUndefined()
-    }
-  })
-
-  it('are done by Show me, as one undo step, at any moment and at the default and the smallest size', async () => {
-    for (const id of new Set(
-      [defaultSize, Math.min(...sizes)].map((size) => getSandboxScenarioId(slug, size, topologies?.[0])),
-    )) {
-      const player = await openPlayer(id)
-      for (const [index, task] of tasks.entries()) {
-        player.seek(msToMicros((0.5 + 3 * index) * player.run().plan.pace))
-        await showTask(player, sandbox, task)
-        const answer = playUntilDone(player, sandbox, task)
-        expect(answer, `${id}: Show me does not complete “${task.text}”`).toBeDefined()
-        expect(answer, `${id}: ${task.text}`).toMatch(task.answer ? /^[^{]+$/ : /^$/)
-        expect(player.session().past).toHaveLength(index + 1)
-      }
-    }
-  })
-
-  it('are short, and name buttons and settings as the page does', async () => {
-    const { plan } = (await openPlayer(slug)).run()
-    const { knobs } = plan.protocol
-    const settings = [...Object.values(knobs), ...(sandbox.settings ?? [])].map(({ label }) =>
-      label.replace(/ \(.*/, ''),
-    )
-    expect(
-      tasks.filter(({ text, rulesOff }) => rulesOff && !text.includes('Set up')),
-      'A task with rulesOff must mention Set up, which turns them off',
-    ).toEqual([])
-    expect(
-      tasks.filter(({ text }) => /(?<!Partition line to )\bcut (\w+ )*off\b/i.test(text)),
-      'Name the tool: “Draw a Partition line to cut … off”',
-    ).toEqual([])
-    for (const task of tasks) {
-      const { text, answer = '' } = task
-      const clicks = getTaskActions(task, plan).filter((action) => action.do === 'click')
-      // The tool is named Kill. Only a node's menu has “Crash while sending”.
-      expect(text, 'Name the tool: Kill').not.toMatch(/(?<!Click )\bcrash (?!\w+ while sending)/i)
-      expect(Math.max(text.length, answer.length), `The task or its answer is too long: ${text}`).toBeLessThanOrEqual(
-        90,
-      )
-      for (const [, rest = ''] of text.matchAll(/[Cc]lick (?=(.*))/g))
-        expect(
-          clicks.filter(({ label }) => rest.startsWith(label)),
-          `“Click” must be followed by the label of a request among the steps: ${text}`,
-        ).not.toEqual([])
-      for (const [, rest = ''] of text.matchAll(/(?:Set|Turn on|Turn off) (?!S\d)(?=([A-Z].*))/g))
-        expect(
-          settings.filter((label) => rest.startsWith(label)),
-          `“Set” and “Turn on” must be followed by the label of a setting: ${text}`,
-        ).not.toEqual([])
-    }
-  })
-})
 
 describe('a task that is done by hand', async () => {
   const sandbox = await loadAlgorithmSandbox('raft')

@@ -100,7 +100,7 @@ describe.skipIf(!hasThirdPartyTestData())(
 )
 
 describe.each(cases)('openAnomalyRun: %s', (_name, { anomaly, level, occurs }) => {
-  test('opens the run at that level, without stops written for another level', async () => {
+  test('opens the run at that level, without stops written for another level', { tags: 'slow' }, async () => {
     const { origin, player } = await openAnomalyRun(anomaly, level)
     const { plan, timeline } = player.run()
     expect(timeline.checksum()).toBe(runScenarioHeadless(withIsolationLevel(origin, level.level), protocol).checksum)

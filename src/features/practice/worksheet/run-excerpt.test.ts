@@ -1,9 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
 import { loadWorksheetCase } from '#practice/cases/kind-registry.ts'
 import { buildTestTimeline } from '#view-model/scene/testing/diagram-fixtures.ts'
-import { MAX_WORKSHEET_CHARS } from './case-link.ts'
 import { getDefaultExcerptRange, MAX_EXCERPT_EVENTS, serializeExcerpt, getRunDiagramEvents } from './run-excerpt.ts'
 
 async function readActions(id: string) {
@@ -33,15 +32,6 @@ describe('an excerpt of a run', () => {
       h -> i ok
       # send lost2: replicate x = 53, term 1 (2 lost)"
     `)
-  })
-
-  test.each(process.env['SEEDS'] ? scenarioIds : ['E3', 'D7'])('of %s is always a valid case', async (id) => {
-    const run = await readActions(id)
-    for (let first = 0; first < run.actions.length; first += Math.ceil(run.actions.length / 5)) {
-      const text = serializeExcerpt(run, { first, length: MAX_EXCERPT_EVENTS })
-      expect(text.length).toBeLessThan(MAX_WORKSHEET_CHARS)
-      await expect(loadWorksheetCase(text)).resolves.toMatchObject({ id: 'space-time' })
-    }
   })
 
   test('turns any node names into distinct valid names', async () => {

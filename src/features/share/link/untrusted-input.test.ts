@@ -1,3 +1,4 @@
+// @module-tag slow
 import * as fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
 import { propertyRuns } from '#testing/property-runs.ts'

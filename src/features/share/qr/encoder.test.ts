@@ -1,13 +1,12 @@
+// @module-tag slow
 import * as fc from 'fast-check'
 import jsQR from 'jsqr'
 import { describe, expect, test } from 'vitest'
-import { scenarioIds } from '#content/scenario-registry.ts'
 import { loadProtocolById } from '#content/protocol-registry.ts'
 import { createPlayer } from '#runtime/player/player.ts'
 import { Run } from '#runtime/run.ts'
 import { addWorkloadOp } from '#features/simulator/setup/edits/workload.ts'
 import { createLinkWithChecksum } from '#features/share/link/workspace-link.ts'
-import { openPresetScenario } from '#ui/state/workspace.ts'
 import { MAX_QR_URL_BYTES, encodeQrCode, qrToSvgPath, type QrModules, isDenseQrCode } from './encoder.ts'
 import { createStarterScenario } from '#features/simulator/setup/edits/new-scenario.ts'
 
@@ -80,21 +79,4 @@ test('a custom scenario with three stops, a question and two faults fits in a QR
   player.seekToStart()
   const link = await createLinkWithChecksum('K7QX', { origin, isPreset: false, protocol: raft, player })
   expect(encodeQrCode(`${HOST}${link}`)).toBeDefined()
-})
-
-describe('every scenario with two added faults fits in a QR code', () => {
-  // The links differ only in a few characters, so a sample is enough.
-  test.each(scenarioIds.filter((_, i) => i % 10 === 0))('%s', async (id) => {
-    for (const fraction of [0.2, 0.8]) {
-      const workspace = await openPresetScenario(id)
-      const { player } = workspace
-      const { endsAt, nodes } = player.run().plan
-      player.seek(Math.round(fraction * endsAt))
-      const [first, second] = nodes
-      if (!first || !second) throw new Error('Expected at least two nodes')
-      player.intervene({ do: 'crash', node: first.id })
-      player.intervene({ do: 'cut', from: second.id, to: first.id })
-      expect(encodeQrCode(`${HOST}${await createLinkWithChecksum('K7QX', workspace)}`)).toBeDefined()
-    }
-  })
 })

@@ -31,7 +31,7 @@ test('a part link keeps the exercise and drops the speaker note', () => {
 test.each<[string, Scenario, boolean]>([
   ['a library scenario', safeMode, true],
   ['a custom scenario', createStarterScenario(protocol), false],
-])('drops overlong stops from %s, which can still be graded', async (_, origin, isPreset) => {
+])('drops overlong stops from %s, which can still be graded', { tags: 'slow' }, async (_, origin, isPreset) => {
   const script = [pause, ...origin.script]
   const scenario = { ...origin, script, stops }
   const run = createShareLink({ origin: isPreset ? origin : scenario, isPreset, scenario, ...linkMeta }, protocol)

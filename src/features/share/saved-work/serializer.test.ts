@@ -60,7 +60,7 @@ describe('workspace round trip', () => {
     expect(snapshot(opened.player)).toEqual(snapshot(workspace.player))
   })
 
-  test('stores a run that is too large for a link as a scenario', async () => {
+  test('stores a run that is too large for a link as a scenario', { tags: 'slow' }, async () => {
     const workspace = await openPresetScenario('F1')
     const names = Array.from({ length: 9000 }, (_, i) => `a stop that says ${(i * 7919) % 9973} ${i * i}`)
     const large = {
@@ -162,7 +162,7 @@ describe('invalid files', () => {
       /at runs\[1\]\S* .*found "paxi"/,
     ],
     ['excessive nesting', () => `{"faultline":${'['.repeat(100_000)}`, /not valid JSON/],
-  ])('%s: reports a specific error', async (_, change, expected) => {
+  ])('%s: reports a specific error', { tags: 'slow' }, async (_, change, expected) => {
     const file = structuredClone(serializeWorkspace(await createEditedWorkspace()))
     const content = change(file) ?? file
     const opening = openFileText(typeof content === 'string' ? content : JSON.stringify(content), 'mine.json')

@@ -1,3 +1,4 @@
+// @module-tag slow
 import fc from 'fast-check'
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { loadPseudocode } from '#content/protocol-displays.ts'

@@ -52,13 +52,17 @@ test('an invalid change leaves the run as it is', async () => {
   expect(player.getState().canUndo).toBe(false)
 })
 
-test.each(protocolIds)('a sandbox that switches to %s starts from that protocol’s own cluster', async (id) => {
-  const { origin, isPreset } = await openWithProtocol(await openPresetScenario('raft'), id)
-  expect(origin).toMatchObject({ protocol: id, sandbox: expect.any(String) })
+test.each(protocolIds)(
+  'a sandbox that switches to %s starts from that protocol’s own cluster',
+  { tags: 'slow' },
+  async (id) => {
+    const { origin, isPreset } = await openWithProtocol(await openPresetScenario('raft'), id)
+    expect(origin).toMatchObject({ protocol: id, sandbox: expect.any(String) })
 
-  const sandboxes = await Promise.all(sandboxSlugs.map((slug) => loadScenario(slug)))
-  expect(isPreset).toBe(sandboxes.some(({ protocol }) => protocol === id))
-})
+    const sandboxes = await Promise.all(sandboxSlugs.map((slug) => loadScenario(slug)))
+    expect(isPreset).toBe(sandboxes.some(({ protocol }) => protocol === id))
+  },
+)
 
 test('a link keeps a crash while sending, a text setting and the link guarantees', async () => {
   const workspace = await openPresetScenario('token-ring')

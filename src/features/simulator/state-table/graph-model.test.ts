@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { StateTableGraph } from '#core/engine/protocol/state-tables.ts'
-import { momentAtMs, runDefaultScenario } from '#view-model/narration/testing/sample-runs.ts'
+import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
+import { momentAtMs } from '#view-model/narration/testing/sample-runs.ts'
 import type { Mark } from '#view-model/scene/figures/figure.ts'
 import { getSeparateCanvas } from '#view-model/scene/figures/separate-canvas.ts'
 import { groupBy } from '#lib/lists.ts'

@@ -26,25 +26,29 @@ async function getLogs(run: Run, ms: number): Promise<StateTableModel> {
   })[0] as StateTableModel
 }
 
-test.each([...sandboxes, ...scenarios])('%s shows every log and every entry that a caption names', async (id) => {
-  const run = await runLibraryScenario(id)
-  const notes = run.timeline.trace.filter((event) => event.kind === 'note')
-  for (const { at, values } of notes.filter(({ significance }) => significance !== 'routine')) {
-    const logs = await getLogs(run, at / 1000)
-    const named = ['index', 'slot', 'place'].flatMap((name) => (Number(values[name]) > 0 ? String(values[name]) : []))
-    for (const { width, height } of areas) {
-      const { columns, headerWidthPx, rowHeightPx, fontPx } = layOutLogs(logs, width, height, 13)
-      expect(columns.map(({ label }) => label)).toEqual(expect.arrayContaining(named))
-      expect(headerWidthPx + sum(columns.map(({ widthPx }) => widthPx))).toBeCloseTo(width)
-      expect(rowHeightPx * logs.rows.length).toBeLessThan(height)
-      expect(fontPx).toBeGreaterThan(10)
-    }
+test.each([...sandboxes, ...scenarios])(
+  '%s shows every log and every entry that a caption names',
+  { tags: 'slow' },
+  async (id) => {
+    const run = await runLibraryScenario(id)
+    const notes = run.timeline.trace.filter((event) => event.kind === 'note')
+    for (const { at, values } of notes.filter(({ significance }) => significance !== 'routine')) {
+      const logs = await getLogs(run, at / 1000)
+      const named = ['index', 'slot', 'place'].flatMap((name) => (Number(values[name]) > 0 ? String(values[name]) : []))
+      for (const { width, height } of areas) {
+        const { columns, headerWidthPx, rowHeightPx, fontPx } = layOutLogs(logs, width, height, 13)
+        expect(columns.map(({ label }) => label)).toEqual(expect.arrayContaining(named))
+        expect(headerWidthPx + sum(columns.map(({ widthPx }) => widthPx))).toBeCloseTo(width)
+        expect(rowHeightPx * logs.rows.length).toBeLessThan(height)
+        expect(fontPx).toBeGreaterThan(10)
+      }
 
-    const onSlide = layOutLogs(logs, 440, 400, 20, 20)
-    expect(onSlide.columns.map(({ label }) => label)).toEqual(expect.arrayContaining(named))
-    expect(onSlide.fontPx).toBeGreaterThanOrEqual(20)
-  }
-})
+      const onSlide = layOutLogs(logs, 440, 400, 20, 20)
+      expect(onSlide.columns.map(({ label }) => label)).toEqual(expect.arrayContaining(named))
+      expect(onSlide.fontPx).toBeGreaterThanOrEqual(20)
+    }
+  },
+)
 
 test('the end of a log that is far behind stays in view', async () => {
   const logs = await getLogs(await runLibraryScenario('E1'), 2345)

@@ -1,14 +1,8 @@
 import { expect, test } from 'vitest'
 import { loadStateTables } from '#content/protocol-displays.ts'
-import { scenarioIds } from '#content/scenario-registry.ts'
 import type { Run } from '#runtime/run.ts'
-import {
-  loadLibraryRunForTest,
-  momentAtMs,
-  runDefaultScenario,
-  runLibraryScenario,
-} from '#view-model/narration/testing/sample-runs.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
+import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
+import { momentAtMs, runLibraryScenario } from '#view-model/narration/testing/sample-runs.ts'
 import { buildStateTableModels, dropOldestColumns, type StateTableModel } from './table-model.ts'
 
 async function getTables(run: Run, ms: number, hidden: readonly string[] = [], isDerived = false) {
@@ -53,16 +47,4 @@ test('without a definition, aligns logs by index and stores by key', async () =>
   expect(log?.columns.every(({ isSeries }) => isSeries)).toBe(true)
   expect(store?.columns).toEqual([{ label: 'x' }])
   expect(formatRows(store)).toEqual(['S1 | 2', 'S2 | 7', 'S3 | 7'])
-})
-
-test.each(scenarioIds)('%s builds its tables at time 0, and has no row for a node that it hides', async (id) => {
-  const run = await loadLibraryRunForTest(id)
-  run.timeline.advanceTo(0)
-  await getTables(run, 0)
-  for (const { atMs, hides } of run.plan.scenario.beats ?? []) {
-    if (!hides) continue
-    run.timeline.advanceTo(atMs * 1000)
-    const labels = (await getTables(run, atMs, hides)).flatMap(({ rows }) => rows.map(({ label }) => label))
-    for (const node of hides) expect(labels).not.toContain(getNodeName(run.plan, node))
-  }
 })

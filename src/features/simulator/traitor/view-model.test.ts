@@ -1,15 +1,9 @@
-import { describe, expect, test } from 'vitest'
-import { loadStateTables } from '#content/protocol-displays.ts'
+import { expect, test } from 'vitest'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { sandboxSlugs } from '#content/sandbox-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
-import { getSystemAssumptions } from '#core/engine/plan.ts'
 import { createPlayer, type Player } from '#runtime/player/player.ts'
 import { Run } from '#runtime/run.ts'
-import { verdictsAt } from '#runtime/verdicts.ts'
-import { getStageCaption } from '#view-model/narration/caption.ts'
-import { buildStateTableModels } from '#features/simulator/state-table/table-model.ts'
-import { explainInvalidSend, coerceFormValues, getTraitorViewModels, groupIntoTraitorSends } from './view-model.ts'
+import { explainInvalidSend, getTraitorViewModels, groupIntoTraitorSends } from './view-model.ts'
 
 async function openSandbox(slug: string): Promise<Player> {
   const scenario = await loadScenario(slug)
@@ -36,35 +30,6 @@ test('playback waits at a traitor’s turn, and its messages can be sent unchang
   player.intervene(...sends)
   expect(player.world().inFlight.map(({ message }) => message)).toEqual(traitor.turn.map(({ message }) => message))
   expect([getTraitors(player)[0]?.turn, player.getState().runs.length]).toEqual([[], 1])
-})
-
-/** Set `SEEDS` in the environment to try more than one traitor in each sandbox. */
-const seeds = Array.from({ length: Number(process.env['SEEDS'] ?? 1) }, (_, seed) => seed)
-
-describe.each(sandboxSlugs)('a server that lies at random in the sandbox %s', (slug) => {
-  test.each(seeds)('can be shown, and a violation blames it unless the algorithm tolerates it (%i)', async (seed) => {
-    const player = await openSandbox(slug)
-    const { protocol, config, nodes } = player.run().plan
-    const servers = nodes.filter(({ client }) => !client)
-    player.intervene({ do: 'byzantine', node: servers[seed % servers.length]?.id ?? '', strategy: 'random', seed })
-    player.play()
-    const definition = await loadStateTables(protocol.id)
-    for (let i = 0; i < 4; i++) {
-      player.tick(4000)
-      const run = player.run()
-      const world = player.world()
-      const { moment } = player.getState()
-      buildStateTableModels({ definition, world, plan: run.plan, spoilers: new Set(), selected: undefined })
-      expect(getStageCaption(run, moment).text).not.toMatch(/undefined|NaN|\[object/)
-      for (const form of getTraitors(player).flatMap(({ forms }) => forms)) coerceFormValues(form, {})
-    }
-    const isTolerated = getSystemAssumptions(protocol, config, servers.length).tolerates.includes('byzantine')
-    const unexplained = verdictsAt(player.run(), player.getState().moment).filter(
-      ({ holds, isNotGuaranteed, why }) =>
-        holds === false && !isNotGuaranteed && (isTolerated || !why.includes('became Byzantine')),
-    )
-    expect(unexplained.map(({ why }) => why)).toEqual([])
-  })
 })
 
 test.each(['Q1', 'Q5', 'nakamoto'])('%s: the protocol declares the type of every field of its forms', async (id) => {

@@ -1,5 +1,4 @@
 import { afterEach, expect, test } from 'vitest'
-import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
 import type { RunListEntry } from '#runtime/player/run-list.ts'
 import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
 import { setNarrationPreference } from '#features/course/lesson/progress.ts'
@@ -13,13 +12,6 @@ function isEdited({ player, origin }: Workspace): boolean {
   const { runs, shown } = player.getState()
   return hasEditedPausePoints(runs[shown] as RunListEntry, origin)
 }
-
-test.each(scenarioIds)('%s and its variants have no custom annotations', async (id) => {
-  const { variants = [] } = await loadScenario(id)
-  for (const variant of [undefined, ...variants.map((item) => item.id)]) {
-    expect(isEdited(await openPresetScenario(id, variant))).toBe(false)
-  }
-})
 
 test.each([
   ['an added stop', [{ when: 1000, say: 'Look.' }]],

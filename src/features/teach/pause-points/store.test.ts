@@ -5,7 +5,7 @@ import { prepareDemo } from './demo.ts'
 import { withCurrentAnchors } from './draft.ts'
 import { openNewPausePointForm, restorePausePointDrafts, setPausePointDraft, getPausePointDrafts } from './store.ts'
 
-test('restores a saved stop draft with all its text and skips invalid drafts', async () => {
+test('restores a saved stop draft with all its text and skips invalid drafts', { tags: 'slow' }, async () => {
   const { player } = await openPresetScenario('E1')
   const { player: reloaded } = await openPresetScenario('E1')
   player.seek(1_000_000)

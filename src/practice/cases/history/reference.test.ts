@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest'
 import { createSequentialRng, type SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
 import { splitNotationLines } from '../notation.ts'

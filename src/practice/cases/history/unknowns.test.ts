@@ -96,22 +96,26 @@ function replayAll(calls: readonly Call[], keepsRealTime: boolean): Map<string, 
   return outcomes
 }
 
-it.each(Object.keys(listMethods(1)))('finds exactly the results of all legal orders: %s', (family) => {
-  for (let seed = 0; seed < SEEDS / 3; seed++) {
-    const { calls, text } = generate(createSequentialRng(seed, family), family)
-    const possible = solve(text)
+it.each(Object.keys(listMethods(1)))(
+  'finds exactly the results of all legal orders: %s',
+  { tags: 'slow' },
+  (family) => {
+    for (let seed = 0; seed < SEEDS / 3; seed++) {
+      const { calls, text } = generate(createSequentialRng(seed, family), family)
+      const possible = solve(text)
 
-    for (const model of ['linearizable', 'sequential'] as const) {
-      const outcomes = replayAll(calls, model === 'linearizable')
-      const { combinations, values = [], witnesses = [] } = possible[model] ?? {}
-      expect(new Set(combinations?.list.map(String)), text).toEqual(new Set(outcomes.values()))
-      for (const [i, found] of values.entries())
-        expect(new Set(found), text).toEqual(new Set(Array.from(outcomes.values(), (all) => all.split(',')[i])))
-      for (const { results, orders } of witnesses)
-        expect(outcomes.get(String(orders[0]?.order)), text).toBe(results.join())
+      for (const model of ['linearizable', 'sequential'] as const) {
+        const outcomes = replayAll(calls, model === 'linearizable')
+        const { combinations, values = [], witnesses = [] } = possible[model] ?? {}
+        expect(new Set(combinations?.list.map(String)), text).toEqual(new Set(outcomes.values()))
+        for (const [i, found] of values.entries())
+          expect(new Set(found), text).toEqual(new Set(Array.from(outcomes.values(), (all) => all.split(',')[i])))
+        for (const { results, orders } of witnesses)
+          expect(outcomes.get(String(orders[0]?.order)), text).toBe(results.join())
+      }
     }
-  }
-})
+  },
+)
 
 const listGuesses = (text: string): { text: string; results: string[] }[] =>
   text.includes('?')
@@ -120,7 +124,7 @@ const listGuesses = (text: string): { text: string; results: string[] }[] =>
       )
     : [{ text, results: [] }]
 
-it('agrees with checking every guess for causal and PRAM consistency', () => {
+it('agrees with checking every guess for causal and PRAM consistency', { tags: 'slow' }, () => {
   for (let seed = 0; seed < SEEDS; seed++) {
     const { calls, text } = generate(createSequentialRng(seed, 'views'), 'registers')
     const unknowns = calls.filter(({ result }) => result === '?')

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest'
 import { groupBy } from '#lib/lists.ts'
 import { protocol } from '#content/protocols/paxos/protocol.ts'

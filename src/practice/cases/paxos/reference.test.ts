@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest'
 import { omit } from '#lib/omit.ts'
 import { createSequentialRng } from '#core/engine/primitives/keyed-rng.ts'

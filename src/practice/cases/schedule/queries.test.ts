@@ -103,7 +103,7 @@ function judge({ programs, parsed }: ReturnType<typeof generate>, order: readonl
   return { text, holds, state: expected.join() }
 }
 
-it('agrees with running and judging every interleaving by itself', () => {
+it('agrees with running and judging every interleaving by itself', { tags: 'slow' }, () => {
   for (let seed = 0; seed < Number(process.env['SEEDS'] ?? 12); seed++) {
     const random = createSequentialRng(seed, 'queries')
     const generated = generate(random)

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest'
 import { loadProtocolById } from '#content/protocol-registry.ts'
 import { runScenarioHeadless } from '#runtime/verdicts.ts'

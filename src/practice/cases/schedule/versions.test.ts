@@ -80,7 +80,7 @@ describe('multiversion notation', () => {
     })
   })
 
-  it('agrees with trying every serial order', () => {
+  it('agrees with trying every serial order', { tags: 'slow' }, () => {
     for (let seed = 0; seed < 200; seed++) {
       const random = createSequentialRng(seed, 'versions')
       const steps = [{ action: 'r', txn: 1, item: 'x', version: 0 }]

@@ -70,7 +70,7 @@ describe.each(['wide', 'narrow'] as const)('gestures in the %s layout', (layout)
     expect(apply({ type: 'control', id: 'message' }, view).text).toContain('a->e\nd -> c\n')
   })
 
-  it('keeps the text valid, and keeps its comments', () => {
+  it('keeps the text valid, and keeps its comments', { tags: 'slow' }, () => {
     const share = fc.integer({ min: 0, max: 100 }).map((n) => n / 100)
     const steps = fc.array(fc.tuple(fc.nat(), fc.nat(5), share, share), { minLength: 6, maxLength: 6 })
     fc.assert(

@@ -54,7 +54,7 @@ describe('the notation of space-time diagrams', () => {
 })
 
 describe('the space-time solver', () => {
-  it('counts a million cuts, and gives up only on far more', () => {
+  it('counts a million cuts, and gives up only on far more', { tags: 'slow' }, () => {
     const independent = (count: number) =>
       numbered('P', count).map((name) => `${name}: ${numbered(`${name}e`, 9).join(' ')}`)
     expect(solve(independent(6).join('\n')).fields.consistentCuts?.count).toBe(1e6)

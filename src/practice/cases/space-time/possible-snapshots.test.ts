@@ -41,7 +41,7 @@ function recordInEveryOrder(diagram: SpaceTimeCase, initiator: number): string[]
   return [...snapshots].toSorted()
 }
 
-it('finds exactly the snapshots that some run of the algorithm records', () => {
+it('finds exactly the snapshots that some run of the algorithm records', { tags: 'slow' }, () => {
   const step = fc.record({ process: fc.nat(2), offset: fc.integer({ min: 1, max: 2 }), receives: fc.boolean() })
   fc.assert(
     fc.property(fc.array(step, { maxLength: 10, size: 'max' }), fc.nat(10), fc.nat(2), (steps, time, initiator) => {
@@ -73,7 +73,7 @@ it.each([
   ['P: a / Q: b / a -> b / cut b / initiator P', 'The cut is inconsistent, so'],
   ['P: a b / Q: c d / a -> d, b -> c / initiator Q', 'b → c overtakes an earlier message'],
   [`${Array.from({ length: 20 }, (_, p) => `P${p}: e${p}`).join(' / ')} / initiator P0`, 'too many cuts to try'],
-])('answers %s with “%s”', (lines, answer) => {
+])('answers %s with “%s”', { tags: 'slow' }, (lines, answer) => {
   const diagram = parse(lines)
   const solution = caseKind.solve(diagram)
   expect(JSON.stringify(caseKind.explain(diagram, solution, {}))).toContain(answer)

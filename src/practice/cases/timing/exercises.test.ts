@@ -155,45 +155,49 @@ it.each([
   await expect(solve(`mutex / algorithm lamport / processes 3 / ${lines}`)).rejects.toThrow(message)
 })
 
-it('realizes every order of concurrent broadcasts, in a run that has the same deliveries', async () => {
-  const protocol = await loadProtocolById('broadcast')
-  for (let seed = 0; seed < Number(process.env['SEEDS'] ?? 40); seed++) {
-    const random = createSequentialRng(seed, 'arrivals')
-    const algorithm = random.pick(['fifo', 'causal', 'sequencer', 'isis', 'lamport', 'reliable', 'uniform'])
-    const senders = [1, 2, 3, 4]
-    const orders = senders.map((self) =>
-      senders
-        .filter((other) => other !== self)
-        .map((other) => ({ name: `m${other}`, rank: random.integer(0, 99) }))
-        .toSorted((a, b) => a.rank - b.rank)
-        .map(({ name }) => name),
-    )
-    const text = [
-      `broadcast / algorithm ${algorithm} / processes 4 / delay ${random.integer(1, 2)}, P1->P2 ${random.integer(1, 4)}`,
-      ...senders.map(
-        (i) => `P${i} broadcasts m${i} at ${random.integer(0, 2)} / P${i} receives ${orders[i - 1]?.join(', ')}`,
-      ),
-    ].join(' / ')
-    const { scenario, when, obstacle } = await solve(text)
-    if (!scenario) throw new Error(`${text}: ${obstacle?.reason}`)
-    const { timeline } = Run.create(scenario, protocol)
-    timeline.advanceTo(timeline.plan.endsAt)
-    const received = senders.map((i) => {
-      const names = timeline.trace.flatMap((event) =>
-        event.kind === 'deliver' && event.node === `n${i}` && 'text' in event.message ? event.message.text : [],
+it(
+  'realizes every order of concurrent broadcasts, in a run that has the same deliveries',
+  { tags: 'slow' },
+  async () => {
+    const protocol = await loadProtocolById('broadcast')
+    for (let seed = 0; seed < Number(process.env['SEEDS'] ?? 40); seed++) {
+      const random = createSequentialRng(seed, 'arrivals')
+      const algorithm = random.pick(['fifo', 'causal', 'sequencer', 'isis', 'lamport', 'reliable', 'uniform'])
+      const senders = [1, 2, 3, 4]
+      const orders = senders.map((self) =>
+        senders
+          .filter((other) => other !== self)
+          .map((other) => ({ name: `m${other}`, rank: random.integer(0, 99) }))
+          .toSorted((a, b) => a.rank - b.rank)
+          .map(({ name }) => name),
       )
-      return [...new Set(names)].filter((name) => name !== `m${i}`)
-    })
-    expect(received, text).toEqual(orders)
-    const deliveries = timeline.trace.flatMap((event) =>
-      event.kind === 'note' && event.note.startsWith('delivers')
-        ? `P${event.node.slice(1)} ${event.values['text']}@${event.at / 1000}`
-        : [],
-    )
-    expect(deliveries, text).toHaveLength(16)
-    expect(deliveries.join(', '), text).toBe(when('delivers'))
-  }
-})
+      const text = [
+        `broadcast / algorithm ${algorithm} / processes 4 / delay ${random.integer(1, 2)}, P1->P2 ${random.integer(1, 4)}`,
+        ...senders.map(
+          (i) => `P${i} broadcasts m${i} at ${random.integer(0, 2)} / P${i} receives ${orders[i - 1]?.join(', ')}`,
+        ),
+      ].join(' / ')
+      const { scenario, when, obstacle } = await solve(text)
+      if (!scenario) throw new Error(`${text}: ${obstacle?.reason}`)
+      const { timeline } = Run.create(scenario, protocol)
+      timeline.advanceTo(timeline.plan.endsAt)
+      const received = senders.map((i) => {
+        const names = timeline.trace.flatMap((event) =>
+          event.kind === 'deliver' && event.node === `n${i}` && 'text' in event.message ? event.message.text : [],
+        )
+        return [...new Set(names)].filter((name) => name !== `m${i}`)
+      })
+      expect(received, text).toEqual(orders)
+      const deliveries = timeline.trace.flatMap((event) =>
+        event.kind === 'note' && event.note.startsWith('delivers')
+          ? `P${event.node.slice(1)} ${event.values['text']}@${event.at / 1000}`
+          : [],
+      )
+      expect(deliveries, text).toHaveLength(16)
+      expect(deliveries.join(', '), text).toBe(when('delivers'))
+    }
+  },
+)
 
 it.each([
   ['mutex / algorithm lamport / processes 2 / P1 is in the CS / delay P2->P1 lost', 'P1 cannot be in the critical'],

@@ -1,10 +1,10 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { loadExplorationSpec } from '#content/exploration-registry.ts'
 import { loadProtocolById } from '#content/protocol-registry.ts'
 import type { NodeId, RunStepReducer, Value } from '#core/engine/protocol.ts'
 import type { ExplorationSpec } from '#core/engine/protocol/exploration.ts'
 import { StateGraph } from '#runtime/explore/outcomes.ts'
-import { sweep } from '#testing/sweep.ts'
 import { generateQuestion, getTrapForSeed, type QuestionType } from '../question-type.ts'
 import { questionType as broadcast } from './broadcast-execution.v1.ts'
 import { questionType as paxos } from './paxos-execution.v1.ts'
@@ -68,7 +68,7 @@ async function canReachTarget(
 const questionsPerTrap = Math.ceil(Number(process.env['SEEDS'] ?? 1) / 250)
 
 describe.each(Object.entries({ paxos, raft, broadcast, quorum }) as [string, QuestionType][])('%s', (_name, type) => {
-  it.each(sweep(type.traps))('%s: the key agrees with an exhaustive search', async (trap) => {
+  it.each(type.traps)('%s: the key agrees with an exhaustive search', async (trap) => {
     for (let seed = 0, count = 0; count < questionsPerTrap; seed++) {
       if (getTrapForSeed(type.traps, seed) !== trap) continue
       const given = generateQuestion(type, seed)

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { loadProtocolById } from '#content/protocol-registry.ts'
 import type { State as BroadcastNodeState } from '#content/protocols/broadcast/protocol.ts'

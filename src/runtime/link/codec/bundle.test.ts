@@ -37,7 +37,7 @@ describe('malicious links fail only with LinkError', () => {
     fc.assert(fc.property(fc.uint8Array({ maxLength: 400 }), (bytes) => void open(wrapLinkBody('C', bytes))))
   })
 
-  test('a valid link with flipped bytes and a corrected CRC', () => {
+  test('a valid link with flipped bytes and a corrected CRC', { tags: 'slow' }, () => {
     const bodies = [...runs, ...lectures].map(({ link }) => unwrapLinkBody(link).body)
     const change = fc.tuple(fc.nat(), fc.integer({ min: 1, max: 255 }))
     fc.assert(

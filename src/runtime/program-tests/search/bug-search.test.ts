@@ -1,10 +1,10 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
 import { toProgramFields } from '#core/engine/program/user-program.ts'
 import { benchmarkPrograms } from '#content/challenges/benchmark/programs.ts'
 import type { CodingChallenge } from '#content/challenges/challenge.ts'
 import { codingChallenges } from '#content/challenges/registry.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { sweep } from '#testing/sweep.ts'
 import { generateAndGradeRun, gradeChallengeScenario, GRADING_RUN_COUNT } from '../grade.ts'
 import { continueBugSearch, DEFAULT_BUG_SEARCH_EVENTS, startBugSearch } from './bug-search.ts'
 import { playRandomMove } from './moves.ts'
@@ -29,7 +29,7 @@ test.each([
   expect(failure && gradeChallengeScenario(challenge, protocol, failure.scenario).verdicts).toEqual(failure?.verdicts)
 })
 
-test.each(sweep(correctPrograms))('raises no false alarm on $id', async (program) => {
+test.each(correctPrograms)('raises no false alarm on $id', async (program) => {
   const search = continueBugSearch(...(await load(program)), startBugSearch(0), 1000)
   expect([search.failure?.violation, search.undecidedRuns]).toEqual([undefined, 0])
 })

@@ -31,7 +31,7 @@ function sidesAfter(...args: Parameters<typeof draw>) {
   return intervention.sides
 }
 
-test('a line partitions a cluster of any size, and a second line heals only the partition', () => {
+test('a line partitions a cluster of any size, and a second line heals only the partition', { tags: 'slow' }, () => {
   const cut = [stubFaultyLink('n1', 'n2', { cut: true }), stubFaultyLink('n2', 'n1', { cut: true })]
   fc.assert(
     fc.property(fc.integer({ min: 3, max: 128 }), fc.nat(127), (count, gap) => {

@@ -105,7 +105,7 @@ describe('a run that is too long to follow the pointer', () => {
     expect(player.getState()).toMatchObject({ isPreview: false, canUndo: true })
   })
 
-  test('is not shown in each step if its diagram takes several frames to build', async () => {
+  test('is not shown in each step if its diagram takes several frames to build', { tags: 'slow' }, async () => {
     const { player, run } = await grabCrash(1500, ['n1', 'n2'])
     expect(player.getState().moment.step).toBeGreaterThan(MAX_STEPS_PER_FRAME)
     moveTo(490)
@@ -118,7 +118,7 @@ describe('a run that is too long to follow the pointer', () => {
     release()
   })
 
-  test('is laid out for the ruler in time slices, and each step only once', async () => {
+  test('is laid out for the ruler in time slices, and each step only once', { tags: 'slow' }, async () => {
     const { run, coords } = await openLongRun('raft', 1500)
     const inColumns = { ...coords, columns: new ColumnLayout(run.plan, () => true) }
     const addStep = vi.spyOn(ColumnLayout.prototype, 'addStep')

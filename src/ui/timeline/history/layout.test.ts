@@ -67,7 +67,7 @@ describe('layOutCallBars', () => {
     ])
   })
 
-  test('merges bars that are too narrow into one cluster', () => {
+  test('merges bars that are too narrow into one cluster', { tags: 'slow' }, () => {
     const all = draw(0.001, 0, 1000)
     expect(all.bars).toHaveLength(0)
     expect(all.clusters).toEqual([{ x: 0, width: expect.closeTo(1000, 0) as number }])

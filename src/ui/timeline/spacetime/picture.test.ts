@@ -1,64 +1,16 @@
-import { beforeAll, describe, expect, test, vi } from 'vitest'
+import { beforeAll, expect, test, vi } from 'vitest'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { sandboxSlugs } from '#content/sandbox-registry.ts'
 import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
 import { hasMainDiagram } from '#core/engine/scenario/main-diagram.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { Run } from '#runtime/run.ts'
-import { isRectWithin, rectAround, rectsOverlap, rotatePoint } from '#view-model/scene/layout/geometry.ts'
 import { hasPreview } from '#view-model/scene/spacetime/diagram-model.ts'
-import { renderStaticDiagram } from './picture.ts'
+import { sizes, draw, getTexts } from './testing/drawn-texts.ts'
 
 // Without a canvas, text widths are estimated.
 beforeAll(() => {
   vi.stubGlobal('document', { createElement: () => ({ getContext: () => null }) })
   return () => void vi.unstubAllGlobals()
-})
-
-const sizes = { laptop: { width: 1080, height: 640, scale: 1 }, phone: { width: 390, height: 420, scale: 1 } }
-const sandboxes = (await Promise.all(sandboxSlugs.map(loadScenario))).filter(hasMainDiagram)
-
-async function draw(scenario: Scenario, size = sizes.laptop, hidesOutcome = false): Promise<string> {
-  const run = Run.create(scenario, await loadProtocolFor(scenario))
-  run.timeline.advanceTo(run.plan.endsAt)
-  return renderStaticDiagram(run, run.plan.endsAt, size, { hidesOutcome }).markup
-}
-
-const TEXT = /<text x="([^"]+)" y="([^"]+)" font-size="([^"]+)"[^>]*?(?:rotate\((\S+) [^>]*)?>([^<]*)/g
-
-/** Returns each text with a rectangle for each of its letters, because it may run along an arrow. */
-const getTexts = (markup: string) =>
-  [...markup.matchAll(TEXT)].map(([, x, y, fontSize, degrees = 0, text = '']) => {
-    const start = { x: Number(x), y: Number(y) }
-    const size = Number(fontSize)
-    const letters = Array.from({ length: text.replaceAll(/&\w+;/g, '&').length }, (_, i) => {
-      const center = { x: start.x + (i + 0.5) * size * 0.55, y: start.y - size * 0.35 }
-      return rectAround(rotatePoint(center, start, (Number(degrees) * Math.PI) / 180), size * 0.275, size * 0.35)
-    })
-    return { text, letters, isSlanted: degrees !== 0 }
-  })
-
-describe.each(sandboxes)('the sandbox $sandbox', (sandbox) => {
-  test.each(Object.entries(sizes))('has whole texts that do not overlap on a %s', async (_, size) => {
-    const markup = await draw(sandbox, size)
-    const dx = Number(/translate\(([^)]+)\)/.exec(markup)?.[1])
-    const texts = getTexts(markup)
-    const bounds = { left: -dx, right: size.width + 1 - dx, top: 0, bottom: size.height }
-    const isCut = ({ text, letters }: (typeof texts)[number]) =>
-      text.includes('…') || letters.some((letter) => !isRectWithin(letter, bounds))
-    const overlaps = (a: (typeof texts)[number]) =>
-      texts.some((b) => a !== b && a.letters.some((letter) => b.letters.some((other) => rectsOverlap(letter, other))))
-    expect(texts.filter((text) => isCut(text) || overlaps(text)).map(({ text }) => text)).toEqual([])
-  })
-
-  test('is drawn after a crash and a restart', async () => {
-    const [crash, restart] = [0.02, 0.1].map((part) => Math.round(sandbox.endMs * part)) as [number, number]
-    const script = [
-      { atMs: crash, do: 'crash', node: 'n1' },
-      { atMs: restart, do: 'restart', node: 'n1' },
-    ] as const
-    expect(await draw({ ...sandbox, script })).not.toMatch(/NaN|Infinity|undefined|style=/)
-  })
 })
 
 test.each([
@@ -71,7 +23,7 @@ test.each([
   ['fifo-broadcast', ['broadcast #3', 'hold #3']],
   ['reliable-broadcast', ['DATA', 'DATA, relayed']],
   ['floodset', ['Round 1', 'Round 3', 'decide 0']],
-])('the opening exchange of %s stays in view', async (slug, labels) => {
+])('the opening exchange of %s stays in view', { tags: 'slow' }, async (slug, labels) => {
   const texts = getTexts(await draw(await loadScenario(slug))).map(({ text }) => text)
   expect(texts).toEqual(expect.arrayContaining(labels))
 })

@@ -1,3 +1,4 @@
+// @module-tag slow
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { loadScenario } from '#content/scenario-registry.ts'
@@ -6,7 +7,8 @@ import type { RunMoment } from '#core/engine/timeline.ts'
 import { Run } from '#runtime/run.ts'
 import { findNextQuietMoment } from '#runtime/player/stepping.ts'
 import { verdictsAt } from '#runtime/verdicts.ts'
-import { momentAtMs, runDefaultScenario } from '#view-model/narration/testing/sample-runs.ts'
+import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
+import { momentAtMs } from '#view-model/narration/testing/sample-runs.ts'
 import { findNextViolation, findNextIdleOrViolation } from './next-violation.ts'
 import { findNextLeader } from './seek-conditions.ts'
 

@@ -1,7 +1,4 @@
-import { loadScenario } from '#content/scenario-registry.ts'
-import { sandboxSlugs } from '#content/sandbox-registry.ts'
 import type { NodeId } from '#core/engine/protocol.ts'
-import { hasMainDiagram } from '#core/engine/scenario/main-diagram.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { SandboxUser } from '#view-model/narration/counterfactual/results/testing/sandbox-faults.ts'
 import { getMessageArrowPixels, getTimeX, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
@@ -16,10 +13,6 @@ import { aimAtLane, aimPartition, type Aim } from '../aim.ts'
 import { createDelay, createDrop, getMovableFaults, type MovableFault } from '../faults.ts'
 import { FaultMove } from '../move.ts'
 import type { DrawnRun, Placement } from '../ruler.ts'
-
-const scenarios = await Promise.all(sandboxSlugs.map((slug) => loadScenario(slug)))
-/** The sandboxes whose main figure is a space-time diagram. */
-export const diagramSlugs = sandboxSlugs.filter((_, i) => scenarios[i] && hasMainDiagram(scenarios[i]))
 
 const OPENING_SECONDS = 25
 const VIEW = { width: 1080, height: 630, scale: 1 }

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
 import { interventionStartsFault } from '#core/checkers/learner-edits.ts'
 import { createRunPlan } from '#core/engine/plan.ts'

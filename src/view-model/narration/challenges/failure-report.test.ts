@@ -32,7 +32,7 @@ const counter = (readResult: string) => `disk = { of: {} }
   on('hello', () => {})
   serve('read', (request) => reply(request, ${readResult}))`
 
-test('reports the reordered message that caused the failure, but not harmless ones', async () => {
+test('reports the reordered message that caused the failure, but not harmless ones', { tags: 'slow' }, async () => {
   const program = counter('Object.values(disk.of).reduce((a, b) => a + b, 0)')
   const steps = await getFailureSteps('visitors', program, 'oldNews')
   expect(getReorderings(steps)).toEqual([
@@ -40,30 +40,34 @@ test('reports the reordered message that caused the failure, but not harmless on
   ])
 })
 
-test('reports no reordering if the failure occurs in any message order', async () => {
+test('reports no reordering if the failure occurs in any message order', { tags: 'slow' }, async () => {
   expect(getReorderings(await getFailureSteps('visitors', counter('0'), 'oldNews'))).toEqual([])
 })
 
-test('describes a replayed message as a delayed duplicate, and omits the lines without effect', async () => {
-  const text = counter('Object.values(disk.of).reduce((a, b) => a + b, 0)')
-  const challenge = getChallenge('visitors')
-  const protocol = await loadProtocolFor(toProgramFields(text))
-  const script = [
-    { atMs: 5, do: 'heal' },
-    { atMs: 10, do: 'op', client: 'c2', to: 'n1', op: 'add', value: 1 },
-    { atMs: 50, do: 'restart', node: 'n2' },
-    { atMs: 200, do: 'op', client: 'c2', to: 'n1', op: 'add', value: 2 },
-    { atMs: 400, do: 'replay', from: 'n1', to: 'n3', type: 'count', sentByMs: 100 },
-    { atMs: 4000, do: 'op', client: 'c2', to: 'n3', op: 'read' },
-    { atMs: 4500, do: 'crash', node: 'n1' },
-  ] as const
-  const scenario = { ...buildChallengeScenario(challenge, text), network: {}, script, endMs: 5000 }
-  const report = buildMinimalFailureReport(challenge, protocol, gradeChallengeScenario(challenge, protocol, scenario))
-  expect(report?.scenario.script.map((line) => line.do)).toEqual(['op', 'op', 'replay', 'op'])
-  expect(report?.steps.find(({ kind }) => kind === 'cause')?.summary).toMatch(
-    /^S3 receives a delayed duplicate of S1’s “count” \{count: 1\}.* from 3 to 1\. An asynchronous network allows/,
-  )
-})
+test(
+  'describes a replayed message as a delayed duplicate, and omits the lines without effect',
+  { tags: 'slow' },
+  async () => {
+    const text = counter('Object.values(disk.of).reduce((a, b) => a + b, 0)')
+    const challenge = getChallenge('visitors')
+    const protocol = await loadProtocolFor(toProgramFields(text))
+    const script = [
+      { atMs: 5, do: 'heal' },
+      { atMs: 10, do: 'op', client: 'c2', to: 'n1', op: 'add', value: 1 },
+      { atMs: 50, do: 'restart', node: 'n2' },
+      { atMs: 200, do: 'op', client: 'c2', to: 'n1', op: 'add', value: 2 },
+      { atMs: 400, do: 'replay', from: 'n1', to: 'n3', type: 'count', sentByMs: 100 },
+      { atMs: 4000, do: 'op', client: 'c2', to: 'n3', op: 'read' },
+      { atMs: 4500, do: 'crash', node: 'n1' },
+    ] as const
+    const scenario = { ...buildChallengeScenario(challenge, text), network: {}, script, endMs: 5000 }
+    const report = buildMinimalFailureReport(challenge, protocol, gradeChallengeScenario(challenge, protocol, scenario))
+    expect(report?.scenario.script.map((line) => line.do)).toEqual(['op', 'op', 'replay', 'op'])
+    expect(report?.steps.find(({ kind }) => kind === 'cause')?.summary).toMatch(
+      /^S3 receives a delayed duplicate of S1’s “count” \{count: 1\}.* from 3 to 1\. An asynchronous network allows/,
+    )
+  },
+)
 
 test('describes an empty response as OK for a write and as "nothing" for a read', async () => {
   const text = `serve('write', (request) => reply(request, undefined)); serve('read', (request) => reply(request))`

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { formatTime } from '#view-model/scene/text/format.ts'
 import { applyRandomEdits, getTestScenarioName, pickTestScenario } from './testing/edited-runs.ts'

@@ -7,15 +7,6 @@ import { Run } from '#runtime/run.ts'
 import { openShareLink } from '#runtime/link/share-link.ts'
 import { simulateTestRunToEnd } from '#runtime/testing/finished-run.ts'
 
-const scenario = await loadScenario('E3')
-const protocol = await loadProtocolById(scenario.protocol)
-
-/** Simulates the default scenario without its captions. The write x = 2 is acknowledged at 4.3 s, then lost. */
-export function runDefaultScenario(script?: readonly Intervention[]): Run {
-  const { beats: _, ...opening } = applyScenarioVariant(scenario, 'opening')
-  return simulateTestRunToEnd(Run.create(script ? { ...opening, script: [...script] } : opening, protocol))
-}
-
 export const momentAtMs = (run: Run, ms: number): RunMoment => run.timeline.momentAt(ms * 1000)
 
 /** Creates the run of a library scenario, or of one of its variants, without simulating it. */

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { computeForcePositions, countLinkCrossings, type NodeIndexPair } from './force-positions.ts'
 import { minPairDistance } from './geometry.ts'

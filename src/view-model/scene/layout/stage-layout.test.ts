@@ -27,7 +27,7 @@ const sizeOf = (node: NodeLayoutInput, { sizes }: StageLayout): number => (node.
 const positionOf = ({ positions }: StageLayout, id: string) => positions.get(id)!
 
 describe('layOutSmallCluster with any nodes, sides and stage size', () => {
-  test('keeps all nodes on the stage without overlaps', () => {
+  test('keeps all nodes on the stage without overlaps', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(nodesWithSides, box, ([all, sides], stage) => {
         const layout = layOutSmallCluster(all, sides, stage)
@@ -46,7 +46,7 @@ describe('layOutSmallCluster with any nodes, sides and stage size', () => {
     )
   })
 
-  test('is deterministic', () => {
+  test('is deterministic', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(nodesWithSides, box, ([all, sides], stage) => {
         expect(layOutSmallCluster(all, sides, stage)).toEqual(layOutSmallCluster(all, sides, stage))

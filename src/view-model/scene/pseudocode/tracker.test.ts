@@ -28,7 +28,7 @@ const steps = fc.integer({ min: 0, max: timeline.frontier.step })
 const nodes = fc.constantFrom(undefined, 'n1', 'n4')
 const isOn = (firing: ExecutedLines, node?: string) => node === undefined || firing.node === node
 
-test('the last firing depends only on the step, in any order of seeking', () => {
+test('the last firing depends only on the step, in any order of seeking', { tags: 'slow' }, () => {
   expect(timeline.frontier.step).toBeGreaterThan(3 * PSEUDOCODE_LOOKBACK_STEPS)
   const check = (step: number, node?: string) => {
     const isRecent = (firing: ExecutedLines) => firing.step <= step && firing.step > step - PSEUDOCODE_LOOKBACK_STEPS

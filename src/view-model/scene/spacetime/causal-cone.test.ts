@@ -6,7 +6,7 @@ import { getPartitionHealTime } from '../fault-intervals.ts'
 import { describeConcurrentEvents } from './concurrent-events.ts'
 import { buildTestDiagram, buildTestRaftDiagram } from '../testing/diagram-fixtures.ts'
 import { parseNodeGroups } from '../testing/world-builders.ts'
-import { runDefaultScenario } from '#view-model/narration/testing/sample-runs.ts'
+import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
 import { protocol as raft } from '#content/protocols/raft/protocol.ts'
 
 const timeline = runDefaultScenario().timeline

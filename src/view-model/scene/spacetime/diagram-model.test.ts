@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { SpaceTimeDiagramModel, getSpaceTimeDiagram } from './diagram-model.ts'
 import { buildTestDiagram, buildTestRaftDiagram } from '../testing/diagram-fixtures.ts'
-import { runDefaultScenario } from '#view-model/narration/testing/sample-runs.ts'
+import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
 import { protocol as raft } from '#content/protocols/raft/protocol.ts'
 
 test('builds the same model incrementally as in one pass', () => {

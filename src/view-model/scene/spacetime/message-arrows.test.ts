@@ -4,7 +4,7 @@ import type { TraceEvent } from '#core/engine/trace.ts'
 import { getCausalPast, HappensBeforeRelation } from './happens-before.ts'
 import { getMessageArrowPath, MessageArrowIndex, type MessageArrow } from './message-arrows.ts'
 import { buildTestDiagram, buildTestRaftDiagram } from '../testing/diagram-fixtures.ts'
-import { runDefaultScenario } from '#view-model/narration/testing/sample-runs.ts'
+import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
 import { protocol as raft } from '#content/protocols/raft/protocol.ts'
 
 const elect: Intervention = { atMs: 20, do: 'timeout', node: 'n1', timer: 'election' }

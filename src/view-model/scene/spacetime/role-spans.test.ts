@@ -3,7 +3,7 @@ import type { RoleChange } from '#core/engine/run/role-history.ts'
 import { buildNodeModels } from '../nodes/node-model.ts'
 import { getLaneRoleAt, getLaneRoleSpans } from './role-spans.ts'
 import { buildTestDiagram, buildTestRaftDiagram } from '../testing/diagram-fixtures.ts'
-import { runDefaultScenario } from '#view-model/narration/testing/sample-runs.ts'
+import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
 import { protocol as raft } from '#content/protocols/raft/protocol.ts'
 
 describe('lanes of the default scenario', () => {

@@ -1,17 +1,13 @@
 import { expect, test } from 'vitest'
 import { loadProtocolById } from '#content/protocol-registry.ts'
 import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { scenarioIds } from '#content/scenario-registry.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { getExitsAndEntries } from '#core/engine/statechart/traversal.ts'
-import type { TraceEventOf } from '#core/engine/trace.ts'
 import { buildStatechartModel, formatTransitionTrigger, findStatechartTransition } from './model.ts'
 import { Run } from '#runtime/run.ts'
 import { scriptedCommands, scriptedSendCmd } from '#core/engine/testing/scripted-protocol.ts'
 import { runScripted } from '#core/engine/testing/test-run.ts'
 import { getRecentStatechartEvents } from './handled-events.ts'
 import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
-import { sweep } from '#testing/sweep.ts'
 
 async function runUntil(id: string, untilMs: number) {
   const run = await loadLibraryRunForTest(id)
@@ -91,30 +87,4 @@ test('a message on which a node crashed took no transition', async () => {
     scriptedCommands(10, 'n1', scriptedSendCmd('n2', 'x', [null as never])),
   ])
   expect(getRecentStatechartEvents(timeline, timeline.frontier, 'n2').last).toMatchObject({ type: 'x', edges: [] })
-})
-
-test.each(sweep(scenarioIds))("%s: the reported transitions end in the node's actual state", async (id) => {
-  const { run } = await runUntil(id, 8000)
-  const { timeline } = run
-  // Check each distinct state change once.
-  const changes = new Map<string, TraceEventOf<'state'>>()
-  for (const event of timeline.trace) {
-    if (event.kind !== 'state' || event.from === event.to) continue
-    const cause = timeline.trace[event.cause]
-    const trigger = cause?.kind === 'deliver' ? cause.message.type : cause?.kind
-    changes.set(`${event.from} → ${event.to} by ${trigger}`, event)
-  }
-  // The textbook gives some algorithms no states, so their charts have only one.
-  const [server] = Object.values(run.plan.protocol.roles)
-  const hasOneState = server?.machines.every(({ states }) => Object.keys(states).length === 1)
-  expect(timeline.trace.some(({ kind }) => kind === 'state') || hasOneState).toBe(true)
-  for (const event of changes.values()) {
-    const moment = timeline.momentOfStep(event.step)
-    const nodeState = timeline.worldAt(moment).nodes.find((view) => view.state.id === event.node)?.state
-    if (!nodeState) throw new Error('expected the node')
-    // A transition without a target stays in the current state, even if a parent state defines it.
-    const edges = getRecentStatechartEvents(timeline, moment, event.node).change?.edges
-    const last = edges?.findLast(({ target }) => target !== undefined)
-    expect(last && getExitsAndEntries(last.source, last).to.id, `${event.node} at ${event.at}`).toBe(nodeState.leaf.id)
-  }
 })

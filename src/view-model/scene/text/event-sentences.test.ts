@@ -287,7 +287,7 @@ describe('formatting helpers', () => {
   })
 
   const inDays: RunPlan = { ...plan, protocol: { ...protocol, timeUnit: 'day' } }
-  test('humanizes very long numbers and ids without catastrophic backtracking', () => {
+  test('humanizes very long numbers and ids without catastrophic backtracking', { tags: 'slow' }, () => {
     // With backtracking, texts of this length would take hours.
     const digits = '1'.repeat(2_000_000)
     for (const text of [digits, `${digits} ms`, 'a-'.repeat(1_000_000), `${'a'.repeat(2_000_000)}@`])

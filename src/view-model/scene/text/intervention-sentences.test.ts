@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { narrateEvent } from './event-sentences.ts'
-import { runDefaultScenario } from '#view-model/narration/testing/sample-runs.ts'
+import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
 
 function narrateScript(...script: readonly Intervention[]): readonly string[] {
   const { plan, trace } = runDefaultScenario(script).timeline

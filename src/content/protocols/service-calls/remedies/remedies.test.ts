@@ -79,21 +79,21 @@ describe('the last two seconds of the scenario', () => {
     return [getRate('successes'), getRate('calls')].map((rate) => 10 * Math.round(rate / 10))
   }
 
-  test('have three calls per request and no success, even with a short backoff', () => {
+  test('have three calls per request and no success, even with a short backoff', { tags: 'slow' }, () => {
     expect(getFinalRates(scenario)).toEqual([0, 120])
     expect(getFinalRates(applyScenarioVariant(scenario, 'backoff'))).toEqual([0, 120])
   })
 
-  test.for(['fixed', 'breaker', 'longer-timeout'])('are normal in the variant %s', (id) => {
+  test.for(['fixed', 'breaker', 'longer-timeout'])('are normal in the variant %s', { tags: 'slow' }, (id) => {
     expect(getFinalRates({ ...applyScenarioVariant(scenario, id), endMs: 12_000 })).toEqual([40, 40])
   })
 
-  test('are normal with a much longer backoff', () => {
+  test('are normal with a much longer backoff', { tags: 'slow' }, () => {
     const knobs = { ...scenario.knobs, remedy: 'backoff', backoffMs: 5000 }
     expect(getFinalRates({ ...scenario, knobs, endMs: 15_000 })).toEqual([40, 40])
   })
 
-  test('have extra calls despite the longer timeout, if the partition is longer', () => {
+  test('have extra calls despite the longer timeout, if the partition is longer', { tags: 'slow' }, () => {
     const script = scenario.script.with(1, { atMs: 6000, do: 'heal' })
     const [, calls] = getFinalRates({ ...applyScenarioVariant(scenario, 'longer-timeout'), script, endMs: 20_000 })
     expect(calls).toBeGreaterThan(80)

@@ -91,7 +91,7 @@ const patterns = [
 ] as const
 
 describe('findShortestCycle', () => {
-  it.each(patterns)('matches brute force for %s', (_, firstKinds, rest) => {
+  it.each(patterns)('matches brute force for %s', { tags: 'slow' }, (_, firstKinds, rest) => {
     forAllGraphs(500, (spec) => {
       const cycle = search(buildGraph(spec), firstKinds, rest)
       expect(cycle?.length ?? Infinity).toBe(bruteForceShortest(expandEdges(spec), firstKinds, rest, false))

@@ -96,7 +96,7 @@ const mistakes: readonly [string, (entries: readonly [x: Entry, y: Entry, z: Ent
   ['Unseen message', (_, end) => [send(-1, end), { process: 'new', kind: 'assign', input: ['a'] }, poll()]],
 ]
 
-test.each(mistakes)('%s is always reported, with its call as evidence (%#)', (name, makeCalls) => {
+test.each(mistakes)('%s is always reported, with its call as evidence (%#)', { tags: 'slow' }, (name, makeCalls) => {
   fc.assert(
     fc.property(correctRuns, fc.nat(), ({ calls, log }, position) => {
       const entries = log.slice(position % (log.length - 2)) as unknown as readonly [Entry, Entry, Entry]

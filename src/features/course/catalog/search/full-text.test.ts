@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { loadPseudocode } from '#content/protocol-displays.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'

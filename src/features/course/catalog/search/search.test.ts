@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { findGlossaryTerm } from '#features/course/lesson/glossary/terms.ts'
 import { glossary, glossaryAliases } from '#features/course/lesson/glossary/glossary.ts'

@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { unsupportedAlgorithms } from '#content/algorithms.ts'
 import { getSitePages } from '../site-pages.ts'
 import { pageSearchAliases } from './aliases.ts'
 import { getQuestionTypePath, questionCatalog } from '#practice/questions/catalog.ts'
-import { sweep } from '#testing/sweep.ts'
 import { loadSiteIndex } from './loader.ts'
 import { groupSearchHits, searchSite } from './search.ts'
 
@@ -162,13 +162,13 @@ test('an absent algorithm names and lists the closest page', () => {
 test('no name or term of a page is reported as absent', () => {
   const names = [...index.entries.values()].flatMap(({ title, aliases, terms = [] }) => [title, aliases, terms].flat())
   expect(
-    [...sweep(names), 'Ben', 'Ana and Ben'].filter((name) => searchSite(name, index).absence?.includes('not included')),
+    [...names, 'Ben', 'Ana and Ben'].filter((name) => searchSite(name, index).absence?.includes('not included')),
   ).toEqual([])
 })
 
 test('every page and essay section is found by its title', () => {
   const entries = [...index.entries.values()]
-  expect(sweep(entries).filter(({ id, title }) => !getIds(title).includes(id))).toEqual([])
+  expect(entries.filter(({ id, title }) => !getIds(title).includes(id))).toEqual([])
   expect(getSitePages().filter((page) => entries.every(({ path }) => path !== page.path))).toMatchObject([
     { path: '/search/' },
   ])

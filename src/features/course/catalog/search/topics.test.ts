@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { unsupportedAlgorithms } from '#content/algorithms.ts'
 import { chapters, getChapterPath, getNotesPath, topics } from '#content/course/course.ts'

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
 import { scenariosProduceSameRun } from '#core/engine/scenario/user-edits.ts'

@@ -18,7 +18,7 @@ async function finishDemo(hasCrash: boolean) {
   return findDemoResult(workspace)
 }
 
-test('a demo of a scenario ends with the effect of its own fault', async () => {
+test('a demo of a scenario ends with the effect of its own fault', { tags: 'slow' }, async () => {
   expect((await finishDemo(true))?.text).toMatch(/^Action in this run: Crash S2\. .*writes/)
 })
 

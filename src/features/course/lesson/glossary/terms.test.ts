@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { scenarioCards } from '#content/scenario-cards.ts'
 import { glossary, glossaryAliases } from './glossary.ts'
 import { splitAtGlossaryTerms, findGlossaryTerm } from './terms.ts'
 
@@ -16,10 +15,6 @@ describe('splitAtGlossaryTerms', () => {
   test('matches only whole words', () => {
     expect(termsIn('He logged in and terminated a blockhouse.')).toEqual([])
   })
-})
-
-test.each([...scenarioCards.values()])('every term listed by $id has a glossary entry', ({ terms = [] }) => {
-  expect(terms.filter((term) => findGlossaryTerm(term) === undefined)).toEqual([])
 })
 
 test('an alias resolves to its term, and both count as one occurrence', () => {

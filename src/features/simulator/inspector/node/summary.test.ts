@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { loadProtocolById, protocolIds } from '#content/protocol-registry.ts'
+import { loadProtocolById } from '#content/protocol-registry.ts'
 import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { Run } from '#runtime/run.ts'
 import { createPlayer } from '#runtime/player/player.ts'
-import { runDefaultScenario } from '#view-model/narration/testing/sample-runs.ts'
+import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
 import { getNodeSummary } from './summary.ts'
 
 test('lists the slow fault only while the server is running', () => {
@@ -22,16 +22,6 @@ async function createClusterPlayer(id: string, overrides: Partial<Scenario> = {}
   const protocol = await loadProtocolById(id)
   return createPlayer({ run: Run.create(clusterTestScenario(protocol, overrides), protocol), at: 1_000_000 })
 }
-
-test.each(protocolIds)('%s: each field is listed once, and a healthy node has nothing unsaved', async (id) => {
-  const player = await createClusterPlayer(id)
-  for (const node of ['n1', 'n2', 'c1']) {
-    const rows = getNodeSummary(player, node)?.rows ?? []
-    const names = rows.map(({ name }) => name)
-    expect(names).toEqual([...new Set(names)])
-    expect(rows.filter(({ differs }) => differs)).toEqual([])
-  }
-})
 
 test('a persistent field shows its value in memory beside its value on disk', async () => {
   const termWith = async (rulesOff: string[]) =>

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { scenarioIds } from '#content/scenario-registry.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
 import { hasUserChanges } from '#features/share/saved-work/unsaved-changes.ts'
@@ -58,11 +57,6 @@ test('the fixed run is still recognized when shown alone, even after an interven
   player.intervene({ do: 'crash', node: 'n2' })
   expect(hasFixApplied(player.run(), workspace)).toBe(true)
   expect(hasUserChanges(workspace)).toBe(true)
-})
-
-test.each(scenarioIds)('%s: the original run is not recognized as fixed', async (id) => {
-  const workspace = await openPresetScenario(id)
-  expect(hasFixApplied(workspace.player.run(), workspace)).toBe(false)
 })
 
 test('reports the violations that remain after the fix, with their explanation', async () => {

@@ -1,3 +1,4 @@
+// @module-tag slow
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
@@ -5,8 +6,7 @@ import { loadProtocolById, protocolIds } from '#content/protocol-registry.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import { createRunPlan, resolveInitialConfig } from '#core/engine/plan.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { parseNodeIds } from '#view-model/scene/text/server-arguments.ts'
-import { runScenarioHeadless, assertKnownCheckIds } from '#runtime/verdicts.ts'
+import { assertKnownCheckIds } from '#runtime/verdicts.ts'
 import { toCustomScenario, createStarterScenario, switchScenarioProtocol } from './new-scenario.ts'
 import {
   addNetworkLink,
@@ -33,42 +33,11 @@ import {
 
 const protocols = await Promise.all(protocolIds.map(loadProtocolById))
 const scenarios = await Promise.all(scenarioIds.map(loadScenario))
-const clientProtocols = protocols.filter(({ typicalCluster }) => !typicalCluster)
-const starter = (protocol = clientProtocols[0]): Scenario => {
+const clientProtocol = protocols.find(({ typicalCluster }) => !typicalCluster)
+const starter = (protocol = clientProtocol): Scenario => {
   if (!protocol) throw new Error('Expected at least one protocol')
   return createStarterScenario(protocol)
 }
-
-describe.each(protocols)('a new $id scenario', (protocol) => {
-  test.runIf(protocol.typicalCluster)('has the typical requests, which cause messages', () => {
-    expect(runScenarioHeadless(starter(protocol), protocol).world.messagesSent).toBeGreaterThan(0)
-  })
-
-  test.runIf(clientProtocols.includes(protocol))('has no workload, and serves a request once one is added', () => {
-    const idle = starter(protocol)
-    expect(runScenarioHeadless(idle, protocol).world.operations).toEqual([])
-    const { world, plan } = runScenarioHeadless(addWorkloadOp(idle, protocol), protocol)
-    expect(plan.nodes.map(({ name }) => name)).toEqual(['S1', 'S2', 'S3', 'Ana'])
-    expect(world.operations).toHaveLength(1)
-    expect(world.operations[0]).toMatchObject({ returnedAt: expect.any(Number) })
-    expect(world.operations[0]?.outcome).not.toBe('failed')
-  })
-
-  test('gives every operation the value it needs and refers only to existing servers', () => {
-    const scenario = addWorkloadOp({ ...starter(protocol), workload: [] }, protocol)
-    const [first] = scenario.workload ?? []
-    const ids = expandNodeCounts(scenario).nodes.map((node) => node.id)
-    for (const operation of getAddableOpTypes(scenario, protocol)) {
-      const spec = first && setWorkloadOpType(scenario, first, operation)
-      const { serverArgument, takes } = operation
-      expect(spec?.value !== undefined, operation.op).toBe(takes.includes('value'))
-      const inKey = serverArgument ? (spec?.key?.split('>') ?? []) : ids
-      const named = serverArgument?.in === 'value' ? parseNodeIds(spec?.value) : inKey
-      expect(named, operation.op).not.toEqual([])
-      expect(ids).toEqual(expect.arrayContaining([...named]))
-    }
-  })
-})
 
 test('gives each added write a distinct value and a later time', async () => {
   const raft = await loadProtocolById('raft')

@@ -1,3 +1,4 @@
+// @module-tag slow
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { propertyRuns } from '#testing/property-runs.ts'
@@ -21,10 +22,6 @@ async function getErrorInfo(text: string) {
   expect(text.split('\n')[line - 1]?.slice(column - 1, column - 1 + to - from)).toBe(text.slice(from, to))
   return [line, text.slice(from, to), message]
 }
-
-test.each(scenarios.map((scenario) => [scenario.id, scenario] as const))('accepts scenario %s', async (_, scenario) => {
-  expect(await parseScenarioText(prettyPrintJson(scenario))).toEqual({ scenario })
-})
 
 test('accepts a byte order mark and CRLF line endings', async () => {
   const text = `\uFEFF${JSON.stringify(e3, null, 2).replaceAll('\n', '\r\n')}`

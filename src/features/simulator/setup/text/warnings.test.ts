@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest'
-import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
 import { loadProtocolById } from '#content/protocol-registry.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { findScenarioWarning, getHandledMessageTypes } from './warnings.ts'
 import { parseScenarioText } from './scenario-parser.ts'
 import { prettyPrintJson } from '#lib/format-json.ts'
-import { Run } from '#runtime/run.ts'
 
 const e3 = await loadScenario('E3')
 const protocol = await loadProtocolById(e3.protocol)
@@ -81,27 +80,6 @@ test.each<[Partial<Scenario>, string, string]>([
 ])('marks a part of the scenario that has no effect and suggests a fix', async (changes, marked, message) => {
   expect(await getWarning({ ...empty, ...changes })).toEqual([marked, message])
   expect(await getWarning({ ...empty, workload: [request] })).toBeNull()
-})
-
-// A10 is excluded because its last shop is scheduled to open after the others have closed.
-test.each(scenarioIds.filter((id) => id !== 'A10'))('scenario %s has no warnings', async (id) => {
-  const scenario = await loadScenario(id)
-  expect(findScenarioWarning(prettyPrintJson(scenario), scenario, await loadProtocolById(scenario.protocol))).toBeNull()
-})
-
-const RUN_US = 2_000_000
-
-const scenarios = await Promise.all(scenarioIds.map(loadScenario))
-const byProtocol = new Map(scenarios.map((scenario) => [scenario.protocol, scenario]))
-
-test.each<[string, Scenario]>([...byProtocol])('lists every message type that %s sends', async (_, scenario) => {
-  const loaded = await loadProtocolById(scenario.protocol)
-  const { timeline, plan } = Run.create(scenario, loaded)
-  timeline.advanceTo(Math.min(RUN_US, plan.endsAt))
-  const sent = timeline.trace.flatMap((event) => (event.kind === 'send' ? event.message.type : []))
-  const types = getHandledMessageTypes(loaded)
-  expect([...new Set(sent)].filter((type) => !types.includes(type))).toEqual([])
-  expect(types.filter((type) => /^(?:start|op|.*Timeout)$/.test(type))).toEqual([])
 })
 
 test('lists a message type that gets no reply', async () => {

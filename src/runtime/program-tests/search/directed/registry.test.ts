@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { benchmarkPrograms } from '#content/challenges/benchmark/programs.ts'
 import type { CodingChallenge } from '#content/challenges/challenge.ts'

@@ -27,7 +27,7 @@ const getChoiceField = (action: InterventionMenuAction | undefined, name: string
 }
 
 describe('server arguments of a request', () => {
-  test('lists by name the servers that can join or leave', async () => {
+  test('lists by name the servers that can join or leave', { tags: 'slow' }, async () => {
     const before = await loadMenu('K3', 'keeper', 50)
     const joins = getChoiceField(before.get('join'), 'key')
     expect(joins.names).toEqual(['S4'])

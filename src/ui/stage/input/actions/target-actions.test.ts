@@ -1,7 +1,7 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
 import { interventionKinds, isFaultKind, type Intervention } from '#core/engine/faults/interventions.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
-import { sandboxSlugs } from '#content/sandbox-registry.ts'
 import type { Run } from '#runtime/run.ts'
 import { getMenuActions } from './target-actions.ts'
 import type { StageClickTarget } from '#ui/state/stage-targets.ts'
@@ -64,13 +64,6 @@ test.each([
   ['cache-ttl', 'n2'],
 ])('%s offers no disk faults for %s, which has no disk', async (slug, id) => {
   expect(getDiskFaults(await loadLibraryRunForTest(slug), id)).toEqual([])
-})
-
-test.each(sandboxSlugs)('%s offers disk faults for every server that writes to its disk', async (slug) => {
-  const source = await loadLibraryRunForTest(slug)
-  const { nodes } = advanceTestRunToMs(source, source.plan.scenario.endMs).world
-  const writers = nodes.flatMap(({ state, client, disk }) => (client || disk === undefined ? [] : state.id))
-  expect(writers.map((id) => getDiskFaults(source, id))).toEqual(writers.map(() => DISK_FAULTS))
 })
 
 describe('getMenuActions', () => {

@@ -1,20 +1,12 @@
+// @module-tag slow
 import { beforeAll, describe, expect, test, vi } from 'vitest'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { sandboxSlugs } from '#content/sandbox-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
 import { toMessageRef } from '#core/engine/network/message-id.ts'
-import { microsToMs, msToMicros, type Micros } from '#core/engine/protocol.ts'
-import { hasMainDiagram } from '#core/engine/scenario/main-diagram.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { textWidth } from '#ui/stage/draw/svg/text-width.ts'
+import { microsToMs, msToMicros } from '#core/engine/protocol.ts'
 import { Run } from '#runtime/run.ts'
 import { getCausalCone } from '#view-model/scene/spacetime/causal-cone.ts'
-import { layOutSvgDiagram } from '../svg-diagram.ts'
 import type { PaintInput } from '#view-model/spacetime/paint/input.ts'
-import { paintSpaceTimeDiagram } from '#view-model/spacetime/paint/painter.ts'
-import { SpaceTimePainter } from './canvas-painter.ts'
-import type { DiagramPalette } from '#view-model/spacetime/paint/palette.ts'
-import { SvgWriter } from '#view-model/drawing/svg-writer.ts'
+import { createPalette, createPainter, createRun, getInput, toSvg, withCrash } from '../testing/test-painter.ts'
 
 beforeAll(() => {
   vi.stubGlobal('document', { createElement: () => ({ getContext: () => null }) })
@@ -22,54 +14,6 @@ beforeAll(() => {
   vi.stubGlobal('Path2D', Object)
   return () => void vi.unstubAllGlobals()
 })
-
-const createPalette = () => new Proxy({}, { get: (_, token) => String(token) }) as DiagramPalette
-const palette = createPalette()
-const writeRisks = new Map()
-
-/** Returns a painter whose canvas counts how often it is painted and allocated. */
-function createPainter() {
-  const counts = { paints: 0, allocations: 0 }
-  let width = 0
-  const canvas = {
-    getContext: () => context,
-    get width() {
-      return width
-    },
-    set width(value) {
-      width = value
-      counts.allocations++
-    },
-  }
-  const members = { canvas, clearRect: () => counts.paints++ }
-  const context: object = new Proxy(members, { get: (target, name) => Reflect.get(target, name) ?? (() => {}) })
-  return { counts, painter: new SpaceTimePainter(canvas as unknown as HTMLCanvasElement) }
-}
-
-const createRun = async (scenario: Scenario) => Run.create(scenario, await loadProtocolFor(scenario))
-
-function getInput(run: Run, now: Micros): PaintInput {
-  run.timeline.advanceTo(now)
-  const box = { width: 1080, height: 640, scale: 1 }
-  const { model, coords, fontSize } = layOutSvgDiagram(run, run.timeline.momentAt(now), box)
-  const view = { coords, palette, fontSize, dirtyX: coords.left, isStill: !coords.columns, isDense: false }
-  return { ...view, model, now, writeRisks, textWidth, cone: undefined }
-}
-
-function toSvg(input: PaintInput): string {
-  const pen = new SvgWriter()
-  paintSpaceTimeDiagram(pen, input)
-  return pen.toGroup()
-}
-
-/** Adds a crash of the first server, just after it has received `count` messages. */
-async function withCrash(scenario: Scenario, count: number): Promise<Scenario> {
-  const { timeline, plan } = await createRun(scenario)
-  timeline.advanceTo(plan.endsAt)
-  const deliveries = timeline.trace.filter((event) => event.kind === 'deliver' && event.node === 'n1')
-  const crash = { atMs: microsToMs((deliveries[count - 1]?.at ?? 0) + 1), do: 'crash', node: 'n1' } as const
-  return { ...scenario, script: [...scenario.script, crash].toSorted((a, b) => a.atMs - b.atMs) }
-}
 
 /** Plays from one second of playback to another, and returns the number of paints. */
 function countPaints(run: Run, from: number, to: number): number {
@@ -124,24 +68,6 @@ describe('a diagram at rest', () => {
     }
     expect(counts).toEqual({ paints: 2 * changes.length, allocations: 1 })
   })
-})
-
-const sandboxes = (await Promise.all(sandboxSlugs.map(loadScenario))).filter(hasMainDiagram)
-
-test.each(sandboxes)('the sandbox $sandbox is painted whenever its picture changes', async (sandbox) => {
-  const run = await createRun(await withCrash(sandbox, 2))
-  const { painter, counts } = createPainter()
-  painter.repaint(getInput(run, 0))
-
-  let painted = toSvg(getInput(run, 0))
-  for (let second = 0.5; second < 30; second += 0.5) {
-    const input = getInput(run, msToMicros(run.plan.pace * second))
-    const { paints } = counts
-    painter.update(input)
-    const picture = toSvg(input)
-    if (counts.paints > paints) painted = picture
-    expect(picture, `after ${second} s`).toBe(painted)
-  }
 })
 
 test.each([

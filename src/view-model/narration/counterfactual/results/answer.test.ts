@@ -24,7 +24,7 @@ describe('Raft', () => {
     )
   })
 
-  test('blames the three crashes that take the majority away, and not the skew', async () => {
+  test('blames the three crashes that take the majority away, and not the skew', { tags: 'slow' }, async () => {
     const user = (await open('raft')).skew('n2')
     for (const node of ['n3', 'n4', 'n5']) user.wait(8).act({ do: 'crash', node })
     expect(getLast(user)?.kind).toBe('blocked')

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { findFalseClaims } from './testing/claim-checks.ts'
 import { SandboxUser } from './testing/sandbox-faults.ts'

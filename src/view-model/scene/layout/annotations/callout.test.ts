@@ -59,7 +59,7 @@ describe('placeCallout', () => {
   })
 })
 
-test('keeps the callout on the stage and off the nodes at any stage size', () => {
+test('keeps the callout on the stage and off the nodes at any stage size', { tags: 'slow' }, () => {
   const box = fc.constantFrom(
     { width: 980, height: 512, scale: 1 },
     { width: 1280, height: 430, scale: 1.6 },

@@ -38,7 +38,7 @@ test('omits the label of a region named like one of its nodes or containing all 
   expect(namesIn([node('n1', 'London'), node('n2')])).toEqual(['London'])
 })
 
-test('lays out 128 servers in 128 regions', () => {
+test('lays out 128 servers in 128 regions', { tags: 'slow' }, () => {
   const many = Array.from({ length: 128 }, (_, i) => node(`n${i}`, `Region ${i}`))
   expect(layOutRing(many, [], testStageViewports.laptop).regionLabels).not.toEqual([])
 })

@@ -1,6 +1,6 @@
+// @module-tag slow
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { scenarioIds } from '#content/scenario-registry.ts'
 import { stubLayoutNodes } from '../../testing/world-builders.ts'
 import { fitNodesToStage } from './scaling.ts'
 import { layOutSmallCluster } from '../stage-layout.ts'
@@ -48,18 +48,4 @@ test('E3: reserves a receipt slot for Ana on every stage', async () => {
     layOutSmallCluster(fitNodesToStage(nodes, box), plannedSides, box).slots.get('c1')?.receipt ? [] : [name],
   )
   expect(missing).toEqual([])
-})
-
-test.each(scenarioIds)('%s fills every stage without overlaps', async (id) => {
-  const { nodes, script } = (await loadLibraryRunForTest(id)).plan
-  const plannedSides = script.find((intervention) => intervention.do === 'partition')?.sides ?? []
-  for (const [name, box] of Object.entries(testStageViewports)) {
-    const placed = fitNodesToStage(nodes, box)
-    const layout = layOutSmallCluster(placed, plannedSides, box)
-    expect(findLayoutOverlaps(layout, placed), name).toEqual([])
-    const positions = [...layout.positions.values()]
-    const spanOf = (values: readonly number[]) => Math.max(...values) - Math.min(...values) + 2 * layout.sizes.radius
-    const span = Math.max(spanOf(positions.map(({ x }) => x)), spanOf(positions.map(({ y }) => y)))
-    expect(span / Math.min(box.width, box.height), name).toBeGreaterThan(0.7)
-  }
 })

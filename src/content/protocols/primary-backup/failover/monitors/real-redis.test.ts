@@ -1,3 +1,4 @@
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { crashAndRestart, crashAt, cutLinkAt, healAt } from '#content/protocols/testing/intervention-builders.ts'

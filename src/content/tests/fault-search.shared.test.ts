@@ -1,0 +1,181 @@
+// @module-tag slow
+import { readFileSync, writeFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { isSameJsonValue } from '#lib/json-equality.ts'
+import { simulateTestRunToEnd } from '#runtime/testing/finished-run.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
+import { createRunPlan } from '#core/engine/plan.ts'
+import { countLearnerEdits, interventionStartsFault } from '#core/checkers/learner-edits.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
+import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
+import { createShareLink, openShareLink } from '#runtime/link/share-link.ts'
+import { Run } from '#runtime/run.ts'
+import {
+  searchForViolation,
+  type FaultSearchCounterexample,
+  type FaultSearchRequest,
+} from '#runtime/fault-search/search.ts'
+import { disabledRuleUnderTest, withFixedSettings } from '#runtime/fault-search/setting-under-test.ts'
+import { SIM_STEPS_PER_CPU_SECOND } from '#runtime/fault-search/trial-runner.ts'
+import { findSimplestGoalSolution } from '#runtime/fault-search/goal-solver.ts'
+import { runScenarioHeadless, verdictsAt } from '#runtime/verdicts.ts'
+import { buildCounterexampleReport } from '#view-model/narration/counterexample-report.ts'
+import { selectedProtocolIds, selectedSandboxSlugs, selectedScenarioIds } from '#testing/selection.ts'
+
+/**
+ * Tests the fault search against every safety rule and goal. `.ci/run` replays the counterexamples recorded in
+ * `docs/safety-rules.md`. With `-u`, the tests search for the missing ones, and renew the links' versions and checksums.
+ * `SEARCH=all` runs every search again, as the soak test does. Together with `-u`, it replaces the counterexamples.
+ */
+
+const isFullSearch = process.env['SEARCH'] === 'all'
+const file = new URL('../../../docs/safety-rules.md', import.meta.url)
+const registry = { ids: selectedScenarioIds, loadScenario, loadProtocolFor }
+const library = await Promise.all(selectedScenarioIds.map((id) => loadScenario(id)))
+const protocols = await Promise.all(selectedProtocolIds.map((id) => loadProtocolById(id)))
+const rules = protocols.flatMap((protocol) => protocol.rules.map(({ id }) => [protocol.id, id, protocol] as const))
+
+/** The steps that a typical laptop simulates before the page stops a search. */
+const PAGE_STEPS = 60 * SIM_STEPS_PER_CPU_SECOND
+const isUpdating = expect.getState().snapshotState.snapshotUpdateState === 'all'
+const sandboxPlans = await Promise.all(
+  (isFullSearch ? selectedSandboxSlugs : []).map(async (slug) => {
+    const scenario = await loadScenario(slug)
+    return createRunPlan(scenario, await loadProtocolFor(scenario))
+  }),
+)
+/** These protocols have sandboxes whose algorithm or cluster is not the default one, which the first test searches. */
+const hasSeveralSetups = ({ id, typicalCluster }: Protocol) => typicalCluster !== undefined || id === 'register'
+const sandboxRules = sandboxPlans
+  .filter(({ protocol }) => hasSeveralSetups(protocol))
+  .flatMap((plan) => getApplicableRules(plan).map(({ id }) => [plan.scenario.sandbox, id, plan] as const))
+
+const getRows = (text: string) => text.split('\n').filter((line) => line.includes('[open]'))
+const isRowOf = (id: string, rule: string) => (row: string) => new RegExp(`^\\| ${id} +\\| ${rule} +\\|`).test(row)
+
+/** Returns the checks violated at the end of a run, computed in the same way as in the UI. */
+function getViolations(scenario: Scenario, protocol: Protocol): readonly string[] {
+  const run = simulateTestRunToEnd(Run.create(scenario, protocol))
+  return verdictsAt(run, run.timeline.momentAt(run.plan.endsAt)).flatMap(({ check, holds }) =>
+    holds === false ? [check] : [],
+  )
+}
+
+/** Emulates the browser on two cores, which searches with two seeds. */
+function searchTwoSeeds(
+  request: FaultSearchRequest,
+  protocol: Protocol,
+  scenarios: readonly Scenario[],
+  maxSteps: number,
+): FaultSearchCounterexample | undefined {
+  // Only a counterexample that is recorded has to be the simplest one.
+  const options = { library: scenarios, maxSteps, shouldStop: () => !isUpdating }
+  const search = (seed: number) => searchForViolation(request, protocol, { ...options, seed }).found
+  return search(0) ?? search(1)
+}
+
+const getFingerprint = (scenario: Scenario, protocol: Protocol) => ({
+  protocolVersion: protocol.version,
+  checksum: runScenarioHeadless(scenario, protocol).checksum,
+})
+
+const createLink = (scenario: Scenario, protocol: Protocol) =>
+  createShareLink({ origin: scenario, scenario, isPreset: false, ...getFingerprint(scenario, protocol) }, protocol)
+
+function recordResult(
+  rule: string,
+  request: FaultSearchRequest,
+  protocol: Protocol,
+  found: FaultSearchCounterexample,
+): void {
+  const { scenario } = buildCounterexampleReport(found, request, protocol)
+  const link = createLink(scenario, protocol)
+  const otherRulesOff = (scenario.rulesOff ?? []).filter((id) => id !== rule).join(', ')
+  const { faults } = countLearnerEdits(scenario, { ...scenario, script: [] })
+  const cells = [protocol.id, rule, found.check, faults, otherRulesOff, `[open](http://localhost:4173/${link})`]
+  const text = readFileSync(file, 'utf8')
+  const rows = [...getRows(text).filter((row) => !isRowOf(protocol.id, rule)(row)), `| ${cells.join(' | ')} |`]
+  const head = text.split('\n').filter((line) => !line.includes('[open]'))
+  writeFileSync(file, `${[head.join('\n').trimEnd(), ...rows.toSorted()].join('\n')}\n`)
+}
+
+/** From the default cluster, the search finds only a violation of a property that is not guaranteed anyway. */
+const STARTING_SCENARIOS: Readonly<Record<string, string>> = { 'no-unclean-election': 'scenarios/in-sync-replicas' }
+
+const findRecordedLink = (id: string, rule: string): string | undefined =>
+  /(#[\w-]+)\)/.exec(getRows(readFileSync(file, 'utf8')).find(isRowOf(id, rule)) ?? '')?.[1]
+
+const rulesToSearch = rules.filter(([id, rule]) => isFullSearch || (isUpdating && !findRecordedLink(id, rule)))
+
+test.each(rulesToSearch)('%s: finds a violation without %s', async (_id, rule, protocol) => {
+  const { only = {} } = protocol.rules.find(({ id }) => id === rule) ?? {}
+  const knobs = Object.fromEntries(Object.entries(only).map(([name, [value]]) => [name, value]))
+  const start = STARTING_SCENARIOS[rule]
+  const scenario = start ? await loadScenario(start) : clusterTestScenario(protocol, { knobs })
+  const request = { scenario, underTest: disabledRuleUnderTest(rule) }
+  const found = searchTwoSeeds(request, protocol, library, PAGE_STEPS)
+  expect(found).toBeDefined()
+  if (found && isUpdating) recordResult(rule, request, protocol, found)
+})
+
+describe.runIf(isFullSearch)('full search', () => {
+  test.each(sandboxRules)('the %s sandbox: finds a violation without %s', (_slug, rule, plan) => {
+    const config = { ...plan.config, rules: { ...plan.config.rules, [rule]: false } }
+    const request = { scenario: withFixedSettings(plan, config), underTest: disabledRuleUnderTest(rule) }
+    expect(searchTwoSeeds(request, plan.protocol, library, PAGE_STEPS / 2)).toBeDefined()
+  })
+
+  test('rediscovers nearly all rule-off violations without their faults or the library', async () => {
+    const withRulesOff = library.filter(
+      ({ rulesOff = [], expect: expected }) =>
+        rulesOff.length > 0 && expected.some((expectation) => 'check' in expectation && !expectation.holds),
+    )
+    const missed: string[] = []
+    for (const scenario of withRulesOff) {
+      const faultFree = {
+        ...scenario,
+        script: scenario.script.filter((intervention) => !interventionStartsFault(intervention)),
+      }
+      const request = { scenario: faultFree, underTest: disabledRuleUnderTest(scenario.rulesOff?.[0] ?? '') }
+      const found = searchTwoSeeds(request, await loadProtocolById(scenario.protocol), [], PAGE_STEPS / 12)
+      if (!found) missed.push(scenario.id)
+    }
+    expect(missed.length, missed.join()).toBeLessThanOrEqual(2)
+  })
+
+  test.each(library.filter(({ lesson }) => lesson?.reached))(
+    '$id: no solution to the goal has fewer faults than the authored one',
+    async (authored) => {
+      const { reached: goal = { expect: [] }, solution = [] } = authored.lesson ?? {}
+      const par = countLearnerEdits({ ...authored, script: solution }, authored).faults
+      if (par === 0) return
+      const seed = Number(process.env['FIRST_SEED'] ?? 0)
+      const { found: simpler } = findSimplestGoalSolution(
+        { authored, goal: { ...goal, faultsMax: par - 1 } },
+        await loadProtocolById(authored.protocol),
+        { seconds: 3, seed },
+      )
+      expect(simpler?.script, 'use this script as the solution, or tighten the goal').toBeUndefined()
+    },
+  )
+})
+
+test.each(rules)('%s: the recorded counterexample fails only without %s', async (id, rule, protocol) => {
+  const link = findRecordedLink(id, rule) ?? ''
+  expect(link, 'The rule has no counterexample. Run the tests with -u.').not.toBe('')
+
+  const { origin, shared } = await openShareLink(link, registry)
+  const [check] = origin.expect.flatMap((expectation) => ('check' in expectation ? [expectation.check] : []))
+  const fixed = applyScenarioVariant(origin, 'fixed')
+  expect(origin.rulesOff?.filter((ruleId) => !fixed.rulesOff?.includes(ruleId))).toEqual([rule])
+  expect(getViolations(origin, protocol)).toContain(check)
+  expect(getViolations(fixed, protocol)).not.toContain(check)
+  const isCurrent = isSameJsonValue(shared, getFingerprint(origin, protocol))
+  if (isUpdating && !isCurrent)
+    writeFileSync(file, readFileSync(file, 'utf8').replace(link, createLink(origin, protocol)))
+  expect(isCurrent || isUpdating, 'the link opens with a notice; run the tests with -u').toBe(true)
+})

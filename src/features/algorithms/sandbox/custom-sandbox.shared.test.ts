@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import { createRunPlan } from '#core/engine/plan.ts'
+import { CUSTOM_SANDBOX_ID } from '#features/simulator/setup/edits/new-scenario.ts'
+import { loadSandboxesOfProtocol, loadSandboxRequests } from '#ui/state/sandbox-loader.ts'
+import { selectedSandboxSlugs } from '#testing/selection.ts'
+
+test.each(selectedSandboxSlugs)('a custom sandbox with the settings of %s has the same requests', async (slug) => {
+  const scenario = { ...(await loadScenario(slug)), sandbox: CUSTOM_SANDBOX_ID }
+  const protocol = await loadProtocolFor(scenario)
+  expect((await loadSandboxesOfProtocol(protocol)).map((sandbox) => sandbox.slug)).toContain(slug)
+  const requests = await loadSandboxRequests(createRunPlan(scenario, protocol))
+  const expected = (await loadAlgorithmSandbox(slug)).requests
+  expect(requests.map(({ label }) => label)).toEqual(expected.map(({ label }) => label))
+})

@@ -1,0 +1,32 @@
+// @module-tag slow
+import { expect, test } from 'vitest'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import { omit } from '#lib/omit.ts'
+import { getBatchChecksAndMetrics, toBatchRunOutcome } from '#runtime/batch/run-outcome.ts'
+import { computeBatchTotals } from '#runtime/batch/totals.ts'
+import { createPlayer } from '#runtime/player/player.ts'
+import { Run } from '#runtime/run.ts'
+import { simulateTestRunToEnd } from '#runtime/testing/finished-run.ts'
+import { getListedVerdicts, runScenarioHeadless } from '#runtime/verdicts.ts'
+import { getGuaranteeGroups } from '#ui/state/selectors/guarantee-status.ts'
+import { selectedSandboxSlugs, selectedScenarioIds } from '#testing/selection.ts'
+
+const toList = (rows: readonly { readonly check: string; readonly isNotGuaranteed?: true }[]) =>
+  rows.map(({ check, isNotGuaranteed }) => (isNotGuaranteed ? `${check} (not guaranteed)` : check)).toSorted()
+
+test.each([...selectedSandboxSlugs, ...selectedScenarioIds])(
+  '%s: Checks, Many runs and sim list the same guarantees',
+  async (id) => {
+    const scenario = omit(await loadScenario(id), 'stops')
+    const protocol = await loadProtocolFor(scenario)
+    const run = simulateTestRunToEnd(Run.create(scenario, protocol))
+    const { primary, rest } = getGuaranteeGroups(createPlayer({ run, at: run.plan.endsAt }))
+    const checks = [...primary, ...rest]
+    const headless = runScenarioHeadless(scenario, protocol)
+    const totals = computeBatchTotals(getBatchChecksAndMetrics(protocol, scenario), [toBatchRunOutcome(headless)])
+    expect(checks.filter(({ isVacuous }) => isVacuous)).toEqual([])
+    expect(toList(getListedVerdicts(headless))).toEqual(toList(checks))
+    expect(toList(totals.verdicts)).toEqual(toList(checks))
+  },
+)

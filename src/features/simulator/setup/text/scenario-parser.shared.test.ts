@@ -1,0 +1,11 @@
+// @module-tag slow
+import { expect, test } from 'vitest'
+import { loadScenario } from '#content/scenario-registry.ts'
+import { selectedScenarioIds } from '#testing/selection.ts'
+import { parseScenarioText } from './scenario-parser.ts'
+import { prettyPrintJson } from '#lib/format-json.ts'
+
+test.each(selectedScenarioIds)('accepts scenario %s', async (id) => {
+  const scenario = await loadScenario(id)
+  expect(await parseScenarioText(prettyPrintJson(scenario))).toEqual({ scenario })
+})

@@ -1,0 +1,19 @@
+// @module-tag slow
+import { expect, test } from 'vitest'
+import { loadScenario } from '#content/scenario-registry.ts'
+import type { RunListEntry } from '#runtime/player/run-list.ts'
+import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
+import { hasEditedPausePoints } from '#features/course/lesson/edited-pause-points.ts'
+import { selectedScenarioIds } from '#testing/selection.ts'
+
+function isEdited({ player, origin }: Workspace): boolean {
+  const { runs, shown } = player.getState()
+  return hasEditedPausePoints(runs[shown] as RunListEntry, origin)
+}
+
+test.each(selectedScenarioIds)('%s and its variants have no custom annotations', async (id) => {
+  const { variants = [] } = await loadScenario(id)
+  for (const variant of [undefined, ...variants.map((item) => item.id)]) {
+    expect(isEdited(await openPresetScenario(id, variant))).toBe(false)
+  }
+})

@@ -1,0 +1,21 @@
+// @module-tag slow
+import { expect, test } from 'vitest'
+import { loadScenario } from '#content/scenario-registry.ts'
+import { gradeExerciseSolution, toExerciseSolution } from '#runtime/exercise/grade.ts'
+import { consecutiveTestSeeds } from '#content/protocols/testing/random-test-seeds.ts'
+import { selectedScenarioIds } from '#testing/selection.ts'
+import { setExercise } from './testing/set-exercise.ts'
+
+const ids = consecutiveTestSeeds(Number(process.env['FIRST_SEED'] ?? 1), 1).map((seed) => `s${seed}@example.edu`)
+const scenarios = await Promise.all(selectedScenarioIds.map(loadScenario))
+const goalIds = scenarios.flatMap(({ id, lesson }) => (lesson?.reached ? id : []))
+
+test.each(goalIds)('the goal of %s gives solvable variants that the grader accepts', async (scenario) => {
+  const { protocol, derive, grade } = await setExercise(scenario)
+  for (const id of ids) {
+    const variant = derive(id)
+    expect(variant.problem, id).not.toBe('noSolution')
+    expect(gradeExerciseSolution(toExerciseSolution(variant.authored), variant, protocol).state).not.toBe('reached')
+    expect(await grade(variant, id, [id])).toMatchObject({ score: 1 })
+  }
+})

@@ -1,0 +1,25 @@
+import { loadScenario } from '#content/scenario-registry.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { deriveStudentVariant, type StudentVariant } from '#runtime/exercise/student-variant.ts'
+import type { ExerciseGoal } from '#runtime/lecture/schema.ts'
+import { createShareLink } from '#runtime/link/share-link.ts'
+import { decodeLectureLink, encodeLectureLink, toAudienceLecture } from '#runtime/link/lecture-link.ts'
+import { createSubmissionLink } from '#runtime/link/run-link.ts'
+import { gradeGoalSubmission } from '../grader.ts'
+import { loadGoalExercise } from '../exercise.ts'
+
+export async function setExercise(scenario: string, changes: Partial<ExerciseGoal> = {}) {
+  const { goal: say = '', reached = { expect: [] } } = (await loadScenario(scenario)).lesson ?? {}
+  const parts = [{ scenario, goal: { say, reached, perStudent: {}, ...changes } }]
+  const [part = {}] = decodeLectureLink(encodeLectureLink(toAudienceLecture({ lecture: 1, title: '', parts }))).parts
+  const exercise = await loadGoalExercise(part)
+  const { protocol } = exercise
+  const derive = (id: string) => deriveStudentVariant(exercise, id, protocol)
+  const grade = ({ authored, solution }: StudentVariant, id: string | undefined, studentIds: readonly string[]) => {
+    const run: Scenario = { ...authored, ...solution }
+    const shared = { origin: authored, isPreset: false, scenario: run, protocolVersion: 1, checksum: 'AAAA' }
+    const text = createSubmissionLink(createShareLink(shared, protocol), { name: 'Ana', why: '', id })
+    return gradeGoalSubmission({ kind: 'goal', title: '', part }, { studentIds, texts: [{ name: '', text }] })
+  }
+  return { exercise, protocol, derive, grade }
+}

@@ -1,0 +1,28 @@
+import { fileURLToPath } from 'node:url'
+import { getProtocolFolder, protocolIds } from '#content/protocol-registry.ts'
+import { getSandboxProtocolId, sandboxSlugs } from '#content/sandbox-registry.ts'
+import { getScenarioProtocolId, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { hasMainDiagram } from '#core/engine/scenario/main-diagram.ts'
+
+/**
+ * The cases of the shared suites, which are the files named `*.shared.test.ts`. Every protocol is selected, unless
+ * `npm run unit` is given the folders of some.
+ */
+
+const folders = process.env['PROTOCOL_FOLDERS']?.match(/[^,]+/g)
+
+export const isSelected = (protocolId = ''): boolean => folders?.includes(getProtocolFolder(protocolId) ?? '') ?? true
+
+export const selectedProtocolIds = protocolIds.filter((id) => isSelected(id))
+export const selectedSandboxSlugs = sandboxSlugs.filter((slug) => isSelected(getSandboxProtocolId(slug)))
+export const selectedScenarioIds = scenarioIds.filter((id) => isSelected(getScenarioProtocolId(id)))
+
+/** Returns the selected sandboxes whose main figure is a space-time diagram. */
+export async function loadDiagramSlugs(): Promise<readonly string[]> {
+  const sandboxes = await Promise.all(selectedSandboxSlugs.map(loadScenario))
+  return sandboxes.filter(hasMainDiagram).flatMap(({ sandbox }) => sandbox ?? [])
+}
+
+/** Returns the absolute path of a file in a protocol's folder, such as `golden/pseudocode.txt`. */
+export const getProtocolPath = (protocolId: string, file: string): string =>
+  fileURLToPath(new URL(`../content/protocols/${getProtocolFolder(protocolId)}/${file}`, import.meta.url))

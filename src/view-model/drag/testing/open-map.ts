@@ -1,0 +1,41 @@
+import { getSandboxScenarioId, loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { SandboxUser } from '#view-model/narration/counterfactual/results/testing/sandbox-faults.ts'
+import { tryFault, type FaultTrial } from '#view-model/narration/counterfactual/results/trial.ts'
+import { getPreviewDiagram } from '#view-model/scene/spacetime/diagram-model.ts'
+import { layOutDiagram, measureDiagram } from '#view-model/scene/spacetime/figure-layout.ts'
+import { drawCopy, findMapEnd, getNewCrashTracks, mapCrashes } from '../fault-map.ts'
+
+/** Maps a sandbox's opening run, as it is drawn on a laptop. */
+export async function createMap(id: string) {
+  const user = await SandboxUser.open(id)
+  const { timeline, plan } = user.player.run()
+  const model = getPreviewDiagram(timeline)
+  const isCausal = plan.scenario.stage?.diagram === 'causal'
+  const view = { width: 1000, height: 500, scale: 1, isCausal, hidesRoutine: isCausal }
+  const coords = { ...layOutDiagram(model, measureDiagram(model), view).coords, right: 5000 }
+  const run = drawCopy(timeline, [], coords)
+
+  const trials = new Map<string, FaultTrial | undefined>()
+  const getTrial = (fault: Intervention) => {
+    const key = JSON.stringify(fault)
+    if (!trials.has(key)) trials.set(key, tryFault(user.player.run(), fault, user.rules))
+    return trials.get(key)
+  }
+  const getKind = (fault: Intervention) => getTrial(fault)?.result.kind
+  const getBands = () =>
+    getNewCrashTracks(run).flatMap((track) => mapCrashes(run, track, findMapEnd(run, run.until), getKind))
+  return { user, model, run, getTrial, getKind, getBands }
+}
+
+export type FaultMap = Awaited<ReturnType<typeof createMap>>
+
+const maps = new Map<string, Promise<FaultMap>>()
+
+/** The tests share the trials of a map. */
+export async function openMap(slug: string, size?: number): Promise<FaultMap> {
+  const id = getSandboxScenarioId(slug, size ?? (await loadAlgorithmSandbox(slug)).defaultSize)
+  const map = maps.get(id) ?? createMap(id)
+  maps.set(id, map)
+  return map
+}

@@ -1,0 +1,15 @@
+import { loadScenario } from '#content/scenario-registry.ts'
+import { loadProtocolById } from '#content/protocol-registry.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
+import { Run } from '#runtime/run.ts'
+import { simulateTestRunToEnd } from '#runtime/testing/finished-run.ts'
+
+const scenario = await loadScenario('E3')
+const protocol = await loadProtocolById(scenario.protocol)
+
+/** Simulates the default scenario without its captions. The write x = 2 is acknowledged at 4.3 s, then lost. */
+export function runDefaultScenario(script?: readonly Intervention[]): Run {
+  const { beats: _, ...opening } = applyScenarioVariant(scenario, 'opening')
+  return simulateTestRunToEnd(Run.create(script ? { ...opening, script: [...script] } : opening, protocol))
+}
