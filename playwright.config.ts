@@ -16,7 +16,7 @@ if (!browser) throw new Error('No Chromium or Chrome found. Run `npx playwright 
 process.env['CHROME_PATH'] = browser
 const appUrl = `http://127.0.0.1:${process.env['E2E_PORT']}/`
 
-/** `E2E=all` adds the tests tagged `@soak`, which cover every scenario, screen size and theme. */
+/** `E2E=all` adds the tests tagged `@soak`, which are long, or cover every scenario, screen size and theme. */
 const isSoak = process.env['E2E'] === 'all'
 
 /** `E2E=journeys` runs only the tests tagged `@journey`. Loading the other files would take as long as two of them. */

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict'
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -187,9 +187,8 @@ describe('in a fresh clone', () => {
     )
     assert.doesNotMatch(output, /Building/)
 
-    // The browser tests then use this site, which saves a build. They rebuild it if it does not match their sources.
-    rmSync(join(root, 'dist'), { recursive: true, force: true })
-    cpSync(join(cwd, 'dist'), join(root, 'dist'), { recursive: true })
+    // If nothing has been built yet, the browser tests use this site. They rebuild it if it does not match their sources.
+    if (!existsSync(join(root, 'dist'))) cpSync(join(cwd, 'dist'), join(root, 'dist'), { recursive: true })
   })
 
   test('an unchanged tree is not built again, and SIGKILL to npm ends the server', limit, async () => {
@@ -197,7 +196,7 @@ describe('in a fresh clone', () => {
     assert.doesNotMatch(output, /Building|are ready/)
   })
 
-  // The tests above run `npm start`, and `.ci/run` runs all that `npm test` does, through the same script.
+  // The tests above run `npm start`, and the other jobs of `.ci/run` have every test of `npm test`.
   for (const { command, status } of readmeCommands.filter((entry) => !/^npm (start|test)$/.test(entry.command))) {
     test(`README: ${command}`, limit, async () => {
       const [program, ...args] = command.split(' ')

@@ -20,7 +20,7 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        # The arguments of `.ci/run`. Without any, it runs all of these one after another, except `quick`, which is `npm test`.
+        # The arguments of `.ci/run`. Without any, it runs all of these except `quick`, which is `npm test`.
         job:
           - quick
           - checks

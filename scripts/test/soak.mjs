@@ -133,6 +133,10 @@ const soakSuites = [
     start: (firstSeed) => runUnitTests(listImporters('fast-check'), { PROPERTY_SEED: `${firstSeed}` }),
   },
   {
+    name: 'every extreme number in every field of every protocol',
+    start: () => runUnitTests(['extreme-numbers.fuzz.shared.test.ts'], {}),
+  },
+  {
     name: 'random faults on all protocols, 500 seeds each',
     start: (firstSeed) =>
       runUnitTests(

@@ -80,15 +80,7 @@ const build = (steps) =>
 
 /** @param {string[]} args */
 const runUnitTests = (...args) =>
-  runScript('unit', [
-    ...args,
-    ...shard,
-    // Vitest would otherwise write a missing golden file, and pass.
-    '--update=none',
-    '--reporter=default',
-    '--reporter=json',
-    `--outputFile.json=${unitReport}`,
-  ])
+  runScript('unit', [...args, ...shard, '--reporter=default', '--reporter=json', `--outputFile.json=${unitReport}`])
 
 const unitResults = {
   files: getUnitTimings,

@@ -20,7 +20,7 @@ function isProtocolFolder(arg) {
 
 const args = process.argv.slice(2)
 const folders = args.filter(isProtocolFolder).map((arg) => basename(arg))
-const isUpdating = args.includes('-u') || args.includes('--update')
+const isUpdating = args.some((arg) => /^(-u|--update)(=all)?$/.test(arg))
 
 const protocolArgs = [
   // Vitest matches any part of a path, so without the slash, `paxos` would also select a folder `paxos-commit`.

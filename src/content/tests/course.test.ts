@@ -6,10 +6,9 @@ import { codingChallenges } from '#content/challenges/registry.ts'
 import { chapters, topics } from '#content/course/course.ts'
 import { findChapter, findScenarioChapter, listTopicItems } from '#content/course/items.ts'
 import type { Activity } from '#content/course/definition.ts'
-import { recordingIds, loadScenario, scenarioIds, toScenarioId } from '#content/scenario-registry.ts'
+import { recordingIds, scenarioIds, toScenarioId } from '#content/scenario-registry.ts'
 
 const listItems = (activity: Activity) => topics.flatMap((topic) => listTopicItems(topic, activity))
-const listBefore = (ids: readonly string[], id: string) => ids.slice(0, ids.indexOf(id))
 
 test.each<[Activity, readonly string[]]>([
   ['watch', [...scenarioIds, ...recordingIds]],
@@ -25,14 +24,6 @@ test.each([
   ['topics', topics],
 ])('the %s have different ids', (_name, items) => {
   expect(new Set(items.map(({ id }) => id)).size).toBe(items.length)
-})
-
-test.each(scenarioIds)('%s needs only earlier scenarios, and no optional one if it is required', async (id) => {
-  const required = topics.flatMap(({ watch = [] }) => watch.map(toScenarioId))
-  const taught = listBefore(required.includes(id) ? required : listItems('watch'), id)
-  const { card, subtitle, chapter } = await loadScenario(id)
-  expect(card?.needs.filter((need) => !taught.includes(need))).toEqual([])
-  expect([subtitle, chapter, card?.topics]).toEqual([undefined, undefined, undefined])
 })
 
 test('the challenges come in the order of their numbers, so each follows the one that it extends', () => {

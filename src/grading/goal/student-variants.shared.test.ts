@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '#content/scenario-registry.ts'
 import { gradeExerciseSolution, toExerciseSolution } from '#runtime/exercise/grade.ts'
+import { sampleStudentVariants } from '#runtime/exercise/student-variant.ts'
 import { consecutiveTestSeeds } from '#content/protocols/testing/random-test-seeds.ts'
 import { selectedScenarioIds } from '#testing/selection.ts'
 import { setExercise } from './testing/set-exercise.ts'
@@ -11,11 +12,15 @@ const scenarios = await Promise.all(selectedScenarioIds.map(loadScenario))
 const goalIds = scenarios.flatMap(({ id, lesson }) => (lesson?.reached ? id : []))
 
 test.each(goalIds)('the goal of %s gives solvable variants that the grader accepts', async (scenario) => {
-  const { protocol, derive, grade } = await setExercise(scenario)
+  const { exercise, protocol, derive, grade } = await setExercise(scenario)
   for (const id of ids) {
     const variant = derive(id)
     expect(variant.problem, id).not.toBe('noSolution')
     expect(gradeExerciseSolution(toExerciseSolution(variant.authored), variant, protocol).state).not.toBe('reached')
     expect(await grade(variant, id, [id])).toMatchObject({ score: 1 })
   }
+
+  // The soak test tries several students, and reports how well their variants resist copying.
+  if (ids.length > 1)
+    process.stdout.write(`${scenario} ${JSON.stringify(sampleStudentVariants(exercise, ids, protocol))}\n`)
 })

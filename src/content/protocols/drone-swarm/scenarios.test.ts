@@ -10,8 +10,6 @@ import { reducedTestSeeds } from '#content/protocols/testing/random-test-seeds.t
 import { runScenarioHeadless } from '#runtime/verdicts.ts'
 import { scenario as a1 } from './scenarios/single-point-of-failure.ts'
 
-/** Verifies the claims of the scenarios on why to distribute. */
-
 describe('A1', () => {
   const fixed = applyScenarioVariant(a1, 'fixed')
   const longestGap = swarm.metrics.find(({ id }) => id === 'longestGapMs')

@@ -6,8 +6,6 @@ import { protocol as transactions } from './protocol.ts'
 import { runScenarioHeadless } from '#runtime/verdicts.ts'
 import { scenario as i5 } from './scenarios/snapshot-isolation-and-write-skew.ts'
 
-/** Verifies the claims of the scenarios on transactions. */
-
 describe('I5', () => {
   /** Returns all interleavings of Ana's and Ben's steps, given their counts. `true` marks a step of Ana's. */
   const interleavings = (ana: number, ben: number): readonly (readonly boolean[])[] => {

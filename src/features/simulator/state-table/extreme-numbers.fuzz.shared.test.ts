@@ -99,7 +99,6 @@ test.each(selectedProtocolIds)(
     const forgeable = protocol.rules.flatMap((rule) => (rule.id === 'unforgeable-signatures' ? rule.id : []))
     const scenarios = builtIn
       .filter((scenario) => scenario.protocol === id)
-      .slice(0, IS_THOROUGH ? undefined : 4)
       .map((one) => ({ ...omit(one, 'variants'), rulesOff: [...new Set([...(one.rulesOff ?? []), ...forgeable])] }))
     for (const scenario of scenarios) await loadFigure({ scenario, protocol })
     const problems = listExtremeCases(scenarios, protocol, IS_THOROUGH)

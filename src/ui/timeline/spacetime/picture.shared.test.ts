@@ -1,8 +1,9 @@
 // @module-tag slow
 import { beforeAll, describe, expect, test, vi } from 'vitest'
+import { hasMainDiagram } from '#core/engine/scenario/main-diagram.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
 import { isRectWithin, rectsOverlap } from '#view-model/scene/layout/geometry.ts'
-import { loadDiagramSlugs } from '#testing/selection.ts'
+import { loadDiagramSlugs, selectedScenarioIds } from '#testing/selection.ts'
 import { sizes, draw, getTexts } from './testing/drawn-texts.ts'
 
 // Without a canvas, text widths are estimated.
@@ -34,4 +35,9 @@ describe.each(sandboxes)('the sandbox $sandbox', (sandbox) => {
     ] as const
     expect(await draw({ ...sandbox, script })).not.toMatch(/NaN|Infinity|undefined|style=/)
   })
+})
+
+test.each(selectedScenarioIds)('%s does not both select the diagram and hide what it would show', async (id) => {
+  const scenario = await loadScenario(id)
+  expect(hasMainDiagram(scenario) || !scenario.stage?.diagram).toBe(true)
 })

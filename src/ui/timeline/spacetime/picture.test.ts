@@ -1,7 +1,6 @@
 import { beforeAll, expect, test, vi } from 'vitest'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import { hasMainDiagram } from '#core/engine/scenario/main-diagram.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { Run } from '#runtime/run.ts'
 import { hasPreview } from '#view-model/scene/spacetime/diagram-model.ts'
@@ -47,11 +46,6 @@ test('a violation is marked, unless it would answer a question', async () => {
   const scenario = await loadScenario('B5')
   expect(await draw(scenario)).toContain('var(--lost)')
   expect(await draw(scenario, sizes.laptop, true)).not.toContain('var(--lost)')
-})
-
-test('no scenario selects the diagram and also hides what it would show', async () => {
-  const scenarios = await Promise.all(scenarioIds.map(loadScenario))
-  expect(scenarios.filter((one) => one.stage?.diagram && !hasMainDiagram(one)).map(({ id }) => id)).toEqual([])
 })
 
 test('a request that gets no response has no round trip', async () => {

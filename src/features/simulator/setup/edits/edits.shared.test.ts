@@ -1,10 +1,11 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
+import { loadScenario } from '#content/scenario-registry.ts'
 import { loadProtocolById } from '#content/protocol-registry.ts'
 import { parseNodeIds } from '#view-model/scene/text/server-arguments.ts'
 import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { selectedProtocolIds } from '#testing/selection.ts'
-import { createStarterScenario } from './new-scenario.ts'
+import { selectedProtocolIds, selectedScenarioIds } from '#testing/selection.ts'
+import { createStarterScenario, toCustomScenario } from './new-scenario.ts'
 import { expandNodeCounts } from './node-specs.ts'
 import { addWorkloadOp, setWorkloadOpType, getAddableOpTypes } from './workload.ts'
 
@@ -40,3 +41,13 @@ describe.each(selectedProtocolIds)('a new %s scenario', async (id) => {
     }
   })
 })
+
+test.each(selectedScenarioIds)(
+  'a custom copy of %s keeps the title but drops the lesson, stops and cues',
+  async (id) => {
+    const scenario = await loadScenario(id)
+    const { title, question, stops, beats, lesson } = toCustomScenario(scenario)
+    expect({ question, stops, beats, lesson }).toEqual({ question: 'What will happen?' })
+    expect(title).toBe(scenario.title)
+  },
+)

@@ -7,7 +7,7 @@ import type { Protocol } from '#core/engine/protocol.ts'
 import { createRunPlan, resolveInitialConfig } from '#core/engine/plan.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { assertKnownCheckIds } from '#runtime/verdicts.ts'
-import { toCustomScenario, createStarterScenario, switchScenarioProtocol } from './new-scenario.ts'
+import { createStarterScenario, switchScenarioProtocol } from './new-scenario.ts'
 import {
   addNetworkLink,
   hasNetworkLink,
@@ -265,12 +265,4 @@ test('removes the delays of a region that has no nodes', () => {
   expect(scenario.network?.regions).toEqual([{ a: 'west', b: 'east', delayMs: [70, 90] }])
   expect(setNodeRegion(scenario, 'n2', '').network?.regions).toBeUndefined()
   expect(removeNode(scenario, 'n1').network?.regions).toBeUndefined()
-})
-
-test('a custom copy of a scenario keeps the title but drops the lesson, stops and cues', () => {
-  for (const scenario of scenarios) {
-    const { title, question, stops, beats, lesson } = toCustomScenario(scenario)
-    expect({ question, stops, beats, lesson }).toEqual({ question: 'What will happen?' })
-    expect(title).toBe(scenario.title)
-  }
 })

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest'
+import { topics } from '#content/course/course.ts'
+import { listTopicItems } from '#content/course/items.ts'
+import type { Activity } from '#content/course/definition.ts'
+import { loadScenario, toScenarioId } from '#content/scenario-registry.ts'
+import { selectedScenarioIds } from '#testing/selection.ts'
+
+const listItems = (activity: Activity) => topics.flatMap((topic) => listTopicItems(topic, activity))
+const listBefore = (ids: readonly string[], id: string) => ids.slice(0, ids.indexOf(id))
+
+test.each(selectedScenarioIds)('%s needs only earlier scenarios, and no optional one if it is required', async (id) => {
+  const required = topics.flatMap(({ watch = [] }) => watch.map(toScenarioId))
+  const taught = listBefore(required.includes(id) ? required : listItems('watch'), id)
+  const { card, subtitle, chapter } = await loadScenario(id)
+  expect(card?.needs.filter((need) => !taught.includes(need))).toEqual([])
+  expect([subtitle, chapter, card?.topics]).toEqual([undefined, undefined, undefined])
+})
