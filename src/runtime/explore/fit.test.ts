@@ -43,6 +43,13 @@ describe('the faults on screen last', () => {
     expect(notGuaranteed).toMatchObject([{ isHeldBack: true, verdict: { check: 'election-terminates' } }])
   })
 
+  test('a cut in one direction blocks only that direction', async () => {
+    const listAfterCut = async (from: string, to: string) =>
+      listOutcomes(await continueRun('chang-roberts-5', [{ atMs: 23, do: 'cut', from, to, oneWay: true }], 23))
+    expect(await listAfterCut('n5', 'n1')).toEqual(['The election never ends'])
+    expect(await listAfterCut('n1', 'n5')).not.toContain('The election never ends')
+  })
+
   test('only what the run repairs later is repaired', async () => {
     const script: Intervention[] = [
       { atMs: 5, do: 'cut', from: 'n5', to: 'n1' },

@@ -21,7 +21,7 @@ test.each([
   ['a scenario file', added, added],
   ['a deleted pause point of a file', added, { ...added, stops: [] }],
   ['a lesson', withLesson, withLesson],
-])('only the full link has the note of %s', { tags: 'slow' }, (_name, origin, scenario) => {
+])('only the full link has the note of %s', (_name, origin, scenario) => {
   const run = { origin, scenario, isPreset: origin === preset, ...fingerprint }
   const link = createShareLink(run, protocol)
   const fullLink = createShareLink(run, protocol, { keepsNotes: true })

@@ -142,3 +142,11 @@ test('the size counts each counter entry, add, tombstone and register', () => {
   ])
   expect(states.map(countEntries)).toEqual([5, 0, 0])
 })
+
+test('registers with equal timestamps join to the same value in either order', () => {
+  const states = ['n1', 'n2'].map((entry, value) => ({
+    ...emptyState,
+    registers: { x: { value, op: `op${value}`, at: 5, entry } },
+  }))
+  expect(joinAll(states)).toEqual(joinAll(states.toReversed()))
+})

@@ -21,6 +21,12 @@ describe('replicas-converge', () => {
     expect(getVerdict(run)).toMatchObject({ holds: true, why: 'All 2 running servers store the same data.' })
   })
 
+  it('does not count a paused server as running', () => {
+    const run = runWithLogs(['w1'], ['w1'], [])
+    run.applyEvent(20, 'n3', 'pause', { up: 'paused' })
+    expect(getVerdict(run)).toMatchObject({ holds: true, why: expect.stringContaining('2 running servers') })
+  })
+
   it('reports which server lacks which write', () => {
     const run = runWithLogs(['w1', 'w2'], ['w1'], ['w1', 'w2'])
     run.addOperation({ id: 'w2', value: 2, from: 8, to: 12 })

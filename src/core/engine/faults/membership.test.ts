@@ -179,3 +179,11 @@ describe('role references (`@leader`, `@follower1`)', () => {
     expect(run.node('n3').state.up).toBe('down')
   })
 })
+
+test('healing everything does not restart a removed node', () => {
+  const run = runScripted([
+    { atMs: 10, do: 'remove', node: 'n3' },
+    { atMs: 20, do: 'heal', all: true },
+  ])
+  expect(run.events('start').filter(({ isRestart }) => isRestart)).toEqual([])
+})

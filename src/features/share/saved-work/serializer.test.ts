@@ -41,6 +41,13 @@ describe('workspace round trip', () => {
     expect(snapshot((await roundTrip(workspace)).player)).toEqual(snapshot(workspace.player))
   })
 
+  test('preserves speaker notes', async () => {
+    const workspace = await openPresetScenario('F1')
+    const stops = [{ when: 1000, say: 'Look.', note: 'This will be in the exam.' }]
+    workspace.player.annotate({ stops })
+    expect((await roundTrip(workspace)).player.run().plan.scenario.stops).toEqual(stops)
+  })
+
   test('preserves a moment within an instant, so that intervening there does not fork', async () => {
     const workspace = await openPresetScenario('F1')
     for (let step = 0; step < 7; step++) workspace.player.step(1, 'message')

@@ -5,6 +5,7 @@ import { buildDropIntervention } from '../input/interventions.ts'
 import { buildInterventionFromForm } from '../input/actions/menu-action.ts'
 import { getMenuActions } from '../input/actions/target-actions.ts'
 import { getOfferedFaultTools } from '#view-model/scene/offered-tools.ts'
+import { deactivateFaultTool, toggleFaultTool } from './active-tool.ts'
 import {
   interventionForTool,
   canApplyFaultTool,
@@ -112,4 +113,15 @@ test('pauseWithMessageInFlight always stops with a message in flight, even durin
     pauseWithMessageInFlight(player)
     expect(player.world().inFlight, `from ${ms} ms on`).not.toEqual([])
   }
+})
+
+test('playback resumes after a tool, even if the user has switched to another one', () => {
+  const player = createPlayer({ run, at: 0 })
+  player.play()
+  toggleFaultTool(player, 'kill')
+  toggleFaultTool(player, 'cut')
+  expect(player.getState().status).toBe('paused')
+
+  deactivateFaultTool(player)
+  expect(player.getState().status).toBe('playing')
 })
