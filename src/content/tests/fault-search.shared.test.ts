@@ -41,7 +41,8 @@ const rules = protocols.flatMap((protocol) => protocol.rules.map(({ id }) => [pr
 
 /** The steps that a typical laptop simulates before the page stops a search. */
 const PAGE_STEPS = 60 * SIM_STEPS_PER_CPU_SECOND
-const isUpdating = expect.getState().snapshotState.snapshotUpdateState === 'all'
+/** Works only inside a test, because Vitest has no snapshot state while it collects them. */
+const isUpdating = () => expect.getState().snapshotState.snapshotUpdateState === 'all'
 const sandboxPlans = await Promise.all(
   (isFullSearch ? selectedSandboxSlugs : []).map(async (slug) => {
     const scenario = await loadScenario(slug)
@@ -73,7 +74,7 @@ function searchTwoSeeds(
   maxSteps: number,
 ): FaultSearchCounterexample | undefined {
   // Only a counterexample that is recorded has to be the simplest one.
-  const options = { library: scenarios, maxSteps, shouldStop: () => !isUpdating }
+  const options = { library: scenarios, maxSteps, shouldStop: () => !isUpdating() }
   const search = (seed: number) => searchForViolation(request, protocol, { ...options, seed }).found
   return search(0) ?? search(1)
 }
@@ -109,7 +110,7 @@ const STARTING_SCENARIOS: Readonly<Record<string, string>> = { 'no-unclean-elect
 const findRecordedLink = (id: string, rule: string): string | undefined =>
   /(#[\w-]+)\)/.exec(getRows(readFileSync(file, 'utf8')).find(isRowOf(id, rule)) ?? '')?.[1]
 
-const rulesToSearch = rules.filter(([id, rule]) => isFullSearch || (isUpdating && !findRecordedLink(id, rule)))
+const rulesToSearch = rules.filter(([id, rule]) => isFullSearch || !findRecordedLink(id, rule))
 
 test.each(rulesToSearch)('%s: finds a violation without %s', async (_id, rule, protocol) => {
   const { only = {} } = protocol.rules.find(({ id }) => id === rule) ?? {}
@@ -119,7 +120,7 @@ test.each(rulesToSearch)('%s: finds a violation without %s', async (_id, rule, p
   const request = { scenario, underTest: disabledRuleUnderTest(rule) }
   const found = searchTwoSeeds(request, protocol, library, PAGE_STEPS)
   expect(found).toBeDefined()
-  if (found && isUpdating) recordResult(rule, request, protocol, found)
+  if (found && isUpdating()) recordResult(rule, request, protocol, found)
 })
 
 describe.runIf(isFullSearch)('full search', () => {
@@ -175,7 +176,7 @@ test.each(rules)('%s: the recorded counterexample fails only without %s', async 
   expect(getViolations(origin, protocol)).toContain(check)
   expect(getViolations(fixed, protocol)).not.toContain(check)
   const isCurrent = isSameJsonValue(shared, getFingerprint(origin, protocol))
-  if (isUpdating && !isCurrent)
+  if (isUpdating() && !isCurrent)
     writeFileSync(file, readFileSync(file, 'utf8').replace(link, createLink(origin, protocol)))
-  expect(isCurrent || isUpdating, 'the link opens with a notice; run the tests with -u').toBe(true)
+  expect(isCurrent || isUpdating(), 'the link opens with a notice; run the tests with -u').toBe(true)
 })
