@@ -66,8 +66,7 @@ export default defineConfig({
   ...(!isSoak && { grepInvert: /@soak/ }),
   ...journeys,
   fullyParallel: true,
-  // A test that waits for playback can share a core, because the page then only draws fewer frames.
-  workers: Math.min(availableParallelism() + 1, 8),
+  workers: Math.min(availableParallelism(), 8),
   timeout: (isSoak ? 10 : 4) * STEP_TIMEOUT_MS,
   expect: { timeout: STEP_TIMEOUT_MS, toPass: { timeout: STEP_TIMEOUT_MS } },
   webServer: {
