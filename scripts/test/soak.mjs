@@ -213,7 +213,7 @@ const soakSuites = [
   {
     name: 'results of random faults in every sandbox',
     start: (firstSeed) =>
-      runUnitTests(['src/view-model/narration/counterfactual/results/answer.fuzz.shared.test.ts'], {
+      runUnitTests(['src/view-model/results/answer.fuzz.shared.test.ts'], {
         SEEDS: '30',
         FIRST_SEED: `${firstSeed}`,
       }),

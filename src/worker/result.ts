@@ -5,9 +5,9 @@ import { extendedRunBudget } from '#core/engine/run/budget.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
 import { Run } from '#runtime/run.ts'
-import { findFaultAnswer, type FaultAnswer } from '#view-model/narration/counterfactual/results/answer.ts'
-import type { ExplainedEdit } from '#view-model/narration/explained-edit.ts'
-import { tryFault } from '#view-model/narration/counterfactual/results/trial.ts'
+import { findFaultAnswer, type FaultAnswer } from '#view-model/results/answer.ts'
+import type { ExplainedEdit } from '#view-model/results/explained-edit.ts'
+import { tryFault } from '#view-model/results/trial.ts'
 
 const loadProtocolAndRules = (scenario: Scenario) =>
   Promise.all([loadProtocolFor(scenario), loadResultRules(scenario.protocol)])

@@ -9,7 +9,7 @@ import type { UntimedIntervention } from '#runtime/player/player.ts'
 import { createRequestEntries } from '#runtime/tasks/steps.ts'
 import { getTrafficLog } from '#runtime/traffic/log.ts'
 import { getStageCaption } from '#view-model/narration/caption.ts'
-import { SandboxUser } from '#view-model/narration/counterfactual/results/testing/sandbox-faults.ts'
+import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
 
 /** In the sandbox that an outage opens, a user causes its failure with a few actions, and the page names it. */
 

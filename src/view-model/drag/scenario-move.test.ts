@@ -6,7 +6,7 @@ import { describeRunFork } from '#view-model/narration/compare/setup-differences
 import { describeFinding } from '#view-model/narration/counterfactual/text/finding.ts'
 import { endsBeforeHarmShows, findLastEditEffect } from '#view-model/narration/counterfactual/edit-effect.ts'
 import { getRunPairAt } from '#view-model/narration/counterfactual/run-pair.ts'
-import { describeEditWithDuration } from '#view-model/narration/counterfactual/text/user-edit.ts'
+import { describeEditWithDuration } from '#view-model/narration/user-edit.ts'
 import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
 import { getMovableFaults } from './faults.ts'
 import { FaultMove } from './move.ts'

@@ -14,8 +14,8 @@ import {
   narrateSimultaneousEvents,
   toSentence,
 } from '#view-model/scene/text/event-sentences.ts'
-import { getHarmBeyondThreshold, getWritesWithDurability, getImpactMetricAt } from './counterfactual/visible-state.ts'
-import { spellOutSmallCount, describeImpactMetric } from './counterfactual/text/phrases.ts'
+import { getHarmBeyondThreshold, getWritesWithDurability, getImpactMetricAt } from './visible-state.ts'
+import { spellOutSmallCount, describeImpactMetric } from './phrases.ts'
 import {
   formatVerdictTitle,
   isForComparison,

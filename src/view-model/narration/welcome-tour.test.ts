@@ -9,7 +9,7 @@ import { Run } from '#runtime/run.ts'
 import type { UntimedIntervention } from '#runtime/player/player.ts'
 import { metricAt } from '#runtime/verdicts.ts'
 import { isLinkBlocked } from '#view-model/scene/network/link-model.ts'
-import { getLeadershipIntervalsUpTo } from './counterfactual/visible-state.ts'
+import { getLeadershipIntervalsUpTo } from './visible-state.ts'
 import { welcomeTourPartition, getWelcomeTourMessage } from './welcome-tour.ts'
 
 const { scenario, protocol } = Run.create(

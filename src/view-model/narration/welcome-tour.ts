@@ -10,8 +10,8 @@ import { toSentence } from '#view-model/scene/text/event-sentences.ts'
 import type { UntimedIntervention } from '#runtime/player/player.ts'
 import type { Run } from '#runtime/run.ts'
 import { capitalize, plural } from '#lib/format-text.ts'
-import { getWritesWithDurability, getLeadershipIntervalsUpTo } from './counterfactual/visible-state.ts'
-import { spellOutSmallCount } from './counterfactual/text/phrases.ts'
+import { getWritesWithDurability, getLeadershipIntervalsUpTo } from './visible-state.ts'
+import { spellOutSmallCount } from './phrases.ts'
 
 /** The partition that the welcome tour asks the user to draw. It separates S1 and Ana from S2 and S3. */
 export const welcomeTourPartition = {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
 import { getOverallGuaranteeStatus } from '#ui/state/selectors/guarantee-status.ts'
 import { DiagramUser } from '#view-model/drag/testing/diagram-user.ts'
-import { SandboxUser } from '#view-model/narration/counterfactual/results/testing/sandbox-faults.ts'
+import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
 import { findTaskAnswer, getShownAnswer } from './task-progress.ts'
 import { place } from './testing/place-fault.ts'
 

@@ -5,7 +5,7 @@ import { createPlayer, type Player } from '#runtime/player/player.ts'
 import { followAction } from '#runtime/traffic/follow.ts'
 import { followWithTraffic } from '#ui/state/actions/traffic.ts'
 import { useTrafficSetting } from '#ui/state/traffic-setting.ts'
-import { SandboxUser } from '#view-model/narration/counterfactual/results/testing/sandbox-faults.ts'
+import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
 import { findTaskAnswer } from './task-progress.ts'
 
 const getAdded = (player: Player) => getAddedInterventions(player.run().plan)

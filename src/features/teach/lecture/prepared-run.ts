@@ -3,7 +3,7 @@ import { findAuthoredRunIndex } from '#runtime/lecture/slides.ts'
 import type { Player } from '#runtime/player/player.ts'
 import type { Run } from '#runtime/run.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
-import { deriveRunWithoutEdits } from '#features/course/lesson/counterfactual/original-run.ts'
+import { deriveRunWithoutEdits } from '#features/course/lesson/result/original-run.ts'
 
 /** For each player, the run that the lecturer prepared, before any edits made while presenting. */
 const authoredRuns = new WeakMap<Player, Run>()

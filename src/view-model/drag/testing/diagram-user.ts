@@ -1,6 +1,6 @@
 import type { NodeId } from '#core/engine/protocol.ts'
 import type { Player } from '#runtime/player/player.ts'
-import { SandboxUser } from '#view-model/narration/counterfactual/results/testing/sandbox-faults.ts'
+import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
 import { getMessageArrowPixels, getTimeX, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
 import {
   getPreviewDiagram,

@@ -1,7 +1,7 @@
 import { msToMicros } from '#core/engine/protocol.ts'
 import { capitalize } from '#lib/format-text.ts'
 import { formatDuration } from '#view-model/scene/text/durations.ts'
-import { spellOutSmallCount } from '#view-model/narration/counterfactual/text/phrases.ts'
+import { spellOutSmallCount } from '#view-model/narration/phrases.ts'
 import { formatNumber } from '#view-model/narration/metrics.ts'
 import type { CaptionCondition, FigureCaptionRule, FigureCaption } from '../figure/types.ts'
 import type { FigureMetricValue, FigureMetricReader } from '../figure/metrics.ts'

@@ -4,7 +4,7 @@ import type { RunMoment } from '#core/engine/timeline.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
 import type { Run } from '#runtime/run.ts'
 import { getViolatedProperties } from '../verdict-summary.ts'
-import { getHarmBeyondThreshold, getVisibleState, type VisibleState } from './visible-state.ts'
+import { getHarmBeyondThreshold, getVisibleState, type VisibleState } from '../visible-state.ts'
 import {
   findResponseDiff,
   findLatencyDiff,

@@ -4,7 +4,7 @@ import { getInterventionTraits, type Intervention } from '#core/engine/faults/in
 import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
 import type { Run } from '#runtime/run.ts'
-import type { VisibleState } from './visible-state.ts'
+import type { VisibleState } from '../visible-state.ts'
 import type { CounterfactualClaim, NoEffectReason } from './claims.ts'
 import { isNodeLocalEvent } from './divergence.ts'
 import { usesWallClock } from '#core/engine/protocol/clock-use.ts'

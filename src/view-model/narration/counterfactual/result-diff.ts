@@ -3,7 +3,7 @@ import type { Micros } from '#core/engine/protocol.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
 import type { Run } from '#runtime/run.ts'
 import { metricsAt, verdictsAt } from '#runtime/verdicts.ts'
-import { getWritesWithDurability } from './visible-state.ts'
+import { getWritesWithDurability } from '../visible-state.ts'
 import { getRunPairAt } from './run-pair.ts'
 
 /** A value that differs between the displayed run and the run without its last user edit. */

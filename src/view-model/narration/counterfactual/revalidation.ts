@@ -1,6 +1,6 @@
 import type { RunMoment } from '#core/engine/timeline.ts'
 import type { Run } from '#runtime/run.ts'
-import { getVisibleState, type VisibleState } from './visible-state.ts'
+import { getVisibleState, type VisibleState } from '../visible-state.ts'
 import { getResponseClaim } from './comparators/responses.ts'
 import type { CounterfactualClaim, CounterfactualFinding } from './claims.ts'
 import { getStoredDataClaim } from './comparators/replicas.ts'

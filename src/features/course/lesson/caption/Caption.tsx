@@ -12,16 +12,16 @@ import { getCurrentGoal } from '../goal/current-goal.ts'
 import { useIsGoalHintOpen } from '../store.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer, usePlayerState, usePlayerSelector, useSandboxSlug, useWorkspace } from '#ui/state/usePlayer.ts'
-import { findExplainedEdit, type ExplainedEdit, getExplainedPlan } from '#view-model/narration/explained-edit.ts'
+import { findExplainedEdit, type ExplainedEdit, getExplainedPlan } from '#view-model/results/explained-edit.ts'
 import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
 import { CaptionBox, useScrollToCaption } from './CaptionBox.tsx'
 import { ShowFixButton } from '../ShowFixButton.tsx'
 import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
 
-const loadEffectCaptions = () => import('../counterfactual/EditEffectCaption.tsx')
+const loadEffectCaptions = () => import('../result/EditEffectCaption.tsx')
 const EditEffectCaption = lazyComponent(loadEffectCaptions, 'EditEffectCaption')
 const DemoResultCaption = lazyComponent(loadEffectCaptions, 'DemoResultCaption')
-const ResultCaption = lazyComponent(() => import('../counterfactual/ResultCaption.tsx'), 'ResultCaption')
+const ResultCaption = lazyComponent(() => import('../result/ResultCaption.tsx'), 'ResultCaption')
 
 /** The caption at the playhead: the narration or, after a user edit, the effect of that edit. */
 export function Caption() {

@@ -2,7 +2,7 @@ import { plural } from '#lib/format-text.ts'
 import { msToMicros } from '#core/engine/protocol.ts'
 import { formatList, getNodeName } from '#view-model/scene/text/format.ts'
 import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
-import { spellOutSmallCount } from '#view-model/narration/counterfactual/text/phrases.ts'
+import { spellOutSmallCount } from '#view-model/narration/phrases.ts'
 import {
   buildCrashInterventions,
   getCrashCombinations,

@@ -5,7 +5,7 @@ import { getUnansweredQuestions } from '#runtime/player/pause-points.ts'
 import { usePerEditCounterfactuals } from '#ui/timeline/useCounterfactual.ts'
 import { TitledSection } from '#ui/components/TitledSection.tsx'
 import { usePlayerState, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
-import { describeEditWithDuration } from '#view-model/narration/counterfactual/text/user-edit.ts'
+import { describeEditWithDuration } from '#view-model/narration/user-edit.ts'
 import { SeekableEventList } from './SeekableEventList.tsx'
 
 /** With several user edits, shows the effect of each one by comparing with the same run without that edit. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { Player } from '#runtime/player/player.ts'
 import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
 import { hasUserChanges } from '#features/share/saved-work/unsaved-changes.ts'
-import { findAuthoredAndEditedRuns } from '#features/course/lesson/counterfactual/original-run.ts'
+import { findAuthoredAndEditedRuns } from '#features/course/lesson/result/original-run.ts'
 import { isAtLessonEnd } from '#features/course/lesson/lesson-end.ts'
 import {
   haveSameInitialState,

@@ -7,10 +7,10 @@ import { memoizeWeak } from '#lib/memoize.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { getPlacedFault, seekToResult } from '#runtime/player/session.ts'
 import { getQuietPeriodUs } from '#runtime/player/stepping.ts'
-import { findExplainedEdit, getExplainedPlan } from '#view-model/narration/explained-edit.ts'
+import { findExplainedEdit, getExplainedPlan } from '#view-model/results/explained-edit.ts'
 import { enqueueResultJob, getRunKey } from '#ui/state/result-worker.ts'
 import { skipAdHocQuestion } from '#features/course/lesson/ad-hoc-question.ts'
-import { findAnswer } from '#features/course/lesson/counterfactual/useFaultAnswer.ts'
+import { findAnswer } from '#features/course/lesson/result/useFaultAnswer.ts'
 
 /**
  * Reveals an open question's answer, plays the shown run to its result or, during playback, jumps there. Returns false

@@ -2,7 +2,7 @@ import type { CSSProperties } from 'react'
 import { createPortal } from 'react-dom'
 import type { MappedFault } from '#content/sandbox-kit/definition.ts'
 import { resultLabels, type ResultKind } from '#core/engine/protocol/results.ts'
-import type { FaultTrial } from '#view-model/narration/counterfactual/results/trial.ts'
+import type { FaultTrial } from '#view-model/results/trial.ts'
 import type { Point } from '#view-model/scene/layout/geometry.ts'
 import './fault-map.css'
 

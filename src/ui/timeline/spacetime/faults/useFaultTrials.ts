@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useReducer } from 'react'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
-import type { FaultTrial } from '#view-model/narration/counterfactual/results/trial.ts'
+import type { FaultTrial } from '#view-model/results/trial.ts'
 import { callResultWorker, enqueueResultJob, getRunKey } from '#ui/state/result-worker.ts'
 
 /** The caption's answer uses the same worker, and waits for at most this many trials. */

@@ -1,8 +1,8 @@
 import type { RunPlan } from '#core/engine/plan.ts'
 import { verdictsAt } from '#runtime/verdicts.ts'
-import { getHarmBeyondThreshold, type VisibleState } from '../visible-state.ts'
+import { getHarmBeyondThreshold, type VisibleState } from '../../visible-state.ts'
 import type { CounterfactualClaim, CounterfactualFinding, EditEffectKind } from '../claims.ts'
-import { describeImpactMetric } from '../text/phrases.ts'
+import { describeImpactMetric } from '../../phrases.ts'
 import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
 
 /** Compares one aspect of a run with and without a user edit. Returns `undefined` if there is no difference. */

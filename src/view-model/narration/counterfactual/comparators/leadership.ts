@@ -1,7 +1,7 @@
 import { msToMicros, type NodeId } from '#core/engine/protocol.ts'
 import type { LeadershipInterval } from '#core/engine/run/role-history.ts'
 import { getNodeRoleDisplay } from '#view-model/scene/protocol-view-cache.ts'
-import { getLeadershipIntervalsUpTo, type VisibleState } from '../visible-state.ts'
+import { getLeadershipIntervalsUpTo, type VisibleState } from '../../visible-state.ts'
 import type { CounterfactualClaim } from '../claims.ts'
 import { createRunComparator, type RunComparator } from './comparator.ts'
 import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'

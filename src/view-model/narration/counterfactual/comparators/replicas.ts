@@ -1,7 +1,7 @@
 import type { NodeState, Protocol, Value } from '#core/engine/protocol.ts'
 import type { NodeSnapshot } from '#core/engine/world.ts'
 import { getNodeRoleDisplay } from '#view-model/scene/protocol-view-cache.ts'
-import type { VisibleState } from '../visible-state.ts'
+import type { VisibleState } from '../../visible-state.ts'
 import type { CounterfactualClaim } from '../claims.ts'
 import { createRunComparator } from './comparator.ts'
 import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'

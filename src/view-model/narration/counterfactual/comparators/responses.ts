@@ -2,7 +2,7 @@ import { hasSameJsonText, type UserScriptEdit } from '#core/engine/scenario/user
 import { msToMicros, type NodeId } from '#core/engine/protocol.ts'
 import type { OperationRecord } from '#core/engine/world.ts'
 import { sum } from '#lib/lists.ts'
-import type { VisibleState } from '../visible-state.ts'
+import type { VisibleState } from '../../visible-state.ts'
 import type { ClientResponseInClaim, CounterfactualClaim, CounterfactualFinding } from '../claims.ts'
 import { createRunComparator, type RunComparator } from './comparator.ts'
 

@@ -2,7 +2,7 @@ import { findDivergedWrites } from '#core/checkers/durability/write-durability.t
 import type { NodeId } from '#core/engine/protocol.ts'
 import type { OperationRecord } from '#core/engine/world.ts'
 import { getDurabilityStatus, type DurabilityStatus } from '#lib/durability-status.ts'
-import { getWritesWithDurability, type VisibleState } from '../visible-state.ts'
+import { getWritesWithDurability, type VisibleState } from '../../visible-state.ts'
 import type { WriteOutcome, CounterfactualClaim } from '../claims.ts'
 import { createRunComparator } from './comparator.ts'
 

@@ -2,7 +2,7 @@ import type { RunPlan } from '#core/engine/plan.ts'
 import { getNodeName, formatTime } from '#view-model/scene/text/format.ts'
 import { formatDuration } from '#view-model/scene/text/durations.ts'
 import type { CounterfactualClaim, CounterfactualFinding } from '../claims.ts'
-import { spellOutSmallCount } from '../text/phrases.ts'
+import { spellOutSmallCount } from '../../phrases.ts'
 import type { CounterfactualSentences } from '../text/finding.ts'
 
 /** Detects a number at the start of a clause that disagrees with its verb, e.g. `two drones is`. */

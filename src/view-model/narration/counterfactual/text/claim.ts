@@ -18,7 +18,7 @@ import {
   describeClientWrite,
   isLongGuaranteeTitle,
   shortenGuaranteeTitle,
-} from './phrases.ts'
+} from '../../phrases.ts'
 import { getClaimCount } from '../comparators/comparator.ts'
 import { durabilityLabels } from '#lib/durability-status.ts'
 

@@ -3,7 +3,7 @@ import { capitalize } from '#lib/format-text.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
 import type { CounterfactualClaim, CounterfactualFinding } from '../claims.ts'
 import { describeContrast, describeClaim } from './claim.ts'
-import { formatNodeNames } from './phrases.ts'
+import { formatNodeNames } from '../../phrases.ts'
 import { findSameClaim } from '../comparators/comparator.ts'
 
 export interface CounterfactualSentences {

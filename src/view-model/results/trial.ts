@@ -5,7 +5,7 @@ import type { ResultRules } from '#core/engine/protocol/results.ts'
 import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
 import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
 import type { Run } from '#runtime/run.ts'
-import { findExplainedEdit } from '../../explained-edit.ts'
+import { findExplainedEdit } from './explained-edit.ts'
 import { findFaultAnswer, type ShownResult } from './answer.ts'
 import { observeRun } from './observed-run.ts'
 

@@ -6,7 +6,7 @@ import { getEditInterventions } from '#core/engine/scenario/user-edits.ts'
 import { Run } from '#runtime/run.ts'
 import { verdictsAt } from '#runtime/verdicts.ts'
 import { getNodeName, getNodeNameInSentence } from '#view-model/scene/text/format.ts'
-import { describeClientRequest } from '../../text/phrases.ts'
+import { describeClientRequest } from '#view-model/narration/phrases.ts'
 import type { ShownResult } from '../answer.ts'
 import type { SandboxUser } from './sandbox-faults.ts'
 

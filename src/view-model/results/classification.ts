@@ -1,6 +1,6 @@
 import type { ResultKind } from '#core/engine/protocol/results.ts'
-import { SPLIT_BRAIN_CHECKS } from '../../what-can-go-wrong.ts'
-import type { CounterfactualClaim, CounterfactualFinding } from '../claims.ts'
+import { SPLIT_BRAIN_CHECKS } from '#view-model/narration/what-can-go-wrong.ts'
+import type { CounterfactualClaim, CounterfactualFinding } from '#view-model/narration/counterfactual/claims.ts'
 
 /**
  * Names the effect of a fault in a scenario with the word that a sandbox uses. Returns `undefined` if the fault has helped,

@@ -5,7 +5,7 @@ import { runInWorker } from '#ui/browser/workers.ts'
 import { getShownRunSource, type Workspace } from '#ui/state/workspace.ts'
 import { getStageCaption, type StageCaption } from '#view-model/narration/caption.ts'
 import { describeFinding } from '#view-model/narration/counterfactual/text/finding.ts'
-import { describeEditWithDuration } from '#view-model/narration/counterfactual/text/user-edit.ts'
+import { describeEditWithDuration } from '#view-model/narration/user-edit.ts'
 import { buildEffectCaption } from './effect-caption.ts'
 
 /** A pause point makes a demo's faults a part of the authored run. In the returned plan, they are edits again. */

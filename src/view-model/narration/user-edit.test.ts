@@ -5,8 +5,8 @@ import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { createPlayer } from '#runtime/player/player.ts'
 import { Run } from '#runtime/run.ts'
-import { runDefaultScenario } from '../../testing/default-run.ts'
-import { loadLibraryRunForTest, runWithInterventions } from '../../testing/sample-runs.ts'
+import { runDefaultScenario } from './testing/default-run.ts'
+import { loadLibraryRunForTest, runWithInterventions } from './testing/sample-runs.ts'
 import { describeUserEdit, describeEditWithDuration } from './user-edit.ts'
 
 const openPlayer = () => createPlayer({ run: runDefaultScenario(), at: 600_000 })

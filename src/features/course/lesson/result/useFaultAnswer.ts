@@ -7,8 +7,8 @@ import { getPlacedFault } from '#runtime/player/session.ts'
 import { runInWorker } from '#ui/browser/workers.ts'
 import { callResultWorker, enqueueResultJob, getRunKey } from '#ui/state/result-worker.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '#ui/state/usePlayer.ts'
-import type { FaultAnswer } from '#view-model/narration/counterfactual/results/answer.ts'
-import { getExplainedPlan, type ExplainedEdit } from '#view-model/narration/explained-edit.ts'
+import type { FaultAnswer } from '#view-model/results/answer.ts'
+import { getExplainedPlan, type ExplainedEdit } from '#view-model/results/explained-edit.ts'
 
 export const getFaultsKey = memoizeWeak(({ script }: RunPlan) => JSON.stringify(script.filter(isFaultOrRepair)))
 

@@ -14,7 +14,7 @@ import { Run } from '#runtime/run.ts'
 import { followAction, prepareDrop } from '#runtime/traffic/follow.ts'
 import type { TrafficSource } from '#runtime/traffic/requests.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
-import { findExplainedEdit } from '#view-model/narration/explained-edit.ts'
+import { findExplainedEdit } from '#view-model/results/explained-edit.ts'
 import { findFaultAnswer, type FaultAnswer } from '../answer.ts'
 
 /** A user of a sandbox, who acts through the functions that the page calls. */

@@ -5,7 +5,7 @@ import type { RunPlan } from '#core/engine/plan.ts'
 import { formatList, getNodeNameInSentence } from '#view-model/scene/text/format.ts'
 import { formatQuotedRequest, formatOpValue } from '#view-model/scene/text/requests.ts'
 import { fillTemplate, plural } from '#lib/format-text.ts'
-import type { CounterfactualClaim, ClientWriteRef } from '../claims.ts'
+import type { CounterfactualClaim, ClientWriteRef } from './counterfactual/claims.ts'
 
 const NUMBER_WORDS = 'none one two three four five six seven eight nine ten eleven twelve'.split(' ')
 

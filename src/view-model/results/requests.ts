@@ -3,7 +3,7 @@ import type { ComparedResult } from '#core/engine/protocol/results.ts'
 import { getAddedInterventions, hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
 import { wasResponseAwaited, type OperationRecord } from '#core/engine/world.ts'
 import { formatResponseValue, isReadOnlyOp } from '#view-model/scene/text/requests.ts'
-import { describeClientRequest } from '../text/phrases.ts'
+import { describeClientRequest } from '#view-model/narration/phrases.ts'
 import { createResult, getEvidenceTime, type Comparison, type ResultFinder } from './comparison.ts'
 import { getCause, getUndeliveredAfter, type Observation } from './observed-run.ts'
 
