@@ -5,7 +5,12 @@ import type { RunPlan } from '#core/engine/plan.ts'
 import { formatList, getNodeNameInSentence } from '#view-model/scene/text/format.ts'
 import { formatQuotedRequest, formatOpValue } from '#view-model/scene/text/requests.ts'
 import { fillTemplate, plural } from '#lib/format-text.ts'
-import type { CounterfactualClaim, ClientWriteRef } from './counterfactual/claims.ts'
+import { getPropertyName } from './what-can-go-wrong.ts'
+
+interface ClientWrite {
+  readonly client: NodeId
+  readonly op: Op
+}
 
 const NUMBER_WORDS = 'none one two three four five six seven eight nine ten eleven twelve'.split(' ')
 
@@ -25,7 +30,7 @@ export function describeClientRequest(client: NodeId, op: Op, plan: RunPlan): st
   return op.txn ? `${who}’s transaction` : `${who}’s ${formatQuotedRequest(op, plan)}`
 }
 
-export function describeClientWrite({ client, op }: ClientWriteRef, plan: RunPlan): string {
+export function describeClientWrite({ client, op }: ClientWrite, plan: RunPlan): string {
   const name = getNodeNameInSentence(plan, client)
   const opKind = createOpKindLookup(plan.protocol)({ op })
   if (typeof op.value === 'string' && op.value.includes(name)) return `${name}’s write`
@@ -37,7 +42,7 @@ export function describeClientWrite({ client, op }: ClientWriteRef, plan: RunPla
 
 /** Describes a number of writes, e.g. `ten of Ana’s writes` or `no acknowledged write`. */
 export function describeWriteCount(
-  { writes, writer }: Pick<Extract<CounterfactualClaim, { is: 'writes' }>, 'writes' | 'writer'>,
+  { writes, writer }: { readonly writes: readonly ClientWrite[]; readonly writer?: NodeId | undefined },
   plan: RunPlan,
 ): string {
   const count = writes.length
@@ -73,4 +78,4 @@ export const isLongGuaranteeTitle = (title: string): boolean => title.split(' ')
 
 /** Shortens a long title of the form `Name: definition` to its name. */
 export const shortenGuaranteeTitle = (title: string): string =>
-  isLongGuaranteeTitle(title) ? title.replace(/: .*/, '') : title
+  isLongGuaranteeTitle(title) ? getPropertyName({ title }) : title

@@ -1,19 +1,18 @@
 import type { Verdict } from '#core/checkers/verdict.ts'
-import { findDivergedWrites } from '#core/checkers/durability/write-durability.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
 import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
 import { getVisibleState, type VisibleState } from '../visible-state.ts'
-import type { CounterfactualClaim, CounterfactualFinding } from '../counterfactual/claims.ts'
-import { findResponseDiff } from '../counterfactual/comparators/responses.ts'
-import { withCostOrCauseClaims } from '../counterfactual/edit-effect.ts'
-import { findStoredDataDiff, findNodeLabelDiff } from '../counterfactual/comparators/replicas.ts'
-import { findLeaderDiff } from '../counterfactual/comparators/leadership.ts'
-import { describeFinding } from '../counterfactual/text/finding.ts'
-import { findImpactMetricChange, type RunComparator } from '../counterfactual/comparators/comparator.ts'
-import { findLostWritesDiff, getWriteDurabilityClaim } from '../counterfactual/comparators/writes.ts'
 import { shortenGuaranteeTitle } from '../phrases.ts'
+import {
+  describeLeaders,
+  describeResponse,
+  describeRole,
+  describeStakes,
+  describeStoredData,
+  describeWrites,
+  type OutcomeText,
+} from './outcome-sentences.ts'
 import type { Run } from '#runtime/run.ts'
 import { metricsAt, verdictsAt } from '#runtime/verdicts.ts'
 import { getMetricName, formatNumber } from '../metrics.ts'
@@ -38,10 +37,7 @@ export interface RunOutcomeSummary {
   readonly why?: string
 }
 
-type OutcomeText = Pick<RunOutcomeSummary, 'text' | 'cost' | 'isNeutral'> & { readonly isRescue?: boolean }
-
-interface CheckedRun {
-  readonly state: VisibleState
+interface CheckedRun extends VisibleState {
   readonly verdicts: readonly Verdict[]
 }
 
@@ -67,44 +63,20 @@ const withoutRemarks = (verdict: Verdict): Verdict => ({
 })
 
 const checkRun = ({ run, moment }: ComparedRunAtMoment): CheckedRun => ({
-  state: getVisibleState(run, moment),
+  ...getVisibleState(run, moment),
   verdicts: verdictsAt(run, moment).map(withoutRemarks),
 })
 
-const describeWith =
-  (find: RunComparator) =>
-  ({ state }: CheckedRun, other: CheckedRun): OutcomeText | undefined => {
-    const finding = find(state, other.state)
-    return finding && toOutcomeText(finding, state)
-  }
-
-/** If both runs have writes at risk, counting them in only the better run would make that run look worse. */
-const findComparableWritesDiff: RunComparator = (state, other) => {
-  const finding = findLostWritesDiff(state, other)
-  const own = finding?.now[0]
-  const worse = finding?.without[0]
-  if (!finding || own?.is !== 'writes' || own.outcome !== 'atRisk' || worse?.is !== 'writes') return finding
-  if (worse.outcome !== 'lost' && worse.outcome !== 'outOfReach') return finding
-
-  // Diverged replicas lose writes without a further fault, so that risk is always named.
-  const hasDiverged = findDivergedWrites(state.writeStatuses).length > 0
-  const isSharedRisk = getWriteDurabilityClaim('atRisk', other, own.writer).writes.length > 0
-  if (hasDiverged || !isSharedRisk) return finding
-  return { ...finding, now: [getWriteDurabilityClaim(worse.outcome, state, own.writer)] }
-}
-
 /** Ways to describe a difference, in order of importance to users. */
 const describers: readonly ((run: CheckedRun, other: CheckedRun) => OutcomeText | undefined)[] = [
-  describeWith(withCostOrCauseClaims(findImpactMetricChange)),
-  describeWith(withCostOrCauseClaims(findComparableWritesDiff)),
+  describeStakes,
+  describeWrites,
   describeGuarantee,
-  describeWith(findLeaderDiff),
-  describeWith(findResponseDiff),
+  describeLeaders,
+  describeResponse,
   describeMetric,
-  ...[findStoredDataDiff, findNodeLabelDiff].map((find) => (run: CheckedRun, other: CheckedRun) => {
-    const outcome = describeWith(find)(run, other)
-    return outcome && ({ ...outcome, isNeutral: true } as const)
-  }),
+  describeStoredData,
+  describeRole,
   nameGuarantee,
 ]
 
@@ -118,7 +90,7 @@ function toSummary({ isRescue = false, ...text }: OutcomeText, run: CheckedRun, 
     ...text,
     tone: isWorse ? 'broken' : isBetter ? 'kept' : 'plain',
     broken: violated.map(formatVerdictTitle),
-    ...(why !== undefined && isShort(why) && { why: humanizeIdsAndTimes(why, run.state.run.plan) }),
+    ...(why !== undefined && isShort(why) && { why: humanizeIdsAndTimes(why, run.run.plan) }),
   }
 }
 
@@ -126,39 +98,6 @@ const getViolations = ({ verdicts }: CheckedRun): readonly Verdict[] => verdicts
 
 const hasOtherViolation = (violations: readonly Verdict[], known: readonly Verdict[]): boolean =>
   violations.some(({ check }) => known.every((verdict) => verdict.check !== check))
-
-function toOutcomeText({ effect, now }: CounterfactualFinding, state: VisibleState): OutcomeText | undefined {
-  const { plan } = state.run
-  // Omit takeovers and crashed servers, which are visible on the stage.
-  const first = now.find(({ is }) => is !== 'takesOver')
-  const claim = first?.is === 'writes' ? { ...first, on: [] } : first
-  const costClaim = now.find((other) => other.is === 'successCount')
-  if (!claim) return undefined
-  const isOver = state.moment.at >= plan.endsAt
-  return {
-    text: describeFinding({ effect: 'nothing', now: [claim], without: [] }, plan, isOver).now,
-    ...(costClaim && { cost: describeFewerSuccesses(costClaim, plan, isOver) }),
-    isRescue: effect === 'prevented',
-  }
-}
-
-function describeFewerSuccesses(
-  { client, count, shortfall }: Extract<CounterfactualClaim, { is: 'successCount' }>,
-  plan: RunPlan,
-  isOver: boolean,
-): string {
-  const other = count > 2 ? String(count + shortfall) : describeTimes(count + shortfall)
-  if (client === undefined) {
-    return count === 0
-      ? `No client gets an OK. In the other run, clients get an OK ${other}.`
-      : `Clients get an OK ${describeTimes(count)} instead of ${other}.`
-  }
-  const name = getNodeName(plan, client)
-  if (count > 0) return `${name} gets an OK ${describeTimes(count)} instead of ${other}.`
-  return `${name} ${isOver ? 'never gets an OK' : 'has no OK yet'}. In the other run, ${name} gets an OK ${other}.`
-}
-
-const describeTimes = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
 
 /** The most words that an explanation may have and still be readable during playback. */
 const MAX_WORDS = 16
@@ -176,7 +115,7 @@ const listChangedGuarantees = (run: CheckedRun, other: CheckedRun) =>
 function describeGuarantee(run: CheckedRun, other: CheckedRun): OutcomeText | undefined {
   const changed = listChangedGuarantees(run, other).find(({ why }) => isShort(why))
   if (!changed) return undefined
-  return { text: changed.holds ? `${changed.name} holds.` : humanizeIdsAndTimes(changed.why, run.state.run.plan) }
+  return { text: changed.holds ? `${changed.name} holds.` : humanizeIdsAndTimes(changed.why, run.run.plan) }
 }
 
 /** Names such a guarantee without its reason, for runs that differ in nothing else. */
@@ -186,10 +125,10 @@ function nameGuarantee(run: CheckedRun, other: CheckedRun): OutcomeText | undefi
 }
 
 /** Describes a metric that both scenarios check and whose values differ. Skips the metric for the fix's cost. */
-function describeMetric({ state }: CheckedRun, other: CheckedRun): OutcomeText | undefined {
-  const [values, otherValues] = [state, other.state].map(({ run, moment }) => metricsAt(run, moment))
-  const [names, others] = [state, other.state].map(({ run }) => getExpectedMetrics(run.plan))
-  const costIds = [state, other.state].flatMap(({ run }) => getCostMetrics(run.plan))
+function describeMetric(state: CheckedRun, other: CheckedRun): OutcomeText | undefined {
+  const [values, otherValues] = [state, other].map(({ run, moment }) => metricsAt(run, moment))
+  const [names, others] = [state, other].map(({ run }) => getExpectedMetrics(run.plan))
+  const costIds = [state, other].flatMap(({ run }) => getCostMetrics(run.plan))
   const name = names?.find((id) => others?.includes(id) && !costIds.includes(id) && values?.[id] !== otherValues?.[id])
   const value = values?.[name ?? ''] ?? null
   if (name === undefined || value === null || typeof otherValues?.[name] !== 'number') return undefined
