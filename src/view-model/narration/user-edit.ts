@@ -36,8 +36,10 @@ export function describeEditWithDuration(
     ? `Action in this run${time}: ${describeInterventionGroup(getEditInterventions(edit), run.plan)}.`
     : describeUserEdit(edit, run.plan, moment.at)
   if (edit.replaced && isSkipped(run, edit, moment)) return `${text} At that time it does not apply.`
-  if (isMove(edit))
-    return !isFromLink && followsLastRequest(run, edit, moment) ? `${text.slice(0, -1)}, after the last request.` : text
+  if (isMove(edit)) {
+    const isLate = !isFromLink && !edit.isRemoved && followsLastRequest(run, edit, moment)
+    return isLate ? `${describeMove(edit, run.plan)}, after the last request.` : text
+  }
 
   const end = getEditEndTime(run, edit, moment)
   return end === undefined ? text : `${text} That lasted until ${formatTime(end, run.plan)}.`
@@ -63,7 +65,7 @@ export function describeUserEdit(
 ): string {
   const { intervention, isRemoved } = edit
   if (isRemoved) return `Removed: ${describeInterventionGroup(getEditInterventions(edit), plan)}.`
-  if (isMove(edit)) return describeMove(edit, plan)
+  if (isMove(edit)) return `${describeMove(edit, plan)}.`
 
   const name = (id: string) => getNodeNameInSentence(plan, id)
   const generic = () => `Your action: ${describeIntervention(intervention, plan)}.`
@@ -123,7 +125,7 @@ function describeMove(edit: UserScriptEdit, plan: RunPlan): string {
   const entries = getEditInterventions(edit)
   const name = entries.every((entry) => entry.do === edit.intervention.do) && SHORT_NAMES[edit.intervention.do]
   const subject = name || `“${describeInterventionGroup(entries, plan)}”`
-  return `You moved ${subject} to ${formatTime(msToMicros(edit.intervention.atMs), plan)}.`
+  return `You moved ${subject} to ${formatTime(msToMicros(edit.intervention.atMs), plan)}`
 }
 
 const SHORT_NAMES: Partial<Record<Intervention['do'], string>> = { partition: 'the partition', heal: 'the heal' }
