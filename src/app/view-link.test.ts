@@ -79,6 +79,24 @@ test('a link keeps a compared fork, and its name counts as third-party text', as
   expect(received.shareLinkHasCustomText).toBe(true)
 })
 
+test.each([
+  { kind: 'original', title: undefined },
+  { kind: undefined, title: 'Original' },
+] as const)('a link that marks both runs with %j labels only the unedited run as the original', async (mark) => {
+  const sent = await openPresetScenario('E3')
+  const link = await share(sent)
+  sent.player.intervene({ do: 'crash', node: 'n2' })
+  const label = { ...mark, index: 0, name: undefined }
+  const comparison = { link: await share(sent), shown: label, other: { ...label, index: 1 }, forkedAt: undefined }
+
+  const received = await openLinkedWorkspace(addLinkView(link, { comparison }))
+  const resent = await openLinkedWorkspace(await share(received))
+  for (const { player } of [received, resent]) {
+    expect(player.getState().runs.map(getRunLabel)).toEqual(['Original', 'Run B'])
+    expect(player.getState().runs[0]?.isOriginal).toBe(true)
+  }
+})
+
 test('ignores an unknown node, and rejects an invalid second run', async () => {
   const link = await share(await openPresetScenario('E3'))
   showLinkedView(await openLinkedWorkspace(addLinkView(link, { node: 'n99' })))

@@ -2,12 +2,10 @@
 import { toXmlSafeText } from '#core/engine/primitives/xml-safe-text.ts'
 import type { RunListEntry } from '#runtime/player/run-list.ts'
 import { MAX_RUN_LABEL_CHARS, type ComparedRunLabel, type LinkComparison } from '#runtime/link/codec/view.ts'
-import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { COPY_LINK_AGAIN_HINT, ShareLinkError } from '#runtime/link/error.ts'
 
 /** Most comparisons show a fix, so a link leaves out this title. */
 const FIX_TITLE = 'with the fix'
-const ORIGINAL_TITLE = 'Original'
 
 /** Describes the comparison of the runs at the indexes `shown` and `other`. `link` opens the other run. */
 export function toLinkComparison(
@@ -23,11 +21,11 @@ export function toLinkComparison(
 }
 
 function toLabel(runs: readonly RunListEntry[], index: number): ComparedRunLabel {
-  const { kind, title, name } = runs[index] as RunListEntry
-  const hasUsualTitle = kind === 'fix' && title === FIX_TITLE
+  const { kind, title, name, isOriginal } = runs[index] as RunListEntry
+  const hasUsualTitle = isOriginal || (kind === 'fix' && title === FIX_TITLE)
   return {
     index,
-    kind,
+    kind: isOriginal ? 'original' : kind,
     title: hasUsualTitle ? undefined : title?.slice(0, MAX_RUN_LABEL_CHARS),
     name: name === '' ? undefined : name.slice(0, MAX_RUN_LABEL_CHARS),
   }
@@ -60,18 +58,17 @@ function withLabel(entry: RunListEntry, label: ComparedRunLabel): RunListEntry {
   return {
     ...entry,
     name: toXmlSafeText(name),
-    ...(kind && { kind }),
-    ...(title !== undefined && { title: toXmlSafeText(title), isOriginal: title === ORIGINAL_TITLE }),
+    ...(kind === 'original' ? { isOriginal: true } : kind && { kind }),
+    ...(title !== undefined && { title: toXmlSafeText(title) }),
   }
 }
 
 /** Returns true if a run has a name, or a title that Faultline would not give it. The sender may have written those. */
-export function hasCustomRunLabel({ name, title, kind, run, source }: RunListEntry): boolean {
+export function hasCustomRunLabel({ name, title, kind, source }: RunListEntry): boolean {
   if (name !== '' || !source) return true
 
   const isFix = source.variant === 'fixed'
   if (kind === 'fix' && !isFix) return true
   if (title === FIX_TITLE) return !isFix
-  if (title === ORIGINAL_TITLE) return !isUneditedRun(run.plan)
   return title !== undefined && title !== source.origin.variants?.find(({ id }) => id === source.variant)?.title
 }

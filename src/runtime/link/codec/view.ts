@@ -9,7 +9,7 @@ const CHOICES = {
   logs: ['closed', 'clock', 'request', 'cause'],
   timeline: ['lanes', 'calls', 'messages', 'charts'],
   tab: ['algorithm', 'state', 'evidence', 'node', 'script', 'traitor'],
-  kind: ['fix', 'attempt', 'solution'],
+  kind: ['fix', 'attempt', 'solution', 'original'],
 } as const
 
 type Choice<Name extends keyof typeof CHOICES> = (typeof CHOICES)[Name][number] | undefined
@@ -80,10 +80,13 @@ function codeRunLabel(fields: FieldCoder, label?: ComparedRunLabel): ComparedRun
     return text
   }
 
-  return {
+  const coded = {
     index: fields.uint('view.index', label?.index),
     kind: codeChoice(fields, 'kind', label?.kind),
     title: fields.optional('view', label?.title, codeText),
     name: fields.optional('view', label?.name, codeText),
   }
+
+  // Links from before the kind `original` have this title in its place.
+  return coded.title === 'Original' ? { ...coded, kind: 'original', title: undefined } : coded
 }

@@ -28,9 +28,10 @@ export function getComparedRunMoments(player: Player): readonly ComparedRunAtMom
   })
 }
 
-export function getRunLabel({ id, name, title, run }: RunListEntry): string {
+export function getRunLabel({ id, name, title, isOriginal, run }: RunListEntry): string {
   if (name !== '') return name
-  if (title !== undefined) return capitalize(title)
+  // An edited fork of the original run inherits its title.
+  if (title !== undefined && !isOriginal) return capitalize(title)
   return isUneditedRun(run.plan) ? 'Original' : `Run ${id}`
 }
 
