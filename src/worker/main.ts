@@ -5,7 +5,6 @@ import { expose } from 'comlink'
 const services = {
   batch: () => import('./batch.ts'),
   challenge: () => import('./challenge.ts'),
-  counterfactual: () => import('./counterfactual.ts'),
   explore: () => import('./explore.ts'),
   faultSearch: () => import('./fault-search.ts'),
   gif: () => import('./gif.ts'),

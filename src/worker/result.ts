@@ -1,36 +1,59 @@
 import { loadResultRules } from '#content/protocol-displays.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { Micros } from '#core/engine/protocol.ts'
 import { extendedRunBudget } from '#core/engine/run/budget.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
+import type { PausePoint, Scenario } from '#core/engine/scenario/schema.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
 import { Run } from '#runtime/run.ts'
-import { findFaultAnswer, type FaultAnswer } from '#view-model/results/answer.ts'
+import { getLaneDiff } from '#view-model/lanes/lane-diff.ts'
+import { findAnswer } from '#view-model/results/answer.ts'
+import { getEditDiff } from '#view-model/results/edit-diff.ts'
 import type { ExplainedEdit } from '#view-model/results/explained-edit.ts'
 import { tryFault } from '#view-model/results/trial.ts'
 
 const loadProtocolAndRules = (scenario: Scenario) =>
   Promise.all([loadProtocolFor(scenario), loadResultRules(scenario.protocol)])
 
-/** Worker API that finds the result of a fault, which takes several runs. */
+/** The page asks about the same run again as it plays. */
+let last: { readonly key: string; readonly run: Run } | undefined
+
+async function loadRun(scenario: Scenario, authored: Scenario) {
+  const [protocol, rules] = await loadProtocolAndRules(scenario)
+  const key = JSON.stringify([scenario, authored.script])
+  if (last?.key !== key) last = { key, run: Run.create(scenario, protocol, authored, extendedRunBudget) }
+  return { run: last.run, rules }
+}
+
+interface DiffQuery {
+  readonly moment: RunMoment
+  readonly lanesUntil: Micros
+  readonly unanswered: readonly PausePoint[]
+  readonly placedAt: Micros | undefined
+}
+
+/** Worker API that compares a run with the same run without an edit of the user. */
 export const api = {
   /** Loads the code that the scenario's answers need. */
   async load(scenario: Scenario): Promise<void> {
     await loadProtocolAndRules(scenario)
   },
 
-  async findAnswer(scenario: Scenario, authored: Scenario, explained: ExplainedEdit): Promise<FaultAnswer | undefined> {
-    const [protocol, rules] = await loadProtocolAndRules(scenario)
-    const run = Run.create(scenario, protocol, authored, extendedRunBudget)
-    const edits = getUserScriptEdits(run.plan)
-    const edit = edits[explained.index]
-    return edit && findFaultAnswer(run, edit, rules, edits[explained.lastIndex])
+  async findAnswer(scenario: Scenario, authored: Scenario, explained: ExplainedEdit) {
+    const { run, rules } = await loadRun(scenario, authored)
+    return findAnswer(run, explained, rules)
   },
 
   /** Returns how the scenario ends with each of the faults alone. */
   async tryFaults(scenario: Scenario, authored: Scenario, faults: readonly Intervention[]) {
-    const [protocol, rules] = await loadProtocolAndRules(scenario)
-    const run = Run.create(scenario, protocol, authored, extendedRunBudget)
+    const { run, rules } = await loadRun(scenario, authored)
     return faults.map((fault) => tryFault(run, fault, rules))
+  },
+
+  /** Returns the verdicts, metrics and lanes that would differ without the last edit. */
+  async diffEdit(scenario: Scenario, authored: Scenario, { moment, lanesUntil, unanswered, placedAt }: DiffQuery) {
+    const { run } = await loadRun(scenario, authored)
+    run.timeline.advanceTo(lanesUntil)
+    return { diff: getEditDiff(run, moment, placedAt), laneDiff: getLaneDiff(run, lanesUntil, unanswered, placedAt) }
   },
 }

@@ -12,7 +12,7 @@ const GRACE_MS = 500
 const IDLE_MS = 60_000
 
 /** The page runs these services itself if a worker cannot be downloaded, so that failure needs no notice. */
-const servicesWithFallback: ReadonlySet<ServiceName> = new Set(['result', 'counterfactual'])
+const servicesWithFallback: ReadonlySet<ServiceName> = new Set(['result'])
 
 export const getWorkerCount = (max = MAX_WORKERS): number => Math.min(navigator.hardwareConcurrency || 1, max)
 

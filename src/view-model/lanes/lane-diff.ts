@@ -1,7 +1,7 @@
 import type { Micros } from '#core/engine/protocol.ts'
 import type { PausePoint } from '#core/engine/scenario/schema.ts'
 import { getEditTime } from '#core/engine/scenario/user-edits.ts'
-import { getRunPairAt } from '#view-model/narration/counterfactual/run-pair.ts'
+import { getRunPairAt } from '#view-model/results/finding/run-pair.ts'
 import { locatePausePoints } from '#runtime/player/pause-points.ts'
 import type { Run } from '#runtime/run.ts'
 import type { ViolationMarker } from './violation-marks.ts'

@@ -1,16 +1,16 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { applyRandomEdits, pickTestScenario } from './counterfactual/testing/edited-runs.ts'
+import { applyRandomEdits, pickTestScenario } from './testing/edited-runs.ts'
 import { describeAppliedEdits } from './counterfactual/testing/run-checks.ts'
-import { RunOracle } from './counterfactual/testing/run-oracle.ts'
-import { lintSentence } from './counterfactual/testing/wording-checks.ts'
+import { RunOracle } from './testing/run-oracle.ts'
+import { lintSentence } from './testing/wording-checks.ts'
 import { Run } from '#runtime/run.ts'
 import type { Micros } from '#core/engine/protocol.ts'
 import { spellOutSmallCount } from './phrases.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
 import { getRunVerdictSummary } from './verdict-summary.ts'
 import { getStageCaption, type StageCaption } from './caption.ts'
-import { libraryTestCases, defineMultiSeedTest } from './counterfactual/testing/fuzz-helpers.ts'
+import { libraryTestCases, defineMultiSeedTest } from './testing/fuzz-helpers.ts'
 import { openShareLinkForTest } from './testing/sample-runs.ts'
 
 /** Returns an error if the caption's number of lost writes differs from the oracle's. */

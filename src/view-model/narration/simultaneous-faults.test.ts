@@ -5,7 +5,7 @@ import { verdictsAt } from '#runtime/verdicts.ts'
 import { describeInterventionGroup } from '#view-model/scene/text/intervention-labels.ts'
 import { getStageCaption } from './caption.ts'
 import { describeUserEdit } from './user-edit.ts'
-import { getRunPairAt } from './counterfactual/run-pair.ts'
+import { getRunPairAt } from '#view-model/results/finding/run-pair.ts'
 import { runDefaultScenario } from './testing/default-run.ts'
 import { momentAtMs, runLibraryScenario, runWithInterventions } from './testing/sample-runs.ts'
 

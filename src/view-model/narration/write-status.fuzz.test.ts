@@ -8,13 +8,13 @@ import { getStageCaption } from './caption.ts'
 import { findEditEffect } from './counterfactual/edit-effect.ts'
 import { spellOutSmallCount, describeClientWrite } from './phrases.ts'
 import { describeFinding } from './counterfactual/text/finding.ts'
-import { applyRandomEdits, pickTestScenario } from './counterfactual/testing/edited-runs.ts'
+import { applyRandomEdits, pickTestScenario } from './testing/edited-runs.ts'
 import { describeAppliedEdits } from './counterfactual/testing/run-checks.ts'
 import { getRunPairForEdit } from './counterfactual/run-pair.ts'
 import { summarizeComparedRuns } from './compare/outcomes.ts'
 import { durabilityLabels } from '#lib/durability-status.ts'
 import { getOperationTableRows } from './operation-rows.ts'
-import { libraryTestCases, defineMultiSeedTest } from './counterfactual/testing/fuzz-helpers.ts'
+import { libraryTestCases, defineMultiSeedTest } from './testing/fuzz-helpers.ts'
 
 /** Scenarios without an impact metric are about acknowledged writes. */
 const cases = libraryTestCases.filter(([first]) => first?.origin.stakes === undefined)

@@ -1,140 +1,191 @@
-import { isFault, isRepair, type Intervention } from '#core/engine/faults/interventions.ts'
+import { isFault, isFaultOrRepair, type Intervention } from '#core/engine/faults/interventions.ts'
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
-import { resultLabels, type Result, type ResultRules } from '#core/engine/protocol/results.ts'
+import type { ResultKind, ResultRules } from '#core/engine/protocol/results.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
-import { getEditInterventions, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
-import { findSmallestSubset } from '#lib/smallest-subset.ts'
+import { getUserScriptEdits, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
 import type { Run } from '#runtime/run.ts'
-import { humanizeIdsAndTimes, toSentence } from '#view-model/scene/text/event-sentences.ts'
-import { formatList, formatTime } from '#view-model/scene/text/format.ts'
-import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
-import { createComparison, getUserActions, stopAfter, withoutEntries, type Comparison } from './comparison.ts'
-import { withDelayRemark } from './delay.ts'
+import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
+import type { ExplainedEdit } from './explained-edit.ts'
+import { explain, findResults, isSameResult, type FoundResult } from './explanation.ts'
+import { findBlame } from './finding/blame.ts'
+import { compareWithoutFaults, createComparison, getOwnedActions, stopAfter } from './finding/comparison.ts'
+import { findNoOp, findUnchanged } from './finding/unchanged.ts'
 import { withRepairedFault } from './repair.ts'
-import { findUnrelatedViolation } from './safety.ts'
-import { findResults, formatResult, MILD_KINDS, selectResults, type FoundResult } from './selection.ts'
-import { describeWaiting, findFirstEffectTime, findNoOp } from './waiting.ts'
-
-/** A result as the page shows it. `text` is a whole sentence that begins with the result's name. */
-export type ShownResult = Required<Result>
-
-export interface FaultAnswer {
-  /** The results in the order in which they show. Each replaces the previous one, and the first is at the fault. */
-  readonly results: readonly ShownResult[]
-  /** A smallest set of the user's faults that gives the last result. Empty if there is only one fault, or no harm. */
-  readonly blamed: readonly Intervention[]
-  /** The end of the observed time. After it, the last result may no longer describe the run. */
-  readonly until: Micros
-}
+import { endWithScenario } from './scenario-end.ts'
+import { selectResults } from './selection.ts'
+import { UNSAFE_KINDS, type FaultAnswer, type ShownResult } from './shown-result.ts'
+import { createContext, type Context } from './wording/context.ts'
+import { withDelayRemark } from './wording/delay.ts'
+import { describeFinding } from './wording/reasons.ts'
+import {
+  askQuestion,
+  describeBlame,
+  describeDrift,
+  describeLasting,
+  describeOwnResult,
+  describeRulesOff,
+  formatResult,
+  joinSentences,
+  LASTING_STATES,
+} from './wording/remarks.ts'
 
 /**
- * Returns what a fault or a repair of the user causes, by comparing the run with the same run without the user's faults.
- * Returns `undefined` if there is no such run. Simulates up to two minutes of playback beyond the last request. The
- * user's faults after `lastEdit` are left out.
+ * Returns what an edit of the user causes, by comparing the run with the same run without that edit. Returns `undefined`
+ * if there is no such run. The user's faults after the edit at `lastIndex` are left out. See `docs/results.md`.
  */
-export function findFaultAnswer(
+export function findAnswer(
   run: Run,
-  edit: UserScriptEdit,
+  { index, lastIndex }: ExplainedEdit,
   rules: ResultRules | undefined,
-  lastEdit: UserScriptEdit = edit,
 ): FaultAnswer | undefined {
   return ignoreScenarioError(() => {
-    const action = getEditInterventions(edit).at(-1) ?? edit.intervention
-    const comparison = createComparison(stopAfter(run, lastEdit.intervention), action, rules)
-    const until = comparison.run.to
-    const noOp = findNoOp(edit, comparison)
-    if (noOp) return { results: [toShownResult(noOp, comparison)], blamed: [], until }
+    const { plan } = run
+    const isScenario = !isEndlessRun(plan)
+    // A scenario is observed as a sandbox would be, so that its end changes no result.
+    const endless = isScenario ? run.derive({ ...plan.scenario, sandbox: 'custom' }, plan.authored) : run
+    const edits = getUserScriptEdits(endless.plan)
+    const edit = edits[index]
+    if (!edit) return undefined
 
-    const own = selectResults(findResults(comparison), comparison)
-    const caused = comparison.isRepair ? withRepairedFault(own, comparison) : withDelayRemark(own, comparison)
-    // “Tolerated” would hide a violation that has another cause.
-    const unrelated = caused.every(({ kind }) => MILD_KINDS.has(kind)) ? findUnrelatedViolation(comparison) : undefined
-    const found = unrelated ? [unrelated] : caused
-    const waiting = showWaiting(found[0], comparison)
-    const last = found.at(-1)
-    const blamed = last && !unrelated ? blame(last, comparison) : []
-    const explained = found.map((result) =>
-      result === last && !unrelated
-        ? withBlame(withClockRemark(result, blamed, comparison), blamed, comparison)
-        : result,
-    )
-    const results = [...waiting, ...explained.map((result) => toShownResult(result, comparison))]
-    return { results, blamed, until }
+    const lastMs = Math.max(...edits.slice(0, lastIndex + 1).map(({ intervention }) => intervention.atMs))
+    const comparison = createComparison(stopAfter(endless, lastMs), edit, rules, isScenario ? plan.endsAt : 0)
+    const context = createContext(comparison)
+    const results = withQuestion(findHeadlines(edit, context), context).map((result) => toShownResult(result, context))
+
+    const answer = { results, until: context.run.to, isCutShort: false }
+    return isScenario
+      ? endWithScenario(answer, stopAfter(run, lastMs), getUserScriptEdits(plan)[index] ?? edit)
+      : answer
   })
 }
 
-/** Returns the sentences before the `first` result. Once the figure shows an effect, they no longer deny one. */
-function showWaiting(first: Result | undefined, comparison: Comparison): readonly ShownResult[] {
-  const effectAt = findFirstEffectTime(comparison)
-  const stages = describeWaiting(first, comparison)
-  const times = [...new Set([...stages.map(({ at }) => at), effectAt])].toSorted((a, b) => a - b)
-
-  return times.flatMap((at) => {
-    const stage = stages.findLast((candidate) => candidate.at <= at)
-    if (!stage || at >= (first?.at ?? Infinity)) return []
-    const shown = toShownResult({ ...stage, at }, comparison)
-    return at < effectAt
-      ? shown
-      : { ...shown, text: shown.text.replace(resultLabels['no-effect-yet'], 'No result yet') }
-  })
+interface Headline extends FoundResult {
+  /** The time of the result, if `at` is that of a later second line. */
+  readonly since?: Micros
+  readonly faults?: readonly Intervention[] | undefined
 }
 
-function toShownResult(result: Result, { plan }: Comparison): ShownResult {
-  const { kind, at, detail = '' } = result
-  const text = humanizeIdsAndTimes(formatResult(result), plan)
-  return { kind, at, text, detail: detail === '' ? '' : toSentence(humanizeIdsAndTimes(detail, plan)) }
+/** Returns the results of the edit itself. Other harm takes the second line, unless it is a new failure of safety. */
+function findHeadlines(edit: UserScriptEdit, context: Context): readonly Headline[] {
+  const found = findResults(context)
+  const own = findOwnResults(edit, found, context)
+  const ownFailures = own.filter(({ kind }) => UNSAFE_KINDS.has(kind))
+
+  const isNewFailure = ({ kind, at, isAnyway }: FoundResult) => isAnyway && UNSAFE_KINDS.has(kind) && at > context.from
+  const otherFailures = selectResults(found.filter(isNewFailure), context)
+    .filter(({ at }) => at < (ownFailures[0]?.at ?? Infinity))
+    .map((failure) => ({ ...failure, detail: '' }))
+  const [first] = otherFailures
+  const blame = (result: Headline) => withBlame(result, context)
+  if (!first) return withLastingHarm(own, found, context).map(blame)
+
+  const headlines = [...own.filter(({ at }) => at < first.at), ...otherFailures, ...ownFailures].map(blame)
+  const hidden = ownFailures.length === 0 && !context.isOtherEdit ? own.at(-1) : undefined
+  return hidden ? withSecondLine(headlines, describeOwnResult(hidden, context), hidden.at) : headlines
 }
 
-/** Each further fault doubles the number of runs to try. */
-const MAX_BLAMED_FAULTS = 12
+function findOwnResults(edit: UserScriptEdit, found: readonly FoundResult[], context: Context): readonly FoundResult[] {
+  const noOp = findNoOp(edit, context)
+  if (noOp) return [describeFinding(noOp, context)]
 
-/** Returns a smallest set of the user's faults with which the run still has `result`. Repairs stay in every run. */
-function blame(result: FoundResult, { run: { run }, action, rules }: Comparison): readonly Intervention[] {
-  const faults = getUserActions(run.plan).filter(isFault)
-  if (MILD_KINDS.has(result.kind) || faults.length < 2 || faults.length > MAX_BLAMED_FAULTS) return []
-
-  const isEnough = (kept: readonly Intervention[]) => {
-    const others = faults.filter((fault) => !kept.includes(fault))
-    const found = ignoreScenarioError(() => findResults(createComparison(withoutEntries(run, others), action, rules)))
-    return found?.some((other) => isSameResult(other, result)) ?? false
+  const selected = selectResults(
+    found.filter(({ isAnyway }) => !isAnyway),
+    context,
+  )
+  const results = context.isRepair ? withRepairedFault(selected, context) : withDelayRemark(selected, context)
+  const last = results.at(-1)
+  if (!last) {
+    // The narration tells what becomes of a request that the user has added.
+    if (edit.intervention.do === 'op') return []
+    const unchanged = findUnchanged(context)
+    return [explain(unchanged, context) ?? describeFinding(unchanged, context)]
   }
-  const smallest = findSmallestSubset(faults, isEnough)
-  const [only] = smallest
-  if (!only || smallest.length > 1 || only === action || isRepair(action)) return smallest
 
-  // On its own, another fault may have a worse result, which the comparison from the time of `action` cannot see.
-  const others = faults.filter((fault) => fault !== only)
-  const alone = createComparison(withoutEntries(run, others), only, rules)
-  return selectResults(findResults(alone), alone).at(-1)?.kind === result.kind ? smallest : []
+  const drift = last.kind === 'tolerated' || last.kind === 'unchanged' ? undefined : describeDrift(context)
+  return results.with(-1, { ...last, detail: joinSentences(drift, last.detail) })
 }
 
-/** Another request may be blocked in the other run, but another lost write is another result. */
-const isSameResult = (a: FoundResult, b: FoundResult): boolean =>
-  a.kind === b.kind && a.check === b.check && (a.kind !== 'lost-write' || a.request?.op.id === b.request?.op.id)
+/** Harm that shows more than this many seconds of playback after a result is not mentioned with it. */
+const MAX_SECOND_LINE_SECONDS = 15
 
-function withBlame(result: Result, blamed: readonly Intervention[], comparison: Comparison): Result {
-  if (blamed.length === 0) return result
-  const detail = [describeBlame(result, blamed, comparison), result.detail && toSentence(result.detail)]
-  return { ...result, detail: detail.filter(Boolean).join(' ') }
+/** Adds the harm of other faults that still lasts, such as a client that was already blocked. */
+function withLastingHarm(own: readonly FoundResult[], found: readonly FoundResult[], context: Context) {
+  if (own.some(({ kind }) => UNSAFE_KINDS.has(kind))) return own
+
+  const withoutFaults = compareWithoutFaults(context)
+  const candidates = withoutFaults ? findResults(createContext(withoutFaults)) : found
+  const isOwn = (result: FoundResult) => found.some((other) => !other.isAnyway && isSameResult(other, result))
+  const lasting = candidates.filter(
+    (result) => result.kind in LASTING_STATES && result.duration === undefined && !isOwn(result),
+  )
+  const hasEnded = candidates.some(({ duration }) => duration !== undefined)
+  const harm = selectResults(
+    lasting.filter(({ kind }) => kind !== 'split-brain' || !hasEnded),
+    context,
+  ).at(-1)
+  const latest = (own.at(-1)?.at ?? 0) + MAX_SECOND_LINE_SECONDS * context.second
+  if (!harm || harm.at > latest || own.some((result) => isSameResult(result, harm))) return own
+
+  return withSecondLine(own, describeLasting(harm, !harm.isAnyway), harm.at)
 }
 
-function describeBlame({ kind }: Result, blamed: readonly Intervention[], { action, plan }: Comparison): string {
-  const labels = blamed.map((fault) => {
-    const label = `“${describeIntervention(fault, plan)}”`
-    return 'sentAtMs' in fault ? label : `${label} at ${formatTime(msToMicros(fault.atMs), plan)}`
-  })
-  const name = `the result “${resultLabels[kind].toLowerCase()}”`
-  if (blamed.length > 1) return `No fewer faults give this result: ${formatList(labels)}.`
-  return `${blamed[0] === action ? 'This fault' : labels[0]} alone would also give ${name}.`
+/** Adds a sentence to the last result, from the time `at` on. */
+function withSecondLine(results: readonly Headline[], sentence: string, at: Micros): readonly Headline[] {
+  const last = results.at(-1)
+  if (!last) return results
+
+  const extended = { ...last, detail: joinSentences(last.detail, sentence) }
+  return at <= last.at ? results.with(-1, extended) : [...results, { ...extended, at, since: last.since ?? last.at }]
 }
 
-/** Says what a wrong clock speed does to timers, if the sentence of a result that it has caused does not name the clock. */
-function withClockRemark(result: Result, blamed: readonly Intervention[], { action, names }: Comparison): Result {
-  const isCause = blamed.length === 0 || blamed.includes(action)
-  if (action.do !== 'drift' || action.driftPpm === 0 || !isCause) return result
-  if (result.kind === 'tolerated' || /clock (runs|made|delayed)|(fast|slow) clock/.test(result.text)) return result
+/** Names the faults that a failure of safety needs, unless that is only the action and the user has no other. */
+function withBlame(result: Headline, context: Context): Headline {
+  const { plan, action } = context
+  if (!result.check || !UNSAFE_KINDS.has(result.kind)) return result
 
-  const [speed, timing] = action.driftPpm > 0 ? ['fast', 'early'] : ['slow', 'late']
-  const remark = `${names(action.node)}’s clock is ${speed}, so its timers fire ${timing}.`
-  return { ...result, detail: result.detail ? `${remark} ${toSentence(result.detail)}` : remark }
+  const isOther = (entry: Intervention) =>
+    isFault(entry) && entry.atMs !== action.atMs && msToMicros(entry.atMs) <= result.at
+  if (!result.isAnyway && !plan.script.some(isOther)) return result
+
+  const faults = findBlame(result, context)
+  const isObvious = faults?.length === 1 && faults[0] === action && !getOwnedActions(plan).some(isOther)
+  return isObvious
+    ? result
+    : { ...result, faults, detail: joinSentences(describeBlame(faults, context), result.detail) }
+}
+
+/** Begins with one steady line, if the first result takes time. */
+function withQuestion(results: readonly Headline[], context: Context): readonly Headline[] {
+  const { from, isOtherEdit } = context
+  if (isOtherEdit || results[0]?.at === from) return results
+  return [{ kind: 'pending', at: from, text: askQuestion(context) }, ...results]
+}
+
+/** These stay true whatever happens next. */
+const FINAL_KINDS: ReadonlySet<ResultKind> = new Set(['lost-write', 'violation'])
+
+function toShownResult(result: Headline, context: Context): ShownResult {
+  const { plan, run, action, isOtherEdit } = context
+  const { kind, at, since = at, nodes = [], request, check, detail = '', isAnyway = false } = result
+  const next = plan.script.find((entry) => isFaultOrRepair(entry) && msToMicros(entry.atMs) > at)
+  const nextAt = next && !FINAL_KINDS.has(kind) ? msToMicros(next.atMs) : Infinity
+
+  return {
+    kind,
+    at,
+    since,
+    until: Math.min(nextAt, run.to),
+    nodes,
+    request: request?.op.id,
+    check,
+    faults: result.faults ?? (isAnyway || isOtherEdit ? [] : [action]),
+    isAnyway,
+    text: humanizeIdsAndTimes(formatResult(result), plan),
+    detail: humanizeIdsAndTimes(joinSentences(detail), plan),
+    contrast: joinSentences(
+      isAnyway && 'It happens anyway, without this change too.',
+      UNSAFE_KINDS.has(kind) && describeRulesOff(context),
+    ),
+  }
 }

@@ -1,15 +1,16 @@
 import { isFault, isFaultOrRepair, type Intervention } from '#core/engine/faults/interventions.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { getUserEditsUpTo } from '#core/engine/scenario/user-edits.ts'
 import type { Run } from '#runtime/run.ts'
 import { createWeakCache, memoizeWeak } from '#lib/memoize.ts'
 
 /** Indexes into the user's edits. */
 export interface ExplainedEdit {
-  /** The fault or repair whose result is shown. */
+  /** The edit whose result is shown. */
   readonly index: number
-  /** The last fault or repair that has happened. */
+  /** The last edit that has happened, and that could have a result. */
   readonly lastIndex: number
 }
 
@@ -28,28 +29,31 @@ function missesItsMessage({ plan, timeline }: Run, fault: Intervention): boolean
 }
 
 /**
- * Returns the edit that a sandbox explains at the time `at`. That is the last fault or repair, unless the user has just
+ * Returns the edit whose result is shown at the time `at`. That is the last fault or repair, unless the user has just
  * put a fault at `placedAt`, and only more faults follow it. The result of those would not show what it has caused.
- * A fault that misses its message is never explained.
+ * A sandbox skips a fault that misses its message. A scenario has stakes, so it also explains its other edits.
  */
 export function findExplainedEdit(run: Run, at: Micros, placedAt?: Micros, plan = run.plan): ExplainedEdit | undefined {
-  const scripted = getUserEditsUpTo(plan, at).flatMap(({ intervention, isRemoved }, index) =>
-    !isRemoved && isFaultOrRepair(intervention) ? { intervention, index } : [],
+  const isScenario = !isEndlessRun(plan)
+  const edits = getUserEditsUpTo(plan, at).map((edit, index) => ({ ...edit, index }))
+  const major = edits.filter(({ intervention, isRemoved }) =>
+    isScenario ? intervention.do !== 'op' : !isRemoved && isFaultOrRepair(intervention),
   )
+  const scripted = isScenario && major.length === 0 ? edits : major
   const actions = scripted.filter(({ intervention }) => !missesItsMessage(run, intervention))
-  const last = actions.at(-1)
+  const last = actions.at(-1) ?? (isScenario ? scripted.at(-1) : undefined)
   if (!last) return undefined
 
   const position = actions.findLastIndex(({ intervention }) => msToMicros(intervention.atMs) === placedAt)
   const hasOnlyFaults = actions.slice(position).every(({ intervention }) => isFault(intervention))
-  const placed = hasOnlyFaults ? actions[position] : undefined
+  const placed = position >= 0 && (hasOnlyFaults || isScenario) ? actions[position] : undefined
   return { index: (placed ?? last).index, lastIndex: (scripted.at(-1) ?? last).index }
 }
 
 /**
- * Returns the plan whose edits a sandbox explains. A pause point makes the faults a part of the authored run, but a demo
- * still has to show their results.
+ * Returns the plan whose edits are explained. A pause point makes the faults a part of the authored run, but a sandbox's
+ * demo still has to show their results.
  */
 export const getExplainedPlan = memoizeWeak((plan: RunPlan): RunPlan =>
-  plan.scenario.stops?.length ? { ...plan, authored: { ...plan.authored, script: [] } } : plan,
+  isEndlessRun(plan) && plan.scenario.stops?.length ? { ...plan, authored: { ...plan.authored, script: [] } } : plan,
 )

@@ -35,6 +35,14 @@ async function describeTools(slug: string): Promise<string> {
   }
 
   for (const node of tools.includes('skew') ? targets : []) blocks.push((await open()).skew(node).describe())
+  // The result of a second fault is about that fault.
+  const first = clients[0] ?? servers[0]
+  const last = servers.at(-1)
+  if (first !== undefined && last !== undefined && first !== last && tools.includes('cut')) {
+    const user = (await open()).cutOff([first]).wait(FAULT_SECONDS)
+    blocks.push(['With an earlier partition:', ...user.act({ do: 'crash', node: last }).describe()])
+  }
+
   return `${[...new Set(blocks.map((lines) => lines.join('\n')))].join('\n\n')}\n`
 }
 

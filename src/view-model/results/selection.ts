@@ -1,77 +1,27 @@
-import { isFault } from '#core/engine/faults/interventions.ts'
-import { resultLabels, type ComparedResult, type Result, type ResultKind } from '#core/engine/protocol/results.ts'
-import { omit } from '#lib/omit.ts'
-import { toSentence } from '#view-model/scene/text/event-sentences.ts'
-import type { Comparison } from './comparison.ts'
-import { findHarmlessResult } from './harmless.ts'
-import { findMilestoneResults } from './milestones.ts'
-import { findRequestResults } from './requests.ts'
-import { findDivergence, findFailover, findLostWrites, findViolations, getVerdict } from './safety.ts'
+import { resultLabels, type ResultKind } from '#core/engine/protocol/results.ts'
+import type { FoundResult } from './explanation.ts'
+import type { Comparison } from './finding/comparison.ts'
+import { getVerdict } from './finding/safety.ts'
+import { MILD_KINDS } from './shown-result.ts'
+import { formatResult } from './wording/remarks.ts'
 
-/** Finds all results of a comparison, and selects those that the page shows. */
-
-/** A result of the comparison has the fields of `ComparedResult`. One that a protocol finds does not. */
-export type FoundResult = Result & Partial<ComparedResult>
-
-const finders = [
-  findLostWrites,
-  findViolations,
-  findFailover,
-  findRequestResults,
-  findMilestoneResults,
-  findDivergence,
-  findHarmlessResult,
-]
-
-/** Returns everything that the comparison and the protocol find, in the protocol's words. */
-export function findResults(comparison: Comparison): readonly FoundResult[] {
-  const { rules, from, delayed } = comparison
-  const found = finders.flatMap((find) => find(comparison))
-  // The reason why something is blocked is in the present tense, so it must be true after the action.
-  const compared = found.map((result) =>
-    result.kind === 'blocked' && result.at < from ? { ...result, at: from } : result,
-  )
-
-  const explained = compared.flatMap((result) => {
-    // If the response itself is delayed, a retry in the meantime is not the reason.
-    if (result.kind === 'delayed' && result.request && result.at === delayed?.at) return result
-    const change = rules?.explain?.(result, comparison)
-    if (change === null) return []
-    if (typeof change === 'string') return { ...result, text: change }
-    // A protocol that names the result also decides how severe it is, whatever the check guarantees.
-    return { ...(change?.kind ? omit(result, 'check') : result), ...change }
-  })
-  // A cause may precede the action.
-  return [...findProtocolResults(comparison), ...explained].map((result) => ({
-    ...result,
-    at: Math.max(result.at, from),
-  }))
-}
-
-/** Returns what the protocol finds, and marks the harm that the opening's own faults do anyway. */
-function findProtocolResults(comparison: Comparison): readonly Result[] {
-  const { rules, healthy } = comparison
-  const found = rules?.find?.(comparison) ?? []
-  if (!healthy.run.plan.script.some(isFault)) return found
-
-  const usual = rules?.find?.({ ...comparison, run: healthy, history: healthy, delayed: undefined }) ?? []
-  return found.map((result) => {
-    const isUsual = usual.some(({ kind, text }) => kind === result.kind && text === result.text)
-    return isUsual && !MILD_KINDS.has(result.kind)
-      ? { ...result, detail: 'The same happens without your faults.' }
-      : result
-  })
-}
+/** Selects the results that the page shows. */
 
 const KINDS = Object.keys(resultLabels) as readonly ResultKind[]
 
-/** These say that nothing worse happens, so they are never shown before another result. */
-export const MILD_KINDS: ReadonlySet<ResultKind> = new Set(['delayed', 'recovered', 'tolerated', 'no-effect-yet'])
 /** These are worth a second sentence beside a result that is not about clients. */
 const CLIENT_KINDS: ReadonlySet<ResultKind> = new Set(['blocked', 'rejected', 'outcome-unknown'])
 
+const isOnlyOffline = ({ kind, isServedWithout }: FoundResult): boolean =>
+  kind === 'unavailable-write' && !isServedWithout
+
 /** Returns a number that is lower for a more severe result. */
-function getRank({ kind, check, at, request, undelivered = [] }: FoundResult, { run, plan }: Comparison): number {
+function getRank(result: FoundResult, { run, plan }: Comparison): number {
+  const { kind, check, at, request, undelivered = [] } = result
+
+  // Until a leader serves without the write, a request that waits for it says more.
+  if (isOnlyOffline(result)) return KINDS.indexOf('diverged') + 0.75
+
   // That a client reaches no server says least about the algorithm.
   const isCutOff =
     kind === 'blocked' &&
@@ -88,12 +38,15 @@ function getRank({ kind, check, at, request, undelivered = [] }: FoundResult, { 
   return KINDS.indexOf(kind) + (isAuxiliary ? 0.5 : 0)
 }
 
-/** Returns the results that the page shows in turn: each is more severe than the one before, or updates it. */
+/**
+ * Returns the results that the page shows in turn: each is more severe than the one before, or updates it.
+ * A mild result is never shown before another one.
+ */
 export function selectResults(found: readonly FoundResult[], comparison: Comparison): readonly FoundResult[] {
   const ranked = found.map((result) => ({ result, rank: getRank(result, comparison) }))
   const worst = Math.min(...ranked.map(({ rank }) => rank))
   const candidates = ranked
-    .filter(({ result, rank }) => rank === worst || !MILD_KINDS.has(result.kind))
+    .filter(({ result, rank }) => rank === worst || !(MILD_KINDS.has(result.kind) || isOnlyOffline(result)))
     .toSorted((a, b) => a.result.at - b.result.at || a.rank - b.rank)
 
   const shown: FoundResult[] = []
@@ -114,5 +67,3 @@ export function selectResults(found: readonly FoundResult[], comparison: Compari
   }
   return shown
 }
-
-export const formatResult = ({ kind, text }: Result): string => toSentence(`${resultLabels[kind]}: ${text}`)

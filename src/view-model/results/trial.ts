@@ -5,9 +5,10 @@ import type { ResultRules } from '#core/engine/protocol/results.ts'
 import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
 import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
 import type { Run } from '#runtime/run.ts'
+import { findAnswer } from './answer.ts'
 import { findExplainedEdit } from './explained-edit.ts'
-import { findFaultAnswer, type ShownResult } from './answer.ts'
-import { observeRun } from './observed-run.ts'
+import { observeRun } from './finding/observed-run.ts'
+import type { ShownResult } from './shown-result.ts'
 
 /** How a run ends with one more fault. */
 export interface FaultTrial {
@@ -20,12 +21,13 @@ export interface FaultTrial {
 export function tryFault(base: Run, fault: Intervention, rules: ResultRules | undefined): FaultTrial | undefined {
   return ignoreScenarioError(() => {
     const run = base.edit([...base.plan.script, fault])
-    const edits = getUserScriptEdits(run.plan)
-    const { index = -1, lastIndex = -1 } = findExplainedEdit(run, Infinity, msToMicros(fault.atMs)) ?? {}
-    const edit = edits[index]
+    const explained = findExplainedEdit(run, Infinity, msToMicros(fault.atMs))
+    if (!explained) return undefined
+
     // The result of a later repair covers the new fault only if it is the one that is repaired.
-    const isOfFault = edit?.intervention.atMs === fault.atMs || edits[index - 1]?.intervention.atMs === fault.atMs
-    const answer = edit && isOfFault ? findFaultAnswer(run, edit, rules, edits[lastIndex]) : undefined
+    const edits = getUserScriptEdits(run.plan)
+    const isOfFault = [explained.index, explained.index - 1].some((i) => edits[i]?.intervention.atMs === fault.atMs)
+    const answer = isOfFault ? findAnswer(run, explained, rules) : undefined
     const result = answer?.results.at(-1)
     if (!answer || !result) return undefined
 

@@ -228,8 +228,8 @@ function explainDisagreement({ fact }: ComparedResult, context: Context): Partia
 }
 
 /** Finds a broadcast that does not happen, because its sender has crashed before it. */
-function findUnsent({ run, healthy, action, names }: Context): Result | undefined {
-  const note = healthy.notes('broadcasts').find(({ node }) => action.do === 'crash' && node === action.node)
+function findUnsent({ run, baseline, action, names }: Context): Result | undefined {
+  const note = baseline.notes('broadcasts').find(({ node }) => action.do === 'crash' && node === action.node)
   if (!note || run.notes('broadcasts').length > 0) return undefined
 
   const text = `no node delivers “${note.values['text']}”, because ${names(note.node)} crashed before it could broadcast it`

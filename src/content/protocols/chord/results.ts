@@ -70,9 +70,9 @@ export const results: ResultRules<State> = {
 
 function explainOtherOwner(
   { fact, request, at }: ComparedResult,
-  { run, healthy, names }: Context,
+  { run, baseline, names }: Context,
 ): string | undefined {
-  const owner = healthy.worldAt(healthy.to).operations.find(({ op }) => op.id === request?.op.id)?.value
+  const owner = baseline.worldAt(baseline.to).operations.find(({ op }) => op.id === request?.op.id)?.value
   if (typeof owner !== 'string') return undefined
   const isSkipped = run.serversAt(at).some((peer) => peer.up === 'up' && !isUnsuspected(peer.context, owner))
   return isSkipped

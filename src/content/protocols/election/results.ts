@@ -194,7 +194,7 @@ function findAgreement(context: Context): Result | undefined {
   const { action } = context
   if (!last && !lost && action.do === 'crash' && context.config.algorithm === 'bully') {
     const text = `no node has noticed that ${names(action.node)} has crashed, because none has sent it a message`
-    return { kind: 'no-effect-yet', at: from, text }
+    return { kind: 'unchanged', at: from, text }
   }
   if (!(last || lost) || running.some((node) => node.context.elected !== winner.context.id)) return undefined
 

@@ -56,7 +56,7 @@ const DECLARATION_NOTES = ['dropped', 'droppedAfterProbe']
 function findDeclaration(context: Context): Result | undefined {
   const { names } = context
   // A node that is declared dead without the user's faults too says less about them.
-  const expected = getPeers(context.healthy.notes(...DECLARATION_NOTES))
+  const expected = getPeers(context.baseline.notes(...DECLARATION_NOTES))
   const notes = getNewNotes(context, ...DECLARATION_NOTES)
   const note = notes.find(({ values }) => !expected.includes(String(values['peer']))) ?? notes[0]
   if (!note) return undefined

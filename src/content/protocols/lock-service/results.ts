@@ -84,7 +84,7 @@ function describeFencing({ node, values }: TraceEventOf<'note'>, { names }: Cont
 
 function findFencedRequest(context: Context): Result | undefined {
   const isExpected = (token: unknown) =>
-    context.healthy.notes('refused').some(({ values }) => values['token'] === token)
+    context.baseline.notes('refused').some(({ values }) => values['token'] === token)
   const note = context.run.notes('refused').find(({ values }) => !isExpected(values['token']))
   if (!note) return undefined
 

@@ -169,7 +169,7 @@ function findCommit(context: Context): Result | undefined {
   if (isClockFault(context)) return { kind: 'tolerated', at, text: CLOCK_USES[config.algorithm] }
 
   const slowLink = describeSlowLink(at, context)
-  const expected = context.healthy.notes('commits').find(({ values }) => values['txn'] === txn)
+  const expected = context.baseline.notes('commits').find(({ values }) => values['txn'] === txn)
   if (slowLink && expected && expected.at < at)
     return { kind: 'delayed', at, text: `${txn} commits later, because it must wait for each lock, and ${slowLink}` }
   return { kind: 'tolerated', at, text: describeToleratedCommit(txn, at, context) }

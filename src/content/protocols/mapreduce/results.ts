@@ -107,7 +107,7 @@ function findFinishedJob(context: Context): Result | undefined {
   if (isClockFault(context)) return { kind: 'tolerated', at, text: CLOCK_USE }
 
   const slowLink = describeSlowLink(at, context)
-  const [expected] = context.healthy.notes('finishes')
+  const [expected] = context.baseline.notes('finishes')
   if (slowLink && expected && expected.at < at)
     return {
       kind: 'delayed',

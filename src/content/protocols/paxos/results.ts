@@ -142,5 +142,5 @@ function followUpRepair({ run, from, names }: Context): readonly Result[] {
       ? `${names(...unaware)} ${plural(unaware.length, 'learns', 'learn')} that only with the next proposal`
       : 'every running server knows it'
   const text = `${String(known.value)} is already chosen, and ${learning}`
-  return [{ kind: 'no-effect-yet', at: from, text }]
+  return [{ kind: 'unchanged', at: from, text }]
 }

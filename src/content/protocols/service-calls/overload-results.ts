@@ -40,7 +40,7 @@ function isBacklogged(at: Micros, context: Context, timeouts = 1): boolean {
 
 /** Finds an overload that lasts. It is a retry storm if the servers are fast enough for the first attempts alone. */
 export function findLastingOverload(context: Context): Result | undefined {
-  const { run, healthy, config, isRepair } = context
+  const { run, baseline, config, isRepair } = context
   const isLasting = keepsFailing(context) && isBacklogged(run.to, context)
   if (!isLasting || run.notes('failsFast').length > 0) return undefined
 
@@ -54,7 +54,7 @@ export function findLastingOverload(context: Context): Result | undefined {
   const calls = getFinalSends('call', context).filter(({ messageId }) => pool.includes(messageId.to))
   const requestCount = countFinalRequests(context)
   const handledCount = getFinalSends('answer', context).filter(({ node }) => pool.includes(node)).length
-  const isUsual = keepsFailing({ ...context, run: healthy })
+  const isUsual = keepsFailing({ ...context, run: baseline })
   const result = {
     kind: 'blocked',
     at: onset.at,
@@ -64,7 +64,7 @@ export function findLastingOverload(context: Context): Result | undefined {
   // The two counts can differ by the calls that are under way.
   if (requestCount + pool.length >= handledCount) {
     // A balancer that has lost its disk may know fewer servers.
-    const total = getPool(context.from, { ...context, run: healthy }).pool.length
+    const total = getPool(context.from, { ...context, run: baseline }).pool.length
     const servers = reachable.length < total ? `with ${reachable.length} of ${total} servers, ` : ''
     return {
       ...result,

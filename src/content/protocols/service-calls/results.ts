@@ -114,9 +114,9 @@ function findOutage(context: Context): Result | undefined {
 }
 
 function findOverload(context: Context): Result | undefined {
-  const { run, healthy, from, config, names } = context
+  const { run, baseline, from, config, names } = context
   const [note] = run.notes('refusedToo')
-  if (!note || healthy.notes('refusedToo').length > 0) return undefined
+  if (!note || baseline.notes('refusedToo').length > 0) return undefined
   // A queue that fills only slowly must not hide the retries until then.
   if (note.at > from + msToMicros(config.callTimeoutMs) && findRetry(context)) return undefined
 

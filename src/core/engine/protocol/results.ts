@@ -10,6 +10,7 @@ export const resultLabels = {
   'lost-write': 'Lost write',
   'split-brain': 'Split brain',
   violation: 'Violation',
+  'unavailable-write': 'Unavailable write',
   failover: 'Failover',
   blocked: 'Blocked',
   rejected: 'Rejected',
@@ -17,10 +18,13 @@ export const resultLabels = {
   'declared-dead': 'Declared dead',
   diverged: 'Diverged',
   'different-result': 'Different result',
+  prevented: 'Prevented',
   delayed: 'Delayed',
   recovered: 'Recovered',
   tolerated: 'Tolerated',
-  'no-effect-yet': 'No effect yet',
+  'same-outcome': 'Same outcome',
+  unchanged: 'Nothing changes',
+  pending: 'No result yet',
 } as const
 
 export type ResultKind = keyof typeof resultLabels
@@ -29,7 +33,12 @@ export type ResultKind = keyof typeof resultLabels
 export interface ResultRules<S = unknown, C = Config> {
   /** The notes that are the algorithm's output, by name. Responses to clients need not be listed. */
   readonly milestones?: Readonly<Record<string, Milestone>>
-  /** Returns what the algorithm uses clocks for. It is the sentence for a skew or drift that is tolerated. */
+  /**
+   * Returns the question that the caption shows until there is a result: `Can a majority still choose a value?` It may
+   * depend on the action and on the servers at that time, but not on requests, which a sandbox adds a moment later.
+   */
+  question?(context: ResultContext<S, C>): string
+  /** Returns what the algorithm uses clocks for. It is the reason for a skew or drift that does no harm. */
   clocks(context: ResultContext<S, C>): string
   /** Returns the results that the comparison of requests, milestones, leaders, replicas and verdicts cannot see. */
   find?(context: ResultContext<S, C>): readonly Result[]
@@ -58,9 +67,13 @@ export interface Result {
   readonly at: Micros
   /**
    * The sentence after the result's name, without a capital or a final period. It must be true from `at` until the next
-   * fault or repair, and tell of nothing that happens after `at`.
+   * fault or repair, and tell of nothing that happens after `at`. For `unchanged`, it follows “because”.
    */
   readonly text: string
+  /** The nodes that it is about: the new leader, the rivals, the client, or those that wait. */
+  readonly nodes?: readonly NodeId[]
+  /** The request that it is about, as it is at the end of the observed time. */
+  readonly request?: OperationRecord
   /** A second, smaller sentence, such as what the algorithm does not guarantee. */
   readonly detail?: string
 }
@@ -69,10 +82,9 @@ export interface Result {
 export interface ComparedResult extends Result {
   /** The event, without the reason: `Ana’s x = 2 gets no response`. */
   readonly fact: string
-  /** The nodes that `fact` is about: the new leader, the rivals, the client, or those that wait for a milestone. */
   readonly nodes: readonly NodeId[]
-  /** The request, as it is at the end of the observed time. */
-  readonly request?: OperationRecord
+  /** For a split brain that is over, how long it lasted. */
+  readonly duration?: Micros
   /** The milestone. If it is missing, this is its event in the run without faults. */
   readonly note?: TraceEventOf<'note'>
   /** The id of the violated check. */
@@ -117,18 +129,21 @@ export interface ObservedRun<S = unknown> {
 }
 
 export interface ResultContext<S = unknown, C = Config> {
-  /** The user's latest fault or repair. Earlier faults may still be in force, so take facts from `run`. */
+  /** The user's latest fault or repair. Other faults may precede or follow it, so take facts from `run`. */
   readonly action: Intervention
   readonly isRepair: boolean
   /** The time of `action`. */
   readonly from: Micros
   readonly config: C
   readonly run: ObservedRun<S>
-  /** The run with the same requests, but without any of the user's faults and repairs. */
-  readonly healthy: ObservedRun<S>
-  /** The run without only the latest action. It is `healthy` if there is no other. */
+  /**
+   * The run to compare with. It has the same requests and the other faults, including those of the scenario, but not
+   * `action`. If that is a repair, it also lacks the fault that was repaired.
+   */
+  readonly baseline: ObservedRun<S>
+  /** The run without only `action`. It is `baseline`, unless `action` is a repair. */
   readonly previous: ObservedRun<S>
-  /** The run from the user's first fault on. Unlike `run`, it has the causes that precede `action`. */
+  /** The run from its first fault on. Unlike `run`, it has the causes that precede `action`. */
   readonly history: ObservedRun<S>
   /** The message that `action` has delayed. */
   readonly delayed: DelayedMessage | undefined

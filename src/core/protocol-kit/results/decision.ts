@@ -40,7 +40,7 @@ export function findDecisionResults<S extends Decider>(
   }: DecisionRules<S>,
   context: Context<S>,
 ): readonly Result[] {
-  const { run, healthy, from, isRepair, names } = context
+  const { run, baseline, from, isRepair, names } = context
 
   const isCorrect = ({ up, byzantine, context: node }: NodeState<S>) =>
     up === 'up' && !byzantine && !node.hasCrashed && mustDecide(node)
@@ -76,17 +76,17 @@ export function findDecisionResults<S extends Decider>(
   const fact = `${subject} ${ids.length > 1 ? 'decide' : 'decides'} ${decision}`
   const text = `${fact}, because ${explainAgreement(correct, at)}`
 
-  const expected = healthy.serversAt(healthy.to).find(isCorrect)
+  const expected = baseline.serversAt(baseline.to).find(isCorrect)
   const usual = (expected && getDecision(expected.context)) ?? decision
   if (usual === decision) return [{ kind: isRepair ? 'recovered' : 'tolerated', at, text }]
-  return [{ kind: 'different-result', at, text, detail: `Without your faults, the decision is ${usual}.` }]
+  return [{ kind: 'different-result', at, text, detail: `Without this fault, the decision is ${usual}.` }]
 }
 
 function describeFinishedRun(agrees: boolean, { from, isRepair }: Context): Result {
   if (!agrees) return { kind: 'diverged', at: from, text: 'the nodes still disagree, because a decision is final' }
 
   const text = 'the correct nodes have already decided, and a decision is final'
-  return { kind: isRepair ? 'no-effect-yet' : 'tolerated', at: from, text }
+  return { kind: isRepair ? 'unchanged' : 'tolerated', at: from, text }
 }
 
 /** Explains a node of a synchronous algorithm that is undecided because of its clock. `clockUse` is the clause of `clocks`. */

@@ -26,9 +26,9 @@ export const findNoteBeforeResult = ({ request, at }: ComparedResult, context: C
   getNotesUntil(at, context, ...names).findLast((note) => note.at >= (request?.calledAt ?? 0))
 
 /** Returns the notes that the run without faults does not have at the same node and time. */
-export function getNewNotes({ run, healthy }: Context, ...names: readonly string[]): readonly Note[] {
+export function getNewNotes({ run, baseline }: Context, ...names: readonly string[]): readonly Note[] {
   const toKey = ({ node, note, at }: Note) => `${node} ${note} ${at}`
-  const expected = new Set(healthy.notes(...names).map(toKey))
+  const expected = new Set(baseline.notes(...names).map(toKey))
   return run.notes(...names).filter((note) => !expected.has(toKey(note)))
 }
 

@@ -5,7 +5,7 @@ import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayerState } from '#ui/state/usePlayer.ts'
 import { useElementSize } from '../pane/useAxisZoom.ts'
-import { useCounterfactualLaneDiff } from '../useCounterfactual.ts'
+import { useLaneDiff } from '../useEditDiff.ts'
 import { msToMicros } from '#core/engine/protocol.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import type { PlaybackLoopInterval } from '#runtime/player/session.ts'
@@ -29,7 +29,7 @@ const ROUND_LABEL_PX = 64
 
 export function TimelineLanes() {
   const { run, lanes: model } = useLanes()
-  const diff = useCounterfactualLaneDiff(run)
+  const diff = useLaneDiff(run)
   const { loop } = usePlayerState()
   const selected = useUiStore(({ selection }) => (selection?.kind === 'node' ? selection.id : undefined))
   const containerRef = useRef<HTMLDivElement>(null)

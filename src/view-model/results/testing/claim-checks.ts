@@ -7,7 +7,7 @@ import { Run } from '#runtime/run.ts'
 import { verdictsAt } from '#runtime/verdicts.ts'
 import { getNodeName, getNodeNameInSentence } from '#view-model/scene/text/format.ts'
 import { describeClientRequest } from '#view-model/narration/phrases.ts'
-import type { ShownResult } from '../answer.ts'
+import type { ShownResult } from '../shown-result.ts'
 import type { SandboxUser } from './sandbox-faults.ts'
 
 /** Checks the sentences of results against a new simulation of the run. Each check returns what is false, if anything. */
@@ -135,7 +135,7 @@ function checkRequests({ kind, at, text }: ShownResult, { run, until }: Evidence
     const requests = says(time, phrase)
     return requests.length === 0 || requests.some(({ outcome }) => outcomes.includes(outcome))
   }
-  if (kind === 'no-effect-yet') return undefined
+  if (kind === 'pending') return undefined
   if (!isBorneOut('succeeds', at, ['ok'])) return 'The request has not succeeded'
   if (!isBorneOut('fails', at, ['failed'])) return 'The request has not failed'
   if (!isBorneOut('times out', at, ['unknown'])) return 'The request has not timed out'

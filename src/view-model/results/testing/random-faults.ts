@@ -26,6 +26,19 @@ export async function* injectRandomFaults(slug: string, seed: number): AsyncGene
   }
 }
 
+/** Opens a scenario, and injects `count` faults with random targets in its first two thirds. Yields after each. */
+export async function* injectScenarioFaults(id: string, seed: number, count = 1): AsyncGenerator<SandboxUser> {
+  const rng = createKeyedRng(seed)
+  const user = await SandboxUser.open(id)
+  const seconds = user.player.run().plan.endsAt / user.toMicros(1)
+
+  for (let i = 0; i < count; i++) {
+    user.wait((seconds * rng.integer(`pause/${i}`, 5, 66)) / 100 / count)
+    if (user.servers.length === 0 || user.player.world().isManual) return
+    yield act(user, rng.scope(i))
+  }
+}
+
 function act(user: SandboxUser, rng: KeyedRng): SandboxUser {
   const { player, servers, clients } = user
   const world = player.world()

@@ -15,9 +15,18 @@ import { followAction, prepareDrop } from '#runtime/traffic/follow.ts'
 import type { TrafficSource } from '#runtime/traffic/requests.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
 import { findExplainedEdit } from '#view-model/results/explained-edit.ts'
-import { findFaultAnswer, type FaultAnswer } from '../answer.ts'
+import { findAnswer } from '../answer.ts'
+import type { FaultAnswer, ShownResult } from '../shown-result.ts'
 
-/** A user of a sandbox, who acts through the functions that the page calls. */
+const NO_TRAFFIC: TrafficSource = { requests: [] }
+
+/** Returns all that the caption says about a result, on one line. */
+export function formatShownResult({ text, detail, contrast }: ShownResult): string {
+  const secondLine = `${detail} ${contrast}`.trim()
+  return secondLine ? `${text} (${secondLine})` : text
+}
+
+/** A user of a sandbox or a scenario, who acts through the functions that the page calls. */
 export class SandboxUser {
   readonly player: Player
   readonly sandbox: TrafficSource
@@ -29,13 +38,15 @@ export class SandboxUser {
     this.rules = rules
   }
 
-  /** `id` is a slug, or a sandbox's scenario id. */
-  static async open(id: string, knobs: Readonly<Record<string, unknown>> = {}, rulesOff: string[] = []) {
+  /** `id` is a slug, or the id of a scenario or of a sandbox's scenario. */
+  static async open(id: string, knobs: Readonly<Record<string, unknown>> = {}, rulesOff?: string[]) {
     const opening = await loadScenario(id)
-    const scenario = { ...opening, knobs: { ...opening.knobs, ...knobs }, rulesOff }
+    const scenario = { ...opening, knobs: { ...opening.knobs, ...knobs }, ...(rulesOff && { rulesOff }) }
     const run = Run.create(scenario, await loadProtocolFor(scenario))
-    const sandbox = await loadAlgorithmSandbox(scenario.sandbox ?? '')
-    return new SandboxUser(createPlayer({ run, at: 0 }), sandbox, await loadResultRules(scenario.protocol))
+    const player = createPlayer({ run, at: 0 })
+    if (!scenario.sandbox) player.setNarration('none')
+    const sandbox = scenario.sandbox ? await loadAlgorithmSandbox(scenario.sandbox) : NO_TRAFFIC
+    return new SandboxUser(player, sandbox, await loadResultRules(scenario.protocol))
   }
 
   /** The running servers, with the leader first. */
@@ -137,8 +148,9 @@ export class SandboxUser {
 
   findAnswer(action: Intervention, lastEdit?: UserScriptEdit): FaultAnswer {
     const run = this.player.run()
-    const edit = getUserScriptEdits(run.plan).find(({ intervention }) => intervention === action)
-    const answer = edit && findFaultAnswer(run, edit, this.rules, lastEdit)
+    const edits = getUserScriptEdits(run.plan)
+    const index = edits.findIndex(({ intervention }) => intervention === action)
+    const answer = findAnswer(run, { index, lastIndex: lastEdit ? edits.indexOf(lastEdit) : index }, this.rules)
     if (!answer) throw new Error('The run has no comparison.')
     return answer
   }
@@ -153,9 +165,13 @@ export class SandboxUser {
     const toSeconds = (at: Micros) =>
       `${((at - msToMicros(intervention.atMs)) / this.toMicros(1)).toFixed(1)} s`.padStart(8)
     const requests = plan.script.filter((entry) => entry.do === 'op' && entry.atMs >= intervention.atMs)
+    const { results, until, isCutShort } = this.answer
+    const isScenario = plan.scenario.sandbox === undefined
     const lines = [
       ...requests.map((entry) => ({ at: msToMicros(entry.atMs), text: `> ${describeIntervention(entry, plan)}` })),
-      ...this.answer.results.map(({ at, text, detail }) => ({ at, text: detail ? `${text} (${detail})` : text })),
+      ...results.map((result) => ({ at: result.at, text: formatShownResult(result) })),
+      ...(isCutShort ? [{ at: plan.endsAt, text: '[The run ends too soon to show the whole effect.]' }] : []),
+      ...(isScenario && until < plan.endsAt ? [{ at: until, text: '[The rest is not known.]' }] : []),
     ]
     return [
       describeIntervention(intervention, plan),

@@ -63,8 +63,7 @@ export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
   }, [])
   useEffect(() => {
     const { plan } = player.run()
-    if (isEndlessRun(plan))
-      void import('../result/useFaultAnswer.ts').then(({ prepareAnswers }) => prepareAnswers(plan))
+    void import('../result/useFaultAnswer.ts').then(({ prepareAnswers }) => prepareAnswers(plan))
   }, [player])
   useUnchangedCaptionHeight()
   const onDiagram = useUiStore(({ hasArrows }) => (hasArrows ? diagramInstructions[tool] : undefined))

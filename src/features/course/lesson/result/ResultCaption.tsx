@@ -1,44 +1,69 @@
-import { getUserScriptEdits, getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
+import { getAddedInterventions, getUserScriptEdits, isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { getShownRunEntry } from '#runtime/player/run-list.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { usePlayerSelector, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
 import { interventionIcons } from '#ui/timeline/lanes/intervention-icons.ts'
 import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
-import { getExplainedPlan, type ExplainedEdit } from '#view-model/results/explained-edit.ts'
 import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
+import type { ExplainedEdit } from '#view-model/results/explained-edit.ts'
+import { useAdHocFeedback } from '../ad-hoc-question.ts'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
+import { getGoalAttemptStatus } from '../goal/attempt.ts'
+import { GoalStatusBar, useLearnerGoalText } from '../goal/GoalStatusBar.tsx'
+import { getCaptionPlan } from './caption-edit.ts'
+import { playOriginalFromFirstEdit } from './original-run.ts'
+import { usePredictionFeedback } from './prediction.ts'
+import { PredictionPrompt, QuestionPrompt } from './Prompts.tsx'
 import { buildResultCaption, buildStaleCaption, type ResultCaptionModel } from './result-caption.ts'
-import { getFaultsKey, useFaultAnswer } from './useFaultAnswer.ts'
+import { getEditsKey, useFaultAnswer } from './useFaultAnswer.ts'
 
-/** A sandbox's caption after the user's fault or repair. */
+/** The caption after the user's fault, repair or other edit, in a sandbox, a scenario or a goal. */
 export function ResultCaption(explained: ExplainedEdit) {
-  const { player, sharedScript } = useWorkspace()
+  const workspace = useWorkspace()
+  const { player, sharedScript } = workspace
   const { answer, isStale } = useFaultAnswer(explained)
-  const getEdit = () => getUserScriptEdits(getExplainedPlan(player.run().plan))[explained.index]
-  const { tone, heading, text, detail, result } = usePlayerSelector((): ResultCaptionModel => {
+  const getEdit = () => getUserScriptEdits(getCaptionPlan(workspace))[explained.index]
+  const model = usePlayerSelector((): ResultCaptionModel => {
     const edit = getEdit()
     if (!edit) return getPlayerCaption(player)
     if (isStale) return buildStaleCaption(player, edit, answer)
 
-    const isAuthored = !getAddedInterventions(player.run().plan).includes(edit.intervention)
+    const isAuthored = !edit.isRemoved && !getAddedInterventions(player.run().plan).includes(edit.intervention)
     return buildResultCaption(player, edit, answer, isAuthored || sharedScript?.includes(edit.intervention) === true)
   })
+  const { heading, text, result, hidesContrast } = model
 
+  // A violation that reaches the goal is no failure.
+  const hasGoal = useLearnerGoalText() !== undefined
+  const isGoalReached = usePlayerSelector(() => hasGoal && hasReachedGoal(workspace))
+  const tone = isGoalReached ? 'plain' : model.tone
+
+  const { plan } = player.run()
+  const isSandbox = isEndlessRun(plan)
+  const isEditedScenario = !isSandbox && !isUneditedRun(plan)
   const isMain = result?.line === 'text'
-  const kind = getEdit()?.intervention.do
-  const canUndo = (isMain || isStale) && hasChangedFaults(player)
+  const hasUndoLink = isSandbox && (isMain || isStale) && hasChangedFaults(player)
+  const edit = isMain || isStale ? getEdit() : undefined
+  const icon = edit && (edit.isRemoved ? 'undo' : interventionIcons[edit.intervention.do])
+
+  const feedback = [usePredictionFeedback(), useAdHocFeedback()]
+  const detail = [...(isSandbox ? [] : feedback), model.detail].filter(Boolean).join(' ')
+  const offersQuestion = hidesContrast && !hasGoal
+
   return (
     <CaptionBox
-      isAfterFault
+      isAfterFault={isSandbox}
       isStale={isStale}
       tone={tone}
-      editIcon={(isMain || isStale) && tone === 'plain' && kind ? interventionIcons[kind] : undefined}
+      editIcon={tone === 'plain' ? icon : undefined}
       heading={
-        (heading || canUndo) && (
+        (heading || hasUndoLink) && (
           <>
             {heading}{' '}
-            {canUndo && (
+            {hasUndoLink && (
               <Button variant="link" className="caption-link" onClick={() => player.undo()}>
                 Undo
               </Button>
@@ -48,19 +73,51 @@ export function ResultCaption(explained: ExplainedEdit) {
       }
       text={text}
       result={isMain ? result.kind : undefined}
-      action={<BigPlayButton />}
+      action={isEditedScenario ? <UndoButtons hasGoal={hasGoal} /> : <BigPlayButton />}
     >
       {detail && (
         <p className="caption-detail" data-result={isMain ? undefined : result?.kind}>
           {detail}
         </p>
       )}
+      {offersQuestion && <QuestionPrompt />}
+      {isEditedScenario && !hasGoal && !detail && !offersQuestion && <PredictionPrompt />}
+      <GoalStatusBar hasUndo={isEditedScenario} />
     </CaptionBox>
   )
+}
+
+function hasReachedGoal(workspace: Workspace): boolean {
+  const status = getGoalAttemptStatus(workspace)
+  return status.kind === 'attempt' && status.state === 'reached'
 }
 
 /** Returns true if the last edit has changed a fault. Undo would otherwise remove something that the caption does not name. */
 function hasChangedFaults(player: Player): boolean {
   const before = player.session().past.at(-1)
-  return before !== undefined && getFaultsKey(getShownRunEntry(before).run.plan) !== getFaultsKey(player.run().plan)
+  return before !== undefined && getEditsKey(getShownRunEntry(before).run.plan) !== getEditsKey(player.run().plan)
+}
+
+/** A goal has Start over instead of Reset. */
+function UndoButtons({ hasGoal }: { hasGoal: boolean }) {
+  const workspace = useWorkspace()
+  const { player } = workspace
+  const { canUndo, at } = usePlayerState()
+  // At time 0 there is no earlier point to return to.
+  const hasStarted = at > 0
+  return (
+    <>
+      <BigPlayButton />
+      {canUndo && (
+        <Button variant={hasStarted ? 'filled' : 'outline'} className="rounded-pill" onClick={() => player.undo()}>
+          Undo <span className="text-13 opacity-70 max-tablet:hidden">U</span>
+        </Button>
+      )}
+      {!hasGoal && (hasStarted || !canUndo) && (
+        <Button variant="outline" className="play-original" onClick={() => playOriginalFromFirstEdit(workspace)}>
+          Reset
+        </Button>
+      )}
+    </>
+  )
 }

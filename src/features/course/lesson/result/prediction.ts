@@ -6,6 +6,7 @@ import type { PausePointAnswer } from '#runtime/player/session.ts'
 import type { PausePoint } from '#core/engine/scenario/schema.ts'
 import { getAnswerOptions, formatAnswerForSentence } from '../answer-callout.ts'
 import { getGuaranteeGroups } from '#ui/state/selectors/guarantee-status.ts'
+import { usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { askAdHocQuestion } from '../ad-hoc-question.ts'
 
 interface Prediction {
@@ -62,6 +63,11 @@ export function describePredictionOutcome({ run, check, answer }: Prediction, pl
   if (undecided.some(isPredicted))
     return `You predicted “${answer}”. The outcome was still undecided when the run ended.`
   return check === null ? right : wrong
+}
+
+export function usePredictionFeedback(): string {
+  const { prediction } = usePredictionStore()
+  return usePlayerSelector((player) => (prediction ? describePredictionOutcome(prediction, player) : ''))
 }
 
 /** Describes whether an answer to an authored question was right. Quotes the question, which is no longer shown. */

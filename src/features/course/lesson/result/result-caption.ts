@@ -1,21 +1,23 @@
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import type { ResultKind } from '#core/engine/protocol/results.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { getAddedInterventions, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
+import { getUnansweredQuestions } from '#runtime/player/pause-points.ts'
 import type { Player } from '#runtime/player/player.ts'
-import { getPlacedFault } from '#runtime/player/session.ts'
+import { getPlacedFault, isPlayheadAtEnd } from '#runtime/player/session.ts'
 import { getTrafficLog } from '#runtime/traffic/log.ts'
 import type { StageCaption } from '#view-model/narration/caption.ts'
-import type { FaultAnswer, ShownResult } from '#view-model/results/answer.ts'
-import { describeEditWithDuration } from '#view-model/narration/user-edit.ts'
 import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
+import { describeEditWithDuration } from '#view-model/narration/user-edit.ts'
+import { UNSAFE_KINDS, type FaultAnswer, type ShownResult } from '#view-model/results/shown-result.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
 
-/** A sandbox's caption after a fault. The result is its sentence, or its detail once the user has moved on. */
+/** The caption after an edit. The result is its sentence, or its detail once the run or the user has moved on. */
 export interface ResultCaptionModel extends StageCaption {
   readonly result?: { readonly kind: ResultKind; readonly line: 'text' | 'detail' }
+  /** True if it leaves out what happens without the edit, because the scenario's question is still open. */
+  readonly hidesContrast?: boolean
 }
-
-const RED_KINDS: ReadonlySet<ResultKind> = new Set(['lost-write', 'split-brain', 'violation'])
 
 export function buildResultCaption(
   player: Player,
@@ -23,46 +25,39 @@ export function buildResultCaption(
   answer: FaultAnswer | undefined,
   isFromLink: boolean,
 ): ResultCaptionModel {
-  const run = player.run()
-  const { at, moment } = player.getState()
+  const { plan } = player.run()
+  const { at, status } = player.getState()
+  const isScenario = !isEndlessRun(plan)
   const narration = getPlayerCaption(player)
-  const result = findShownResult(player, edit, answer)
-  if (!result) return narration
+  const heading = describeEdit(player, edit, isFromLink)
+  const withHeading = isScenario && narration.tone === 'plain' ? { ...narration, heading } : narration
+
+  const instruction = findInstruction(player, edit, answer)
+  if (instruction)
+    return { ...toCaption('pending', heading, instruction, ''), result: { kind: 'pending', line: 'text' } }
+
+  const result = findShownResult(player, answer)
+  const limit = describeLimit(player, answer)
+  if (!result) return { ...withHeading, detail: join(narration.detail, limit) }
 
   const { kind, text } = result
-  const isWaiting = kind === 'no-effect-yet'
-  const isOld = at > (answer?.until ?? Infinity)
-  const isFinal = result === answer?.results.at(-1)
-  if (
+  const earlier = `Earlier, at ${formatTime(result.since, plan)}`
+  const isOld = at > result.until
+  const hasMovedOn =
     isSteppedTo(player, result.at) ||
-    (isFinal && hasActedSince(player, result.at)) ||
-    (isOld && narration.tone === 'broken')
-  ) {
-    if (isWaiting) return narration
-    return {
-      ...narration,
-      detail: `Earlier, at ${formatTime(result.at, run.plan)}. ${text}`,
-      result: { kind, line: 'detail' },
-    }
+    (result === answer?.results.at(-1) && hasActedSince(player, result.at)) ||
+    (isOld && (isScenario ? status === 'playing' : narration.tone === 'broken'))
+  if (hasMovedOn && !isPlayheadAtEnd(player.session())) {
+    if (kind === 'pending') return withHeading
+    return { ...withHeading, detail: `${earlier}. ${text}`, result: { kind, line: 'detail' } }
   }
 
-  const log = getTrafficLog(player)
-  const isMoved = log.getOrigin(edit.intervention) === 'moved'
-  const hasTraffic = run.plan.script.some((entry) =>
-    entry.atMs > edit.intervention.atMs ? log.getOrigin(entry) === 'added' : log.follows(entry, edit.intervention),
-  )
-  const heading = [
-    describeEditWithDuration(edit, run, moment, isFromLink),
-    isMoved && 'The algorithm runs only once, so it runs again with this fault.',
-    hasTraffic && 'Requests were added to show the effect.',
-    isOld && !isWaiting && `Earlier, at ${formatTime(result.at, run.plan)}:`,
-  ]
+  const hasOpenQuestion = getUnansweredQuestions(plan, player.session()).length > 0
+  const detail = join(result.detail, !hasOpenQuestion && result.contrast, limit)
   return {
-    tone: RED_KINDS.has(kind) ? 'broken' : 'plain',
-    heading: heading.filter(Boolean).join(' '),
-    text,
-    detail: isWaiting && !isFinal ? describeLatestEvent(narration, player, edit) : result.detail,
+    ...toCaption(kind, join(heading, isOld && kind !== 'pending' && `${earlier}:`), text, detail),
     result: { kind, line: 'text' },
+    hidesContrast: hasOpenQuestion && Boolean(answer?.results.findLast((shown) => shown.at <= at)?.contrast),
   }
 }
 
@@ -72,32 +67,68 @@ export function buildStaleCaption(
   edit: UserScriptEdit,
   previous: FaultAnswer | undefined,
 ): StageCaption {
-  const { kind, text = 'Finding the result…', detail = '' } = previous?.results.at(-1) ?? {}
+  // A sandbox moves its playhead to the result.
+  const result = isEndlessRun(player.run().plan) ? previous?.results.at(-1) : findShownResult(player, previous)
+  const { kind = 'pending', text = 'Finding the result…', detail = '', contrast } = result ?? {}
+  const hasOpenQuestion = getUnansweredQuestions(player.run().plan, player.session()).length > 0
   const heading = describeEditWithDuration(edit, player.run(), player.getState().moment)
-  return { tone: kind && RED_KINDS.has(kind) ? 'broken' : 'plain', heading, text, detail }
+  return toCaption(kind, heading, text, join(detail, !hasOpenQuestion && contrast))
 }
 
-function findShownResult(
-  player: Player,
-  { intervention }: UserScriptEdit,
-  answer: FaultAnswer | undefined,
-): ShownResult | undefined {
-  const { at, status } = player.getState()
-  const from = msToMicros(intervention.atMs)
-  const wait = (reason: string): ShownResult => ({
-    kind: 'no-effect-yet',
-    at: from,
-    text: `No effect yet: ${reason}.`,
-    detail: '',
-  })
+const join = (...texts: readonly (string | false | undefined)[]): string => texts.filter(Boolean).join(' ')
 
+const toCaption = (kind: ResultKind, heading: string, text: string, detail: string): StageCaption => ({
+  tone: UNSAFE_KINDS.has(kind) ? 'broken' : 'plain',
+  heading,
+  text,
+  detail,
+})
+
+function describeEdit(player: Player, edit: UserScriptEdit, isFromLink: boolean): string {
+  const run = player.run()
+  const log = getTrafficLog(player)
+  const isMoved = log.getOrigin(edit.intervention) === 'moved'
+  const hasTraffic = run.plan.script.some((entry) =>
+    entry.atMs > edit.intervention.atMs ? log.getOrigin(entry) === 'added' : log.follows(entry, edit.intervention),
+  )
+
+  return join(
+    describeEditWithDuration(edit, run, player.getState().moment, isFromLink),
+    isMoved && 'The algorithm runs only once, so it runs again with this fault.',
+    hasTraffic && 'New requests follow.',
+  )
+}
+
+/** Returns what the user has to do before the fault can have a result. */
+function findInstruction(player: Player, { intervention }: UserScriptEdit, answer: FaultAnswer | undefined) {
+  const { at, status } = player.getState()
   if (player.world().isManual) {
     const isLatest = player.run().plan.script.findLast(({ atMs }) => msToMicros(atMs) <= at) === intervention
-    return isLatest && intervention.do !== 'release' ? wait('you choose which message is delivered next') : undefined
+    return isLatest && intervention.do !== 'release' ? 'Choose which message is delivered next.' : undefined
   }
-  const result = answer?.results.findLast((candidate) => candidate.at <= at)
-  const isPausedAtFault = status === 'paused' && at === from && (result?.kind ?? 'no-effect-yet') === 'no-effect-yet'
-  return isPausedAtFault ? wait('the run is paused. Add more faults, or press Play') : result
+
+  const isPausedAtEdit = status !== 'playing' && at === msToMicros(intervention.atMs)
+  const isPending = (findShownResult(player, answer)?.kind ?? 'pending') === 'pending'
+  return isPausedAtEdit && isPending ? 'The run is paused. Add more faults, or press Play.' : undefined
+}
+
+function findShownResult(player: Player, answer: FaultAnswer | undefined): ShownResult | undefined {
+  // “Prevented” says what happens in the original run.
+  const hasOpenQuestion = getUnansweredQuestions(player.run().plan, player.session()).length > 0
+  return answer?.results.findLast(
+    ({ at, kind }) => at <= player.getState().at && !(hasOpenQuestion && kind === 'prevented'),
+  )
+}
+
+/** Says what a scenario's answer does not cover. */
+function describeLimit(player: Player, answer: FaultAnswer | undefined): string | undefined {
+  const { plan } = player.run()
+  if (!answer || isEndlessRun(plan)) return undefined
+  if (answer.until < plan.endsAt)
+    return `This run is long, so what your change does after ${formatTime(answer.until, plan)} is not known.`
+
+  const isCutShort = answer.isCutShort && isPlayheadAtEnd(player.session())
+  return isCutShort ? 'The run ends too soon to show the whole effect. Press Play to continue it.' : undefined
 }
 
 /** Returns true if the user has stepped to an event after the time `since`, and wants to read about that event. */
@@ -114,15 +145,4 @@ function hasActedSince(player: Player, since: Micros): boolean {
     const at = msToMicros(entry.atMs)
     return at > since && at <= player.getState().at && log.getOrigin(entry) === undefined
   })
-}
-
-/** Returns the narration of an event that follows the fault. The heading already tells of the fault itself. */
-function describeLatestEvent(
-  { text, heading, eventId = -1 }: StageCaption,
-  player: Player,
-  edit: UserScriptEdit,
-): string {
-  const event = player.run().timeline.trace[eventId]
-  if (!event || event.kind === 'script' || event.at < msToMicros(edit.intervention.atMs)) return ''
-  return heading === '' ? text : `${heading}: ${text}`
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { getCounterfactualDiff } from '#view-model/narration/counterfactual/result-diff.ts'
+import { getEditDiff } from '#view-model/results/edit-diff.ts'
 import { runLibraryScenario } from '#view-model/narration/testing/sample-runs.ts'
 import { getCounterfactualRows } from './CounterfactualTable.tsx'
 
@@ -8,7 +8,7 @@ test('E9: an undecided verdict reads "cannot be decided" once the run has ended'
   const run = authored.intervene(authored.timeline.momentAt(230_000), { atMs: 230, do: 'crash', node: 'n5' })
   const { endsAt } = run.plan
   run.timeline.advanceTo(endsAt)
-  const diff = getCounterfactualDiff(run, run.timeline.momentAt(endsAt))
+  const diff = getEditDiff(run, run.timeline.momentAt(endsAt))
   const rows = (isOver: boolean) =>
     diff && getCounterfactualRows(diff, run.plan, isOver).find(({ label }) => label === 'Replica convergence')
   expect(rows(true)).toMatchObject({

@@ -3,13 +3,13 @@ import { isForComparison } from '#view-model/narration/verdict-summary.ts'
 import { getUserEditsUpTo, hasExactlyOneEdit } from '#core/engine/scenario/user-edits.ts'
 import { TitledSection } from '#ui/components/TitledSection.tsx'
 import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
-import { useLastEditCounterfactual } from '#ui/timeline/useCounterfactual.ts'
+import { useEditDiff } from '#ui/timeline/useEditDiff.ts'
 import type { Verdict } from '#core/checkers/verdict.ts'
 import { msToMicros } from '#core/engine/protocol.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { formatViolationTime } from '#view-model/scene/text/format.ts'
 import { formatDuration } from '#view-model/scene/text/durations.ts'
-import type { CounterfactualDiff } from '#view-model/narration/counterfactual/result-diff.ts'
+import type { EditDiff } from '#view-model/results/edit-diff.ts'
 import { getMetricName, formatNumber } from '#view-model/narration/metrics.ts'
 import { formatVerdictTitle } from '#view-model/narration/verdict-summary.ts'
 import { acknowledgedWriteOutcomes } from '#view-model/narration/operation-rows.ts'
@@ -23,12 +23,12 @@ export function CounterfactualTable() {
 function DiffTable() {
   const player = usePlayer()
   const { plan } = player.run()
-  const lastEdit = useLastEditCounterfactual()
+  const diff = useEditDiff()
   const isOver = usePlayerSelector((current) => current.getState().at >= plan.endsAt)
   // The counterfactual column would reveal the answer to a pending question.
-  if (!lastEdit || getUnansweredQuestions(plan, player.session()).length > 0) return null
-  const rows = getCounterfactualRows(lastEdit.diff, plan, isOver)
-  const isAgainstAuthored = lastEdit.finding.original !== undefined && hasExactlyOneEdit(plan, player.getState().at)
+  if (!diff || getUnansweredQuestions(plan, player.session()).length > 0) return null
+  const rows = getCounterfactualRows(diff, plan, isOver)
+  const isAgainstAuthored = diff.isReplacement && hasExactlyOneEdit(plan, player.getState().at)
   if (rows.length === 0) return null
   return (
     <TitledSection title="Differences so far">
@@ -69,7 +69,7 @@ const metricLabels: Readonly<Record<string, string>> = {
 }
 
 /** Returns a row for each metric and verdict that differs between the runs. `isOver` means the run has ended. */
-export function getCounterfactualRows({ verdicts, metrics }: CounterfactualDiff, plan: RunPlan, isOver: boolean) {
+export function getCounterfactualRows({ verdicts, metrics }: EditDiff, plan: RunPlan, isOver: boolean) {
   // The count of lost writes makes the `acked-writes-survive` verdict redundant.
   const hasLostCount = metrics.some(({ measure }) => measure === 'ackedLost')
   const verdictCell = (verdict: Verdict) => ({

@@ -1,47 +1,68 @@
-import { getUserEditsUpTo } from '#core/engine/scenario/user-edits.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import { describeFinding } from '#view-model/narration/counterfactual/text/finding.ts'
+import { useEffect, useState } from 'react'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
+import { getEditTime, getUserEditsUpTo } from '#core/engine/scenario/user-edits.ts'
 import { getUnansweredQuestions } from '#runtime/player/pause-points.ts'
-import { usePerEditCounterfactuals } from '#ui/timeline/useCounterfactual.ts'
 import { TitledSection } from '#ui/components/TitledSection.tsx'
-import { usePlayerState, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { enqueueResultJob, requestAnswer } from '#ui/state/result-worker.ts'
+import { usePlayerSelector, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import { describeEditWithDuration } from '#view-model/narration/user-edit.ts'
+import type { FaultAnswer } from '#view-model/results/shown-result.ts'
 import { SeekableEventList } from './SeekableEventList.tsx'
 
-/** With several user edits, shows the effect of each one by comparing with the same run without that edit. */
+/** In a paused scenario with several user edits, shows the result of each by comparing with the run without it. */
 export function EditEffects() {
-  const hasSeveralEdits = usePlayerSelector(
-    (player) => getUserEditsUpTo(player.run().plan, player.getState().at).length > 1,
-  )
-  return hasSeveralEdits && <EffectList />
+  const count = usePlayerSelector((player) => {
+    const { plan } = player.run()
+    const { at, status, isPreview } = player.getState()
+    // A result could reveal the answer to a pending question.
+    const isHidden = isEndlessRun(plan) || getUnansweredQuestions(plan, player.session()).length > 0
+    return isHidden || isPreview || status === 'playing' ? 0 : getUserEditsUpTo(plan, at).length
+  })
+  return count > 1 && <EffectList count={count} />
 }
 
-function EffectList() {
+/** Returns the answers to the first `count` edits, once all are known. */
+function useAnswers(plan: RunPlan, count: number) {
+  const [found, setFound] = useState<{ plan: RunPlan; answers: readonly (FaultAnswer | undefined)[] }>()
+
+  useEffect(() => {
+    let isCurrent = true
+    async function findAnswers() {
+      const answers: (FaultAnswer | undefined)[] = []
+      // One job at a time, so that the caption's job need not wait for all.
+      for (let index = 0; index < count; index++) {
+        if (!isCurrent) return
+        answers.push(await enqueueResultJob(() => requestAnswer(plan, { index, lastIndex: count - 1 })))
+      }
+      if (isCurrent) setFound({ plan, answers })
+    }
+    void findAnswers()
+    return () => void (isCurrent = false)
+  }, [plan, count])
+
+  return found?.plan === plan && found.answers.length === count ? found.answers : []
+}
+
+function EffectList({ count }: { count: number }) {
   const { player, sharedScript } = useWorkspace()
   const { moment } = usePlayerState()
-  const findings = usePerEditCounterfactuals()
   const run = player.run()
-  const { plan } = run
-  // A counterfactual could reveal the answer to a pending question.
-  if (findings.length === 0 || getUnansweredQuestions(plan, player.session()).length > 0) return null
-  const edits = getUserEditsUpTo(plan, moment.at)
-  const moments = findings.flatMap((finding, index) => {
-    const edit = edits[index]
-    if (!edit) return []
-    const at = msToMicros(edit.intervention.atMs)
-    const { now, without } = describeFinding(finding, plan, moment.at >= plan.endsAt)
+  const answers = useAnswers(run.plan, count)
+
+  const moments = getUserEditsUpTo(run.plan, moment.at).flatMap((edit, index) => {
+    const result = answers[index]?.results.findLast(({ at, kind }) => at <= moment.at && kind !== 'pending')
+    if (!result) return []
+
+    const at = getEditTime(edit)
     const description = describeEditWithDuration(edit, run, moment, sharedScript?.includes(edit.intervention) === true)
-    return [
-      {
-        key: `${index} ${at}`,
-        at,
-        text: [description, now, without].filter(Boolean).join(' '),
-      },
-    ]
+    return { key: `${index} ${at}`, at, text: [description, result.text, result.contrast].filter(Boolean).join(' ') }
   })
   return (
-    <TitledSection title="Effect of each change on its own">
-      <SeekableEventList moments={moments} />
-    </TitledSection>
+    moments.length > 0 && (
+      <TitledSection title="Effect of each change on its own">
+        <SeekableEventList moments={moments} />
+      </TitledSection>
+    )
   )
 }

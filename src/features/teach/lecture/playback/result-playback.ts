@@ -8,9 +8,8 @@ import type { Player } from '#runtime/player/player.ts'
 import { getPlacedFault, seekToResult } from '#runtime/player/session.ts'
 import { getQuietPeriodUs } from '#runtime/player/stepping.ts'
 import { findExplainedEdit, getExplainedPlan } from '#view-model/results/explained-edit.ts'
-import { enqueueResultJob, getRunKey } from '#ui/state/result-worker.ts'
+import { enqueueResultJob, getRunKey, requestAnswer } from '#ui/state/result-worker.ts'
 import { skipAdHocQuestion } from '#features/course/lesson/ad-hoc-question.ts'
-import { findAnswer } from '#features/course/lesson/result/useFaultAnswer.ts'
 
 /**
  * Reveals an open question's answer, plays the shown run to its result or, during playback, jumps there. Returns false
@@ -77,10 +76,7 @@ function findLastFault(player: Player) {
 }
 
 const findLastResultTime = memoizeWeak(async (plan: RunPlan, index: number, lastIndex: number) => {
-  // A run that is too large to compare has no result.
-  const answer = await enqueueResultJob(() => findAnswer(getExplainedPlan(plan), { index, lastIndex })).catch(
-    () => undefined,
-  )
+  const answer = await enqueueResultJob(() => requestAnswer(getExplainedPlan(plan), { index, lastIndex }))
   return answer?.results.at(-1)?.at
 })
 

@@ -126,9 +126,9 @@ function describeStalledRace(at: Micros, context: Context): string | undefined {
 
 /** Finds a time without a primary that lasts until the end of the observed run. */
 function findOutage(context: Context): Result | undefined {
-  const { run, healthy, from, config } = context
+  const { run, baseline, from, config } = context
   const endsWithPrimary = (observed: typeof run) => getPrimaries(observed.to, { ...context, run: observed }).length > 0
-  if (endsWithPrimary(run) || !endsWithPrimary(healthy)) return undefined
+  if (endsWithPrimary(run) || !endsWithPrimary(baseline)) return undefined
 
   const demotion = run.notes(...DEMOTIONS).at(-1)
   const at = demotion?.at ?? from

@@ -1,0 +1,65 @@
+import { isFault, isRepair, type Intervention } from '#core/engine/faults/interventions.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
+import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
+import { findSmallestSubset } from '#lib/smallest-subset.ts'
+import { withoutEntries, type Comparison } from './comparison.ts'
+import type { Finding } from './finding.ts'
+import { observeRun, type Observation } from './observed-run.ts'
+import { getLostWrites, getVerdict, isViolatedAfter } from './safety.ts'
+
+/** Finds the faults that some harm needs, by running again without the others. */
+
+/** Each further fault doubles the number of runs to try. */
+const MAX_FAULTS = 12
+/** The limit for the number of faults times the steps of one run. */
+const MAX_WORK = 60_000
+/** Without some faults, the same harm may show this many seconds of playback later. */
+const GRACE_SECONDS = 20
+
+/**
+ * Returns a smallest set of `faults` that is enough for some harm. It is empty if the harm needs no fault. Returns
+ * `undefined` if there are too many faults to try.
+ */
+export function findNeededFaults(
+  faults: readonly Intervention[],
+  isEnough: (kept: readonly Intervention[]) => boolean,
+): readonly Intervention[] | undefined {
+  if (faults.length > MAX_FAULTS) return undefined
+  return faults.length === 0 || isEnough([]) ? [] : findSmallestSubset(faults, isEnough)
+}
+
+/**
+ * Returns the faults and repairs, of the user or the scenario, that a lost write or a violated check needs. Returns
+ * `undefined` if the run is too long to try.
+ */
+export function findBlame(
+  { kind, at, request, check = '', isAnyway }: Pick<Finding, 'kind' | 'at' | 'request' | 'check' | 'isAnyway'>,
+  comparison: Comparison,
+): readonly Intervention[] | undefined {
+  const { second } = comparison
+  const run = isAnyway ? comparison.baseline : comparison.run
+  const { script } = run.run.plan
+  // A scenario fires a timer early only to choose who acts first.
+  const earlier = script.filter((entry) => msToMicros(entry.atMs) <= at && entry.do !== 'timeout')
+  const faults = earlier.filter(isFault)
+  const to = Math.min(run.to, at + GRACE_SECONDS * second)
+  if (faults.length * run.momentAt(to).step > MAX_WORK) return undefined
+
+  const hasHarm = (other: Observation) =>
+    kind === 'lost-write'
+      ? getLostWrites(other, to).some(({ op }) => op.id === request?.op.id)
+      : isViolatedAfter(getVerdict(other, check, to), comparison)
+  const laterFaults = script.filter((entry) => isFault(entry) && msToMicros(entry.atMs) > at)
+  const survives = (removed: readonly Intervention[]) =>
+    ignoreScenarioError(() => hasHarm(observeRun(withoutEntries(run.run, [...removed, ...laterFaults]), to, to))) ??
+    false
+
+  const needed = findNeededFaults(faults, (kept) => survives(faults.filter((fault) => !kept.includes(fault))))
+  if (!needed) return undefined
+
+  const removed = faults.filter((fault) => !needed.includes(fault))
+  for (const repair of earlier.filter(isRepair)) {
+    if (needed.length === 0 || survives([...removed, repair])) removed.push(repair)
+  }
+  return earlier.filter((entry) => (isFault(entry) || isRepair(entry)) && !removed.includes(entry))
+}

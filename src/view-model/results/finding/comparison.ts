@@ -1,0 +1,165 @@
+import { isFault, isFaultOrRepair, isRepair, type Intervention } from '#core/engine/faults/interventions.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import type { DelayedMessage, ResultRules } from '#core/engine/protocol/results.ts'
+import {
+  getAddedInterventions,
+  getEditInterventions,
+  getEditTime,
+  subtractInterventions,
+  type UserScriptEdit,
+} from '#core/engine/scenario/user-edits.ts'
+import type { Run } from '#runtime/run.ts'
+import { findDelayedMessage, observeRun, type Observation } from './observed-run.ts'
+import { withoutEdit } from './run-pair.ts'
+
+/** A run after an action of the user, and the runs to compare it with. `ResultContext` describes the shared fields. */
+export interface Comparison {
+  readonly plan: RunPlan
+  readonly rules: ResultRules | undefined
+  readonly action: Intervention
+  readonly isRepair: boolean
+  /** True if the edit is no fault and no repair, such as a new setting or a fault that was removed. */
+  readonly isOtherEdit: boolean
+  readonly from: Micros
+  /** For a repair, the first fault that it ends. Otherwise `action`. */
+  readonly fault: Intervention
+  /** The time of `fault`. */
+  readonly since: Micros
+  readonly run: Observation
+  readonly baseline: Observation
+  readonly previous: Observation
+  readonly history: Observation
+  readonly delayed: Omit<DelayedMessage, 'name'> | undefined
+  /** The deadline for work: the run is expected to do what the baseline has done by then. */
+  readonly dueAt: Micros
+  readonly second: Micros
+}
+
+// Durations in seconds of playback, after the last scheduled request or fault.
+const DUE_SECONDS = 40
+const OBSERVED_SECONDS = 120
+/** Later requests say nothing about the fault any more. */
+const MAX_REQUEST_SECONDS = 300
+
+// A busy run is observed for less time, so that the result does not keep the user waiting.
+const MAX_OBSERVED_STEPS = 60_000
+const MAX_OBSERVED_PROGRAM_STEPS = 5000
+const MAX_OBSERVED_REQUESTS = 1000
+
+const getUserActions = (plan: RunPlan): readonly Intervention[] => getAddedInterventions(plan).filter(isFaultOrRepair)
+
+/** Returns the user's actions. A user who moves the opening's crash also owns its restart, and the other way around. */
+export function getOwnedActions(plan: RunPlan): readonly Intervention[] {
+  const added = getUserActions(plan)
+  const getTarget = (entry: Intervention) => ('node' in entry ? entry.node : undefined)
+  const moved = subtractInterventions(plan.authored.script, plan.script).filter(isFaultOrRepair).map(getTarget)
+  return plan.script.filter(
+    (entry) => added.includes(entry) || (isFaultOrRepair(entry) && moved.includes(getTarget(entry))),
+  )
+}
+
+export const withoutEntries = (run: Run, entries: readonly Intervention[]): Run =>
+  run.edit(run.plan.script.filter((entry) => !entries.includes(entry)))
+
+/** Returns the run as it goes on if the user's last fault or repair is at `lastMs`. Throws `ScenarioError`. */
+export function stopAfter(run: Run, lastMs: number): Run {
+  const next = getUserActions(run.plan).find(({ atMs }) => atMs > lastMs)
+  const later = getAddedInterventions(run.plan).filter(({ atMs }) => next && atMs >= next.atMs)
+  return withoutEntries(run, later)
+}
+
+/**
+ * Compares an endless run with the same run without `edit`, at least up to `minTo` if the budget allows. Throws
+ * `ScenarioError`.
+ */
+export function createComparison(
+  start: Run,
+  edit: UserScriptEdit,
+  rules: ResultRules | undefined,
+  minTo: Micros = 0,
+): Comparison {
+  const { plan } = start
+  const entry = getEditInterventions(edit).at(-1) ?? edit.intervention
+  const isOtherEdit = edit.isRemoved || !isFaultOrRepair(entry)
+  const from = isOtherEdit ? getEditTime(edit) : msToMicros(entry.atMs)
+  const { to, dueAt } = simulateWithinBudget(start, from, minTo)
+  const run = observeRun(start, from, to)
+  const observe = (other: Run) => observeRun(other, from, to)
+
+  // An entry that was removed cannot be the reason for anything in the run.
+  const action = edit.isRemoved ? (plan.script.find(isFault) ?? { ...entry, do: 'heal' as const }) : entry
+  const repairs = !isOtherEdit && isRepair(action)
+  const actions = getOwnedActions(plan)
+  const repaired = repairs ? findRepairedFaults(actions, action) : []
+  const [fault = action] = repaired
+
+  const latest = actions.filter(({ atMs }) => atMs === action.atMs)
+  const previous = observe(isOtherEdit ? withoutEdit(run.run, edit) : withoutEntries(run.run, latest))
+  const baseline = repaired.length > 0 ? observe(withoutEntries(run.run, [...repaired, ...latest])) : previous
+  const firstAt = msToMicros(plan.script.find(isFault)?.atMs ?? Infinity)
+
+  return {
+    plan,
+    rules,
+    action,
+    isRepair: repairs,
+    isOtherEdit,
+    from,
+    fault,
+    since: repairs ? msToMicros(fault.atMs) : from,
+    run,
+    baseline,
+    previous,
+    history: firstAt < from ? observeRun(run.run, firstAt, to) : run,
+    delayed: findDelayedMessage(run, action),
+    dueAt,
+    second: msToMicros(plan.pace),
+  }
+}
+
+/** Compares the run with the run without any of the user's faults. Returns `undefined` if the baseline is that run. */
+export function compareWithoutFaults(comparison: Comparison): Comparison | undefined {
+  const { run, baseline, plan, from } = comparison
+  const actions = getOwnedActions(plan)
+  const hasOtherFault = actions.some((entry) => isFault(entry) && baseline.run.plan.script.includes(entry))
+  return hasOtherFault
+    ? { ...comparison, baseline: observeRun(withoutEntries(run.run, actions), from, run.to) }
+    : undefined
+}
+
+/** Simulates the observed time after `from`. Returns its end, and the deadline for work. */
+function simulateWithinBudget({ timeline, plan }: Run, from: Micros, minTo: Micros) {
+  const second = msToMicros(plan.pace)
+  const times = [...plan.script, ...plan.workload].map(({ atMs = 0 }) => msToMicros(atMs))
+  const lastAt = Math.max(from, ...times.filter((at) => at <= from + MAX_REQUEST_SECONDS * second))
+  const end = Math.max(lastAt + OBSERVED_SECONDS * second, minTo)
+
+  timeline.advanceTo(from)
+  const start = timeline.momentAt(from)
+  const maxStep = start.step + (plan.scenario.program ? MAX_OBSERVED_PROGRAM_STEPS : MAX_OBSERVED_STEPS)
+  let traceCount = timeline.traceCount(start)
+  let requests = 0
+  let to = from
+  while (to < end && timeline.momentAt(to).step < maxStep && requests < MAX_OBSERVED_REQUESTS) {
+    to += second
+    timeline.advanceTo(to)
+    const events = timeline.trace.slice(traceCount, timeline.traceCount(timeline.momentAt(to)))
+    requests += events.filter(({ kind }) => kind === 'call').length
+    traceCount += events.length
+  }
+  to = Math.min(to, timeline.limitAt)
+
+  const workUntil = to > lastAt ? lastAt : from
+  return { to, dueAt: workUntil + Math.floor(((to - workUntil) * DUE_SECONDS) / OBSERVED_SECONDS) }
+}
+
+/** Returns the faults that a repair ends: the last one of its node, or those of the network since the last heal. */
+function findRepairedFaults(actions: readonly Intervention[], repair: Intervention): readonly Intervention[] {
+  const earlier = actions.slice(0, actions.indexOf(repair))
+  if ('node' in repair) return earlier.filter((entry) => 'node' in entry && entry.node === repair.node).slice(-1)
+
+  const sinceHeal = earlier.slice(earlier.findLastIndex((entry) => entry.do === 'heal') + 1)
+  const restartsAll = repair.do === 'heal' && repair.all === true
+  return sinceHeal.filter((entry) => restartsAll || !('node' in entry))
+}

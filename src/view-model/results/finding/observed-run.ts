@@ -1,0 +1,114 @@
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { msToMicros, type Micros, type NodeState } from '#core/engine/protocol.ts'
+import type { DelayedMessage, ObservedRun, UndeliveredMessage } from '#core/engine/protocol/results.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
+import type { Run } from '#runtime/run.ts'
+
+export interface Observation extends ObservedRun {
+  readonly run: Run
+  readonly from: Micros
+  readonly momentAt: (at: Micros) => RunMoment
+}
+
+/** Simulates a run up to `to`, and returns what happens from `from` on. */
+export function observeRun(start: Run, from: Micros, to: Micros): Observation {
+  const run = start.extendPast(to)
+  const { timeline } = run
+  timeline.advanceTo(to)
+
+  const momentAt = (at: Micros) => timeline.momentAt(Math.min(at, to))
+  const worldAt = (at: Micros) => timeline.worldAt(momentAt(at))
+  const serversAt = (at: Micros): readonly NodeState[] =>
+    worldAt(at).nodes.flatMap(({ client, state }) => (client ? [] : state))
+  const events = timeline.trace.slice(timeline.traceCount(momentAt(from - 1)), timeline.traceCount(momentAt(to)))
+  const allNotes = events.filter((event) => event.kind === 'note')
+  const notes = (...names: readonly string[]) => allNotes.filter(({ note }) => names.includes(note))
+
+  const earlierSends = worldAt(from - 1).inFlight.flatMap(({ sendId }) => timeline.trace[sendId] ?? [])
+  const undelivered = findUndelivered([...earlierSends, ...events], from, to)
+  return { run, from, to, events, undelivered, momentAt, worldAt, serversAt, notes }
+}
+
+/** Returns the messages that never arrive, in the order in which that shows. */
+function findUndelivered(events: readonly TraceEvent[], from: Micros, to: Micros): readonly UndeliveredMessage[] {
+  const sends = new Map<number, TraceEventOf<'send'>>()
+  const losses = new Map<number, TraceEventOf<'undelivered'>>()
+  for (const event of events) {
+    if (event.kind === 'send') sends.set(event.id, event)
+    else if (event.kind === 'deliver') sends.delete(event.send)
+    else if (event.kind === 'undelivered') losses.set(event.send, event)
+  }
+
+  // A message that was sent late may just be in flight.
+  const latestSend = (from + to) / 2
+  return [...sends.values()]
+    .filter(({ id, arrivesAt }) => losses.has(id) || arrivesAt <= latestSend)
+    .map(({ id, messageId, message, arrivesAt }): UndeliveredMessage => {
+      const { at = arrivesAt, why = 'waiting' as const } = losses.get(id) ?? {}
+      return { from: messageId.from, to: messageId.to, message, send: id, at: Math.max(at, from), why }
+    })
+    .toSorted((a, b) => a.at - b.at)
+}
+
+/** Returns the message that `action` has held for some time, if it arrives. */
+export function findDelayedMessage(
+  { run, events }: Observation,
+  action: Intervention,
+): Omit<DelayedMessage, 'name'> | undefined {
+  if (action.do !== 'hold' || action.forMs === undefined) return undefined
+  const { from, to, type, sentAtMs, forMs } = action
+
+  for (const event of events) {
+    const send = event.kind === 'deliver' ? run.timeline.trace[event.send] : undefined
+    if (send?.kind !== 'send' || send.node !== from || send.messageId.to !== to) continue
+    const isMatch = (type ?? send.message.type) === send.message.type
+    const isSentThen = sentAtMs === undefined || msToMicros(sentAtMs) === send.at
+    if (isMatch && isSentThen && event.at >= send.arrivesAt + msToMicros(forMs))
+      return { from, to, message: send.message, send: send.id, dueAt: send.arrivesAt, at: event.at }
+  }
+  return undefined
+}
+
+/** Returns the event that has led to `event`. For an arrival, that is the send. */
+export const getCause = ({ run }: Observation, event: TraceEvent): TraceEvent | undefined =>
+  run.timeline.trace[event.kind === 'deliver' ? event.send : event.cause]
+
+/** Returns the undelivered messages that the event `root` caused, directly or not. */
+export function getUndeliveredAfter({ run, undelivered, momentAt, to }: Observation, root: number) {
+  const { timeline } = run
+  const caused = new Set([root])
+  for (const event of timeline.trace.slice(root, timeline.traceCount(momentAt(to)))) {
+    if (caused.has(event.cause) || (event.kind === 'deliver' && caused.has(event.send))) caused.add(event.id)
+  }
+  return undelivered.filter(({ send }) => caused.has(send))
+}
+
+/** Returns the messages that happened before `event` in the baseline, and that do not arrive in this run. */
+export function getUndeliveredBefore(now: Observation, baseline: Observation, event: TraceEventOf<'note'>) {
+  const toKey = (from: string, to: string, type: string) => `${from} ${to} ${type}`
+  const needed = new Set<string>()
+  // `cause` would follow only the last of several replies, so this keeps the latest relevant event of each node.
+  const latestByNode = new Map([[event.node, event.id]])
+  for (const past of baseline.events.toReversed()) {
+    if (past.kind !== 'deliver' || past.id > (latestByNode.get(past.node) ?? -1)) continue
+    const { from, to, type } = past.messageId
+    latestByNode.set(from, Math.max(past.send, latestByNode.get(from) ?? -1))
+    needed.add(toKey(from, to, type))
+  }
+  return now.undelivered.filter(({ from, to, message }) => needed.has(toKey(from, to, message.type)))
+}
+
+/** Returns a time from which `holds` is true, by bisection. It must be true at the end of the observed time. */
+export function findFirstTime({ run: { timeline }, from, to, momentAt }: Observation, holds: (at: Micros) => boolean) {
+  if (holds(from)) return from
+  let low = momentAt(from).step
+  let high = momentAt(to).step + 1
+  const timeOf = (step: number) => (step > momentAt(to).step ? to : timeline.momentOfStep(step).at)
+  while (high - low > 1) {
+    const middle = Math.floor((low + high) / 2)
+    if (holds(timeOf(middle))) high = middle
+    else low = middle
+  }
+  return timeOf(high)
+}

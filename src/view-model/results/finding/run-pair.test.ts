@@ -1,0 +1,12 @@
+import { expect, test } from 'vitest'
+import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
+import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { getRunPairAt } from '#view-model/results/finding/run-pair.ts'
+
+test('there is no run with a removed fault whose server is gone too', async () => {
+  const authored = await loadLibraryRunForTest('F1')
+  const { scenario } = authored.plan
+  const smaller = authored.derive({ ...scenario, nodes: 3, network: {}, script: [], stops: [] }, scenario)
+  expect(getUserScriptEdits(smaller.plan)).not.toEqual([])
+  expect(getRunPairAt(smaller, smaller.plan.endsAt)).toBeUndefined()
+})

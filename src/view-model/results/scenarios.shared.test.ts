@@ -1,0 +1,22 @@
+// @module-tag slow
+import { expect, test } from 'vitest'
+import { getScenarioProtocolId } from '#content/scenario-registry.ts'
+import { hashId } from '#core/engine/primitives/random.ts'
+import { groupBy } from '#lib/lists.ts'
+import { selectedScenarioIds } from '#testing/selection.ts'
+import { formatTime } from '#view-model/scene/text/format.ts'
+import { injectScenarioFaults } from './testing/random-faults.ts'
+
+const idsByProtocol = [...groupBy(selectedScenarioIds, (id) => getScenarioProtocolId(id))]
+
+test.for(idsByProtocol)('one fault gets its result in each scenario of %s', async ([protocolId, ids]) => {
+  const blocks: string[] = []
+  for (const id of ids) {
+    for await (const user of injectScenarioFaults(id, hashId(id) >>> 0)) {
+      const { plan } = user.player.run()
+      const heading = `${id} ${plan.scenario.title}, at ${formatTime(user.player.getState().at, plan)}`
+      blocks.push([heading, ...user.describe()].join('\n'))
+    }
+  }
+  await expect(`${blocks.join('\n\n')}\n`).toMatchFileSnapshot(`golden/scenarios/${protocolId}.txt`)
+})

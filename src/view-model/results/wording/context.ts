@@ -1,0 +1,50 @@
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { Message, NodeId } from '#core/engine/protocol.ts'
+import { getIdLabel } from '#core/engine/protocol/labels.ts'
+import type { ResultContext } from '#core/engine/protocol/results.ts'
+import { formatDuration } from '#view-model/scene/text/durations.ts'
+import { formatList, getNodeNameInSentence } from '#view-model/scene/text/format.ts'
+import { formatQuotedRequest } from '#view-model/scene/text/requests.ts'
+import type { Comparison } from '../finding/comparison.ts'
+
+/** A comparison with the functions that name its nodes, requests and messages. */
+export type Context = Omit<Comparison, 'delayed'> & Omit<ResultContext, Exclude<keyof Comparison, 'delayed'>>
+
+export function createContext(comparison: Comparison): Context {
+  const { plan, run, from, delayed } = comparison
+  const names = (...ids: readonly NodeId[]) => formatList(sortNodes(ids, plan).map((id) => getName(id, plan)))
+  const formatMessage = ({ type }: Message) => getIdLabel(plan.protocol, 'messages', type)
+
+  return {
+    ...comparison,
+    config: run.worldAt(from).config,
+    delayed: delayed && {
+      ...delayed,
+      name: `${names(delayed.from)}’s ${formatMessage(delayed.message)} to ${names(delayed.to)}`,
+    },
+    names,
+    formatRequest: ({ op }) => (op.txn ? 'the transaction' : formatQuotedRequest(op, plan)),
+    formatMessage,
+    formatDuration: (duration) => formatDuration(duration, plan.protocol),
+  }
+}
+
+/** The labels in the figures of sandboxes that do not read as names in a sentence. */
+const NAMES_OF_LABELS = new Map([
+  ['Balancer', 'the balancer'],
+  ['Cache', 'the cache'],
+  ['DB', 'the database'],
+  ['Locks', 'the lock service'],
+  ['Server', 'the server'],
+  ['Store', 'the store'],
+])
+
+function getName(id: NodeId, plan: RunPlan): string {
+  const name = getNodeNameInSentence(plan, id)
+  return NAMES_OF_LABELS.get(name) ?? name
+}
+
+function sortNodes(ids: readonly NodeId[], { nodes }: RunPlan): readonly NodeId[] {
+  const order = new Map(nodes.map(({ id }, index) => [id, index]))
+  return [...new Set(ids)].toSorted((a, b) => (order.get(a) ?? nodes.length) - (order.get(b) ?? nodes.length))
+}
