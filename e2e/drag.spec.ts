@@ -102,8 +102,7 @@ test.describe('on a phone', () => {
   })
 
   test('a finger drags the head of an arrow past another', async ({ page }) => {
-    await openApp(page, 'algorithms/fifo-broadcast/')
-    await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+    await openFinished(page, 'fifo-broadcast')
     const [first, second] = await Promise.all([1, 2].map((n) => findEvent(page, new RegExp(`P2 receives .*#${n}`))))
     const finger = await createFinger(page)
     await finger.down(first!)

@@ -1,9 +1,18 @@
 import { expect, test, type Page } from '@playwright/test'
 import { laptop, openApp } from './pages/app-shell.ts'
 import { toolButton, toolTargets } from './pages/fault-toolbar.ts'
+import { pause, pauseButton, play, seek } from './pages/playback.ts'
 import { drag, getCenter, killByKey, node } from './pages/stage.ts'
 
 const result = (page: Page, kind: string) => page.locator(`[data-result="${kind}"]`)
+
+/** Skips the slow motion up to `fraction` of the timeline, and plays until the sandbox pauses by itself. */
+async function playRestOfOpening(page: Page, fraction: number): Promise<void> {
+  await pause(page)
+  await seek(page, fraction)
+  await play(page)
+  await expect(pauseButton(page)).toBeHidden()
+}
 
 test.use(laptop)
 
@@ -24,7 +33,7 @@ test('in primary-backup, one stroke gives a split brain, and Heal loses a write'
 
 test('an algorithm that has finished runs again with the fault, and says so', async ({ page }) => {
   await openApp(page, 'algorithms/floodset/')
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+  await playRestOfOpening(page, 0.55)
   await killByKey(page, 'S2')
   await expect(page.getByRole('region', { name: 'Caption' })).toContainText('runs again with this fault')
   await expect(result(page, 'tolerated')).toBeVisible()
@@ -32,8 +41,8 @@ test('an algorithm that has finished runs again with the fault, and says so', as
 
 test('Drop gets a message in a graph that has paused because nothing happens', async ({ page }) => {
   await openApp(page, 'algorithms/fencing-tokens/')
+  await playRestOfOpening(page, 0.31)
   await expect(page.getByRole('region', { name: 'Caption' })).toContainText('Ben reads file')
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   await page.getByRole('button', { name: 'Show graph' }).click()
   await toolButton(page, 'Drop').click()
   await toolTargets(page).first().waitFor()

@@ -95,7 +95,9 @@ export async function loadSandboxScenario(
   const base = isFormer ? sandbox.formerSetup?.(size) : sandbox.setup(size)
   if (!base) return undefined
 
-  const setup = sandbox.figure ? { ...base, stage: { ...base.stage, ...sandbox.figure } } : base
+  const { figure, keyEvents } = sandbox
+  const stage = { ...base.stage, ...figure, ...(keyEvents && { keyEvents: [...keyEvents] }) }
+  const setup = figure || keyEvents ? { ...base, stage } : base
   const links = topology && createTopologyLinks(topology, setup)
   const cluster = links ? { ...setup, network: { ...setup.network, topology: links } } : setup
   return createSandboxScenario(isFormer ? id : getSandboxScenarioId(slug, size, topology), slug, cluster)

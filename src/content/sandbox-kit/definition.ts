@@ -31,6 +31,12 @@ export interface AlgorithmSandbox {
   readonly source: string
   /** How the run is drawn, in addition to the `stage` of `setup`. The default is the graph. */
   readonly figure?: Scenario['stage']
+  /**
+   * The three to five events of the opening that a lecturer would point at, in order. Each is the name of a note, a
+   * fault such as `crash`, `call`, `return`, or `receive:` and a message type. `delivers@n3` also names the node.
+   * By default, they are chosen from the run.
+   */
+  readonly keyEvents?: readonly string[]
   /** The numbers of servers that the user can choose, in ascending order. */
   readonly sizes: readonly number[]
   readonly defaultSize: number

@@ -114,7 +114,7 @@ function paceAt(plan: RunPlan, at: number): { readonly usPerMs: number; readonly
   return segment ? { usPerMs: segment.usPerMs, until: segment.to } : { usPerMs: plan.pace, until: Infinity }
 }
 
-interface PlaybackPacing {
+export interface PlaybackPacing {
   readonly speed?: number
   /** A `speed` above 1 shortens these intervals, but a speed below 1 does not lengthen them. */
   readonly slowIntervals?: readonly SlowMotionInterval[]

@@ -51,7 +51,7 @@ describe('a wait', () => {
     ['periodic rounds', 'cristian'],
     ['a lease in which the user may want to write', 'cache-leases'],
   ])('does not include %s', { tags: 'slow' }, async (_, id) => {
-    expect(Math.max(...playFor(await play(id), 60))).toBeCloseTo(1)
+    expect(Math.max(...playFor(await play(id, 20), 50))).toBeCloseTo(1)
   })
 
   test('does not include a message in flight', async () => {

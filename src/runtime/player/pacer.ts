@@ -2,8 +2,10 @@ import type { RunPlan } from '#core/engine/plan.ts'
 import type { Micros } from '#core/engine/protocol.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
 import type { Run } from '#runtime/run.ts'
-import { getPlayheadAdvanceUs } from './caption-pacing.ts'
+import { getCaptionCues, getPlayheadAdvanceUs, type PlaybackPacing } from './caption-pacing.ts'
 import { fitIntervals, LEAD_IN_MS, type FastForwardInterval } from './fast-forward.ts'
+import { simulateBatch } from './lookahead.ts'
+import { getOpening, type KeyEvent } from './opening.ts'
 import { findWaits } from './waits.ts'
 import { getShownRunEntry } from './run-list.ts'
 import type { PlayerSession } from './session.ts'
@@ -17,10 +19,14 @@ export interface Playback {
   readonly elapsedMs: number
   /** How many times as fast as the chosen speed it runs. It is 1 unless the player fast-forwards. */
   readonly fastForward: number
+  /** The pacing of its latest frame, which predicts the next few seconds. */
+  readonly pacing: PlaybackPacing
+  /** The events for which it slows down. They are known from its first frame on. */
+  readonly keyEvents: readonly KeyEvent[]
 }
 
 /** The playhead's motion in one frame. */
-export interface FrameAdvance extends Pick<Playback, 'elapsedMs' | 'fastForward'> {
+export interface FrameAdvance extends Pick<Playback, 'elapsedMs' | 'fastForward' | 'pacing' | 'keyEvents'> {
   readonly us: number
 }
 
@@ -28,6 +34,8 @@ export interface FrameAdvance extends Pick<Playback, 'elapsedMs' | 'fastForward'
 const EXPECTATION = { totalMs: 7000, unhurriedMs: 2000 }
 /** Playback that is behind its schedule catches up in about this time, so that it does not jump. */
 const CATCH_UP_MS = 50
+/** The run is simulated this far ahead, in real time, so that a caption appears only if there is time to read it. */
+const LOOKAHEAD_MS = 2500
 
 /** Decides how fast the playhead moves: it applies the slow motion, and fast-forwards through waiting. */
 export class Pacer {
@@ -50,7 +58,7 @@ export class Pacer {
 
   /** Returns the motion in the next `elapsedMs` of real time. It changes nothing, because it may be interrupted. */
   planFrame(session: PlayerSession, elapsedMs: number): FrameAdvance {
-    if (this.holdMs > 0) return { us: elapsedMs * SPEED_DURING_ANIMATION, elapsedMs, fastForward: 1 }
+    if (this.holdMs > 0) return { ...this.playback, us: elapsedMs * SPEED_DURING_ANIMATION, elapsedMs, fastForward: 1 }
 
     const { exactAt, speed } = session
     const { run } = getShownRunEntry(session)
@@ -61,19 +69,24 @@ export class Pacer {
     const maxUs = getPlayheadAdvanceUs(plan, exactAt, elapsedMs, { speed, fastIntervals })
     timeline.advanceTo(Math.min(Math.floor(exactAt + maxUs), plan.endsAt))
 
-    const slowIntervals = [...getEventSlowMotion(plan), ...getMessageSlowMotion(timeline)]
-    const us = getPlayheadAdvanceUs(plan, exactAt, elapsedMs, { speed, slowIntervals, fastIntervals })
+    const { keyEvents } = getOpening(run)
+    const slowIntervals = [...getEventSlowMotion(plan), ...getMessageSlowMotion(timeline), ...keyEvents]
+    const pacing = { speed, slowIntervals, fastIntervals }
+    const us = getPlayheadAdvanceUs(plan, exactAt, elapsedMs, pacing)
+
+    const lookaheadUs = getPlayheadAdvanceUs(plan, exactAt, elapsedMs + LOOKAHEAD_MS, pacing)
+    if (getCaptionCues(plan).length === 0) simulateBatch(run, exactAt + lookaheadUs)
 
     const end = exactAt + us
     const current = fastIntervals.find(({ from, to }) => from <= end && end < to)
-    return { us, elapsedMs, fastForward: current?.factor ?? 1 }
+    return { us, elapsedMs, fastForward: current?.factor ?? 1, pacing, keyEvents }
   }
 
   /** Records that a frame is played. */
-  countFrame({ elapsedMs, fastForward }: FrameAdvance, speed: number): void {
+  countFrame({ elapsedMs, fastForward, pacing, keyEvents }: FrameAdvance, speed: number): void {
     this.holdMs -= elapsedMs
     if (this.expected) this.expected.playedMs += elapsedMs * speed
-    this.playback = { ...this.playback, elapsedMs: this.playback.elapsedMs + elapsedMs, fastForward }
+    this.playback = { ...this.playback, elapsedMs: this.playback.elapsedMs + elapsedMs, fastForward, pacing, keyEvents }
   }
 
   /** Follows a change of the session. `isContinuous`: the player was playing before the change, and still is. */
@@ -101,7 +114,13 @@ export class Pacer {
   }
 }
 
-const startPlayback = ({ moment }: PlayerSession): Playback => ({ start: { ...moment }, elapsedMs: 0, fastForward: 1 })
+const startPlayback = ({ moment, speed }: PlayerSession): Playback => ({
+  start: { ...moment },
+  elapsedMs: 0,
+  fastForward: 1,
+  pacing: { speed },
+  keyEvents: [],
+})
 
 /** Returns true if two plans differ at most in their end or their annotations. */
 export function hasSameEvents(a: RunPlan, b: RunPlan): boolean {

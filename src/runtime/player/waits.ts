@@ -11,7 +11,9 @@ import {
   type FastForwardInterval,
   fitIntervals,
 } from './fast-forward.ts'
+import { simulateBatch } from './lookahead.ts'
 import { findLastNotableTime } from './notable-moments.ts'
+import { getOpening } from './opening.ts'
 import { getApplicablePausePoints, getReachedPausePoints } from './pause-points.ts'
 import { getShownRunEntry } from './run-list.ts'
 import type { PlayerSession } from './session.ts'
@@ -42,6 +44,9 @@ export function findWaits(session: PlayerSession, startedAt: Micros): readonly F
   // A user who has slowed playback, loops it or delivers the messages wants to see every moment.
   const isWatchingClosely = session.speed < 1 || session.loop !== null || usesManualDelivery(plan.scenario)
   if (isWatchingClosely || getCaptionCues(plan).length > 0) return []
+
+  const opening = getOpening(run)
+  if (session.exactAt < opening.endsAt) return opening.fastIntervals
 
   const earliest = startedAt + TIME_TO_ACT_MS * plan.pace
   const gap = findGapInDemo(run, session.exactAt, earliest)
@@ -119,17 +124,4 @@ function findUneventfulTail(run: Run, earliest: Micros, tail: typeof DEMO_TAIL):
   const { plan } = run
   const from = Math.max(findLastNotableTime(run) + tail.afterMs * plan.pace, earliest)
   return fitInterval(plan, from, plan.endsAt, tail.durationMs)
-}
-
-/** The simulation ahead in one call, small enough not to block a frame. */
-const BATCH = { steps: 256, sliceMs: 4 }
-
-/** Simulates one batch of steps. Returns true if the run has reached the end of its timeline. */
-function simulateBatch({ timeline, plan }: Run): boolean {
-  plan.budget.scheduler.attempt(() => {
-    for (let step = 0; step < BATCH.steps && timeline.frontier.at < plan.endsAt; step++) {
-      if (!timeline.advanceStep()) timeline.advanceTo(plan.endsAt)
-    }
-  }, BATCH.sliceMs)
-  return timeline.frontier.at >= plan.endsAt
 }

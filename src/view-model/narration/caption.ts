@@ -53,7 +53,7 @@ export function getRecentNarratedEvents(run: Run, moment: RunMoment, count: numb
 }
 
 /** Returns true if an event is so far in the past that its caption may no longer describe the picture. */
-export const isCaptionStale = ({ plan }: Run, event: TraceEvent, { at }: RunMoment): boolean =>
+const isCaptionStale = ({ plan }: Run, event: TraceEvent, { at }: RunMoment): boolean =>
   at - event.at > msToMicros(plan.pace * CURRENT_CAPTION_SECONDS)
 
 /** Returns the event that began the step on which a sandbox is paused, if that step has no caption of its own. */
@@ -73,20 +73,20 @@ export function findSteppedEvent(
  * Returns the sentence to show under the simulation at `moment`. The scenario's own captions take priority. Otherwise
  * it describes the latest event or violated guarantee, and at the end of the run the most severe violation.
  * A sandbox that is paused on a routine event, because the user has stepped to it, describes that event.
- * A view that follows playback uses `getPlayerCaption`, which leaves time to read.
+ * A view that follows playback uses `getPlayerCaption`, which leaves out the events that pass too quickly.
  */
 export function getStageCaption(run: Run, moment: RunMoment, status?: PlayerStatus): StageCaption {
   const { plan } = run
   const cue = captionCueAt(plan, moment.at)
   if (cue) {
-    const caption = plain(cue.text)
+    const caption = getPlainCaption(cue.text)
     const from = getPreviousCaptionTime(plan, cue)
     const violation = cue.isBroken
       ? getViolations(run, moment).find((verdict) => since(verdict) <= cue.at && since(verdict) >= from)
       : undefined
     return violation ? { ...caption, ...describeViolation(violation, run, moment, caption.text) } : caption
   }
-  if (getCaptionCues(plan).length > 0) return plain(plan.scenario.question)
+  if (getCaptionCues(plan).length > 0) return getPlainCaption(plan.scenario.question)
   const events = getRecentNarratedEvents(run, moment, 8)
   const latestEvent = events.find(({ kind }) => kind !== 'return')
   const isOver = moment.at >= plan.endsAt
@@ -94,26 +94,26 @@ export function getStageCaption(run: Run, moment: RunMoment, status?: PlayerStat
   if (violation && (isOver || since(violation) >= (latestEvent?.at ?? 0)))
     return getViolationCaption(violation, run, moment)
   const stepped = findSteppedEvent(run, moment, status)
-  if (stepped) return plain(narrateEvent(stepped, { plan, trace: run.timeline.trace }))
+  if (stepped) return getPlainCaption(narrateEvent(stepped, { plan, trace: run.timeline.trace }))
   const [last] = events
   if (last) {
     const isOld = isEndlessRun(plan) && isCaptionStale(run, last, moment)
     return { ...getEventCaption(last, run), heading: isOld ? formatEarlierHeading(last, run) : '' }
   }
-  if (isRunUneditedUpTo(plan, moment.at)) return plain(plan.authored.question)
+  if (isRunUneditedUpTo(plan, moment.at)) return getPlainCaption(plan.authored.question)
   // If the user renamed the run, show its title.
   const { title } = plan.scenario
-  return plain(title === plan.authored.title ? 'Nothing has happened yet.' : title)
+  return getPlainCaption(title === plan.authored.title ? 'Nothing has happened yet.' : title)
 }
 
-const plain = (text: string): StageCaption => ({ tone: 'plain', heading: '', text, detail: '' })
+export const getPlainCaption = (text: string): StageCaption => ({ tone: 'plain', heading: '', text, detail: '' })
 
 export const getEventCaption = (event: TraceEvent, { plan, timeline }: Run): StageCaption => ({
-  ...plain(narrateSimultaneousEvents(event, { plan, trace: timeline.trace })),
+  ...getPlainCaption(narrateSimultaneousEvents(event, { plan, trace: timeline.trace })),
   eventId: event.id,
 })
 
-export const formatEarlierHeading = ({ at }: TraceEvent, { plan }: Run): string => `Earlier, at ${formatTime(at, plan)}`
+const formatEarlierHeading = ({ at }: TraceEvent, { plan }: Run): string => `Earlier, at ${formatTime(at, plan)}`
 
 export const getViolationCaption = (violation: ReadableVerdict, run: Run, moment: RunMoment): StageCaption => ({
   ...describeViolation(violation, run, moment),

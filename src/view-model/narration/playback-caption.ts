@@ -1,124 +1,214 @@
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
+import { isRunUneditedUpTo } from '#core/engine/scenario/user-edits.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
-import { isCaptionWorthy, type TraceEvent } from '#core/engine/trace.ts'
-import { getCaptionCues, getReadingMs } from '#runtime/player/caption-pacing.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
+import { getCaptionCues, getPlayheadAdvanceUs, getReadingMs } from '#runtime/player/caption-pacing.ts'
+import { findOutdatedTime } from '#runtime/player/current-events.ts'
+import { isFaultEvent, sortByImportance } from '#runtime/player/event-importance.ts'
 import type { Playback } from '#runtime/player/pacer.ts'
 import type { Player } from '#runtime/player/player.ts'
 import type { Run } from '#runtime/run.ts'
 import {
-  formatEarlierHeading,
   getEventCaption,
+  getPlainCaption,
+  getRecentNarratedEvents,
   getStageCaption,
   getViolationCaption,
-  isCaptionStale,
   type StageCaption,
 } from './caption.ts'
-import { sortByImportance } from './event-importance.ts'
 import { getViolatedProperties } from './verdict-summary.ts'
 
 /**
- * Events often follow each other faster than anyone can read. During playback, a caption therefore stays until it has
- * been read, and is followed by the most important event that has happened since. Reading takes real time, whatever
- * the speed, so the selection depends on the playback and not only on the run.
+ * During playback, the caption is true of what is on screen: it is about an event that the picture still shows, or about
+ * a guarantee that is still violated. Events often follow each other faster than anyone can read, so an event gets a
+ * caption only if it will last long enough. If no event does, the caption is a line that claims nothing about the run.
+ * Reading takes real time, so the selection depends on the playback and not only on the run.
  */
 
-interface CaptionSelection {
-  readonly caption: StageCaption
-  /** The time of the playback at which the caption has been read. */
-  readonly readAtMs: number
-  /** The captioned events since the caption appeared. */
-  readonly unread: readonly TraceEvent[]
-  /** The events between the caption's event and its appearance. They get their turn if nothing else happens. */
-  readonly passedOver: readonly TraceEvent[]
+// All durations in ms are real time.
+
+/** An event gets a caption if it lasts this long. */
+const MIN_EVENT_MS = 2000
+/** No caption is meant to appear for less time than this. */
+const MIN_SHOWN_MS = 1000
+/** A run is idle after this many seconds of playback at its pace without a captioned event. */
+const IDLE_SECONDS = 8
+/** Only this many of the latest events compete for the caption. */
+const MAX_CANDIDATES = 12
+
+const BUSY_HINT = 'Pause or step to read about each event.'
+
+interface Frame extends Playback {
+  readonly run: Run
+  readonly moment: RunMoment
+  readonly speed: number
+}
+
+/** The caption while no event has one: the author's summary, the caption of the paused run, or a hint. */
+type Line = 'summary' | 'paused' | 'hint'
+
+/** What the caption is about: an event, a violated check, or else a line. */
+interface Subject {
+  readonly event?: TraceEvent
+  readonly check?: string
+  readonly isRed?: boolean
+  readonly line?: Line
+  /** The real time for which it stays before another event may replace it. */
+  readonly minMs: number
+}
+
+interface Selection extends Subject {
+  /** The time of the playback at which the caption appeared. */
+  readonly shownAtMs: number
+  /** The trace id of the newest event that has had a caption. No older event gets one. */
+  readonly newestId: number
   /** The checks whose current violation has had its caption. */
   readonly reported: readonly string[]
-  readonly traceCount: number
 }
 
-/** Begins with the caption of the paused run. The events of that very instant, such as a new fault, are still unread. */
-function startSelection(run: Run, start: RunMoment): CaptionSelection {
-  const { timeline } = run
+/** Returns where the playhead will be after `durationMs`. */
+const predictTime = ({ run, moment, pacing }: Frame, durationMs: number): Micros =>
+  moment.at + getPlayheadAdvanceUs(run.plan, moment.at, durationMs, pacing)
+
+/** Returns the time of the next key event that is slow enough for a caption. */
+const findNextKeyTime = ({ keyEvents, moment, speed }: Frame): Micros =>
+  keyEvents.find(({ from, minDurationMs }) => from > moment.at && minDurationMs >= MIN_SHOWN_MS * speed)?.from ??
+  Infinity
+
+/** Returns true if the run is known to leave an event's caption on screen for `durationMs`. */
+function willLast(frame: Frame, event: TraceEvent, durationMs: number): boolean {
+  const { plan, timeline } = frame.run
+  const isKnownToEnd = !isEndlessRun(plan) && timeline.frontier.at >= plan.endsAt
+  const knownUntil = isKnownToEnd ? Infinity : timeline.frontier.at
+  const until = Math.min(knownUntil, findOutdatedTime(timeline, event), findNextKeyTime(frame))
+  return predictTime(frame, durationMs) <= until
+}
+
+const isIdleSince = ({ run, moment }: Frame, event: TraceEvent): boolean =>
+  moment.at - event.at > msToMicros(IDLE_SECONDS * run.plan.pace)
+
+/** Returns true if the picture has moved on from an event. The last moments before a key event count as its phase. */
+function isOutdated(frame: Frame, event: TraceEvent): boolean {
+  const { run, moment } = frame
+  if (moment.at < findOutdatedTime(run.timeline, event)) return false
+
+  const recent = getRecentNarratedEvents(run, moment, MAX_CANDIDATES)
+  const followsFault = recent.some((later) => later.id > event.id && isFaultEvent(later, run.plan))
+  const bridgeMs = MIN_SHOWN_MS / Math.max(frame.speed, 1)
+  return followsFault || predictTime(frame, bridgeMs) < findNextKeyTime(frame)
+}
+
+/** Returns the most important of the events after `newestId` that the picture shows, and will show for `durationMs`. */
+function findCurrentEvent(frame: Frame, newestId: number, durationMs: number): TraceEvent | undefined {
+  const { run, moment } = frame
+  const candidates = getRecentNarratedEvents(run, moment, MAX_CANDIDATES).filter(
+    (event) =>
+      event.id > newestId &&
+      !isIdleSince(frame, event) &&
+      moment.at < findOutdatedTime(run.timeline, event) &&
+      (durationMs === 0 || willLast(frame, event, durationMs)),
+  )
+  return candidates.length > 0 ? sortByImportance(run, moment, candidates)[0] : undefined
+}
+
+/** Begins with what the paused run shows, such as a request or a fault that the user has just added. */
+function startSelection(frame: Frame): Selection {
+  const { run, start } = frame
   const violated = getViolatedProperties(run, start)
-  return {
-    caption: getStageCaption(run, start),
-    readAtMs: 0,
-    unread: [],
-    passedOver: [],
-    reported: violated.filter(({ since = 0 }) => since < start.at).map(({ check }) => check),
-    traceCount: timeline.traceCount(timeline.momentAt(start.at - 1)),
-  }
+  const reported = violated.filter(({ since = 0 }) => since < start.at).map(({ check }) => check)
+  const empty = { minMs: 0, shownAtMs: 0, newestId: -1, reported }
+
+  const paused = getStageCaption(run, start)
+  const violation = violated.find((verdict) => getViolationCaption(verdict, run, start).text === paused.text)
+  if (violation) return { ...empty, check: violation.check, isRed: paused.tone === 'broken', minMs: MIN_EVENT_MS }
+
+  const latest = getRecentNarratedEvents(run, start, MAX_CANDIDATES)
+  const newestId = latest.find(({ at }) => at !== latest[0]?.at)?.id ?? -1
+  const event = start.at > 0 ? findCurrentEvent(frame, newestId, 0) : undefined
+  return event
+    ? { ...empty, event, minMs: MIN_EVENT_MS, newestId: event.id }
+    : { ...empty, line: chooseLine(frame, 'paused'), newestId }
 }
 
-/** Returns the selection at `moment`, after `nowMs` of playback. Only a red violation interrupts an unread caption. */
-function advanceSelection(previous: CaptionSelection, run: Run, moment: RunMoment, nowMs: number): CaptionSelection {
-  const traceCount = run.timeline.traceCount(moment)
-  const newEvents = run.timeline.trace.slice(previous.traceCount, traceCount).filter(isCaptionWorthy)
-  const unread = [...previous.unread, ...newEvents]
+/** Returns the selection for a frame. A red violation and a key event do not wait until the previous caption is read. */
+function advanceSelection(previous: Selection, frame: Frame): Selection {
+  const { run, moment, elapsedMs } = frame
   const violated = getViolatedProperties(run, moment)
-  const reported = previous.reported.filter((check) => violated.some((verdict) => verdict.check === check))
-  const current = { ...previous, unread, reported, traceCount }
+  const isViolated = (check: string | undefined) => violated.some((verdict) => verdict.check === check)
+  const reported = previous.reported.filter(isViolated)
 
-  const isRead = nowMs >= previous.readAtMs
-  const show = (caption: StageCaption): CaptionSelection => {
-    const readAtMs = nowMs + getReadingMs(caption.text)
-    return { ...current, caption, readAtMs, unread: [], passedOver: [] }
+  const show = (subject: Subject): Selection => {
+    const newestId = Math.max(previous.newestId, subject.event?.id ?? -1)
+    return { ...subject, shownAtMs: elapsedMs, newestId, reported: reported.concat(subject.check ?? []) }
+  }
+  const kept = { ...previous, reported }
+  const shownMs = elapsedMs - previous.shownAtMs
+  const isOver = previous.event
+    ? isOutdated(frame, previous.event)
+    : previous.check !== undefined && !isViolated(previous.check)
+  const isFree = isOver || shownMs >= previous.minMs
+
+  const isInOpening = frame.keyEvents.some(({ to }) => to > moment.at)
+  for (const violation of violated.filter(({ check }) => !reported.includes(check))) {
+    const { tone, text } = getViolationCaption(violation, run, moment)
+    const isItsTurn = tone === 'broken' ? isFree || !previous.isRed : isFree && !isInOpening
+    if (isItsTurn) return show({ check: violation.check, isRed: tone === 'broken', minMs: getReadingMs(text) })
+  }
+  if (previous.check !== undefined && !isFree) return kept
+
+  const key = frame.keyEvents.find(({ from, to }) => from <= moment.at && moment.at < to)
+  if (key && key.event.id === previous.event?.id) return kept
+  const mayInterrupt = isFree || previous.line === undefined || frame.speed <= 1
+  if (key && mayInterrupt && willLast(frame, key.event, MIN_SHOWN_MS))
+    return show({ event: key.event, minMs: MIN_EVENT_MS })
+  if (!isFree) return kept
+
+  // A violation stays until something else happens.
+  const since = violated.find(({ check }) => check === previous.check)?.since
+  const event = findCurrentEvent(frame, previous.newestId, MIN_EVENT_MS)
+  if (event && (since === undefined || (event.at > since && event.kind !== 'return'))) {
+    return show({ event, minMs: MIN_EVENT_MS })
   }
 
-  const violation = violated.find(({ check }) => !reported.includes(check))
-  if (violation) {
-    const caption = getViolationCaption(violation, run, moment)
-    const interrupts = caption.tone === 'broken' && previous.caption.tone !== 'broken'
-    if (isRead || interrupts) return { ...show(caption), reported: [...reported, violation.check] }
-  }
-  if (!isRead) return current
-
-  // The paused run decides whether a violation is still the latest news, and gives its current text.
-  const latest = getStageCaption(run, moment)
-  if (latest.tone === 'broken') return latest.text === previous.caption.text ? { ...current, unread: [] } : show(latest)
-
-  const candidates = unread.length > 0 ? unread : previous.passedOver
-  const event = candidates.length > 0 ? sortByImportance(run, moment, candidates)[0] : undefined
-  if (event) {
-    const passedOver = candidates.filter(({ at }) => at > event.at)
-    return { ...show(getEventCaption(event, run)), passedOver }
-  }
-
-  // A violation that is over, or that other events have followed, gives way to the latest event.
-  const isOutdated = previous.caption.eventId === undefined && latest.text !== previous.caption.text
-  return isOutdated ? show(latest) : current
+  const isIdle = previous.event !== undefined && isIdleSince(frame, previous.event)
+  const hasTimeForLine = predictTime(frame, MIN_EVENT_MS) < findNextKeyTime(frame)
+  const line = chooseLine(frame, previous.line)
+  const isOtherLine = previous.line !== undefined && previous.line !== line
+  return isOver || isOtherLine || (isIdle && hasTimeForLine) ? show({ line, minMs: MIN_SHOWN_MS }) : kept
 }
 
-const selections = new WeakMap<Playback['start'], CaptionSelection>()
+/** The author's summary may be untrue of an edited run. If that run is idle, it gets the caption of a paused run. */
+function chooseLine(frame: Frame, line: Line | undefined): Line {
+  const { run, moment } = frame
+  if (isRunUneditedUpTo(run.plan, moment.at)) return 'summary'
 
-/** Returns the selection of a playing run that has no captions by its author. */
-function getSelection(player: Player): CaptionSelection | undefined {
-  const run = player.run()
-  const { status, moment } = player.getState()
-  if (status !== 'playing' || getCaptionCues(run.plan).length > 0) return undefined
-
-  const { start, elapsedMs } = player.playback()
-  const selection = advanceSelection(selections.get(start) ?? startSelection(run, start), run, moment, elapsedMs)
-  selections.set(start, selection)
-  return selection
+  const [latest] = getRecentNarratedEvents(run, moment, 1)
+  const isIdle = latest === undefined || isIdleSince(frame, latest)
+  const staysIdle = latest === undefined || line === 'paused' || willLast(frame, latest, MIN_EVENT_MS)
+  return isIdle && staysIdle && findNextKeyTime(frame) === Infinity ? 'paused' : 'hint'
 }
+
+function describeSelection({ event, check, line }: Selection, { run, moment }: Frame): StageCaption {
+  if (event) return getEventCaption(event, run)
+
+  const violation = check && getViolatedProperties(run, moment).find((verdict) => verdict.check === check)
+  if (violation) return getViolationCaption(violation, run, moment)
+
+  if (line === 'paused') return getStageCaption(run, moment)
+  return getPlainCaption(line === 'summary' ? run.plan.authored.question : BUSY_HINT)
+}
+
+const selections = new WeakMap<Playback['start'], Selection>()
 
 /** Returns the caption to show at the playhead. It differs from `getStageCaption` only during playback. */
 export function getPlayerCaption(player: Player): StageCaption {
   const run = player.run()
-  const { status, moment } = player.getState()
-  const selection = getSelection(player)
-  if (!selection) return getStageCaption(run, moment, status)
+  const { status, moment, speed } = player.getState()
+  if (status !== 'playing' || getCaptionCues(run.plan).length > 0) return getStageCaption(run, moment, status)
 
-  const { caption, unread, passedOver } = selection
-  const event = run.timeline.trace[caption.eventId ?? -1]
-  if (!event)
-    return isPastViolation(caption, run, moment) ? { ...caption, heading: `Earlier: ${caption.heading}` } : caption
-
-  const isOutlived = unread.length + passedOver.length > 0 || isCaptionStale(run, event, moment)
-  return { ...caption, heading: isOutlived ? formatEarlierHeading(event, run) : '' }
-}
-
-/** Returns true if the caption reports a violation in words that no longer apply at `moment`. */
-function isPastViolation({ heading, text }: StageCaption, run: Run, moment: RunMoment): boolean {
-  if (heading === '') return false
-  return getViolatedProperties(run, moment).every((verdict) => getViolationCaption(verdict, run, moment).text !== text)
+  const frame = { ...player.playback(), run, moment, speed }
+  const selection = advanceSelection(selections.get(frame.start) ?? startSelection(frame), frame)
+  selections.set(frame.start, selection)
+  return describeSelection(selection, frame)
 }

@@ -174,6 +174,8 @@ export const stageOptionsSchema = objectSchema({
   spanMs: v.optional(integerRangeSchema(10, 1_000_000)),
   /** The time at which a sandbox opens. Its diagram already shows the lead-up to the fault. */
   startMs: v.optional(integerRangeSchema(0, 1_000_000)),
+  /** The kinds of the events for which a sandbox's opening slows down, in the order in which they happen. */
+  keyEvents: v.optional(boundedListSchema(labelSchema)),
   /** `false` leaves the clients out of the space-time diagram. */
   clientLanes: v.optional(booleanSchema),
   /** The ids of the nodes whose lanes are at the top and at the bottom of the space-time diagram. */

@@ -22,7 +22,7 @@ it.each([
   ['two-generals', 'staysInCamp'],
   ['viewstamped-replication', 'entersView'],
 ])(
-  'the opening of %s reaches the note %s within six seconds, and repairs its faults',
+  'the opening of %s reaches the note %s within six seconds at its pace, and repairs its faults',
   { tags: 'slow' },
   async (slug, note) => {
     const { player } = await openPresetScenario(slug)

@@ -4,6 +4,7 @@ import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { getSandboxScenarioId, loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
 import { createPlayer } from '#runtime/player/player.ts'
+import { playForSeconds } from '#runtime/player/testing/test-player.ts'
 import { Run } from '#runtime/run.ts'
 import { verdictsAt } from '#runtime/verdicts.ts'
 import { sendSandboxRequest } from './requests.ts'
@@ -14,7 +15,7 @@ async function getOutcome(slug: string, size: number, label: string) {
   const player = createPlayer({ run: Run.create(scenario, await loadProtocolFor(scenario)), at: 0 })
   const play = () => {
     player.play()
-    for (let second = 0; second < 12; second++) player.tick(1000)
+    playForSeconds(player, 12)
   }
   const { requests } = await loadAlgorithmSandbox(slug)
   play()

@@ -192,7 +192,7 @@ test.each([
   const handlers = new Set<string | undefined>()
   player.play()
   for (let frame = 0; frame < 200; frame++) {
-    player.tick(50)
+    player.tick(125)
     if (!caption.test(getStageCaption(player.run(), player.getState().moment).text)) continue
     const { main } = getPseudocodeHighlight(player, code)
     handlers.add(getPseudocodeLines(code).find(({ index }) => index === main)?.text)

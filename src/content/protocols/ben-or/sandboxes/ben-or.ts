@@ -35,6 +35,7 @@ export const sandbox: AlgorithmSandbox = {
   }),
   requests: [{ label: 'Run again', restartsRun: 'withNewSeed', create: () => [] }],
   traffic: 'rerun',
+  keyEvents: ['reports', 'proposesNothing', 'flipsCoin', 'proposesValue', 'decides'],
   tasks: [
     {
       text: 'Click Run again until a node flips a coin. Why does it?',

@@ -28,6 +28,7 @@ export const sandbox: AlgorithmSandbox = {
     more: MORE_BROADCAST_CASES,
     without: { 'discard-duplicates': { bounds: { duplicates: 1 } } },
   },
+  keyEvents: ['broadcasts', 'delivers', 'delivers'],
   tasks: [
     {
       text: 'Click Broadcast. How many messages does it take?',

@@ -47,6 +47,7 @@ export const sandbox: AlgorithmSandbox = {
     ],
     without: { 'next-from-sender': { workload: broadcastsBy('n1', 'Lunch?', 'At noon') } },
   },
+  keyEvents: ['broadcasts', 'broadcasts', 'holdsForEarlier', 'deliversWithVector@n3'],
   tasks: [
     {
       text: 'Click Ask and reply. Compare the vectors of the two messages.',

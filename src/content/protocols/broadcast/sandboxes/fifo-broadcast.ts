@@ -37,6 +37,7 @@ export const sandbox: AlgorithmSandbox = {
     // The reply shows that FIFO order is neither causal nor total.
     workload: [...broadcastsBy('n1', '#1', '#2', '#3'), { node: 'n2', op: 'reply', key: '#3', value: 'OK' }],
   },
+  keyEvents: ['broadcasts', 'broadcasts', 'broadcasts', 'holdsForEarlier', 'delivers@n3'],
   tasks: [
     {
       text: 'Click Send two. Check the order of delivery at each node.',

@@ -30,6 +30,7 @@ export const sandbox: AlgorithmSandbox = {
     legend: '2.3 is priority 2, proposed by P3. A message gets the highest proposal. A color follows one message.',
   },
   exploration: { size: 3, more: MORE_BROADCAST_CASES },
+  keyEvents: ['broadcasts', 'proposes', 'agrees', 'deliversWithPriority'],
   tasks: [
     {
       text: 'Click Two senders. Predict each agreed priority.',

@@ -27,6 +27,7 @@ export const sandbox: AlgorithmSandbox = {
       '1.2 is time 1 at P2. A node holds a message until it has an equal or later timestamp from every other node. An ACK has its message’s color.',
   },
   exploration: { size: 3, more: MORE_BROADCAST_CASES },
+  keyEvents: ['broadcasts', 'acknowledges', 'deliversWithTimestamp'],
   tasks: [
     {
       text: 'Click Two senders. Which message goes first?',

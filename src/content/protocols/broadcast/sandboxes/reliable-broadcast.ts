@@ -24,6 +24,7 @@ export const sandbox: AlgorithmSandbox = {
   }),
   figure: { diagram: 'causal' },
   exploration: { size: 4, more: MORE_BROADCAST_CASES },
+  keyEvents: ['broadcasts', 'relays', 'delivers'],
   tasks: [
     {
       text: 'Click Broadcast. Find the relays.',

@@ -41,6 +41,7 @@ export const sandbox: AlgorithmSandbox = {
     more: MORE_BROADCAST_CASES,
     workload: [...broadcastsBy('n2', 'a', 'c'), ...broadcastsBy('n3', 'b')],
   },
+  keyEvents: ['broadcasts', 'holdsForNumber', 'numbers', 'holdsForTurn', 'deliversWithNumber'],
   tasks: [
     {
       text: 'Click Two senders. Who picks the order?',

@@ -24,6 +24,7 @@ export const sandbox: AlgorithmSandbox = {
   }),
   figure: { diagram: 'causal' },
   exploration: { size: 3, more: MORE_BROADCAST_CASES },
+  keyEvents: ['broadcasts', 'relays', 'countsRelay', 'delivers'],
   tasks: [
     {
       text: 'Click Broadcast. When does the sender deliver?',

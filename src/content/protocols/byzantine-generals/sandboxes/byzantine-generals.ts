@@ -38,6 +38,7 @@ export const sandbox: AlgorithmSandbox = {
       : createGeneralsSetup(size, 'oral', Math.floor((size - 1) / 3), { node: `n${size}`, strategy: 'retreat' }),
   requests: createGeneralsRequests('Lieutenant lies'),
   traffic: 'rerun',
+  keyEvents: ['commands', 'receivesOrder', 'byzantineLie', 'followsMajority'],
   tasks: [
     {
       text: 'Click Attack. What does each lieutenant do with the order?',

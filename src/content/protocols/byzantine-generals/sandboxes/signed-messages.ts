@@ -26,6 +26,7 @@ export const sandbox: AlgorithmSandbox = {
   // A lieutenant cannot forge a false order, so it can only withhold the true one.
   requests: createGeneralsRequests('Lieutenant withholds'),
   traffic: 'rerun',
+  keyEvents: ['byzantineLie', 'acceptsSigned', 'signsAndRelays', 'hasTwoOrders'],
   tasks: [
     {
       text: 'Click Attack. Follow the signatures.',

@@ -13,6 +13,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   ...createCacheSandbox('Howard et al., 1988', { mode: 'callbacks', resendMs: 250 }),
+  keyEvents: ['writesThrough', 'invalidates', 'invalidated', 'stores', 'return'],
   tasks: [
     {
       text: 'With no write pending, click Read all, then Write. Follow the invalidations.',

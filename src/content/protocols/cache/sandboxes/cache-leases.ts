@@ -19,6 +19,7 @@ const storesOnRelease: TaskEvent = (event, action, trace) =>
 
 export const sandbox: AlgorithmSandbox = {
   ...createCacheSandbox('Gray and Cheriton, 1989', { mode: 'leases', termMs: 600, marginMs: 30 }),
+  keyEvents: ['writesThrough', 'invalidates', 'invalidated', 'stores', 'return'],
   tasks: [
     {
       text: 'With no write pending, click Read all, then Write. Does it wait for the leases to end?',

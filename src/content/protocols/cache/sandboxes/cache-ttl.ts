@@ -22,6 +22,7 @@ export const sandbox: AlgorithmSandbox = {
   ...createCacheSandbox('Mockapetris, 1987', { mode: 'ttl', termMs: 600 }),
   // A copy that has not expired may still be stale, so it is not called valid.
   figure: { figure: 'flow', roles: { valid: 'cached', invalid: 'empty' } },
+  keyEvents: ['cachesFor', 'writesThrough', 'stores', 'hit'],
   tasks: [
     {
       text: 'Click Read all twice. Which reads reach the server?',

@@ -33,6 +33,7 @@ export const sandbox: AlgorithmSandbox = {
     clientLanes: false,
     legend: 'x starts without a value. A miss issues a token, which a SET needs and a DELETE cancels.',
   },
+  keyEvents: ['issuesToken', 'queries', 'stores', 'cancelsToken', 'rejectsSet'],
   tasks: [
     {
       text: 'Click Write, then click Read twice. Follow the miss, the fill and the hit.',

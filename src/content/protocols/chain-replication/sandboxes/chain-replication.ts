@@ -46,6 +46,7 @@ export const sandbox: AlgorithmSandbox = {
     { label: 'Read', create: (_, world) => [{ op: 'read', key: 'x', to: findChainEnd(world, 'tail') }] },
   ],
   traffic: ['Write', 'Read'],
+  keyEvents: ['receive:request', 'receive:append', 'receive:append', 'return'],
   tasks: [
     {
       text: 'Click Write, then click Read. Which server responds?',

@@ -53,6 +53,7 @@ export const sandbox: AlgorithmSandbox = {
     },
   ],
   traffic: ['Take snapshot'],
+  keyEvents: ['pays', 'begins', 'countsArrival', 'isCounted', 'finds'],
   tasks: [
     {
       text: 'Click Take snapshot. Does it find all the money?',

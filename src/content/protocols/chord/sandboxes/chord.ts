@@ -47,6 +47,7 @@ export const sandbox: AlgorithmSandbox = {
   ],
   // After a repair, stabilization shows the result.
   traffic: [(count, world, action) => (isHealOrRestart(action) ? [] : lookUp(count, world))],
+  keyEvents: ['begins', 'receive:find', 'receive:find', 'has', 'return'],
   tasks: [
     {
       text: 'Click Look up. Count the hops.',

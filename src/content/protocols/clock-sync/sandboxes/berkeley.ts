@@ -23,6 +23,7 @@ export const sandbox: AlgorithmSandbox = {
     timeoutMs: 300,
   }),
   figure: { figure: 'scale' },
+  keyEvents: ['polls', 'measures', 'averages', 'adjusts'],
   tasks: [
     {
       text: 'Click Synchronize. Watch the clocks move to their average.',

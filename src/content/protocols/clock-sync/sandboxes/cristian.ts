@@ -30,6 +30,7 @@ export const sandbox: AlgorithmSandbox = {
     legend:
       'RTT is the round-trip time, in ms. The green interval is the corrected clock with its error bound, and the dotted line is the true time.',
   },
+  keyEvents: ['requests', 'responds', 'corrects'],
   tasks: [
     {
       text: 'Click Synchronize. How does the client allow for the delay?',

@@ -29,6 +29,7 @@ export const sandbox: AlgorithmSandbox = {
     legend:
       'Times are local, in ms. RTT = t4 − t1, δ = RTT − (t3 − t2), and θ = ((t2 − t1) + (t3 − t4)) / 2. The error bound applies once the slew ends.',
   },
+  keyEvents: ['requests', 'receivesRequest', 'responds', 'measuresNtp'],
   tasks: [
     {
       text: 'Click Synchronize. Find t1 to t4.',

@@ -36,6 +36,7 @@ export const sandbox: AlgorithmSandbox = {
   requests: [{ label: 'Cut power', create: () => [{ op: 'outage', node: 'n1' }] }],
   // A restart is a power outage.
   traffic: [],
+  keyEvents: ['survives', 'survives', 'loses'],
   tasks: [
     {
       text: 'Click Cut power. Do the failed machines form a copyset?',

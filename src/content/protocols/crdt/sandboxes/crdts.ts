@@ -55,6 +55,7 @@ export const sandbox: AlgorithmSandbox = {
     createRequest('Remove element', { op: 'remove', key: 's', value: 'a' }),
   ],
   traffic: [byFaultOrRepair({ fault: increment.create, repair: readCounter.create })],
+  keyEvents: ['return', 'return', 'merged', 'merged'],
   tasks: [
     {
       text: 'Click Increment twice. Watch the entries merge.',

@@ -68,6 +68,7 @@ export const sandbox: AlgorithmSandbox = {
   // A restarted node starts an election automatically.
   traffic: [(_count, world, action) => (action?.do === 'restart' ? [] : commandLowest('elect', world))],
   faultMaps: ['drop'],
+  keyEvents: ['suspects', 'takesOver', 'getsNoAnswer', 'accepts', 'isHighest'],
   tasks: [
     {
       text: 'When no election is running, click Start election. Who wins?',

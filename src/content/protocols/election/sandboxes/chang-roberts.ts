@@ -45,6 +45,7 @@ export const sandbox: AlgorithmSandbox = {
       return starter && action?.do !== 'drop' ? [{ op: 'elect', node: starter.state.id }] : []
     },
   ],
+  keyEvents: ['startsRing', 'replacesSmaller', 'discardsSmaller', 'winsRing', 'learnsLeader'],
   tasks: [
     {
       text: 'Click Start all. Which id gets all the way around the ring?',

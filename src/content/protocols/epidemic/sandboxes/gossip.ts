@@ -42,6 +42,7 @@ export const sandbox: AlgorithmSandbox = {
       create: (count, world) => [{ op: 'plant', node: pickRunningServer(world, count), key: `r${count + 1}` }],
     },
   ],
+  keyEvents: ['planted', 'hears', 'hears', 'hears'],
   tasks: [
     {
       text: 'Click New rumor. Watch it reach every node.',

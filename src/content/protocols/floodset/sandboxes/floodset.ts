@@ -31,6 +31,7 @@ export const sandbox: AlgorithmSandbox = {
   requests: [{ label: 'Run again', restartsRun: 'withNewSeed', create: () => [] }],
   traffic: 'rerun',
   faultMaps: ['crash'],
+  keyEvents: ['floods', 'learns', 'floods', 'floods', 'decides'],
   tasks: [
     {
       text: 'Click Run again. Which value do the nodes decide?',

@@ -53,6 +53,7 @@ export const sandbox: AlgorithmSandbox = {
   ],
   // The workers send heartbeats automatically.
   traffic: [],
+  keyEvents: ['crash', 'dropped', 'restart', 'back'],
   tasks: [
     {
       text: 'Drop one heartbeat. Is the worker declared dead?',

@@ -81,6 +81,7 @@ export const sandbox: AlgorithmSandbox = {
   ],
   // Acquiring the lock takes up to 124 ms.
   leadUp: { ms: 130, create: competeForLock },
+  keyEvents: ['sendsLate', 'refused', 'clientRefused'],
   tasks: [
     {
       text: 'Click Edit. Follow the token to the storage.',

@@ -23,6 +23,7 @@ export const sandbox: AlgorithmSandbox = {
     (size) => createDeadlockRingSchedule(size, { isYoungestFirst: true }),
     { ...DETECTION_TIMING, pace: 92 },
   ),
+  keyEvents: ['waits', 'suspects', 'detects', 'aborts', 'commits'],
   tasks: [
     {
       text: 'Click Try deadlock. Watch the detector find the cycle.',

@@ -12,6 +12,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   ...createLockingSandbox('timeout', 'Bernstein, Hadzilacos and Goodman, 1987', () => 'w1(x) w2(y) w1(y) w2(x)'),
+  keyEvents: ['waits', 'waits', 'timesOut', 'commits'],
   tasks: [
     {
       text: 'Click Try upgrade. Which transaction gives up?',

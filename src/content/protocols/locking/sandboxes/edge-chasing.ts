@@ -17,6 +17,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   ...createLockingSandbox('edge-chasing', 'Chandy, Misra and Haas, 1983', createDeadlockRingSchedule, DETECTION_TIMING),
+  keyEvents: ['waits', 'startsProbe', 'forwardsProbe', 'detects', 'commits'],
   tasks: [
     {
       text: 'Click Try deadlock. Follow one probe around the cycle.',

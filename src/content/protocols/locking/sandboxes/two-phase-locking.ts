@@ -21,6 +21,7 @@ export const sandbox: AlgorithmSandbox = {
     'Eswaran, Gray, Lorie and Traiger, 1976',
     () => 'r1(y) r2(y) w3(y) w1(x) r2(x) c1 c2 c3',
   ),
+  keyEvents: ['reads', 'waits', 'commits', 'writes'],
   tasks: [
     {
       text: 'When all transactions have ended, click Run transaction. When are its locks released?',

@@ -16,6 +16,7 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   ...createLockingSandbox('wait-die', 'Rosenkrantz, Stearns and Lewis, 1978', createDeadlockRingSchedule),
+  keyEvents: ['waits', 'dies', 'restarts', 'commits'],
   tasks: [
     {
       text: 'Set Schedule to w2(x) w1(x) c2. Press Play. Does the older transaction, T1, wait?',

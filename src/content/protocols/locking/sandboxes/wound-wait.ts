@@ -19,6 +19,7 @@ const SCHEDULE = 'w1(x) w2(y) w3(x) w1(y) c1 c2'
 
 export const sandbox: AlgorithmSandbox = {
   ...createLockingSandbox('wound-wait', 'Rosenkrantz, Stearns and Lewis, 1978', () => SCHEDULE),
+  keyEvents: ['waits', 'wounds', 'commits@n1', 'restarts'],
   tasks: [
     {
       text: 'Set Schedule to w1(x) w2(x) - - c1. Press Play. Does the younger transaction, T2, wait?',

@@ -54,6 +54,7 @@ export const sandbox: AlgorithmSandbox = {
     },
   ],
   traffic: logicalClocksTraffic,
+  keyEvents: ['crash', 'restores', 'rollsBack'],
   tasks: [
     {
       text: 'Click Checkpoint. Find the new checkpoint in the diagram.',

@@ -27,6 +27,7 @@ export const sandbox: AlgorithmSandbox = {
     createLogicalClocksSetup(size, { clock: 'vector' }, { cut: size === 2 ? ['c', 'e'] : ['c', 'd', 'g'] }),
   requests: logicalClocksRequests,
   traffic: logicalClocksTraffic,
+  keyEvents: ['localTimed', 'sendsTimed', 'receivesTimed', 'sendsTimed', 'receivesTimed'],
   tasks: [
     {
       text: 'The cut has an orphan message. Drag its handles until it is consistent.',

@@ -27,6 +27,7 @@ export const sandbox: AlgorithmSandbox = {
   setup: (size) => createLogicalClocksSetup(size, { clock: 'lamport' }),
   requests: logicalClocksRequests,
   traffic: logicalClocksTraffic,
+  keyEvents: ['localTimed', 'sendsTimed', 'receivesTimed', 'sendsTimed', 'receivesTimed'],
   tasks: [
     {
       text: 'Click Send. Predict the receiver’s timestamp.',

@@ -27,6 +27,7 @@ export const sandbox: AlgorithmSandbox = {
   setup: (size) => createLogicalClocksSetup(size, { clock: 'vector' }),
   requests: logicalClocksRequests,
   traffic: logicalClocksTraffic,
+  keyEvents: ['localTimed', 'sendsTimed', 'receivesTimed', 'sendsTimed', 'receivesTimed'],
   tasks: [
     {
       text: 'Select two concurrent events in the diagram. Compare their vectors.',

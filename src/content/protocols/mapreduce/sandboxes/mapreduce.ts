@@ -44,6 +44,7 @@ export const sandbox: AlgorithmSandbox = {
   requests: [{ label: 'Run job', create: () => [{ op: 'run', node: 'n1' }] }],
   // A job that is running already shows the fault.
   traffic: [(_count, { nodes }) => (nodes[0]?.state.leaf.path === 'idle' ? [{ op: 'run', node: 'n1' }] : [])],
+  keyEvents: ['startsJob', 'maps', 'startsReduce', 'reduces', 'finishes'],
   tasks: [
     {
       text: 'When the job is done, click Run job. Follow one word to its count.',

@@ -48,6 +48,7 @@ export const sandbox: AlgorithmSandbox = {
       },
     },
   ],
+  keyEvents: ['prepares', 'becameLeader', 'proposes', 'chosen', 'return'],
   tasks: [
     {
       text: 'Click Write. Does the leader send PREPARE?',

@@ -64,6 +64,7 @@ export const sandbox: AlgorithmSandbox = {
     // The amount exceeds the total of all accounts.
     { label: 'Overdraw', create: (_count, world) => createTransfer(1, world, 9000) },
   ],
+  keyEvents: ['coordinates', 'votesYes', 'decidesCommit', 'announces', 'unlocks'],
   tasks: [
     {
       text: 'Click Transfer. Watch each group replicate its vote.',

@@ -45,6 +45,7 @@ export const sandbox: AlgorithmSandbox = {
     { label: 'Read', create: (count, world) => [{ op: 'read', key: 'x', to: pickRunningServer(world, count, 'c1') }] },
   ],
   traffic: registerTraffic,
+  keyEvents: ['waitsOut', 'return', 'replaces', 'return'],
   tasks: [
     {
       text: 'Click Write. How long does the acknowledgement wait?',

@@ -36,6 +36,7 @@ export const sandbox: AlgorithmSandbox = {
   }),
   requests: registerRequests,
   traffic: registerTraffic,
+  keyEvents: ['stamps', 'stamps', 'drops', 'replaces'],
   tasks: [
     {
       text: 'Click Write concurrently. Which write is discarded?',

@@ -34,6 +34,7 @@ export const sandbox: AlgorithmSandbox = {
   }),
   requests: registerRequests,
   traffic: registerTraffic,
+  keyEvents: ['return', 'keepsBoth', 'return', 'supersedes'],
   tasks: [
     {
       text: 'Click Write concurrently. How many values does a replica keep?',

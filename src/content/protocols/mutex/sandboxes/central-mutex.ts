@@ -36,6 +36,7 @@ export const sandbox: AlgorithmSandbox = {
     more: [{ workload: requestOnce(1, 1, 2, 2, 3) }],
     without: { 'durable-coordinator': { bounds: { restarts: 1 } } },
   },
+  keyEvents: ['grants', 'queues', 'enters', 'exits', 'grantsNext'],
   tasks: [
     {
       text: 'Click All request. In which order do the nodes enter?',

@@ -27,6 +27,7 @@ export const sandbox: AlgorithmSandbox = {
   requests: [oneNodeRequest, allNodesRequest],
   traffic: mutexTraffic,
   exploration: { size: 3, workload: requestOnce(1, 2), more: MORE_MUTEX_CASES },
+  keyEvents: ['multicasts', 'acknowledges', 'isFirst', 'exits', 'enters'],
   tasks: [
     {
       text: 'When the nodes are idle, click All request. Predict the order from the timestamps.',

@@ -50,6 +50,7 @@ export const sandbox: AlgorithmSandbox = {
   requests: [oneNodeRequest, conflictingRequests],
   traffic: mutexTraffic,
   exploration: { size: 7, more: MORE_MUTEX_CASES },
+  keyEvents: ['asksVoters', 'enters', 'queuesCandidate', 'votesNext', 'enters'],
   tasks: [
     {
       text: 'Click Request. Whose votes does the node need?',

@@ -32,6 +32,7 @@ export const sandbox: AlgorithmSandbox = {
     more: MORE_MUTEX_CASES,
     without: { 'advance-clock': { size: 3, knobs: { initialClocks: '0 5 0' } } },
   },
+  keyEvents: ['multicasts', 'defersWanted', 'enters', 'repliesDeferred', 'enters'],
   tasks: [
     {
       text: 'Click Request. How many messages does one entry take?',

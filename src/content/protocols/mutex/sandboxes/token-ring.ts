@@ -44,6 +44,7 @@ export const sandbox: AlgorithmSandbox = {
   requests: [oneNodeRequest, allNodesRequest],
   traffic: mutexTraffic,
   exploration: { size: 5, workload: requestOnce(2, 4, 5), more: MORE_MUTEX_CASES },
+  keyEvents: ['wantsToken', 'enters', 'passesToken', 'enters'],
   tasks: [
     {
       text: 'Click All request. In which order do the nodes enter?',

@@ -79,6 +79,7 @@ export const sandbox: AlgorithmSandbox = {
     startAttack('Double-spend', 'double-spend'),
     startAttack('Mine selfishly', 'selfish'),
   ],
+  keyEvents: ['findsBlockWithPayments', 'acceptsPayment', 'keepsFirstSeen', 'reorganizes'],
   tasks: [
     {
       text: 'Click Pay. When does the recipient accept the payment?',

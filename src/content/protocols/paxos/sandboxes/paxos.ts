@@ -67,6 +67,7 @@ export const sandbox: AlgorithmSandbox = {
   ],
   traffic: 'rerun',
   faultMaps: ['crash'],
+  keyEvents: ['prepares', 'proposes', 'promisesAndTells', 'chosen', 'adopts'],
   tasks: [
     {
       text: 'When all servers know the value, click Restart and propose. Which value is proposed?',

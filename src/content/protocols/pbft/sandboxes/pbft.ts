@@ -46,6 +46,7 @@ export const sandbox: AlgorithmSandbox = {
     workload: [{ atMs: 0, op: 'submit', client: 'c1', value: 'A' }],
   }),
   requests: [{ label: 'Submit', create: (count) => [createRequest(count - 1)] }],
+  keyEvents: ['assigns', 'acceptsPrePrepare', 'prepared', 'committed', 'acceptsResult'],
   tasks: [
     {
       text: 'Click Submit. Follow the three phases.',

@@ -49,6 +49,7 @@ export const sandbox: AlgorithmSandbox = {
     { label: 'Write', create: (count) => [{ op: 'write', key: 'x', value: count }] },
     { label: 'Read', create: () => [{ op: 'read', key: 'x' }] },
   ],
+  keyEvents: ['call', 'receive:ship', 'receive:shipAck', 'return'],
   tasks: [
     {
       text: 'Click Write. Does the arbiter get a copy?',

@@ -71,6 +71,7 @@ export const sandbox: AlgorithmSandbox = {
     { label: 'Write', create: (count, world) => [{ op: 'write', key: 'x', value: count, ...toPrimary(world) }] },
     { label: 'Read', create: (_count, world) => [{ op: 'read', key: 'x', ...toPrimary(world) }] },
   ],
+  keyEvents: ['call', 'receive:ship', 'receive:shipAck', 'return'],
   tasks: [
     {
       text: 'Click Write. Which servers store the write before the primary replies OK?',

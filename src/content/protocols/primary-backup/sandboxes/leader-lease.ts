@@ -60,6 +60,7 @@ export const sandbox: AlgorithmSandbox = {
     { label: 'Write', create: (count) => [{ op: 'write', key: 'x', value: count }] },
     { label: 'Read', create: () => [{ op: 'read', key: 'x' }] },
   ],
+  keyEvents: ['receive:leaseRenew', 'receive:leaseReply', 'return', 'receive:ship'],
   tasks: [
     {
       text: 'Click Write, then kill the primary. What must happen before a backup takes over?',

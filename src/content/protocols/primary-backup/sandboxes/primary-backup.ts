@@ -103,6 +103,7 @@ export const sandbox: AlgorithmSandbox = {
       repair: (count, { config }) => (config['ack'] === 'majority' || config['ack'] === 'sync' ? write(count) : read()),
     }),
   ],
+  keyEvents: ['call', 'receive:request', 'return', 'receive:ship'],
   tasks: [
     {
       text: 'Click Write. Does the primary wait for the backups before it replies OK?',

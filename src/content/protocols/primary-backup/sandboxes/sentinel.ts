@@ -82,6 +82,7 @@ export const sandbox: AlgorithmSandbox = {
   ],
   // With a minimum number of replicas, the second write comes after the maximum lag.
   traffic: ['Write', (count, { config }) => (config['minReplicasToWrite'] ? write(count) : [])],
+  keyEvents: ['call', 'clientFollows', 'receive:request', 'return'],
   tasks: [
     {
       text: 'Kill the primary. Who chooses the next one?',

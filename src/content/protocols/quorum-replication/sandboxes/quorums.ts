@@ -112,6 +112,7 @@ export const sandbox: AlgorithmSandbox = {
     { label: 'Add concurrently', create: addConcurrently },
   ],
   traffic: [writeFirst, writeFromSlowestClock, repeatAfterOpening, 'Read'],
+  keyEvents: ['keeps', 'acknowledges', 'writesBack', 'return'],
   tasks: [
     {
       text: 'Click Write, then click Read. Find a replica that is in both quorums.',

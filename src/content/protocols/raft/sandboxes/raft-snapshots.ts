@@ -57,6 +57,7 @@ export const sandbox: AlgorithmSandbox = {
       return cutsOffServer ? writeFourValues(count) : [writeValue(10 * count)]
     },
   ],
+  keyEvents: ['becameLeader', 'snapshotTaken', 'committed', 'return'],
   tasks: [
     {
       text: 'Click Write 4. Watch a snapshot replace the entries.',

@@ -51,6 +51,7 @@ export const sandbox: AlgorithmSandbox = {
     { label: 'Write', create: (count) => [{ op: 'write', key: 'x', value: count + 1 }] },
     { label: 'Read', create: () => [{ op: 'read', key: 'x' }] },
   ],
+  keyEvents: ['electionStarted', 'becameLeader', 'appended', 'committed', 'return'],
   tasks: [
     {
       text: 'Click Write. When does the entry commit?',

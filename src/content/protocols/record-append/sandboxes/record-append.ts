@@ -57,6 +57,7 @@ export const sandbox: AlgorithmSandbox = {
     },
   ],
   traffic: ['Append'],
+  keyEvents: ['places', 'clientAsksAgain', 'leavesGap', 'done'],
   tasks: [
     {
       text: 'Click Append concurrently. Who picks the offsets?',

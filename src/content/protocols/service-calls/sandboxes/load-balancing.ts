@@ -63,6 +63,7 @@ export const sandbox: AlgorithmSandbox = {
     },
   ],
   traffic: ['Send request'],
+  keyEvents: ['receive:request', 'receive:call', 'receive:answer', 'return'],
   tasks: [
     {
       text: 'Click Send burst. Where do the requests go?',

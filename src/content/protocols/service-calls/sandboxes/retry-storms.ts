@@ -60,6 +60,7 @@ export const sandbox: AlgorithmSandbox = {
     }
   },
   requests: [{ label: 'Send request', create: () => [{ client: 'c1', op: 'ask', key: 'page' }] }],
+  keyEvents: ['receive:request', 'receive:call', 'receive:answer', 'return'],
   tasks: [
     {
       text: 'Click Send request. Follow it through the balancer.',

@@ -91,6 +91,7 @@ export const sandbox: AlgorithmSandbox = {
     },
   ],
   traffic: [writeAtTarget],
+  keyEvents: ['joins', 'awaitsPart', 'takes', 'settled'],
   tasks: [
     {
       text: 'When no keys are moving, click Add shard. Which keys move?',

@@ -42,6 +42,7 @@ export const sandbox: AlgorithmSandbox = {
   ],
   // The members probe each other automatically.
   traffic: [],
+  keyEvents: ['drop', 'asksOthers', 'receive:pingReq', 'receive:ping', 'receive:ack'],
   tasks: [
     {
       text: 'Click Suspect. Watch the member refute the suspicion.',

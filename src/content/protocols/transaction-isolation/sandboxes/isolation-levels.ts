@@ -62,6 +62,7 @@ export const sandbox: AlgorithmSandbox = {
   ],
   // The two sides of a partition write different rows, so that they do not conflict.
   traffic: [(count) => [{ client: 'c1', op: 'txn', txn: [write(count % 2 === 1 ? 'x' : 'y', 10 * count + 1)] }]],
+  keyEvents: ['writes', 'waits', 'abortsChanged', 'return'],
   tasks: [
     {
       text: 'Click Try lost update. Which transaction aborts?',

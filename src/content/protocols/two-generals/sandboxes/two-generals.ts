@@ -37,6 +37,7 @@ export const sandbox: AlgorithmSandbox = {
   requests: [{ label: 'New night', create: beginNight }],
   // A new night would replace the one whose message was dropped.
   traffic: [(_count, _world, action) => (action?.do === 'drop' ? [] : beginNight())],
+  keyEvents: ['proposes', 'acknowledges', 'drop', 'staysInCamp'],
   tasks: [
     {
       text: 'Click New night. Do both generals attack?',

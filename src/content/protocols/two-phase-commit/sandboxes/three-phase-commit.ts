@@ -58,6 +58,7 @@ export const sandbox: AlgorithmSandbox = {
     { label: 'Overdraw', create: (count, world) => [createTransfer(getBanks(world), count + 1, EXCESSIVE_AMOUNT)] },
   ],
   faultMaps: ['crash', 'drop'],
+  keyEvents: ['asks', 'promisesLightly', 'preCommits', 'commitsAcked', 'obeysCommit'],
   tasks: [
     {
       text: 'Click Transfer. Find the phase that two-phase commit does not have.',

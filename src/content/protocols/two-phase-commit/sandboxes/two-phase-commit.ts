@@ -73,6 +73,7 @@ export const sandbox: AlgorithmSandbox = {
   ],
   traffic: [transferWithTarget],
   faultMaps: ['crash', 'drop'],
+  keyEvents: ['asks', 'promises', 'commits', 'obeysCommit'],
   tasks: [
     {
       text: 'Click Transfer, then click Overdraw. Compare the votes.',

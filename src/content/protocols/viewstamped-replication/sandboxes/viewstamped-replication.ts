@@ -58,6 +58,7 @@ export const sandbox: AlgorithmSandbox = {
     { label: 'Write', create: (count) => [{ op: 'write', key: 'x', value: count + 1 }] },
     { label: 'Read', create: () => [{ op: 'read', key: 'x' }] },
   ],
+  keyEvents: ['suspectsPrimary', 'sendsLog', 'startsView', 'startsRecovery', 'recovers'],
   tasks: [
     {
       text: 'Click Write. Follow PREPARE and PREPARE-OK.',

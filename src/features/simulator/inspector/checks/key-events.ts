@@ -2,9 +2,9 @@ import { msToMicros } from '#core/engine/protocol.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
 import type { TraceEvent } from '#core/engine/trace.ts'
 import { groupBy } from '#lib/lists.ts'
+import { getEventKind, sortByImportance } from '#runtime/player/event-importance.ts'
 import type { Run } from '#runtime/run.ts'
 import { getEventCaption, getRecentNarratedEvents } from '#view-model/narration/caption.ts'
-import { sortByImportance } from '#view-model/narration/event-importance.ts'
 import { formatVerdictTitle, getRunVerdictSummary } from '#view-model/narration/verdict-summary.ts'
 import type { SeekableEventItem } from './SeekableEventList.tsx'
 
@@ -33,8 +33,7 @@ function rankRecentEvents(run: Run, moment: RunMoment): readonly TraceEvent[] {
   const { plan } = run
   const latest = getRecentNarratedEvents(run, moment, RECENT.maxEvents)
   const from = (latest[0]?.at ?? 0) - msToMicros(plan.pace * RECENT.seconds)
-  const getKind = (event: TraceEvent) =>
-    event.kind === 'note' ? event.note : event.kind === 'script' ? plan.script[event.line]?.do : event.kind
+  const getKind = (event: TraceEvent) => getEventKind(event, plan)
 
   // The caption of a fault also names the earlier faults of its kind at the same instant.
   const isRepeatedFault = (event: TraceEvent, next: TraceEvent | undefined) =>
