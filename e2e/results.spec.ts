@@ -6,7 +6,7 @@ import { drag, getCenter, killByKey, node } from './pages/stage.ts'
 
 const result = (page: Page, kind: string) => page.locator(`[data-result="${kind}"]`)
 
-/** Skips the slow motion up to `fraction` of the timeline, and plays until the sandbox pauses by itself. */
+/** Skips the slow motion up to `fraction` of the timeline, and plays until the sandbox pauses automatically. */
 async function playRestOfOpening(page: Page, fraction: number): Promise<void> {
   await pause(page)
   await seek(page, fraction)

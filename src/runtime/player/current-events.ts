@@ -26,8 +26,8 @@ export const isConsequence = (timeline: Timeline, event: TraceEvent, { step }: T
   listCauses(timeline, event, step).at(-1)?.step === step
 
 /**
- * Returns the time at which the picture no longer shows an event: at a fault, at its node's next captioned event, or
- * when the run has moved on. Returns Infinity if nothing follows the event, as far as the run has been simulated.
+ * Returns the time at which the picture no longer shows an event: at a fault, at its node's next captioned event or
+ * request, or when the run has moved on. Returns Infinity if nothing follows it in the run as simulated so far.
  */
 export function findOutdatedTime(timeline: Timeline, event: TraceEvent): Micros {
   const { trace, plan } = timeline
@@ -39,7 +39,9 @@ export function findOutdatedTime(timeline: Timeline, event: TraceEvent): Micros 
   let outdatedAt = Infinity
   for (let later = trace[event.id + 1]; later && later.at < outdatedAt; later = trace[later.id + 1]) {
     if (isFaultEvent(later, plan)) return later.at
-    if (later.at === event.at || !isCaptionWorthy(later)) continue
+    if (later.at === event.at) continue
+    if (later.kind === 'call' && event.kind === 'return' && later.node === event.node) return later.at
+    if (!isCaptionWorthy(later)) continue
 
     const isAtSameNode = getEventNodes(later).some((node) => nodes.includes(node))
     const isNextPhase = !isLasting && later.at >= nextPhaseAt && isConsequence(timeline, later, event)

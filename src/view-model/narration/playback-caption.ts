@@ -48,7 +48,7 @@ interface Frame extends Playback {
 /** The caption while no event has one: the author's summary, the caption of the paused run, or a hint. */
 type Line = 'summary' | 'paused' | 'hint'
 
-/** What the caption is about: an event, a violated check, or else a line. */
+/** The subject of a caption: an event, a violated check, or else a line. */
 interface Subject {
   readonly event?: TraceEvent
   readonly check?: string

@@ -1,4 +1,4 @@
-import { isCaptionWorthy } from '#core/engine/trace.ts'
+import { isCaptionWorthy, type TraceEvent } from '#core/engine/trace.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { isNarratedByEvents } from '#runtime/player/caption-pacing.ts'
@@ -41,7 +41,9 @@ const getPlaybackPolls = memoizeWeak((player: Player): Map<Poll, Flush> => {
     const { plan, timeline } = player.run()
     if (nowMs - shown.atMs < NEW_CAPTION.intervalMs || plan.nodes.length > NEW_CAPTION.maxNodes) return false
     const eventCount = timeline.traceCount(player.getState().moment)
-    const isNew = isNarratedByEvents(plan) && timeline.trace.slice(shown.eventCount, eventCount).some(isCaptionWorthy)
+    const isKey = ({ id }: TraceEvent) => player.playback().keyEvents.some(({ event }) => event.id === id)
+    const hasCaption = (event: TraceEvent) => isCaptionWorthy(event) || isKey(event)
+    const isNew = isNarratedByEvents(plan) && timeline.trace.slice(shown.eventCount, eventCount).some(hasCaption)
     shown = { atMs: isNew ? nowMs : shown.atMs, eventCount }
     return isNew
   }
