@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { toMessageRef } from '#core/engine/network/message-id.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { findAnswer } from './answer.ts'
 import { SandboxUser } from './testing/sandbox-faults.ts'
 
 const open = async (...args: Parameters<typeof SandboxUser.open>) => (await SandboxUser.open(...args)).wait(25)
@@ -9,7 +10,7 @@ const getLast = ({ answer }: SandboxUser) => answer.results.at(-1)
 describe('Raft', () => {
   test('says how many servers a leader in the minority needs, and calls two leaders of different terms no split brain', async () => {
     const user = (await open('raft')).cutOff(['n1', 'n2', 'c1'])
-    expect(getKinds(user)).toEqual(['no-effect-yet', 'blocked', 'failover'])
+    expect(getKinds(user)).toEqual(['pending', 'blocked', 'failover'])
     expect(user.answer.results.map(({ text }) => text)).toContain(
       'Blocked: S2 needs 3 of 5 servers to commit x = 2, and reaches only S1.',
     )
@@ -24,11 +25,13 @@ describe('Raft', () => {
     )
   })
 
-  test('blames the three crashes that take the majority away, and not the skew', { tags: 'slow' }, async () => {
-    const user = (await open('raft')).skew('n2')
-    for (const node of ['n3', 'n4', 'n5']) user.wait(8).act({ do: 'crash', node })
-    expect(getLast(user)?.kind).toBe('blocked')
-    expect(user.answer.blamed.map((fault) => fault.do)).toEqual(['crash', 'crash', 'crash'])
+  test('gives the result of a second fault, and says what is still blocked', { tags: 'slow' }, async () => {
+    const user = (await open('raft')).cutOff(['c1']).wait(8).act({ do: 'crash', node: 'n5' })
+    expect(getLast(user)).toMatchObject({
+      faults: [{ do: 'crash', node: 'n5' }],
+      detail: expect.stringContaining('Still blocked: Ana’s'),
+    })
+    expect(getLast(user)?.kind).not.toBe('blocked')
   })
 
   test('does not take a later repair into account', async () => {
@@ -46,9 +49,17 @@ describe('primary-backup', () => {
     expect(getLast(user.wait(60).act({ do: 'heal' }))?.kind).toBe('lost-write')
   })
 
-  test('does not say “no effect” after the old primary has stepped down', async () => {
-    const user = (await open('primary-backup')).cutOff(['n1', 'c1']).wait(60).act({ do: 'heal' })
-    expect(user.answer.results.at(-2)?.text).toMatch(/^No result yet/)
+  test('shows one steady line until the result', async () => {
+    const user = (await open('primary-backup')).act({ do: 'crash', node: 'n1' })
+    expect(user.answer.results.filter(({ kind }) => kind === 'pending')).toMatchObject([
+      { at: user.player.getState().at, text: expect.stringMatching(/\?$/) },
+    ])
+  })
+
+  test('names the partition and the heal that lose a write, and not a skew', { tags: 'slow' }, async () => {
+    const user = (await open('primary-backup')).act({ do: 'skew', node: 'n3', offsetMs: 50 })
+    user.wait(5).cutOff(['n1', 'c1']).wait(60).act({ do: 'heal' })
+    expect(getLast(user)).toMatchObject({ kind: 'lost-write', faults: [{ do: 'partition' }, { do: 'heal' }] })
   })
 
   test('loses nothing with majority acknowledgement', async () => {
@@ -74,25 +85,63 @@ test('a skewed clock loses a write under last write wins, and the sentence names
   })
 })
 
-test('a dropped REPLY alone is blamed for a deadlock, although a crash follows it', async () => {
-  const user = (await SandboxUser.open('ricart-agrawala')).wait(1.5)
-  const reply = user.player.world().inFlight.find(({ message }) => message.type === 'reply')
-  if (!reply) throw new Error('No REPLY is in flight.')
-  user
-    .act({ do: 'drop', ...toMessageRef(reply.messageId) })
-    .wait(10)
-    .act({ do: 'crash', node: reply.messageId.from })
-  expect(getLast(user)?.kind).toBe('blocked')
-  expect(user.answer.blamed).toMatchObject([{ do: 'drop' }])
-})
-
 test('a fault that changes nothing says why', async () => {
   const user = (await open('raft')).act({ do: 'restart', node: 'n1' })
-  expect(getLast(user)?.text).toBe('No effect yet: S1 was already running, so nothing changed.')
+  expect(getLast(user)?.text).toBe('Nothing changes, because at that time S1 is already running.')
 })
 
 test('a violation that a disabled rule causes is not hidden behind “tolerated”, and no fault is blamed for it', async () => {
   const user = (await open('paxos', {}, ['adopt-accepted'])).skew('n2')
-  expect(getLast(user)).toMatchObject({ kind: 'violation', detail: expect.stringContaining('without your faults too') })
-  expect(user.answer.blamed).toEqual([])
+  expect(getLast(user)).toMatchObject({
+    kind: 'violation',
+    isAnyway: true,
+    faults: [],
+    contrast: expect.stringMatching(/anyway.* safety rule .* is off/),
+  })
+})
+
+describe('in a scenario', { tags: 'slow' }, () => {
+  /** Returns the answer to the only edit of a scenario, whose script `change` returns. */
+  async function answerEdit(id: string, change: (script: readonly Intervention[]) => readonly Intervention[]) {
+    const { player, rules } = await SandboxUser.open(id)
+    const run = player.run().edit(change(player.run().plan.script))
+    return findAnswer(run, { index: 0, lastIndex: 0 }, rules)
+  }
+  const crash = (node: string, atMs: number) => (script: readonly Intervention[]) => [
+    ...script,
+    { do: 'crash' as const, node, atMs },
+  ]
+
+  test('a write that the scenario loses anyway leads, and names the scenario’s faults', async () => {
+    const answer = await answerEdit('E3', (script) => [...script, { do: 'skew', node: 'n3', atMs: 1000, offsetMs: 50 }])
+    expect(answer?.results.map(({ kind }) => kind)).toContain('tolerated')
+    expect(answer?.results.at(-1)).toMatchObject({
+      kind: 'lost-write',
+      isAnyway: true,
+      faults: [{ do: 'partition' }, { do: 'heal' }],
+    })
+  })
+
+  test('removing the partition prevents the lost writes', async () => {
+    const answer = await answerEdit('E3', (script) => script.filter((entry) => entry.do !== 'partition'))
+    expect(answer?.results.at(-1)).toMatchObject({
+      kind: 'prevented',
+      text: 'Prevented: with this change, no acknowledged write is lost.',
+      contrast: 'Without this change, ten acknowledged writes are lost.',
+    })
+  })
+
+  test('the end compares the stakes', async () => {
+    const answer = await answerEdit('K11', crash('names', 3000))
+    expect(answer?.results.at(-1)).toMatchObject({
+      detail: expect.stringContaining('By the end, 46 visits fail.'),
+      contrast: 'Without this change, 24 visits fail.',
+    })
+  })
+
+  test('a result after the end is announced, and not shown', async () => {
+    const answer = await answerEdit('E3', crash('n2', 10_990))
+    expect(answer?.isCutShort).toBe(true)
+    expect(answer?.results.filter(({ at }) => at > 11_000_000)).toEqual([])
+  })
 })

@@ -46,6 +46,8 @@ const MAX_REQUEST_SECONDS = 300
 const MAX_OBSERVED_STEPS = 60_000
 const MAX_OBSERVED_PROGRAM_STEPS = 5000
 const MAX_OBSERVED_REQUESTS = 1000
+/** A steady stream of requests shows the effect sooner. It is observed until it has reached both of these. */
+const ENOUGH = { requests: 100, seconds: 30 }
 
 const getUserActions = (plan: RunPlan): readonly Intervention[] => getAddedInterventions(plan).filter(isFaultOrRepair)
 
@@ -133,7 +135,6 @@ function simulateWithinBudget({ timeline, plan }: Run, from: Micros, minTo: Micr
   const second = msToMicros(plan.pace)
   const times = [...plan.script, ...plan.workload].map(({ atMs = 0 }) => msToMicros(atMs))
   const lastAt = Math.max(from, ...times.filter((at) => at <= from + MAX_REQUEST_SECONDS * second))
-  const end = Math.max(lastAt + OBSERVED_SECONDS * second, minTo)
 
   timeline.advanceTo(from)
   const start = timeline.momentAt(from)
@@ -141,7 +142,9 @@ function simulateWithinBudget({ timeline, plan }: Run, from: Micros, minTo: Micr
   let traceCount = timeline.traceCount(start)
   let requests = 0
   let to = from
-  while (to < end && timeline.momentAt(to).step < maxStep && requests < MAX_OBSERVED_REQUESTS) {
+  const getEnd = () =>
+    Math.max(lastAt + (requests < ENOUGH.requests ? OBSERVED_SECONDS : ENOUGH.seconds) * second, minTo)
+  while (to < getEnd() && timeline.momentAt(to).step < maxStep && requests < MAX_OBSERVED_REQUESTS) {
     to += second
     timeline.advanceTo(to)
     const events = timeline.trace.slice(traceCount, timeline.traceCount(timeline.momentAt(to)))
