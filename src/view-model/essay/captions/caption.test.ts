@@ -1,4 +1,8 @@
 import { describe, expect, test } from 'vitest'
+import { loadResultRules } from '#content/protocol-displays.ts'
+import { getStageCaption } from '#view-model/narration/caption.ts'
+import { findAnswer } from '#view-model/results/answer.ts'
+import { getFigureCaption } from './caption.ts'
 import { loadEssayMarkdown } from '../book/chapters.ts'
 import type { EssayFigure } from '../figure/types.ts'
 import { loadFigureSource } from '../compiler.ts'
@@ -96,17 +100,21 @@ describe('captions after a direct intervention on the stage', () => {
     expect(cut.wait(1000).caption).toMatch(/^Chi walks to gate 3/)
   })
 
-  test('falls back to a generated caption after an intervention that is not a figure action', async () => {
-    const killed = (await openFigure('leader-based-replication', 'well'))
-      .wait(1000)
-      .perform({ do: 'crash', node: 'n2' })
-      .wait(500)
-    expect(killed.caption).toMatch(/^You killed S2\. /)
-  })
-
-  test('uses the figure’s name for the leader role in a generated caption', async () => {
+  test('shows the result of an intervention that is not a figure action, once it is known', async () => {
     const killed = (await openFigure('consensus', 'hall')).wait(100).perform({ do: 'crash', node: 'n1' }).wait(1500)
-    expect(killed.caption).toMatch(/^You killed S1\. .* is leader/)
+    const { run, moment } = killed.snapshot
+    const answer = findAnswer(run, { index: 0, lastIndex: 0 }, await loadResultRules(run.plan.protocol.id))
+    const result = answer?.results.findLast(({ at }) => at <= moment.at)
+
+      getFigureCaption(killed.snapshot, () => answer),
+      killed.caption,
+    )
+    expect(result?.kind).not.toBe('pending')
+    expect(getFigureCaption(killed.snapshot, () => answer)).toEqual({
+      lead: 'You killed S1.',
+      rest: expect.stringContaining(` ${result?.text}`),
+    })
+    expect(killed.caption).toBe(getStageCaption(run, moment).text)
   })
 
   test('still shows a caption marked `anyhow`', async () => {

@@ -1,38 +1,47 @@
-import { getUserEditsUpTo } from '#core/engine/scenario/user-edits.ts'
+import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
 import type { Run } from '#runtime/run.ts'
 import { getStageCaption } from '#view-model/narration/caption.ts'
-import { describeLastEditEffect } from '#view-model/narration/counterfactual/edit-effect.ts'
 import { describeUserEdit } from '#view-model/narration/user-edit.ts'
-import type { EssayFigure, FigureCaption, FigureControlValues } from '../figure/types.ts'
-import { getAuthoredCaption } from './authored.ts'
+import { findExplainedEdit, type ExplainedEdit } from '#view-model/results/explained-edit.ts'
+import type { FaultAnswer } from '#view-model/results/shown-result.ts'
+import { formatTime } from '#view-model/scene/text/format.ts'
+import type { FigureRunAtMoment } from '../figure/metrics.ts'
 import { getCaptionMoment } from '../figure/simulation.ts'
+import type { FigureCaption } from '../figure/types.ts'
+import { getAuthoredCaption } from './authored.ts'
+
+/** Returns the answer to an edit of the figure's run, if it is known. */
+type AnswerSource = (explained: ExplainedEdit) => FaultAnswer | undefined
 
 /**
- * Returns a figure's caption: the author's if one applies, otherwise a generated one. An animated figure's caption
- * describes `moment`. Any other describes the end of the run.
+ * Returns a figure's caption: the author's if one applies, otherwise the result of the reader's edit, otherwise the
+ * latest event. An animated figure's caption describes `moment`. Any other describes the end of the run.
  * Too slow to call on every frame. Throws `InputLimitError` if the run has too many steps.
  */
-export const getFigureCaption = (
-  figure: EssayFigure,
-  setting: FigureControlValues,
-  run: Run,
-  moment: RunMoment,
-): FigureCaption => getAuthoredCaption(figure, setting, run, moment) ?? generateCaption(figure, run, moment)
+export function getFigureCaption(
+  { figure, setting, run, moment: shown }: FigureRunAtMoment,
+  getAnswer: AnswerSource,
+): FigureCaption {
+  const authored = getAuthoredCaption(figure, setting, run, shown)
+  if (authored) return authored
 
-/** Generates a caption that describes the reader's last change and its effect, or else the latest event. */
-function generateCaption(figure: EssayFigure, run: Run, shown: RunMoment): FigureCaption {
   const moment = getCaptionMoment(figure, run, shown)
-  const edit = getUserEditsUpTo(run.plan, moment.at).at(-1)
-  const change = describeLastEditEffect(run, moment)
-  const { leaderTitle: title } = run.plan.protocol
-  const roleName = title && figure.stage?.roles?.[title]
-  // Use the figure's own name for the leader role.
-  const withRoleName = (text: string): string => (title && roleName ? text.replaceAll(title, () => roleName) : text)
-  if (!edit || !change) return { lead: withRoleName(getStageCaption(run, moment).text), rest: '' }
-  const { now, without } = change
-  return {
-    lead: describeUserEdit(edit, run.plan, moment.at),
-    rest: withRoleName(without ? ` ${now} ${without}` : ` ${now}`),
-  }
+  return describeResult(run, moment, getAnswer) ?? { lead: getStageCaption(run, moment).text, rest: '' }
+}
+
+function describeResult(run: Run, { at }: RunMoment, getAnswer: AnswerSource): FigureCaption | undefined {
+  const { plan } = run
+  const explained = findExplainedEdit(run, at)
+  const edit = explained && getUserScriptEdits(plan)[explained.index]
+  const result = explained && getAnswer(explained)?.results.findLast((shown) => shown.at <= at)
+  if (!edit || !result) return undefined
+
+  const isOld = at > result.until
+  // No answer would follow the question any more.
+  if (result.kind === 'pending' && (isOld || at >= plan.endsAt)) return undefined
+
+  const earlier = isOld && `Earlier, at ${formatTime(result.since, plan)}.`
+  const sentences = [earlier, result.text, result.detail, result.contrast].filter(Boolean)
+  return { lead: describeUserEdit(edit, plan, at), rest: ` ${sentences.join(' ')}` }
 }

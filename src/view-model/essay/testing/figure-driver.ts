@@ -64,9 +64,9 @@ export class FigureTestDriver {
     return this.snapshot.run.timeline.worldAt(this.snapshot.moment).operations
   }
 
+  /** The caption while no answer to an edit is known. */
   get caption(): string {
-    const { figure, setting, run, moment } = this.snapshot
-    const { lead, rest } = getFigureCaption(figure, setting, run, moment)
+    const { lead, rest } = getFigureCaption(this.snapshot, () => undefined)
     return lead + rest
   }
 }

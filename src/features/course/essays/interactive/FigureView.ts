@@ -36,7 +36,7 @@ type PartElements = Pick<HTMLElementTagNameMap, 'a' | 'button' | 'span'> & Pick<
 
 /** The module that generates captions. Loaded lazily, when a figure has no hand-written caption to show. */
 let captionModule: Awaited<ReturnType<typeof importCaptionModule>> | undefined
-const importCaptionModule = () => import('#view-model/essay/captions/caption.ts')
+const importCaptionModule = () => import('./live-caption.ts')
 const loadCaptionModule = async () => (captionModule = await importCaptionModule())
 
 /** Keeps one `figure.essay-figure` element (stage, caption and buttons) in sync with its controller. */
@@ -152,7 +152,9 @@ export class FigureView {
     if (precomputed || !current) return
     const run = current.player.run()
     const { moment } = current.player.getState()
-    const caption = (captionModule?.getFigureCaption ?? getAuthoredCaption)(figure, current.setting, run, moment)
+    const caption = captionModule
+      ? captionModule.getLiveCaption({ figure, setting: current.setting, run, moment }, () => this.update())
+      : getAuthoredCaption(figure, current.setting, run, moment)
     // An empty caption is better than a stale one.
     this.setCaption(caption ?? { lead: '', rest: '' })
     if (!caption) loadCaptionModule().then(() => this.updateCaption(), this.showError)

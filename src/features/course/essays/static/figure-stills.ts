@@ -7,6 +7,8 @@ import type { EssayFigure } from '#view-model/essay/figure/types.ts'
 import { getFigureStartTime, buildFigureScenario } from '#view-model/essay/figure/scenario.ts'
 import { getFigureCaption } from '#view-model/essay/captions/caption.ts'
 import { seekToFigureOutcome, skipPlaybackWarmUp } from '#view-model/essay/figure/playback.ts'
+import { findAnswer } from '#view-model/results/answer.ts'
+import { loadResultRules } from '#content/protocol-displays.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import type { StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
 import { createPlayer } from '#runtime/player/player.ts'
@@ -36,13 +38,14 @@ export async function renderFigureStills(
   }
   const run = player.run()
   const { at, moment } = player.getState()
+  const rules = await loadResultRules(scenario.protocol)
   const { strip } = figure
   const still = async (size: Pick<StageViewport, 'width' | 'height'>) =>
     strip
       ? renderStaticGanttChart(run, strip, { ...size, scale: 1 })
       : (hasMainDiagram(scenario) ? renderStaticDiagram : renderStaticStage)(run, at, { ...size, scale: 1 })
   return {
-    caption: getFigureCaption(figure, {}, run, moment),
+    caption: getFigureCaption({ figure, setting: {}, run, moment }, (explained) => findAnswer(run, explained, rules)),
     narrow: await still(figureStillSizesPx.narrow),
     wide: await still(figureStillSizesPx.wide),
   }
