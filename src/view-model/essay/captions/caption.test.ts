@@ -101,17 +101,17 @@ describe('captions after a direct intervention on the stage', () => {
   })
 
   test('shows the result of an intervention that is not a figure action, once it is known', async () => {
-    const killed = (await openFigure('consensus', 'hall')).wait(100).perform({ do: 'crash', node: 'n1' }).wait(1500)
+    const killed = (await openFigure('leader-based-replication', 'well'))
+      .wait(1000)
+      .perform({ do: 'crash', node: 'n2' })
+      .wait(1500)
     const { run, moment } = killed.snapshot
     const answer = findAnswer(run, { index: 0, lastIndex: 0 }, await loadResultRules(run.plan.protocol.id))
     const result = answer?.results.findLast(({ at }) => at <= moment.at)
 
-      getFigureCaption(killed.snapshot, () => answer),
-      killed.caption,
-    )
     expect(result?.kind).not.toBe('pending')
     expect(getFigureCaption(killed.snapshot, () => answer)).toEqual({
-      lead: 'You killed S1.',
+      lead: 'You killed S2.',
       rest: expect.stringContaining(` ${result?.text}`),
     })
     expect(killed.caption).toBe(getStageCaption(run, moment).text)
