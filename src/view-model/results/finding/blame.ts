@@ -16,6 +16,9 @@ const MAX_WORK = 60_000
 /** Without some faults, the same harm may show this many seconds of playback later. */
 const GRACE_SECONDS = 20
 
+/** A scenario fires a timer early only to choose who acts first. */
+export const isBlamable = (entry: Intervention): boolean => isFault(entry) && entry.do !== 'timeout'
+
 /**
  * Returns a smallest set of `faults` that is enough for some harm. It is empty if the harm needs no fault. Returns
  * `undefined` if there are too many faults to try.
@@ -39,9 +42,8 @@ export function findBlame(
   const { second } = comparison
   const run = isAnyway ? comparison.baseline : comparison.run
   const { script } = run.run.plan
-  // A scenario fires a timer early only to choose who acts first.
-  const earlier = script.filter((entry) => msToMicros(entry.atMs) <= at && entry.do !== 'timeout')
-  const faults = earlier.filter(isFault)
+  const earlier = script.filter((entry) => msToMicros(entry.atMs) <= at)
+  const faults = earlier.filter(isBlamable)
   const to = Math.min(run.to, at + GRACE_SECONDS * second)
   if (faults.length * run.momentAt(to).step > MAX_WORK) return undefined
 
@@ -61,5 +63,5 @@ export function findBlame(
   for (const repair of earlier.filter(isRepair)) {
     if (needed.length === 0 || survives([...removed, repair])) removed.push(repair)
   }
-  return earlier.filter((entry) => (isFault(entry) || isRepair(entry)) && !removed.includes(entry))
+  return earlier.filter((entry) => (isBlamable(entry) || isRepair(entry)) && !removed.includes(entry))
 }
