@@ -20,6 +20,8 @@ export interface LoadedScenario {
   readonly variant?: string
   /** The scenario with its variant and any edits from the link applied. */
   readonly scenario: Scenario
+  /** A link's scenario without its edits. */
+  readonly authored?: Scenario
   readonly protocol: Protocol
   /** True if the protocol comes from `--protocol`, and so is in no registry. */
   readonly hasOwnProtocol?: true

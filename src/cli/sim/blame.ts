@@ -1,23 +1,34 @@
-import { isFault, type Intervention } from '#core/engine/faults/interventions.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
 import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
 import { omit } from '#lib/omit.ts'
-import { findSmallestSubset } from '#lib/smallest-subset.ts'
 import { getListedVerdicts, runScenarioHeadless, type HeadlessRunResult } from '#runtime/verdicts.ts'
+import { findNeededFaults, isBlamable } from '#view-model/results/finding/blame.ts'
+import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
 
 /** Finds the faults that a violation needs, by running the scenario again without the others. */
 
-/** Beyond these, the other runs would take far longer than the run itself. */
-const MAX_FAULTS = 12
+/** Beyond this, the other runs would take far longer than the run itself. */
 const MAX_STEPS = 200_000
+
+/** Returns false for a recording, which has no other runs, and for a run that is too large. */
+export const isWorthRerunning = ({ plan, events }: HeadlessRunResult): boolean =>
+  !plan.protocol.tape && events <= MAX_STEPS
+
+export const toFaultJson = (fault: Intervention, plan: RunPlan) => ({
+  atMs: fault.atMs,
+  intervention: describeIntervention(fault, plan),
+})
 
 /**
  * Returns a smallest set of the script's faults that still violates each violated check, by check. The set is empty if the
- * check is violated without any of them. Returns no sets for a recording, or for a run that is too large.
+ * check is violated without any of them, and `undefined` if there are too many faults to try.
  */
-export function findBlamedFaults(run: HeadlessRunResult): ReadonlyMap<string, readonly Intervention[]> {
+export function findBlamedFaults(run: HeadlessRunResult): ReadonlyMap<string, readonly Intervention[] | undefined> {
   const { scenario, script, protocol, seed, budget } = run.plan
-  const faults = script.filter(isFault)
-  if (protocol.tape || faults.length === 0 || faults.length > MAX_FAULTS || run.events > MAX_STEPS) return new Map()
+  const faults = script.filter(isBlamable)
+  if (faults.length === 0 || !isWorthRerunning(run)) return new Map()
 
   // The checks often depend on the same faults, so they share the runs.
   const cache = new Map<string, readonly string[]>()
@@ -28,7 +39,7 @@ export function findBlamedFaults(run: HeadlessRunResult): ReadonlyMap<string, re
 
     // The plan's script has its random delays already.
     const remaining = script
-      .filter((entry) => !isFault(entry) || kept.includes(entry))
+      .filter((entry) => !faults.includes(entry) || kept.includes(entry))
       .map((entry) => omit(entry, 'withinMs') as Intervention)
     const other = ignoreScenarioError(() =>
       runScenarioHeadless({ ...scenario, script: remaining }, protocol, seed, budget),
@@ -40,9 +51,12 @@ export function findBlamedFaults(run: HeadlessRunResult): ReadonlyMap<string, re
 
   const violated = getListedVerdicts(run).filter(({ holds }) => holds === false)
   return new Map(
-    violated.map(({ check }) => {
+    violated.map(({ check, at = Infinity }) => {
       const isEnough = (kept: readonly Intervention[]) => getViolatedChecks(kept).includes(check)
-      return [check, isEnough([]) ? [] : findSmallestSubset(faults, isEnough)]
+      // A later fault may violate the check again, but it has not caused this violation.
+      const earlier = faults.filter(({ atMs }) => msToMicros(atMs) <= at)
+      const suspects = earlier.length < faults.length && isEnough(earlier) ? earlier : faults
+      return [check, findNeededFaults(suspects, isEnough)]
     }),
   )
 }

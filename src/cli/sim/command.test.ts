@@ -2,6 +2,10 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import { createShareLink } from '#runtime/link/share-link.ts'
+import { Run } from '#runtime/run.ts'
 import type { SimJsonReport } from './json-report.ts'
 import { encodeLinkFormatA } from '#runtime/link/run-link.ts'
 import type { BatchTotals } from '#runtime/batch/totals.ts'
@@ -72,22 +76,37 @@ describe('sim --json', () => {
       workload,
       expect: [],
     })
-    const { verdicts } = (await runAsJson(file)) as SimJsonReport
-    expect(verdicts.find(({ check }) => check === 'acked-writes-survive')).toMatchObject({
-      holds: false,
-      faults: [{ atMs: 10, intervention: 'Set S1’s clock offset to +5 s' }],
-    })
+    const { verdicts, result } = (await runAsJson(file)) as SimJsonReport
+    const faults = [{ atMs: 10, intervention: 'Set S1’s clock offset to +5 s' }]
+    expect(verdicts.find(({ check }) => check === 'acked-writes-survive')).toMatchObject({ holds: false, faults })
+    expect(result).toMatchObject({ edit: { atMs: 20 }, kind: 'lost-write', isAnyway: true, faults })
+  })
+
+  test('has the result of a link’s edit, and not of the scenario’s later faults', async () => {
+    const origin = await loadScenario('E3')
+    const protocol = await loadProtocolFor(origin)
+    const { plan } = Run.create(origin, protocol).intervene({ at: 1000, step: 0 }, { atMs: 1, do: 'crash', node: 'n3' })
+    const fingerprint = { protocolVersion: 1, checksum: 'AAAA' }
+    const url = createShareLink({ origin, isPreset: true, scenario: plan.scenario, ...fingerprint }, protocol)
+
+    const { result } = (await runAsJson(url)) as SimJsonReport
+    expect(result?.edit).toEqual({ atMs: 1, intervention: expect.stringContaining('S3') as string, change: 'added' })
+  })
+
+  test('has no result without a fault', async () => {
+    expect(await runAsJson(toFile({ ...tiny, script: [] }))).not.toHaveProperty('result')
   })
 
   test('prints one object with the documented keys', async () => {
     const report = (await runAsJson(toFile(tiny))) as SimJsonReport
     expect(Object.keys(report).join(' ')).toBe(
-      'scenario protocol seed variant endMs events checksum nodes operations verdicts measures messagesByType',
+      'scenario protocol seed variant endMs events checksum nodes operations verdicts measures messagesByType result',
     )
     expect(report).toMatchObject({ scenario: 'tiny', protocol: 'raft', seed: 3, variant: null, endMs: 2000 })
     expect(report.checksum).toMatch(/^[A-Z0-9]{4}$/)
     expect(report.operations).toEqual({ ok: 1, failed: 0, unknown: 0, open: 0 })
     expect(report.verdicts).toContainEqual(expect.objectContaining({ check: 'one-leader-per-term', holds: true }))
+    expect(report.result).toMatchObject({ kind: 'failover', faults: [{ atMs: 1000 }], isCutShort: false })
     const nodes = Object.entries(report.nodes)
     expect(nodes.map(([id]) => id)).toEqual(['n1', 'n2', 'n3', 'c1'])
     expect(nodes.filter(([, { up }]) => up === 'down')).toHaveLength(1)
@@ -141,6 +160,12 @@ test('prints readable text without --json', async () => {
   expect(out).toContain('   0.000 ms  S1 starts.\n')
   expect(out).toContain('\ntiny · Tiny\nraft, seed 3, 2,000 ms, ')
   expect(out).toMatch(/\n {2}✓ {2}one-leader-per-term {2,}Election Safety: .*\. The guarantee held/)
+  expect(out).toMatch(/\nResult of “.*” at 1,000 ms\n {2}[\d,.]+ ms {2}Failover: /)
+})
+
+test('says that a run ends before its last fault has a result', async () => {
+  await sim(toFile(tiny), '--until', '1001')
+  expect(out).toContain('The run ends too soon to show the whole effect.')
 })
 
 describe('a check that cannot read the data of a program', () => {

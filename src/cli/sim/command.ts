@@ -17,6 +17,7 @@ import { UsageError, type ExitStatus } from '../shared/command.ts'
 import { writeDiagramFile } from '../shared/diagram-file.ts'
 import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
 import { buildSimJsonReport } from './json-report.ts'
+import { findLastResult } from './result.ts'
 import { loadOwnProtocol, loadScenarioArgument, type LoadedScenario } from '../shared/input.ts'
 import { runJoinCommand } from './sweep/shards.ts'
 import { isSweepRequested, runSweepCommand, sweepOptions, sweepHelpText } from './sweep/command.ts'
@@ -99,7 +100,7 @@ export async function runSimCommand(args: readonly string[]): Promise<ExitStatus
   if (options.find !== undefined) return runFaultSearchCommand(input, options.find, options)
   if (options.seeds !== undefined) return runBatch(input, options, options.seeds)
 
-  const status = runSingle(input, options)
+  const status = await runSingle(input, options)
   if (options.svg !== undefined)
     writeDiagramFile(input.scenario, input.protocol, options.svg, { showsEnd: options.untilMs !== undefined })
   return status
@@ -168,7 +169,7 @@ function applyOverrides(input: LoadedScenario, { seed, untilMs }: SimOptions): L
   }
 }
 
-function runSingle(input: LoadedScenario, options: SimOptions): ExitStatus {
+async function runSingle(input: LoadedScenario, options: SimOptions): Promise<ExitStatus> {
   const { trace, json, history } = options
   const { scenario, protocol, variant } = input
   const run = runScenarioHeadless(scenario, protocol, scenario.seed, getBudget(options))
@@ -179,7 +180,7 @@ function runSingle(input: LoadedScenario, options: SimOptions): ExitStatus {
     printEscapedText(exportHistory(recordRun(scenario, protocol, run.plan.budget), history))
     return status
   }
-  const report = buildSimJsonReport(run, variant, computeCost(input, run))
+  const report = buildSimJsonReport(run, variant, computeCost(input, run), await findLastResult(input, run))
   const events = trace ? recordRun(scenario, protocol, run.plan.budget).timeline.trace : undefined
   if (json) {
     printEscapedText(JSON.stringify({ ...report, ...(events && { trace: events }) }, null, 2))

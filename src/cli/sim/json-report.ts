@@ -4,10 +4,16 @@ import type { OperationRecord, WorldSnapshot } from '#core/engine/world.ts'
 import { getListedVerdicts, type HeadlessRunResult, type CostOfFix } from '#runtime/verdicts.ts'
 import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
-import { findBlamedFaults } from './blame.ts'
+import { findBlamedFaults, toFaultJson } from './blame.ts'
+import type { ResultJson } from './result.ts'
 
 /** Builds the `sim --json` output for one run. Other programs read it, so its keys must not change. */
-export function buildSimJsonReport(run: HeadlessRunResult, variant: string | undefined, price: CostOfFix | undefined) {
+export function buildSimJsonReport(
+  run: HeadlessRunResult,
+  variant: string | undefined,
+  price: CostOfFix | undefined,
+  result: ResultJson | undefined,
+) {
   const { plan, world } = run
   const goals = plan.protocol.metrics.flatMap(({ id, title = id, goal }) => {
     const value = run.measures[id] ?? 0
@@ -36,9 +42,7 @@ export function buildSimJsonReport(run: HeadlessRunResult, variant: string | und
     nodes: summarizeNodes(world, plan.protocol),
     operations: countOutcomes(world.operations),
     verdicts: getListedVerdicts(run).map((verdict) => {
-      const faults = blamed
-        .get(verdict.check)
-        ?.map((fault) => ({ atMs: fault.atMs, intervention: describeIntervention(fault, plan) }))
+      const faults = blamed.get(verdict.check)?.map((fault) => toFaultJson(fault, plan))
       return { ...toVerdictJson(verdict), ...(faults && { faults }) }
     }),
     ...(goals.length > 0 && { goals }),
@@ -46,6 +50,7 @@ export function buildSimJsonReport(run: HeadlessRunResult, variant: string | und
     measures: run.measures,
     messagesByType: Object.fromEntries(world.sentByType),
     ...(price && { price }),
+    ...(result && { result }),
   }
 }
 export type SimJsonReport = ReturnType<typeof buildSimJsonReport>

@@ -10,6 +10,7 @@ import { convertTimesInText, narrateEvent } from '#view-model/scene/text/event-s
 import { formatDuration } from '#view-model/scene/text/durations.ts'
 import { getListedVerdicts, type HeadlessRunResult, type CostOfFix } from '#runtime/verdicts.ts'
 import type { SimJsonReport } from './json-report.ts'
+import type { ResultJson } from './result.ts'
 import type { BatchTotals, VerdictCounts } from '#runtime/batch/totals.ts'
 import { formatNumber } from '#view-model/narration/metrics.ts'
 import { getScenarioLabel } from '../shared/names.ts'
@@ -39,6 +40,7 @@ export function formatSimTextReport(run: HeadlessRunResult, report: SimJsonRepor
         `${intervention}: skipped because ${reason}.`,
       ]),
     ),
+    ...(report.result ? formatResult(report.result, run.plan) : []),
     ...formatTableSection(
       'Verdicts',
       getListedVerdicts(run).map(({ check, title, holds, why, isNotGuaranteed }) => [
@@ -89,6 +91,25 @@ export function formatSimTextReport(run: HeadlessRunResult, report: SimJsonRepor
     ),
     ...(report.price ? formatTableSection('Cost of the fix', [[formatCost(report.price)]]) : []),
   ]
+}
+
+const CHANGE_PREFIXES = { added: '', removed: 'removing ', changed: 'the changed action ' }
+
+function formatResult(result: ResultJson, plan: RunPlan): readonly string[] {
+  const { edit, atMs, text, detail, observedUntilMs, isCutShort } = result
+  const formatMs = (ms: number) => formatExactTime(msToMicros(ms), plan)
+  const remarks = [
+    detail,
+    msToMicros(observedUntilMs) < plan.endsAt &&
+      `This run is long, so the effect after ${formatMs(observedUntilMs)} is not known.`,
+    isCutShort && 'The run ends too soon to show the whole effect. Use --until to continue it.',
+    msToMicros(atMs) > plan.endsAt && 'This happens after the end of the run. Use --until to continue it.',
+  ]
+
+  return formatTableSection(
+    `Result of ${CHANGE_PREFIXES[edit.change]}“${edit.intervention}” at ${formatMs(edit.atMs)}`,
+    [[formatMs(atMs), text], ...remarks.flatMap((remark) => (remark ? [['', remark]] : []))],
+  )
 }
 
 const formatMetric = (value: number | null = null): string => (value === null ? '–' : formatNumber(value))
