@@ -199,11 +199,7 @@ const soakSuites = [
     name: 'narration after 4,000 random interventions',
     start: (firstSeed) =>
       runUnitTests(
-        [
-          'src/view-model/narration/counterfactual/edit-effect.fuzz.test.ts',
-          'src/view-model/narration/caption.fuzz.test.ts',
-          'src/view-model/narration/write-status.fuzz.test.ts',
-        ],
+        ['src/view-model/narration/caption.fuzz.test.ts', 'src/view-model/narration/write-status.fuzz.test.ts'],
         {
           SEEDS: '2000',
           FIRST_SEED: `${firstSeed}`,
@@ -211,7 +207,7 @@ const soakSuites = [
       ),
   },
   {
-    name: 'results of random faults in every sandbox',
+    name: 'results of random faults and edits in every sandbox and scenario',
     start: (firstSeed) =>
       runUnitTests(['src/view-model/results/answer.fuzz.shared.test.ts'], {
         SEEDS: '30',

@@ -3,8 +3,8 @@ import { msToMicros } from '#core/engine/protocol.ts'
 import { getUserScriptEdits, isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { createPlayer, type Player } from '#runtime/player/player.ts'
 import { describeRunFork } from '#view-model/narration/compare/setup-differences.ts'
-import { describeFinding } from '#view-model/narration/counterfactual/text/finding.ts'
-import { endsBeforeHarmShows, findLastEditEffect } from '#view-model/narration/counterfactual/edit-effect.ts'
+import { findAnswer } from '#view-model/results/answer.ts'
+import { findExplainedEdit } from '#view-model/results/explained-edit.ts'
 import { getRunPairAt } from '#view-model/results/finding/run-pair.ts'
 import { describeEditWithDuration } from '#view-model/narration/user-edit.ts'
 import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
@@ -31,22 +31,28 @@ function drag(player: Player, index: number, atMs: number): void {
   move.commit(ruler.placeAt(Math.round(msToMicros(atMs) * scale))!)
 }
 
+const findEdit = (player: Player) => findExplainedEdit(player.run(), player.getState().at, player.session().placed?.at)!
+
 function describe(player: Player): string {
   const run = player.run()
-  const { moment } = player.getState()
-  const placedAt = player.session().placed?.at
-  const { edit } = getRunPairAt(run, moment.at, placedAt)!
-  const { now } = describeFinding(findLastEditEffect(run, moment, placedAt)!, run.plan, true)
-  return `${describeEditWithDuration(edit, run, moment)} ${now}`
+  const edit = getUserScriptEdits(run.plan)[findEdit(player).index]!
+  return describeEditWithDuration(edit, run, player.getState().moment)
 }
+
+const getAnswer = (player: Player) => findAnswer(player.run(), findEdit(player), undefined)!
 
 test('a fault that is moved earlier or later is compared with its original place', { tags: 'slow' }, async () => {
   const player = await openAtEnd('E6')
   drag(player, 1, 5400)
-  expect(describe(player)).toBe('You moved the heal to 5.40 s. So none of Ana’s writes is lost.')
+  expect(describe(player)).toBe('You moved the heal to 5.40 s.')
+  expect(getAnswer(player).results.at(-1)?.contrast).toMatch(/^With that action at 9\.4\d s, 18 /)
 
   drag(player, 1, 11_400)
-  expect(describe(player)).toBe('You moved the heal to 11.40 s. So 24 of Ana’s writes are lost instead of 18.')
+  expect(describe(player)).toBe('You moved the heal to 11.40 s.')
+  expect(getAnswer(player).results.at(-1)).toMatchObject({
+    kind: 'lost-write',
+    text: expect.stringContaining('24') as string,
+  })
 
   const [original, own, ...others] = player.getState().runs
   expect(others).toEqual([])
@@ -65,7 +71,7 @@ test('the fault that was moved last is explained, even if another edit is later'
   const player = await openAtEnd('E6')
   drag(player, 1, 5400)
   drag(player, 0, 4400)
-  expect(describe(player)).toMatch(/^You moved the partition to 4.40 s\. So .* writes are lost\.$/)
+  expect(describe(player)).toBe('You moved the partition to 4.40 s.')
 })
 
 test('a fault can be dragged back to exactly its original time', async () => {
@@ -80,7 +86,7 @@ test('a fault can be dragged back to exactly its original time', async () => {
 
 test('notices that the run ends before a moved fault shows its harm', { tags: 'slow' }, async () => {
   const player = await openAtEnd('E6')
-  const isCutShort = () => endsBeforeHarmShows(player.run(), player.getState().moment)
+  const isCutShort = () => getAnswer(player).isCutShort
   drag(player, 1, 5400)
   expect(isCutShort()).toBe(false)
 

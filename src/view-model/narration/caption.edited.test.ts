@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import { loadScenario } from '#content/scenario-registry.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { loadProtocolById } from '#content/protocol-registry.ts'
-import { describeLastEditEffect } from './counterfactual/edit-effect.ts'
 import { createShareLink } from '#runtime/link/share-link.ts'
 import { Run } from '#runtime/run.ts'
 import { getRunVerdictSummary } from './verdict-summary.ts'
@@ -54,7 +53,6 @@ test('E2: counts writes that a crashed server would roll back on restart as lost
   const authoredRun = await loadLibraryRunForTest('E2')
   const run = authoredRun.intervene({ at: 1_280_000, step: 0 }, { atMs: 1280, do: 'crash', node: 'n3' })
   expect(captionTextAt(run, 7000)).toMatch(/^Ana got an OK for 30 writes that are now lost\./)
-  expect(describeLastEditEffect(run, run.timeline.frontier)?.now).toBe('30 acknowledged writes are lost anyway.')
 })
 
 test('shows a custom scenario’s question at time 0 even if it has later edits', async () => {

@@ -1,7 +1,6 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { applyRandomEdits, pickTestScenario } from './testing/edited-runs.ts'
-import { describeAppliedEdits } from './counterfactual/testing/run-checks.ts'
+import { applyRandomEdits, describeEdits, pickTestScenario } from './testing/edited-runs.ts'
 import { RunOracle } from './testing/run-oracle.ts'
 import { lintSentence } from './testing/wording-checks.ts'
 import { Run } from '#runtime/run.ts'
@@ -48,7 +47,7 @@ function checkSeed(seed: number): readonly string[] {
     if (problem === undefined) continue
     const link = edited.linkTo(at)
     return [
-      `Seed ${seed}, ${plan.scenario.id}: ${describeAppliedEdits(edited)}
+      `Seed ${seed}, ${plan.scenario.id}: ${describeEdits(run)}
   at ${formatTime(at, plan)}, ${problem}
   see it on the page: ${link}
   pin it:             '${link}': ${JSON.stringify(problem)},`,

@@ -1,16 +1,12 @@
 // @module-tag slow
-import { getUserEditsUpTo } from '#core/engine/scenario/user-edits.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
 import { getNodeNameInSentence, formatTime } from '#view-model/scene/text/format.ts'
 import { formatQuotedRequest } from '#view-model/scene/text/requests.ts'
 import type { Run } from '#runtime/run.ts'
+import { getRunPairAt } from '#view-model/results/finding/run-pair.ts'
 import { getStageCaption } from './caption.ts'
-import { findEditEffect } from './counterfactual/edit-effect.ts'
 import { spellOutSmallCount, describeClientWrite } from './phrases.ts'
-import { describeFinding } from './counterfactual/text/finding.ts'
-import { applyRandomEdits, pickTestScenario } from './testing/edited-runs.ts'
-import { describeAppliedEdits } from './counterfactual/testing/run-checks.ts'
-import { getRunPairForEdit } from './counterfactual/run-pair.ts'
+import { applyRandomEdits, describeEdits, pickTestScenario } from './testing/edited-runs.ts'
 import { summarizeComparedRuns } from './compare/outcomes.ts'
 import { durabilityLabels } from '#lib/durability-status.ts'
 import { getOperationTableRows } from './operation-rows.ts'
@@ -68,26 +64,22 @@ defineMultiSeedTest('all narration agrees on write statuses and counts', 20, (se
   const edited = applyRandomEdits(pickTestScenario(cases, seed), seed)
   const { run, sampleTimes } = edited
   return sampleTimes.flatMap((at) => {
-    const edit = getUserEditsUpTo(run.plan, at).at(-1)
-    if (!edit) return []
-    const pair = getRunPairForEdit(run, edit)!
+    const pair = getRunPairAt(run, at)
+    if (!pair) return []
+
+    pair.without.timeline.advanceTo(at)
     const moment = run.timeline.momentAt(at)
-    const finding = findEditEffect(pair, moment)
-    const { now, without } = describeFinding(finding, run.plan, at >= run.plan.endsAt)
     const otherMoment = pair.without.timeline.momentAt(at)
     const [summary, other] = summarizeComparedRuns({ run, moment }, { run: pair.without, moment: otherMoment }) ?? []
     const check = (source: string, text = '', checkedRun = run, when = moment) =>
       findMismatches(text, checkedRun, when).map((problem) => `${source} ${problem}`)
     const problems = [
       ...check('caption', getStageCaption(run, moment).text),
-      ...check('change', now),
-      // If the edit has a cost, the second line states it, and so describes the edited run.
-      ...(without?.startsWith('But ') ? check('cost', without) : check('change', without, pair.without, otherMoment)),
       ...check('compare', summary?.text),
       ...check('compare', other?.text, pair.without, otherMoment),
     ]
     if (problems.length === 0) return []
-    return `Seed ${seed}, ${run.plan.scenario.id}: ${describeAppliedEdits(edited)}
+    return `Seed ${seed}, ${run.plan.scenario.id}: ${describeEdits(run)}
   at ${formatTime(at, run.plan)}, ${problems.join('\n       ')}
   see it on the page: ${edited.linkTo(at)}`
   })

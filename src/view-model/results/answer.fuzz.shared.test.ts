@@ -1,9 +1,17 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
+import { scenarioIds } from '#content/scenario-registry.ts'
+import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
 import { hashId } from '#core/engine/primitives/random.ts'
-import { selectedSandboxSlugs } from '#testing/selection.ts'
-import { findFalseClaims } from './testing/claim-checks.ts'
-import { injectRandomFaults } from './testing/random-faults.ts'
+import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
+import { omit } from '#lib/omit.ts'
+import { selectedSandboxSlugs, selectedScenarioIds } from '#testing/selection.ts'
+import { applyRandomChange, describeEdits } from '#view-model/narration/testing/edited-runs.ts'
+import { findAnswer } from './answer.ts'
+import type { FaultAnswer } from './shown-result.ts'
+import { checkAnswer, findFalseClaims } from './testing/claim-checks.ts'
+import { injectRandomFaults, injectScenarioFaults } from './testing/random-faults.ts'
+import { SandboxUser } from './testing/sandbox-faults.ts'
 
 const SEEDS = Number(process.env['SEEDS'] ?? 1)
 const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
@@ -11,7 +19,7 @@ const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
 async function checkSeed(slug: string, seed: number): Promise<readonly string[]> {
   const problems: string[] = []
   for await (const user of injectRandomFaults(slug, hashId(`${slug} ${seed}`) >>> 0))
-    problems.push(...(await findFalseClaims(user)))
+    problems.push(...findFalseClaims(user))
   return problems.map((problem) => `Seed ${seed}: ${problem}`)
 }
 
@@ -19,6 +27,45 @@ test.for(selectedSandboxSlugs)('the results of random faults are true of the run
   const problems: string[] = []
   for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) problems.push(...(await checkSeed(slug, seed)))
   expect(problems).toEqual([])
+})
+
+/** Each seed tests one in `period` scenarios, so that consecutive seeds cover all of them. */
+const listScenarioCases = (period: number) =>
+  Array.from({ length: SEEDS }, (_, i) => FIRST_SEED + i).flatMap((seed) =>
+    selectedScenarioIds
+      .filter((id) => (scenarioIds.indexOf(id) + seed) % period === 0)
+      .map((id) => ({ id, seed, hash: hashId(`${id} ${seed}`) >>> 0 })),
+  )
+
+test.for(listScenarioCases(5))('the results of random faults are true in $id, seed $seed', async ({ id, hash }) => {
+  for await (const user of injectScenarioFaults(id, hash, hash % 3 === 0 ? 2 : 1))
+    expect(findFalseClaims(user), describeEdits(user.player.run())).toEqual([])
+})
+
+test.for(listScenarioCases(8))('the results of another edit are true in $id, seed $seed', async ({ id, hash }) => {
+  const { player, rules } = await SandboxUser.open(id)
+  const run = applyRandomChange(player.run(), hash)
+  const [edit] = run ? getUserScriptEdits(run.plan) : []
+  if (!run || !edit || usesManualDelivery(run.plan.scenario)) return
+
+  const answer = findAnswer(run, { index: 0, lastIndex: 0 }, rules)
+  expect(answer ? checkAnswer(answer, run, edit) : [], describeEdits(run)).toEqual([])
+})
+
+test.for(listScenarioCases(19))('$id has the same results as a sandbox, seed $seed', async ({ id, hash }) => {
+  for await (const user of injectScenarioFaults(id, hash)) {
+    const run = user.player.run()
+    const { scenario, authored, endsAt } = run.plan
+    const sandbox = run.derive({ ...scenario, sandbox: 'custom' }, authored)
+    const ofSandbox = findAnswer(sandbox, { index: 0, lastIndex: 0 }, user.rules)
+
+    // The entry about the stakes is at the very end. If the stakes differ, it also withdraws “Nothing changes”.
+    const listResults = (answer: FaultAnswer | undefined) =>
+      answer?.results
+        .filter(({ at, kind }) => at < endsAt && kind !== 'unchanged')
+        .map((result) => omit(result, 'until'))
+    expect(listResults(user.answer), describeEdits(run)).toEqual(listResults(ofSandbox))
+  }
 })
 
 const regressions: readonly [slug: string, seed: number, bug: string][] = [

@@ -76,7 +76,7 @@ test.for(SLUGS)('faults in the middle of the opening get true results in the san
     const labels = added.map((entry) => `${describeIntervention(entry, plan)} at ${Math.round(entry.atMs)} ms`)
     const { text, detail } = user.answer.results.at(-1) ?? {}
     blocks.push(`${removed ? 'Moved: ' : ''}${labels.join('; ')}\n  ${text}${detail ? ` (${detail})` : ''}\n`)
-    expect(await findFalseClaims(user)).toEqual([])
+    expect(findFalseClaims(user)).toEqual([])
   }
   await expect(blocks.join('')).toMatchFileSnapshot(`golden/placed/${slug}.txt`)
 })

@@ -23,7 +23,7 @@ test.for([
   async ([seconds, node, expected]) => {
     const user = (await chooseTimestamps(seconds)).skew(node)
     expect(getLastText(user)).toMatch(expected)
-    expect(await findFalseClaims(user)).toEqual([])
+    expect(findFalseClaims(user)).toEqual([])
   },
 )
 

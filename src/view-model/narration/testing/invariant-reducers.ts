@@ -5,20 +5,16 @@ import { appliesWithSettings } from '#core/engine/protocol/settings.ts'
 export interface InvariantReducerState {
   readonly at: Micros | undefined
   readonly state: unknown
-  /** For a liveness guarantee, the times at which a wait began and ended, in turn. */
-  readonly waitChanges: readonly Micros[]
 }
 
 export const createInvariantReducers = ({ invariants }: Protocol): readonly RunStepReducer<InvariantReducerState>[] =>
   invariants.map((invariant) => ({
     id: `witness/${invariant.id}`,
     isActive: (config) => appliesWithSettings(invariant, config),
-    start: (nodes, config) => ({ at: undefined, waitChanges: [], state: invariant.start(nodes, config) }),
+    start: (nodes, config) => ({ at: undefined, state: invariant.start(nodes, config) }),
     step(progress, event, before, after, config, effects) {
       if (progress.at !== undefined) return progress
       const { state, violation } = invariant.step(progress.state, event, before, after, config, effects)
-      const { waitChanges } = progress
-      const hasChanged = Boolean(invariant.findWaiting?.(state)) !== (waitChanges.length % 2 === 1)
-      return { at: violation && event.at, state, waitChanges: hasChanged ? [...waitChanges, event.at] : waitChanges }
+      return { at: violation && event.at, state }
     },
   }))

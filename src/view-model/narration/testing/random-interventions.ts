@@ -230,19 +230,27 @@ function randomRequest(
   }
 }
 
-/** Returns a random intervention that targets something in the run, such as a message, timer or link. */
-export function randomIntervention(run: Run, at: number, rng: TestRng): Intervention {
+function createContext(run: Run, at: number, rng: TestRng) {
   const moment = run.timeline.momentAt(at)
   const world = run.timeline.worldAt(moment)
   const getIds = (isClient: boolean) =>
     world.nodes.filter(({ client }) => client === isClient).map(({ state }) => state.id)
   const atMs = microsToMs(msToMicros(microsToMs(at)))
-  const context = { run, moment, world, atMs, servers: getIds(false), clients: getIds(true), rng }
+  return { run, moment, world, atMs, servers: getIds(false), clients: getIds(true), rng }
+}
+
+/** Returns a change of a random setting or safety rule, if the protocol has one. */
+export const randomSetting = (run: Run, at: number, rng: TestRng): Intervention | undefined =>
+  generators['set']?.(createContext(run, at, rng))
+
+/** Returns a random intervention that targets something in the run, such as a message, timer or link. */
+export function randomIntervention(run: Run, at: number, rng: TestRng): Intervention {
+  const context = createContext(run, at, rng)
   const all = Object.entries(rng.uniform('rare') < 0.15 ? rareGenerators : generators)
   for (let attempt = 0; attempt < 20; attempt++) {
     const [, generate] = rng.pick(`kind ${attempt}`, all)
     const intervention = generate(context)
     if (intervention) return intervention
   }
-  return { atMs, do: 'crash', node: rng.pick('last', context.servers) }
+  return { atMs: context.atMs, do: 'crash', node: rng.pick('last', context.servers) }
 }

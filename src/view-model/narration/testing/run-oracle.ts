@@ -7,16 +7,15 @@ import type {
   OpOutcome,
   Protocol,
   Value,
-  NodeRoleDisplay,
 } from '#core/engine/protocol.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { unlimitedRunBudget } from '#core/engine/run/budget.ts'
 import { getExtendedRunEnd } from '#core/engine/run/extension.ts'
 import { createRunPlan, planWithInterventions, type RunPlan } from '#core/engine/plan.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { Simulation } from '#core/engine/simulation.ts'
-import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
 import { createInvariantReducers, type InvariantReducerState } from './invariant-reducers.ts'
-import { groupBy } from '#lib/lists.ts'
 
 interface StateRecord {
   readonly at: Micros
@@ -54,15 +53,13 @@ function memoize<K, T>(find: (key: K) => T): (key: K) => T {
 /** A test oracle that replays a run and derives facts from only its trace and node states. */
 export class RunOracle {
   readonly plan: RunPlan
-  readonly originalScript: Scenario['script']
-  readonly trace: readonly TraceEvent[]
-  readonly states: readonly StateRecord[]
+  private readonly trace: readonly TraceEvent[]
+  private readonly states: readonly StateRecord[]
   private readonly invariants: ReadonlyMap<string, InvariantReducerState>
 
   /** `script` replaces the scenario's script. It may refer to nodes that only the original script adds. */
   constructor(scenario: Scenario, protocol: Protocol, script?: readonly Intervention[], endsAt?: Micros) {
-    const plan = createRunPlan(scenario, protocol)
-    this.originalScript = scenario.script
+    const plan = createRunPlan(scenario, protocol, undefined, unlimitedRunBudget)
     this.plan = script ? planWithInterventions(plan, script, endsAt) : plan
     const trace: TraceEvent[] = []
     const reducers = createInvariantReducers(protocol)
@@ -73,29 +70,9 @@ export class RunOracle {
     const states: StateRecord[] = []
     for (let record = simulation.getReducerState(recordStates); record; record = record.previous) states.push(record)
     this.states = states.toReversed()
-    this.leaderChanges = this.findLeaderChanges()
   }
 
-  private findLeaderChanges(): RunOracle['leaderChanges'] {
-    const leading = new Set<NodeId>()
-    const leaderChanges: { at: Micros; leaders: readonly NodeId[] }[] = [{ at: 0, leaders: [] }]
-    for (const { at, state } of this.states) {
-      const leads = state.up === 'up' && this.plan.protocol.view(state).kind === 'leader'
-      if (leads === leading.has(state.id)) continue
-      if (leads) leading.add(state.id)
-      else leading.delete(state.id)
-      // Keep only the final state of each instant.
-      if (leaderChanges.at(-1)?.at === at) leaderChanges.pop()
-      const leaders = [...leading].sort()
-      if (JSON.stringify(leaderChanges.at(-1)?.leaders) !== JSON.stringify(leaders)) leaderChanges.push({ at, leaders })
-    }
-    return leaderChanges
-  }
-
-  /** Each change in the set of nodes that consider themselves leader. */
-  readonly leaderChanges: readonly { readonly at: Micros; readonly leaders: readonly NodeId[] }[]
-
-  isClient(id: NodeId): boolean {
+  private isClient(id: NodeId): boolean {
     return this.plan.nodes.some((node) => node.id === id && node.client)
   }
 
@@ -122,17 +99,24 @@ export class RunOracle {
     return removed
   }
 
-  serversAt(at: Micros): readonly NodeState[] {
+  private serversAt(at: Micros): readonly NodeState[] {
     return [...this.nodesAt(at).values()].filter(({ id, role }) => !this.isClient(id) && role !== 'client')
   }
 
-  replicasAt(at: Micros): readonly NodeState[] {
+  private readonly replicasAt = memoize((at: Micros): readonly NodeState[] => {
     const servers = this.serversAt(at)
     return servers.filter((node) => this.plan.protocol.isReplica?.(node, undefined, servers) !== false)
+  })
+
+  /** Returns true if a running node considers itself leader at some time from `from` to `to`. */
+  leadsBetween(id: NodeId, from: Micros, to: Micros): boolean {
+    const later = this.states.flatMap(({ at, state }) => (state.id === id && at >= from && at <= to ? state : []))
+    const states = [this.nodesAt(from).get(id), ...later]
+    return states.some((state) => state?.up === 'up' && this.plan.protocol.view(state).kind === 'leader')
   }
 
-  leadersAt(at: Micros): readonly NodeId[] {
-    return this.leaderChanges.findLast((change) => change.at <= at)?.leaders ?? []
+  callAt(op: string | undefined, at: Micros): TestOracleClientCall | undefined {
+    return this.callsAt(at).find((call) => call.op.id === op)
   }
 
   readonly callsAt = memoize((at: Micros): readonly TestOracleClientCall[] => {
@@ -156,41 +140,16 @@ export class RunOracle {
     return [...calls.values()]
   })
 
-  /** Returns the response that arrived after the client had timed out, if any. */
-  lateResponseTo(op: string, at: Micros): TraceEventOf<'return'> | undefined {
-    return this.trace.find(
-      (event): event is TraceEventOf<'return'> =>
-        event.kind === 'return' && event.late && event.op === op && event.at <= at,
-    )
-  }
-
-  isProtocolInvariant(invariantId: string): boolean {
-    return this.plan.protocol.invariants.some(({ id }) => id === invariantId)
+  /** Returns false for a general check or a liveness guarantee, which only the checkers decide. */
+  canDecide(check: string): boolean {
+    return this.plan.protocol.invariants.some(({ id, findWaiting }) => id === check && !findWaiting)
   }
 
   isViolatedAt(invariantId: string, at: Micros): boolean {
     return (this.invariants.get(`witness/${invariantId}`)?.at ?? Infinity) <= at
   }
 
-  isWaitingAt(invariantId: string, at: Micros): boolean {
-    const changes = this.invariants.get(`witness/${invariantId}`)?.waitChanges ?? []
-    return changes.filter((time) => time <= at).length % 2 === 1
-  }
-
-  /** Returns the running leaders or, if there are none, the paused ones. */
-  effectiveLeadersAt(at: Micros): readonly NodeId[] {
-    const leading = this.leadersAt(at)
-    if (leading.length > 0 || this.plan.protocol.leaderTitle === null) return leading
-    const paused = [...this.nodesAt(at).values()].filter(({ id, up }) => up === 'paused' && !this.isClient(id))
-    return paused.filter((node) => this.plan.protocol.view(node).kind === 'leader').map(({ id }) => id)
-  }
-
-  hasRoleAt(kind: NodeRoleDisplay['kind'], id: NodeId, at: Micros): boolean {
-    const node = this.nodesAt(at).get(id)
-    return node?.up === 'up' && this.plan.protocol.view(node).kind === kind
-  }
-
-  semanticsOf({ op }: Op): string | undefined {
+  private semanticsOf({ op }: Op): string | undefined {
     return this.plan.protocol.operations.find((spec) => spec.op === op)?.semantics
   }
 
@@ -210,7 +169,7 @@ export class RunOracle {
    * Returns the status of each acknowledged write. At the end of the run, it restarts all nodes to find out whether an
    * unreachable write is really lost.
    */
-  readonly writesAt = memoize((at: Micros): ReadonlyMap<string, CopyStatus> => {
+  private readonly writesAt = memoize((at: Micros): ReadonlyMap<string, CopyStatus> => {
     const statuses = this.copyStatusesAt(at)
     if (at < this.plan.endsAt) return statuses
     const isUnreachable = (id: string, status: CopyStatus) =>
@@ -227,33 +186,35 @@ export class RunOracle {
   })
 
   /** Returns the run continued past its end, with all nodes restarted and the network healed. */
-  readonly recovered = memoize<void, RunOracle>(() => {
+  private readonly recovered = memoize<void, RunOracle>(() => {
     const { scenario, protocol, script, endsAt, pace } = this.plan
     const heal = { atMs: (endsAt + 1) / 1000, do: 'heal', all: true } as const
     const later = [1, 2, 3, 4].reduce((end) => getExtendedRunEnd({ endsAt: end, pace }), endsAt)
     return new RunOracle(scenario, protocol, [...script.filter(({ atMs }) => atMs < heal.atMs), heal], later)
   })
 
-  readonly copyStatusesAt = memoize((at: Micros): ReadonlyMap<string, CopyStatus> => {
-    const { protocol } = this.plan
-    const calls = this.callsAt(at)
-    const copies = this.replicasAt(at).flatMap((node) =>
-      protocol.replica(node).map((copy) => ({ ...copy, isLive: node.up !== 'down' && copy.state !== 'undone' })),
-    )
-    const found = new Map<string, CopyStatus>()
-    const byOp = groupBy(copies, ({ op }) => op)
-    for (const call of calls) {
-      const semantics = this.semanticsOf(call.op)
-      const isWrite = semantics !== undefined && semantics !== 'read' && semantics !== 'txn'
-      if (!isWrite || call.outcome !== 'ok' || (semantics === 'cas' && call.value === false)) continue
-      const own = byOp.get(call.op.id) ?? []
-      const isOnDisk = own.some(({ state }) => state !== 'undone')
-      const isReplaced = this.isReplaced(call, at)
-      if (own.some(({ isLive }) => isLive)) found.set(call.op.id, 'kept')
-      else found.set(call.op.id, isReplaced ? 'replaced' : isOnDisk ? 'onDeadDisk' : 'gone')
-    }
-    return found
+  private readonly copyStatusesAt = memoize((at: Micros): ReadonlyMap<string, CopyStatus> => {
+    const writes = this.acknowledgedWritesAt(at)
+    return new Map(writes.map((call) => [call.op.id, this.copyStatusOf(call, at)]))
   })
+
+  acknowledgedWritesAt(at: Micros): readonly TestOracleClientCall[] {
+    return this.callsAt(at).filter(({ op, outcome, value }) => {
+      const semantics = this.semanticsOf(op)
+      const isWrite = semantics !== undefined && semantics !== 'read' && semantics !== 'txn'
+      return isWrite && outcome === 'ok' && !(semantics === 'cas' && value === false)
+    })
+  }
+
+  /** Returns where an acknowledged write is stored. Unlike `writesAt`, it does not try a recovery. */
+  copyStatusOf(call: TestOracleClientCall, at: Micros): CopyStatus {
+    const { id } = call.op
+    if (this.holdersOf(id, at).length > 0) return 'kept'
+    if (this.isReplaced(call, at)) return 'replaced'
+
+    const copies = this.replicasAt(at).flatMap((node) => this.plan.protocol.replica(node))
+    return copies.some(({ op, state }) => op === id && state !== 'undone') ? 'onDeadDisk' : 'gone'
+  }
 
   /** Whether a newer write to the same key replaced this write, so that its absence is not a loss. */
   private isReplaced(call: TestOracleClientCall, at: Micros): boolean {
@@ -273,7 +234,7 @@ export class RunOracle {
   }
 
   /** Returns the ids of the operations whose writes a node stores. Empty if the node is down. */
-  readonly opsStoredOn = memoize((node: NodeState): ReadonlySet<string | undefined> => {
+  private readonly opsStoredOn = memoize((node: NodeState): ReadonlySet<string | undefined> => {
     const copies = node.up === 'down' ? [] : this.plan.protocol.replica(node)
     return new Set(copies.flatMap(({ op, state }) => (state === 'undone' ? [] : [op])))
   })
@@ -294,36 +255,11 @@ export class RunOracle {
   }
 
   /** Returns the servers that store a write and are not down. */
-  holdersOf(op: string, at: Micros): readonly NodeId[] {
+  private holdersOf(op: string, at: Micros): readonly NodeId[] {
     return this.replicasAt(at)
       .filter((node) => this.opsStoredOn(node).has(op))
       .map(({ id }) => id)
   }
-
-  /** Returns the acknowledged writes that one more fault could lose. */
-  readonly atRiskAt = memoize((at: Micros): readonly string[] => {
-    const { protocol } = this.plan
-    const statuses = this.writesAt(at)
-    const lost = this.lostAt(at)
-    const servers = this.serversAt(at)
-    const replicaCount = ({ key }: Op) =>
-      protocol.replicates === false
-        ? 1
-        : Math.max(
-            servers.filter((node) => protocol.isReplica?.(node, key, servers) !== false).length,
-            ...servers.map((node) => protocol.replicationFactor?.(node, key ?? '') ?? 0),
-          )
-    return this.callsAt(at).flatMap((call) => {
-      const { op } = call
-      // Once one server has overwritten the write, the remaining copies will be overwritten too.
-      const isReplaced = this.isReplaced(call, at)
-      const isHeld = statuses.has(op.id) && !isReplaced && !lost.includes(op.id)
-      const copies = this.holdersOf(op.id, at).length
-      const isSafe = copies > 1 || (copies === 1 && replicaCount(op) === 1)
-      const isDoomed = () => at >= this.plan.endsAt && isWriteMissingAfterRecovery(this.recovered(), op)
-      return isHeld && (!isSafe || isDoomed()) ? [op.id] : []
-    })
-  })
 
   /** Returns the acknowledged writes that cannot be recovered. */
   readonly lostAt = memoize((at: Micros): readonly string[] => {
@@ -349,25 +285,4 @@ export class RunOracle {
       ),
     )
   })
-
-  /** Serializes a node's events in a time interval, for comparison between runs. */
-  serializeNodeEvents(id: NodeId, from: Micros, to: Micros): string {
-    return this.trace
-      .filter((event) => event.at >= from && event.at <= to && event.kind !== 'script' && event.node === id)
-      .filter(({ kind }) => kind !== 'send' && kind !== 'undelivered')
-      .map((event) => JSON.stringify({ ...event, id: 0, cause: 0, step: 0, ...('send' in event && { send: 0 }) }))
-      .join('\n')
-  }
-}
-
-/** Returns true if the write is gone after recovery, or is missing from one of several remaining clusters. */
-function isWriteMissingAfterRecovery(recovered: RunOracle, { id, key }: Op): boolean {
-  const { endsAt, protocol } = recovered.plan
-  const status = recovered.copyStatusesAt(endsAt).get(id)
-  if (status === 'gone' || status === 'replaced') return status === 'gone' && !recovered.isInFlight(id, endsAt)
-  const servers = recovered.replicasAt(endsAt).filter((node) => protocol.isReplica?.(node, key))
-  const clusters = new Set(servers.flatMap((node) => protocol.clusterOf?.(node) ?? []))
-  const hasWrite = (cluster: string) =>
-    servers.some((node) => protocol.clusterOf?.(node) === cluster && recovered.opsStoredOn(node).has(id))
-  return clusters.size > 1 && ![...clusters].every(hasWrite)
 }

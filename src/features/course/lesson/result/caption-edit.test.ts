@@ -1,0 +1,23 @@
+// @vitest-environment happy-dom
+import { expect, test } from 'vitest'
+import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
+import { openPresetScenario } from '#ui/state/workspace.ts'
+import { findCaptionEdit, getCaptionPlan } from './caption-edit.ts'
+
+/** Returns the intervention whose result is shown at the end of a demo. */
+async function finishDemo(hasCrash: boolean) {
+  const workspace = await openPresetScenario('E1')
+  const { player } = workspace
+  player.seek(1_000_000)
+  if (hasCrash) player.intervene({ do: 'crash', node: 'n2' })
+  player.annotate({ stops: [{ when: 1000, say: 'Watch S2.' }] })
+  player.seek(player.run().plan.endsAt)
+
+  const explained = findCaptionEdit(workspace)
+  return explained && getUserScriptEdits(getCaptionPlan(workspace))[explained.index]?.intervention
+}
+
+test('a demo of a scenario ends with the result of its own fault, if it has one', { tags: 'slow' }, async () => {
+  expect(await finishDemo(true)).toMatchObject({ do: 'crash', node: 'n2' })
+  expect(await finishDemo(false)).toBeUndefined()
+})

@@ -1,0 +1,206 @@
+import type { Micros } from '#core/engine/protocol.ts'
+import type { ResultKind } from '#core/engine/protocol/results.ts'
+import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
+import { DURABILITY_CHECK } from '#lib/durability-status.ts'
+import type { Run } from '#runtime/run.ts'
+import { verdictsAt } from '#runtime/verdicts.ts'
+import type { RunOracle, TestOracleClientCall } from '#view-model/narration/testing/run-oracle.ts'
+import { getHarmBeyondThreshold, getImpactMetricAt } from '#view-model/narration/visible-state.ts'
+import type { ShownResult } from '../shown-result.ts'
+
+/** Checks the fields of a result, and not its sentences. */
+
+/** Each replay is simulated when it is first needed. */
+interface Replays {
+  readonly withEdit: () => RunOracle
+  readonly withoutEdit: () => RunOracle
+}
+
+export interface Evidence extends Replays {
+  /** The runs of the page, for what the oracle cannot decide. They are simulated up to `shownUntil`. */
+  readonly run: Run
+  readonly runWithout: () => Run
+  /** Replays that stop at the scenario's end, and not at `until`. */
+  readonly atEnd: Replays
+  readonly results: readonly ShownResult[]
+  readonly from: Micros
+  readonly until: Micros
+  readonly shownUntil: Micros
+  /** The result of a repair may be that of its fault, so it need not differ from the run without the repair. */
+  readonly isRepair: boolean
+}
+
+/** Returns what is false about a result, if anything. */
+export type ResultCheck = (result: ShownResult, evidence: Evidence) => string | undefined
+
+export const dataChecks: readonly ResultCheck[] = [
+  checkNodes,
+  checkRequest,
+  checkRequestWithoutEdit,
+  checkWrite,
+  checkViolation,
+  checkEnding,
+  checkHarmless,
+]
+
+/** Only the result about a scenario's end stays true forever. */
+const isEnding = ({ until }: ShownResult): boolean => until === Infinity
+
+const hasResponse = (call: TestOracleClientCall | undefined): boolean =>
+  call?.outcome === 'ok' || call?.outcome === 'failed'
+
+function checkNodes({ kind, nodes, since }: ShownResult, { withEdit, from }: Evidence): string | undefined {
+  const [node] = nodes
+  if (node === undefined) return undefined
+
+  const oracle = withEdit()
+  const exists = (id: string) => [0, from, since].some((at) => oracle.nodesAt(at).has(id))
+  if (!nodes.every(exists)) return 'A node does not exist'
+  return kind !== 'failover' || oracle.leadsBetween(node, from, since) ? undefined : 'The successor is no leader'
+}
+
+const OUTCOMES: Partial<Record<ResultKind, readonly TestOracleClientCall['outcome'][]>> = {
+  'lost-write': ['ok'],
+  'unavailable-write': ['ok'],
+  blocked: ['open', 'unknown'],
+  'outcome-unknown': ['open', 'unknown'],
+  rejected: ['failed'],
+  'different-result': ['ok', 'failed'],
+  delayed: ['ok'],
+  recovered: ['ok'],
+  tolerated: ['ok'],
+}
+
+function checkRequest({ kind, request, since }: ShownResult, { withEdit, until }: Evidence): string | undefined {
+  if (request === undefined) return undefined
+
+  const calls = [since, until].map((at) => withEdit().callAt(request, at))
+  if (!calls[0]) return 'The request has not been sent'
+  const wrong = calls.find((call) => call && OUTCOMES[kind]?.includes(call.outcome) === false)
+  return wrong && `The request’s outcome is ${wrong.outcome}`
+}
+
+function checkRequestWithoutEdit({ kind, request, isAnyway }: ShownResult, evidence: Evidence): string | undefined {
+  const { withEdit, withoutEdit, until, isRepair } = evidence
+  if (request === undefined || isRepair || isAnyway) return undefined
+
+  const call = withEdit().callAt(request, until)
+  const getUsual = () => withoutEdit().callAt(request, until)
+  switch (kind) {
+    case 'blocked':
+    case 'outcome-unknown':
+      return hasResponse(getUsual()) ? undefined : 'The request gets no response without the edit either'
+    case 'rejected':
+      return getUsual()?.outcome === 'failed' ? 'The request fails without the edit too' : undefined
+    case 'delayed':
+      return (getUsual()?.returnedAt ?? Infinity) < (call?.returnedAt ?? 0) ? undefined : 'The request is not later'
+    case 'different-result': {
+      const usual = getUsual()
+      const isSame = hasSameJsonText([call?.outcome, call?.value], [usual?.outcome, usual?.value])
+      return isSame ? 'The response is the same without the edit' : undefined
+    }
+    default:
+      return undefined
+  }
+}
+
+/** Returns true if a write was acknowledged, and no running server has it or a newer value. */
+function isMissing(oracle: RunOracle, request: string, at: Micros): boolean {
+  const call = oracle.callAt(request, at)
+  return call?.outcome === 'ok' && !['kept', 'replaced'].includes(oracle.copyStatusOf(call, at))
+}
+
+function checkWrite({ kind, request, since, isAnyway }: ShownResult, evidence: Evidence): string | undefined {
+  const { withEdit, withoutEdit, until, isRepair } = evidence
+  if (request === undefined || (kind !== 'lost-write' && kind !== 'unavailable-write')) return undefined
+  if (!isMissing(withEdit(), request, until)) return 'A running server has the write'
+  if (kind === 'unavailable-write') return undefined
+
+  if (!isMissing(withEdit(), request, since)) return 'The write is not lost yet'
+  if (isAnyway) return isMissing(withoutEdit(), request, until) ? undefined : 'The write survives without the edit'
+  return !isRepair && isGone(withoutEdit(), request, until) ? 'The write is lost without the edit too' : undefined
+}
+
+function isGone(oracle: RunOracle, request: string, at: Micros): boolean {
+  const call = oracle.callAt(request, at)
+  return call?.outcome === 'ok' && oracle.copyStatusOf(call, at) === 'gone' && !oracle.isInFlight(request, at)
+}
+
+const getViolations = (run: Run, at: Micros) =>
+  verdictsAt(run, run.timeline.momentAt(at)).filter(({ holds }) => holds === false)
+
+const violates = (run: Run, check: string, at: Micros): boolean =>
+  getViolations(run, at).some((verdict) => verdict.check === check)
+
+function checkViolation(result: ShownResult, evidence: Evidence): string | undefined {
+  const { kind, check, since, isAnyway } = result
+  const { run, runWithout, withEdit, withoutEdit, from, until, shownUntil, isRepair } = evidence
+  if (isEnding(result) || check === DURABILITY_CHECK) return undefined
+  if (check === undefined) {
+    const needsCheck = kind === 'violation' || kind === 'split-brain'
+    return needsCheck && getViolations(run, since).length === 0 ? 'No check is violated' : undefined
+  }
+
+  if (!withEdit().canDecide(check)) {
+    if (!violates(run, check, since)) return `${check} is not violated`
+    const isDecided = isAnyway && shownUntil === until
+    return isDecided && !violates(runWithout(), check, until) ? `${check} holds without the edit` : undefined
+  }
+
+  if (!withEdit().isViolatedAt(check, since)) return `${check} is not violated`
+  if (isAnyway) return withoutEdit().isViolatedAt(check, until) ? undefined : `${check} holds without the edit`
+  const isUsual = !isRepair && since > from && withoutEdit().isViolatedAt(check, since)
+  return isUsual ? `${check} is violated without the edit too` : undefined
+}
+
+/** At a scenario's end, exactly one of the two runs has the harm that the edit prevents or causes. */
+function checkEnding(result: ShownResult, { run, runWithout, atEnd }: Evidence): string | undefined {
+  const { kind, check, at } = result
+  if (!isEnding(result)) return undefined
+
+  const { stakes } = run.plan.scenario
+  const getStakes = (side: Run) => getImpactMetricAt(side, side.timeline.momentAt(at)) ?? 0
+  const countLost = (replay: () => RunOracle) => replay().lostAt(at).length
+  if (check !== undefined) {
+    const [now, usual] = [run, runWithout()].map((side) => violates(side, check, at))
+    return now !== usual && usual === (kind === 'prevented') ? undefined : `The edit does not do that to ${check}`
+  }
+  if (kind === 'different-result')
+    return getStakes(run) === getStakes(runWithout()) ? 'The stakes are the same' : undefined
+  if (kind === 'lost-write') {
+    const lost = countLost(atEnd.withEdit)
+    return lost > 0 && lost !== countLost(atEnd.withoutEdit) ? undefined : `The oracle counts ${lost} lost writes`
+  }
+
+  const harms = (side: Run) => stakes !== undefined && getHarmBeyondThreshold(getStakes(side), stakes) > 0
+  if (!harms(run) && harms(runWithout())) return undefined
+  return countLost(atEnd.withEdit) === 0 && countLost(atEnd.withoutEdit) > 0 ? undefined : 'Nothing is prevented'
+}
+
+const HARMLESS_KINDS: ReadonlySet<ResultKind> = new Set(['tolerated', 'recovered', 'same-outcome', 'unchanged'])
+
+/** The oracle is slow to find out what became of a write, so it looks only at this many on each side of the edit. */
+const MAX_CHECKED_WRITES = 3
+
+/** If the last result says that no harm follows, the edit must violate no guarantee and lose no write. */
+function checkHarmless(result: ShownResult, evidence: Evidence): string | undefined {
+  const { run, runWithout, withEdit, withoutEdit, results, from, shownUntil: until, isRepair } = evidence
+  if (!HARMLESS_KINDS.has(result.kind) || result !== results.at(-1)) return undefined
+
+  const isUsual = (check: string) => violates(runWithout(), check, until)
+  const general = getViolations(run, until).find(
+    ({ check, at = 0, isNotGuaranteed }) =>
+      at >= from && (!isNotGuaranteed || check === DURABILITY_CHECK) && (isRepair || !isUsual(check)),
+  )
+  if (general) return `The run violates ${general.check}`
+
+  const oracle = withEdit()
+  const writes = oracle.acknowledgedWritesAt(until)
+  const earlier = writes.filter(({ calledAt }) => calledAt < from).slice(-MAX_CHECKED_WRITES)
+  const later = writes.filter(({ calledAt }) => calledAt >= from).slice(0, MAX_CHECKED_WRITES)
+  const lost = [...earlier, ...later].find(
+    ({ op: { id } }) =>
+      isGone(oracle, id, until) && !isMissing(oracle, id, from - 1) && !isMissing(withoutEdit(), id, until),
+  )
+  return lost && `The write ${lost.op.id} is lost`
+}
