@@ -37,12 +37,12 @@ const listScenarioCases = (period: number) =>
       .map((id) => ({ id, seed, hash: hashId(`${id} ${seed}`) >>> 0 })),
   )
 
-test.for(listScenarioCases(5))('the results of random faults are true in $id, seed $seed', async ({ id, hash }) => {
+test.for(listScenarioCases(7))('the results of random faults are true in $id, seed $seed', async ({ id, hash }) => {
   for await (const user of injectScenarioFaults(id, hash, hash % 3 === 0 ? 2 : 1))
     expect(findFalseClaims(user), describeEdits(user.player.run())).toEqual([])
 })
 
-test.for(listScenarioCases(8))('the results of another edit are true in $id, seed $seed', async ({ id, hash }) => {
+test.for(listScenarioCases(10))('the results of another edit are true in $id, seed $seed', async ({ id, hash }) => {
   const { player, rules } = await SandboxUser.open(id)
   const run = applyRandomChange(player.run(), hash)
   const [edit] = run ? getUserScriptEdits(run.plan) : []
@@ -52,7 +52,7 @@ test.for(listScenarioCases(8))('the results of another edit are true in $id, see
   expect(answer ? checkAnswer(answer, run, edit) : [], describeEdits(run)).toEqual([])
 })
 
-test.for(listScenarioCases(19))('$id has the same results as a sandbox, seed $seed', async ({ id, hash }) => {
+test.for(listScenarioCases(29))('$id has the same results as a sandbox, seed $seed', async ({ id, hash }) => {
   for await (const user of injectScenarioFaults(id, hash)) {
     const run = user.player.run()
     const { scenario, authored, endsAt } = run.plan
