@@ -1,4 +1,4 @@
-import { isFaultOrRepair, isRepair } from '#core/engine/faults/interventions.ts'
+import { isFaultOrRepair, isRepair, type Intervention } from '#core/engine/faults/interventions.ts'
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { getEditInterventions, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
@@ -25,24 +25,18 @@ export function checkAnswer(answer: FaultAnswer, run: Run, edit: UserScriptEdit)
   )
 
   const [first] = results
-  const isFaultEdit = !edit.isRemoved && isFaultOrRepair(edit.intervention)
-  const beginsAtFault = !isFaultEdit || first?.at === evidence.from
+  const beginsAtFault = !isFaultEdit(edit) || first?.at === evidence.from
   const isOrdered = results.every(({ at, since }, i) => since <= at && at > (results[i - 1]?.at ?? -1))
   return beginsAtFault && isOrdered
     ? problems
     : ['The results are not in order, or do not begin at the fault.', ...problems]
 }
 
+const isFaultEdit = ({ isRemoved, intervention }: UserScriptEdit): boolean =>
+  !isRemoved && isFaultOrRepair(intervention)
+
 function collectEvidence({ results, until }: FaultAnswer, run: Run, edit: UserScriptEdit): Evidence {
   const { scenario, protocol, script, endsAt } = run.plan
-  const entries = getEditInterventions(edit)
-  const kept = script.filter((entry) => !entries.includes(entry))
-  const scriptWithout = [...kept, ...(edit.isRemoved ? entries : (edit.replaced ?? []))]
-  const replay = (end: Micros) => ({
-    withEdit: lazy(() => new RunOracle(scenario, protocol, script, end)),
-    withoutEdit: lazy(() => new RunOracle(scenario, protocol, scriptWithout, end)),
-  })
-
   const isEndless = isEndlessRun(run.plan)
   const shownUntil = isEndless ? until : Math.min(until, endsAt)
   const observe = (other: Run) => {
@@ -50,12 +44,21 @@ function collectEvidence({ results, until }: FaultAnswer, run: Run, edit: UserSc
     longer.timeline.advanceTo(shownUntil)
     return longer
   }
+  const replay = (scriptWithout: readonly Intervention[], end: Micros) => ({
+    withEdit: lazy(() => new RunOracle(scenario, protocol, script, end)),
+    withoutEdit: lazy(() => new RunOracle(scenario, protocol, scriptWithout, end)),
+    runWithout: lazy(() => observe(run.edit(scriptWithout))),
+  })
+
+  const entries = getEditInterventions(edit)
+  const others = script.filter((entry) => !entries.includes(entry))
+  const undone = [...others, ...(edit.isRemoved ? entries : (edit.replaced ?? []))]
 
   return {
     run: observe(run),
-    runWithout: lazy(() => observe(run.edit(scriptWithout))),
-    ...replay(until),
-    atEnd: replay(endsAt),
+    // The result of a moved fault says what happens “without this fault”.
+    ...replay(isFaultEdit(edit) ? others : undone, until),
+    atEnd: replay(undone, endsAt),
     results,
     from: msToMicros(edit.intervention.atMs),
     until,

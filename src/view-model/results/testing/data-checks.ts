@@ -20,8 +20,8 @@ export interface Evidence extends Replays {
   /** The runs of the page, for what the oracle cannot decide. They are simulated up to `shownUntil`. */
   readonly run: Run
   readonly runWithout: () => Run
-  /** Replays that stop at the scenario's end, and not at `until`. */
-  readonly atEnd: Replays
+  /** The runs that a scenario's ending compares. In the one without the edit, a moved fault is at its original place. */
+  readonly atEnd: Replays & { readonly runWithout: () => Run }
   readonly results: readonly ShownResult[]
   readonly from: Micros
   readonly until: Micros
@@ -76,7 +76,9 @@ function checkRequest({ kind, request, since }: ShownResult, { withEdit, until }
 
   const calls = [since, until].map((at) => withEdit().callAt(request, at))
   if (!calls[0]) return 'The request has not been sent'
-  const wrong = calls.find((call) => call && OUTCOMES[kind]?.includes(call.outcome) === false)
+  // A client that is blocked may give up later.
+  const checked = kind === 'blocked' && calls[1]?.outcome === 'failed' ? calls.slice(0, 1) : calls
+  const wrong = checked.find((call) => call && OUTCOMES[kind]?.includes(call.outcome) === false)
   return wrong && `The request’s outcome is ${wrong.outcome}`
 }
 
@@ -154,8 +156,9 @@ function checkViolation(result: ShownResult, evidence: Evidence): string | undef
 }
 
 /** At a scenario's end, exactly one of the two runs has the harm that the edit prevents or causes. */
-function checkEnding(result: ShownResult, { run, runWithout, atEnd }: Evidence): string | undefined {
+function checkEnding(result: ShownResult, { run, atEnd }: Evidence): string | undefined {
   const { kind, check, at } = result
+  const { runWithout } = atEnd
   if (!isEnding(result)) return undefined
 
   const { stakes } = run.plan.scenario
