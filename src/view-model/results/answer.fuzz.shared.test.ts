@@ -1,6 +1,5 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { scenarioIds } from '#content/scenario-registry.ts'
 import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
 import { hashId } from '#core/engine/primitives/random.ts'
 import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
@@ -33,7 +32,7 @@ test.for(selectedSandboxSlugs)('the results of random faults are true of the run
 const listScenarioCases = (period: number) =>
   Array.from({ length: SEEDS }, (_, i) => FIRST_SEED + i).flatMap((seed) =>
     selectedScenarioIds
-      .filter((id) => (scenarioIds.indexOf(id) + seed) % period === 0)
+      .filter((id) => ((hashId(id) >>> 0) + seed) % period === 0)
       .map((id) => ({ id, seed, hash: hashId(`${id} ${seed}`) >>> 0 })),
   )
 

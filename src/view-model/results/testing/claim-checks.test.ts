@@ -26,6 +26,6 @@ test.each<[string, Partial<ShownResult>]>([
   ['The partition has healed', { text: 'A partition separates the servers.' }],
   ['The results are not in order', { at: 0 }],
 ])('rejects a changed result: %s', (problem, change) => {
-  const results = answer.results.with(-1, { ...last, ...change })
+  const results = [...answer.results.slice(0, -1), { ...last, ...change }]
   expect(checkAnswer({ ...answer, results }, user.player.run(), user.edit).join('\n')).toContain(problem)
 })

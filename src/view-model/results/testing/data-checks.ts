@@ -182,7 +182,7 @@ function checkEnding(result: ShownResult, { run, atEnd }: Evidence): string | un
 
 const HARMLESS_KINDS: ReadonlySet<ResultKind> = new Set(['tolerated', 'recovered', 'same-outcome', 'unchanged'])
 
-/** The oracle is slow to find out what became of a write, so it looks only at this many on each side of the edit. */
+/** The oracle is slow to find out what happened to a write, so it looks only at this many on each side of the edit. */
 const MAX_CHECKED_WRITES = 3
 
 /** If the last result says that no harm follows, the edit must violate no guarantee and lose no write. */
