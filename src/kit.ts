@@ -244,6 +244,7 @@ export {
   describeWipe,
   describeWrongClock,
   formatSlowLink,
+  getNewLosses,
 } from '#core/protocol-kit/results/causes.ts'
 export {
   getDriftPpm,
@@ -275,6 +276,9 @@ export { describeMissingQuorum, describeRemainingQuorum, type Quorum } from '#co
 export {
   explainCutOffClient,
   explainDelay,
+  explainLostResponse,
+  explainMissingRule,
+  explainNoEffect,
   explainSlowLink,
   explainToleratedMessage,
   explainUnmetNeed,

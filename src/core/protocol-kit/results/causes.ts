@@ -166,3 +166,18 @@ export function describeTimeoutCause(
   if ((getNode(peer)?.clock.driftPpm ?? 0) < 0) return `${name}’s slow clock delayed its ${signal}`
   return undefined
 }
+
+/** Returns the undelivered messages that are due to the latest action, and not to another fault. */
+export function getNewLosses({ action, run, baseline, second }: Context): readonly UndeliveredMessage[] {
+  const isUsual = ({ from, to, why, at }: UndeliveredMessage) => {
+    const isSingle = why === 'dropped'
+    const isByThen = (time: Micros) => (isSingle ? time === at : time <= at + second)
+    return baseline.undelivered.some((old) => old.from === from && old.to === to && old.why === why && isByThen(old.at))
+  }
+  const isAffected = ({ from, to, why }: UndeliveredMessage) => {
+    if (action.do === 'drop') return why === 'dropped'
+    if (action.do === 'skew' || action.do === 'drift' || action.do === 'duplicate') return false
+    return 'node' in action ? from === action.node || to === action.node : why !== 'refused' && why !== 'dropped'
+  }
+  return run.undelivered.filter((lost) => isAffected(lost) && !isUsual(lost))
+}

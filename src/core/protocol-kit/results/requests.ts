@@ -2,6 +2,7 @@ import type { NodeId } from '#core/engine/protocol.ts'
 import type { ComparedResult, Result } from '#core/engine/protocol/results.ts'
 import { describeLoss, describeLossCause, describeUnreachable, formatSlowLink } from './causes.ts'
 import { getReachableServers, getServerIds, isClockFault, type Context } from './context.ts'
+import { getField } from './messages.ts'
 import { getNotesOfRequest } from './notes.ts'
 
 /** Adds reasons to the results of requests and milestones, for `explain`. */
@@ -131,4 +132,50 @@ export function explainUnmetNeed(
 export function explainSlowLink({ fact }: ComparedResult, rule: string, context: Context): string | undefined {
   const { action } = context
   return action.do === 'slowLink' ? `${fact}, because ${formatSlowLink(action, context)} and ${rule}` : undefined
+}
+
+/** Explains a request that a server has answered, but whose response does not reach the client. */
+export function explainLostResponse({ request, at }: ComparedResult, context: Context): Partial<Result> | undefined {
+  const { history, names, formatRequest } = context
+  // After a wait in a queue, the response is not among the result's own messages.
+  const lost = history.undelivered.find(
+    ({ message }) => message.type === 'response' && getField(message, 'id') === request?.op.id,
+  )
+  if (!request || !lost || lost.why === 'refused') return undefined
+
+  const client = names(request.client)
+  const answer = `${names(lost.from)} has answered ${client}’s ${formatRequest(request)}`
+  const text = `${answer}, but ${describeLossCause(lost, context)}. To ${client}, that looks like a lost request`
+  return { text, at: Math.max(at, lost.at) }
+}
+
+/** Explains `unchanged`. `idle` is the reason if no message would have followed anyway. */
+export function explainNoEffect({ undelivered, at }: ComparedResult, idle: string, context: Context) {
+  const { previous, from, isRepair, names, formatRequest } = context
+  if (isRepair || isClockFault(context)) return undefined
+  if (previous.events.every(({ kind }) => kind !== 'send' && kind !== 'deliver')) return idle
+
+  const stuck = previous
+    .worldAt(previous.to)
+    .operations.findLast(
+      ({ calledAt, returnedAt = Infinity, outcome }) =>
+        calledAt <= at && returnedAt > from && (outcome === 'open' || outcome === 'unknown'),
+    )
+  if (!stuck || undelivered.length === 0) return undefined
+  return `${names(stuck.client)}’s ${formatRequest(stuck)} gets no response without this fault either`
+}
+
+/** The reasons for violations, by the IDs of the violated check and of the rule. */
+type MissingRules = Readonly<Record<string, Readonly<Record<string, string>>>>
+
+/** Explains a violation by a rule that is off. A `summary` moves a checker's long sentence to the second line. */
+export function explainMissingRule(
+  { fact, check = '', detail = '' }: ComparedResult,
+  rules: Readonly<Record<string, boolean | undefined>>,
+  reasons: MissingRules,
+  summary?: string,
+): Partial<Result> | undefined {
+  const [, reason] = Object.entries(reasons[check] ?? {}).find(([id]) => rules[id] === false) ?? []
+  if (reason === undefined) return undefined
+  return { text: `${summary ?? fact}, because ${reason}`, detail: summary ? `${fact}. ${detail}` : detail }
 }
