@@ -1,19 +1,30 @@
-import { countWithNoun, getReachableNodes, type Micros, type Result, type ResultContext } from '#kit'
+import { countWithNoun, getReachableNodes, type Micros, type NodeState, type Result, type ResultContext } from '#kit'
 import type { State } from './server.ts'
 import type { Config } from './spec.ts'
 
 /** The results that concern the whole stream of requests: a lasting overload, an open breaker, and the recovery. */
 
-export type Context = ResultContext<State, Config>
+/** `clientTimeoutMs` is a setting of the default client. */
+export type Context = ResultContext<State, Config & { readonly clientTimeoutMs: number }>
 
 /** The notes with which a caller ends a request without success. */
 const FAILURE_NOTES = ['givenUp', 'refusedToo', 'failsFast']
 
-/** Returns the first server, the servers that it calls, and those of them that it can reach. */
+/**
+ * Returns the server that every request goes through, if there is one. If it spreads its calls over equivalent servers,
+ * also returns these, and those of them that it can reach.
+ */
 export function getPool(at: Micros, { run }: Context) {
-  const [balancer] = run.serversAt(at)
-  const pool = balancer?.context.disk.spec.asks.flat() ?? []
-  return { balancer, pool, reachable: getReachableNodes(run.worldAt(at), balancer?.id ?? '', pool) }
+  const servers = run.serversAt(at)
+  const getCallees = ({ context: { disk } }: NodeState<State>) =>
+    [...disk.spec.asks.flat(), disk.spec.splitsTo ?? []].flat()
+  const called = new Set(servers.flatMap(getCallees))
+  const entries = servers.filter((server) => !called.has(server.id) && getCallees(server).length > 0)
+  const front = entries.length === 1 ? entries[0] : undefined
+
+  const [group = [], ...others] = front?.context.disk.spec.asks ?? []
+  const pool = others.every((other) => other.join() === group.join()) ? group : []
+  return { front, pool, reachable: getReachableNodes(run.worldAt(at), front?.id ?? '', pool) }
 }
 
 /** Returns the start of the last quarter of the observed time. What still happens then counts as lasting. */
@@ -29,6 +40,16 @@ export function getFinalSends(type: string, context: Context) {
 
 export const keepsFailing = (context: Context): boolean =>
   context.run.notes(...FAILURE_NOTES).some(({ at }) => at >= getFinalPeriodStart(context))
+
+/** Returns the failures before the first one that other faults cause anyway. */
+function getOwnFailures({ run, baseline, second }: Context) {
+  const [usual] = baseline.notes(...FAILURE_NOTES)
+  return run.notes(...FAILURE_NOTES).filter(({ at }) => at < (usual?.at ?? Infinity) - second)
+}
+
+/** Returns true if requests fail until the end, and would not without the user's fault. */
+export const hasLastingFailures = (context: Context): boolean =>
+  getOwnFailures(context).some(({ at }) => at >= getFinalPeriodStart(context))
 
 /** Returns true if every reachable server has more queued work than it can finish within this many timeouts. */
 function isBacklogged(at: Micros, context: Context, timeouts = 1): boolean {
@@ -58,7 +79,8 @@ export function findLastingOverload(context: Context): Result | undefined {
   const result = {
     kind: 'blocked',
     at: onset.at,
-    detail: isUsual ? 'Requests fail without your faults too.' : '',
+    nodes: reachable,
+    detail: isUsual ? 'Requests fail without this fault too.' : '',
   } as const
 
   // The two counts can differ by the calls that are under way.
@@ -79,12 +101,12 @@ export function findLastingOverload(context: Context): Result | undefined {
   return { ...result, text, detail: result.detail || `The servers could handle the first attempts alone.${remark}` }
 }
 
-/** Counts the balancer's first attempts in the last quarter of the observed time. */
+/** Counts the first attempts in the last quarter of the observed time. */
 function countFinalRequests(context: Context): number {
-  const { balancer } = getPool(context.from, context)
+  const { front } = getPool(context.from, context)
   const firstSentAt = new Map<unknown, Micros>()
   for (const event of context.run.events.toReversed()) {
-    const isCall = event.kind === 'send' && event.node === balancer?.id && event.message.type === 'call'
+    const isCall = event.kind === 'send' && event.node === front?.id && event.message.type === 'call'
     if (isCall && 'id' in event.message) firstSentAt.set(event.message.id, event.at)
   }
 
@@ -101,23 +123,24 @@ export function findRemedyCost({ run, names }: Context): Result | undefined {
     note.note === 'failsFast'
       ? `${names(note.node)} opened its circuit breaker after too many failed calls. While it is open, new requests fail at once`
       : `${names(note.node)} used up its retry budget, so it gave up on a failed call`
-  return { kind: 'rejected', at: note.at, text }
+  return { kind: 'rejected', at: note.at, nodes: [note.node], text }
 }
 
 /** Finds the end of the failures that follow a repair. */
 export function findLateRecovery(context: Context): Result | undefined {
   const { run, from, isRepair, formatDuration } = context
-  const failures = run.notes(...FAILURE_NOTES)
+  const failures = getOwnFailures(context)
   const last = failures.at(-1)
-  if (!isRepair || !last || keepsFailing(context)) return undefined
+  if (!isRepair || !last || hasLastingFailures(context)) return undefined
 
-  const hasSucceeded = (at: Micros) => getPool(at, context).balancer?.context.results[0]?.outcome === 'answered'
+  const hasSucceeded = (at: Micros) => getPool(at, context).front?.context.results[0]?.outcome === 'answered'
   const success = run.events.find(({ kind, at }) => kind === 'deliver' && at > last.at && hasSucceeded(at))
   if (!success) return undefined
 
   return {
     kind: 'recovered',
     at: success.at,
+    nodes: [],
     text: `requests stopped failing ${formatDuration(last.at - from)} after the repair${describeRemedy(success.at, context)}`,
     detail: `${countWithNoun(failures.length, 'request')} failed in that time.`,
   }
@@ -126,5 +149,6 @@ export function findLateRecovery(context: Context): Result | undefined {
 function describeRemedy(at: Micros, { run, history }: Context): string {
   const isEarlier = (note: { readonly at: Micros }) => note.at <= at
   if (run.notes('breakerCloses').some(isEarlier)) return '. A trial request succeeded, so the circuit breaker closed'
-  return history.notes('budgetSpent').some(isEarlier) ? '. The retry budget had stopped the retries' : ''
+  if (history.notes('budgetSpent').some(isEarlier)) return '. The retry budget had stopped the retries'
+  return ', because later calls get their responses before the timeout'
 }

@@ -2,14 +2,24 @@ import {
   describeLossCause,
   describeSlowLink,
   describeStopped,
-  explainUnmetNeed,
+  describeUnreachable,
+  describeWipe,
+  explainLostResponse,
+  explainMissingRule,
+  explainNoEffect,
+  explainToleratedMessage,
   findLasting,
+  findNoteBeforeResult,
   getDriftPpm,
+  getField,
+  getNewLosses,
   getNewNotes,
   getNotesOfRequest,
+  getTarget,
   isClockFault,
   msToMicros,
   type ComparedResult,
+  type NodeId,
   type Result,
   type ResultRules,
 } from '#kit'
@@ -19,60 +29,82 @@ import {
   findRemedyCost,
   getFinalSends,
   getPool,
+  hasLastingFailures,
   keepsFailing,
   type Context,
 } from './overload-results.ts'
+import { getRequestId } from './caller.ts'
 import type { State } from './server.ts'
-import type { Config } from './spec.ts'
 
-export const results: ResultRules<State, Config> = {
+export const results: ResultRules<State, Context['config']> = {
+  question: ({ isRepair }) =>
+    isRepair ? 'Are requests served in time after the repair?' : 'Are requests still served in time?',
+
   clocks: () =>
-    'the balancer picks servers without a clock. A clock only times the calls and, in this model, a server’s work',
+    'a server’s clock times only its own timeouts and, in this model, its work. No decision compares two clocks',
 
   find(context) {
     const overload = findLastingOverload(context)
-    const found = overload ? [overload] : findMilderResults(context)
-    return [findOutage(context), ...found].flatMap((result) => result ?? [])
+    const isNew = overload && !keepsFailing({ ...context, run: context.baseline })
+    const milder = isNew || (overload && context.isRepair) ? [] : findMilderResults(context)
+    return [findOutage(context), overload, ...milder].flatMap((result) => result ?? [])
   },
 
   explain(result, context) {
-    const { kind, fact, at, undelivered } = result
+    const { kind, fact, at, nodes, undelivered } = result
 
     // The fate of all requests says more than that of one, unless its client is cut off.
-    const isClientCutOff = undelivered.some(({ from, to }) => result.nodes.includes(from) || result.nodes.includes(to))
+    const isClientCutOff = undelivered.some(({ from, to }) => nodes.includes(from) || nodes.includes(to))
     const isAboutService = ['blocked', 'rejected', 'recovered'].includes(kind) && !isClientCutOff
     if (isAboutService && (findLastingOverload(context) ?? findLateRecovery(context))) return null
 
     switch (kind) {
+      case 'violation':
+        return explainMissingRule(result, context.config.rules, MISSING_RULES)
       case 'rejected':
-        return getNotesOfRequest(result, context, 'failsFast').length > 0 ? null : undefined
+        return explainRejection(result, context)
       case 'blocked':
-        return (
-          explainUnmetNeed(result, { request: 'every request goes through the balancer' }, context) ??
-          explainEarlyTimeouts(result, context)
-        )
+      case 'outcome-unknown':
+        return explainLostResponse(result, context) ?? explainNoResponse(result, context)
+      case 'different-result':
+        return result.request?.op.op === 'look'
+          ? `${fact}, because each server stores only the writes that it received`
+          : undefined
       case 'delayed': {
         // Any fault changes the queues, and so the response times, by chance.
         const [lost] = undelivered
         const reason = lost
-          ? `${describeLossCause(lost, context)}, so the balancer timed out and retried`
+          ? `${describeLossCause(lost, context)}, so the caller timed out and retried`
           : describeSlowLink(at, context)
         return reason ? `${fact}, because ${reason}` : null
       }
       case 'tolerated':
       case 'recovered':
         return isClockFault(context) ? undefined : explainSuccess(result, context)
+      case 'unchanged':
+        // The server visibly works at another speed.
+        if (isClockFault(context)) return { kind: 'tolerated' }
+        return explainNoEffect(result, 'no request follows, and servers call each other only to serve one', context)
       default:
         return undefined
     }
   },
 }
 
-function findMilderResults(context: Context): readonly (Result | undefined)[] {
-  if (!context.isRepair) return [findRemedyCost(context), findOverload(context), findRetry(context)]
+const MISSING_RULES = {
+  'paid-once': {
+    'know-repeats': 'a server takes a repeated call for another payment',
+    'one-ledger': 'the retry went to a server that keeps its own records, without the first charge',
+  },
+}
 
-  if (keepsFailing(context)) return [findRemedyCost(context) ?? findOverload(context) ?? findAbandonedCall(context)]
-  return [findAvoidedServer(context), findLateRecovery(context) ?? findResponse(context)]
+function findMilderResults(context: Context): readonly (Result | undefined)[] {
+  const stalled = findStalledCall(context)
+  if (!context.isRepair) return [findRemedyCost(context), findOverload(context), stalled ?? findRetry(context)]
+
+  if (hasLastingFailures(context))
+    return [findRemedyCost(context) ?? findOverload(context) ?? findAbandonedCall(context)]
+  return [findAvoidedServer(context), stalled, findLateRecovery(context) ?? findResponse(context)]
 }
 
 function findAbandonedCall({ run, names }: Context): Result | undefined {
@@ -81,36 +113,64 @@ function findAbandonedCall({ run, names }: Context): Result | undefined {
     note && {
       kind: 'rejected',
       at: note.at,
+      nodes: [note.node],
       text: `requests still fail, because some of ${names(note.node)}’s calls time out`,
     }
   )
 }
 
-function explainEarlyTimeouts(result: ComparedResult, context: Context): Partial<Result> | undefined {
+function explainRejection(result: ComparedResult, context: Context): string | null | undefined {
+  if (getNotesOfRequest(result, context, 'failsFast').length > 0) return null
+  const note = findNoteBeforeResult(result, context, 'lineFull')
+  return note && `${result.fact}, because ${context.names(note.node)}’s queue is full, so it sheds load`
+}
+
+const getHeldRequests = ({ current, queue, open }: State) => [
+  ...(current ? [current] : []),
+  ...queue,
+  ...open.map(({ request }) => request),
+]
+
+function explainNoResponse(result: ComparedResult, context: Context): string | Partial<Result> | undefined {
+  const { fact, request, at, undelivered } = result
+  const { run, history, from, action, names } = context
+  const isOfRequest = (id: unknown) => getRequestId(String(id)) === request?.op.id
+  const lost =
+    undelivered[0] ?? history.undelivered.find((sent) => sent.at <= at && isOfRequest(getField(sent.message, 'id')))
+  if (lost?.message.type === 'request') {
+    const isFront = getPool(at, context).front?.id === lost.to
+    const path = isFront ? 'every request goes through' : 'it was sent to'
+    return `${fact}: ${path} ${names(lost.to)}, but ${describeLossCause(lost, context)}`
+  }
+  if (lost) {
+    const [caller, callee] = lost.message.type === 'answer' ? [lost.to, lost.from] : [lost.from, lost.to]
+    return `${fact}: ${names(caller)} waits for ${names(callee)}, but ${describeLossCause(lost, context)}`
+  }
+
+  const target = run.serversAt(from - 1).find(({ id }) => id === getTarget(context))
+  const hasHeld = target && getHeldRequests(target.context).some(({ id }) => isOfRequest(id))
+  if (hasHeld && ['crash', 'wipe', 'restart'].includes(action.do))
+    return `${fact}, because ${names(target.id)} kept the request only in memory, and has lost it`
+
   const [timeout] = getNotesOfRequest(result, context, 'silent', 'backsOff', 'givenUp')
-  if (!timeout || result.undelivered.length > 0 || getDriftPpm(timeout.node, timeout.at, context) <= 0) return undefined
-  const text = `${result.fact}, because the balancer’s fast clock makes its calls time out before the servers can respond`
-  return { text, at: Math.max(result.at, timeout.at) }
+  if (!timeout || getDriftPpm(timeout.node, timeout.at, context) <= 0)
+    return `${fact}, because ${describeSlowLink(at, context) ?? 'it is held up by a queue or by an unanswered call'}`
+
+  const text = `${fact}, because ${names(timeout.node)}’s fast clock makes its calls time out before the servers can respond`
+  return { text, at: Math.max(at, timeout.at) }
 }
 
 function findOutage(context: Context): Result | undefined {
   const { from, names } = context
-  const { balancer, pool, reachable } = getPool(from, context)
-  if (!balancer) return undefined
+  const { front, pool, reachable } = getPool(from, context)
+  if (!front) return undefined
 
-  const obstacle = describeStopped([balancer.id], from, context)
-  if (obstacle)
-    return {
-      kind: 'blocked',
-      at: from,
-      text: `every request goes through the balancer, a single point of failure, and ${obstacle}`,
-    }
-  if (reachable.length > 0 || pool.length === 0) return undefined
-  return {
-    kind: 'blocked',
-    at: from,
-    text: `${names(balancer.id)} reaches none of its ${pool.length} servers, so no retry can succeed`,
-  }
+  const obstacle = describeStopped([front.id], from, context)
+  if (!obstacle && (reachable.length > 0 || pool.length === 0)) return undefined
+  const text = obstacle
+    ? `every request goes through ${names(front.id)}, a single point of failure, and ${obstacle}`
+    : `${names(front.id)} reaches none of its ${pool.length} servers, so no retry can succeed`
+  return { kind: 'blocked', at: from, nodes: obstacle ? [front.id] : pool, text }
 }
 
 function findOverload(context: Context): Result | undefined {
@@ -124,61 +184,131 @@ function findOverload(context: Context): Result | undefined {
   const capacity =
     reachable.length < pool.length ? `, with only ${reachable.length} of ${pool.length} servers to carry the load` : ''
   const text = `${names(note.node)} rejects a request, because ${names(String(note.values['peer']))}’s queue is full${capacity}`
-  return { kind: 'rejected', at: note.at, text }
+  return { kind: 'rejected', at: note.at, nodes: [note.node], text }
 }
 
+/** Returns an open call at the time of the action that its server has lost, or whose response is lost. */
+function findForgottenCall({ run, from }: Context, isSuspect: (callee: NodeId) => boolean) {
+  const servers = run.serversAt(from)
+  const isAlive = (id: string, callee: NodeId) =>
+    servers.some(
+      (server) =>
+        server.id === callee && server.up === 'up' && getHeldRequests(server.context).some((held) => held.id === id),
+    ) ||
+    run.events.some(
+      (event) => event.kind === 'deliver' && event.messageId.from === callee && getField(event.message, 'id') === id,
+    )
+
+  for (const { id: caller, up, context } of servers) {
+    for (const { id, callee } of context.open.flatMap(({ calls }) => calls))
+      if (up === 'up' && callee !== null && isSuspect(callee) && !isAlive(id, callee)) return { caller, callee }
+  }
+  return undefined
+}
+
+/** After a repair, a wait of more than this many seconds of playback is worth a result. */
+const LONG_TIMEOUT_SECONDS = 10
+
+/** Finds a call that gets no response. The timeout can be long, so the result shows when the call is lost. */
+function findStalledCall(context: Context): Result | undefined {
+  const { run, action, from, isRepair, config, second, names, formatDuration } = context
+  const timeout = `its timeout of ${formatDuration(msToMicros(config.callTimeoutMs))}`
+  if (isRepair) {
+    const isLong = msToMicros(config.callTimeoutMs) > LONG_TIMEOUT_SECONDS * second
+    const old = isLong ? findForgottenCall(context, () => true) : undefined
+    if (!old) return undefined
+    const text = `the repair does not bring back ${names(old.caller)}’s lost call to ${names(old.callee)}, so that request waits for ${timeout}`
+    return { kind: 'delayed', at: from, nodes: [old.caller], text }
+  }
+
+  const isLost = (id: NodeId) => (action.do === 'crash' || action.do === 'wipe') && id === action.node
+  const forgotten = findForgottenCall(context, isLost)
+  const lost = getNewLosses(context).find(
+    ({ message, to }) => message.type === 'call' || (message.type === 'answer' && to !== getTarget(context)),
+  )
+  const ends =
+    lost &&
+    (lost.message.type === 'call' ? { caller: lost.from, callee: lost.to } : { caller: lost.to, callee: lost.from })
+  const { caller, callee } = forgotten ?? ends ?? {}
+  if (caller === undefined || callee === undefined) return undefined
+
+  const at = forgotten || !lost ? from : lost.at
+  const obstacle = describeUnreachable(caller, [callee], at, context)
+  const cause = obstacle ?? describeWipe([callee], context) ?? (lost && describeLossCause(lost, context))
+  const asks = run.serversAt(at).find(({ id }) => id === caller)?.context.disk.spec.asks ?? []
+  const hasSpare = asks.some((group) => group.includes(callee) && group.length > 1)
+  const about = { at, nodes: [caller] }
+  if (obstacle && !hasSpare)
+    return {
+      ...about,
+      kind: 'blocked',
+      text: `${names(caller)} depends on ${names(callee)} and has no other server for this call, but ${cause}`,
+    }
+  if (config.callRetries === 0)
+    return {
+      ...about,
+      kind: 'blocked',
+      text: `one of ${names(caller)}’s calls gets no response and is not retried: ${cause}`,
+    }
+
+  const retry = `${names(caller)} ${hasSpare ? 'tries another server' : 'retries'} only after ${timeout}`
+  const kind = config.callTimeoutMs < config.clientTimeoutMs ? 'delayed' : 'blocked'
+  return { ...about, kind, text: `${cause}, so one call waits: ${retry}` }
+}
+
+/** Finds a retry that no lost message explains. */
 function findRetry(context: Context): Result | undefined {
-  const { run, names } = context
+  const { baseline, names } = context
   const [note] = getNewNotes(context, 'silent', 'backsOff')
-  if (!note) return undefined
-  const { peer, next, waitedMs = context.config.callTimeoutMs } = note.values
+  const [usual] = baseline.notes('silent', 'backsOff')
+  if (!note || (usual && usual.at <= note.at + context.second)) return undefined
 
-  // The timeout is long, so the result shows when a message is lost.
-  const lost = run.undelivered.find(({ message }) => message.type === 'call' || message.type === 'answer')
-  if (lost) {
-    const text = `one of the requests waits, because ${describeLossCause(lost, context)}. The balancer tries another server only after its timeout of ${waitedMs} ms`
-    return { kind: 'delayed', at: lost.at, text }
-  }
-  if (note.note === 'backsOff') {
-    const text = `one of the calls to ${names(String(peer))} fails, so the balancer schedules a retry after a backoff`
-    return { kind: 'delayed', at: note.at, text }
-  }
+  const { node, at, values } = note
+  const call = `one of the calls to ${names(String(values['peer']))}`
+  const about = { kind: 'delayed', at, nodes: [node] } as const
+  if (note.note === 'backsOff')
+    return { ...about, text: `${call} fails, so ${names(node)} schedules a retry after a backoff` }
 
-  const isEarly = getDriftPpm(note.node, note.at, context) > 0
-  const cause =
-    describeStopped([String(peer)], note.at, context) ??
-    (isEarly ? 'the balancer’s fast clock shortens the timeout' : '')
-  const timeout = `one of the calls to ${names(String(peer))} times out${cause ? `, because ${cause}` : ` after ${waitedMs} ms`}`
-  const text = `${timeout}, so the balancer retries that call with ${next}`
-  return { kind: 'delayed', at: note.at, text }
+  const isEarly = getDriftPpm(node, at, context) > 0
+  const cause = isEarly ? `${names(node)}’s fast clock shortens the timeout` : describeSlowLink(at, context)
+  const timeout = `${call} times out${cause ? `, because ${cause}` : ` after ${values['waitedMs']} ms`}`
+  return { ...about, text: `${timeout}, so ${names(node)} retries that call with ${values['next']}` }
 }
 
 function findAvoidedServer(context: Context): Result | undefined {
   const { names } = context
   const called = getFinalSends('call', context).map(({ messageId }) => messageId.to)
   const lasting = findLasting(context, (at) => {
-    const { balancer, reachable } = getPool(at, context)
-    const avoided = reachable.find((id) => balancer?.context.suspected.includes(id) && !called.includes(id))
-    if (!balancer || avoided === undefined) return undefined
-    return `${names(balancer.id)} avoids ${names(avoided)}, because a call to it timed out and no health check shows that it is back`
+    const { front, reachable } = getPool(at, context)
+    const avoided = reachable.find((id) => front?.context.suspected.includes(id) && !called.includes(id))
+    if (!front || avoided === undefined) return undefined
+    return `${names(front.id)} avoids ${names(avoided)}, because a call to it timed out and no health check shows that it is back`
   })
-  return lasting && { kind: 'declared-dead', ...lasting }
+  return lasting && { kind: 'declared-dead', nodes: [], ...lasting }
 }
 
 function findResponse(context: Context): Result | undefined {
-  const { balancer, pool, reachable } = getPool(context.from, context)
+  const { front, pool, reachable } = getPool(context.from, context)
   const response = context.run.events.find(
-    (event) => event.kind === 'deliver' && event.node === balancer?.id && event.message.type === 'answer',
+    (event) => event.kind === 'deliver' && event.node === front?.id && event.message.type === 'answer',
   )
-  const text = `requests are served, because the balancer reaches ${reachable.length} of ${pool.length} servers, and any of them can handle a request`
-  return response && { kind: 'recovered', at: response.at, text }
+  if (!front || !response || reachable.length === 0) return undefined
+
+  const text = `requests are served, because ${context.names(front.id)} reaches ${reachable.length} of ${pool.length} servers, and each call needs only one of them`
+  return { kind: 'recovered', at: response.at, nodes: [front.id], text }
 }
 
-function explainSuccess({ fact, request, at }: ComparedResult, context: Context): string | undefined {
-  const { pool, reachable } = getPool(at, context)
-  if (!request || reachable.length === 0) return undefined
-  if (context.action.do === 'duplicate')
-    return `${fact}, because the balancer matches responses to calls by ID, and ignores a second one`
-  const count = reachable.length === pool.length ? 'every server' : `${reachable.length} of ${pool.length}`
-  return `${fact}, because any server can handle a request, and the balancer reaches ${count}`
+function explainSuccess(result: ComparedResult, context: Context): string | Partial<Result> | undefined {
+  const { fact, request, at } = result
+  const { isRepair, names } = context
+  const duplicated = 'calls and responses carry an ID, so the caller uses only the first response'
+  const harmless = isRepair ? undefined : explainToleratedMessage(result, context, { lost: {}, duplicated })
+  if (harmless || !request) return harmless
+
+  const { front, pool, reachable } = getPool(at, context)
+  const target = getTarget(context)
+  if (target !== undefined && !pool.includes(target) && describeStopped([target], at, context))
+    return `${fact}, because it needs no further call to ${names(target)}`
+  if (!front || reachable.length === 0) return `${fact}, because every server that it depends on responds`
+  return `${fact}, because each call needs only one server, and ${names(front.id)} reaches ${reachable.length} of ${pool.length}`
 }
