@@ -2,12 +2,17 @@ import {
   describeSlowLink,
   describeStopped,
   describeUnreachable,
+  explainLostResponse,
+  explainMissingRule,
+  explainNoEffect,
+  explainToleratedMessage,
   explainUnmetNeed,
   findNoteBeforeResult,
   getDriftPpm,
   getNotesUntil,
   isClockFault,
   type ComparedResult,
+  type Micros,
   type Result,
   type ResultContext,
   type ResultRules,
@@ -26,14 +31,42 @@ const CLOCK_USES = {
 }
 
 export const results: ResultRules<State, Config> = {
+  question: () => 'Do reads return the latest value, and do writes complete?',
+
   clocks: ({ config }) => CLOCK_USES[config.mode],
+
+  find: ({ run, from, names }) =>
+    run
+      .notes('recovers')
+      .filter(({ at }) => at === from)
+      .map(({ node, at, values }) => ({
+        kind: 'delayed',
+        at,
+        nodes: [node],
+        text: `${names(node)} has forgotten its leases, so it delays all writes for ${values['waitMs']} ms, until every one has expired`,
+      })),
 
   explain(result, context) {
     switch (result.kind) {
       case 'violation':
-        return explainOutlivedLease(result, context)
+        return (
+          explainStaleRead(result, context) ??
+          explainMissingRule(result, context.config.rules, MISSING_RULES, 'the cache has a stale value')
+        )
+      case 'outcome-unknown':
+        return explainLostResponse(result, context)
+      case 'unchanged':
+        return explainNoEffect(
+          result,
+          'no read or write follows, and only a request makes a cache send messages',
+          context,
+        )
       case 'blocked':
-        return explainWaitingWrite(result, context) ?? explainNoResponse(result, context)
+        return (
+          explainWaitingWrite(result, context) ??
+          explainLostResponse(result, context) ??
+          explainNoResponse(result, context)
+        )
       case 'delayed':
         return explainDelay(result, context)
       case 'different-result':
@@ -48,25 +81,43 @@ export const results: ResultRules<State, Config> = {
   },
 }
 
-/** Explains a stale read from a cache whose lease has expired at the server, because one of their clocks is wrong. */
-function explainOutlivedLease({ check, at }: ComparedResult, context: Context): string | undefined {
-  const { run, names } = context
-  const [server] = run.serversAt(at)
-  const hit = getNotesUntil(at, context, 'hit').at(-1)
+const STALE_SET = 'a SET with the old value arrived after the write’s DELETE, and the cache checks no fill token'
+
+const MISSING_RULES = {
+  'no-stale-value': { 'fill-tokens': STALE_SET },
+  linearizable: {
+    'fill-tokens': STALE_SET,
+    'wait-for-holders': 'the server acknowledged the write while a cache still had its old copy',
+    'lease-from-request': 'the cache counts its lease from the response, so it outlasts the server’s',
+    'wait-after-restart': 'the restarted server had forgotten a lease that was still valid',
+  },
+}
+
+const findServer = (at: Micros, { run }: Context) => run.serversAt(at).find(({ context }) => 'holders' in context)
+
+/** Explains a stale read from a cache. */
+function explainStaleRead(result: ComparedResult, context: Context): string | Partial<Result> | undefined {
+  const { check, at } = result
+  const { run, config, names } = context
+  const server = findServer(at, context)
+  const hit = getNotesUntil(at, { ...context, run: context.history }, 'hit').at(-1)
   if (check !== 'linearizable' || !server || !hit) return undefined
 
   const read = run.worldAt(at).operations.find(({ op, returnedAt }) => op.op === 'read' && returnedAt === at)
   const isFromHit = read && read.calledAt <= hit.at && formatValue(read.value ?? null) === hit.values['value']
   const hasExpired = getNotesUntil(hit.at, context, 'leaseExpired').some(({ values }) => values['cache'] === hit.node)
-  if (!isFromHit || !hasExpired) return undefined
+  if (!isFromHit) return undefined
 
   const cache = names(hit.node)
   const stale = `${names(read.client)} reads the stale ${read.op.key} = ${hit.values['value']}`
-  if (getDriftPpm(server.id, at, context) > 0)
+  if (hasExpired && getDriftPpm(server.id, at, context) > 0)
     return `${stale}: the server’s fast clock ended ${cache}’s lease early, so it stored a write without telling ${cache}`
-  if (getDriftPpm(hit.node, at, context) < 0)
+  if (hasExpired && getDriftPpm(hit.node, at, context) < 0)
     return `${stale}: ${cache}’s slow clock makes it use its copy after the lease has expired at the server`
-  return undefined
+  if (config.mode === 'ttl') return `${stale}, because no write invalidates ${cache}’s copy before its TTL ends`
+
+  const missing = explainMissingRule({ ...result, fact: stale }, config.rules, MISSING_RULES)
+  return missing ?? `${stale}, because ${cache} still has a copy from before the write`
 }
 
 function explainNoResponse(result: ComparedResult, context: Context): string | null | undefined {
@@ -97,8 +148,8 @@ function getNeeds({ config }: Context): Readonly<Record<string, string>> {
 }
 
 function explainWaitingWrite({ request, at }: ComparedResult, context: Context): Partial<Result> | undefined {
-  const { run, config, names, formatRequest } = context
-  const [server] = run.serversAt(at)
+  const { config, names, formatRequest } = context
+  const server = findServer(at, context)
   if (!request || !server || !('waiting' in server.context)) return undefined
   const { waiting, holders } = server.context
   if (!waiting.some(({ id }) => id === request.op.id)) return undefined
@@ -159,11 +210,18 @@ function describeWritePath({ config, isRepair }: Context): string {
   return isRepair ? `it now reaches ${WRITE_NEEDS[needs]}` : `a write needs only ${WRITE_NEEDS[needs]}`
 }
 
-function explainSuccess(result: ComparedResult, context: Context): string | undefined {
+function explainSuccess(result: ComparedResult, context: Context): string | Partial<Result> | undefined {
   const { fact, request } = result
   if (!request) return undefined
   if (context.action.do === 'duplicate')
     return `${fact}, because requests are numbered, so a duplicate message cannot apply a write twice`
+
+  const lost = {
+    ack: context.config.rules['wait-for-holders'] === false ? 'the server does not wait for it' : undefined,
+  }
+  const isOfMessage = !context.isRepair && !context.delayed
+  const harmless = isOfMessage && explainToleratedMessage(result, context, { lost, duplicated: undefined })
+  if (harmless) return harmless
   if (request.op.op === 'read') return explainRead(result, context)
   return `${fact}, because ${describeWait(result, context) ?? describeWritePath(context)}`
 }

@@ -2,7 +2,11 @@ import {
   describeLossCause,
   describeUnreachable,
   describeWipe,
+  explainLostResponse,
+  explainMissingRule,
+  explainNoEffect,
   explainSlowLink,
+  explainUnmetNeed,
   getServerIds,
   isClockFault,
   type ComparedResult,
@@ -15,20 +19,30 @@ import type { Config, State } from './protocol.ts'
 type Context = ResultContext<State, Config>
 
 export const results: ResultRules<State, Config> = {
-  clocks: () => 'markers, not clocks, determine when each bank records its balance',
+  question: () => 'Can a snapshot complete, and does it count all the money?',
+
+  clocks: () => 'messages, not clocks, determine when each bank records its balance',
 
   explain(result, context) {
     if (result.kind === 'violation') return explainWrongTotal(result, context)
     if (result.kind === 'tolerated' && context.delayed?.message.type === 'payment')
       return explainLatePayment(result, context)
-    if (result.request?.op.op !== 'count') return undefined
+    if (result.kind === 'unchanged')
+      return explainNoEffect(result, 'no payment or snapshot message follows, and a recorded balance is final', context)
+
+    const lostResponse = ['blocked', 'outcome-unknown'].includes(result.kind) && explainLostResponse(result, context)
+    if (lostResponse) return lostResponse
+    if (result.request?.op.op !== 'count') return explainPayment(result, context)
     switch (result.kind) {
       case 'blocked':
         return explainIncomplete(result, context)
       case 'outcome-unknown':
         return explainLateSnapshot(result, context)
       case 'delayed':
-        return explainSlowLink(result, 'a snapshot waits for every marker', context) ?? explainResend(result, context)
+        return (
+          explainSlowLink(result, `a snapshot needs ${describeNeed(context)}`, context) ??
+          explainResend(result, context)
+        )
       case 'tolerated':
       case 'recovered':
         return explainComplete(result, context)
@@ -36,6 +50,16 @@ export const results: ResultRules<State, Config> = {
         return undefined
     }
   },
+}
+
+const describeNeed = ({ config }: Context): string =>
+  config.rules.markers ? 'a marker on every channel' : 'a report from every bank'
+
+function explainPayment(result: ComparedResult, context: Context): string | undefined {
+  const { kind, fact, request } = result
+  if (kind === 'blocked') return explainUnmetNeed(result, { request: 'a payment starts at the payer’s bank' }, context)
+  if (kind !== 'tolerated' || !request || isClockFault(context) || context.delayed) return undefined
+  return `${fact}, because a bank confirms a payment when it sends the money, without waiting for the other bank`
 }
 
 function explainIncomplete({ request, undelivered, at }: ComparedResult, context: Context): string | undefined {
@@ -48,11 +72,11 @@ function explainIncomplete({ request, undelivered, at }: ComparedResult, context
   if (!snapshot) return cause && `${names(lost.from)}’s request starts no snapshot, because ${cause}`
   if (snapshot.awaitedBanks.length === 0) return undefined
   if (cause) {
-    const need = lost.message.type === 'report' ? 'a report from every bank' : 'a marker on every channel'
+    const need = lost.message.type === 'report' ? 'a report from every bank' : describeNeed(context)
     return `the snapshot needs ${need}, but ${cause}`
   }
 
-  const need = 'the snapshot needs a marker on every channel'
+  const need = `the snapshot needs ${describeNeed(context)}`
   const [initiator = ''] = snapshot.id.split('/')
   const obstacle = describeUnreachable(initiator, snapshot.awaitedBanks, at, context)
   if (obstacle) return `${need}, but ${obstacle}`
@@ -95,6 +119,7 @@ function explainComplete(result: ComparedResult, context: Context): string | und
   const resend = describeResend(result, context)
   if (resend) return `${fact}, because ${resend}`
   if (action.do === 'duplicate') return `${fact}, because a bank ignores a sequence number that it has already seen`
+  if (!context.config.rules.markers) return `${fact}, because every bank reports its balance`
   return `${fact}, because every channel between the banks delivers its marker, and every bank reports`
 }
 
@@ -111,7 +136,16 @@ function explainLatePayment(result: ComparedResult, context: Context): Partial<R
   return { at: count.at, text, detail: describeResend({ ...result, at: count.at }, context) ?? '' }
 }
 
-function explainWrongTotal({ fact }: ComparedResult, context: Context): string | undefined {
+const MISSING_RULES = {
+  'counts-all-money': {
+    markers: 'without markers, no bank records the payments that are in transit',
+    'count-what-arrives': 'no bank records the payments that arrive before a channel’s marker',
+    'in-order': 'a marker and a payment changed places on a channel that is not FIFO',
+  },
+}
+
+function explainWrongTotal(result: ComparedResult, context: Context): string | Partial<Result> | undefined {
   const restart = describeWipe(getServerIds(context.run.to, context), context)
-  return restart && `${fact}: ${restart}`
+  if (restart) return `${result.fact}: ${restart}`
+  return explainMissingRule(result, context.config.rules, MISSING_RULES, 'the snapshot’s total is wrong')
 }

@@ -2,6 +2,9 @@ import {
   describeLossCause,
   describeSlowLink,
   describeUnreachable,
+  explainLostResponse,
+  explainMissingRule,
+  explainNoEffect,
   explainUnmetNeed,
   findLasting,
   findNoteBeforeResult,
@@ -24,21 +27,34 @@ import { getLiveSuccessor, isUnsuspected, type State } from './protocol.ts'
 type Context = ResultContext<State>
 
 export const results: ResultRules<State> = {
+  question: () => 'Does a lookup find the peer that is responsible for its key?',
+
   clocks: () => 'Chord routes by IDs, and uses clocks only to time stabilization and to give up on a silent peer',
 
   find(context) {
     const split = findLasting(context, (at) => describeWrongSuccessor(at, context))
-    if (split) return [{ kind: 'diverged', ...split }]
+    const nodes = getSkips(context.run.to, context).map(({ peer }) => peer.id)
     const result = findWholeRing(context) ?? findLostMaintenance(context)
-    return result ? [result] : []
+    return [split && ({ kind: 'diverged', nodes, ...split } as const), result].flatMap((found) => found ?? [])
   },
 
   explain(result, context) {
     const { kind, fact, at } = result
     const { names } = context
     switch (kind) {
+      case 'violation':
+        return explainMissingRule(result, context.config.rules, MISSING_RULES, 'a lookup takes too many hops')
+      case 'unchanged':
+        return explainNoEffect(
+          result,
+          'no lookup follows, and a peer notices a failure only if it sends a message',
+          context,
+        )
       case 'blocked':
-        return explainUnmetNeed(result, { request: 'a lookup starts at one peer' }, context)
+        return (
+          explainLostResponse(result, context) ??
+          explainUnmetNeed(result, { request: 'a lookup starts at one peer' }, context)
+        )
       case 'rejected': {
         const note = findNoteBeforeResult(result, context, 'isStuck')
         return (
@@ -68,6 +84,8 @@ export const results: ResultRules<State> = {
   },
 }
 
+const MISSING_RULES = { 'halves-the-way': { fingers: 'a peer without fingers can forward only to its successor' } }
+
 function explainOtherOwner(
   { fact, request, at }: ComparedResult,
   { run, baseline, names }: Context,
@@ -85,13 +103,18 @@ function findLostMaintenance(context: Context): Result | undefined {
   const dropped = getDropped(context)
   if (!dropped || !['check', 'about', 'found'].includes(dropped.message.type)) return undefined
   const text = `${describeLossCause(dropped, context)}, but peers repeat stabilization and finger updates periodically`
-  return { kind: 'tolerated', at: dropped.at, text }
+  return { kind: 'tolerated', at: dropped.at, nodes: [dropped.to], text }
 }
 
 const getRingMembers = (at: Micros, context: Context) =>
   getRunningServers(at, context).filter(({ context: peer }) => peer.hasJoined)
 
-function describeSkipCause(id: NodeId, next: NodeId, at: Micros, context: Context): string {
+function describeSkipCause(
+  { id, context: peer }: NodeState<State>,
+  next: NodeId,
+  at: Micros,
+  context: Context,
+): string {
   const obstacle = describeUnreachable(id, [next], at, context)
   if (obstacle) return obstacle
   if (getDriftPpm(id, at, context) > 0) return 'its fast clock makes it time out before responses arrive'
@@ -100,26 +123,33 @@ function describeSkipCause(id: NodeId, next: NodeId, at: Micros, context: Contex
   const slowLink = links.find(
     ({ from, to, slowUs }) => slowUs > 0 && [id, next].every((end) => end === from || end === to),
   )
-  return slowLink ? formatSlowLink(slowLink, context) : 'stabilization has not corrected its successor pointer'
+  if (slowLink) return formatSlowLink(slowLink, context)
+  return isUnsuspected(peer, next)
+    ? 'stabilization has not corrected its successor pointer'
+    : 'it got no response in time, and takes that for a crash'
 }
 
-/** Describes a running peer whose successor is not the next running peer on the ring. */
-function describeWrongSuccessor(at: Micros, context: Context): string | undefined {
-  const { names } = context
+/** Returns the running peers whose successor is not the next running peer on the ring. */
+function getSkips(at: Micros, context: Context) {
   // The peer with the fastest clock is the first to skip others, and it keeps doing so.
   const peers = getRingMembers(at, context).toSorted(
     (a, b) => getDriftPpm(b.id, at, context) - getDriftPpm(a.id, at, context),
   )
-  for (const { id, context: peer } of peers) {
+  return peers.flatMap((peer) => {
     const getDistance = (other: NodeState<State>) =>
-      clockwiseDistance(peer.ring, getOwnId(peer), getOwnId(other.context))
-    const [next] = peers.filter((other) => other.id !== id).toSorted((a, b) => getDistance(a) - getDistance(b))
-    if (!next || getLiveSuccessor(peer) === next.id) continue
+      clockwiseDistance(peer.context.ring, getOwnId(peer.context), getOwnId(other.context))
+    const [next] = peers.filter((other) => other !== peer).toSorted((a, b) => getDistance(a) - getDistance(b))
+    return next && getLiveSuccessor(peer.context) !== next.id ? { peer, next: next.id } : []
+  })
+}
 
-    const reason = describeSkipCause(id, next.id, at, context)
-    return `the ring is inconsistent: ${names(id)} skips its true successor ${names(next.id)}, because ${reason}`
-  }
-  return undefined
+function describeWrongSuccessor(at: Micros, context: Context): string | undefined {
+  const { names } = context
+  const [skip] = getSkips(at, context)
+  if (!skip) return undefined
+
+  const reason = describeSkipCause(skip.peer, skip.next, at, context)
+  return `the ring is inconsistent: ${names(skip.peer.id)} skips its true successor ${names(skip.next)}, because ${reason}`
 }
 
 /** Returns when the ring is closed again, after a repair or after a peer has stopped. */
@@ -134,5 +164,5 @@ function findWholeRing(context: Context): Result | undefined {
     ? `the ring closes around ${names(stopped)}: its predecessor times out and takes the next peer from its successor list`
     : 'the ring is whole, because stabilization points each peer’s successor at the next running peer'
   const whole = findLasting(context, (at) => (describeWrongSuccessor(at, context) ? undefined : text))
-  return whole && { kind: isRepair ? 'recovered' : 'tolerated', ...whole }
+  return whole && { kind: isRepair ? 'recovered' : 'tolerated', nodes: [], ...whole }
 }

@@ -3,7 +3,10 @@ import {
   describeLoss,
   describeStopped,
   describeUnreachable,
+  explainMissingRule,
+  explainNoEffect,
   getField,
+  getNewLosses,
   getTarget,
   isClockFault,
   plural,
@@ -19,22 +22,57 @@ import type { Config } from './spec.ts'
 type Context = ResultContext<State, Config>
 
 export const results: ResultRules<State, Config> = {
+  question: () => 'Can the nodes synchronize their clocks?',
+
   clocks: () => 'each synchronization measures the offsets of the clocks again, and corrects them',
 
   find(context) {
-    const [server = '', ...others] = context.run.serversAt(context.from).map(({ id }) => id)
+    const nodes = context.run.serversAt(context.from)
+    const server = nodes.find(({ context: { kind } }) => kind === 'server' || kind === 'coordinator')?.id ?? ''
+    const others = nodes.flatMap(({ id }) => (id === server ? [] : id))
     const isBerkeley = context.config.algorithm === 'berkeley'
     const result =
-      findCutOff(server, others, context) ??
       findUnusedLink(server, context) ??
       findLostMessage(server, context) ??
       (isBerkeley ? undefined : findDelayedSample(server, context)) ??
-      (isBerkeley ? findRound(server, context) : findSample(server, context))
-    return result ? [result] : []
+      (isBerkeley ? findRound(server, context) : findSample(server, context)) ??
+      findUncorrectedClock(context)
+    return [findCutOff(server, others, context), result].flatMap((found) => found ?? [])
   },
 
-  // A step sets a fast clock back in runs without faults too.
-  explain: ({ check }, { config }) => (check === 'never-backwards' && config.correction === 'step' ? null : undefined),
+  explain(result, context) {
+    const { kind, check } = result
+    const { rules, correction } = context.config
+    // A step sets a fast clock back in runs without faults too.
+    if (check === 'never-backwards' && correction === 'step') return null
+    if (kind === 'unchanged' && context.action.do === 'crash' && result.undelivered[0]?.message.type === 'adjust')
+      return {
+        kind: 'tolerated',
+        text: `the average is already computed, so only ${context.names(context.action.node)} misses its adjustment`,
+      }
+    if (kind === 'unchanged')
+      return explainNoEffect(result, 'no synchronization follows, so each clock keeps its last correction', context)
+    return explainMissingRule(
+      result,
+      rules,
+      MISSING_RULES,
+      `${context.names(...result.nodes.slice(0, 1))} sets a wrong time`,
+    )
+  },
+}
+
+const MISSING_RULES = {
+  'error-within-bound': { 'half-round-trip': 'it ignores the time that the response was in flight' },
+  'best-sample-accuracy': { 'best-sample': 'it uses the newest sample, although a long delay has distorted it' },
+  'average-near-majority': { 'discard-outliers': 'it includes an outlier in the average' },
+}
+
+function findUncorrectedClock(context: Context): Result | undefined {
+  const target = getTarget(context)
+  if (target === undefined || !isClockFault(context)) return undefined
+
+  const text = `${context.names(target)}’s clock stays apart from the others, because only a synchronization measures an offset, and no new one completes`
+  return { kind: 'diverged', at: context.from, nodes: [target], text }
 }
 
 /** Finds running nodes that cannot reach the time server or the coordinator. */
@@ -44,7 +82,7 @@ function findCutOff(server: NodeId, others: readonly NodeId[], context: Context)
   if (running.length === 0) {
     const title = config.algorithm === 'berkeley' ? 'coordinator' : 'time server'
     const text = `no clock can synchronize without the ${title}, and ${describeStopped([server], run.to, context)}`
-    return { kind: 'blocked', at: from, text, detail: 'No other node is running either' }
+    return { kind: 'blocked', at: from, nodes: [server], text, detail: 'No other node is running either' }
   }
 
   const cutOff = others.filter((id) => running.includes(id) && describeUnreachable(id, [server], run.to, context))
@@ -55,20 +93,25 @@ function findCutOff(server: NodeId, others: readonly NodeId[], context: Context)
   const role = config.algorithm === 'berkeley' ? 'the coordinator’s adjustments' : 'the time server’s responses'
   const drift = plural(cutOff.length, 'its clock drifts', 'their clocks drift')
   const text = `${cause}, so ${names(...cutOff)} ${plural(cutOff.length, 'misses', 'miss')} ${role}, and ${drift} freely`
-  return { kind: 'blocked', at: run.undelivered[0]?.at ?? from, text }
+  return {
+    kind: 'blocked',
+    at: run.undelivered[0]?.at ?? from,
+    nodes: running.includes(server) ? cutOff : [server],
+    text,
+  }
 }
 
 function findUnusedLink(server: NodeId, { action, from, isRepair, names }: Context): Result | undefined {
   const ends = 'from' in action && 'to' in action ? [action.from, action.to].flatMap((id) => id ?? []) : []
   if (isRepair || ends.length === 0 || ends.includes(server)) return undefined
   const text = `${names(...ends)} exchange messages only with ${names(server)}, so the algorithm does not use their link`
-  return { kind: 'tolerated', at: from, text }
+  return { kind: 'tolerated', at: from, nodes: ends, text }
 }
 
 function findLostMessage(server: NodeId, context: Context): Result | undefined {
   const { run, names, config } = context
-  const lost = run.undelivered.find(({ why }) => why === 'dropped' || why === 'lost')
-  if (!lost || isClockFault(context) || context.isRepair) return undefined
+  const lost = getNewLosses(context).find(({ why }) => why === 'dropped' || why === 'lost')
+  if (!lost || context.isRepair) return undefined
 
   // Over a slow link, the later rounds may time out too.
   const isSlow = run
@@ -79,7 +122,7 @@ function findLostMessage(server: NodeId, context: Context): Result | undefined {
   const node = names(lost.from === server ? lost.to : lost.from)
   const retry = config.algorithm === 'berkeley' ? 'a later round' : 'a later request'
   const text = `${describeLoss(lost, context)} and is not resent, so ${node} misses one correction and drifts until ${retry}`
-  return { kind: 'delayed', at: lost.at, text }
+  return { kind: 'delayed', at: lost.at, nodes: [lost.to], text }
 }
 
 // Cristian's algorithm and NTP
@@ -101,14 +144,14 @@ function findDelayedSample(server: NodeId, context: Context): Result | undefined
   const sample = findNote('measures', 'measuresNtp')
   if (!sample) {
     const text = `${names(client)} ignores the late response, because it no longer waits for that exchange`
-    return findNote('ignoresOld') && { kind: 'tolerated', at, text }
+    return findNote('ignoresOld') && { kind: 'tolerated', at, nodes: [client], text }
   }
 
   const { rtt, delay, offset } = sample.values
   const best = findNote('keepsSample', 'keepsOutdatedSample')?.values['best']
   const text = describeSample(names(client), rtt ?? delay, findNote('corrects')?.values['bound'], best, context)
   const detail = `${names(client)} measures an offset of ${offset} ms. A delay in one direction shifts that estimate by half of the delay.`
-  return { kind: 'tolerated', at, text, detail }
+  return { kind: 'tolerated', at, nodes: [client], text, detail }
 }
 
 function findSample(server: NodeId, context: Context): Result | undefined {
@@ -116,20 +159,20 @@ function findSample(server: NodeId, context: Context): Result | undefined {
   const target = getTarget(context)
   if (action.do === 'crash' || action.do === 'pause') {
     const text = `each client synchronizes with the time server on its own, so no other clock depends on ${names(action.node)}`
-    return action.node === server ? undefined : { kind: 'tolerated', at: from, text }
+    return action.node === server ? undefined : { kind: 'tolerated', at: from, nodes: [action.node], text }
   }
 
   const involved = 'from' in action && 'to' in action ? [action.from, action.to] : [target]
   const client = involved.find((id) => id !== server)
   const request = run.notes('requests').find(({ node }) => client === undefined || node === client)
-  const samples = run.notes('measures', 'measuresNtp').filter(({ node }) => node === request?.node)
+  const samples = run.notes('measures', 'measuresNtp').filter(({ node }) => node === (client ?? request?.node))
   const firstNew = samples.find(({ values }) => Number(values['origin']) >= Number(request?.values['origin']))
 
-  // An exchange that was in flight can be the first to see the server's changed clock.
+  // An exchange that was in flight can be the first to see a changed clock.
   const [largest] = samples
-    .filter(({ id }) => id <= (firstNew?.id ?? -1))
+    .filter(({ id }) => id <= (firstNew?.id ?? Infinity))
     .toSorted((a, b) => getSize(b.values['offset']) - getSize(a.values['offset']))
-  const sample = isClockFault(context) && target === server ? largest : firstNew
+  const sample = isClockFault(context) ? largest : firstNew
   if (!sample) return undefined
 
   const { node, at, values } = sample
@@ -142,15 +185,28 @@ function findSample(server: NodeId, context: Context): Result | undefined {
     const text = kept
       ? `${measures}, and follows ${names(server)}’s changed clock as soon as its filter has no older sample with less delay`
       : `${names(node)} ${correction}, because a client trusts the time server even if the server’s clock is wrong`
-    return { kind: 'different-result', at, text }
+    return { kind: 'different-result', at, nodes: [node], text }
   }
+  if (isClockFault(context) && kept)
+    return {
+      kind: 'delayed',
+      at,
+      nodes: [node],
+      text: `${measures}, but does not correct it yet, because its filter prefers an older sample with less delay`,
+    }
   if (isClockFault(context))
-    return { kind: 'tolerated', at, text: `${measures} from the time server, so it ${correction}` }
+    return { kind: 'tolerated', at, nodes: [node], text: `${measures} from the time server, so it ${correction}` }
   if (isRepair)
-    return { kind: 'recovered', at, text: `${names(node)} gets a sample from the time server again, and ${correction}` }
+    return {
+      kind: 'recovered',
+      at,
+      nodes: [node],
+      text: `${names(node)} gets a sample from the time server again, and ${correction}`,
+    }
   return {
     kind: 'tolerated',
     at,
+    nodes: [node],
     text: describeSample(names(node), values['rtt'] ?? values['delay'], bound, kept?.values['best'], context),
   }
 }
@@ -200,30 +256,37 @@ function findRound(coordinator: NodeId, context: Context): Result | undefined {
   const skewed = isClockFault(context) ? clocks.find(({ node }) => node === getTarget(context)) : undefined
   if (skewed?.isUsed) {
     const text = `${names(skewed.node)}’s changed clock is not discarded as an outlier, so it moves the average that all clocks adjust to`
-    return { kind: 'different-result', at, text }
+    return { kind: 'different-result', at, nodes: [coordinator], text }
   }
   if (skewed) {
     const text = `${names(skewed.node)}’s clock is beyond the ${config.toleranceMs} ms tolerance, so ${averages} without it and corrects it too`
-    return { kind, at, text }
+    return { kind, at, nodes: [coordinator], text }
   }
 
   const missing = servers.flatMap(({ id }) => (clocks.some(({ node }) => node === id) ? [] : id))
   const late = servers.flatMap(({ id, up }) => (up === 'up' && missing.includes(id) ? id : []))
   if (late.length > 0) {
     const text = `${names(coordinator)} does not adjust ${names(...late)}, because it waits at most ${config.timeoutMs} ms for the responses of a round`
-    return { kind: 'blocked', at, text }
+    return { kind: 'blocked', at, nodes: late, text }
   }
   if (missing.length > 0)
     return {
       kind,
       at,
+      nodes: [coordinator],
       text: `${averages} without ${names(...missing)}, because it waits at most ${config.timeoutMs} ms for responses`,
     }
   if (action.do === 'duplicate')
-    return { kind, at, text: `${averages} as usual, because a node ignores a second copy of a message` }
+    return {
+      kind,
+      at,
+      nodes: [coordinator],
+      text: `${averages} as usual, because a node ignores a second copy of a message`,
+    }
   return {
     kind,
     at,
+    nodes: [coordinator],
     text: `${averages} and sends each node its adjustment, because every node responded in this round`,
   }
 }

@@ -17,6 +17,8 @@ const CLOCK_USE = 'gossip uses a clock only to start each cycle, so a wrong cloc
 const MAX_NAMED_NODES = 4
 
 export const results: ResultRules<State, Config> = {
+  question: () => 'Does each rumor reach every running node?',
+
   clocks: () => CLOCK_USE,
 
   find(context) {
@@ -30,6 +32,14 @@ export const results: ResultRules<State, Config> = {
     const result = missed === undefined ? findFullSpread(rumors, context) : findGap(missed, context)
     return result ? [result] : []
   },
+
+  explain: ({ kind }, context) =>
+    kind === 'unchanged' && !context.isRepair && !isClockFault(context)
+      ? {
+          kind: 'tolerated',
+          text: 'no further node misses a rumor, because a rumor can take any path that still works',
+        }
+      : undefined,
 }
 
 const getLacking = (rumor: string, at: Micros, context: Context): readonly NodeId[] =>
@@ -39,6 +49,10 @@ function findGap(rumor: string, context: Context): Result | undefined {
   const { run, names } = context
   const lacking = getLacking(rumor, run.to, context)
   const { length } = getRunningServers(run.to, context)
+
+  // It is the same gap if the fault only stops a node that lacks the rumor anyway.
+  const usual = getLacking(rumor, run.to, { ...context, run: context.baseline })
+  const nodes = lacking.every((id) => usual.includes(id)) ? usual : lacking
   const who = lacking.length > MAX_NAMED_NODES ? `${lacking.length} of ${length} running nodes` : names(...lacking)
   const hasDiedOut = (at: Micros) =>
     getRunningServers(at, context).some((site) => site.context.disk.known.includes(rumor)) &&
@@ -46,7 +60,7 @@ function findGap(rumor: string, context: Context): Result | undefined {
 
   const text = `${rumor} has not reached ${who}, and no running node spreads it any more`
   const end = findLasting(context, (at) => (hasDiedOut(at) ? text : undefined))
-  if (end) return { kind: 'diverged', ...end }
+  if (end) return { kind: 'diverged', nodes, ...end }
 
   const lost = run.undelivered.find(
     ({ message, why }) =>
@@ -59,6 +73,7 @@ function findGap(rumor: string, context: Context): Result | undefined {
   return (
     lost && {
       kind: 'diverged',
+      nodes,
       at: Math.max(lost.at, plantedAt),
       text: `${rumor} does not reach ${who}, because ${reason}`,
     }
@@ -68,8 +83,9 @@ function findGap(rumor: string, context: Context): Result | undefined {
 function findFullSpread(rumors: readonly string[], context: Context): Result | undefined {
   const { run, from, isRepair } = context
   const { length } = getRunningServers(run.to, context)
-  if (length === 0) return { kind: 'blocked', at: from, text: 'no node is running, so no rumor can spread' }
-  if (length === 1) return { kind: 'blocked', at: from, text: 'only one node is running, so no rumor can spread' }
+  if (length === 0) return { kind: 'blocked', at: from, nodes: [], text: 'no node is running, so no rumor can spread' }
+  if (length === 1)
+    return { kind: 'blocked', at: from, nodes: [], text: 'only one node is running, so no rumor can spread' }
   if (rumors.length === 0) return undefined
 
   const reason = isRepair
@@ -79,5 +95,5 @@ function findFullSpread(rumors: readonly string[], context: Context): Result | u
   const lasting = findLasting(context, (at) =>
     rumors.every((rumor) => getLacking(rumor, at, context).length === 0) ? text : undefined,
   )
-  return lasting && { kind: isRepair ? 'recovered' : 'tolerated', ...lasting }
+  return lasting && { kind: isRepair ? 'recovered' : 'tolerated', nodes: [], ...lasting }
 }

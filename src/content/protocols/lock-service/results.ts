@@ -1,9 +1,13 @@
 import {
   describeLossCause,
   describeSlowLink,
+  describeStopped,
+  explainMissingRule,
+  explainNoEffect,
   findNoteBeforeResult,
   getNewNotes,
   isClockFault,
+  msToMicros,
   type ComparedResult,
   type Micros,
   type NodeId,
@@ -20,14 +24,23 @@ import { EXPIRY_NOTES } from './spec.ts'
 type Context = ResultContext<ServerState>
 
 export const results: ResultRules<ServerState> = {
+  question: () => 'Can clients take the lock in turn, without losing a write?',
+
   clocks: describeClocks,
 
-  find: (context) => [findFencedRequest(context), findExpiry(context)].flatMap((result) => result ?? []),
+  find: (context) =>
+    [findFencedRequest(context), findOutage(context) ?? findLostAcquire(context), findExpiry(context)].flatMap(
+      (result) => result ?? [],
+    ),
 
   explain(result, context) {
     switch (result.kind) {
       case 'lost-write':
         return explainLostWrite(result, context)
+      case 'violation':
+        return explainMissingRule(result, context.config.rules, MISSING_RULES)
+      case 'unchanged':
+        return explainNoEffect(result, 'no client asks for the lock or writes the file any more', context)
       case 'split-brain':
         return explainTwoHolders(result, context)
       case 'blocked':
@@ -46,6 +59,48 @@ export const results: ResultRules<ServerState> = {
   },
 }
 
+const NO_FENCING = 'the storage does not check fencing tokens'
+
+const MISSING_RULES = {
+  'tokens-are-unique': { 'grants-on-disk': 'the lock service lost its token counter in a crash' },
+  'writes-in-token-order': { fencing: NO_FENCING },
+  'no-lost-update': { fencing: NO_FENCING, 'reads-carry-token': 'a read does not fence off older tokens' },
+}
+
+function findOutage(context: Context): Result | undefined {
+  const { run, from } = context
+  const nodes = run.serversAt(from).flatMap(({ id, context: server }) => (server.kind === 'lockServer' ? id : []))
+  const obstacle = describeStopped(nodes, from, context)
+  if (!obstacle) return undefined
+  return {
+    kind: 'blocked',
+    at: from,
+    nodes,
+    text: `no client can acquire the lock, because only one server grants it, and ${obstacle}`,
+  }
+}
+
+/** After a repair, a wait of more than this many seconds of playback is worth a result. */
+const LONG_WAIT_SECONDS = 20
+
+function findLostAcquire({
+  history,
+  from,
+  isRepair,
+  config,
+  second,
+  names,
+  formatDuration,
+}: Context): Result | undefined {
+  const interval = msToMicros(Number(config['askAgainMs']))
+  const lost = history.undelivered.findLast(({ message, at }) => message.type === 'acquire' && at < from)
+  if (!isRepair || !lost || lost.at + interval < from + LONG_WAIT_SECONDS * second) return undefined
+
+  const client = names(lost.from)
+  const text = `${client}’s request for the lock was lost before the repair, and ${client} asks again only after ${formatDuration(interval)}`
+  return { kind: 'blocked', at: from, nodes: [lost.from], text }
+}
+
 function describeClocks(context: Context): string {
   const { action, config } = context
   if (action.do === 'skew') return describeJump(action.node, context)
@@ -55,7 +110,7 @@ function describeClocks(context: Context): string {
     : 'clocks time the leases, and no client has overwritten another’s write so far'
 }
 
-/** Names the clock jump if it ended the lease of the lost write, or of the write that erased it. */
+/** Names the write that erased the lost one, and the clock jump if that ended the lease of either. */
 function explainLostWrite({ fact, request, at }: ComparedResult, context: Context): Partial<Result> | undefined {
   const { history, names } = context
   const overwrite = history.notes('wroteStale', 'wroteOver').find((note) => note.at >= (request?.calledAt ?? 0))
@@ -70,8 +125,11 @@ function explainLostWrite({ fact, request, at }: ComparedResult, context: Contex
   if (!lost || !written) return undefined
 
   const olderToken = Math.min(lost.token, written.token)
-  const cause = describeEarlyExpiry(olderToken, at, context)
-  if (!cause) return undefined
+  const cause =
+    describeEarlyExpiry(olderToken, at, context) ??
+    (written.token < lost.token
+      ? 'its lease had expired, and the storage accepted its older token'
+      : 'another client had changed it')
   return {
     text: `${fact}. ${names(String(overwrite.values['client']))} wrote back an old copy of the file, after ${cause}`,
   }
@@ -89,7 +147,13 @@ function findFencedRequest(context: Context): Result | undefined {
   if (!note) return undefined
 
   const detail = describeEarlyExpiry(Number(note.values['token']), note.at, context)
-  return { kind: 'rejected', at: note.at, text: describeFencing(note, context), ...(detail && { detail }) }
+  return {
+    kind: 'rejected',
+    at: note.at,
+    nodes: [String(note.values['client'])],
+    text: describeFencing(note, context),
+    ...(detail && { detail }),
+  }
 }
 
 function findExpiry(context: Context): Result | undefined {
@@ -98,7 +162,7 @@ function findExpiry(context: Context): Result | undefined {
   const client = String(note.values['client'])
   const isLate = context.delayed?.from === client && context.delayed.message.type === 'release'
   const text = `no release arrives from ${context.names(client)}${isLate ? ' in time' : ''}, but the lock is a lease, so it expires and is free again`
-  return { kind: 'tolerated', at: note.at, text }
+  return { kind: 'tolerated', at: note.at, nodes: [client], text }
 }
 
 const getNode = (id: NodeId, at: Micros, { run }: Context) => run.worldAt(at).nodes.find(({ state }) => state.id === id)
@@ -116,13 +180,13 @@ function describeProtection({ config: { rules } }: Context): string {
   return Object.values(rules).every(Boolean) ? `Fencing protects the file: ${rule}` : rule
 }
 
-function explainTwoHolders({ fact, nodes, at }: ComparedResult, context: Context): Partial<Result> | undefined {
+function explainTwoHolders({ duration, nodes, at }: ComparedResult, context: Context): Partial<Result> | undefined {
   const { run, names } = context
   const expiry = run
     .notes(...EXPIRY_NOTES)
     .findLast((note) => note.at <= at && nodes.includes(String(note.values['client'])))
   const refusal = run.notes('refused').findLast((note) => note.at <= at && note.at >= (expiry?.at ?? 0))
-  const belief = `${names(...nodes)} both ${fact.includes(' were ') ? 'believed that they held' : 'believe that they hold'} the lock`
+  const belief = `${names(...nodes)} both ${duration === undefined ? 'believe that they hold' : 'believed that they held'} the lock`
   const former = expiry ? String(expiry.values['client']) : nodes.find((id) => hasOutlivedLease(id, at - 1, context))
   if (former === undefined) return { text: belief }
 
@@ -186,7 +250,8 @@ function explainFailure(result: ComparedResult, context: Context): Partial<Resul
 function explainSuccess(result: ComparedResult, context: Context): string | undefined {
   const { fact, kind, request, undelivered, at } = result
   const { names } = context
-  if (request?.op.op !== 'edit') return undefined
+  if (request?.op.op !== 'edit')
+    return request && kind !== 'delayed' ? `${fact}, because a read needs only the storage, not the lock` : undefined
 
   const lapse = findNoteBeforeResult(result, context, 'lapsed')
   if (lapse?.node === request.client)

@@ -1,9 +1,13 @@
 import {
   countWithNoun,
+  describeLossCause,
   describeObstacle,
   describeWipe,
+  explainNoEffect,
   findLongestLasting,
   findNoteAtArrival,
+  getDropped,
+  getNewLosses,
   getTarget,
   isClockFault,
   measureLateness,
@@ -32,19 +36,38 @@ function clocks({ config }: Context): string {
 }
 
 export const results: ResultRules<State, Config> = {
+  question: ({ config }) =>
+    config.checkpointing === 'off'
+      ? 'Do the timestamps still respect the happened-before relation?'
+      : 'Can the processes reach a consistent state, without orphan messages?',
+
   clocks,
 
   find(context) {
-    const recovery = context.config.checkpointing === 'off' ? undefined : findRecoveryResult(context)
+    const hasCheckpoints = context.config.checkpointing !== 'off'
+    const orphan = hasCheckpoints ? findOrphan(context) : undefined
+    const recovery = hasCheckpoints && !orphan ? findRecoveryResult(context) : undefined
     const result = recovery ?? findDelayedReceipt(context) ?? findMessageResult(context)
-    return result ? [result] : []
+    const target = getTarget(context)
+    return [orphan, result && { nodes: target === undefined ? [] : [target], ...result }].flatMap(
+      (found) => found ?? [],
+    )
   },
 
-  explain({ check, fact, nodes }, context) {
+  explain(result, context) {
+    const { kind, check, fact, nodes } = result
+    const idle =
+      context.config.clock === 'none' ? 'so no new orphan can arise' : 'and past events keep their timestamps'
+    if (kind === 'unchanged') return explainNoEffect(result, `no further message is sent, ${idle}`, context)
     if (check === 'no-orphans') return null
+    if (kind !== 'violation') return undefined
+
     if (check === 'no-domino-effect') return `${fact}, which is the domino effect`
     const restart = describeWipe(nodes, context)
-    return restart && `${fact}: ${restart}, including its clock`
+    if (restart) return `${fact}: ${restart}, including its clock`
+    return context.config.rules['merge-on-receive']
+      ? undefined
+      : `${fact}, because a receiver ignores the sender’s timestamp`
   },
 }
 
@@ -53,13 +76,13 @@ export const results: ResultRules<State, Config> = {
 function findMessageResult(context: Context): Result | undefined {
   const { run, from, isRepair, names } = context
   if (run.serversAt(run.to).every(({ up }) => up !== 'up'))
-    return { kind: 'blocked', at: from, text: 'no process is left running that could execute an event' }
+    return { kind: 'blocked', at: from, nodes: [], text: 'no process is left running that could execute an event' }
 
   const receipt = run.notes('receives', 'receivesTimed')[0]
   if (isClockFault(context))
     return { kind: 'tolerated', at: receipt?.at ?? run.undelivered[0]?.at ?? from, text: clocks(context) }
 
-  const missing = run.undelivered.filter(({ message }) => message.type === 'msg')
+  const missing = (isRepair ? run.undelivered : getNewLosses(context)).filter(({ message }) => message.type === 'msg')
   const lost = missing.find(({ why }) => why === 'dropped') ?? missing[0]
   const message = lost?.message as Message | undefined
   if (lost && message?.type === 'msg' && !(isRepair && receipt))
@@ -131,6 +154,8 @@ function describeMissingMessage(receiver: string, message: Extract<Message, { ty
 
 function describeRule({ action, config, names }: Context): string {
   if (action.do === 'wipe') return `${names(action.node)} has lost its disk, and starts again from its initial state`
+  if (['cut', 'partition', 'crash', 'pause'].includes(action.do))
+    return 'This fault stops none of the messages that are sent'
   if (config.clock === 'none') return 'A message that is late or repeated is no orphan, so no process rolls back for it'
   if (action.do === 'restart')
     return `${names(action.node)} kept its logical clock on disk, so its timestamps keep growing`
@@ -143,8 +168,8 @@ function describeRule({ action, config, names }: Context): string {
 
 // Rollback recovery
 
-function describeOrphans(at: Micros, context: Context): readonly string[] {
-  const { run, names, config } = context
+function getOrphans(at: Micros, context: Context) {
+  const { run, history, names, config } = context
   const processes = run.serversAt(at)
   return processes.flatMap(({ id, up, context: { disk } }) =>
     disk.events.flatMap(({ received }) => {
@@ -153,12 +178,22 @@ function describeOrphans(at: Micros, context: Context): readonly string[] {
       const undone = processes.find((sender) => sender.id === from)?.context.disk.undone[from] ?? []
       if (!undone.some(([after, upTo]) => after < serial && serial <= upTo)) return []
 
-      const cause = config.rules['roll-back-orphans']
-        ? describeObstacle(id, [from], at, context)
-        : 'rolling back is switched off'
-      return `${names(id)} keeps the orphan ${message}, whose send ${names(from)} has undone, because ${cause ?? 'it has no ROLLBACK for it'}`
+      const lost = history.undelivered.find(
+        (sent) => sent.from === from && sent.to === id && sent.at <= at && sent.message.type === 'rollback',
+      )
+      const obstacle = lost ? describeLossCause(lost, context) : describeObstacle(id, [from], at, context)
+      const cause = config.rules['roll-back-orphans'] ? obstacle : 'rolling back is switched off'
+      return {
+        id,
+        text: `${names(id)} keeps the orphan ${message}, whose send ${names(from)} has undone, because ${cause ?? 'it has no ROLLBACK for it'}`,
+      }
     }),
   )
+}
+
+function findOrphan(context: Context): Result | undefined {
+  const lasting = findLongestLasting(context, (at) => getOrphans(at, context).map(({ text }) => text))
+  return lasting && { kind: 'blocked', nodes: getOrphans(context.run.to, context).map(({ id }) => id), ...lasting }
 }
 
 function describeRollback({ node, values }: TraceEventOf<'note'>, { names }: Context): string {
@@ -194,11 +229,15 @@ function findDelayedRecovery(context: Context): Result | undefined {
 
 function findRecoveryResult(context: Context): Result | undefined {
   const { run, action, from, names } = context
-  const orphan = findLongestLasting(context, (at) => describeOrphans(at, context))
-  if (orphan) return { kind: 'blocked', ...orphan }
-
+  if (isClockFault(context)) return undefined
   if (action.do === 'wipe') return describeLostCheckpoints(action.node, context)
   if (context.delayed) return findDelayedRecovery(context)
+
+  const dropped = getDropped(context)
+  if (dropped?.message.type === 'rollback') {
+    const text = `${names(dropped.to)} is left with no orphan from ${names(dropped.from)}, so it does not need the lost ROLLBACK`
+    return { kind: 'tolerated', at: dropped.at, text }
+  }
 
   const target = getTarget(context)
   const restore = run.notes('restores').find(({ node }) => node === target)
@@ -207,7 +246,7 @@ function findRecoveryResult(context: Context): Result | undefined {
   const kind = context.isRepair ? 'recovered' : 'tolerated'
 
   if (rollback && (restore || context.isRepair)) return { kind, at, text: describeRollback(rollback, context) }
-  if (restore && !isClockFault(context)) {
+  if (restore) {
     const text = `${names(restore.node)} restarts from ${restore.values['restored']}. No running process has an orphan message, so no other rolls back`
     return { kind, at, text, detail: `${names(restore.node)} loses ${restore.values['events']}.` }
   }

@@ -4,11 +4,16 @@ import {
   describeSlowLink,
   describeStopped,
   describeUnreachable,
+  describeWipe,
+  explainLostResponse,
+  explainNoEffect,
   findNoteBeforeResult,
   getDropped,
   getField,
+  getServerIds,
   isClockFault,
   type ComparedResult,
+  type Micros,
   type Result,
   type ResultContext,
   type ResultRules,
@@ -19,8 +24,9 @@ import type { Config } from './spec.ts'
 type Context = ResultContext<ServerState, Config>
 
 export const results: ResultRules<ServerState, Config> = {
-  clocks: () =>
-    'clocks only time the retries and how long an idempotency key is kept, and no payment was charged twice because of them',
+  question: () => 'Does each message take effect exactly once?',
+
+  clocks: () => 'clocks only time the retries and the expiry of idempotency keys, and here that changes no outcome',
 
   find(context) {
     const dropped = getDropped(context)
@@ -33,15 +39,31 @@ export const results: ResultRules<ServerState, Config> = {
     if (!ack) return []
     const duplicates = context.config.rules.numbers ? ', and sequence numbers reveal duplicates' : ''
     return [
-      { kind: 'tolerated', at: ack.at, text: `the sender retransmits a message until it is acknowledged${duplicates}` },
+      {
+        kind: 'tolerated',
+        at: ack.at,
+        nodes: [dropped.to],
+        text: `the sender retransmits a message until it is acknowledged${duplicates}`,
+      },
     ]
   },
 
   explain(result, context) {
     switch (result.kind) {
+      case 'violation':
+        return explainViolation(result, context)
+      case 'different-result':
+      case 'lost-write': {
+        const wipe = describeWipe(getServerIds(result.at, context), context)
+        if (wipe) return `${result.fact}, because ${wipe}, with its charges and idempotency keys`
+        if (result.kind === 'lost-write' || context.config.rules.keys) return undefined
+        return `${result.fact}, because without an idempotency key every copy of a request that arrives is charged`
+      }
+      case 'unchanged':
+        return explainNoEffect(result, 'the sender has nothing left to send, and resends nothing', context)
       case 'blocked':
       case 'outcome-unknown':
-        return explainNoResponse(result, context)
+        return explainNoResponse(result, context) ?? explainLostResponse(result, context)
       case 'delayed':
       case 'tolerated':
       case 'recovered':
@@ -52,9 +74,23 @@ export const results: ResultRules<ServerState, Config> = {
   },
 }
 
-function explainNoResponse({ fact, request, at }: ComparedResult, context: Context): Partial<Result> | undefined {
-  const { run, config, names } = context
-  const [server] = run.serversAt(at)
+function explainViolation({ fact, check, at }: ComparedResult, { config: { rules }, history }: Context) {
+  if (check === 'no-silent-gaps')
+    return rules.numbers ? undefined : `${fact}, because the messages have no sequence numbers`
+  if (check !== 'no-duplicate-effects') return undefined
+
+  if (!rules.keys) return `${fact}, because without an idempotency key a repeated request looks like a new one`
+  const hasExpired = history.notes('keyExpired').some((note) => note.at <= at)
+  return `${fact}, because ${hasExpired ? 'its idempotency key had expired' : 'the repeated request matched no stored idempotency key'}`
+}
+
+/** Returns the server of a request. A client that names none uses the first. */
+const findServer = ({ op }: NonNullable<ComparedResult['request']>, at: Micros, { run }: Context) =>
+  run.serversAt(at).find(({ id }) => id === (op.to ?? id))
+
+function explainNoResponse({ kind, fact, request, at }: ComparedResult, context: Context): Partial<Result> | undefined {
+  const { config, names } = context
+  const server = request && findServer(request, at, context)
   if (!request || !server) return undefined
 
   const obstacle =
@@ -64,20 +100,20 @@ function explainNoResponse({ fact, request, at }: ComparedResult, context: Conte
     config.clientRetries > 0
       ? `up to ${countWithNoun(config.clientRetries, 'retry', 'retries')} cannot help, because`
       : 'it is not retried, and'
-  const detail = `Without a response, ${names(request.client)} cannot tell whether the account was charged.`
-  return { text: `${fact}: ${retries} ${obstacle}`, detail }
+  const detail = `Without a response, ${names(request.client)} cannot tell whether the request took effect.`
+  return { text: `${fact}: ${retries} ${obstacle}`, ...(kind === 'blocked' && { detail }) }
 }
 
 function explainSuccess(result: ComparedResult, context: Context): string | undefined {
   const { fact, kind, request, at } = result
   const { run, action, config, names } = context
-  const [server] = run.serversAt(run.to)
+  const server = request && findServer(request, run.to, context)
   if (!request || !server) return undefined
   const charges = chunkedListSlice(server.context.disk.effects).filter(({ id }) => id === request.op.id)
-  if (charges.length !== 1) return undefined
 
   const slowLink = describeSlowLink(at, context)
-  if (kind === 'delayed' && slowLink) return `${fact}, because ${slowLink}. The account is charged only once`
+  if (kind === 'delayed' && slowLink) return `${fact}, because ${slowLink}`
+  if (charges.length !== 1) return undefined
   if (findNoteBeforeResult(result, context, 'recognised'))
     return `${fact}: ${names(server.id)} recognized the repeated idempotency key, and charged only once`
   if (findNoteBeforeResult(result, context, 'askedAgain', 'resumed'))

@@ -3,10 +3,17 @@ import {
   describeSlowLink,
   describeStopped,
   describeUnreachable,
+  describeWipe,
+  explainLostResponse,
+  explainMissingRule,
+  explainNoEffect,
   findNoteBeforeResult,
+  getServerIds,
+  getTarget,
   isClockFault,
   plural,
   type ComparedResult,
+  type Micros,
   type NodeId,
   type Result,
   type ResultContext,
@@ -21,15 +28,26 @@ type Context = ResultContext<State, Config>
 export const results: ResultRules<State, Config> = {
   milestones: { settled: { phrase: 'complete the migration' } },
 
+  question: () => 'Can clients reach the shard that owns each key?',
+
   clocks: () =>
     'the shard map decides where a key is stored, and clocks only time the retransmissions during a migration',
 
   explain(result, context) {
     const { kind, request } = result
     switch (kind) {
+      case 'violation':
+      case 'lost-write':
+        return explainMissingRule(result, context.config.rules, MISSING_RULES) ?? explainWipedShard(result, context)
+      case 'different-result':
+        return explainWipedShard(result, context)
       case 'blocked':
       case 'rejected':
-        return request ? explainUnavailableKey(result, context) : explainStuckMigration(result, context)
+      case 'outcome-unknown':
+        if (!request) return explainStuckMigration(result, context)
+        return explainUnavailableKey(result, context) ?? explainLostResponse(result, context)
+      case 'unchanged':
+        return explainUnusedShard(result, context)
       case 'delayed':
       case 'tolerated':
       case 'recovered':
@@ -43,8 +61,34 @@ export const results: ResultRules<State, Config> = {
   },
 }
 
-function getOwner({ request, at }: ComparedResult, { run }: Context) {
-  const [controller] = run.serversAt(at)
+const OUTDATED_MAP = 'a client with an outdated shard map asked the old owner, which does not redirect it'
+
+const MISSING_RULES = {
+  'one-home': { 'owner-answers': OUTDATED_MAP, 'data-first': 'the new owner served the key before it had received it' },
+  'no-key-lost': { 'keep-until-moved': 'the old owner deleted it before the new owner had acknowledged it' },
+  'newest-stays': { 'data-first': 'the new owner accepted a write before it had received the key' },
+}
+
+const findController = (at: Micros, { run }: Context) =>
+  run.serversAt(at).find(({ context }) => context.kind === 'controller')
+
+function explainWipedShard({ fact, at }: ComparedResult, context: Context): string | undefined {
+  const wipe = describeWipe(getServerIds(at, context), context)
+  return wipe && `${fact}: ${wipe}, and sharding keeps only one copy of each key`
+}
+
+function explainUnusedShard(result: ComparedResult, context: Context): string | undefined {
+  const target = getTarget(context)
+  const stuck = explainNoEffect(result, 'no request or migration follows, so no shard is asked for a key', context)
+  if (target === undefined || isClockFault(context) || context.isRepair || result.undelivered.length > 0) return stuck
+
+  const name = context.names(target)
+  if (target === findController(result.at, context)?.id) return `only a change of the shard map needs ${name}`
+  return stuck ?? `a request needs only its key’s shard, and no request gets as far as ${name}`
+}
+
+function getOwner({ request, at }: ComparedResult, context: Context) {
+  const controller = findController(at, context)
   const key = request?.op.key ?? ''
   return { key, owner: controller && getShardForKey(controller.context.disk.map, key) }
 }
@@ -69,15 +113,14 @@ function explainUnavailableKey(result: ComparedResult, context: Context): string
 }
 
 function explainStuckMigration({ fact, at }: ComparedResult, context: Context): string | undefined {
-  const servers = context.run.serversAt(context.run.to)
-  const [controller] = servers
+  const controller = findController(context.run.to, context)
   if (!controller) return undefined
 
   const involved = [controller.id, ...controller.context.disk.unsettled]
   const obstacles = involved.flatMap((from) =>
     involved.flatMap((to) => describeUnreachable(from, [to], at, context) ?? []),
   )
-  return obstacles[0] && `${fact}: it must hear from every shard that its keys have moved, but ${obstacles[0]}`
+  return obstacles[0] && `${fact}: every shard must confirm that its keys have moved, but ${obstacles[0]}`
 }
 
 function explainSuccess(result: ComparedResult, context: Context): string | undefined {
@@ -100,7 +143,8 @@ function explainSuccess(result: ComparedResult, context: Context): string | unde
   if (action.do === 'duplicate')
     return `${fact}, because writes and shard maps are numbered, so a duplicate changes nothing`
 
-  const [controller, ...others] = run.serversAt(at)
+  const controller = findController(at, context)
+  const others = run.serversAt(at).filter(({ id }) => id !== controller?.id)
   const isUnreachable = (id: NodeId) => describeUnreachable(request.client, [id], at, context) !== undefined
   if (kind === 'tolerated' && controller && isUnreachable(controller.id))
     return `${fact}, because the shards have the shard map too, and only a change of the map needs the controller`

@@ -5,13 +5,16 @@ import {
   getDriftPpm,
   getField,
   getNewNotes,
+  getPeers,
   getRunningServers,
+  getTarget,
   isClockFault,
   msToMicros,
   type Micros,
   type Result,
   type ResultContext,
   type ResultRules,
+  type TraceEventOf,
 } from '#kit'
 import { getEntry, type Config, type State } from './member.ts'
 
@@ -21,6 +24,8 @@ const CLOCK_USE =
   'SWIM uses clocks only for its probe and suspicion timeouts, and incarnation numbers order the updates'
 
 export const results: ResultRules<State, Config> = {
+  question: () => 'Do the members find out correctly which of them are alive?',
+
   clocks: () => CLOCK_USE,
 
   find(context) {
@@ -41,13 +46,21 @@ function findTooFewMembers(context: Context): Result | undefined {
   const text = first
     ? `${names(first.id)} is the only running member, so no other member answers its probes`
     : 'no member is running, so none is left to probe the others or declare them dead'
-  return { kind: 'blocked', at, text }
+  return { kind: 'blocked', at, nodes: first ? [first.id] : [], text }
 }
 
 function findDeclaration(context: Context): Result | undefined {
-  const { run, action, names } = context
+  const { run, baseline, names } = context
+  const usual = getPeers(baseline.notes('gaveUp', 'buries'))
   const notes = getNewNotes(context, 'gaveUp', 'buries')
-  const note = notes.find(({ values }) => 'node' in action && values['peer'] === action.node) ?? notes[0]
+  const isCutOff = ({ node, at, values }: TraceEventOf<'note'>, side: Context['run']) =>
+    !areConnected(side.worldAt(at), node, String(values['peer']))
+
+  // Any fault shifts the time at which a member is declared dead that is declared dead anyway.
+  const note =
+    notes.find(({ values }) => values['peer'] === getTarget(context)) ??
+    notes.find((other) => isCutOff(other, run) && !isCutOff(other, baseline)) ??
+    notes.find(({ values }) => !usual.includes(String(values['peer'])))
   if (!note) return undefined
 
   const { node, at, values } = note
@@ -64,7 +77,13 @@ function findDeclaration(context: Context): Result | undefined {
   const isEarly = !obstacle && getDriftPpm(node, at, context) > 0
   const awaited = note.note === 'buries' ? 'an ack' : 'a refutation'
   const cause = isEarly ? `${names(node)}’s fast clock made it time out before ${awaited} arrived` : reason
-  return { kind: 'declared-dead', at, text: `${names(node)} declared ${names(peer)} dead, because ${cause}`, detail }
+  return {
+    kind: 'declared-dead',
+    at,
+    nodes: [peer],
+    text: `${names(node)} declared ${names(peer)} dead, because ${cause}`,
+    detail,
+  }
 }
 
 function findRefutation(context: Context): Result | undefined {
@@ -72,13 +91,13 @@ function findRefutation(context: Context): Result | undefined {
   const note = context.run.notes('objects').find(({ node }) => node === suspicion?.values['peer'])
   if (!suspicion || !note || note.at < suspicion.at) return undefined
   const text = `${context.names(suspicion.node)} suspected ${context.names(note.node)} after a failed probe, but ${context.names(note.node)} refutes that with a higher incarnation number`
-  return { kind: 'tolerated', at: note.at, text }
+  return { kind: 'tolerated', at: note.at, nodes: [note.node], text }
 }
 
 function findTolerance(context: Context): Result | undefined {
   const { run, from, config, action, names } = context
   const periodEnd = Math.min(run.to, from + 2 * msToMicros(config.periodMs))
-  if (isClockFault(context)) return { kind: 'tolerated', at: periodEnd, text: CLOCK_USE }
+  if (isClockFault(context)) return { kind: 'tolerated', at: periodEnd, nodes: [], text: CLOCK_USE }
 
   for (const { node, at, values } of getNewNotes(context, 'asksOthers')) {
     const peer = String(values['peer'])
@@ -92,13 +111,13 @@ function findTolerance(context: Context): Result | undefined {
       helper === peer
         ? `${names(peer)}’s ack is late, but reaches ${names(node)} before any member is declared dead`
         : `${names(node)}’s ping to ${names(peer)} times out, but an indirect probe through ${names(helper)} gets an ack`
-    return { kind: 'tolerated', at: ack.at, text }
+    return { kind: 'tolerated', at: ack.at, nodes: [peer], text }
   }
   const text =
     action.do === 'duplicate'
       ? 'a duplicate only repeats membership updates, and a member ignores those that it already has'
-      : 'no further member is declared dead, because that takes a failed probe and a suspicion that is not refuted'
-  return { kind: 'tolerated', at: periodEnd, text }
+      : `this fault gets no further member declared dead, because that takes ${config.rules['suspect-first'] ? 'a failed probe and a suspicion that is not refuted' : 'the failure of a direct probe and of all indirect ones'}`
+  return { kind: 'tolerated', at: periodEnd, nodes: [], text }
 }
 
 /** Returns a running member that lists a member as suspected or dead, although it can reach that member. */
@@ -122,7 +141,7 @@ function findRecovery(context: Context): Result | undefined {
     const isDead = (at: Micros) =>
       run.serversAt(at).some(({ id, context: list }) => id === wrong.id && getEntry(list, wrong.peer)?.is === 'dead')
     const lasting = findLasting(context, (at) => (isDead(at) ? text : undefined))
-    return lasting && { kind: 'declared-dead', ...lasting }
+    return lasting && { kind: 'declared-dead', nodes: [wrong.peer], ...lasting }
   }
   if (wrong) return findDeclaration(context)
 
@@ -134,5 +153,5 @@ function findRecovery(context: Context): Result | undefined {
   const lasting = findLasting(context, (at) =>
     at >= (refutation?.at ?? 0) && !findFalseEntry(at, context) ? text : undefined,
   )
-  return lasting && { kind: 'recovered', ...lasting }
+  return lasting && { kind: 'recovered', nodes: [], ...lasting }
 }
