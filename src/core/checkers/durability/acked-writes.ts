@@ -28,7 +28,10 @@ export function createAckedWritesChecker(
       const acked = [...durability.values()].filter(({ status }) => status !== 'none').length
       const diverged = findDivergedWrites(durability)
       if (diverged.length > 0) return atRiskFinding(diverged, acked, durability)
-      if (input.endsAt === Infinity) return { holds: null, why: `No acknowledged write is ${labels.lost} so far.` }
+      const opsWithStatus = (status: DurabilityStatus) =>
+        [...durability].flatMap(([op, write]) => (getDurabilityStatus(write) === status ? [op] : []))
+      const outOfReach = opsWithStatus('outOfReach')
+      if (input.endsAt === Infinity) return endlessRunFinding(outOfReach)
       const whyPending =
         input.at < input.endsAt
           ? `This guarantee can still be violated until the run ends at ${formatMicrosAsMs(input.endsAt)}.`
@@ -39,10 +42,7 @@ export function createAckedWritesChecker(
         const why = `Some replicas are missing ${countWithNoun(undecided.length, 'acknowledged write')}, and recovery would take too long to simulate. Heal the network and restart all servers to find out whether a write is ${labels.lost}.`
         return { holds: null, why, evidence: { operations: undecided } }
       }
-      const opsWithStatus = (status: DurabilityStatus) =>
-        [...durability].flatMap(([op, write]) => (getDurabilityStatus(write) === status ? [op] : []))
       const singleCopy = opsWithStatus('atRisk')
-      const outOfReach = opsWithStatus('outOfReach')
       const replaced = [...durability.values()].filter(({ status, copies }) => status === 'overwritten' && copies === 0)
       const why = [
         `No acknowledged write is ${labels.lost} (${acked} checked${replaced.length > 0 ? `, ${replaced.length} replaced by later writes` : ''}).`,
@@ -57,6 +57,15 @@ export function createAckedWritesChecker(
       return { holds: true, at: input.endsAt, why: message, evidence }
     },
   }
+}
+
+/** A run without an end simulates no recovery, so it is not known whether an unavailable write comes back. */
+function endlessRunFinding(unavailable: readonly string[]): CheckerFinding {
+  if (unavailable.length === 0) return { holds: null, why: `No acknowledged write is ${labels.lost} so far.` }
+
+  const subject = `${countWithNoun(unavailable.length, 'acknowledged write')} ${isOrAre(unavailable)} ${labels.outOfReach}`
+  const why = `${subject}, and may be ${labels.lost}: no running server stores ${itOrThem(unavailable)}.`
+  return { holds: null, why, evidence: { operations: unavailable } }
 }
 
 function atRiskFinding(writes: readonly string[], acked: number, durability: DurabilityByWrite): CheckerFinding {

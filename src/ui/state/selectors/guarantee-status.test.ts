@@ -2,7 +2,8 @@ import { expect, test } from 'vitest'
 import { createPlayer } from '#runtime/player/player.ts'
 import type { Run } from '#runtime/run.ts'
 import { runLibraryScenario } from '#view-model/narration/testing/sample-runs.ts'
-import { getGuaranteeGroups } from './guarantee-status.ts'
+import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
+import { getGuaranteeGroups, getOverallGuaranteeStatus } from './guarantee-status.ts'
 
 const guaranteeAtEnd = (run: Run, check: string) => {
   run.timeline.advanceTo(run.plan.endsAt)
@@ -34,4 +35,16 @@ test('dates a violation by the event that caused it, not by when it was detected
   const authored = await runLibraryScenario('F2')
   const healed = authored.edit([...authored.plan.script, { atMs: 650, do: 'heal' }])
   expect(guaranteeAtEnd(healed, 'acked-writes-survive')?.violatedAt).toBe(683_000)
+})
+
+test('shows no tick while only a crashed server stores an acknowledged write', { tags: 'slow' }, async () => {
+  const user = (await SandboxUser.open('sentinel-5', { appendOnly: 'on' })).wait(10).act({ do: 'crash', node: 'n1' })
+  const { player } = user.wait(25).act({ do: 'crash', node: 'n2' }).wait(1).act({ do: 'restart', node: 'n1' }).wait(2)
+
+  const { primary, rest } = getGuaranteeGroups(player)
+  expect([...primary, ...rest].find(({ check }) => check === 'acked-writes-survive')).toMatchObject({
+    holds: null,
+    why: expect.stringContaining('1 acknowledged write is unavailable, and may be lost'),
+  })
+  expect(getOverallGuaranteeStatus(player)).toBe('waiting')
 })

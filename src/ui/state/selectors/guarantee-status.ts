@@ -1,4 +1,5 @@
 import type { Micros } from '#core/engine/protocol.ts'
+import { DURABILITY_CHECK } from '#lib/durability-status.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
 import { isVerdictListed } from '#runtime/verdicts.ts'
@@ -91,13 +92,15 @@ export function getOverallGuaranteeStatus(
 }
 
 /**
- * Returns true if a liveness property is open while a server is stopped or a link loses messages. A blocked node that
- * retries forever never violates such a property, because a repair could still end its wait.
+ * Returns true if a liveness property is open, or a write is in danger, while a server is stopped or a link loses
+ * messages. Neither is a violation, because a repair could still end the wait or bring the write back.
  */
 function isWaitingDuringFault(verdicts: readonly ReadableVerdict[], player: Player): boolean {
   const { invariants } = player.run().plan.protocol
   const isLiveness = (check: string) => invariants.some(({ id, findWaiting }) => id === check && findWaiting)
-  if (!verdicts.some(({ check, holds, isVacuous }) => holds === null && !isVacuous && isLiveness(check))) return false
+  const isOpen = ({ check, evidence }: ReadableVerdict) =>
+    isLiveness(check) || (check === DURABILITY_CHECK && evidence.operations !== undefined)
+  if (!verdicts.some((verdict) => verdict.holds === null && !verdict.isVacuous && isOpen(verdict))) return false
 
   const { nodes, sides, links } = player.world()
   const hasStoppedServer = nodes.some(({ client, state }) => !client && state.up !== 'up')
