@@ -257,6 +257,7 @@ export {
 export { explainWaitingForClock, findDecisionResults } from '#core/protocol-kit/results/decision.ts'
 export { findLasting, findLongestLasting } from '#core/protocol-kit/results/lasting.ts'
 export {
+  explainOtherValue,
   explainWithLeader,
   getRunningLeaders,
   withGuarantee,
@@ -273,6 +274,14 @@ export {
   measureLateness,
 } from '#core/protocol-kit/results/notes.ts'
 export { describeMissingQuorum, describeRemainingQuorum, type Quorum } from '#core/protocol-kit/results/quorum.ts'
+export {
+  explainIdle,
+  explainLostRequest,
+  explainUnsafeStep,
+  findReadAt,
+  findUsualRequest,
+  type UnsafeSteps,
+} from '#core/protocol-kit/results/replication.ts'
 export {
   explainCutOffClient,
   explainDelay,

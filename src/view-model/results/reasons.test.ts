@@ -11,9 +11,9 @@ test('a PBFT view change that does not help the waiting request is no failover',
   expect(getLastSentence(user)).toMatch(/^(Blocked|Delayed): .* view/)
 })
 
-test('a quorum request that spans two partitions is not explained by the second alone', async () => {
+test('a second partition is not blamed for a quorum that the first has prevented', async () => {
   const user = (await open('quorums-4')).cutOff(['n2', 'n3']).wait(3).cutOff(['n1', 'n4'])
-  expect(getLastSentence(user)).toMatch(/^Rejected: .* of the 3 responses of a quorum in time/)
+  expect(getLastSentence(user)).toMatch(/^Nothing changes, because the remaining requests do not succeed/)
 })
 
 test('a restarted server of a chain is followed until it has rejoined', async () => {

@@ -23,6 +23,13 @@ it.each([0, 5])('a restart %d s after the crash erases the replicas, unless pers
   expect(restart(await open({ appendOnly: 'on' }))).not.toContain('Lost write')
 })
 
+it('does not call it a recovery if the old primary returns without an acknowledged write', async () => {
+  const user = (await SandboxUser.open('sentinel-5', { appendOnly: 'on' })).wait(10).act({ do: 'crash', node: 'n1' })
+  user.wait(25).act({ do: 'crash', node: 'n2' }).wait(1).act({ do: 'restart', node: 'n1' })
+  expect(read(user)).toMatch(/Unavailable write: Ana’s x = 1 got an OK, but S1 is primary without it: only S2/)
+  expect(read(user)).not.toContain('Recovered')
+})
+
 it('names the missing monitors', async () => {
   const user = await open()
   for (const node of ['m2', 'm3', 'n1']) user.wait(3).act({ do: 'crash', node })

@@ -2,9 +2,11 @@ import {
   areConnected,
   explainCutOffClient,
   explainDelay,
+  explainIdle,
   explainSlowLink,
   explainToleratedMessage,
   explainUnreachableReplica,
+  explainUnsafeStep,
   isClockFault,
   type ComparedResult,
   type ConfigOf,
@@ -18,6 +20,8 @@ type Config = ConfigOf<typeof spec>
 type Context = ResultContext<State, Config>
 
 export const results: ResultRules<State, Config> = {
+  question: () => 'Do the replicas converge, with every update?',
+
   clocks: ({ config }) =>
     config.tombstoneMs > 0
       ? 'counters merge without timestamps. The clock only times the gossip and the expiry of tombstones'
@@ -25,6 +29,13 @@ export const results: ResultRules<State, Config> = {
 
   explain(result, context) {
     switch (result.kind) {
+      case 'lost-write':
+      case 'violation':
+        return explainUnsafe(result, context)
+      case 'unavailable-write':
+        return `${result.fact}. A replica acknowledges an update before it gossips`
+      case 'different-result':
+        return `${result.fact}, because a replica answers from its own state, with only the updates that have reached it`
       case 'blocked':
         return explainUnreachableReplica(result, context) ?? explainCutOffClient(result, context)
       case 'outcome-unknown':
@@ -38,10 +49,29 @@ export const results: ResultRules<State, Config> = {
         return isClockFault(context) ? undefined : explainTolerated(result, context)
       case 'recovered':
         return explainRecovered(result, context)
+      case 'unchanged':
+        return explainIdle(result, getMessageReasons(context), SERVES_ALONE, context)
       default:
         return undefined
     }
   },
+}
+
+const SERVES_ALONE = 'a replica serves requests on its own, without waiting for any other replica'
+
+function explainUnsafe(result: ComparedResult, context: Context): string | undefined {
+  const { kind, fact, check } = result
+  const { rules } = context.config
+  if (check === 'replicas-converge' && !rules['repeat-until-confirmed'])
+    return `${fact}. Each update is sent only once, so no replica makes up for a lost message`
+
+  const steps = {
+    overruled: 'merged two counts of one shared counter entry, and kept only the larger',
+    collected:
+      kind === 'violation' && 'deleted its tombstones, so a replica that missed a removal can bring the element back',
+    merged: !rules['larger-wins'] && 'adds up the counts that it receives, instead of taking the maximum',
+  }
+  return explainUnsafeStep(result, steps, context)
 }
 
 /** Without a safety rule, replicas can diverge although their gossip arrives. */
@@ -62,23 +92,24 @@ function explainTolerated(result: ComparedResult, context: Context) {
     return { text, at: Math.max(result.at, merge.at) }
   }
 
-  const { gossip, rules } = context.config
+  return (
+    explainToleratedMessage(result, context, getMessageReasons(context)) ?? `${result.fact}, because ${SERVES_ALONE}`
+  )
+}
+
+function getMessageReasons({ config: { gossip, rules } }: Context) {
   const isIdempotent = rules['larger-wins']
   const sendsState = gossip === 'state' && isIdempotent
   const resends = rules['repeat-until-confirmed']
     ? 'a replica resends its changes until they are acknowledged'
     : undefined
-  const aboutMessage = explainToleratedMessage(result, context, {
+  return {
     lost: {
       gossip: sendsState ? 'every later gossip message carries the full state again' : resends,
       gossipAck: resends,
     },
     duplicated: isIdempotent ? 'CRDT merges are idempotent, and a replica applies each request only once' : undefined,
-  })
-  return (
-    aboutMessage ??
-    `${result.fact}, because a replica serves requests on its own, without waiting for any other replica`
-  )
+  }
 }
 
 function explainRecovered(

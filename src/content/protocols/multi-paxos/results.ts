@@ -19,6 +19,11 @@ import type { Config } from './spec.ts'
 type Context = ResultContext<State, Config>
 
 export const results: ResultRules<State, Config> = {
+  question: ({ config }) =>
+    config.algorithm === 'multi-paxos'
+      ? 'Can a leader get a majority to choose a value for each slot?'
+      : 'Can each group keep a leader, and agree on commit or abort?',
+
   clocks: ({ config }) =>
     config.algorithm === 'multi-paxos'
       ? withGuarantee(
@@ -39,6 +44,7 @@ export const results: ResultRules<State, Config> = {
 }
 
 const RESENDS = 'a value needs only a majority of the acceptors, and the leader resends its request if too few respond'
+const ASKS_AGAIN = 'a follower asks again if the next heartbeat shows that it lacks a chosen value'
 const RETRIES = 'a group’s leader repeats its request until the other group responds'
 
 function describeMultiPaxos(context: Context): LeaderAlgorithm<State> {
@@ -52,7 +58,16 @@ function describeMultiPaxos(context: Context): LeaderAlgorithm<State> {
       election: 'to complete phase 1',
     },
     timeoutNotes: ['prepares'],
+    unsafeSteps: {
+      ignoresAccepted: 'ignored the accepted values that phase 1 reported',
+      executesEarly: 'executed a slot before an earlier one',
+      announcesEarly: 'announced the decision before a majority of its group had stored it',
+      votesEarly: 'voted yes before a majority of its group had stored the PREPARE record',
+      forgetsLock: 'became leader without restoring the lock of a prepared transaction',
+    },
     lost: {
+      catchUp: ASKS_AGAIN,
+      chosen: ASKS_AGAIN,
       heartbeat: 'the next message from the leader arrives before the election timeout',
       prepare: RESENDS,
       promise: RESENDS,

@@ -2,43 +2,58 @@ import {
   areConnected,
   explainCutOffClient,
   explainDelay,
+  explainIdle,
   explainSlowLink,
   explainToleratedMessage,
   explainUnreachableReplica,
+  findReadAt,
   getNotesUntil,
   getReachableServers,
+  getRunningServers,
   isClockFault,
   msToMicros,
   type ComparedResult,
   type Micros,
+  type OperationRecord,
   type Result,
   type ResultContext,
   type ResultRules,
 } from '#kit'
 import type { State } from './protocol.ts'
 import { DEFAULT_KEY, usesCommitWait, type Config } from './spec.ts'
-import { formatValue, mergeVersion, type Version } from './versions.ts'
+import { formatAssignment, mergeVersion, type Version } from './versions.ts'
 
 type Context = ResultContext<State, Config>
 
 export const results: ResultRules<State, Config> = {
+  question: ({ config }) =>
+    config.order === 'version vector'
+      ? 'Do the replicas converge, and keep every concurrent write?'
+      : 'Do the replicas converge on the write that really came last?',
+
   clocks: describeClocks,
 
   find(context) {
     // No request depends on a single round of anti-entropy.
     const { action, run } = context
     const dropped = run.undelivered.find(({ why, message }) => why === 'dropped' && message.type === 'sync')
-    if (action.do !== 'drop' || !dropped) return []
-    return [{ kind: 'tolerated', at: dropped.at, text: `a sync message is lost, but ${RESENDS}` }]
+    if (action.do !== 'drop' || !dropped || dropped.to !== action.to) return []
+    return [{ kind: 'tolerated', at: dropped.at, nodes: [dropped.to], text: `a sync message is lost, but ${RESENDS}` }]
   },
 
   explain(result, context) {
     switch (result.kind) {
       case 'lost-write':
         return explainLostWrite(result, context)
+      case 'unavailable-write':
+        return `${result.fact}. A replica acknowledges a write without waiting for the others`
       case 'violation':
+        return explainStaleRead(result, context) ?? explainTie(result, context)
       case 'different-result':
-        return explainStaleRead(result, context)
+        return (
+          explainStaleRead(result, context) ??
+          `${result.fact}, because a replica answers from its own data, and this fault changes which write wins there`
+        )
       case 'blocked':
         return explainUnreachableReplica(result, context) ?? explainCutOffClient(result, context)
       case 'outcome-unknown':
@@ -53,6 +68,8 @@ export const results: ResultRules<State, Config> = {
         return isClockFault(context) ? undefined : explainTolerated(result, context)
       case 'recovered':
         return explainRecovered(result, context)
+      case 'unchanged':
+        return explainIdle(result, MESSAGE_REASONS, 'any replica serves requests on its own', context)
       default:
         return undefined
     }
@@ -70,7 +87,7 @@ function describeClocks(context: Context): string {
   const { order, waitOutMs } = config
   if (order === 'version vector') return 'version vectors count writes and do not use the clock'
   if (order === 'client clock')
-    return 'timestamps come from the clients’ clocks, and no write has been misordered so far'
+    return 'timestamps come from the clients’ clocks, and this fault has lost no write so far'
   if (order === 'hybrid') return 'a hybrid clock moves past every timestamp that it receives, even from a fast clock'
   if (order !== 'server clock') return 'these timestamps come from counters and do not use the clock'
 
@@ -81,16 +98,16 @@ function describeClocks(context: Context): string {
   if (usesCommitWait(config) && spread <= msToMicros(waitOutMs))
     return `${difference}, and the commit wait of ${waitOutMs} ms outlasts that, so a later write gets a higher timestamp`
   const excess = usesCommitWait(config) ? ', more than the commit wait' : ''
-  return `${difference}${excess}, but the writes so far were far enough apart to be ordered correctly`
+  return `${difference}${excess}, but this fault has lost no write so far. A later write loses only if its timestamp is lower`
 }
 
-const getVersions = (at: Micros, { run }: Context): readonly Version[] =>
-  run.serversAt(at).flatMap(({ up, context }) => (up === 'up' ? (context.disk.store[DEFAULT_KEY] ?? []) : []))
+const getKey = (request: OperationRecord | undefined): string => request?.op.key ?? DEFAULT_KEY
+
+const getVersions = (key: string, at: Micros, { run }: Context): readonly Version[] =>
+  run.serversAt(at).flatMap(({ up, context }) => (up === 'up' ? (context.disk.store[key] ?? []) : []))
 
 const findWrite = ({ op }: Version, { run }: Context) =>
   run.worldAt(run.to).operations.find((record) => record.op.id === op)
-
-const formatWrite = ({ value }: Version): string => `${DEFAULT_KEY} = ${formatValue(value)}`
 
 /** Explains a write that loses to an earlier write from a clock that was ahead. */
 function explainLostWrite({ fact, request, at }: ComparedResult, context: Context): string | undefined {
@@ -98,7 +115,8 @@ function explainLostWrite({ fact, request, at }: ComparedResult, context: Contex
   const server = request?.responder ?? request?.op.to
   if (!request || server === undefined || config.order !== 'server clock') return undefined
 
-  for (const version of getVersions(at, context)) {
+  const key = getKey(request)
+  for (const version of getVersions(key, at, context)) {
     const earlier = findWrite(version, context)
     if (!earlier || earlier.calledAt >= request.calledAt) continue
     const lead =
@@ -108,35 +126,53 @@ function explainLostWrite({ fact, request, at }: ComparedResult, context: Contex
 
     const excess = usesCommitWait(config) ? ', more than the commit wait' : ''
     const skew = `${names(version.by)}’s clock was ${formatDuration(lead)} ahead of ${names(server)}’s${excess}`
-    return `${fact}. ${skew}, so the earlier ${formatWrite(version)} has a higher timestamp`
+    return `${fact}. ${skew}, so the earlier ${formatAssignment(key, version)} has a higher timestamp`
   }
   return undefined
 }
 
 /** Explains a read from a replica that has not received an acknowledged write. */
-function explainStaleRead({ kind, check, at }: ComparedResult, context: Context): string | undefined {
+function explainStaleRead(result: ComparedResult, context: Context): string | undefined {
+  const { kind, check, at } = result
   const { run, names } = context
-  const read = run.worldAt(at).operations.find(({ op, returnedAt }) => op.op === 'read' && returnedAt === at)
+  const read = findReadAt(at, context)
   const replica = run.serversAt(at).find(({ id }) => id === (read?.responder ?? read?.op.to))
   if ((kind === 'violation' && check !== 'linearizable') || !read || !replica) return undefined
 
-  const stored = replica.context.disk.store[DEFAULT_KEY] ?? []
+  const key = getKey(read)
+  const stored = replica.context.disk.store[key] ?? []
 
-  const missed = getVersions(at, context).find((version) => {
+  const missed = getVersions(key, at, context).find((version) => {
     const { outcome, returnedAt = Infinity } = findWrite(version, context) ?? {}
     const { outcome: merged } = mergeVersion(stored, version, context.config)
     return (merged === 'newer' || merged === 'concurrent') && outcome === 'ok' && returnedAt <= read.calledAt
   })
-  if (!missed) return undefined
-  return `${names(read.client)}’s read is stale, because ${names(replica.id)} answers from its own data and has not received ${formatWrite(missed)}, which already got an OK`
+  if (!missed) {
+    const write = run
+      .worldAt(read.calledAt)
+      .operations.findLast((other) => other.op.op === 'write' && other.outcome === 'ok' && getKey(other) === key)
+    const isOverruled = kind === 'violation' && write && !stored.some(({ op }) => op === write.op.id)
+    return isOverruled
+      ? explainLostWrite({ ...result, fact: `${names(read.client)}’s read is stale`, request: write }, context)
+      : undefined
+  }
+  return `${names(read.client)}’s read is stale, because ${names(replica.id)} answers from its own data and has not received ${formatAssignment(key, missed)}, which already got an OK`
+}
+
+function explainTie({ fact, check }: ComparedResult, { config: { ties }, run }: Context): string | undefined {
+  const hasTie = run.notes('tieKeeps', 'tieTakes').length > 0
+  if (check !== 'replicas-converge' || !hasTie) return undefined
+  return `${fact}. Two writes have the same timestamp, and each replica keeps the one that arrives ${ties === 'keep' ? 'first' : 'last'}`
+}
+
+const MESSAGE_REASONS = {
+  lost: { replicate: RESENDS, sync: RESENDS },
+  duplicated: 'a replica recognizes a write that it already stores',
 }
 
 function explainTolerated(result: ComparedResult, context: Context) {
   const { fact, at } = result
-  const aboutMessage = explainToleratedMessage(result, context, {
-    lost: { replicate: RESENDS, sync: RESENDS },
-    duplicated: 'a replica recognizes a write that it already stores',
-  })
+  const aboutMessage = explainToleratedMessage(result, context, MESSAGE_REASONS)
   if (aboutMessage || getNotesUntil(at, context, 'asksFirst').length > 0) return aboutMessage
 
   const reached = getReachableServers(result.request?.op.to ?? '', at, context)
@@ -153,11 +189,12 @@ function explainRecovered(
   context: Context,
 ): string | Partial<Result> | undefined {
   const { config, run, from } = context
-  const versions = getVersions(at, context)
+  const key = getKey(request ?? run.worldAt(at).operations.at(-1))
+  const versions = getVersions(key, at, context)
   const [winner] = versions
   if (!winner) return undefined
 
-  const before = getVersions(from, context)
+  const before = getVersions(key, from, context)
   const isChanged = JSON.stringify(before) !== JSON.stringify(versions)
   if (!isChanged) {
     const stores = run.serversAt(at).map((server) => JSON.stringify(server.context.disk.store))
@@ -171,7 +208,8 @@ function explainRecovered(
       ? `${fact}. The version vectors show that the writes are concurrent, so the replicas keep them as siblings`
       : `${fact}, because anti-entropy delivered the missing write, whose version vector supersedes the old value`
   }
-  if (versions.some(({ op }) => op !== winner.op)) return undefined
+  if (versions.some(({ op }) => op !== winner.op) || versions.length < getRunningServers(at, context).length)
+    return undefined
 
   const discarded = before.find((version) => {
     const write = findWrite(version, context)
@@ -181,11 +219,11 @@ function explainRecovered(
       !areConnected(run.worldAt(write.calledAt), version.by, winner.by)
     )
   })
-  const text = `${fact} on ${formatWrite(winner)}`
+  const text = `${fact} on ${formatAssignment(key, winner)}`
   if (!discarded)
-    return `${fact}, because anti-entropy spread ${formatWrite(winner)}, the write with the highest timestamp`
+    return `${fact}. Every running replica now has ${formatAssignment(key, winner)}, the write with the highest timestamp`
   return {
-    text: `${text}, which wins by its timestamp. ${formatWrite(discarded)} from the other side is discarded, although it got an OK`,
+    text: `${text}, which wins by its timestamp. ${formatAssignment(key, discarded)} from the other side is discarded, although it got an OK`,
     detail: 'Last write wins keeps only one of two concurrent writes',
   }
 }

@@ -1,13 +1,21 @@
 import {
+  describeLossCause,
+  describeStopped,
   describeUnreachable,
   explainCutOffClient,
   explainDelay,
+  explainIdle,
+  explainLostRequest,
   explainToleratedMessage,
+  explainUnsafeStep,
   getNotesOfRequest,
   getNotesUntil,
   getPeers,
   getReachableServers,
+  getServerIds,
+  getTarget,
   isClockFault,
+  msToMicros,
   plural,
   type ComparedResult,
   type Micros,
@@ -23,8 +31,10 @@ import type { Config } from './spec.ts'
 type Context = ResultContext<State, Config>
 
 export const results: ResultRules<State, Config> = {
+  question: () => 'Does one cluster keep running, with a replica of every shard?',
+
   clocks: () =>
-    'each shard’s leader orders its calls without a clock, and no heartbeat is late enough to remove a server',
+    'each shard’s leader orders its calls without a clock, and this fault makes no server miss its heartbeat timeout',
 
   find: (context) => [...findShutdown(context), ...findSeparateClusters(context)],
 
@@ -32,6 +42,8 @@ export const results: ResultRules<State, Config> = {
     switch (result.kind) {
       case 'lost-write':
         return explainLostWrite(result, context)
+      case 'violation':
+        return explainViolation(result, context)
       case 'failover':
         return explainFailover(result, context)
       case 'blocked':
@@ -43,6 +55,11 @@ export const results: ResultRules<State, Config> = {
         return isClockFault(context) ? undefined : explainTolerated(result, context)
       case 'recovered':
         return explainRecovered(result, context)
+      case 'unchanged':
+        return (
+          explainIdleHost(result, context) ??
+          explainIdle(result, MESSAGE_REASONS, 'a call needs only the replicas of its shard', context)
+        )
       default:
         return undefined
     }
@@ -52,10 +69,15 @@ export const results: ResultRules<State, Config> = {
 const STOP_NOTES = ['stopsAsSmaller', 'stopsAsHalf', 'stopsIncomplete']
 
 function findShutdown(context: Context): readonly Result[] {
-  const [stop] = context.run.notes(...STOP_NOTES)
-  const text = stop && describeStop(stop.node, stop.at, context)
-  const isDatabaseUp = context.run.serversAt(context.run.to).some((host) => host.up === 'up' && isServing(host))
-  return stop && text !== undefined ? [{ kind: isDatabaseUp ? 'declared-dead' : 'blocked', at: stop.at, text }] : []
+  const { run, config } = context
+
+  return run.notes(...STOP_NOTES).flatMap(({ node, at }) => {
+    // By then, the other servers have detected the same failure.
+    const settledAt = Math.min(run.to, at + msToMicros(2 * config.timeoutMs))
+    const isDatabaseUp = run.serversAt(settledAt).some((host) => host.up === 'up' && isServing(host))
+    const text = describeStop(node, at, context)
+    return text === undefined ? [] : { kind: isDatabaseUp ? 'declared-dead' : 'blocked', at, text, nodes: [node] }
+  })
 }
 
 /** Finds two serving clusters with no common server. */
@@ -68,7 +90,7 @@ function findSeparateClusters({ run, names }: Context): readonly Result[] {
     if (!own || !other) continue
 
     const text = `there are two clusters, one with ${names(...other)} and one with ${names(...own)}. Each has a replica of every shard and continues without the other`
-    return [{ kind: 'split-brain', at, text }]
+    return [{ kind: 'split-brain', at, text, nodes: [...other, ...own] }]
   }
   return []
 }
@@ -90,7 +112,7 @@ function describeStop(host: NodeId, at: Micros, context: Context): string | unde
 }
 
 /** Returns the replicas of the request's shard, leader first, according to a host that is serving. */
-function getReplicas({ request, at }: ComparedResult, { run }: Context): readonly NodeId[] {
+function getReplicas({ request, at }: Pick<ComparedResult, 'request' | 'at'>, { run }: Context): readonly NodeId[] {
   const [cluster] = run
     .serversAt(at)
     .flatMap((host) => (host.up === 'up' && isServing(host) ? host.context.cluster : []))
@@ -99,12 +121,49 @@ function getReplicas({ request, at }: ComparedResult, { run }: Context): readonl
   return cluster && key !== undefined ? getPartitionHosts(cluster, getPartitionForKey(cluster.catalog, key)) : []
 }
 
-function explainLostWrite({ fact, at }: ComparedResult, { action, config, from, names }: Context): string | undefined {
-  if (at !== from || config.commandLog !== 'off') return undefined
-  if (action.do === 'restart')
+function explainLostWrite(result: ComparedResult, context: Context): string | undefined {
+  const { fact, at } = result
+  const { action, config, run, from, names } = context
+  if (at === from && action.do === 'restart' && config.commandLog === 'off')
     return `${fact}. Without a command log, a restart cannot bring back what was only in memory`
-  if (action.do !== 'crash') return undefined
-  return `${fact}. ${names(action.node)} was the last running replica of that data, and kept it only in memory`
+
+  const reset = run.notes('discards').find((note) => note.at === at)
+  if (reset && !config.rules['partition-detection'])
+    return `${fact}. ${names(reset.node)} had continued as a separate cluster, and discards its data to rejoin`
+
+  const isDown = (id: NodeId, time: Micros) => run.serversAt(time).some((host) => host.id === id && host.up === 'down')
+  const replicas = getReplicas({ ...result, at: at - 1 }, context)
+  const candidates = replicas.length > 0 ? replicas : getServerIds(at, context)
+  const crashed = candidates.filter((id) => isDown(id, at) && !isDown(id, at - 1))
+  if (crashed.length === 0) return undefined
+
+  const role = plural(crashed.length, 'was the last running replica', 'were the last running replicas')
+  const storage = config.commandLog === 'off' ? 'kept it only in memory' : 'had not yet flushed the command log'
+  return `${fact}. ${names(...crashed)} ${role} of that data, and ${storage}`
+}
+
+function explainViolation(result: ComparedResult, context: Context): string | undefined {
+  const { fact, check } = result
+  const { reads, rules } = context.config
+  if (check === 'same-calls-same-rows')
+    return `${fact}. Each replica executes the call itself, so it must be deterministic`
+  if (check === 'no-dirty-reads' && reads === 'fast')
+    return `${fact}. A fast read does not wait until every replica has executed the call`
+
+  const splits = !rules['partition-detection'] && 'continued as a separate cluster instead of shutting down'
+  const overlaps = 'started a call while another call was still running'
+  return explainUnsafeStep(result, { overlaps, goesOnAlone: splits, goesOn: splits }, context)
+}
+
+function explainIdleHost({ at }: ComparedResult, context: Context): string | undefined {
+  const { run, from, isRepair, names } = context
+  const host = run.serversAt(from - 1).find(({ id }) => id === getTarget(context))
+  if (host && !isRepair && !isServing(host)) return `${names(host.id)} had already left the cluster`
+
+  const isDatabaseUp = run.serversAt(at).some((other) => other.up === 'up' && isServing(other))
+  return isDatabaseUp
+    ? undefined
+    : 'the database is down, and a server that has left the cluster must restart to rejoin'
 }
 
 function explainFailover({ fact, at, nodes }: ComparedResult, context: Context): string | undefined {
@@ -124,17 +183,22 @@ function explainUnavailable(result: ComparedResult, context: Context) {
 
   const reached = getReachableServers(request.client, at, context)
   const getHosts = (time: Micros) => run.serversAt(time).filter(({ id }) => reached.includes(id))
+  const usuallyStopped = context.baseline.notes(...STOP_NOTES).map(({ node }) => node)
   if (!getHosts(run.to).some(isServing)) {
-    const stop = run.notes(...STOP_NOTES).find(({ node }) => reached.includes(node))
+    const stop = run.notes(...STOP_NOTES).find(({ node }) => reached.includes(node) && !usuallyStopped.includes(node))
     if (stop)
       return { text: describeStop(stop.node, stop.at, context) ?? fact, at: Math.max(at, stop.at), detail: fact }
-    if (getHosts(at).some(isServing)) return undefined
-    return `${fact}, because ${names(...reached)} ${plural(reached.length, 'has', 'have')} left the cluster, and only a running cluster can admit a server`
+    if (!getHosts(at).some(isServing))
+      return `${fact}, because ${names(...reached)} ${plural(reached.length, 'has', 'have')} left the cluster, and only a running cluster can admit a server`
   }
 
   const [leader] = getReplicas(result, context)
   const unreachable = leader && describeUnreachable(request.client, [leader], at, context)
-  return unreachable && `${fact}, because only the leader of its shard executes a call, and ${unreachable}`
+  if (unreachable) return `${fact}, because only the leader of its shard executes a call, and ${unreachable}`
+
+  const lost = result.undelivered.find(({ from, to }) => from !== request.client && to !== request.client)
+  if (!lost) return explainLostRequest(result, () => undefined, context)
+  return `${fact}, because a call waits for every replica that it involves, and ${describeLossCause(lost, context)}`
 }
 
 function explainStall(result: ComparedResult, context: Context): string | undefined {
@@ -149,18 +213,26 @@ function explainStall(result: ComparedResult, context: Context): string | undefi
     : undefined
 }
 
+const MESSAGE_REASONS = {
+  lost: {
+    heartbeat: 'the next heartbeat arrives before the failure detection timeout',
+    ran: 'the replica’s next heartbeat also reports which calls it has executed',
+  },
+  duplicated: 'calls are numbered and heartbeats only repeat a state, so a copy changes nothing',
+}
+
 function explainTolerated(result: ComparedResult, context: Context) {
-  const aboutMessage = explainToleratedMessage(result, context, {
-    lost: {
-      heartbeat: 'the next heartbeat arrives before the failure detection timeout',
-      ran: 'the replica’s next heartbeat also reports which calls it has executed',
-    },
-    duplicated: 'calls are numbered and heartbeats only repeat a state, so a copy changes nothing',
-  })
+  const aboutMessage = explainToleratedMessage(result, context, MESSAGE_REASONS)
   if (aboutMessage) return aboutMessage
 
   const replicas = getReplicas(result, context)
   if (replicas.length === 0) return undefined
+
+  const stopped = describeStopped(replicas, result.at, context)
+  const isFastRead = result.request?.op.op === 'read' && context.config.reads === 'fast'
+  if (isFastRead) return `${result.fact}, because a fast read needs only one replica of its shard`
+  if (stopped && (result.request?.calledAt ?? 0) < context.from)
+    return `${result.fact}, but only because every replica had already executed the call. Now ${stopped}`
   return `${result.fact}, because a call needs only the ${plural(replicas.length, 'server', 'servers')} of its own shard, ${context.names(...replicas)}`
 }
 

@@ -19,6 +19,8 @@ import { getFaultBound, getPrimary, getQuorumSize, type Config } from './spec.ts
 type Context = ResultContext<State, Config>
 
 export const results: ResultRules<State, Config> = {
+  question: () => 'Can a quorum of replicas agree on the order of requests?',
+
   clocks: ({ config }) =>
     withGuarantee(
       'PBFT uses clocks only for timeouts, so a wrong clock can make a replica suspect the primary',
@@ -86,6 +88,11 @@ function describePbft(context: Context): LeaderAlgorithm<State> {
     },
     timeoutNotes: ['suspects'],
     timeoutsNeeded: matchingReplies,
+    unsafeSteps: {
+      preparedOnly: 'skipped the commit phase, so a view change can drop a request that a replica has executed',
+      usesSmallQuorum: 'used a quorum that need not share a correct replica with another one',
+      acceptsFirstResult: 'accepted the first reply instead of f + 1 matching ones',
+    },
     lost: {
       prePrepare: quorum,
       prepare: quorum,

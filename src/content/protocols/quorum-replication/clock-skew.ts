@@ -31,9 +31,9 @@ export function describeClocks(context: Context): string {
   return `${origin}, and not from ${names(target)}’s`
 }
 
-const getKey = ({ op }: OperationRecord): string => op.key ?? DEFAULT_KEY
+export const getKey = ({ op }: OperationRecord): string => op.key ?? DEFAULT_KEY
 
-function findAcknowledgedVersion(
+export function findAcknowledgedVersion(
   { op, client, returnedAt = 0 }: OperationRecord,
   { run }: Context,
 ): VersionTag | undefined {

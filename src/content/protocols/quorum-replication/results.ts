@@ -1,33 +1,53 @@
 import {
   describeMissingQuorum,
   explainDelay,
+  explainIdle,
+  explainLostRequest,
   explainToleratedMessage,
+  explainUnsafeStep,
+  findReadAt,
+  findUsualRequest,
   getNotesOfRequest,
   getNotesUntil,
   getReachableServers,
   isClockFault,
   type ComparedResult,
+  type OperationRecord,
+  type Result,
   type ResultContext,
   type ResultRules,
 } from '#kit'
-import { describeClocks, explainLowerTimestamp, explainMisorderedRead } from './clock-skew.ts'
+import {
+  describeClocks,
+  explainLowerTimestamp,
+  explainMisorderedRead,
+  findAcknowledgedVersion,
+  getKey,
+} from './clock-skew.ts'
 import type { State } from './coordinator.ts'
 import { getTimestampSource, type Config } from './spec.ts'
+import { isNewer } from './versioned-values.ts'
 
 type Context = ResultContext<State, Config>
 
 export const results: ResultRules<State, Config> = {
+  question: () => 'Do reads and writes get their quorums, and does a read see the latest write?',
+
   clocks: describeClocks,
 
   explain(result, context) {
     switch (result.kind) {
       case 'lost-write':
-        return explainLowerTimestamp(result, context)
+        return explainLowerTimestamp(result, context) ?? explainLostWrite(result, context)
       case 'violation':
         return explainMisorderedRead(result, context) ?? explainStaleRead(result, context)
       case 'blocked':
       case 'rejected':
-        return explainMissingQuorum(result, context)
+        return explainMissingQuorum(result, context) ?? explainLostRequest(result, () => 'its coordinator', context)
+      case 'unavailable-write':
+        return `${result.fact}. A write waits for only W = ${getSizes(context).w} of the replicas`
+      case 'different-result':
+        return `${result.fact}, because this fault changes which versions are among the first R = ${getSizes(context).r} responses`
       case 'diverged':
         return explainDiverged(result, context)
       case 'delayed':
@@ -36,6 +56,8 @@ export const results: ResultRules<State, Config> = {
         return isClockFault(context) ? undefined : explainTolerated(result, context)
       case 'recovered':
         return explainRecovered(result, context)
+      case 'unchanged':
+        return explainIdle(result, getMessageReasons(context), describeSizes(context), context)
       default:
         return undefined
     }
@@ -49,10 +71,75 @@ function getSizes({ config, run, from }: Context) {
   return { n, r, w, overlaps: r + w > n && config.withoutQuorum === 'refuse' }
 }
 
-function explainStaleRead({ fact, check }: ComparedResult, context: Context): string | undefined {
+function describeSizes(context: Context): string {
   const { n, r, w } = getSizes(context)
-  if (check !== 'linearizable' || r + w > n) return undefined
-  return `${fact}. With R = ${r}, W = ${w} and N = ${n}, the quorums need not overlap`
+  return `a write waits for ${w < n ? 'only ' : ''}W = ${w} of ${n} replicas, and a read for R = ${r}`
+}
+
+const getCoordinator = ({ client, responder, op }: OperationRecord, { config }: Context) =>
+  config.coordination === 'client' ? client : (responder ?? op.to ?? '')
+
+const WITHOUT_QUORUM = {
+  goesOnAlone: 'stopped waiting for a quorum, and continued without one',
+  acknowledgesAlone: 'acknowledged a write without a quorum',
+}
+
+function explainLostWrite(result: ComparedResult, context: Context): string | undefined {
+  const { fact, request, at } = result
+  const { config, run } = context
+  if (!request) return undefined
+
+  const isKeyStored = run.serversAt(at).some((server) => server.context.disk?.copies[getKey(request)])
+  if (!isKeyStored)
+    return config.scrubEveryMs === 0
+      ? `${fact}. The last copy is gone, and no anti-entropy runs to replace a lost copy`
+      : undefined
+  if (request.op.op === 'add' && config.lists === 'replace')
+    return `${fact}. An add reads the list and writes it back, so a concurrent add with a higher version overwrites it`
+
+  const { n, r, w } = getSizes(context)
+  if (r + w <= n && config.versionsFrom === 'quorum')
+    return `${fact}. With R = ${r}, W = ${w} and N = ${n}, the quorums need not overlap, so two writes can miss each other’s versions`
+  return explainUnsafeStep(result, WITHOUT_QUORUM, context)
+}
+
+/** Explains a read that returns an older version than a request that had ended before it. */
+function explainStaleRead({ at }: ComparedResult, context: Context): string | undefined {
+  const { config, run, names, formatRequest } = context
+  const { n, r, w } = getSizes(context)
+  const read = findReadAt(at, context)
+  if (!read) return undefined
+
+  const own = findAcknowledgedVersion(read, context)
+  const hasNewerVersion = (request: OperationRecord) => {
+    const version = findAcknowledgedVersion(request, context)
+    return version !== undefined && (!own || isNewer(version, own))
+  }
+  const earlier = run
+    .worldAt(read.calledAt)
+    .operations.filter((other) => other.outcome === 'ok' && getKey(other) === getKey(read))
+  const write = earlier.findLast(({ op }) => op.op !== 'read')
+  const missed = [write, earlier.findLast(({ op }) => op.op === 'read')].find(
+    (other) => other && hasNewerVersion(other),
+  )
+  if (!missed) return undefined
+
+  const reader = `${names(read.client)}’s read`
+  if (missed !== write) {
+    if (config.repair === 'before-answer') return undefined
+    return `${reader} returns an older value than ${names(missed.client)}’s earlier read, which saw an unfinished write and did not write it back to a quorum first`
+  }
+
+  const stale = `${reader} misses the acknowledged ${formatRequest(missed)}`
+  if (r + w <= n) return `${stale}. With R = ${r}, W = ${w} and N = ${n}, the quorums need not overlap`
+
+  const holders = run
+    .serversAt(read.calledAt)
+    .filter((server) => server.context.disk?.copies[getKey(read)]?.op === missed.op.id)
+  const isTooRare = holders.length < w && config.withoutQuorum === 'refuse'
+  if (isTooRare)
+    return `${stale}. Quorums overlap only while W = ${w} replicas store a write, and ${formatShortfall(holders.length)} did`
+  return explainUnsafeStep({ fact: stale, at, nodes: [] }, WITHOUT_QUORUM, context)
 }
 
 const formatShortfall = (count: string | number | undefined): string => (count === 0 ? 'none' : `only ${count}`)
@@ -61,7 +148,7 @@ function explainMissingQuorum(result: ComparedResult, context: Context) {
   const { fact, request } = result
   const { config, run, names } = context
   const failure = getNotesOfRequest(result, context, 'refuses', 'leavesOpen').find(
-    ({ node }) => config.coordination === 'server' || node === request?.client,
+    ({ node }) => node === (config.coordination === 'server' ? (request?.op.to ?? node) : request?.client),
   )
   if (!failure || !request) return undefined
 
@@ -101,36 +188,48 @@ function explainSlowerQuorum({ fact, request, undelivered }: ComparedResult, con
   return `${fact}. Without the response of ${context.names(...missing)}, the quorum has to include a slower replica`
 }
 
-function explainTolerated(result: ComparedResult, context: Context) {
-  const { fact, at, request } = result
-  const { config } = context
-  const { n, r, w } = getSizes(context)
-  const sizes = `a write waits for only W = ${w} of ${n} replicas, and a read for R = ${r}`
-  const aboutMessage = explainToleratedMessage(result, context, {
+function getMessageReasons(context: Context) {
+  const sizes = describeSizes(context)
+  return {
     lost: { get: sizes, got: sizes, put: sizes, kept: sizes },
-    duplicated: config.rules['count-replicas-once']
+    duplicated: context.config.rules['count-replicas-once']
       ? 'a copy has the same version, and each replica counts only once toward a quorum'
       : undefined,
-  })
-  if (aboutMessage) return aboutMessage
-
-  const { length } = getReachableServers(request?.client ?? '', at, context)
-  const largest = Math.max(r, w)
-  if (length === n && largest === n) return `${fact}, because every replica still responds, so the quorums are complete`
-  if (length === n || length < largest) return `${fact}, because ${sizes}`
-  return `${length} of ${n} replicas are still enough for W = ${w} and R = ${r}, so ${fact}`
+  }
 }
 
-function explainRecovered({ fact, at, request }: ComparedResult, context: Context): string {
+function explainTolerated(result: ComparedResult, context: Context) {
+  const { fact, at, request } = result
+  const { n, r, w } = getSizes(context)
+  const aboutMessage = explainToleratedMessage(result, context, getMessageReasons(context))
+  if (aboutMessage || !request) return aboutMessage
+
+  const { length } = getReachableServers(getCoordinator(request, context), at, context)
+  const largest = Math.max(r, w)
+  if (length === n && largest === n) return `${fact}, because every replica still responds, so the quorums are complete`
+  if (length === n || length < largest) return `${fact}, because ${describeSizes(context)}`
+  return `${length} of ${n} replicas ${length === 1 ? 'is' : 'are'} still enough for W = ${w} and R = ${r}, so ${fact}`
+}
+
+function explainRecovered({ fact, at, request }: ComparedResult, context: Context): string | Partial<Result> {
   const [repair] = getNotesUntil(at, context, 'isRepaired')
   if (repair) return `${fact}. Read repair sent the newest value to ${context.names(repair.node)}`
   if (!request && getTimestampSource(context.config))
     return `${fact}, because each replica keeps the highest timestamp that it receives`
   if (!request) return `${fact}, because each write goes to all replicas, and replaces an old value`
 
+  const { from, names } = context
   const { n, r, w } = getSizes(context)
-  if (context.config.withoutQuorum !== 'refuse') return fact
-  const need = request.op.op === 'read' ? `R = ${r}` : `W = ${w}`
-  const { length } = getReachableServers(request.client, at, context)
-  return `${fact}, because it needs ${need} of ${n} replicas, and ${context.names(request.client)} now reaches ${length}`
+  const [letter, size] = request.op.op === 'read' ? ['R', r] : ['W', w]
+  const need = `${letter} = ${size} of ${n} replicas`
+  const coordinator = getCoordinator(request, context)
+  const [before = 0, now = 0] = [from - 1, at].map((time) => getReachableServers(coordinator, time, context).length)
+
+  if (before >= size && findUsualRequest(request, context)?.outcome === 'ok') {
+    const text = `${fact}, as it would without this repair. It needs only ${need}, and ${names(coordinator)} already reached ${before}`
+    return { kind: 'same-outcome', text }
+  }
+  return now > before && now >= size
+    ? `${fact}, because it needs ${need}, and ${names(coordinator)} now reaches ${now} instead of ${before}`
+    : `${fact}, because ${describeSizes(context)}`
 }

@@ -1,19 +1,28 @@
 import {
   chunkedListSlice,
+  explainUnsafeStep,
   explainWithLeader,
+  findReadAt,
   getNotesUntil,
+  getRunningLeaders,
   majorityOf,
   withGuarantee,
   type ComparedResult,
   type LeaderAlgorithm,
   type ResultContext,
   type ResultRules,
+  type UnsafeSteps,
 } from '#kit'
 import { getEntriesAfterSnapshot, getLastIncludedIndex } from './log.ts'
 import type { State } from './server.ts'
 import type { Config } from './spec.ts'
 
 export const results: ResultRules<State, Config> = {
+  question: ({ isRepair }) =>
+    isRepair
+      ? 'Do all servers follow one leader and catch up with its log?'
+      : 'Can a leader reach a majority and commit entries?',
+
   clocks({ config }) {
     if (config.readMode === 'lease') {
       return 'Raft uses clocks for timeouts and for the leader’s read lease, and no read has been stale so far'
@@ -26,14 +35,56 @@ export const results: ResultRules<State, Config> = {
     )
   },
 
-  explain: (result, context) =>
-    explainUnsyncedWrite(result, context) ?? explainWithLeader(result, context, describeRaft(context)),
+  explain(result, context) {
+    const isUnsafe = result.kind === 'lost-write' || result.kind === 'violation'
+    return isUnsafe ? explainUnsafe(result, context) : explainWithLeader(result, context, describeRaft(context))
+  },
 }
 
-/** Names the servers that had a lost write in their log, but not on their disk, when they crashed. */
-function explainUnsyncedWrite({ kind, fact, request, at }: ComparedResult, context: ResultContext<State, Config>) {
-  if (kind !== 'lost-write' || !request) return undefined
-  const { history, names, formatRequest } = context
+type Context = ResultContext<State, Config>
+
+function explainUnsafe(result: ComparedResult, context: Context): string | undefined {
+  const { check, at } = result
+  const { names, formatRequest } = context
+  const [leader] = getRunningLeaders(at, context, describeRaft(context))
+  const read = check === 'linearizable' ? findReadAt(at, context) : undefined
+
+  // The sentences of these two checks leave no room for a reason.
+  const lack =
+    check === 'leader-completeness' && leader && `the new leader, ${names(leader.id)}, lacks a committed entry`
+  const staleness = read && `${names(read.client)}’s ${formatRequest(read)} is not linearizable`
+  const short = { ...result, fact: lack || staleness || result.fact, ...(lack && { nodes: [] }) }
+  return explainUnsafeStep(short, getUnsafeSteps(result, context), context) ?? explainUnsyncedWrite(short, context)
+}
+
+function getUnsafeSteps({ check }: ComparedResult, { config: { rules } }: Context): UnsafeSteps {
+  if (check === 'no-duplicate-effects') {
+    const forgets =
+      !rules['snapshot-has-sessions'] &&
+      'loaded a snapshot without the client sessions, so it did not recognize the retry'
+    return { snapshotInstalled: forgets, snapshotRecovered: forgets, appliedAgain: 'does not check for retries' }
+  }
+
+  const isRead = check === 'linearizable'
+  const isLog = check !== 'one-leader-per-term'
+  return {
+    readLocally: isRead && 'served it without confirming that it is still the leader',
+    readUnderLease:
+      isRead && Object.values(rules).every(Boolean) && 'served it under a lease that was valid only by its own clock',
+    committedAlone: isLog && 'committed an entry without waiting for a majority',
+    committedOlder: isLog && 'committed an entry from an older term by counting its replicas',
+    votedForOlderLog: isLog && 'voted for a candidate whose log was less up to date',
+    votedTwice: 'voted twice in one term',
+    recovered: !rules['vote-is-durable'] && 'restarted without its term and its vote',
+    membersChanged:
+      !rules['one-at-a-time'] && 'changed the membership in one step, so an old and a new majority need not overlap',
+  }
+}
+
+/** Names the servers that had entries in their log, but not on their disk, when they crashed. */
+function explainUnsyncedWrite({ fact, request, at }: ComparedResult, context: Context) {
+  const { config, history, names, formatRequest } = context
+  if (!request && config.rules['log-is-durable']) return undefined
 
   function losesEntry(id: string, faultAt: number): boolean {
     const before = history.serversAt(faultAt - 1).find((server) => server.id === id)
@@ -44,7 +95,7 @@ function explainUnsyncedWrite({ kind, fact, request, at }: ComparedResult, conte
 
     const { log } = before.context
     const entries = chunkedListSlice(getEntriesAfterSnapshot(log))
-    const offset = entries.findIndex(({ command }) => command?.id === request?.op.id)
+    const offset = request ? entries.findIndex(({ command }) => command?.id === request.op.id) : entries.length - 1
     const syncedLength = (after.disk as State['disk']).log.length
     return offset >= 0 && getLastIncludedIndex(log) + offset >= syncedLength
   }
@@ -53,13 +104,14 @@ function explainUnsyncedWrite({ kind, fact, request, at }: ComparedResult, conte
     event.kind === 'script' && event.at <= at ? event.nodes.filter((id) => losesEntry(id, event.at)) : [],
   )
   if (crashed.length === 0) return undefined
-  return `${fact}. ${names(...new Set(crashed))} stored ${formatRequest(request)} without fsync, and lost it in a crash`
+  const [stored, pronoun] = request ? [formatRequest(request), 'it'] : ['entries', 'them']
+  return `${fact}. ${names(...new Set(crashed))} stored ${stored} without fsync, and lost ${pronoun} in a crash`
 }
 
 const RESENDS = 'the leader sends AppendEntries again with each heartbeat, including any entries that a follower lacks'
 const ELECTS = 'a candidate needs only a majority of the votes, and tries again if it times out'
 
-function describeRaft(context: ResultContext<State, Config>): LeaderAlgorithm<State> {
+function describeRaft(context: Context): LeaderAlgorithm<State> {
   const { names } = context
   return {
     words: {

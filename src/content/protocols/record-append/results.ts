@@ -2,11 +2,15 @@ import {
   describeMissingQuorum,
   describeUnreachable,
   explainDelay,
+  explainIdle,
   explainSlowLink,
   explainToleratedMessage,
+  explainUnreachableReplica,
+  explainUnsafeStep,
   getServerIds,
   isClockFault,
   type ComparedResult,
+  type Micros,
   type ResultContext,
   type ResultRules,
 } from '#kit'
@@ -15,10 +19,17 @@ import type { State } from './protocol.ts'
 type Context = ResultContext<State>
 
 export const results: ResultRules<State> = {
+  question: () => 'Does every replica store each acknowledged record, and how many times?',
+
   clocks: () => 'the servers do not use clocks. The primary orders the records by assigning their offsets',
 
   explain(result, context) {
     switch (result.kind) {
+      case 'violation':
+      case 'lost-write':
+        return explainUnsafe(result, context)
+      case 'different-result':
+        return `${result.fact}, because a read returns one replica’s file as it is, and each attempt to append gets its own offset`
       case 'blocked':
         return explainBlocked(result, context)
       case 'outcome-unknown':
@@ -29,17 +40,33 @@ export const results: ResultRules<State> = {
         return isClockFault(context) ? undefined : explainTolerated(result, context)
       case 'recovered':
         return explainRecovered(result, context)
+      case 'unchanged':
+        return explainIdle(
+          result,
+          { lost: {}, duplicated: undefined },
+          'an append needs every replica, and a read needs one',
+          context,
+        )
       default:
         return undefined
     }
   },
 }
 
-function explainBlocked({ fact, request, at }: ComparedResult, context: Context) {
+const getPrimary = (at: Micros, { run }: Context) => run.serversAt(at).find(({ leaf }) => leaf.machine.id === 'primary')
+
+function explainUnsafe(result: ComparedResult, context: Context): string | undefined {
+  if (result.check === 'counted-once' && !context.config.rules['readers-check'])
+    return `${result.fact}. A failed append leaves gaps and its retry leaves duplicates, which this reader does not skip`
+  return explainUnsafeStep(result, { doesNotWait: 'sent an OK before every replica had the record' }, context)
+}
+
+function explainBlocked(result: ComparedResult, context: Context) {
+  const { fact, request, at } = result
   const { run, names } = context
   const voters = getServerIds(context.from, context)
-  const [primary = ''] = voters
-  if (request?.op.op !== 'append') return undefined
+  const primary = getPrimary(at, context)?.id ?? ''
+  if (request?.op.op !== 'append') return explainUnreachableReplica(result, context)
 
   const unreachable = describeUnreachable(request.client, [primary], at, context)
   if (unreachable !== undefined) {
@@ -53,8 +80,9 @@ function explainBlocked({ fact, request, at }: ComparedResult, context: Context)
 }
 
 /** Explains a request whose record the primary has placed more than once. */
-function explainRetry({ fact, request, at }: ComparedResult, { run, names }: Context): string | undefined {
-  const [primary] = run.serversAt(at)
+function explainRetry({ fact, request, at }: ComparedResult, context: Context): string | undefined {
+  const { names } = context
+  const primary = getPrimary(at, context)
   const copies = primary?.context.disk.file.filter((record) => record && record.id === request?.op.id).length ?? 0
   if (!primary || copies < 2) return undefined
   return `${fact}. Each repeated request gets a new offset, so ${names(primary.id)} now stores the record ${copies === 2 ? 'twice' : `${copies} times`}`

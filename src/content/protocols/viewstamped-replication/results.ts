@@ -17,6 +17,11 @@ import { getStatus, type State } from './server.ts'
 type Context = ResultContext<State>
 
 export const results: ResultRules<State> = {
+  question: ({ isRepair }) =>
+    isRepair
+      ? 'Do all replicas reach the same view and the same log?'
+      : 'Can a majority commit operations, in this view or a new one?',
+
   clocks: ({ config }) =>
     withGuarantee(
       'replicas use clocks only for timeouts, so a wrong clock can start a view change',
@@ -27,9 +32,9 @@ export const results: ResultRules<State> = {
   find: (context) => (context.delayed ? findDelayedStep(context) : []),
 
   explain(result, context) {
-    if (result.kind === 'lost-write') return explainLostWrite(result, context)
+    const lost = result.kind === 'lost-write' ? explainLostWrite(result, context) : undefined
     const stuck = result.kind === 'blocked' ? explainStuckRecovery(result, context) : undefined
-    return stuck ?? explainWithLeader(result, context, describeViewstampedReplication(context))
+    return lost ?? stuck ?? explainWithLeader(result, context, describeViewstampedReplication(context))
   },
 }
 
@@ -48,6 +53,13 @@ function describeViewstampedReplication(context: Context): LeaderAlgorithm<State
       election: 'for a view change',
     },
     timeoutNotes: ['suspectsPrimary'],
+    unsafeSteps: {
+      skipsRecovery: 'lost its log in a crash, and took part again without recovering it',
+      acceptsOldNonce: 'recovered from responses to an earlier recovery',
+      truncatesEarly: 'truncated its log before it had the new one',
+      startsViewWithLongest: 'started a view with the longest log, instead of the one from the latest normal view',
+      mayForgetView: 'recovered without knowing which view change it had joined',
+    },
     lost: {
       commit: 'the primary’s next message carries the commit-number too, and arrives before the view change timeout',
       prepare: RESENDS,
@@ -94,7 +106,7 @@ function findDelayedStep(context: Context): readonly Result[] {
     const delay = describeDelay(note.at, context)
     if (lateness?.kind !== 'delayed' || !delay) continue
     const text = `${context.names(note.node)} ${STEPS[note.note]} ${lateness.later}, because ${delay}`
-    return [{ kind: 'delayed', at: note.at, text }]
+    return [{ kind: 'delayed', at: note.at, text, nodes: [note.node] }]
   }
   return []
 }

@@ -2,10 +2,17 @@ import { capitalize } from '#lib/format-text.ts'
 import { getReachableNodes } from '#core/engine/network/reachability.ts'
 import type { Micros, NodeId, NodeState } from '#core/engine/protocol.ts'
 import type { ComparedResult, Result } from '#core/engine/protocol/results.ts'
-import { describeTimeoutCause } from './causes.ts'
-import { getReachableServers, isClockFault, type Context } from './context.ts'
-import { getNotesUntil } from './notes.ts'
+import { describeLossCause, describeTimeoutCause } from './causes.ts'
+import { getReachableServers, getRunningServers, getTarget, isClockFault, type Context } from './context.ts'
+import { getNotesOfRequest, getNotesUntil } from './notes.ts'
 import { describeMissingQuorum, describeRemainingQuorum, type Quorum } from './quorum.ts'
+import {
+  explainIdleMessage,
+  explainLostRequest,
+  explainUnsafeStep,
+  findUsualRequest,
+  type UnsafeSteps,
+} from './replication.ts'
 import { explainCutOffClient, explainDelay, explainToleratedMessage, type MessageReasons } from './requests.ts'
 
 /** The results of protocols in which a leader replicates requests, and a quorum can replace the leader. */
@@ -26,6 +33,7 @@ export interface LeaderAlgorithm<S> extends MessageReasons {
   readonly timeoutNotes: readonly string[]
   /** How many servers must time out to replace the leader. Default: 1. */
   readonly timeoutsNeeded?: number
+  readonly unsafeSteps?: UnsafeSteps
   isLeader(server: NodeState<S>): boolean
   getEpoch(server: NodeState<S>): number
   /** The quorum that makes `server` the leader. */
@@ -46,25 +54,38 @@ export function explainWithLeader<S>(
   algorithm: LeaderAlgorithm<S>,
 ): string | Partial<Result> | null | undefined {
   switch (result.kind) {
+    case 'lost-write':
+    case 'violation':
+      return explainUnsafeStep(result, algorithm.unsafeSteps ?? {}, context)
+
     case 'failover':
       return explainFailover(result, context, algorithm)
 
     case 'blocked':
     case 'rejected':
-      return explainCutOffClient(result, context) ?? explainUnavailable(result, context, algorithm)
+      return (
+        explainCutOffClient(result, context) ??
+        explainUnavailable(result, context, algorithm) ??
+        explainWrongServer(result, context, algorithm)
+      )
 
     case 'different-result':
-      // A message that one follower lacks is not why a request returns another value.
-      return result.fact
+      return explainOtherValue(result, context)
 
     case 'delayed':
-      return explainDelay(result, context)
+      return explainSlowerQuorum(result, context, algorithm) ?? explainDelay(result, context)
 
     case 'tolerated':
       return explainTolerated(result, context, algorithm)
 
     case 'recovered':
       return explainRecovered(result, context, algorithm)
+
+    case 'unchanged':
+    case 'same-outcome':
+      return isClockFault(context)
+        ? undefined
+        : (explainIdleMessage(result, algorithm, context) ?? explainLeadership(result, context, algorithm))
 
     default:
       return undefined
@@ -73,7 +94,7 @@ export function explainWithLeader<S>(
 
 /** Returns `rule` with the `guarantee` that follows from it, which holds only if all safety rules are on. */
 export const withGuarantee = (rule: string, guarantee: string, rules: Readonly<Record<string, boolean>>): string =>
-  Object.values(rules).every(Boolean) ? `${rule} ${guarantee}` : rule
+  Object.values(rules).every(Boolean) ? `${rule} ${guarantee}` : `${rule} but does no harm in this run`
 
 /** Returns the leaders, including those that are down, newest first. */
 function getLeaders<S>(at: Micros, { run }: Context<S>, algorithm: LeaderAlgorithm<S>): readonly NodeState<S>[] {
@@ -174,6 +195,104 @@ function explainUnavailable<S>(result: ComparedResult, context: Context<S>, algo
   return `${fact}, because only the ${words.leader}, ${names(lasting.id)}, accepts requests, and ${client} is cut off from it`
 }
 
+/** Explains a request that has not reached a leader, although there is one or can be one. */
+function explainWrongServer<S>(result: ComparedResult, context: Context<S>, algorithm: LeaderAlgorithm<S>) {
+  const { kind, fact, at } = result
+  const { run, names } = context
+  const { leader } = algorithm.words
+  const isLeader = (id: NodeId, time: Micros) => getLeaders(time, context, algorithm).some((server) => server.id === id)
+  if (kind === 'blocked')
+    return explainLostRequest(result, (id, time) => (isLeader(id, time) ? `the ${leader}` : undefined), context)
+
+  const response = run.events.find(
+    (event) => event.kind === 'deliver' && event.at === at && event.node === result.request?.client,
+  )
+  if (response?.kind !== 'deliver') return undefined
+
+  const server = response.messageId.from
+  const sentAt = run.events.find(({ id }) => id === response.send)?.at ?? at
+  if (isLeader(server, sentAt)) return undefined
+  return `${fact}, because only the ${leader} accepts requests, and ${names(server)} was not the ${leader} when the request arrived`
+}
+
+/** Names the write that makes a read differ. A message that one follower lacks is not the reason. */
+export function explainOtherValue({ fact, at, request }: ComparedResult, context: Context): string {
+  const { run, names, formatRequest } = context
+  const server = request?.responder ?? request?.op.to
+  if (request?.op.op !== 'read' || server === undefined) return fact
+
+  const values = [request.value, findUsualRequest(request, context)?.value]
+  const write = run
+    .worldAt(at)
+    .operations.findLast(({ op }) => op.op === 'write' && op.key === request.op.key && values.includes(op.value))
+  if (!write) return fact
+
+  const verb = write.op.value === request.value ? 'applied' : 'not applied'
+  return `${fact}, because ${names(server)} had ${verb} ${names(write.client)}’s ${formatRequest(write)} when it served the read`
+}
+
+/** Explains a request that is late without a retry, because a message between the servers did not arrive. */
+function explainSlowerQuorum<S>(result: ComparedResult, context: Context<S>, algorithm: LeaderAlgorithm<S>) {
+  const { fact, at, undelivered } = result
+  const { words } = algorithm
+  const [leader] = getRunningLeaders(at, context, algorithm)
+  const hasRetried = getNotesOfRequest(result, context, 'clientAsksAgain', 'retries').length > 0
+  if (!leader || hasRetried || context.action.do === 'slowLink') return undefined
+
+  const { voters, need } = getCommitQuorum(leader, algorithm)
+  const lost = undelivered.find(({ from, to }) => voters.includes(from) && voters.includes(to))
+  if (!lost || need === 1) return undefined
+  return `${fact}, because the ${words.leader} must wait for ${words.quorum}, and ${describeLossCause(lost, context)}`
+}
+
+/** Explains an action that no request shows, by whether a leader can still commit. */
+function explainLeadership<S>(
+  result: ComparedResult,
+  context: Context<S>,
+  algorithm: LeaderAlgorithm<S>,
+): Partial<Result> | undefined {
+  const { run, from, second, isRepair, names } = context
+  const { words } = algorithm
+
+  // The network shows the answer, so it does not wait for a late timeout.
+  const at = Math.min(result.at, from + 2 * second)
+  const world = run.worldAt(at)
+  const shown = { at, detail: result.note && result.at === at ? result.fact : '' }
+
+  const running = getRunningServers(at, context)
+  const target = getTarget(context)
+  const isOfTarget = (server: NodeState<S>) =>
+    target === undefined || algorithm.getQuorum(server).voters.includes(target)
+  const leader = getRunningLeaders(at, context, algorithm).find(isOfTarget)
+  const server =
+    leader ??
+    running.find(
+      (other) => isOfTarget(other) && !describeMissingQuorum(algorithm.getQuorum(other), '', world, context),
+    ) ??
+    running.find(isOfTarget)
+  if (!server) return undefined
+
+  const quorum = leader ? getCommitQuorum(leader, algorithm) : algorithm.getQuorum(server)
+  const purpose = leader ? 'to commit anything' : words.election
+  const missing = describeMissingQuorum(quorum, purpose, world, context)
+  if (missing) {
+    const wasMissing = describeMissingQuorum(quorum, purpose, run.worldAt(from - 1), context)
+    if (!wasMissing) return { ...shown, kind: 'blocked', text: missing, nodes: [server.id] }
+    return { ...shown, kind: 'unchanged', text: `${missing}. It already reached too few before` }
+  }
+
+  const { voters, need, noun = 'servers' } = quorum
+  const count = `${getReachableNodes(world, server.id, voters).length} of ${voters.length} ${noun}`
+  if (!leader)
+    return { ...shown, kind: 'same-outcome', text: `${count} can communicate, which is enough ${words.election}` }
+
+  const title = algorithm.servesClients?.(leader) === false ? 'leader' : words.leader
+  const reach = `the ${title}, ${names(leader.id)}, is connected to ${count}, counting itself`
+  return isRepair
+    ? { ...shown, kind: 'recovered', text: `${reach}. ${capitalize(algorithm.describeCatchUp(leader, at))}` }
+    : { ...shown, kind: 'tolerated', text: `${reach}, and needs ${need} to commit` }
+}
+
 /** Returns the node of the latest action, or the receiving end of its link. */
 function getFaultTarget({ action }: Context): NodeId | undefined {
   if ('node' in action) return action.node
@@ -181,8 +300,8 @@ function getFaultTarget({ action }: Context): NodeId | undefined {
 }
 
 function explainTolerated<S>(result: ComparedResult, context: Context<S>, algorithm: LeaderAlgorithm<S>) {
-  const { fact, at } = result
-  const { run, names } = context
+  const { fact, at, request } = result
+  const { run, from, names } = context
   const { words } = algorithm
 
   if (isClockFault(context)) return undefined
@@ -200,7 +319,16 @@ function explainTolerated<S>(result: ComparedResult, context: Context<S>, algori
   if (remaining !== undefined) return `${remaining}, so ${fact}`
 
   const [quorum] = quorums
-  if (!quorum || quorum.need === quorum.voters.length) return undefined
+  const wasInFlight = request !== undefined && request.calledAt <= from
+  if (!quorum) {
+    const [former] = getLeaders(from - 1, context, algorithm)
+    if (!former || !wasInFlight) return undefined
+    return `${fact}, but only because the ${words.leader}, ${names(former.id)}, had already sent its messages. The next request needs a new ${words.leader}`
+  }
+
+  const missing = wasInFlight && describeMissingQuorum(quorum, 'for the next request', world, context)
+  if (missing) return `${fact}, but only because it got through in time. ${missing}`
+  if (quorum.need === quorum.voters.length) return undefined
 
   const { node, need, voters, noun = 'servers' } = quorum
   return `${fact}, because the ${words.leader}, ${names(node)}, needs responses from only ${need} of ${voters.length} ${noun}`
@@ -230,10 +358,11 @@ function explainRecovered<S>(
   // A request does not wait for a server that is catching up.
   const catchUp = capitalize(algorithm.describeCatchUp(leader, at))
   const serving = request && action.do === 'heal' && findAvailableLeader(request.client, at, context, algorithm)
-  if (!serving) return `${fact}. ${catchUp}`
+  if (!request || !serving) return `${fact}. ${catchUp}`
 
-  const text = `${fact}, because the ${words.leader}, ${names(serving.id)}, reaches ${words.quorum}`
-  return { text, detail: `${catchUp}. ${detail}`.trim() }
+  const anyway = findUsualRequest(request, context)?.outcome === 'ok' ? ', as it would without this repair' : ''
+  const text = `${fact}${anyway}, because the ${words.leader}, ${names(serving.id)}, reaches ${words.quorum}`
+  return { text, detail: `${catchUp}. ${detail}`.trim(), ...(anyway && { kind: 'same-outcome' as const }) }
 }
 
 /** Returns a leader that the client reaches, and that reaches enough servers to commit a request. */

@@ -4,6 +4,8 @@ import {
   describeUnreachable,
   explainCutOffClient,
   explainDelay,
+  explainIdle,
+  explainOtherValue,
   explainToleratedMessage,
   findNoteBeforeResult,
   getNewNotes,
@@ -43,13 +45,15 @@ export const results: ResultRules<unknown, Config> = {
       case 'rejected':
         return explainEarlyRequest(result, context) ?? explainUnavailable(result, context)
       case 'different-result':
-        return result.fact
+        return explainOtherValue(result, context)
       case 'delayed':
         return explainShrink(result, context) ?? explainDelay(result, context)
       case 'tolerated':
         return isClockFault(context) ? undefined : (explainShrink(result, context) ?? explainTolerated(result, context))
       case 'recovered':
         return explainRecovered(result, context)
+      case 'unchanged':
+        return explainIdle(result, getMessageReasons(context), 'a write needs only the primary and its ISR', context)
       default:
         return undefined
     }
@@ -83,9 +87,9 @@ function findOffline(context: Context): readonly Result[] {
     getMetadataAt(time, context)?.primary === null && getPrimaryBrokers(time, context).length === 0
   if (!isOffline(at) || !isOffline(run.to) || !context.config.rules['no-unclean-election']) return []
 
-  const last = names(...(getMetadataAt(at, context)?.isr ?? []))
-  const text = `there is no primary. ${last} was the last in-sync replica, and without unclean election no other server can take over`
-  return [{ kind: 'blocked', at, text }]
+  const nodes = getMetadataAt(at, context)?.isr ?? []
+  const text = `there is no primary. ${names(...nodes)} was the last in-sync replica, and without unclean election no other server can take over`
+  return [{ kind: 'blocked', at, text, nodes }]
 }
 
 function describeSmallIsr({ context: { metadata, members } }: Broker, { config, names }: Context) {
@@ -100,13 +104,22 @@ function findUnderMinimum(context: Context): readonly Result[] {
   const [primary] = getPrimaryBrokers(run.to, context)
   const reason = primary && describeSmallIsr(primary, context)
   const change = run.notes('isrChanged').at(-1)
-  if (!reason || !change || getMetadataAt(run.to, context)?.version !== primary.context.metadata.version) return []
+  if (!primary || !reason || !change || getMetadataAt(run.to, context)?.version !== primary.context.metadata.version)
+    return []
 
   const detail =
     config.acks === 'all'
       ? 'New writes are rejected. A write that is stored but not committed gets no OK'
       : 'With acks=1, writes still get an OK, but no client can read them'
-  return [{ kind: 'blocked', at: change.at, text: `no new write can be committed, because ${reason}`, detail }]
+  return [
+    {
+      kind: 'blocked',
+      at: change.at,
+      text: `no new write can be committed, because ${reason}`,
+      detail,
+      nodes: [primary.id],
+    },
+  ]
 }
 
 /** Finds a running broker whose session expires, although it is the primary or can still replicate from it. */
@@ -131,7 +144,7 @@ function findDeclaredDead(context: Context): readonly Result[] {
     const detail = isUnaware
       ? `${names(primary.id)} has not learned of that, and still acts as the primary`
       : 'A server whose session expires leaves the ISR, unless it is the last member'
-    return [{ kind: 'declared-dead', at, text, detail }]
+    return [{ kind: 'declared-dead', at, text, detail, nodes: [peer] }]
   }
   return []
 }
@@ -309,21 +322,23 @@ function explainShrink({ fact, request, at }: ComparedResult, context: Context):
   }
 }
 
+const getMessageReasons = ({ run }: Context) => ({
+  lost: {
+    ship: 'the next heartbeat shows the primary which entries the backup lacks, and it resends them',
+    shipAck: 'the backup acknowledges its whole log again in its next reply',
+    heartbeat: 'a backup never starts an election. Only the controller replaces a primary',
+    brokerHeartbeat: run.notes('brokerFenced').length === 0 ? 'no session expires because of it' : undefined,
+    alterIsr: 'the primary repeats its request until it gets new metadata',
+    isrUpdate: 'the controller resends the metadata when a heartbeat shows an old version',
+  },
+  duplicated: 'log entries have fixed positions and metadata has a version, so a copy changes nothing',
+})
+
 function explainTolerated(result: ComparedResult, context: Context) {
   const { fact, request, at } = result
-  const { config, run, names } = context
+  const { config, names } = context
 
-  const aboutMessage = explainToleratedMessage(result, context, {
-    lost: {
-      ship: 'the next heartbeat shows the primary which entries the backup lacks, and it resends them',
-      shipAck: 'the backup acknowledges its whole log again in its next reply',
-      heartbeat: 'a backup never starts an election. Only the controller replaces a primary',
-      brokerHeartbeat: run.notes('brokerFenced').length === 0 ? 'no session expires because of it' : undefined,
-      alterIsr: 'the primary repeats its request until it gets new metadata',
-      isrUpdate: 'the controller resends the metadata when a heartbeat shows an old version',
-    },
-    duplicated: 'log entries have fixed positions and metadata has a version, so a copy changes nothing',
-  })
+  const aboutMessage = explainToleratedMessage(result, context, getMessageReasons(context))
   const [primary, rival] = getPrimaryBrokers(at, context)
   if (aboutMessage || !primary || rival || request?.op.op !== 'write') return aboutMessage
 

@@ -13,6 +13,7 @@ import {
   type ComparedResult,
   type LeaderAlgorithm,
   type Micros,
+  type NodeId,
   type NodeState,
   type Quorum,
   type Result,
@@ -55,6 +56,9 @@ function explainOwn(result: ComparedResult, context: Context) {
       return explainFallback(result, context)
     case 'tolerated':
       return isClockFault(context) ? undefined : (explainLateStepDown(context) ?? explainTolerated(result, context))
+    case 'unchanged':
+    case 'same-outcome':
+      return explainLateStepDown(context) ?? explainWaitForOperator(result, context)
     default:
       return undefined
   }
@@ -118,7 +122,7 @@ function describePrimaryBackup(context: Context): LeaderAlgorithm<State> {
     getQuorum: ({ id, context: { voters } }) => ({
       node: id,
       voters,
-      need: majorityOf(voters.length),
+      need: config.rules['majority-to-promote'] ? majorityOf(voters.length) : 1,
       noun: config.nonVoting ? 'voting servers' : 'servers',
     }),
     servesClients: (server) => isPrimary(server) || canBeElected(server, config),
@@ -188,8 +192,18 @@ function findConflictingWrites(context: Context): readonly Result[] {
   const at = Math.max(from, first.returnedAt ?? from, second.returnedAt ?? from)
   const [left, right] = [first, second].map((write) => `${names(write.client)}’s ${formatRequest(write)}`)
   const text = `${names(older.id, newer.id)} are both primary. ${names(older.id)} acknowledged ${left}, and ${names(newer.id)} acknowledged ${right}`
-  const detail = `${names(older.id)} has not seen the newer term, and replies without waiting for a majority. Only one of the two writes can survive`
-  return [{ kind: 'split-brain', at, text, detail }]
+  const detail = `${names(older.id)} has not seen the newer term, and ${describeEarlyReply(older.id, first.returnedAt ?? at, context)}. Only one of the two writes can survive`
+  return [{ kind: 'split-brain', at, text, detail, nodes: [older.id, newer.id] }]
+}
+
+/** Returns why a primary has acknowledged a write at `at` that a failover can lose. */
+function describeEarlyReply(primary: NodeId, at: Micros, { config, history }: Context): string {
+  if (config.ack === 'async') return 'replied without waiting for a backup'
+
+  const mode = history.notes('fellBack', 'waitsAgain').findLast((note) => note.node === primary && note.at <= at)
+  return mode?.note === 'fellBack'
+    ? 'fell back to asynchronous replication when no backup answered in time'
+    : 'waited for only one backup'
 }
 
 function explainLostWrite({ fact, request, at }: ComparedResult, context: Context): string | undefined {
@@ -201,7 +215,7 @@ function explainLostWrite({ fact, request, at }: ComparedResult, context: Contex
   if (!request || !primary || writer === undefined || writer === primary.id || !isEarly) return undefined
   if (hasWrite(primary, request.op.id)) return undefined
 
-  const reply = `${names(writer)} replied without waiting for ${config.ack === 'async' ? 'a backup' : 'a majority'}`
+  const reply = `${names(writer)} ${describeEarlyReply(writer, request.returnedAt ?? at, context)}`
   const hasRolledBack = getNotesUntil(at, context, 'rolledBack').some(({ node }) => node === writer)
   return hasRolledBack
     ? `${fact}. ${reply}, and has now rolled back its log to match the new primary, ${names(primary.id)}`
@@ -211,6 +225,13 @@ function explainLostWrite({ fact, request, at }: ComparedResult, context: Contex
 function explainManualFailover({ fact, at }: ComparedResult, context: Context): string | undefined {
   if (context.config.failover !== 'manual' || getPrimaries(at, context).length > 0) return undefined
   return `${fact}, because no primary is running, and with manual failover only an operator can promote a backup`
+}
+
+function explainWaitForOperator({ at }: ComparedResult, context: Context): Partial<Result> | undefined {
+  if (context.config.failover !== 'manual' || getPrimaries(at, context).length > 0) return undefined
+
+  const text = 'no primary is running, and with manual failover only an operator can promote a backup'
+  return { kind: getPrimaries(context.from - 1, context).length > 0 ? 'blocked' : 'unchanged', text }
 }
 
 /** Explains a request whose client reaches only servers that start no election. */
@@ -264,12 +285,13 @@ function explainMissingCopy({ kind, request, at: blockedAt }: ComparedResult, co
 
 /** A request right after the fault can still succeed, although the primary is about to step down for good. */
 function explainLateStepDown(context: Context): Partial<Result> | undefined {
-  const { run, names } = context
+  const { run, baseline, names } = context
   const last = run.notes('steppedDown', 'elected', 'tookOver').at(-1)
+  if (getPrimaries(run.to, { ...context, run: baseline }).length === 0) return undefined
   if (last?.note !== 'steppedDown' || getPrimaries(run.to, context).length > 0) return undefined
 
   const text = `${names(last.node)} stepped down, because it did not hear from a majority of the voters. No server accepts writes`
-  return { kind: 'blocked', at: last.at, text, detail: '' }
+  return { kind: 'blocked', at: last.at, text, detail: '', nodes: [last.node] }
 }
 
 function explainFallback(result: ComparedResult, context: Context): string | undefined {

@@ -6,9 +6,13 @@ import {
   describeWipe,
   explainCutOffClient,
   explainDelay,
+  explainIdle,
+  explainLostRequest,
+  explainOtherValue,
   explainToleratedMessage,
   formatSlowLink,
   getDriftPpm,
+  getNewNotes,
   getNotesUntil,
   getReachableServers,
   getRunningServers,
@@ -49,13 +53,15 @@ export const results: ResultRules<unknown, Config> = {
       case 'rejected':
         return explainCutOffClient(result, context) ?? explainUnavailable(result, context)
       case 'different-result':
-        return result.fact
+        return explainOtherValue(result, context)
       case 'delayed':
         return explainDelay(result, context)
       case 'tolerated':
         return explainTolerated(result, context)
       case 'recovered':
         return explainRecovered(result, context)
+      case 'unchanged':
+        return explainIdle(result, MESSAGE_REASONS, 'a primary needs only its lease, and no backup', context)
       default:
         return undefined
     }
@@ -141,27 +147,36 @@ function findOutage(context: Context): Result | undefined {
   if (mayStillFailOver) return undefined
 
   const detail = reason ?? 'no backup succeeds in getting the lease'
-  if (!demotion) return { kind: 'blocked', at, text: `no server accepts writes, because ${detail}` }
-  return { kind: 'blocked', at, text: `${describeDemotion(demotion, context)}. No server accepts writes`, detail }
+  const nodes = [getStore(context)]
+  if (!demotion) return { kind: 'blocked', at, nodes, text: `no server accepts writes, because ${detail}` }
+  return {
+    kind: 'blocked',
+    at,
+    nodes,
+    text: `${describeDemotion(demotion, context)}. No server accepts writes`,
+    detail,
+  }
 }
 
 /** Finds a demotion after which the same server becomes primary again. */
 function findInterruption(context: Context): Result | undefined {
   const [demotion, next] = context.run.notes(...DEMOTIONS, 'leaseAcquired')
   if (context.isRepair || next?.note !== 'leaseAcquired' || demotion?.node !== next.node) return undefined
-  if (!DEMOTIONS.includes(demotion.note)) return undefined
+  if (!getNewNotes(context, ...DEMOTIONS).some(({ id }) => id === demotion.id)) return undefined
 
   const duration = context.formatDuration(next.at - demotion.at)
   return {
     kind: 'delayed',
     at: next.at,
+    nodes: [next.node],
     text: `${describeDemotion(demotion, context)}. It became primary again after ${duration}`,
   }
 }
 
 // Reasons for the results of the general comparison
 
-function explainUnavailable({ fact, request, at }: ComparedResult, context: Context) {
+function explainUnavailable(result: ComparedResult, context: Context) {
+  const { fact, request, at } = result
   const { run, names } = context
   const outage = findOutage(context)
   if (outage && outage.at <= (request?.returnedAt ?? at)) return null
@@ -170,7 +185,8 @@ function explainUnavailable({ fact, request, at }: ComparedResult, context: Cont
   if (!primary) return `${fact}, because no primary was running, and a backup must first get the lease`
 
   const isLasting = getPrimaries(run.to, context)[0]?.id === primary.id
-  if (!request || !isLasting || getReachableServers(request.client, at, context).includes(primary.id)) return undefined
+  if (!request || !isLasting || getReachableServers(request.client, at, context).includes(primary.id))
+    return explainLostRequest(result, (id) => (id === primary.id ? 'the primary' : undefined), context)
   return `${fact}, because only the primary, ${names(primary.id)}, accepts requests, and ${names(request.client)} is cut off from it`
 }
 

@@ -5,6 +5,9 @@ import {
   describeUnreachable,
   explainCutOffClient,
   explainDelay,
+  explainIdle,
+  explainLostRequest,
+  explainOtherValue,
   explainToleratedMessage,
   findNoteBeforeResult,
   getNotesUntil,
@@ -44,16 +47,24 @@ export const results: ResultRules<unknown, Config> = {
         return (
           explainCutOffClient(result, context) ??
           explainMinReplicas(result, context) ??
-          explainNoPrimary(result, context)
+          explainNoPrimary(result, context) ??
+          explainLostRequest(result, () => undefined, context)
         )
       case 'different-result':
-        return result.fact
+        return explainOtherValue(result, context)
       case 'delayed':
         return explainDelay(result, context)
       case 'tolerated':
         return isClockFault(context) ? undefined : explainTolerated(result, context)
       case 'recovered':
         return explainRecovered(result, context)
+      case 'unchanged':
+        return explainIdle(
+          result,
+          MESSAGE_REASONS,
+          describeMissingVotes(result.at, context) ?? 'enough monitors can still communicate for a failover',
+          context,
+        )
       default:
         return undefined
     }
@@ -107,9 +118,10 @@ function findSplitBrainAfterHeal(context: Context): readonly Result[] {
   const monitor = names(String(demotion.values['monitor']))
   const during = `${rivals} are still both primary, because healing the network demotes no server`
   const after = `${rivals} were both primary for another ${formatDuration(demotion.at - from)}, until ${monitor} demoted ${names(older.id)}`
+  const nodes = [older.id, newer.id]
   return [
-    { kind: 'split-brain', at: from, text: during, detail: describeDemotionDelay(older.id, context) },
-    { kind: 'split-brain', at: demotion.at, text: after },
+    { kind: 'split-brain', at: from, nodes, text: during, detail: describeDemotionDelay(older.id, context) },
+    { kind: 'split-brain', at: demotion.at, nodes, text: after },
   ]
 }
 
@@ -225,7 +237,15 @@ function explainTolerated(result: ComparedResult, context: Context): Partial<Res
 }
 
 function explainRecovered({ fact, at }: ComparedResult, context: Context): string {
+  const { names } = context
   const resync = getNotesUntil(at, context, 'resynced', 'resyncDiscarded').at(-1)
-  if (!resync) return fact
-  return `${fact}. ${context.names(resync.node)} loaded a full copy from ${context.names(String(resync.values['primary']))}`
+  if (resync) return `${fact}. ${names(resync.node)} loaded a full copy from ${names(String(resync.values['primary']))}`
+
+  const [primary, rival] = getPrimaries(at, context)
+  if (!primary || rival) return fact
+
+  const hasFailedOver = getPastNotes(at, context, 'monitorPromoted').length > 0
+  return hasFailedOver
+    ? `${fact}. After the failover, ${names(primary.id)} is the only primary`
+    : `${fact}. The monitors have promoted no replica, so ${names(primary.id)} is still the primary`
 }
