@@ -3,8 +3,10 @@ import type { Micros } from '#core/engine/protocol.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { getPlacedFault } from '#runtime/player/session.ts'
+import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
 import { findEventAtPoint, getTimeX } from '#view-model/scene/spacetime/coordinates.ts'
 import { getPreviewDiagram, hasPreview } from '#view-model/scene/spacetime/diagram-model.ts'
+import { findEvidence, fitEvidence, revealEvidence } from '#view-model/scene/spacetime/evidence.ts'
 import {
   DEFAULT_EXTENT,
   getFollowedLeft,
@@ -16,8 +18,10 @@ import {
 } from '#view-model/scene/spacetime/figure-layout.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
+import { findConflicts } from '#ui/stage/draw/annotations/violation-line.ts'
 import { useIsLargeTextMode, useMinFontPx } from '#ui/state/selectors/layout.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { useDragStore } from '../drag/store.ts'
 import { useElementSize } from '../pane/useAxisZoom.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
@@ -52,6 +56,24 @@ function useRoomForFaults(opening: DiagramExtent, plan: RunPlan): DiagramExtent 
   )
 }
 
+/** Returns the events that show the latest violation, unless that precedes the fault that the user has placed. */
+function useEvidence({ player, model, modelStep }: ChartProps) {
+  const { ids, at } = usePlayerSelector(() => {
+    const [latest] = isOutcomeHidden(player) ? [] : findConflicts(player.run(), player.getState().moment)
+    const isOfPlacedFault = latest && latest.at >= (getPlacedFault(player.session())?.at ?? 0)
+    return isOfPlacedFault ? latest : { ids: [], at: 0 }
+  })
+  // oxlint-disable-next-line react-hooks/exhaustive-deps -- the model adds events as it advances
+  return useMemo(() => findEvidence(model, ids, at), [model, modelStep, ids.join(), at])
+}
+
+/** Nothing may move under the pointer, so a new extent waits for the end of a drag. */
+function useSteadyExtent(wanted: DiagramExtent, isDragging: boolean): DiagramExtent {
+  const [extent, setExtent] = useState(wanted)
+  if (!isDragging && (wanted.columns !== extent.columns || wanted.span !== extent.span)) setExtent(wanted)
+  return extent
+}
+
 /** The space-time diagram as a figure, in columns or in real time. It fits the run, and scrolls to its latest events. */
 export function FigureChart(props: FigureChartProps) {
   const { player, model, isCausal, hidesRoutine, cutStatus, onSelect, onHover } = props
@@ -63,9 +85,13 @@ export function FigureChart(props: FigureChartProps) {
   // On a slide, even larger text would leave no room for labels between the lanes.
   const scale = useIsLargeTextMode() && !minFontPx ? LARGE_TEXT_SCALE : 1
   const [opening] = useState(() => (stage?.diagram ? measureDiagram(getPreviewDiagram(timeline)) : DEFAULT_EXTENT))
-  const extent = useRoomForFaults(opening, plan)
+  const isDragging = useDragStore(({ drag }) => drag !== undefined)
+  const evidence = useEvidence(props)
+  const layOut = (size: DiagramExtent) =>
+    layOutDiagram(model, size, { width, height, scale, minFontPx, isCausal, hidesRoutine })
+  const extent = useSteadyExtent(fitEvidence(evidence, useRoomForFaults(opening, plan), layOut), isDragging)
   const layout = useMemo(
-    () => layOutDiagram(model, extent, { width, height, scale, minFontPx, isCausal, hidesRoutine }),
+    () => layOut(extent),
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the model adds lanes as it advances
     [model, model.lanes, extent, width, height, scale, minFontPx, isCausal, hidesRoutine],
   )
@@ -77,7 +103,6 @@ export function FigureChart(props: FigureChartProps) {
   const [followedLeft, setFollowedLeft] = useState(0)
   const [scrollLeft, setScrollLeft] = useState(0)
   const hasTool = useUiStore(({ tool }) => tool !== null)
-  const isDragging = useDragStore(({ drag }) => drag !== undefined)
   const placed = getPlacedFault(player.session())
   usePlayheadEffect(() =>
     setFollowedLeft(width > 0 ? getFollowedLeft(model, layout.coords, player.getState().at, hasTool) : 0),
@@ -86,11 +111,12 @@ export function FigureChart(props: FigureChartProps) {
     // Nothing may move under the pointer.
     if (isDragging) return
     const faultX = placed && getTimeX(layout.coords, placed.at)
-    const left = faultX === undefined ? followedLeft : keepInView(faultX, scrollLeft, followedLeft, layout.coords)
+    const nearFault = faultX === undefined ? undefined : keepInView(faultX, scrollLeft, followedLeft, layout.coords)
+    const left = nearFault === undefined ? followedLeft : revealEvidence(evidence, nearFault, followedLeft, layout)
     pane.current?.scrollTo({ left, behavior: 'instant' })
     setScrollLeft(left)
   })
-  useLayoutEffect(scroll, [scroll, followedLeft, placed, isDragging])
+  useLayoutEffect(scroll, [scroll, followedLeft, placed, isDragging, evidence.at(-1)?.id])
   const coords = useMemo(() => scrollDiagram(layout.coords, scrollLeft), [layout, scrollLeft])
   const reveal = useStableCallback((at: Micros) => {
     const x = getTimeX(coords, at)

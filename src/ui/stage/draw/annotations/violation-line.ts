@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
 import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { getRectCenter, type OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
@@ -37,41 +37,46 @@ type ConflictPath = readonly NodeId[]
  * about something else.
  */
 export function findViolationNodePath(run: Run, moment: RunMoment): ConflictPath | undefined {
+  const latest = findConflicts(run, moment).find(({ ids, isOver }) => ids.length > 1 && !isOver)
+  return latest?.isCycle ? [...latest.ids, ...latest.ids.slice(0, 1)] : latest?.ids.slice(0, 2)
+}
+
+interface Conflict {
+  readonly at: Micros
+  readonly ids: readonly NodeId[]
+  readonly isCycle?: boolean
+  readonly isOver?: boolean
+}
+
+/** Returns the violations up to `moment` that a figure may show, with their nodes. The latest comes first. */
+export function findConflicts(run: Run, moment: RunMoment): readonly Conflict[] {
   const { plan, timeline } = run
-  if (!shouldDrawViolationLine(plan)) return undefined
+  if (!shouldDrawViolationLine(plan)) return []
   const hasCaptions = isUneditedRun(plan) && getCaptionCues(plan).length > 0
-  if (hasCaptions && !captionCueAt(plan, moment.at)?.isBroken) return undefined
+  if (hasCaptions && !captionCueAt(plan, moment.at)?.isBroken) return []
   const { operations, nodes } = timeline.worldAt(moment)
   const clientOf = (op: string) => operations.find((record) => record.op.id === op)?.client
-  const conflicts: {
-    readonly at: number
-    readonly nodeIds: readonly (NodeId | undefined)[]
-    readonly isCycle?: boolean
-  }[] = []
+  const present = new Set(nodes.map(({ state }) => state.id))
+  const keepPresent = (ids: readonly (NodeId | undefined)[]) =>
+    [...new Set(ids)].flatMap((id) => (id !== undefined && present.has(id) ? id : []))
+
+  const conflicts: Conflict[] = []
   for (const [op, { lostAt, lostBy }] of run.writeStatusesAt(moment)) {
-    if (lostAt !== undefined && lostBy) conflicts.push({ at: lostAt, nodeIds: [clientOf(op), lostBy.node] })
+    if (lostAt !== undefined && lostBy) conflicts.push({ at: lostAt, ids: keepPresent([clientOf(op), lostBy.node]) })
   }
   for (const verdict of verdictsAt(run, moment)) {
     const { check, holds, at = 0, until, again, evidence } = verdict
-    if (holds !== false || at >= plan.endsAt || until !== undefined) continue
+    if (holds !== false || at >= plan.endsAt) continue
     if (isForComparison(verdict, plan) && !hasCaptions && !evidence.isCycle) continue
     // Nodes that are stuck without a cycle are not in conflict with each other.
     const isLiveness = plan.protocol.invariants.some(({ id, findWaiting }) => id === check && findWaiting)
     if (isLiveness && evidence.trace === undefined && !evidence.isCycle) continue
     const first = [...(evidence.nodes ?? []), ...(evidence.operations ?? []).map(clientOf)]
-    conflicts.push(
-      again ? { at: again.at, nodeIds: again.nodes } : { at, nodeIds: first, isCycle: evidence.isCycle === true },
-    )
+    const ids = keepPresent(again?.nodes ?? first)
+    const isCycle = !again && evidence.isCycle === true
+    conflicts.push({ at: again?.at ?? at, ids, isCycle, isOver: until !== undefined })
   }
-  const present = new Set(nodes.map(({ state }) => state.id))
-  const latest = conflicts
-    .toSorted((a, b) => b.at - a.at)
-    .map(({ nodeIds, isCycle }) => ({
-      isCycle,
-      ids: [...new Set(nodeIds)].flatMap((id) => (id !== undefined && present.has(id) ? id : [])),
-    }))
-    .find(({ ids }) => ids.length > 1)
-  return latest?.isCycle ? [...latest.ids, ...latest.ids.slice(0, 1)] : latest?.ids.slice(0, 2)
+  return conflicts.toSorted((a, b) => b.at - a.at)
 }
 
 /** Returns what stays undimmed in a violation: its two nodes and, if one is a client, every server's data. */
