@@ -385,6 +385,15 @@ export interface Invariant<State, S = unknown> extends SettingDependent, Pick<Ru
   whyNotGuaranteed?(this: void, config: Config, setup: RunSetup): Disclaimer
   /** Returns the exceptions that “holds” relies on, as the end of “The guarantee held …”, or undefined if none was used. */
   describeExceptions?(state: State): string | undefined
+  /**
+   * Returns the latest exception that has lasted too long by the time `now`, which makes it a violation from `at` on.
+   * `idleSince` is set if the run is idle, so that nothing can end an exception any more.
+   */
+  findOverdue?(
+    state: State,
+    now: Micros,
+    idleSince: Micros | undefined,
+  ): (InvariantViolation & { readonly at: Micros; readonly until?: Micros }) | undefined
   /** Returns why nothing so far could have violated the invariant, or undefined if something could have. */
   whyVacuous?(state: State): string | undefined
 }

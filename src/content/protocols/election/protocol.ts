@@ -88,7 +88,10 @@ interface Rejoin {
 interface Exception {
   readonly decider: NodeId
   readonly fact: string
+  readonly violation: InvariantViolation
   readonly from: Micros
+  /** The restarted node’s announcement must have arrived by this time. */
+  readonly dueAt: Micros
   readonly until?: Micros
 }
 
@@ -139,6 +142,8 @@ function track(cluster: Cluster, before: Node, after: Node): Cluster {
   return { nodes, hasHadElection }
 }
 
+const getRoundTrip = (config: EngineConfig): Micros => msToMicros((config as unknown as Config).answerTimeoutMs)
+
 function trackRejoin(
   { cluster, rejoin: previous }: SafetyState,
   { type, at }: HandledNodeEvent,
@@ -153,8 +158,7 @@ function trackRejoin(
   if (!rejoin) return undefined
   const highest = findHighestLive(cluster)
   if (getLive(cluster).some(({ elected }) => elected !== highest?.id)) return { ...rejoin, endsAt: Infinity }
-  const roundTrip = msToMicros((config as unknown as Config).answerTimeoutMs)
-  return { id: rejoin.id, endsAt: Math.min(rejoin.endsAt, at + roundTrip) }
+  return { id: rejoin.id, endsAt: Math.min(rejoin.endsAt, at + getRoundTrip(config)) }
 }
 
 const whyVacuous = ({ hasHadElection }: Cluster) => (hasHadElection ? undefined : 'No election has started.')
@@ -186,7 +190,7 @@ const checkEachDecision = (
     const { fact, ...violation } = finding
     const isExcused = rejoin && cluster.nodes.some(({ node, id }) => violation.nodes.includes(node) && id < rejoin.id)
     if (!isExcused) return { state, violation }
-    const exception = { decider: after.id, fact, from: event.at }
+    const exception = { decider: after.id, fact, violation, from: event.at, dueAt: event.at + getRoundTrip(config) }
     return { state: { cluster, rejoin: { ...rejoin, excused: violation.why }, exceptions: [...exceptions, exception] } }
   },
   describeExceptions,
@@ -214,6 +218,15 @@ const hasOneLeader = (algorithm: Algorithm, title: string) =>
     const pair = `${other.node} and ${node}`
     return { why: `${pair} are both the ${title}.`, fact: `${pair} were both the ${title}`, nodes: [other.node, node] }
   })
+
+/** A rejoin excuses two coordinators only until the higher one’s COORDINATOR is overdue, or can no longer arrive. */
+function findLastingRivals({ exceptions }: SafetyState, now: Micros, idleSince = Infinity) {
+  const overdue = exceptions.flatMap(({ violation, dueAt, until }) => {
+    if (until !== undefined) return until > dueAt ? { ...violation, at: dueAt, until } : []
+    return now >= Math.min(dueAt, idleSince) ? { ...violation, at: Math.min(dueAt, idleSince) } : []
+  })
+  return overdue.at(-1)
+}
 
 /** Finds a ring message that is sent past the node whose id it carries. No other node removes that id. */
 function findOrphanedId({ nodes }: Cluster, sender: NodeId, effects: readonly EngineEffect[]) {
@@ -286,6 +299,7 @@ const invariants = [
     id: 'one-coordinator',
     title: 'At most one node is the coordinator, except while a restarted node rejoins',
     ...hasOneLeader('bully', 'coordinator'),
+    findOverdue: findLastingRivals,
   },
   {
     id: 'highest-id-coordinates',

@@ -43,6 +43,11 @@ const toEvidence = ({ nodes, entries, isCycle }: InvariantViolation) => ({
 
 function checkInvariant(invariant: MonitoredInvariant, input: CheckerInput): CheckerFinding {
   const { state, violation, unresolved, until } = input.stateOf(invariant.monitor)
+  const overdue = invariant.findOverdue?.(state, input.at, input.idleSince)
+  if (violation === undefined && overdue) {
+    const { why, at, until: endedAt } = overdue
+    return { holds: false, at, ...(endedAt !== undefined && { until: endedAt }), why, evidence: toEvidence(overdue) }
+  }
   if (violation === undefined) {
     const waiting = invariant.findWaiting?.(state)
     if (waiting) return checkProgress(waiting, input)
@@ -58,11 +63,13 @@ function checkInvariant(invariant: MonitoredInvariant, input: CheckerInput): Che
   }
   const { why, at, trace, byMessage } = violation
   const last = unresolved.includes(violation) ? undefined : unresolved.at(-1)
+  const lasting = until !== undefined && overdue?.until === undefined ? overdue : undefined
+  const again = last ?? lasting
   return {
     holds: false,
     at,
-    ...(until !== undefined && { until }),
-    ...(last && { again: { at: last.at, nodes: last.nodes } }),
+    ...(until !== undefined && !lasting && { until }),
+    ...(again && { again: { at: again.at, nodes: again.nodes } }),
     why: last && invariant.reportsLatest ? `${why} ${last.why}` : why,
     evidence: { ...toEvidence(violation), ...(byMessage && { messages: [trace] }), trace },
   }
