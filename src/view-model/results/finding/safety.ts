@@ -114,11 +114,18 @@ export const findViolations: Finder = (comparison) => {
     const at = findFirstTime(run, (time) => isViolatedAfter(getVerdict(run, check, time), comparison))
     const verdict = getVerdict(run, check, at) ?? last
     const shared = { at, check, verdict, isAnyway }
-    if (SPLIT_BRAIN_CHECKS.includes(check)) return findRivals(shared, until, run)
+    if (SPLIT_BRAIN_CHECKS.includes(check))
+      return findRivals({ ...shared, at: getOnset(shared, comparison) }, until, run)
 
     const kind = getResultKind(verdict, plan.protocol) === 'blocked' ? 'blocked' : 'violation'
     return [{ ...shared, kind, nodes: verdict.evidence.nodes ?? [], fact: { is: 'violation' } }]
   })
+}
+
+/** A split brain can begin between two steps, when an exception of its invariant becomes overdue. */
+function getOnset({ at, verdict }: { readonly at: Micros; readonly verdict: Verdict }, comparison: Comparison): Micros {
+  const start = Math.max(comparison.from, getStart(verdict))
+  return start < at && isViolatedAfter(getVerdict(comparison.run, verdict.check, start), comparison) ? start : at
 }
 
 /** Returns the start of a split brain, and its end if it has one. */
