@@ -230,6 +230,7 @@ export type {
   ResultRules,
   UndeliveredMessage,
 } from '#core/engine/protocol/results.ts'
+export { explainRuleOff, findNewHarm } from '#core/protocol-kit/results/anyway.ts'
 export {
   describeActiveObstacle,
   describeDelay,

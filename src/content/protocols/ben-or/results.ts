@@ -2,6 +2,7 @@ import {
   describeObstacle,
   describeStopped,
   describeUnreachable,
+  explainRuleOff,
   findDecisionResults,
   getReachableNodes,
   type Micros,
@@ -14,6 +15,8 @@ import { getPhaseMessages, getQuorumSize, type Config, type State } from './serv
 type Context = ResultContext<State, Config>
 
 export const results: ResultRules<State, Config> = {
+  question: () => 'Do all correct nodes still decide the same value?',
+
   clocks: () => 'Ben-Or’s algorithm is asynchronous, so it uses no clocks or timeouts',
 
   find(context) {
@@ -30,7 +33,16 @@ export const results: ResultRules<State, Config> = {
     )
   },
 
-  explain: ({ check }) => (check === 'termination' ? null : undefined),
+  explain({ kind, check, fact }, context) {
+    if (check === 'termination') return null
+    return kind === 'violation' ? explainRuleOff(fact, RULE_REASONS, context) : undefined
+  },
+}
+
+const RULE_REASONS = {
+  'majority-to-propose': 'a node may propose without a majority, so one round can have proposals of both values',
+  'f-plus-one-to-decide': 'a node decides on a single proposal, which the others can miss',
+  'adopt-proposed-value': 'a node flips its coin even if it has seen a proposal',
 }
 
 function explainAgreement(at: Micros, { run, config, action }: Context): string {

@@ -1,11 +1,13 @@
 import {
   describeActiveObstacle,
   describeRestart,
+  explainRuleOff,
   explainSlowLink,
   findLongestLasting,
   getField,
   getOtherMembers,
   getRunningServers,
+  isClockFault,
   majorityOf,
   measureLateness,
   plural,
@@ -37,6 +39,9 @@ const DELIVERY_NOTES = [
 export const results: ResultRules<State, Config> = {
   milestones: Object.fromEntries(DELIVERY_NOTES.map((note) => [note, { phrase: 'deliver “{text}”' }])),
 
+  question: ({ config }) =>
+    `Do all correct nodes still deliver every message${config.order === 'none' ? '' : ', and in order'}?`,
+
   clocks: () => 'these broadcast algorithms use no physical clocks or timeouts',
 
   find(context) {
@@ -44,8 +49,8 @@ export const results: ResultRules<State, Config> = {
     const result =
       findBlocked(broadcasts, context) ??
       findHeldBack(context) ??
-      findDelivered(broadcasts, context) ??
-      findUnsent(context)
+      findUnsent(context) ??
+      findDelivered(broadcasts, context)
     return result ? [result] : []
   },
 
@@ -57,11 +62,21 @@ export const results: ResultRules<State, Config> = {
       if (isRelayed) return `${fact}, because a copy is missing and it has to wait for a relayed one`
       return explainSlowLink(result, 'the algorithm waits without a timeout', context)
     }
-    if (check === 'agreement') return explainDisagreement(result, context) ?? null
+    if (kind === 'unchanged') return isClockFault(context) ? undefined : explainUnchanged(context)
+    if (check === 'agreement' || check === 'uniform-agreement') return explainDisagreement(result, context) ?? null
     if (kind !== 'violation' || !isClaimed(check, context.config)) return null
     const restart = describeDowntime(nodes, context)
-    return restart && `${fact}: ${restart}`
+    return restart ? `${fact}: ${restart}` : explainRuleOff(fact, RULE_REASONS, context)
   },
+}
+
+const RULE_REASONS = {
+  'discard-duplicates': 'a node does not check whether it has already delivered a message',
+  'next-from-sender': 'a node does not hold back a message until the sender’s earlier ones arrive',
+  'causes-first': 'a node does not hold back a message until its causes arrive',
+  'tie-break': 'nothing breaks a tie between two messages in the same way on every node',
+  'fifo-links': 'a later timestamp can overtake an earlier message',
+  'head-only': 'a node delivers an agreed message before it heads the queue',
 }
 
 /** Every order is checked in every run, but an algorithm claims only its own. */
@@ -185,11 +200,35 @@ function describeNotReceived(node: Node, { id, origin, text }: Broadcast, at: Mi
   return `${fact}, because ${cause ?? 'its copy was lost'}, and ${limit}`
 }
 
-function findBlocked(broadcasts: readonly Broadcast[], context: Context): Result | undefined {
-  const { run, config } = context
-  const missing = getRunningServers(run.to, context).flatMap((node) =>
+/** Returns the deliveries that the running nodes never make. */
+const getMissing = (broadcasts: readonly Broadcast[], context: Context) =>
+  getRunningServers(context.run.to, context).flatMap((node) =>
     broadcasts.flatMap((broadcast) => (hasDelivered(node, broadcast) ? [] : { id: node.id, broadcast })),
   )
+
+/** Like `getMissing`, but without those that the baseline lacks too. */
+function getNewlyMissing(broadcasts: readonly Broadcast[], context: Context) {
+  const baseline = { ...context, run: context.baseline }
+  const usual = getMissing(getKnownBroadcasts(baseline.run.to, baseline), baseline)
+  return getMissing(broadcasts, context).filter(
+    ({ id, broadcast }) => !usual.some((other) => other.id === id && isSame(other.broadcast, broadcast)),
+  )
+}
+
+function explainUnchanged(context: Context): string | undefined {
+  const { run, names } = context
+  const missing = getMissing(getKnownBroadcasts(run.to, context), context)
+  const [first] = missing
+  if (!first)
+    return run.notes(...DELIVERY_NOTES).length > 0 ? undefined : 'no running node has a message left to deliver'
+
+  const ids = missing.flatMap(({ id, broadcast }) => (isSame(broadcast, first.broadcast) ? id : []))
+  return `a message that ${names(...new Set(ids))} would need to deliver “${first.broadcast.text}” is missing anyway`
+}
+
+function findBlocked(broadcasts: readonly Broadcast[], context: Context): Result | undefined {
+  const { config } = context
+  const missing = getNewlyMissing(broadcasts, context)
 
   const find = (describe: (node: Node, broadcast: Broadcast, at: Micros) => string | undefined) =>
     findLongestLasting(context, (at) => {
@@ -207,34 +246,46 @@ function findBlocked(broadcasts: readonly Broadcast[], context: Context): Result
     find((node, broadcast, at) => describeNotReceived(node, broadcast, at, context))
   const model = toleratesCrashes(config) ? 'a crashed node stays down' : 'no node crashes'
   const detail = `The algorithm assumes that links eventually deliver every message, and that ${model}.`
-  return found && { kind: 'blocked', ...found, detail }
+  return found && { kind: 'blocked', ...found, nodes: [...new Set(missing.map(({ id }) => id))], detail }
 }
 
-/** Explains a message that only some correct nodes deliver because its sender has crashed, if no node is waiting. */
-function explainDisagreement({ fact }: ComparedResult, context: Context): Partial<Result> | undefined {
+/** Explains a message that only some nodes deliver because a node has crashed, if no node is waiting. */
+function explainDisagreement({ check, nodes }: ComparedResult, context: Context): Partial<Result> | undefined {
   const { run, history, config, names } = context
+  const [deliverer = '', ...others] = nodes
+  const delivered = run.serversAt(run.to).find(({ id }) => id === deliverer)?.context.disk.delivered ?? []
+  const missing = getNewlyMissing(delivered, context).find(({ id }) => others.includes(id))
+  const isWaiting = getRunningServers(run.to, context).some((node) => node.context.queue.length > 0)
+  if (!missing || isWaiting) return undefined
+
+  const { text, origin } = missing.broadcast
   const isDown = (id: string, at: Micros) => history.serversAt(at).some((node) => node.id === id && node.up === 'down')
-  const cutShort = history.undelivered.find(({ from, message, at }) => {
+  const isCutShort = history.undelivered.some(({ from, message, at }) => {
     const isLostAtCrash = isDown(from, at) && !isDown(from, at - 1) && isDown(from, run.to)
-    return isLostAtCrash && fact.includes(`“${String(getField(message, 'text'))}”`)
+    return isLostAtCrash && from === origin && getField(message, 'text') === text
   })
 
-  const isWaiting = getRunningServers(run.to, context).some((node) => node.context.queue.length > 0)
-  if (!cutShort || isRelaying(config) || isWaiting) return undefined
-  return {
-    kind: 'violation',
-    text: `${fact}, because ${names(cutShort.from)} crashed while sending, and no node relays it`,
+  const fact = `${names(deliverer)} delivered “${text}”, but ${names(...others)} never will`
+  if (check === 'agreement') {
+    const reason = `${names(origin)} crashed while sending, and no node relays it`
+    return isCutShort && !isRelaying(config) ? { kind: 'violation', text: `${fact}, because ${reason}` } : undefined
   }
+
+  const isUniformOnly =
+    isDown(deliverer, run.to) && (config.reliability !== 'uniform' || !config.rules['wait-for-majority'])
+  const reason = `${names(deliverer)} did not wait for a majority to have it, and then crashed`
+  const isKnown = getRunningServers(run.to, context).some((node) => hasDelivered(node, missing.broadcast))
+  return isUniformOnly && !isKnown ? { text: `${fact}, because ${reason}` } : undefined
 }
 
 /** Finds a broadcast that does not happen, because its sender has crashed before it. */
 function findUnsent({ run, baseline, action, names }: Context): Result | undefined {
   const note = baseline.notes('broadcasts').find(({ node }) => action.do === 'crash' && node === action.node)
-  if (!note || run.notes('broadcasts').length > 0) return undefined
+  if (!note || run.notes('broadcasts').some(({ values }) => values['text'] === note.values['text'])) return undefined
 
   const text = `no node delivers “${note.values['text']}”, because ${names(note.node)} crashed before it could broadcast it`
   const detail = 'That violates no guarantee, because a message that was never broadcast need not be delivered.'
-  return { kind: 'different-result', at: note.at, text, detail }
+  return { kind: 'different-result', at: note.at, nodes: [note.node], text, detail }
 }
 
 // A message is delayed
@@ -270,7 +321,7 @@ function describeHeldBack(node: Node, entry: Entry, delayed: DelayedMessage, con
   const name = names(node.id)
   const cause = hasOvertaken ? `“${entry.text}” has overtaken it on the way to ${name}` : `${delayed.name} is delayed`
   const detail = `${name} delivers “${entry.text}” ${lateness.later}.`
-  return { kind: lateness.kind, at: delivery.at, text: `${wait.text}, and ${cause}`, detail }
+  return { kind: lateness.kind, at: delivery.at, nodes: [node.id], text: `${wait.text}, and ${cause}`, detail }
 }
 
 // Every running node delivers
@@ -280,22 +331,29 @@ function isAboutDelayed({ id, text }: Broadcast, { delayed }: Context): boolean 
 }
 
 function findDelivered(broadcasts: readonly Broadcast[], context: Context): Result | undefined {
-  const { run, from, isRepair, names } = context
+  const { run, action, config, from, isRepair, names } = context
   const running = getRunningServers(run.to, context)
   const deliveries = run.notes(...DELIVERY_NOTES)
   const broadcast =
     broadcasts.find((candidate) => isAboutDelayed(candidate, context)) ??
     broadcasts.find(({ text }) => deliveries.some(({ values }) => values['text'] === text)) ??
     broadcasts[0]
-  if (running.length === 0) return { kind: 'blocked', at: from, text: 'no node is left running that could broadcast' }
+  if (running.length === 0)
+    return { kind: 'blocked', at: from, nodes: [], text: 'no node is left running that could broadcast' }
   if (!broadcast || !running.every((node) => hasDelivered(node, broadcast))) return undefined
 
   const last = deliveries.findLast(({ values }) => values['text'] === broadcast.text)
   const at = Math.max(from, last?.at ?? from, run.undelivered[0]?.at ?? from)
   const ids = running.map(({ id }) => id)
   const subject = ids.length > 2 ? `all ${ids.length} running nodes` : names(...ids)
-  const text = `${subject} ${plural(ids.length, 'delivers', 'deliver')} “${broadcast.text}”, because ${explainDelivery(broadcast, running.length, at, context)}`
-  return { kind: isRepair ? 'recovered' : 'tolerated', at, text }
+  const fact = `${subject} ${plural(ids.length, 'delivers', 'deliver')} “${broadcast.text}”`
+  const about = { kind: isRepair ? 'recovered' : 'tolerated', at, nodes: ids } as const
+
+  if (action.do === 'crash' && action.node === broadcast.origin && !isRelaying(config)) {
+    const text = `${fact}, but only because every copy had already left ${names(action.node)} when it crashed`
+    return { ...about, text, detail: 'A crash while sending would break agreement, because no node relays a message.' }
+  }
+  return { ...about, text: `${fact}, because ${explainDelivery(broadcast, running.length, at, context)}` }
 }
 
 function explainDelivery({ text }: Broadcast, running: number, at: Micros, context: Context): string {
@@ -327,5 +385,5 @@ function explainDelivery({ text }: Broadcast, running: number, at: Micros, conte
     return `they need relays from only ${majorityOf(length)} of ${length} nodes, a majority`
   if (config.order === 'sequencer') return 'they need only the message and the sequencer’s ORDER'
   if (isTotalOrder(config)) return 'the stopped node had already sent what they need for it'
-  return 'the sender sends a copy to each node, and none waits for an acknowledgement'
+  return 'each node gets its own copy from the sender, and needs nothing from the node that has stopped'
 }

@@ -1,10 +1,12 @@
 import {
+  countWithNoun,
   describeDelay,
   describeLossCause,
   describeObstacle,
   describeStopped,
   describeUnreachable,
   describeWrongClock,
+  explainRuleOff,
   explainWaitingForClock,
   findDecisionResults,
   getTarget,
@@ -13,6 +15,7 @@ import {
   type ComparedResult,
   type Micros,
   type NodeState,
+  type Result,
   type ResultContext,
   type ResultRules,
 } from '#kit'
@@ -26,10 +29,12 @@ type General = NodeState<State>
 const clocks = () => 'each general times its rounds by its own clock'
 
 export const results: ResultRules<State, Config> = {
+  question: () => 'Do the loyal lieutenants agree, and obey a loyal commander?',
+
   clocks,
 
-  find: (context) =>
-    findDecisionResults<State>(
+  find(context) {
+    const found = findDecisionResults<State>(
       {
         notes: ['usesOnlyValue', 'followsMajority', 'findsNoMajority', 'obeysSigned', 'hasTwoOrders', 'hasNoOrder'],
         getDecision: ({ decision }) => (decision ? `to ${decision}` : undefined),
@@ -39,9 +44,35 @@ export const results: ResultRules<State, Config> = {
         explainWaiting: ({ id }, at) => explainWaitingForClock(id, clocks(), at, context),
       },
       context,
-    ),
+    )
+    return found.filter((result) => !isAgreementInDisobedience(result, context))
+  },
 
-  explain: (result, context) => (result.kind === 'violation' ? explainViolation(result, context) : undefined),
+  explain(result, context) {
+    if (result.kind === 'violation') return explainViolation(result, context)
+    if (result.kind !== 'unchanged' && result.kind !== 'same-outcome') return undefined
+
+    const loyal = context.run.serversAt(context.run.to).filter(({ up, byzantine }) => up === 'up' && !byzantine)
+    const text = 'every loyal lieutenant reaches the same decision anyway, from the ORDERs that it has or their default'
+    return decideAsInBaseline(loyal, context) ? { kind: 'unchanged', text } : undefined
+  },
+}
+
+/** Lieutenants that agree against the order of a loyal commander have not tolerated anything. */
+function isAgreementInDisobedience({ kind, nodes = [] }: Result, { run }: Context): boolean {
+  const generals = run.serversAt(run.to)
+  const commander = generals.find((general) => general.context.kind === 'commander')
+  const isLoyal =
+    commander !== undefined && commander.up !== 'down' && !commander.byzantine && !commander.context.hasCrashed
+  const decision = generals.find(({ id }) => id === nodes[0])?.context.decision
+  return (kind === 'tolerated' || kind === 'recovered') && isLoyal && decision !== commander.context.decision
+}
+
+function decideAsInBaseline(generals: readonly General[], { baseline }: Context): boolean {
+  const usual = baseline.serversAt(baseline.to)
+  return generals.every(({ id, context }) =>
+    usual.some((other) => other.id === id && other.context.decision === context.decision),
+  )
 }
 
 /** Returns why a lieutenant lacks ORDERs from `senders`. */
@@ -89,8 +120,25 @@ function explainDecision({ id, context: general }: General, at: Micros, context:
   return `a lieutenant follows the majority, and ${count} of ${names(id)}’s ${votes.length} values say “${general.decision}”`
 }
 
+const RULE_REASONS = {
+  'majority-at-every-level': 'a lieutenant takes one vote over all values, and most of those have passed a traitor',
+  'unforgeable-signatures': 'a traitor can forge a second order, and two orders mean “retreat”',
+}
+
+/** Returns why the traitors can cause a violation without any other fault. */
+function explainTreason(fact: string, generals: readonly General[], context: Context): string | undefined {
+  const { algorithm, m } = context.config
+  const { length } = generals.filter(({ byzantine }) => byzantine)
+  const traitors = countWithNoun(length, 'traitor')
+  if (length === 0) return undefined
+  if (length > m) return `${fact}, because ${traitors} can lie in every round: that takes m = ${length}, but m is ${m}`
+  if (algorithm === 'oral' && generals.length <= 3 * length)
+    return `${fact}, because a lieutenant cannot tell who lies: with ${traitors}, oral messages need ${3 * length + 1} generals`
+  return explainRuleOff(fact, RULE_REASONS, context)
+}
+
 function explainViolation({ check, nodes, at }: ComparedResult, context: Context): string | undefined {
-  const { run, names } = context
+  const { run, history, names } = context
   const generals = run.serversAt(at)
   const [first, second] = nodes.map((id) => generals.find((general) => general.id === id))
   if (!first || !second) return undefined
@@ -100,24 +148,27 @@ function explainViolation({ check, nodes, at }: ComparedResult, context: Context
       ? `${names(second.id)} decides to ${second.context.decision} against loyal ${names(first.id)}’s order`
       : `${names(first.id)} attacks but ${names(second.id)} retreats`
 
+  const treason = explainTreason(fact, generals, context)
+  if (treason && decideAsInBaseline([first, second], context)) return treason
+
   if (second.context.kind === 'signed') {
     const count = ({ context: general }: General) => (general.kind === 'signed' ? general.signedOrders.length : 1)
     const [uninformed, informed] = count(first) < count(second) ? [first, second] : [second, first]
-    if (uninformed.context.kind === 'commander') return undefined
+    if (uninformed.context.kind === 'commander') return treason
     const cause = describeCause(uninformed.id, [informed.id], at, context)
     return `${fact}, because ${names(uninformed.id)} missed one of the signed orders${cause ? `: ${cause}` : ''}`
   }
 
-  const hasMissedOrder = run.notes('assumesRetreat').some((note) => note.at <= at)
-  if (!hasMissedOrder) return undefined
+  const hasMissedOrder = history.notes('assumesRetreat').some((note) => note.at <= at)
+  if (!hasMissedOrder) return treason
   const traitors = generals.flatMap(({ id, byzantine }) => (byzantine ? id : []))
   const loyal = generals.flatMap(({ id, byzantine }) => (byzantine ? [] : id))
 
   // The algorithm tolerates anything from a traitor, so only an ORDER between loyal generals counts.
-  const lost = run.undelivered.find(
+  const lost = history.undelivered.find(
     (message) => message.at <= at && loyal.includes(message.from) && loyal.includes(message.to),
   )
-  const stalled = run.events
+  const stalled = history.events
     .filter((event) => event.kind === 'stall')
     .find(({ node, messageId }) => loyal.includes(node) && loyal.includes(messageId.from))
   const cause =
@@ -125,8 +176,9 @@ function explainViolation({ check, nodes, at }: ComparedResult, context: Context
     describeStopped(loyal, at, context) ??
     describeDelay(at, context) ??
     (stalled && describeUnreachable(stalled.messageId.from, [stalled.node], stalled.at, context)) ??
-    describeWrongClock(loyal, at, context) ??
-    'an ORDER missed its round'
-  const treason = `, on top of the ${plural(traitors.length, 'traitor', 'traitors')} ${names(...traitors)}`
-  return `${fact}: ${cause}, and a missing ORDER counts as “retreat”${traitors.length > 0 ? treason : ''}`
+    describeWrongClock(loyal, at, context)
+  if (treason && !cause) return treason
+
+  const others = `, on top of the ${plural(traitors.length, 'traitor', 'traitors')} ${names(...traitors)}`
+  return `${fact}: ${cause ?? 'an ORDER missed its round'}, and a missing ORDER counts as “retreat”${traitors.length > 0 ? others : ''}`
 }

@@ -2,6 +2,7 @@ import {
   countWithNoun,
   describeObstacle,
   describeWrongClock,
+  explainRuleOff,
   explainWaitingForClock,
   findDecisionResults,
   isClockFault,
@@ -18,6 +19,8 @@ type Context = ResultContext<State, Config>
 const clocks = () => 'each node times its rounds by its own clock'
 
 export const results: ResultRules<State, Config> = {
+  question: () => 'Do all correct nodes still decide the same value?',
+
   clocks,
 
   find: (context) =>
@@ -31,7 +34,11 @@ export const results: ResultRules<State, Config> = {
       context,
     ),
 
-  explain: (result, context) => (result.check === 'agreement' ? explainDisagreement(result, context) : undefined),
+  explain(result, context) {
+    if (result.kind === 'unchanged' && !isClockFault(context))
+      return 'a node decides the minimum of its W, and that is the same with or without this change'
+    return result.check === 'agreement' ? explainDisagreement(result, context) : undefined
+  },
 }
 
 function explainAgreement(nodes: readonly NodeState<State>[], at: Micros, context: Context): string {
@@ -69,5 +76,7 @@ function explainDisagreement({ fact, nodes, at }: ComparedResult, context: Conte
   const missed = `${informed.context.decision} did not reach ${names(uninformed.id)} in ${countWithNoun(count, 'round')}`
   const crashes = servers.filter(({ up, context: node }) => up === 'down' || node.hasCrashed).length
   const cause = crashes >= count ? `${countWithNoun(crashes, 'crash', 'crashes')} need ${crashes + 1} rounds` : obstacle
-  return `${fact}, because ${missed}${cause ? `: ${cause}` : ''}`
+  if (cause) return `${fact}, because ${missed}: ${cause}`
+  const reasons = { 'synchronous-rounds': `${missed}: the rounds end without waiting for slow messages` }
+  return explainRuleOff(fact, reasons, context) ?? `${fact}, because ${missed}`
 }

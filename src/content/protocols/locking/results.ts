@@ -3,11 +3,14 @@ import {
   describeSlowLink,
   describeStopped,
   describeUnreachable,
+  explainRuleOff,
   findCycle,
   findLasting,
   getDropped,
   getField,
+  getNewNotes,
   getRunningServers,
+  getTarget,
   isClockFault,
   type Micros,
   type NodeId,
@@ -38,6 +41,8 @@ const CLOCK_USES = {
 }
 
 export const results: ResultRules<State, Config> = {
+  question: () => 'Does every transaction get its locks and end?',
+
   clocks: ({ config }) => CLOCK_USES[config.algorithm],
 
   find(context) {
@@ -45,25 +50,63 @@ export const results: ResultRules<State, Config> = {
     return result ? [result] : []
   },
 
-  explain({ check, fact, nodes, at }, context) {
-    const { run, names } = context
-    if (check === 'every-transaction-ends') return findBlocked(context) ? null : explainLostTransactions(fact, context)
+  explain({ kind, check, fact, nodes, at }, context) {
+    const { run, history, names } = context
+    if (kind === 'unchanged') return isClockFault(context) ? undefined : explainUnchanged(context)
+    if (check === 'every-transaction-ends')
+      return getBlocks(run.to, context).length > 0 ? null : explainLostTransactions(fact, context)
+    if (kind !== 'violation') return undefined
 
-    const crash = run.notes('lostState').find((note) => note.at <= at && nodes.includes(note.node))
+    const crash = history.notes('lostState').find((note) => note.at <= at && nodes.includes(note.node))
     const isLockLost = crash && (check === 'no-conflicting-locks' || check === 'no-dirty-reads')
-    return isLockLost ? `${fact}, after ${names(crash.node)} lost its lock table in a crash` : undefined
+    if (isLockLost) return `${fact}, after ${names(crash.node)} lost its lock table in a crash`
+    return explainRuleOff(fact, RULE_REASONS, context)
   },
 }
 
+const RULE_REASONS = {
+  'two-phase': 'a reader releases its lock early',
+  'confirm-cycle': 'the detector combined reports from different times',
+  'one-victim': 'every initiator that finds the cycle aborts its own transaction',
+}
+
+/** Something that keeps transactions waiting. It keeps its `id` when its reason changes. */
+interface Block {
+  readonly id: string
+  readonly nodes: readonly NodeId[]
+  readonly text: string
+}
+
+const DEADLOCK_ID = 'deadlock'
+
+function getBlocks(at: Micros, context: Context): readonly Block[] {
+  const deadlock = describeDeadlock(at, context)
+  const deadlocks = deadlock === undefined ? [] : [{ id: DEADLOCK_ID, nodes: [], text: deadlock }]
+  return [...getOrphanedLocks(at, context), ...getUnansweredRequests(at, context), ...deadlocks]
+}
+
+/** Finds the first block that the baseline does not have. */
 function findBlocked(context: Context): Result | undefined {
-  // What the latest action has blocked comes before what was blocked already.
-  const isOld = (describe: typeof describeDeadlock) => Number(describe(context.from - 1, context) !== undefined)
-  const describers = [describeOrphanedLock, describeUnansweredRequest, describeDeadlock]
-  for (const describe of describers.toSorted((a, b) => isOld(a) - isOld(b))) {
-    const blocked = findLasting(context, (at) => describe(at, context))
-    if (blocked) return { kind: 'blocked', ...blocked }
-  }
-  return undefined
+  const { run, baseline } = context
+  const usual = getBlocks(baseline.to, { ...context, run: baseline }).map(({ id }) => id)
+  const block = getBlocks(run.to, context).find(({ id }) => !usual.includes(id))
+  if (!block) return undefined
+
+  const lasting = findLasting(context, (at) => getBlocks(at, context).find(({ id }) => id === block.id)?.text)
+  return lasting && { kind: 'blocked', ...lasting, nodes: block.nodes }
+}
+
+function explainUnchanged(context: Context): string | undefined {
+  const { run, from } = context
+  const blocks = getBlocks(run.to, context)
+  if (blocks.some(({ id }) => id === DEADLOCK_ID))
+    return 'the transactions wait for each other’s locks anyway, in a deadlock'
+  if (blocks.length > 0) return 'the same locks are stuck anyway, and a site resends no message about them'
+
+  const isWorking = getRunningServers(from, context).some((site) => site.context.transactions.some(isUnfinished))
+  return isWorking || run.notes('commits').length > 0
+    ? undefined
+    : 'no transaction on a running site needs a lock any more'
 }
 
 /** If no running site has an unfinished transaction, those that never end were on a site that stopped. */
@@ -93,9 +136,10 @@ function describeLostMessage(txn: AttemptName, types: readonly string[], at: Mic
   return lost && describeLossCause(lost, context)
 }
 
-/** Describes a lock that its transaction will not release. */
-function describeOrphanedLock(at: Micros, context: Context): string | undefined {
+/** Returns the locks that their transactions will not release. */
+function getOrphanedLocks(at: Micros, context: Context): readonly Block[] {
   const { run, names } = context
+  const blocks: Block[] = []
   for (const { id, context: site } of getRunningServers(at, context)) {
     for (const { txn, key, isHeld } of site.lockTable) {
       const home = run.serversAt(at).find((other) => other.id === getHomeSite(site.placement, getTxnNumber(txn)))
@@ -110,15 +154,17 @@ function describeOrphanedLock(at: Micros, context: Context): string | undefined 
         (isForgotten
           ? `${names(home.id)} lost the transaction in a crash`
           : 'that attempt has ended, and a lost RELEASE is not resent')
-      return `${key} stays locked for ${getTxnName(txn)} on ${names(id)}: only a RELEASE from ${names(home.id)} frees it, but ${reason}`
+      const text = `${key} stays locked for ${getTxnName(txn)} on ${names(id)}: only a RELEASE from ${names(home.id)} frees it, but ${reason}`
+      blocks.push({ id: `${key} ${getTxnName(txn)}`, nodes: [id], text })
     }
   }
-  return undefined
+  return blocks
 }
 
-/** Describes a transaction that waits for a lock manager, and not for another transaction. */
-function describeUnansweredRequest(at: Micros, context: Context): string | undefined {
+/** Returns the transactions that wait for a lock manager, and not for another transaction. */
+function getUnansweredRequests(at: Micros, context: Context): readonly Block[] {
   const { run, names } = context
+  const blocks: Block[] = []
   for (const { id, context: site } of getRunningServers(at, context)) {
     for (const txn of site.transactions) {
       const isWaiting = txn.status === 'requesting' || txn.status === 'blocked'
@@ -132,10 +178,11 @@ function describeUnansweredRequest(at: Micros, context: Context): string | undef
 
       const loss = describeLostMessage(txn.name, ['lock', 'granted', 'abort'], at, context)
       const reason = obstacle ?? `${loss ?? 'its request or the response was lost'}, and nothing is resent`
-      return `T${txn.number} waits for the lock on ${key}, which only ${names(manager)} can grant, but ${reason}`
+      const text = `T${txn.number} waits for the lock on ${key}, which only ${names(manager)} can grant, but ${reason}`
+      blocks.push({ id: `T${txn.number}`, nodes: [id], text })
     }
   }
-  return undefined
+  return blocks
 }
 
 function describeDeadlock(at: Micros, context: Context): string | undefined {
@@ -158,21 +205,27 @@ function describeDeadlock(at: Micros, context: Context): string | undefined {
 function findCommit(context: Context): Result | undefined {
   const { run, config, isRepair } = context
   const dropped = getDropped(context)
-  const commits = run.notes('commits')
+  const commits = isRepair ? getNewNotes({ ...context, baseline: context.previous }, 'commits') : run.notes('commits')
   const note = commits.find(({ at }) => at >= (dropped?.at ?? 0))
   if (!note) return undefined
 
   const { at } = note
+  const nodes = [note.node]
   const txn = getTxnName(String(note.values['txn']))
   if (isRepair)
-    return { kind: 'recovered', at, text: `${txn} commits, because it reaches the sites that manage its locks` }
-  if (isClockFault(context)) return { kind: 'tolerated', at, text: CLOCK_USES[config.algorithm] }
+    return { kind: 'recovered', at, nodes, text: `${txn} commits, because it reaches the sites that manage its locks` }
+  if (isClockFault(context)) return { kind: 'tolerated', at, nodes, text: CLOCK_USES[config.algorithm] }
 
   const slowLink = describeSlowLink(at, context)
   const expected = context.baseline.notes('commits').find(({ values }) => values['txn'] === txn)
   if (slowLink && expected && expected.at < at)
-    return { kind: 'delayed', at, text: `${txn} commits later, because it must wait for each lock, and ${slowLink}` }
-  return { kind: 'tolerated', at, text: describeToleratedCommit(txn, at, context) }
+    return {
+      kind: 'delayed',
+      at,
+      nodes,
+      text: `${txn} commits later, because it must wait for each lock, and ${slowLink}`,
+    }
+  return { kind: 'tolerated', at, nodes, text: describeToleratedCommit(txn, at, context) }
 }
 
 function describeToleratedCommit(txn: string, at: Micros, context: Context): string {
@@ -197,8 +250,13 @@ function describeToleratedCommit(txn: string, at: Micros, context: Context): str
 
 function findStoppedSite(context: Context): Result | undefined {
   const { run, from } = context
-  const site = run.serversAt(run.to).find(({ up }) => up !== 'up')
+  const site = run.serversAt(run.to).find(({ id, up }) => up !== 'up' && id === getTarget(context))
   const obstacle = site && describeStopped([site.id], from, context)
-  if (!obstacle) return undefined
-  return { kind: 'blocked', at: from, text: `${obstacle}, and no other site can grant the locks on its keys` }
+  if (!site || !obstacle || isClockFault(context)) return undefined
+  return {
+    kind: 'blocked',
+    at: from,
+    nodes: [site.id],
+    text: `${obstacle}, and no other site can grant the locks on its keys`,
+  }
 }

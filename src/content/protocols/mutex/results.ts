@@ -1,9 +1,13 @@
 import {
   describeActiveObstacle,
+  describeLoss,
   describeRestart,
   describeUnreachable,
+  explainRuleOff,
   explainSlowLink,
   findLongestLasting,
+  findNewHarm,
+  getNewNotes,
   isClockFault,
   type ComparedResult,
   type Micros,
@@ -30,7 +34,7 @@ type Node = NodeState<State>
 function clocks({ config }: Context): string {
   const stay = 'the clock only times a node’s stay in the critical section'
   if (config.algorithm === 'token-ring' && config.regenerate)
-    return 'clocks time the critical section and the token timeout, and no second token has appeared so far'
+    return 'entering depends on the token, and clocks time only the critical section and the token timeout'
   if (usesClocks(config)) return `Lamport timestamps order the requests, and ${stay}`
   const permission = { central: 'the coordinator’s GRANT', 'token-ring': 'the token' }[config.algorithm as string]
   return `entering depends on ${permission ?? 'votes'}, and ${stay}`
@@ -39,31 +43,64 @@ function clocks({ config }: Context): string {
 export const results: ResultRules<State, Config> = {
   milestones: { enters: { phrase: 'enter the critical section' } },
 
+  question: () => 'Does every request enter the critical section, one at a time?',
+
   clocks,
 
   find(context) {
-    const result = findBlocked(context) ?? findEntry(context)
+    const result = findNewHarm(context, findBlocked) ?? findEntry(context)
     return result ? [result] : []
   },
 
   explain(result, context) {
     if (result.kind === 'violation') return explainViolation(result, context)
+    if (result.kind === 'unchanged') return isClockFault(context) ? undefined : explainUnchanged(context)
     if (result.kind !== 'delayed') return null
     const regeneration = context.run.notes('regenerates').find(({ at }) => at <= result.at)
     if (regeneration)
       return `${result.fact}, because ${context.names(regeneration.node)} had to time out and create a new token`
     if (isClockFault(context)) return `${result.fact}, because a node times its stay inside by its own clock`
-    return explainSlowLink(result, 'a node waits without a timeout', context)
+    if (context.delayed) return undefined
+
+    const node = context.run.serversAt(result.at).find(({ id }) => id === result.nodes[0])
+    const wait = node && `${result.fact}, because it has to wait for ${describePermissions(node.context, context)}`
+    return explainSlowLink(result, 'a node waits without a timeout', context) ?? wait
   },
 }
 
+const getWaiting = (at: Micros, run: Context['run']): readonly Node[] =>
+  run.serversAt(at).filter((node) => node.up === 'up' && getPhase(node) === 'wanted')
+
+function explainUnchanged(context: Context): string {
+  const { run, names } = context
+  const [first] = getWaiting(run.to, run)
+  if (describeDeadlock(run.to, context).length > 0)
+    return 'the requests deadlock anyway: each node holds a vote that another needs'
+  if (first) return `${names(first.id)} cannot get ${describePermissions(first.context, context)} anyway`
+  if (findStoppedToken(context)) return 'the token cannot get around the ring anyway'
+
+  const [lost] = run.undelivered
+  return `no running node is waiting to enter${lost ? `, so no request notices that ${describeLoss(lost, context)}` : ''}`
+}
+
+const RULE_REASONS = {
+  'durable-coordinator': 'the coordinator forgot the holder when it crashed',
+  'tie-break': 'nothing orders two requests with equal timestamps, so neither waits for the other',
+  'advance-clock': 'a node does not advance its Lamport clock, so a later request can get a lower timestamp',
+  'fifo-links': 'an ACK can overtake an older REQUEST, which is then missing from the receiver’s queue',
+  'one-vote': 'the common member of their voting sets voted for both',
+  'sets-intersect': 'their voting sets have no member in common',
+}
+
 function explainViolation({ check, fact, nodes, at }: ComparedResult, context: Context): string | null | undefined {
-  const { config, action, run } = context
+  const { config, action, run, history } = context
   const ordersByTimestamp = config.algorithm === 'lamport' || config.algorithm === 'ricart-agrawala'
   if (check === 'happened-before-order' && !ordersByTimestamp) return null
 
-  if (run.notes('regenerates').some((note) => note.at <= at))
+  if (history.notes('regenerates').some((note) => note.at <= at))
     return `${fact}: a timeout cannot tell a slow token from a lost one`
+  const ruleOff = explainRuleOff(fact, RULE_REASONS, context)
+  if (ruleOff) return ruleOff
   if (action.do === 'duplicate') return `${fact}: the algorithm assumes that the network duplicates no message`
 
   const isOrder = check?.endsWith('-order')
@@ -80,15 +117,23 @@ interface Wait {
 }
 
 function findBlocked(context: Context): Result | undefined {
-  const { run, config, from } = context
-  const getWaiting = (at: Micros) => run.serversAt(at).filter((node) => node.up === 'up' && getPhase(node) === 'wanted')
+  const { run, baseline, config, from } = context
   if (run.serversAt(run.to).every((node) => node.up !== 'up' || node.context.kind === 'coordinator'))
-    return { kind: 'blocked', at: from, text: 'no process is left running that could request the critical section' }
+    return {
+      kind: 'blocked',
+      at: from,
+      nodes: [],
+      text: 'no process is left running that could request the critical section',
+    }
 
-  const stuck = getWaiting(run.to).map(({ id }) => id)
+  // The sentence is about a node that the latest action has blocked, if there is one.
+  const nodes = getWaiting(run.to, run).map(({ id }) => id)
+  const usual = getWaiting(baseline.to, baseline).map(({ id }) => id)
+  const added = nodes.filter((id) => !usual.includes(id))
+  const stuck = added.length > 0 ? added : nodes
   const find = (describe: (wait: Wait) => string | undefined) =>
     findLongestLasting(context, (at) =>
-      getWaiting(at).flatMap((node) => (stuck.includes(node.id) && describe(getWait(node, at, context))) || []),
+      getWaiting(at, run).flatMap((node) => (stuck.includes(node.id) && describe(getWait(node, at, context))) || []),
     )
 
   const deadlock = config.deadlockHandling
@@ -98,6 +143,7 @@ function findBlocked(context: Context): Result | undefined {
     return {
       kind: 'blocked',
       ...deadlock,
+      nodes,
       detail: 'Without deadlock handling, overlapping requests can deadlock even without a fault.',
     }
 
@@ -109,7 +155,7 @@ function findBlocked(context: Context): Result | undefined {
     find(({ text }) => text + loss) ??
     findBlockedNextRequest(context)
   const detail = 'The algorithm assumes that no node crashes, and that links eventually deliver every message.'
-  return found && { kind: 'blocked', ...found, detail }
+  return found && { kind: 'blocked', nodes, ...found, detail }
 }
 
 function getNeededNodes(node: State): readonly NodeId[] {
@@ -119,7 +165,7 @@ function getNeededNodes(node: State): readonly NodeId[] {
 }
 
 /** Finds a node that does not wait yet, but cannot reach a node whose permission it needs. */
-function findBlockedNextRequest(context: Context): Pick<Result, 'at' | 'text'> | undefined {
+function findBlockedNextRequest(context: Context): Pick<Result, 'at' | 'text' | 'nodes'> | undefined {
   const { run, from, names } = context
   for (const { id, up, context: node } of run.serversAt(run.to)) {
     const needed = getNeededNodes(node)
@@ -128,7 +174,11 @@ function findBlockedNextRequest(context: Context): Pick<Result, 'at' | 'text'> |
 
     const at = run.notes('enters').findLast((note) => note.node === id)?.at ?? from
     if (node.kind === 'token-ring') return { at, text: `no token can get around the ring, because ${cause}` }
-    return { at, text: `${names(id)}’s next request needs ${describePermissions(node, context)}, but ${cause}` }
+    return {
+      at,
+      nodes: [id],
+      text: `${names(id)}’s next request needs ${describePermissions(node, context)}, but ${cause}`,
+    }
   }
   return undefined
 }
@@ -248,32 +298,32 @@ function describePermissions(node: State, { names }: Context): string {
 // Every request is granted
 
 function findEntry(context: Context): Result | undefined {
-  const { run, from, isRepair, action, names, config } = context
+  const { run, previous, from, isRepair, action, names, config } = context
   const waited = run.serversAt(from).flatMap((node) => (getPhase(node) === 'wanted' ? node.id : []))
-  const entries = run.notes('enters')
+  const entries = isRepair ? getNewNotes({ ...context, baseline: previous }, 'enters') : run.notes('enters')
   const entry = entries.find(({ node }) => isRepair && waited.includes(node)) ?? entries[0]
   const node = entry && run.serversAt(entry.at).find(({ id }) => id === entry.node)?.context
   if (!entry || !node) return undefined
 
   const { at } = entry
-  const kind = isRepair ? 'recovered' : 'tolerated'
-  if (isClockFault(context)) return { kind, at, text: clocks(context) }
+  const about = { kind: isRepair ? 'recovered' : 'tolerated', at, nodes: [entry.node] } as const
+  if (isClockFault(context)) return { ...about, text: clocks(context) }
 
   const fact = `${names(entry.node)} enters the critical section`
   const needs = describePermissions(node, context)
-  const [regeneration] = run.notes('regenerates')
+  const [regeneration] = getNewNotes(context, 'regenerates')
   if (regeneration && regeneration.at <= at)
-    return { kind, at, text: `${fact}, because ${names(regeneration.node)} timed out and created a new token` }
-  if (isRepair) return { kind, at, text: `${fact}, because it now gets ${needs}` }
+    return { ...about, text: `${fact}, because ${names(regeneration.node)} timed out and created a new token` }
+  if (isRepair) return { ...about, text: `${fact}, because it now gets ${needs}` }
   if (action.do === 'duplicate' && run.notes('ignores').length > 0)
-    return { kind, at, text: `${fact} as usual, because a node ignores a message that it does not expect` }
+    return { ...about, text: `${fact} as usual, because a node ignores a message that it does not expect` }
   if (action.do === 'drop' && config.algorithm === 'lamport') {
     if (action.type === 'ack')
-      return { kind, at, text: `${fact}, because any message with a later timestamp replaces a lost ACK` }
+      return { ...about, text: `${fact}, because any message with a later timestamp replaces a lost ACK` }
     const detail = 'One queue was wrong after the loss. With other timing, that violates a guarantee.'
-    return { kind, at, text: `${fact}, because its request heads its queue and it has ${needs}`, detail }
+    return { ...about, text: `${fact}, because its request heads its queue and it has ${needs}`, detail }
   }
 
   const isPartial = node.kind === 'central' || node.kind === 'maekawa'
-  return { kind, at, text: `${fact}, because it ${isPartial ? 'needs only' : 'still gets'} ${needs}` }
+  return { ...about, text: `${fact}, because it ${isPartial ? 'needs only' : 'still gets'} ${needs}` }
 }

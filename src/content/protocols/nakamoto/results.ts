@@ -1,8 +1,11 @@
 import {
   describeUnreachable,
+  explainRuleOff,
   findLasting,
+  findNewHarm,
   getDropped,
   getRunningServers,
+  getTarget,
   isClockFault,
   sum,
   type NodeState,
@@ -21,13 +24,27 @@ const CLOCK_USE =
 const LASTING_FORK_BLOCKS = 10
 
 export const results: ResultRules<State, Config> = {
+  question: () => 'Do the miners still build one chain?',
+
   clocks: () => CLOCK_USE,
 
   find(context) {
     const result =
-      findFork(context) ?? findAttack(context) ?? (context.isRepair ? findRecovery(context) : findTolerance(context))
+      findNewHarm(context, findFork) ??
+      findAttack(context) ??
+      (context.isRepair ? findRecovery(context) : findTolerance(context))
     return result ? [result] : []
   },
+
+  explain({ kind, check, fact }, context) {
+    if (check === 'accepted-payments-stay') return `${fact}: the longest chain wins, even over confirmed blocks`
+    return kind === 'violation' ? explainRuleOff(fact, RULE_REASONS, context) : undefined
+  },
+}
+
+const RULE_REASONS = {
+  'validate-blocks': 'a miner does not check the payments in a block',
+  'longest-chain': 'a miner does not switch to a longer branch',
 }
 
 /** Returns the length of the longer branch, or 0 if one miner's chain contains the other's. */
@@ -52,7 +69,7 @@ function findFork(context: Context): Result | undefined {
     const [a, b] = getRunningServers(at, context).filter(({ id }) => id === first.id || id === rival.id)
     return measureFork(a, b) > 0 ? text : undefined
   })
-  return lasting && { kind: 'diverged', ...lasting }
+  return lasting && { kind: 'diverged', ...lasting, nodes: [first, ...others].map(({ id }) => id) }
 }
 
 /** Finds an honest miner that switches to a branch that an attacker has withheld. */
@@ -63,24 +80,25 @@ function findAttack({ run, action, names }: Context): Result | undefined {
     const block = miner && findBlockById(miner.context.disk, String(values['block']))
     if (!block?.wasWithheld) continue
     const text = `${names(node)} abandons ${values['removed']}, because ${names(block.miner)} has published a longer branch that it mined in secret`
-    return { kind: 'different-result', at, text }
+    return { kind: 'different-result', at, nodes: [node], text }
   }
   return undefined
 }
 
-function findRecovery({ run, action, names }: Context): Result | undefined {
+function findRecovery(context: Context): Result | undefined {
+  const { run, names } = context
+  const target = getTarget(context)
   const [request] = run.notes('requestsParent')
-  const notes = run
-    .notes('reorganizes', 'extendsChain')
-    .filter(({ node }) => !('node' in action) || node === action.node)
-  const switched = 'node' in action ? undefined : notes.find(({ note }) => note === 'reorganizes')
+  const notes = run.notes('reorganizes', 'extendsChain').filter(({ node }) => node === (target ?? node))
+  const switched = target ? undefined : notes.find(({ note }) => note === 'reorganizes')
   const note = switched ?? notes[0]
   if (!note) {
-    const [block] = run.notes('findsBlock', 'findsBlockWithPayments')
+    const block = run.notes('findsBlock', 'findsBlockWithPayments').find(({ node }) => node === (target ?? node))
     if (!block) return undefined
     return {
       kind: 'recovered',
       at: block.at,
+      nodes: [block.node],
       text: `${names(block.node)} finds a block, because mining needs no quorum`,
     }
   }
@@ -92,22 +110,26 @@ function findRecovery({ run, action, names }: Context): Result | undefined {
     note.note === 'reorganizes'
       ? `${names(node)} switches to the longer branch and abandons ${values['removed']}, because the longest chain wins`
       : `${names(node)} ${fetches ? 'has fetched the blocks that it missed' : 'receives new blocks'}, and mines on the longest chain`
-  return { kind: 'recovered', at, text }
+  return { kind: 'recovered', at, nodes: [node], text }
 }
 
 function findTolerance(context: Context): Result | undefined {
   const { run, from, action } = context
   const miners = getRunningServers(from, context)
-  if (miners.length === 0) return { kind: 'blocked', at: from, text: 'no miner is running, so the chain does not grow' }
   const [block] = run.notes('findsBlock', 'findsBlockWithPayments')
+  if (!block && miners.every((miner) => miner.context.hashPowerPct === 0))
+    return { kind: 'blocked', at: from, nodes: [], text: 'no miner is running, so the chain does not grow' }
   if (!block || action.do === 'byzantine') return undefined
-  return { kind: 'tolerated', at: block.at, text: describeTolerance(miners, context) }
+  return { kind: 'tolerated', at: block.at, nodes: [block.node], text: describeTolerance(miners, context) }
 }
 
 function describeTolerance(miners: readonly NodeState<State>[], context: Context): string {
   const { run, from, action } = context
   if (isClockFault(context)) return CLOCK_USE
   if (action.do === 'duplicate') return 'a miner ignores a block or a payment that it already has'
+  if (action.do === 'partition')
+    return 'mining needs no quorum, so each side extends the chain that it knows. Only the longest branch survives a heal'
+  if (action.do === 'slowLink') return 'a late block can cause only a short fork, because the longest chain wins'
   if (getDropped(context)?.message.type === 'tx')
     return 'any miner that has a payment can put it in a block, so not every miner needs to receive it'
 

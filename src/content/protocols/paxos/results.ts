@@ -1,9 +1,15 @@
 import {
+  describeDelay,
+  describeLossCause,
   describeMissingQuorum,
   describeRemainingQuorum,
   explainCutOffClient,
   explainDelay,
+  explainRuleOff,
   explainToleratedMessage,
+  explainUnmetNeed,
+  formatFlatValue,
+  getNewNotes,
   getNotesOfRequest,
   getNotesUntil,
   getReachableServers,
@@ -22,28 +28,118 @@ import type { State } from './protocol.ts'
 type Context = ResultContext<State>
 
 export const results: ResultRules<State> = {
+  question: () => 'Can a majority still choose one value?',
+
   clocks: () => 'Paxos uses clocks only to time retries. Proposal numbers, not clocks, decide which value is chosen',
 
   find: (context) => (context.isRepair ? followUpRepair(context) : []),
 
   explain(result, context) {
     switch (result.kind) {
+      case 'violation':
+        return explainViolation(result, context)
       case 'blocked':
         return (
-          explainCutOffClient(result, context) ?? explainBlocked(result, context) ?? explainRetries(result, context)
+          explainCutOffClient(result, context) ??
+          explainBlocked(result, context) ??
+          explainRetries(result, context) ??
+          explainUnmetNeed(result, { request: 'a server proposes a value only on request' }, context)
         )
+      case 'outcome-unknown':
+        return explainLostResponse(result, context)
       case 'different-result':
         return explainOtherValue(result, context)
       case 'delayed':
-        return explainDelay(result, context) ?? explainNewProposal(result, context)
+        return explainAdoption(context) ?? explainLateChoice(result, context)
       case 'tolerated':
-        return isClockFault(context) ? undefined : explainTolerated(result, context)
+        if (isClockFault(context)) return undefined
+        return (
+          explainAdoption(context) ?? explainTolerated({ ...result, fact: describeChoice(result, context) }, context)
+        )
       case 'recovered':
         return explainRecovered(result, context)
+      case 'unchanged':
+        return isClockFault(context) ? undefined : explainUnchanged(context)
       default:
         return undefined
     }
   },
+}
+
+/** A proposal “succeeds” whichever value is chosen, so a sentence names the value instead. */
+function describeChoice({ fact, request }: ComparedResult, { names }: Context): string {
+  if (request?.value === undefined) return fact
+
+  const value = formatFlatValue(request.value)
+  return `${value} is chosen, and ${names(request.client)} learns ${value}`
+}
+
+/** By the note that shows the missing rule. */
+const VIOLATION_REASONS: Readonly<Record<string, string>> = {
+  ignoresAccepted: 'proposed its own value instead of adopting the accepted one',
+  breaksPromise: 'accepted a proposal below the number that it had promised',
+  replacesHigher: 'replaced a proposal with an older one, since accepting did not raise its promise',
+  reusesNumber: 'reused a proposal number after a crash',
+  countsAgain: 'counted one acceptor twice',
+}
+
+function explainViolation({ fact, at }: ComparedResult, context: Context): string | undefined {
+  const { history, action, names } = context
+  const note = history.notes(...Object.keys(VIOLATION_REASONS)).findLast((other) => other.at <= at)
+  if (note) return `${fact}, because ${names(note.node)} ${VIOLATION_REASONS[note.note]}`
+
+  const forgetting = 'forgot its promise and its accepted proposal'
+  const reasons = {
+    'ask-a-majority': 'a proposer does not wait for a majority, so two proposers need no acceptor in common',
+    'promise-is-durable': `an acceptor ${forgetting} in a crash`,
+  }
+  const wipe =
+    action.do === 'wipe' ? `${fact}, because ${names(action.node)} lost its disk and ${forgetting}` : undefined
+  return explainRuleOff(fact, reasons, context) ?? wipe
+}
+
+/** Explains a value that is chosen although its proposer has crashed in phase 2. */
+function explainAdoption({ run, action, from, names }: Context): Partial<Result> | undefined {
+  const crashed = run.serversAt(from - 1).find(({ id }) => action.do === 'crash' && id === action.node)
+  const proposal = crashed?.leaf.path === 'proposing' ? crashed.context.proposal : null
+  const [chosen] = run.notes('chosen')
+  if (!crashed || !proposal || !chosen) return undefined
+
+  const value = formatFlatValue(proposal.value)
+  const hasAdopted = run.notes('adopts').some(({ values }) => values['n'] === chosen.values['n'])
+  if (!hasAdopted || chosen.values['value'] !== value || chosen.node === crashed.id) return undefined
+
+  const text = `${value} survives ${names(crashed.id)}’s crash and is chosen, because the next proposer, ${names(chosen.node)}, learns it from a promise and adopts it`
+  return { kind: 'tolerated', at: chosen.at, nodes: [chosen.node], text }
+}
+
+function explainLostResponse({ nodes, undelivered }: ComparedResult, context: Context): string | undefined {
+  const lost = undelivered.find(({ message }) => message.type === 'response')
+  const chosen = lost && context.run.serversAt(lost.at).find(({ id }) => id === lost.from)?.context.chosen
+  if (!lost || !chosen) return undefined
+
+  return `${formatFlatValue(chosen.value)} is chosen, but ${context.names(...nodes)} does not learn that, because ${describeLossCause(lost, context)}`
+}
+
+function explainLateChoice(result: ComparedResult, context: Context): string {
+  const { request, at, undelivered } = result
+  const { previous, formatDuration } = context
+  const usual = previous.worldAt(previous.to).operations.find(({ op }) => op.id === request?.op.id)
+  const fact = `${describeChoice(result, context)} ${formatDuration(at - (usual?.returnedAt ?? at))} later than without this fault`
+
+  const late = { ...result, fact }
+  const cause = describeDelay(at, context) ?? (undelivered[0] && describeLossCause(undelivered[0], context))
+  if (at === context.delayed?.at) return `${fact}, because ${cause}`
+  return (
+    explainDelay(late, context) ?? explainNewProposal(late, context) ?? (cause ? `${fact}, because ${cause}` : fact)
+  )
+}
+
+function explainUnchanged({ run, from }: Context): string | undefined {
+  const known = run.serversAt(from - 1).find(({ context }) => context.chosen)?.context.chosen
+  if (known && run.notes('chosen').length === 0)
+    return `${formatFlatValue(known.value)} is already chosen, and no proposer has to choose again`
+  return run.serversAt(run.to).some(({ context }) => context.chosen) ? undefined : 'no proposer gets a majority anyway'
 }
 
 function getQuorum(node: NodeId, { run, from }: Context): Quorum {
@@ -68,14 +164,14 @@ function explainRetries(result: ComparedResult, context: Context): Partial<Resul
   return { text, at: Math.max(at, retry.at) }
 }
 
-function explainOtherValue({ fact, at }: ComparedResult, context: Context): Partial<Result> | undefined {
-  const [chosen] = getNotesUntil(at, context, 'chosen')
+function explainOtherValue(result: ComparedResult, context: Context): Partial<Result> | undefined {
+  const [chosen] = getNotesUntil(result.at, context, 'chosen')
   if (!chosen) return undefined
 
   const { value, n } = chosen.values
   return {
-    text: `${fact}, because proposal ${n}, with ${value}, is now the first that a majority accepts`,
-    detail: 'Paxos may choose any proposed value, as long as it chooses only one',
+    text: `${describeChoice(result, context)}, because proposal ${n}, with ${value}, is now the first that a majority accepts`,
+    detail: `${result.fact}. Paxos may choose any proposed value, as long as it chooses only one`,
   }
 }
 
@@ -116,31 +212,34 @@ function explainTolerated(result: ComparedResult, context: Context) {
   return remaining === undefined ? `${fact}, because ${majority}` : `${remaining}, so ${fact}`
 }
 
-function explainRecovered({ fact, at, request }: ComparedResult, context: Context): string | undefined {
-  const chosen = getNotesUntil(at, context, 'chosen').at(-1)
-  if (!chosen || !request) return undefined
+function explainRecovered(result: ComparedResult, context: Context): string | null {
+  const chosen = getRecoveredChoices(context).findLast(({ at }) => at <= result.at)
+  if (!chosen) return context.previous.notes('chosen').length > 0 ? null : describeChoice(result, context)
 
-  const { count, members, value } = chosen.values
-  return `${fact}, because ${count} of ${members} acceptors have now accepted ${context.names(chosen.node)}’s proposal of ${value}`
+  const { count, members } = chosen.values
+  return `${describeChoice(result, context)}, because ${count} of ${members} acceptors have now accepted ${context.names(chosen.node)}’s proposal`
 }
 
+const getRecoveredChoices = (context: Context) => getNewNotes({ ...context, baseline: context.previous }, 'chosen')
+
 /** A repair brings no new request, so either a proposer that still retries succeeds, or nothing happens. */
-function followUpRepair({ run, from, names }: Context): readonly Result[] {
-  const [chosen] = run.notes('chosen')
+function followUpRepair(context: Context): readonly Result[] {
+  const { run, from, names } = context
+  const [chosen] = getRecoveredChoices(context)
   if (chosen) {
     const text = `${names(chosen.node)} gets a majority for its proposal, and learns that ${chosen.values['value']} is chosen`
-    return [{ kind: 'recovered', at: chosen.at, text }]
+    return [{ kind: 'recovered', at: chosen.at, nodes: [chosen.node], text }]
   }
 
-  const known = run.serversAt(from).find(({ context }) => context.chosen)?.context.chosen
+  const known = run.serversAt(from).find((server) => server.context.chosen)?.context.chosen
   if (!known) return []
 
   const running = run.serversAt(run.to).filter(({ up }) => up === 'up')
-  const unaware = running.flatMap(({ id, context }) => (context.chosen ? [] : id))
+  const unaware = running.flatMap((server) => (server.context.chosen ? [] : server.id))
   const learning =
     unaware.length > 0
       ? `${names(...unaware)} ${plural(unaware.length, 'learns', 'learn')} that only with the next proposal`
       : 'every running server knows it'
   const text = `${String(known.value)} is already chosen, and ${learning}`
-  return [{ kind: 'unchanged', at: from, text }]
+  return [{ kind: 'unchanged', at: from, nodes: unaware, text }]
 }

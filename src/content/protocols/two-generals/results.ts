@@ -15,22 +15,29 @@ import { getMessageName, getMissingMessages, type Config, type State } from './p
 type Context = ResultContext<State, Config>
 type General = NodeState<State>
 
-const clocks = () => 'the generals time the night by their own clocks, and every message still arrived within it'
+const CLOCK_USE = 'the generals time the night by their own clocks'
 
 export const results: ResultRules<State, Config> = {
-  clocks,
+  question: () => 'Do both generals attack at dawn?',
+
+  clocks: () => `${CLOCK_USE}, and the same messages arrive within it`,
 
   find(context) {
     const dawn = context.run.notes('attacks', 'attacksUnconfirmed', 'staysInCamp').at(-1)
     if (dawn) return describeDawn(dawn.at, context)
     const isAnyRunning = context.run.serversAt(context.from).some(({ up }) => up === 'up')
-    return isAnyRunning ? [] : [{ kind: 'blocked', at: context.from, text: 'neither general is running to attack' }]
+    return isAnyRunning
+      ? []
+      : [{ kind: 'blocked', at: context.from, nodes: [], text: 'neither general is running to attack' }]
   },
 
-  explain({ check, at }, context) {
+  explain({ kind, check, at }, context) {
+    if (kind === 'unchanged' && !isClockFault(context))
+      return 'a general decides only by the messages that arrive before dawn, and each decides as it would anyway'
+
     const generals = context.run.serversAt(at)
     const [stayer] = getStayers(generals)
-    if (!stayer || check === 'no-attack-without-messages') return undefined
+    if (!stayer || !check || check === 'no-attack-without-messages') return undefined
 
     const missing = describeMissing(stayer, at, context)
     const attacker = generals.find(({ leaf }) => leaf.path === 'attacking')
@@ -70,12 +77,13 @@ function describeDawn(at: Micros, context: Context): readonly Result[] {
   const running = run.serversAt(at).filter(({ up }) => up === 'up')
   const attackers = running.filter(({ leaf }) => leaf.path === 'attacking')
   const stayers = getStayers(running)
+  const nodes = running.map(({ id }) => id)
 
   if (attackers.length === 2) {
     const text = isClockFault(context)
-      ? clocks()
+      ? `${CLOCK_USE}, and every message still arrived within it`
       : 'both generals attack, because each received every message that it expected before dawn'
-    return [{ kind: isRepair ? 'recovered' : 'tolerated', at, text }]
+    return [{ kind: isRepair ? 'recovered' : 'tolerated', at, nodes, text }]
   }
 
   const [general] = [...attackers, ...stayers]
@@ -83,10 +91,10 @@ function describeDawn(at: Micros, context: Context): readonly Result[] {
   const cause = describeUnreachable(general.id, [general.context.other], at, context)
   if (attackers.length === 1) {
     const text = `${names(general.id)} attacks alone, because all expected messages arrived and none says that ${cause}`
-    return cause ? [{ kind: 'different-result', at, text }] : []
+    return cause ? [{ kind: 'different-result', at, nodes, text }] : []
   }
 
   const missing = describeMissing(general, at, context)
   const detail = 'A general attacks only after receiving every message that the protocol expects.'
-  return [{ kind: 'blocked', at, text: `neither general attacks, because ${missing}`, detail }]
+  return [{ kind: 'blocked', at, nodes, text: `neither general attacks, because ${missing}`, detail }]
 }

@@ -49,44 +49,55 @@ export function findDecisionResults<S extends Decider>(
   const decisions = new Set(correct.map((node) => getDecision(node.context)))
 
   if (decisions.has(undefined)) {
-    const undecided = correct.flatMap((node) => (getDecision(node.context) === undefined ? node.id : []))
+    const getUndecided = (nodes: readonly NodeState<S>[]) =>
+      nodes.flatMap((node) => (isCorrect(node) && getDecision(node.context) === undefined ? node.id : []))
+    const usual = getUndecided(baseline.serversAt(baseline.to))
+    const undecided = getUndecided(correct).filter((id) => !usual.includes(id))
     const describe = (at: Micros) =>
       run.serversAt(at).flatMap((node) => (undecided.includes(node.id) && explainWaiting(node, at)) || [])
 
+    if (undecided.length === 0)
+      return [{ kind: 'unchanged', at: from, text: `${names(...getUndecided(correct))} cannot decide anyway` }]
     const waiting = findLongestLasting(context, describe)
-    return waiting ? [{ kind: 'blocked', ...waiting }] : []
+    return waiting ? [{ kind: 'blocked', ...waiting, nodes: undecided }] : []
   }
 
   const [restart] = run.notes('staysOut')
   if (isRepair && restart) {
     const text = `${names(restart.node)} cannot rejoin, because it lost its state and the algorithm has no recovery`
-    return [{ kind: 'blocked', at: restart.at, text, detail: 'It still counts as a crashed node.' }]
+    return [
+      { kind: 'blocked', at: restart.at, nodes: [restart.node], text, detail: 'It still counts as a crashed node.' },
+    ]
   }
 
   const [decision] = decisions
   if (decision === undefined) {
-    return [{ kind: 'blocked', at: from, text: `no ${noun} are left running that could decide` }]
+    return [{ kind: 'blocked', at: from, nodes: [], text: `no ${noun} are left running that could decide` }]
   }
 
   const at = run.notes(...notes).findLast(({ node }) => ids.includes(node))?.at
-  if (at === undefined) return [describeFinishedRun(decisions.size === 1, context)]
+  if (at === undefined) return [describeFinishedRun(decisions.size === 1, ids, context)]
   if (decisions.size > 1) return []
 
   const subject = ids.length > MAX_NAMED_NODES ? `all ${ids.length} ${noun}` : names(...ids)
   const fact = `${subject} ${ids.length > 1 ? 'decide' : 'decides'} ${decision}`
   const text = `${fact}, because ${explainAgreement(correct, at)}`
 
-  const expected = baseline.serversAt(baseline.to).find(isCorrect)
-  const usual = (expected && getDecision(expected.context)) ?? decision
-  if (usual === decision) return [{ kind: isRepair ? 'recovered' : 'tolerated', at, text }]
-  return [{ kind: 'different-result', at, text, detail: `Without this fault, the decision is ${usual}.` }]
+  const expected = baseline.serversAt(baseline.to).filter(isCorrect)
+  const usual = [...new Set(expected.flatMap((node) => getDecision(node.context) ?? []))]
+  const about = { at, nodes: ids, text }
+  if (usual.every((value) => value === decision)) return [{ kind: isRepair ? 'recovered' : 'tolerated', ...about }]
+
+  const contrast = usual.length > 1 ? 'the nodes disagree' : `the decision is ${usual[0]}`
+  return [{ kind: 'different-result', ...about, detail: `Without this fault, ${contrast}.` }]
 }
 
-function describeFinishedRun(agrees: boolean, { from, isRepair }: Context): Result {
-  if (!agrees) return { kind: 'diverged', at: from, text: 'the nodes still disagree, because a decision is final' }
+function describeFinishedRun(agrees: boolean, nodes: readonly NodeId[], { from, isRepair }: Context): Result {
+  if (!agrees)
+    return { kind: 'diverged', at: from, nodes, text: 'the nodes still disagree, because a decision is final' }
 
   const text = 'the correct nodes have already decided, and a decision is final'
-  return { kind: isRepair ? 'unchanged' : 'tolerated', at: from, text }
+  return { kind: isRepair ? 'unchanged' : 'tolerated', at: from, nodes, text }
 }
 
 /** Explains a node of a synchronous algorithm that is undecided because of its clock. `clockUse` is the clause of `clocks`. */
