@@ -14,6 +14,8 @@ import { LASTING_STATES } from './wording/remarks.ts'
 export interface FoundResult extends Result, Partial<Omit<ComparedResult, keyof Result>> {
   /** True if the baseline has it too. */
   readonly isAnyway?: boolean
+  /** True if the protocol has chosen the kind. */
+  readonly isNamed?: boolean
   /** True for a write that a running leader lacks. */
   readonly isServedWithout?: boolean
 }
@@ -46,7 +48,7 @@ export function explain(finding: Finding, context: Context): FoundResult | undef
   if (typeof change === 'string') return { ...result, text: change }
   // A protocol that names the result also decides how severe it is, whatever the check guarantees.
   const keepsCheck = !change?.kind || UNSAFE_KINDS.has(change.kind)
-  return { ...(keepsCheck ? result : omit(result, 'check')), ...change }
+  return { ...(keepsCheck ? result : omit(result, 'check')), ...change, isNamed: change?.kind !== undefined }
 }
 
 /** Returns what the protocol finds, and marks the harm that the baseline's faults do anyway. */

@@ -31,7 +31,7 @@ function getRank(result: FoundResult, { run, plan }: Comparison): number {
 
   // That the replicas diverge says more than that they lack a consistency which they never promised.
   const isExpected = kind === 'violation' && check !== undefined && getVerdict(run, check, at)?.isNotGuaranteed
-  if (isExpected) return KINDS.indexOf('diverged') + 0.5
+  if (isExpected && !result.isNamed) return KINDS.indexOf('diverged') + 0.5
 
   // A protocol lists its most important invariant first, so that violation replaces an earlier one of another.
   const isAuxiliary = kind === 'violation' && plan.protocol.invariants.slice(1).some(({ id }) => id === check)
