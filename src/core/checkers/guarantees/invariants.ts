@@ -63,12 +63,13 @@ function checkInvariant(invariant: MonitoredInvariant, input: CheckerInput): Che
   }
   const { why, at, trace, byMessage } = violation
   const last = unresolved.includes(violation) ? undefined : unresolved.at(-1)
-  const lasting = until !== undefined && overdue?.until === undefined ? overdue : undefined
-  const again = last ?? lasting
+  const later = until !== undefined && (overdue?.until ?? Infinity) > until ? overdue : undefined
+  const again = last ?? later
+  const endedAt = later ? later.until : until
   return {
     holds: false,
     at,
-    ...(until !== undefined && !lasting && { until }),
+    ...(endedAt !== undefined && { until: endedAt }),
     ...(again && { again: { at: again.at, nodes: again.nodes } }),
     why: last && invariant.reportsLatest ? `${why} ${last.why}` : why,
     evidence: { ...toEvidence(violation), ...(byMessage && { messages: [trace] }), trace },
