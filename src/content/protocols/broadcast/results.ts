@@ -349,14 +349,15 @@ function findDelivered(broadcasts: readonly Broadcast[], context: Context): Resu
   const fact = `${subject} ${plural(ids.length, 'delivers', 'deliver')} “${broadcast.text}”`
   const about = { kind: isRepair ? 'recovered' : 'tolerated', at, nodes: ids } as const
 
-  if (action.do === 'crash' && action.node === broadcast.origin && !isRelaying(config)) {
+  const needsOnlyCopy = !isRelaying(config) && config.order !== 'isis' && config.order !== 'lamport'
+  if (action.do === 'crash' && action.node === broadcast.origin && needsOnlyCopy) {
     const text = `${fact}, but only because every copy had already left ${names(action.node)} when it crashed`
     return { ...about, text, detail: 'A crash while sending would break agreement, because no node relays a message.' }
   }
-  return { ...about, text: `${fact}, because ${explainDelivery(broadcast, running.length, at, context)}` }
+  return { ...about, text: `${fact}, because ${explainDelivery(broadcast, ids, at, context)}` }
 }
 
-function explainDelivery({ text }: Broadcast, running: number, at: Micros, context: Context): string {
+function explainDelivery({ origin, text }: Broadcast, ids: readonly string[], at: Micros, context: Context): string {
   const { run, action, config, isRepair, names } = context
   const isNew = run.notes('broadcasts').some(({ values }) => values['text'] === text)
   const { length } = run.serversAt(at)
@@ -379,11 +380,12 @@ function explainDelivery({ text }: Broadcast, running: number, at: Micros, conte
   )
   if (isCopyMissing && isRelaying(config)) return 'every node relays a new message, so one copy is enough to receive it'
   if (isCopyMissing && config.order === 'lamport') return 'any later timestamp from a node replaces its missing ACK'
-  if (running === length || isRepair) return 'every message that they need for it still arrives'
+  if (ids.length === length || isRepair) return 'every message that they need for it still arrives'
 
   if (config.reliability === 'uniform')
     return `they need relays from only ${majorityOf(length)} of ${length} nodes, a majority`
   if (config.order === 'sequencer') return 'they need only the message and the sequencer’s ORDER'
   if (isTotalOrder(config)) return 'the stopped node had already sent what they need for it'
+  if (!ids.includes(origin)) return `every copy had already left ${names(origin)} when it stopped`
   return 'each node gets its own copy from the sender, and needs nothing from the node that has stopped'
 }
