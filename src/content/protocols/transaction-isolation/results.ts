@@ -81,7 +81,7 @@ function findStuckTransactions(context: Context): readonly Result[] {
     return {
       ...about,
       kind: 'blocked',
-      text: `${names(node)}’s transaction cannot go on without the result of its last statement, but ${cause}`,
+      text: `${names(node)}’s transaction cannot continue without the result of its last statement, but ${cause}`,
     }
   })
 }

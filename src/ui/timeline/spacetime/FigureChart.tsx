@@ -63,8 +63,9 @@ function useEvidence({ player, model, modelStep }: ChartProps) {
     const isOfPlacedFault = latest && latest.at >= (getPlacedFault(player.session())?.at ?? 0)
     return isOfPlacedFault ? latest : { ids: [], at: 0 }
   })
+  const key = ids.join()
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- the model adds events as it advances
-  return useMemo(() => findEvidence(model, ids, at), [model, modelStep, ids.join(), at])
+  return useMemo(() => findEvidence(model, ids, at), [model, modelStep, key, at])
 }
 
 /** Nothing may move under the pointer, so a new extent waits for the end of a drag. */
