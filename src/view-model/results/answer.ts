@@ -5,7 +5,7 @@ import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
 import { getUserScriptEdits, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
 import type { Run } from '#runtime/run.ts'
-import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
+import { humanizeTimes } from '#view-model/scene/text/event-sentences.ts'
 import type { ExplainedEdit } from './explained-edit.ts'
 import { explain, findResults, isSameResult, type FoundResult } from './explanation.ts'
 import { findBlame } from './finding/blame.ts'
@@ -28,6 +28,7 @@ import {
   formatResult,
   joinSentences,
   LASTING_STATES,
+  nameAction,
 } from './wording/remarks.ts'
 
 /**
@@ -103,7 +104,7 @@ function findOwnResults(edit: UserScriptEdit, found: readonly FoundResult[], con
   }
 
   const drift = last.kind === 'tolerated' || last.kind === 'unchanged' ? undefined : describeDrift(context)
-  return results.with(-1, { ...last, detail: joinSentences(drift, last.detail) })
+  return [...results.slice(0, -1), { ...last, detail: joinSentences(drift, last.detail) }]
 }
 
 /** Harm that shows more than this many seconds of playback after a result is not mentioned with it. */
@@ -127,7 +128,7 @@ function withLastingHarm(own: readonly FoundResult[], found: readonly FoundResul
   const latest = (own.at(-1)?.at ?? 0) + MAX_SECOND_LINE_SECONDS * context.second
   if (!harm || harm.at > latest || own.some((result) => isSameResult(result, harm))) return own
 
-  return withSecondLine(own, describeLasting(harm, !harm.isAnyway), harm.at)
+  return withSecondLine(own, describeLasting(harm, !harm.isAnyway, context), harm.at)
 }
 
 /** Adds a sentence to the last result, from the time `at` on. */
@@ -136,7 +137,9 @@ function withSecondLine(results: readonly Headline[], sentence: string, at: Micr
   if (!last) return results
 
   const extended = { ...last, detail: joinSentences(last.detail, sentence) }
-  return at <= last.at ? results.with(-1, extended) : [...results, { ...extended, at, since: last.since ?? last.at }]
+  return at <= last.at
+    ? [...results.slice(0, -1), extended]
+    : [...results, { ...extended, at, since: last.since ?? last.at }]
 }
 
 /** Names the faults that a failure of safety needs, unless that is only the action and the user has no other. */
@@ -181,10 +184,10 @@ function toShownResult(result: Headline, context: Context): ShownResult {
     check,
     faults: result.faults ?? (isAnyway || isOtherEdit ? [] : [action]),
     isAnyway,
-    text: humanizeIdsAndTimes(formatResult(result), plan),
-    detail: humanizeIdsAndTimes(joinSentences(detail), plan),
+    text: humanizeTimes(formatResult(result), plan),
+    detail: humanizeTimes(joinSentences(detail), plan),
     contrast: joinSentences(
-      isAnyway && 'It happens anyway, without this change too.',
+      isAnyway && `It happens anyway, without ${nameAction(context)} too.`,
       UNSAFE_KINDS.has(kind) && describeRulesOff(context),
     ),
   }

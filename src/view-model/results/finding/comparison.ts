@@ -120,14 +120,15 @@ export function createComparison(
   }
 }
 
+export const hasOtherOwnFault = ({ plan, baseline }: Comparison): boolean =>
+  getOwnedActions(plan).some((entry) => isFault(entry) && baseline.run.plan.script.includes(entry))
+
 /** Compares the run with the run without any of the user's faults. Returns `undefined` if the baseline is that run. */
 export function compareWithoutFaults(comparison: Comparison): Comparison | undefined {
-  const { run, baseline, plan, from } = comparison
-  const actions = getOwnedActions(plan)
-  const hasOtherFault = actions.some((entry) => isFault(entry) && baseline.run.plan.script.includes(entry))
-  return hasOtherFault
-    ? { ...comparison, baseline: observeRun(withoutEntries(run.run, actions), from, run.to) }
-    : undefined
+  if (!hasOtherOwnFault(comparison)) return undefined
+
+  const { run, plan, from } = comparison
+  return { ...comparison, baseline: observeRun(withoutEntries(run.run, getOwnedActions(plan)), from, run.to) }
 }
 
 /** Simulates the observed time after `from`. Returns its end, and the deadline for work. */

@@ -6,7 +6,7 @@ import { verdictsAt } from '#runtime/verdicts.ts'
 import { isForComparison } from '#view-model/narration/verdict-summary.ts'
 import { getLeadershipIntervalsUpTo, getWritesWithDurability } from '#view-model/narration/visible-state.ts'
 import { getResultKind, SPLIT_BRAIN_CHECKS } from '#view-model/narration/what-can-go-wrong.ts'
-import type { Comparison } from './comparison.ts'
+import { hasOtherOwnFault, type Comparison } from './comparison.ts'
 import type { Finder, Finding } from './finding.ts'
 import { findFirstTime, type Observation } from './observed-run.ts'
 
@@ -109,7 +109,9 @@ export const findViolations: Finder = (comparison) => {
     const usual = getVerdict(baseline, check, baseline.to)
     const isAnyway = usual !== undefined && isViolatedAfter(usual, comparison) && getStart(usual) <= usualUntil
     const isOver = getStart(last) < from && until !== undefined
-    if (isAnyway && (isOver || isForComparison(last, plan))) return []
+    // What the algorithm never guaranteed is news only if one of the user's faults may have caused it.
+    const isUsual = isForComparison(last, plan) && !hasOtherOwnFault(comparison)
+    if (isAnyway && (isOver || isUsual)) return []
 
     const at = findFirstTime(run, (time) => isViolatedAfter(getVerdict(run, check, time), comparison))
     const verdict = getVerdict(run, check, at) ?? last

@@ -1,7 +1,7 @@
 import type { OperationRecord } from '#core/engine/world.ts'
 import { plural } from '#lib/format-text.ts'
 import { describeClientRequest, describeClientWrite, spellOutSmallCount } from '#view-model/narration/phrases.ts'
-import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
+import { humanizeIdsAndTimes, narrateEvent } from '#view-model/scene/text/event-sentences.ts'
 import { formatResponseValue, isReadOnlyOp } from '#view-model/scene/text/requests.ts'
 import type { Fact, Finding } from '../finding/finding.ts'
 import type { Context } from './context.ts'
@@ -23,7 +23,7 @@ export function describeFact(finding: Finding, context: Context): string {
     case 'unavailableWrites':
       return describeUnavailable(fact, context)
     case 'violation':
-      return toClause(verdict?.whyParts?.finding ?? verdict?.why ?? '')
+      return toClause(humanizeIdsAndTimes(verdict?.whyParts?.finding ?? verdict?.why ?? '', plan))
     case 'rivals':
       return describeRivals(finding, context)
     case 'takeover':
@@ -57,7 +57,7 @@ export function describeFact(finding: Finding, context: Context): string {
     }
 
     case 'skipped':
-      return `at that time ${fact.reason}`
+      return `at that time ${humanizeIdsAndTimes(fact.reason, plan)}`
     case 'redundant':
       return 'that was already the case'
     case 'unmatched':

@@ -4,6 +4,7 @@ import { DURABILITY_CHECK } from '#lib/durability-status.ts'
 import { omit } from '#lib/omit.ts'
 import { describeLossCause } from '#view-model/narration/caption.ts'
 import { getPropertyName } from '#view-model/narration/what-can-go-wrong.ts'
+import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
 import type { Finding } from '../finding/finding.ts'
 import { getLostWrites, getUnavailableWrites, getVerdict } from '../finding/safety.ts'
 import type { Context } from './context.ts'
@@ -16,7 +17,7 @@ export function describeFinding(found: Finding, context: Context): ComparedResul
   const undelivered = (found.undelivered ?? []).filter(({ at }) => at <= found.at)
   const finding = { ...found, undelivered }
   const fact = describeFact(finding, context)
-  const detail = finding.kind === 'recovered' ? describeAftermath(finding, context) : describeCaveat(finding)
+  const detail = finding.kind === 'recovered' ? describeAftermath(finding, context) : describeCaveat(finding, context)
 
   return { ...omit(finding, 'verdict', 'isAnyway'), fact, text: withReason(fact, finding, context), detail }
 }
@@ -101,14 +102,14 @@ function describeUnneeded({ undelivered = [] }: Finding, context: Context): stri
 }
 
 /** Names the violated property, says if the algorithm does not guarantee it, and how the run has left its system model. */
-function describeCaveat({ verdict, fact }: Finding): string {
+function describeCaveat({ verdict, fact }: Finding, { plan }: Context): string {
   if (!verdict) return ''
 
   const { disclaimer, assumption } = verdict.whyParts ?? {}
   const name = `“${getPropertyName(verdict)}”`
   const sentences = [
     disclaimer === undefined ? fact.is === 'violation' && `This violates ${name}.` : formatDisclaimer(disclaimer, name),
-    assumption?.scope === 'model' && assumption.text,
+    assumption?.scope === 'model' && humanizeIdsAndTimes(assumption.text, plan),
   ]
   return sentences.filter(Boolean).join(' ')
 }

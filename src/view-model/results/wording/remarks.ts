@@ -22,6 +22,11 @@ export const askQuestion = (context: Context): string =>
   context.rules?.question?.(context) ??
   (context.isRepair ? 'Does the system recover?' : 'Does the system keep working?')
 
+export function nameAction({ isOtherEdit, isRepair }: Context): string {
+  if (isOtherEdit) return 'this change'
+  return isRepair ? 'this repair' : 'this fault'
+}
+
 /** The results that last until a repair, as they read after “Still”. */
 export const LASTING_STATES: Partial<Record<ResultKind, string>> = {
   'split-brain': 'a split brain',
@@ -31,12 +36,12 @@ export const LASTING_STATES: Partial<Record<ResultKind, string>> = {
 }
 
 /** Describes harm that another fault has done. That may be one of the scenario, and come later. */
-export const describeLasting = ({ kind, text }: Result, isOfUser: boolean): string =>
-  isOfUser ? `Still ${LASTING_STATES[kind]}: ${text}` : `With or without this change, ${text}`
+export const describeLasting = ({ kind, text }: Result, isOfUser: boolean, context: Context): string =>
+  isOfUser ? `Still ${LASTING_STATES[kind]}: ${text}` : `With or without ${nameAction(context)}, ${text}`
 
 /** Describes the result of the action, if a failure that it has not caused takes the headline. */
-export function describeOwnResult({ kind, text }: Result, { isRepair }: Context): string {
-  const subject = isRepair ? 'this repair' : 'this fault'
+export function describeOwnResult({ kind, text }: Result, context: Context): string {
+  const subject = nameAction(context)
   if (kind === 'unchanged') return `${subject} changes nothing, because ${text}`
   return `${kind === 'tolerated' ? `${subject} is tolerated` : `after ${subject}`}: ${text}`
 }

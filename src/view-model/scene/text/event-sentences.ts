@@ -73,12 +73,14 @@ function applyOpTemplates(text: string, { protocol }: RunPlan): string {
 }
 
 /** Makes text from a checker or protocol readable: replaces ids with names, and rounds times. */
-export function humanizeIdsAndTimes(text: string, plan: RunPlan): string {
-  return withNodeDisplayNames(replaceOpIds(convertTimesInText(applyOpTemplates(text, plan), plan)), plan).replaceAll(
-    /(?<![\d.])(\d+(?:\.\d+)?) ms\b/g,
-    (_, ms: string) => formatMs(Number(ms)),
-  )
-}
+export const humanizeIdsAndTimes = (text: string, plan: RunPlan): string =>
+  roundTimes(withNodeDisplayNames(replaceOpIds(convertTimesInText(applyOpTemplates(text, plan), plan)), plan))
+
+/** For text that has names already. A node's id may be an ordinary word, such as `new`. */
+export const humanizeTimes = (text: string, plan: RunPlan): string => roundTimes(convertTimesInText(text, plan))
+
+const roundTimes = (text: string): string =>
+  text.replaceAll(/(?<![\d.])(\d+(?:\.\d+)?) ms\b/g, (_, ms: string) => formatMs(Number(ms)))
 
 const formatMs = (ms: number) => (ms >= 1000 ? `${Number((ms / 1000).toFixed(2))} s` : `${Number(ms.toFixed(1))} ms`)
 
