@@ -114,7 +114,7 @@ test.describe('takes a picture of @soak', () => {
     await killNode(page, 'S2')
     await seekToEnd(page)
     await narration(page).getByRole('button', { name: 'Just show me' }).click()
-    await expect(narration(page)).toContainText('Without that')
+    await expect(narration(page)).toContainText('Without this change')
     await save('own-fault', page)
   })
 

@@ -100,6 +100,11 @@ test('a violation that a disabled rule causes is not hidden behind â€œtoleratedâ
   })
 })
 
+test('a cut inside a partition changes nothing', async () => {
+  const user = (await open('paxos')).cutOff(['n3']).wait(5).act({ do: 'cut', from: 'n1', to: 'n3' })
+  expect(getLast(user)?.text).toBe('Nothing changes, because a partition already blocks that link.')
+})
+
 describe('in a scenario', { tags: 'slow' }, () => {
   /** Returns the answer to the only edit of a scenario, whose script `change` returns. */
   async function answerEdit(id: string, change: (script: readonly Intervention[]) => readonly Intervention[]) {
@@ -137,6 +142,12 @@ describe('in a scenario', { tags: 'slow' }, () => {
       detail: expect.stringContaining('By the end, 46 visits fail.'),
       contrast: 'Without this change, 24 visits fail.',
     })
+  })
+
+  test('the crash of a load balancer that was waiting for a server is a new result', async () => {
+    const user = (await SandboxUser.open('A11')).wait(2).act({ do: 'crash', node: 's1' })
+    const balancer = user.player.run().plan.nodes.find(({ name }) => name === 'Load balancer')?.id ?? ''
+    expect(getLast(user.wait(2).act({ do: 'crash', node: balancer }))?.text).toMatch(/^Blocked: .*single point/)
   })
 
   test('a result after the end is announced, and not shown', async () => {

@@ -166,12 +166,12 @@ function withQuestion(results: readonly Headline[], context: Context): readonly 
 }
 
 /** These stay true whatever happens next. */
-const FINAL_KINDS: ReadonlySet<ResultKind> = new Set(['lost-write', 'violation'])
+const FINAL_KINDS: ReadonlySet<ResultKind> = new Set(['lost-write', 'violation', 'pending'])
 
 function toShownResult(result: Headline, context: Context): ShownResult {
   const { plan, run, action, isOtherEdit } = context
   const { kind, at, since = at, nodes = [], request, check, detail = '', isAnyway = false } = result
-  const next = plan.script.find((entry) => isFaultOrRepair(entry) && msToMicros(entry.atMs) > at)
+  const next = plan.script.find((entry) => isFaultOrRepair(entry) && msToMicros(entry.atMs) > since)
   const nextAt = next && !FINAL_KINDS.has(kind) ? msToMicros(next.atMs) : Infinity
 
   return {
@@ -188,7 +188,7 @@ function toShownResult(result: Headline, context: Context): ShownResult {
     detail: humanizeTimes(joinSentences(detail), plan),
     contrast: joinSentences(
       isAnyway && `It happens anyway, without ${nameAction(context)} too.`,
-      UNSAFE_KINDS.has(kind) && describeRulesOff(context),
+      (UNSAFE_KINDS.has(kind) || kind === 'unavailable-write') && describeRulesOff(context),
     ),
   }
 }

@@ -61,10 +61,13 @@ function findProtocolResults(context: Context): readonly FoundResult[] {
 
   const runs = { run: baseline, history: baseline, previous: baseline }
   const usual = rules?.find?.({ ...context, ...runs, action: other, isRepair: false, delayed: undefined }) ?? []
-  return found.map((result) => ({
-    ...result,
-    isAnyway: !MILD_KINDS.has(result.kind) && usual.some((candidate) => isSameResult(candidate, result)),
-  }))
+  // To stop a node that was only waiting is new harm.
+  const stopped = action.do === 'crash' || action.do === 'pause' ? action.node : undefined
+  const isUsual = (result: Result) =>
+    usual.some((candidate) =>
+      result.nodes?.some((id) => id === stopped) ? candidate.text === result.text : isSameResult(candidate, result),
+    )
+  return found.map((result) => ({ ...result, isAnyway: !MILD_KINDS.has(result.kind) && isUsual(result) }))
 }
 
 /** A node that stays blocked for one more reason is no new result. */

@@ -27,7 +27,9 @@ export function endWithScenario({ results, until }: FaultAnswer, run: Run, edit:
 
   // If the end differs, it was not true that nothing changes.
   const isSameEnd = endings.every(({ count, usual }) => count === usual)
-  const earlier = shown.filter(({ at, kind }) => at < endsAt && (isSameEnd || kind !== 'unchanged'))
+  const earlier = shown.filter(
+    ({ at, kind }) => at < endsAt && (isSameEnd || (kind !== 'unchanged' && kind !== 'same-outcome')),
+  )
   return { results: [...earlier, final], until, isCutShort }
 }
 
@@ -46,9 +48,12 @@ function findFinalResult(
   const isHeadline = ({ subject }: Ending) =>
     subject === 'lostWrites' ? last?.kind === 'lost-write' : subject !== 'stakes' && subject.check === last?.check
   // The headline already says that the edit causes its violation, or that it happens anyway.
-  const ending = endings.find(
-    (candidate) => !isHeadline(candidate) || candidate.effect === 'more' || candidate.effect === 'less',
-  )
+  const isRepetition = (candidate: Ending) =>
+    isHeadline(candidate) && candidate.effect !== 'more' && candidate.effect !== 'less'
+  // After some harm, a check may hold only because a server or a response is missing.
+  const isHollow = ({ subject, count }: Ending) =>
+    typeof subject !== 'string' && count === 0 && last !== undefined && !MILD_KINDS.has(last.kind)
+  const ending = endings.find((candidate) => !isRepetition(candidate) && !isHollow(candidate))
   if (!ending) return undefined
 
   const at = plan.endsAt
@@ -58,7 +63,7 @@ function findFinalResult(
   if (takesHeadline) {
     const { subject } = ending
     const verdict = typeof subject === 'string' ? undefined : subject
-    const isExplained = last && last.kind !== 'unchanged' && kind === 'prevented'
+    const isExplained = kind === 'prevented' && last?.kind === 'delayed'
     return {
       kind,
       at,
@@ -70,6 +75,7 @@ function findFinalResult(
       faults: edit.isRemoved ? [] : getEditInterventions(edit),
       isAnyway: false,
       text: formatResult({ kind, text: `with this change, ${now}` }),
+      neutralText: joinSentences(`with this change, ${now}`),
       detail: isExplained ? last.text : '',
       contrast: joinSentences(contrast),
     }

@@ -38,6 +38,8 @@ export interface ShownResult {
   readonly detail: string
   /** What happens without the edit. That could give away the answer to a scenario's question. */
   readonly contrast: string
+  /** A headline that gives nothing away, if `text` does. */
+  readonly neutralText?: string
 }
 
 export interface FaultAnswer {

@@ -70,7 +70,7 @@ export interface Result {
    * fault or repair, and tell of nothing that happens after `at`. For `unchanged`, it follows “because”.
    */
   readonly text: string
-  /** The nodes that it is about: the new leader, the rivals, the client, or those that wait. */
+  /** The nodes that it is about: the new leader, the rivals, the client, or those that wait. `find` should name them. */
   readonly nodes?: readonly NodeId[]
   /** The request that it is about, as it is at the end of the observed time. */
   readonly request?: OperationRecord

@@ -39,10 +39,11 @@ export function findBlame(
   { kind, at, request, check = '', isAnyway }: Pick<Finding, 'kind' | 'at' | 'request' | 'check' | 'isAnyway'>,
   comparison: Comparison,
 ): readonly Intervention[] | undefined {
-  const { second } = comparison
-  const run = isAnyway ? comparison.baseline : comparison.run
+  const { run, baseline, second } = comparison
   const { script } = run.run.plan
-  const earlier = script.filter((entry) => msToMicros(entry.atMs) <= at)
+  // An action that is not needed stays in every run, because it may decide which other faults are.
+  const suspects = isAnyway ? script.filter((entry) => baseline.run.plan.script.includes(entry)) : script
+  const earlier = suspects.filter((entry) => msToMicros(entry.atMs) <= at)
   const faults = earlier.filter(isBlamable)
   const to = Math.min(run.to, at + GRACE_SECONDS * second)
   if (faults.length * run.momentAt(to).step > MAX_WORK) return undefined
@@ -58,6 +59,9 @@ export function findBlame(
 
   const needed = findNeededFaults(faults, (kept) => survives(faults.filter((fault) => !kept.includes(fault))))
   if (!needed) return undefined
+
+  const actions = script.filter((entry) => isBlamable(entry) && !suspects.includes(entry))
+  if (needed.length === 0 && actions.length > 0 && !survives([...faults, ...actions])) return actions
 
   const removed = faults.filter((fault) => !needed.includes(fault))
   for (const repair of earlier.filter(isRepair)) {

@@ -42,11 +42,12 @@ export type Fact =
   | { readonly is: 'skipped'; readonly reason: string }
   /**
    * - `redundant`: the action sets what was set already.
+   * - `separated`: it cuts a link that a partition blocks already.
    * - `unmatched`: it waits for a message that is never sent.
    * - `unneeded`: it stops `undelivered`, if anything, and no work depends on that.
    * - `reaction`: a node reacts with `note`, and no work depends on that.
    */
-  | { readonly is: 'redundant' | 'unmatched' | 'unneeded' | 'reaction' }
+  | { readonly is: 'redundant' | 'separated' | 'unmatched' | 'unneeded' | 'reaction' }
 
 /** Finds one kind of result. */
 export type Finder = (comparison: Comparison) => readonly Finding[]

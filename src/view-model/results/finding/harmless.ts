@@ -1,3 +1,4 @@
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import type { UndeliveredMessage } from '#core/engine/protocol/results.ts'
 import type { OperationRecord } from '#core/engine/world.ts'
 import type { Comparison } from './comparison.ts'
@@ -24,10 +25,18 @@ function findUnblocked(requests: readonly OperationRecord[], comparison: Compari
   })
 }
 
+/** Returns when a later partition or heal ends a partition. A request after that has not met it. */
+function findEndOfFault({ plan, action }: Comparison): Micros {
+  const later = action.do === 'partition' ? plan.script.filter(({ atMs }) => atMs > action.atMs) : []
+  const end = later.find((entry) => entry.do === 'partition' || (entry.do === 'heal' && entry.from === undefined))
+  return end ? msToMicros(end.atMs) : Infinity
+}
+
 /** Returns a request that succeeds, or else the first milestone. `at` is when all the work is complete. */
 function findCompletedWork(comparison: Comparison): Omit<Finding, 'kind'> | undefined {
   const { run, from, dueAt, isRepair } = comparison
-  const succeeded = getRequests(comparison).filter(({ outcome }) => outcome === 'ok')
+  const endsAt = findEndOfFault(comparison)
+  const succeeded = getRequests(comparison).filter(({ outcome, calledAt }) => outcome === 'ok' && calledAt < endsAt)
   // The response to an earlier request may have been in flight already, so a new request shows more.
   const isNew = ({ calledAt }: OperationRecord) => isRepair || calledAt >= from
   const isOfMessage = 'sentAtMs' in comparison.action

@@ -34,7 +34,7 @@ export const findLostWrites: Finder = ({ run, baseline, since, from }) => {
   const usual = getIds(getLostWrites(baseline, baseline.to))
   const earlier = getIds(getLostWrites(run, since - 1))
   const isAnyway = all.every(({ op }) => usual.has(op.id) || earlier.has(op.id))
-  const known = isAnyway ? getIds(getLostWrites(run, from)) : earlier
+  const known = isAnyway ? getIds(getLostWrites(run, from - 1)) : earlier
   const getNew = (at: Micros) => getLostWrites(run, at).filter(({ op }) => !known.has(op.id))
   const total = getNew(run.to).length
   if (total === 0) return []
@@ -49,7 +49,8 @@ export const findLostWrites: Finder = ({ run, baseline, since, from }) => {
     const fact = { is: 'lostWrites', writes, isFirstLoss: known.size === 0 } as const
     const verdict = getVerdict(run, DURABILITY_CHECK, at)
     const nodes = getClients(writes)
-    const isUsual = writes.every(({ op }) => usual.has(op.id))
+    // What the action destroys at once is its own doing, even if it would be lost later.
+    const isUsual = at > from && writes.every(({ op }) => usual.has(op.id))
     return { kind: 'lost-write', at, nodes, request, fact, check: DURABILITY_CHECK, verdict, isAnyway: isUsual }
   })
 }

@@ -1,4 +1,5 @@
 import { getInterventionTraits, type Intervention } from '#core/engine/faults/interventions.ts'
+import { areConnected } from '#core/engine/network/reachability.ts'
 import type { ObservedRun } from '#core/engine/protocol/results.ts'
 import { getEditInterventions, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
 import type { TraceEventOf } from '#core/engine/trace.ts'
@@ -12,7 +13,7 @@ import { getStoppedMessages } from './harmless.ts'
 /** The results of an action that changes no request and no output of the algorithm. */
 
 /** Finds that an edit was not applied, or was already in effect. */
-export function findNoOp(edit: UserScriptEdit, { run, from, plan }: Comparison): Finding | undefined {
+export function findNoOp(edit: UserScriptEdit, { run, baseline, from, plan }: Comparison): Finding | undefined {
   // Even a replacement that does nothing changes the run, which lacks the original.
   if (edit.isRemoved || edit.replaced) return undefined
   // After a rerun, an earlier drop may have lost its message. The other faults still have a result.
@@ -25,6 +26,14 @@ export function findNoOp(edit: UserScriptEdit, { run, from, plan }: Comparison):
   if (first?.state === 'armed') return create({ is: 'unmatched' })
   if (first?.state === 'skipped' && states.every((other) => other?.state === 'skipped'))
     return create({ is: 'skipped', reason: first.reason })
+
+  const isSeparated = (entry: Intervention) =>
+    entry.do === 'cut' &&
+    [from - 1, run.to].every(
+      (at) => !areConnected({ sides: baseline.worldAt(at).sides, links: [] }, entry.from, entry.to),
+    )
+  const isHealedLater = plan.script.some((entry) => entry.do === 'heal' && entry.atMs > edit.intervention.atMs)
+  if (!isHealedLater && entries.every(isSeparated)) return create({ is: 'separated' })
 
   const { setsState } = getInterventionTraits(edit.intervention.do)
   return setsState && entries.every((entry) => wasInEffect(run.run, entry)) ? create({ is: 'redundant' }) : undefined

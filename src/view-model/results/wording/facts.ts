@@ -60,6 +60,8 @@ export function describeFact(finding: Finding, context: Context): string {
       return `at that time ${humanizeIdsAndTimes(fact.reason, plan)}`
     case 'redundant':
       return 'that was already the case'
+    case 'separated':
+      return 'a partition already blocks that link'
     case 'unmatched':
       return 'this fault waits for a matching message, and the algorithm sends none'
     case 'unneeded':

@@ -43,7 +43,7 @@ export const describeLasting = ({ kind, text }: Result, isOfUser: boolean, conte
 export function describeOwnResult({ kind, text }: Result, context: Context): string {
   const subject = nameAction(context)
   if (kind === 'unchanged') return `${subject} changes nothing, because ${text}`
-  return `${kind === 'tolerated' ? `${subject} is tolerated` : `after ${subject}`}: ${text}`
+  return `after ${subject}: ${text}`
 }
 
 /** Names the safety rules that are off, because the correct algorithm might survive the same faults. */
@@ -56,7 +56,7 @@ export function describeRulesOff({ plan, config }: Context): string | undefined 
 /** Names the faults and repairs that are enough for some harm. `blamed` is `undefined` if they are not known. */
 export function describeBlame(blamed: readonly Intervention[] | undefined, { plan, action }: Context): string {
   if (!blamed) return 'The run is too long to find out which of its faults this needs.'
-  if (blamed.length === 0) return 'It needs no fault.'
+  if (blamed.length === 0) return 'It needs no injected fault.'
   if (blamed.length === 1 && blamed[0] === action) return 'It needs none of the other faults.'
 
   const labels = blamed.map((entry) => {

@@ -52,12 +52,12 @@ export function buildResultCaption(
     return { ...withHeading, detail: `${earlier}. ${text}`, result: { kind, line: 'detail' } }
   }
 
-  const hasOpenQuestion = getUnansweredQuestions(plan, player.session()).length > 0
-  const detail = join(result.detail, !hasOpenQuestion && result.contrast, limit)
+  const hidesContrast = result.contrast !== '' && hasOpenQuestion(player)
+  const detail = join(result.detail, !hidesContrast && result.contrast, limit)
   return {
     ...toCaption(kind, join(heading, isOld && kind !== 'pending' && `${earlier}:`), text, detail),
     result: { kind, line: 'text' },
-    hidesContrast: hasOpenQuestion && Boolean(answer?.results.findLast((shown) => shown.at <= at)?.contrast),
+    hidesContrast,
   }
 }
 
@@ -70,9 +70,8 @@ export function buildStaleCaption(
   // A sandbox moves its playhead to the result.
   const result = isEndlessRun(player.run().plan) ? previous?.results.at(-1) : findShownResult(player, previous)
   const { kind = 'pending', text = 'Finding the result…', detail = '', contrast } = result ?? {}
-  const hasOpenQuestion = getUnansweredQuestions(player.run().plan, player.session()).length > 0
   const heading = describeEditWithDuration(edit, player.run(), player.getState().moment)
-  return toCaption(kind, heading, text, join(detail, !hasOpenQuestion && contrast))
+  return toCaption(kind, heading, text, join(detail, !hasOpenQuestion(player) && contrast))
 }
 
 const join = (...texts: readonly (string | false | undefined)[]): string => texts.filter(Boolean).join(' ')
@@ -113,12 +112,12 @@ function findInstruction(player: Player, { intervention }: UserScriptEdit, answe
 }
 
 function findShownResult(player: Player, answer: FaultAnswer | undefined): ShownResult | undefined {
-  // “Prevented” says what happens in the original run.
-  const hasOpenQuestion = getUnansweredQuestions(player.run().plan, player.session()).length > 0
-  return answer?.results.findLast(
-    ({ at, kind }) => at <= player.getState().at && !(hasOpenQuestion && kind === 'prevented'),
-  )
+  const result = answer?.results.findLast(({ at }) => at <= player.getState().at)
+  return result && hasOpenQuestion(player) ? { ...result, text: result.neutralText ?? result.text } : result
 }
+
+const hasOpenQuestion = (player: Player): boolean =>
+  getUnansweredQuestions(player.run().plan, player.session()).length > 0
 
 /** Says what a scenario's answer does not cover. */
 function describeLimit(player: Player, answer: FaultAnswer | undefined): string | undefined {

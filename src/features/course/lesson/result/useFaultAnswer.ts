@@ -8,7 +8,7 @@ import { runInWorker } from '#ui/browser/workers.ts'
 import { enqueueResultJob, getRunKey, requestAnswer } from '#ui/state/result-worker.ts'
 import { usePlayerSelector, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import type { ExplainedEdit } from '#view-model/results/explained-edit.ts'
-import type { FaultAnswer } from '#view-model/results/shown-result.ts'
+import type { FaultAnswer, ShownResult } from '#view-model/results/shown-result.ts'
 import { getCaptionPlan } from './caption-edit.ts'
 
 /** Identifies the edits that can have a result. */
@@ -63,8 +63,10 @@ export function useFaultAnswer({ index, lastIndex }: ExplainedEdit): FoundAnswer
   if (isCurrent || placed) return { answer: found?.answer, isStale: !isCurrent }
   if (!isOfSameEdits || !found.answer) return { answer: undefined, isStale: false }
 
-  // While a new request or a later end is being taken into account, what has been shown stays, unless it denies an effect.
+  // While a new request or a later end is being taken into account, what has been shown stays.
   const { at } = player.getState()
-  const results = found.answer.results.filter((result) => result.kind !== 'unchanged' && result.at <= at)
+  // In a sandbox, the new request may show an effect after all.
+  const isDoubtful = ({ kind }: ShownResult) => kind === 'unchanged' && isEndlessRun(plan)
+  const results = found.answer.results.filter((result) => !isDoubtful(result) && result.at <= at)
   return { answer: { ...found.answer, results, isCutShort: false }, isStale: false }
 }

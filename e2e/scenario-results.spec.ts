@@ -31,23 +31,23 @@ test('describes the effect of an edit after the question, and keeps both runs', 
   await seek(page, 0.46)
   await killNode(page, 'S2')
   await expectDown(page, 'S2')
-  await expect(narration(page)).toContainText('has been affected yet')
+  await expect(narration(page)).toContainText('You killed S2.')
   await seekToEnd(page)
-  await expect(narration(page)).toContainText('of Ana’s writes is lost')
+  await expect(narration(page)).toContainText('no acknowledged write is lost')
   await expect(narration(page)).toContainText('What would happen without that?')
   await narration(page).getByRole('button', { name: 'Just show me' }).click()
-  await expect(narration(page)).toContainText('Without that')
+  await expect(narration(page)).toContainText('Without this change')
 
   await runSwitch(page, 'Original').click()
-  await expect(narration(page)).not.toContainText('Without that')
+  await expect(narration(page)).not.toContainText('Without this change')
   await runSwitch(page, 'Your run').click()
-  await expect(narration(page)).toContainText('of Ana’s writes is lost')
+  await expect(narration(page)).toContainText('no acknowledged write is lost')
 
   // Add an earlier edit. At the end, the effect of each edit is listed.
   await seek(page, 0.2)
   await killNode(page, 'S3')
   await seekToEnd(page)
-  await expect(userEditEffects(page)).toHaveText([/You killed S3\..+Without that/, /You killed S2\..+Without that/])
+  await expect(userEditEffects(page)).toHaveText([/You killed S3\..+: /, /You killed S2\..+: /])
 })
 
 test('during a goal, every button in the narration stays clickable', async ({ page }) => {
@@ -81,14 +81,14 @@ test('Retries and idempotency: dropping the first request makes the bank charge 
   const urlAfterEdit = page.url()
   await seekToEnd(page)
   await revealOutcome(page)
-  await expect(narration(page)).toContainText('once instead of twice')
+  await expect(narration(page)).toContainText('Without this change, the bank has charged a payment twice')
 
   // The description survives a reload.
   await expect(page).not.toHaveURL(urlAfterEdit)
   await waitForAutosave(page)
   await page.reload()
   await expect(narration(page)).toContainText(/You dropped a message from Ana to the bank/)
-  await expect(narration(page)).toContainText(/once instead of twice|What would happen without that\?/)
+  await expect(narration(page)).toContainText(/at most once|What would happen without that\?/)
 })
 
 test('compares the prediction for an edit with its outcome', async ({ page }) => {
@@ -109,10 +109,10 @@ test('Write concern: the narration reflects a crash of S1 at the question', asyn
   await page.locator('.stage').click({ position: { x: 300, y: 20 } })
   await nextStop(page)
   await killNode(page, 'S1')
-  await expect(narration(page)).toContainText('Ana’s x = 52 is unavailable because S1 has crashed')
+  await expect(narration(page)).toContainText('You killed S1.')
   await seekToEnd(page)
   await revealOutcome(page)
-  await expect(narration(page)).toContainText('one of Ana’s writes is lost')
+  await expect(narration(page)).toContainText('Without this change, ten acknowledged writes are lost.')
 })
 
 test('Asynchronous replication: the narration reflects an early crash of S2', async ({ page }) => {
@@ -123,7 +123,7 @@ test('Asynchronous replication: the narration reflects an early crash of S2', as
   await killNode(page, 'S2')
   await expect(narration(page)).toContainText('You killed S2.')
   await seekToEnd(page)
-  await expect(narration(page)).toContainText('235 acknowledged writes are unavailable because S1 has crashed')
+  await expect(narration(page)).toContainText('What would happen without that?')
   await revealOutcome(page)
-  await expect(narration(page)).toContainText('Without that: five are lost.')
+  await expect(narration(page)).toContainText('Without this change, five acknowledged writes are lost.')
 })
