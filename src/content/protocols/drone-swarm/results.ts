@@ -21,7 +21,12 @@ export const results: ResultRules<State, Config> = {
     return result ? [result] : []
   },
 
-  explain({ kind }, context) {
+  explain({ kind, fact, note }, context) {
+    const isWiped = context.action.do === 'wipe' && context.action.node === note?.node
+    if (kind === 'same-outcome' && isWiped && note?.note === 'acts') {
+      const text = `${fact}. A drone need not store its order, because the controller sends one every ${context.config.orderEveryMs} ms`
+      return { kind: 'tolerated', text }
+    }
     if (kind !== 'unchanged' || isClockFault(context)) return undefined
 
     const { previous, from, isRepair, config, names } = context

@@ -38,7 +38,7 @@ export const results: ResultRules<ServerState> = {
       case 'lost-write':
         return explainLostWrite(result, context)
       case 'violation':
-        return explainMissingRule(result, context.config.rules, MISSING_RULES)
+        return explainViolation(result, context)
       case 'unchanged':
         return explainNoEffect(result, 'no client asks for the lock or writes the file any more', context)
       case 'split-brain':
@@ -65,6 +65,13 @@ const MISSING_RULES = {
   'tokens-are-unique': { 'grants-on-disk': 'the lock service lost its token counter in a crash' },
   'writes-in-token-order': { fencing: NO_FENCING },
   'no-lost-update': { fencing: NO_FENCING, 'reads-carry-token': 'a read does not fence off older tokens' },
+}
+
+function explainViolation(result: ComparedResult, context: Context): Partial<Result> | undefined {
+  const reason = explainMissingRule(result, context.config.rules, MISSING_RULES)
+  const hasStaleWrite = context.history.notes('wroteLate', 'wroteStale').some(({ at }) => at <= result.at)
+  if (!reason || result.check !== 'no-lost-update' || !hasStaleWrite) return reason
+  return { ...reason, text: `${reason.text}. Fencing would have rejected the write with the older token` }
 }
 
 function findOutage(context: Context): Result | undefined {

@@ -44,7 +44,7 @@ export const results: ResultRules<State, Config> = {
   explain(result, context) {
     switch (result.kind) {
       case 'lost-write':
-        return explainLostWrite(result, context)
+        return explainWipedTie(result, context) ?? explainLostWrite(result, context)
       case 'unavailable-write':
         return `${result.fact}. A replica acknowledges a write without waiting for the others`
       case 'violation':
@@ -129,6 +129,24 @@ function explainLostWrite({ fact, request, at }: ComparedResult, context: Contex
     return `${fact}. ${skew}, so the earlier ${formatAssignment(key, version)} has a higher timestamp`
   }
   return undefined
+}
+
+/** Explains a write that only the wiped replica stored, because the replicas broke a tie differently. */
+function explainWipedTie({ fact, request }: ComparedResult, context: Context): string | undefined {
+  const { action, history, from, config, names } = context
+  if (action.do !== 'wipe') return undefined
+
+  const key = getKey(request)
+  const getStored = (node: string) =>
+    history.serversAt(from - 1).find(({ id }) => id === node)?.context.disk.store[key] ?? []
+  const lost = getStored(action.node).find(({ op }) => op === request?.op.id)
+  const tie = history.notes('tieKeeps', 'tieTakes').findLast(({ node, at }) => node !== action.node && at < from)
+  const rival = tie && getStored(tie.node).find(({ op }) => op !== lost?.op)
+  if (!lost || !tie || !rival) return undefined
+
+  const { outcome } = mergeVersion([rival], lost, config)
+  if (outcome !== 'tieWon' && outcome !== 'tieLost') return undefined
+  return `${fact}. ${formatAssignment(key, rival)} has the same timestamp and won the tie on ${names(tie.node)}. Only ${names(action.node)} kept ${formatAssignment(key, lost)}, and its disk was wiped`
 }
 
 /** Explains a read from a replica that has not received an acknowledged write. */

@@ -244,7 +244,7 @@ const oneToken: Guarantee<{ sentInStep?: number; holder?: NodeId }> = {
     if (type === 'token' && sentInStep !== token.sentInStep) {
       return {
         state,
-        violation: { why: `${node} received a token from ${from}, but another token exists.`, nodes: [node] },
+        violation: { why: `${node} received a token from ${from} after a second token was created.`, nodes: [node] },
       }
     }
     if (type !== 'tokenTimeout' || token.holder === undefined) return { state }

@@ -196,6 +196,15 @@ function explainUnavailable(result: ComparedResult, context: Context) {
   const unreachable = leader && describeUnreachable(request.client, [leader], at, context)
   if (unreachable) return `${fact}, because only the leader of its shard executes a call, and ${unreachable}`
 
+  const queue = run.serversAt(at).find(({ id }) => id === leader)?.context.queue ?? []
+  const queued = queue.find(({ call }) => call.id === request.op.id)
+  const isBehind = queue.some((other) => other.isBlocked && other !== queued && other.partition === queued?.partition)
+  const fragment = run.undelivered.find(
+    (sent) => sent.at <= at && ['stand', 'stands', 'goOn'].includes(sent.message.type),
+  )
+  if (isBehind && fragment)
+    return `${fact}, because it is queued behind a call that waits for every shard, and ${describeLossCause(fragment, context)}`
+
   const lost = result.undelivered.find(({ from, to }) => from !== request.client && to !== request.client)
   if (!lost) return explainLostRequest(result, () => undefined, context)
   return `${fact}, because a call waits for every replica that it involves, and ${describeLossCause(lost, context)}`

@@ -1,4 +1,5 @@
 import {
+  describeMissingQuorum,
   describeStopped,
   describeUnreachable,
   explainWithLeader,
@@ -30,6 +31,7 @@ export const results: ResultRules<State, Config> = {
 
   explain: (result, context) =>
     explainFutileViewChange(result, context) ??
+    explainByzantinePrimary(result, context) ??
     explainLostReply(result, context) ??
     explainWithLeader(result, context, describePbft(context)),
 }
@@ -54,10 +56,33 @@ function explainFutileViewChange({ kind, at }: ComparedResult, context: Context)
   return { kind: request.outcome === 'ok' ? 'delayed' : 'blocked', text, detail: describeObstacles(at, context) }
 }
 
+/** Explains a request that waits for a view change away from a Byzantine primary, for which no quorum is connected. */
+function explainByzantinePrimary({ kind, fact, at }: ComparedResult, context: Context): Partial<Result> | undefined {
+  const { run, config, names } = context
+  if (kind !== 'blocked') return undefined
+
+  const voters = getServerIds(at, context)
+  const need = getQuorumSize({ members: voters }, config)
+  const correct = getRunningServers(at, context).filter(({ byzantine }) => !byzantine)
+  const lacksQuorum = correct.every(({ id }) =>
+    describeMissingQuorum({ node: id, voters, need }, '', run.worldAt(at), context),
+  )
+  const suspects = correct.flatMap(({ context: replica }) =>
+    isChangingView(replica) ? getPrimary(replica, replica.view - 1) : [],
+  )
+  const primary = run.serversAt(at).find(({ id, byzantine }) => byzantine && suspects.includes(id))
+  if (!primary || !lacksQuorum) return undefined
+
+  const text = `replacing the Byzantine primary, ${names(primary.id)}, needs VIEW-CHANGE from ${need} of ${voters.length} replicas, but ${describeObstacles(at, context)}`
+  return { text, detail: fact }
+}
+
 /** Returns the replicas that have stopped, and a pair of running replicas that cannot communicate. */
 function describeObstacles(at: Micros, context: Context): string {
-  const running = getRunningServers(at, context).map(({ id }) => id)
-  const separation = running.map((id) => describeUnreachable(id, running, at, context)).find(Boolean)
+  const servers = getRunningServers(at, context)
+  const running = servers.map(({ id }) => id)
+  const correct = servers.filter(({ byzantine }) => !byzantine)
+  const separation = correct.map(({ id }) => describeUnreachable(id, running, at, context)).find(Boolean)
   return [describeStopped(getServerIds(at, context), at, context), separation].filter(Boolean).join(', and ')
 }
 

@@ -1,5 +1,7 @@
 import {
   describeMissingQuorum,
+  describeStopped,
+  describeUnreachable,
   explainDelay,
   explainIdle,
   explainLostRequest,
@@ -168,7 +170,14 @@ function explainMissingQuorum(result: ComparedResult, context: Context) {
   const [atCall, atFailure] = [request.calledAt, at].map((time) =>
     describeMissingQuorum(quorum, purpose, run.worldAt(time), context),
   )
-  const tooFew = `${names(node)} got ${formatShortfall(count)} of the ${needed} responses of a quorum in time`
+  const missed = voters.filter(
+    (id) => id !== node && result.undelivered.some(({ from, to }) => from === id || to === id),
+  )
+  const running = missed.filter((id) => !describeStopped([id], at, context))
+  const causes = [describeStopped(missed, at, context), describeUnreachable(node, running, at, context)].filter(Boolean)
+  const responses =
+    quorum.need === 1 ? 'no response' : `${formatShortfall(count)} of the ${needed} responses of a quorum`
+  const tooFew = `${names(node)} got ${responses} in time${causes.length > 0 ? `: ${causes.join(', and ')}` : ''}`
   const reason = atCall === atFailure ? (atFailure ?? tooFew) : tooFew
   return { at: Math.max(at, result.at), text: `${fact}, because ${reason}` }
 }

@@ -298,10 +298,18 @@ function findResponse(context: Context): Result | undefined {
   return { kind: 'recovered', at: response.at, nodes: [front.id], text }
 }
 
+const DUPLICATED_MIGRATIONS: Readonly<Record<string, string>> = {
+  move: 'it adds a customer only once',
+  movedIn: 'it ignores the second ack, because it is no longer moving that customer',
+}
+
 function explainSuccess(result: ComparedResult, context: Context): string | Partial<Result> | undefined {
   const { fact, request, at } = result
-  const { isRepair, names } = context
-  const duplicated = 'calls and responses carry an ID, so the caller uses only the first response'
+  const { run, isRepair, names } = context
+  const copy = run.events.filter((event) => event.kind === 'deliver').find(({ messageId }) => messageId.copy > 0)
+  const duplicated =
+    DUPLICATED_MIGRATIONS[copy?.message.type ?? ''] ??
+    'calls and responses carry an ID, so the caller uses only the first response'
   const harmless = isRepair ? undefined : explainToleratedMessage(result, context, { lost: {}, duplicated })
   if (harmless || !request) return harmless
 

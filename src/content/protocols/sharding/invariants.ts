@@ -57,7 +57,7 @@ const singleOwner = keyLocationInvariant(
   getServedKeys,
   (key, holders) =>
     holders.length > 1
-      ? { why: `${holders.join(' and ')} each served their own copy of ${key}.`, nodes: holders, entries: [key] }
+      ? { why: `${holders.join(' and ')} each held their own copy of ${key}.`, nodes: holders, entries: [key] }
       : undefined,
 )
 

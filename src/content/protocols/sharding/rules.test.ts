@@ -154,7 +154,7 @@ describe('safety rules', () => {
     [
       'owner-answers',
       { script: [join], workload: [write(301, 'k1', 'n2', 8)] },
-      ['n5 and n2 each served their own copy of k1.'],
+      ['n5 and n2 each held their own copy of k1.'],
     ],
     [
       'data-first',

@@ -1,5 +1,6 @@
 import {
   areConnected,
+  describeObstacle,
   describeUnreachable,
   findLasting,
   getDriftPpm,
@@ -20,13 +21,10 @@ import { getEntry, type Config, type State } from './member.ts'
 
 type Context = ResultContext<State, Config>
 
-const CLOCK_USE =
-  'SWIM uses clocks only for its probe and suspicion timeouts, and incarnation numbers order the updates'
-
 export const results: ResultRules<State, Config> = {
   question: () => 'Do the members find out correctly which of them are alive?',
 
-  clocks: () => CLOCK_USE,
+  clocks: describeClocks,
 
   find(context) {
     const alone = findTooFewMembers(context)
@@ -37,6 +35,16 @@ export const results: ResultRules<State, Config> = {
       : (findDeclaration(context) ?? findRefutation(context) ?? findTolerance(context))
     return result ? [result] : []
   },
+}
+
+function describeClocks({ action, names }: Context): string {
+  if (action.do !== 'drift' || action.driftPpm === 0)
+    return 'SWIM uses clocks only for its probe and suspicion timeouts, and incarnation numbers order the updates'
+
+  const name = names(action.node)
+  return action.driftPpm > 0
+    ? `${name}’s fast clock makes it probe more often and time out sooner, which raises the risk of a false positive`
+    : `${name}’s slow clock makes it probe less often and wait longer for acks, so it would detect a crash later`
 }
 
 function findTooFewMembers(context: Context): Result | undefined {
@@ -55,10 +63,13 @@ function findDeclaration(context: Context): Result | undefined {
   const notes = getNewNotes(context, 'gaveUp', 'buries')
   const isCutOff = ({ node, at, values }: TraceEventOf<'note'>, side: Context['run']) =>
     !areConnected(side.worldAt(at), node, String(values['peer']))
+  const isHasty = ({ node, at, values }: TraceEventOf<'note'>) =>
+    getDriftPpm(node, at, context) > 0 && !describeUnreachable(node, [String(values['peer'])], at, context)
 
   // Any fault shifts the time at which a member is declared dead that is declared dead anyway.
   const note =
     notes.find(({ values }) => values['peer'] === getTarget(context)) ??
+    notes.find((other) => isClockFault(context) && other.node === getTarget(context) && isHasty(other)) ??
     notes.find((other) => isCutOff(other, run) && !isCutOff(other, baseline)) ??
     notes.find(({ values }) => !usual.includes(String(values['peer'])))
   if (!note) return undefined
@@ -90,14 +101,19 @@ function findRefutation(context: Context): Result | undefined {
   const [suspicion] = getNewNotes(context, 'suspects')
   const note = context.run.notes('objects').find(({ node }) => node === suspicion?.values['peer'])
   if (!suspicion || !note || note.at < suspicion.at) return undefined
-  const text = `${context.names(suspicion.node)} suspected ${context.names(note.node)} after a failed probe, but ${context.names(note.node)} refutes that with a higher incarnation number`
+
+  const { node, at } = suspicion
+  const peer = context.names(note.node)
+  const isEarly = getDriftPpm(node, at, context) > 0 && !describeObstacle(node, [note.node], at, context)
+  const cause = isEarly ? 'because its fast clock ended the probe before an ack arrived' : 'after a failed probe'
+  const text = `${context.names(node)} suspected ${peer} ${cause}, but ${peer} refutes that with a higher incarnation number`
   return { kind: 'tolerated', at: note.at, nodes: [note.node], text }
 }
 
 function findTolerance(context: Context): Result | undefined {
   const { run, from, config, action, names } = context
   const periodEnd = Math.min(run.to, from + 2 * msToMicros(config.periodMs))
-  if (isClockFault(context)) return { kind: 'tolerated', at: periodEnd, nodes: [], text: CLOCK_USE }
+  if (isClockFault(context)) return { kind: 'tolerated', at: periodEnd, nodes: [], text: describeClocks(context) }
 
   for (const { node, at, values } of getNewNotes(context, 'asksOthers')) {
     const peer = String(values['peer'])

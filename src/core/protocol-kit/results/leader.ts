@@ -180,14 +180,16 @@ function explainUnavailable<S>(result: ComparedResult, context: Context<S>, algo
   }
 
   // Without a leader, the request is blocked only if none of the client's servers can become the leader.
-  const candidates = run.serversAt(at).filter((server) => reached.includes(server.id) && servesClients(server))
+  const servers = run.serversAt(at).filter((server) => reached.includes(server.id) && servesClients(server))
+  const candidates = servers.filter(({ byzantine }) => !byzantine)
   const reasons = candidates.map((server) =>
     describeMissingQuorum(algorithm.getQuorum(server), words.election, world, context),
   )
   const [reason] = reasons
   const client = names(request.client)
   if (reason !== undefined && reasons.every(Boolean)) {
-    return { text: `${client} reaches no ${words.leader}. ${reason}`, detail: result.request ? fact : '' }
+    const title = candidates.length < servers.length ? `correct ${words.leader}` : words.leader
+    return { text: `${client} reaches no ${title}. ${reason}`, detail: result.request ? fact : '' }
   }
 
   const lasting = getRunningLeaders(run.to, context, algorithm).find(servesClients)
@@ -270,7 +272,14 @@ function explainLeadership<S>(
       (other) => isOfTarget(other) && !describeMissingQuorum(algorithm.getQuorum(other), '', world, context),
     ) ??
     running.find(isOfTarget)
-  if (!server) return undefined
+  if (!server) {
+    const last = getRunningServers(from - 1, context).find(isOfTarget)
+    const needed = last && (algorithm.isLeader(last) ? getCommitQuorum(last, algorithm) : algorithm.getQuorum(last))
+    if (!needed || !describeMissingQuorum(needed, '', run.worldAt(from - 1), context)) return undefined
+
+    const text = `${words.quorum} was already missing: ${names(needed.node)} was the last of ${needed.voters.length} ${needed.noun ?? 'servers'} that was running`
+    return { ...shown, kind: 'unchanged', text }
+  }
 
   const quorum = leader ? getCommitQuorum(leader, algorithm) : algorithm.getQuorum(server)
   const purpose = leader ? 'to commit anything' : words.election

@@ -224,14 +224,30 @@ const MESSAGE_REASONS = {
   duplicated: undefined,
 }
 
+/** Returns why a faulty link between two monitors starts no failover. */
+function describeMonitorLink(at: Micros, context: Context): string | undefined {
+  const { action, run, names } = context
+  const [primary] = getPrimaries(at, context)
+  if (!primary || (action.do !== 'cut' && action.do !== 'slowLink')) return undefined
+
+  const ends = getRunningServers(at, context)
+    .filter(isMonitor)
+    .filter(
+      ({ id }) => (id === action.from || id === action.to) && getReachableServers(id, at, context).includes(primary.id),
+    )
+  if (ends.length < 2 || run.notes('monitorSuspects', 'monitorPromoted').length > 0) return undefined
+  return `${names(action.from, action.to)} each still reach the primary, ${names(primary.id)}, so no failover starts`
+}
+
 function explainTolerated(result: ComparedResult, context: Context): Partial<Result> | undefined {
   const { fact, at, request } = result
   const aboutMessage = explainToleratedMessage(result, context, MESSAGE_REASONS)
   if (aboutMessage || !request) return aboutMessage
 
   const obstacle = describeMissingVotes(at, context)
+  const reason = describeMonitorLink(at, context) ?? 'a primary replies without waiting for a replica or a monitor'
   return {
-    text: `${fact}, because a primary replies without waiting for a replica or a monitor`,
+    text: `${fact}, because ${reason}`,
     ...(obstacle && { detail: `But ${obstacle}` }),
   }
 }
