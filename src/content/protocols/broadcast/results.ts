@@ -1,11 +1,13 @@
 import {
   describeActiveObstacle,
   describeRestart,
+  describeStopped,
   explainRuleOff,
   explainSlowLink,
   findLongestLasting,
   getField,
   getOtherMembers,
+  getReachableServers,
   getRunningServers,
   isClockFault,
   majorityOf,
@@ -166,6 +168,21 @@ function getWait({ id, context: node }: Node, entry: Entry, at: Micros, context:
   }
 }
 
+/** A majority can do without some nodes. So this names every obstacle, unless the network alone removes the majority. */
+function describeMissingRelays(id: string, peers: readonly string[], at: Micros, context: Context): string | undefined {
+  const nodes = context.run.serversAt(at)
+  const select = (up: Node['up']) => peers.filter((peer) => nodes.some((node) => node.id === peer && node.up === up))
+  const running = select('up')
+  const network = describeActiveObstacle(id, running, at, context)
+
+  const reached = getReachableServers(id, at, context)
+  const cutOff = running.filter((peer) => !reached.includes(peer))
+  if (network && nodes.length - cutOff.length < majorityOf(nodes.length)) return network
+
+  const stopped = [select('down'), select('paused')].map((ids) => describeStopped(ids, at, context))
+  return [...stopped, network].filter(Boolean).join(', and ') || undefined
+}
+
 function describeHeld(node: Node, broadcast: Broadcast, at: Micros, needsCause: boolean, context: Context) {
   const { queue } = node.context
   const own = queue.find((entry) => isSame(entry, broadcast))
@@ -174,8 +191,8 @@ function describeHeld(node: Node, broadcast: Broadcast, at: Micros, needsCause: 
   const wait = entry && getWait(node, entry, at, context)
   if (!wait) return undefined
 
-  const cause =
-    describeActiveObstacle(node.id, wait.peers, at, context) ?? describeDowntime([node.id, ...wait.peers], context)
+  const describe = entry?.wait?.condition === 'majority' ? describeMissingRelays : describeActiveObstacle
+  const cause = describe(node.id, wait.peers, at, context) ?? describeDowntime([node.id, ...wait.peers], context)
   if (cause) return `${wait.text}, but ${cause}`
   return needsCause ? undefined : `${wait.text}, but a message that it needs has not arrived`
 }
@@ -375,15 +392,17 @@ function explainDelivery({ origin, text }: Broadcast, ids: readonly string[], at
     return `no node has to wait for ${delayed.name} to deliver it`
   }
 
+  const hasStopped = (action.do === 'crash' || action.do === 'pause') && !ids.includes(action.node)
+  const needsMajority = config.reliability === 'uniform'
   const isCopyMissing = run.undelivered.some(({ to }) =>
     run.serversAt(at).some(({ id, up }) => id === to && up === 'up'),
   )
-  if (isCopyMissing && isRelaying(config)) return 'every node relays a new message, so one copy is enough to receive it'
+  if (isCopyMissing && isRelaying(config) && !(hasStopped && needsMajority))
+    return 'every node relays a new message, so one copy is enough to receive it'
   if (isCopyMissing && config.order === 'lamport') return 'any later timestamp from a node replaces its missing ACK'
   if (ids.length === length || isRepair) return 'every message that they need for it still arrives'
 
-  if (config.reliability === 'uniform')
-    return `they need relays from only ${majorityOf(length)} of ${length} nodes, a majority`
+  if (needsMajority) return `they need relays from only ${majorityOf(length)} of ${length} nodes, a majority`
   if (config.order === 'sequencer') return 'they need only the message and the sequencer’s ORDER'
   if (isTotalOrder(config)) return 'the stopped node had already sent what they need for it'
   if (!ids.includes(origin)) return `every copy had already left ${names(origin)} when it stopped`

@@ -45,7 +45,9 @@ export const results: ResultRules<State, Config> = {
       },
       context,
     )
-    return found.filter((result) => !isAgreementInDisobedience(result, context))
+    return found
+      .filter((result) => !isAgreementInDisobedience(result, context))
+      .map((result) => addRoundsDetail(result, context))
   },
 
   explain(result, context) {
@@ -68,6 +70,29 @@ function isAgreementInDisobedience({ kind, nodes = [] }: Result, { run }: Contex
   return (kind === 'tolerated' || kind === 'recovered') && isLoyal && decision !== commander.context.decision
 }
 
+/** Adds what an agreement owes to the synchronous rounds. */
+function addRoundsDetail(result: Result, context: Context): Result {
+  const { kind, at, nodes = [], detail = '' } = result
+  const { run, from, config, names } = context
+  if ((kind !== 'tolerated' && kind !== 'different-result') || at === from) return result
+
+  const generals = run.serversAt(at)
+  if (findUninformed(generals.filter(({ id }) => nodes.includes(id)))) {
+    const model = `The algorithm assumes synchronous rounds, in which every ORDER arrives in time, and at most ${countWithNoun(config.m, 'faulty general')}.`
+    return { ...result, detail: `${model} ${detail}`.trim() }
+  }
+
+  const stopped = generals.find(({ id, up }) => id === getTarget(context) && up !== 'up')
+  if (!stopped || detail) return result
+  return { ...result, detail: `A round ends at a fixed time, so no lieutenant waits for ${names(stopped.id)}.` }
+}
+
+/** Returns a lieutenant that has no signed order although another one has, which the algorithm should rule out. */
+function findUninformed(lieutenants: readonly General[]): General | undefined {
+  const uninformed = lieutenants.filter(({ context }) => context.kind === 'signed' && context.signedOrders.length === 0)
+  return uninformed.length < lieutenants.length ? uninformed[0] : undefined
+}
+
 function decideAsInBaseline(generals: readonly General[], { baseline }: Context): boolean {
   const usual = baseline.serversAt(baseline.to)
   return generals.every(({ id, context }) =>
@@ -80,7 +105,13 @@ const describeCause = (id: string, senders: readonly string[], at: Micros, conte
   describeObstacle(id, senders, at, context) ?? describeWrongClock([id, ...senders], at, context)
 
 function explainAgreement(lieutenants: readonly General[], at: Micros, context: Context): string {
-  const { run } = context
+  const { run, names } = context
+  const uninformed = findUninformed(lieutenants)
+  if (uninformed) {
+    const cause = describeCause(uninformed.id, [uninformed.context.commander], at, context)
+    return `${names(uninformed.id)}’s default happens to match. They agree only by luck: ${names(uninformed.id)} got no order in time${cause ? ` (${cause})` : ''}`
+  }
+
   // A faulty general does not report the ORDERs that it discards.
   const target = run.serversAt(at).find(({ id }) => id === getTarget(context))
   const isFaulty = target?.up !== 'up' || Boolean(target.byzantine) || target.context.hasCrashed
@@ -111,7 +142,13 @@ function explainDecision({ id, context: general }: General, at: Micros, context:
       return `“${general.decision}” is the only order with ${commander}’s signature that ${names(id)} got`
     return `${names(id)} still gets two different orders with ${commander}’s signature, which exposes ${commander} as a traitor`
   }
-  if (general.kind !== 'oral' || (general.tree.isMissing && general.decision === 'retreat')) return noOrder
+  if (general.kind !== 'oral') return noOrder
+
+  // If others have an order, the default is only one of the votes.
+  const hasAnyOrder = context.run
+    .serversAt(at)
+    .some(({ context: other }) => other.kind === 'oral' && !other.tree.isMissing)
+  if (general.tree.isMissing && general.decision === 'retreat' && (!hasAnyOrder || config.m === 0)) return noOrder
 
   const votes = config.rules['majority-at-every-level'] ? listVotes(general.tree) : listValues(general.tree)
   const { attack, retreat } = countPlans(votes)

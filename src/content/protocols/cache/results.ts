@@ -126,6 +126,8 @@ function explainNoResponse(result: ComparedResult, context: Context): string | n
   if (result.undelivered[0]?.message.type === 'request' && waitsForLease) return null
 
   const [lost] = result.undelivered
+  if (lost?.why === 'refused' && lost.message.type === 'written' && context.config.mode === 'look-aside')
+    return `${result.fact}: the database stored it, but ${context.names(lost.to)} crashed before sending the DELETE, so a stale value can stay in the cache`
   if (lost?.why === 'refused' && ['value', 'written', 'hit', 'miss', 'wait'].includes(lost.message.type))
     return `${result.fact}, because ${context.names(lost.to)} crashed while it was handling the request`
   return explainUnmetNeed(result, getNeeds(context), context)

@@ -1,6 +1,7 @@
 import {
   describeTimeoutCause,
   describeUnreachable,
+  describeWipe,
   explainCutOffClient,
   explainDelay,
   explainIdle,
@@ -110,7 +111,11 @@ function explainRemoval(context: Context): Partial<Result> | undefined {
 }
 
 function explainUnsafe(result: ComparedResult, context: Context): string | undefined {
-  const { kind, at } = result
+  const { kind, at, check, nodes } = result
+  const wipe = check === 'update-propagation' && describeWipe(nodes.slice(0, 1), context)
+  if (wipe)
+    return `${wipe}, so it has forgotten updates that it had already passed down the chain to ${context.names(...nodes.slice(1))}`
+
   const read = kind === 'violation' ? findReadAt(at, context) : undefined
   const server = read?.responder ?? read?.op.to
   if (read && server !== undefined && !getChain(at, context).chain.includes(server))

@@ -253,6 +253,13 @@ function findStoppedSite(context: Context): Result | undefined {
   const site = run.serversAt(run.to).find(({ id, up }) => up !== 'up' && id === getTarget(context))
   const obstacle = site && describeStopped([site.id], from, context)
   if (!site || !obstacle || isClockFault(context)) return undefined
+
+  const hasWork = (at: Micros) => run.serversAt(at).some((other) => other.context.transactions.some(isUnfinished))
+  if (!hasWork(from - 1) && !hasWork(run.to) && context.baseline.notes('commits').length === 0) {
+    const detail = `A new transaction that needs a key of ${context.names(site.id)} would block, because no other site can grant that lock.`
+    return { kind: 'unchanged', at: from, nodes: [site.id], text: 'no transaction holds or awaits a lock', detail }
+  }
+
   return {
     kind: 'blocked',
     at: from,

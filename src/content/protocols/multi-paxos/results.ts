@@ -18,24 +18,31 @@ import type { Config } from './spec.ts'
 
 type Context = ResultContext<State, Config>
 
+const TIMEOUT_NOTES = ['prepares']
+
 export const results: ResultRules<State, Config> = {
   question: ({ config }) =>
     config.algorithm === 'multi-paxos'
       ? 'Can a leader get a majority to choose a value for each slot?'
       : 'Can each group keep a leader, and agree on commit or abort?',
 
-  clocks: ({ config }) =>
-    config.algorithm === 'multi-paxos'
-      ? withGuarantee(
-          'Multi-Paxos uses clocks only for timeouts, so a wrong clock can start a new ballot',
-          'but cannot change a chosen value',
-          config.rules,
-        )
-      : withGuarantee(
-          'the groups use clocks only for timeouts, so a wrong clock can cause an election or an abort',
-          'but no partial commit',
-          config.rules,
-        ),
+  clocks({ config, run }) {
+    if (config.algorithm !== 'multi-paxos')
+      return withGuarantee(
+        'the groups use clocks only for timeouts, so a wrong clock can cause an election or an abort',
+        'but no partial commit',
+        config.rules,
+      )
+
+    if (run.notes(...TIMEOUT_NOTES).length === 0)
+      return 'Multi-Paxos uses clocks only for timeouts, and the wrong clock starts no new ballot in this run'
+
+    return withGuarantee(
+      'Multi-Paxos uses clocks only for timeouts, so a wrong clock can start a new ballot',
+      'but cannot change a chosen value',
+      config.rules,
+    )
+  },
 
   explain(result, context) {
     const aboutTransfer = context.config.algorithm === 'multi-paxos' ? undefined : explainTransfer(result, context)
@@ -57,7 +64,7 @@ function describeMultiPaxos(context: Context): LeaderAlgorithm<State> {
       signal: 'heartbeats',
       election: 'to complete phase 1',
     },
-    timeoutNotes: ['prepares'],
+    timeoutNotes: TIMEOUT_NOTES,
     unsafeSteps: {
       ignoresAccepted: 'ignored the accepted values that phase 1 reported',
       executesEarly: 'executed a slot before an earlier one',

@@ -7,6 +7,7 @@ import {
   explainToleratedMessage,
   explainUnreachableReplica,
   findReadAt,
+  getNotesOfRequest,
   getNotesUntil,
   getReachableServers,
   getRunningServers,
@@ -196,8 +197,12 @@ function explainTolerated(result: ComparedResult, context: Context) {
   const reached = getReachableServers(result.request?.op.to ?? '', at, context)
   const away = context.run.serversAt(at).flatMap(({ id }) => (reached.includes(id) ? [] : id))
   const isMissed = away.length > 0 && result.request?.op.op === 'write'
+  const [wait] = result.request?.op.op === 'write' ? getNotesOfRequest(result, context, 'waitsOut') : []
+  const reason = wait
+    ? `commit wait needs no other replica: ${context.names(wait.node)} only waits ${wait.values['waitMs']} ms on its own clock`
+    : 'any replica serves requests on its own, and replicates writes in the background'
   return {
-    text: `${fact}, because any replica serves requests on its own, and replicates writes in the background`,
+    text: `${fact}, because ${reason}`,
     detail: isMissed ? `The write cannot go directly to ${context.names(...away)}, and is left to anti-entropy` : '',
   }
 }

@@ -4,6 +4,7 @@ import {
   describeUnreachable,
   explainWithLeader,
   getNotesUntil,
+  getReachableServers,
   getRunningServers,
   getServerIds,
   withGuarantee,
@@ -33,6 +34,7 @@ export const results: ResultRules<State, Config> = {
     explainFutileViewChange(result, context) ??
     explainByzantinePrimary(result, context) ??
     explainLostReply(result, context) ??
+    explainWipe(result, context) ??
     explainWithLeader(result, context, describePbft(context)),
 }
 
@@ -90,10 +92,24 @@ function describeObstacles(at: Micros, context: Context): string {
 function explainLostReply({ kind, fact, at, request }: ComparedResult, context: Context): string | undefined {
   const { action } = context
   if (kind !== 'tolerated' || action.do !== 'cut') return undefined
-  if (action.from !== request?.client && action.to !== request?.client) return undefined
 
-  const { length } = getServerIds(at, context)
-  return `${fact}, because a client needs matching replies from only f + 1 = ${getFaultBound(length) + 1} of ${length} replicas`
+  const servers = getServerIds(at, context)
+  const replies = `matching replies from only f + 1 = ${getFaultBound(servers.length) + 1} of ${servers.length} replicas`
+  if (action.from === request?.client || action.to === request?.client)
+    return `${fact}, because a client needs ${replies}`
+  if (!request || servers.includes(action.to)) return undefined
+  return `${fact}, because the cut stops only replies to ${context.names(action.to)}, who would need ${replies}`
+}
+
+/** Explains a request that succeeds with the votes of a replica that has lost its disk. */
+function explainWipe({ kind, fact, at, request }: ComparedResult, context: Context): string | undefined {
+  const { action, from, config, names } = context
+  if (kind !== 'tolerated' || action.do !== 'wipe' || !request || request.calledAt < from) return undefined
+
+  const need = getQuorumSize({ members: getServerIds(at, context) }, config)
+  const reached = getReachableServers(action.node, at, context)
+  if (reached.length !== need) return undefined
+  return `${fact}, because ${names(action.node)}, which the quorum of ${need} needs, asks for its lost log with STATUS and votes again`
 }
 
 function describePbft(context: Context): LeaderAlgorithm<State> {

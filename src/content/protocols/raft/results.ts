@@ -17,16 +17,21 @@ import { getEntriesAfterSnapshot, getLastIncludedIndex } from './log.ts'
 import type { State } from './server.ts'
 import type { Config } from './spec.ts'
 
+const TIMEOUT_NOTES = ['electionStarted', 'preVoteStarted']
+
 export const results: ResultRules<State, Config> = {
   question: ({ isRepair }) =>
     isRepair
       ? 'Do all servers follow one leader and catch up with its log?'
       : 'Can a leader reach a majority and commit entries?',
 
-  clocks({ config }) {
+  clocks({ config, run }) {
     if (config.readMode === 'lease') {
       return 'Raft uses clocks for timeouts and for the leader’s read lease, and no read has been stale so far'
     }
+
+    if (run.notes(...TIMEOUT_NOTES).length === 0)
+      return 'Raft uses clocks only for timeouts, and the wrong clock starts no election in this run'
 
     return withGuarantee(
       'Raft uses clocks only for timeouts, so a wrong clock can start an election',
@@ -121,7 +126,7 @@ function describeRaft(context: Context): LeaderAlgorithm<State> {
       signal: 'heartbeats',
       election: 'to win an election',
     },
-    timeoutNotes: ['electionStarted', 'preVoteStarted'],
+    timeoutNotes: TIMEOUT_NOTES,
     lost: {
       appendEntries: RESENDS,
       appendEntriesReply: 'the follower acknowledges its whole log again in its reply to the next heartbeat',

@@ -33,7 +33,7 @@ export const results: ResultRules<State> = {
       case 'blocked':
         return explainBlocked(result, context)
       case 'outcome-unknown':
-        return explainSlowLink(result, 'the client gives up after its retries', context)
+        return explainTimeout(result, context)
       case 'delayed':
         return explainRetry(result, context) ?? explainDelay(result, context)
       case 'tolerated':
@@ -79,13 +79,30 @@ function explainBlocked(result: ComparedResult, context: Context) {
   return describeMissingQuorum(quorum, 'to acknowledge an append', run.worldAt(at), context)
 }
 
-/** Explains a request whose record the primary has placed more than once. */
-function explainRetry({ fact, request, at }: ComparedResult, context: Context): string | undefined {
+function explainTimeout(result: ComparedResult, context: Context) {
+  const { action, from, config } = context
+  const servers = getServerIds(from, context)
+  const isReplicaSlow = action.do === 'slowLink' && servers.includes(action.from) && servers.includes(action.to)
+  const waitsForAll = isReplicaSlow && result.request?.op.op === 'append' && config.rules['all-copies-first']
+  const reason = waitsForAll ? 'the primary waits for every replica' : 'the client gives up after its retries'
+
+  const text = explainSlowLink(result, reason, context)
+  const detail = describeCopies(result, context)
+  return text && detail ? { text, detail } : text
+}
+
+function explainRetry(result: ComparedResult, context: Context): string | undefined {
+  const copies = describeCopies(result, context)
+  return copies && `${result.fact}. ${copies}`
+}
+
+/** Describes a record that the primary has placed more than once. */
+function describeCopies({ request, at }: ComparedResult, context: Context): string | undefined {
   const { names } = context
   const primary = getPrimary(at, context)
   const copies = primary?.context.disk.file.filter((record) => record && record.id === request?.op.id).length ?? 0
   if (!primary || copies < 2) return undefined
-  return `${fact}. Each repeated request gets a new offset, so ${names(primary.id)} now stores the record ${copies === 2 ? 'twice' : `${copies} times`}`
+  return `Each repeated request gets a new offset, so ${names(primary.id)} now stores the record ${copies === 2 ? 'twice' : `${copies} times`}`
 }
 
 function explainTolerated(result: ComparedResult, context: Context) {

@@ -32,9 +32,7 @@ export const results: ResultRules<State, Config> = {
       case 'violation':
         return explainViolation(result, context)
       case 'unchanged':
-        return result.undelivered.length > 0
-          ? 'the lost messages belong to transactions that end the same way anyway'
-          : undefined
+        return result.undelivered.length > 0 ? explainUnchanged(context) : undefined
       case 'blocked':
       case 'outcome-unknown':
         return explainUnknownCommit(result, context)
@@ -54,6 +52,16 @@ export const results: ResultRules<State, Config> = {
         return undefined
     }
   },
+}
+
+function explainUnchanged(context: Context): string {
+  const { baseline, names } = context
+  const [timeout] = baseline.notes('givesUp')
+  const usual = { ...context, run: baseline }
+  const cause = timeout && describeUnreachable(timeout.node, [String(timeout.values['server'])], timeout.at, usual)
+  return timeout && cause
+    ? `${names(timeout.node)}’s transactions time out and abort anyway: ${cause}`
+    : 'the lost messages belong to transactions that end the same way anyway'
 }
 
 /** A client that times out within this many seconds of playback has its result then. */

@@ -195,7 +195,7 @@ const machine = setup(spec, General).createMachine({
 interface Night {
   readonly startedAt: Micros
   readonly firstStep: number
-  /** The numbers of the messages that were sent, but of which no copy has arrived. */
+  /** The numbers of the messages that were sent, but of which no copy has arrived before its receiver's dawn. */
   readonly undelivered: readonly number[]
   readonly hasDelivery: boolean
   readonly attackers: readonly NodeId[]
@@ -220,11 +220,12 @@ const trackNight: RunStepReducer<Night>['step'] = (previous, event, _before, { i
   if (hasNote('attacks', 'attacksUnconfirmed')) return { ...night, attackers: [...night.attackers, id] }
   if (hasNote('staysInCamp')) return { ...night, nonAttackers: [...night.nonAttackers, id] }
   const delivered = sentInStep >= night.firstStep ? (event.message as Message).number : undefined
+  const isLate = [...night.attackers, ...night.nonAttackers].includes(id)
   const sends = (['attack', 'ack'] as const).flatMap((sent) => getMessagesSentInStep<Message>({ effects }, sent))
   return {
     ...night,
     undelivered: [
-      ...night.undelivered.filter((number) => number !== delivered),
+      ...night.undelivered.filter((number) => isLate || number !== delivered),
       ...sends.map((one) => one.message.number),
     ],
     hasDelivery: night.hasDelivery || delivered !== undefined,

@@ -16,6 +16,7 @@ type Context = ResultContext<State, Config>
 type General = NodeState<State>
 
 const CLOCK_USE = 'the generals time the night by their own clocks'
+const DAWN_NOTES = ['attacks', 'attacksUnconfirmed', 'staysInCamp']
 
 export const results: ResultRules<State, Config> = {
   question: () => 'Do both generals attack at dawn?',
@@ -23,7 +24,7 @@ export const results: ResultRules<State, Config> = {
   clocks: () => `${CLOCK_USE}, and the same messages arrive within it`,
 
   find(context) {
-    const dawn = context.run.notes('attacks', 'attacksUnconfirmed', 'staysInCamp').at(-1)
+    const dawn = context.run.notes(...DAWN_NOTES).at(-1)
     if (dawn) return describeDawn(dawn.at, context)
     const isAnyRunning = context.run.serversAt(context.from).some(({ up }) => up === 'up')
     return isAnyRunning
@@ -35,16 +36,30 @@ export const results: ResultRules<State, Config> = {
     if (kind === 'unchanged' && !isClockFault(context))
       return 'a general decides only by the messages that arrive before dawn, and each decides as it would anyway'
 
-    const generals = context.run.serversAt(at)
-    const [stayer] = getStayers(generals)
-    if (!stayer || !check || check === 'no-attack-without-messages') return undefined
+    if (!check) return undefined
 
-    const missing = describeMissing(stayer, at, context)
-    const attacker = generals.find(({ leaf }) => leaf.path === 'attacking')
-    if (!attacker) return `neither general attacks, because ${missing}`
-    const name = context.names(attacker.id)
-    return `${name} attacks alone, because ${missing}, and no acknowledgement tells ${name} so`
+    const dawns = context.run.notes(...DAWN_NOTES)
+    if (dawns.some((dawn) => dawn.at <= at))
+      return check === 'no-attack-without-messages' ? undefined : explainStaying(at, context)
+
+    // The violation is from an earlier night. It counts only if the generals disagree again.
+    const dawnAt = dawns.at(-1)?.at ?? at
+    const isAttacking = context.run.serversAt(dawnAt).some(({ leaf }) => leaf.path === 'attacking')
+    const text = check === 'same-decision' && dawnAt > at && isAttacking && explainStaying(dawnAt, context)
+    return text ? { at: dawnAt, text } : null
   },
+}
+
+function explainStaying(at: Micros, context: Context): string | undefined {
+  const generals = context.run.serversAt(at)
+  const [stayer] = getStayers(generals)
+  if (!stayer) return undefined
+
+  const missing = describeMissing(stayer, at, context)
+  const attacker = generals.find(({ leaf }) => leaf.path === 'attacking')
+  if (!attacker) return `neither general attacks, because ${missing}`
+  const name = context.names(attacker.id)
+  return `${name} attacks alone, because ${missing}, and no acknowledgement tells ${name} so`
 }
 
 /** Returns the generals that do not attack. The first one lacks the earliest message. */

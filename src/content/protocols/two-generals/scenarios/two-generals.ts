@@ -70,7 +70,7 @@ export const scenario: Scenario = {
     { atMs: 30, say: 'Ben has both of his messages. He sends ACK 3, but the messenger is captured.' },
     { atMs: 60, say: 'At dawn, Ben attacks and Ana does not.', isBroken: true },
   ],
-  stakes: { measure: 'loneAttacks', now: ['no general attacks alone', 'one general attacks alone'] },
+  stakes: { measure: 'loneAttacks', now: ['the generals do not disagree', 'one general attacks alone'] },
   lesson: {
     textbook: 'The Two Generals problem',
     principle:

@@ -277,7 +277,13 @@ function explainUncommitted({ fact, at }: ComparedResult, primary: Broker, index
   if (!awaited.some((id) => unreachable.includes(id))) return undefined
 
   if (members.length - unreachable.length < min) {
-    return `${fact}, because ${names(primary.id)} needs at least ${min} in-sync replicas, and ${describeUnreachable(primary.id, unreachable, run.to, context)}`
+    // It can take several kinds of obstacle to leave too few replicas.
+    const servers = run.serversAt(run.to).filter(({ id }) => unreachable.includes(id))
+    const obstacles = ['down', 'paused', 'up'].flatMap((status) => {
+      const ids = servers.flatMap(({ id, up }) => (up === status ? id : []))
+      return describeUnreachable(primary.id, ids, run.to, context) ?? []
+    })
+    return `${fact}, because ${names(primary.id)} needs at least ${min} in-sync replicas, and ${obstacles.join(', and ')}`
   }
 
   const missing = describeMissingController(primary, at, context)
