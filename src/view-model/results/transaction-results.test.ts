@@ -48,7 +48,7 @@ test('the storage rejects a lock holder that resumes after its lease', async () 
   expect(user.describe()).toMatchInlineSnapshot(`
     [
       "Pause Ben",
-      "   0.0 s  No effect yet: waiting for the outcome of Ben’s “write 1 to file”.",
+      "   0.0 s  Can clients take the lock in turn, without losing a write?",
       "   0.5 s  > Ana requests: write 2 to file",
       "   2.4 s  Tolerated: no release arrives from Ben, but the lock is a lease, so it expires and is free again.",
     ]
@@ -56,8 +56,8 @@ test('the storage rejects a lock holder that resumes after its lease', async () 
   expect(user.wait(15).act({ do: 'resume', node: 'c2' }).describe()).toMatchInlineSnapshot(`
     [
       "Resume Ben",
-      "   0.0 s  No result yet: waiting for the outcome of Ben’s “write 1 to file”.",
-      "   0.6 s  Rejected: the storage has seen fencing token 4, so it rejects Ben’s request with the older token 3. (“Pause Ben” at 3.10 s alone would also give the result “rejected”.)",
+      "   0.0 s  Can clients take the lock in turn, without losing a write?",
+      "   0.6 s  Rejected: the storage has seen fencing token 4, so it rejects Ben’s request with the older token 3.",
       "   3.0 s  > Ben requests: write 3 to file",
     ]
   `)
