@@ -74,7 +74,7 @@ export function describeStoredValues(key: string, values: readonly Value[], plan
   return key === '' ? list : `${keyName} = ${list}`
 }
 
-export const isLongGuaranteeTitle = (title: string): boolean => title.split(' ').length > 8
+const isLongGuaranteeTitle = (title: string): boolean => title.split(' ').length > 8
 
 /** Shortens a long title of the form `Name: definition` to its name. */
 export const shortenGuaranteeTitle = (title: string): string =>

@@ -14,7 +14,7 @@ import { findNoOp, findUnchanged } from './finding/unchanged.ts'
 import { withRepairedFault } from './repair.ts'
 import { endWithScenario } from './scenario-end.ts'
 import { selectResults } from './selection.ts'
-import { UNSAFE_KINDS, type FaultAnswer, type ShownResult } from './shown-result.ts'
+import { MILD_KINDS, UNSAFE_KINDS, type FaultAnswer, type ShownResult } from './shown-result.ts'
 import { createContext, type Context } from './wording/context.ts'
 import { withDelayRemark } from './wording/delay.ts'
 import { describeFinding } from './wording/reasons.ts'
@@ -83,7 +83,9 @@ function findHeadlines(edit: UserScriptEdit, context: Context): readonly Headlin
 
   const headlines = [...own.filter(({ at }) => at < first.at), ...otherFailures, ...ownFailures].map(blame)
   const hidden = ownFailures.length === 0 && !context.isOtherEdit ? own.at(-1) : undefined
-  return hidden ? withSecondLine(headlines, describeOwnResult(hidden, context), hidden.at) : headlines
+  // That a request succeeds says little beside a failure, which may even be the loss of that request.
+  const isWorthSaying = hidden && !(MILD_KINDS.has(hidden.kind) && hidden.request)
+  return isWorthSaying ? withSecondLine(headlines, describeOwnResult(hidden, context), hidden.at) : headlines
 }
 
 function findOwnResults(edit: UserScriptEdit, found: readonly FoundResult[], context: Context): readonly FoundResult[] {
@@ -97,7 +99,7 @@ function findOwnResults(edit: UserScriptEdit, found: readonly FoundResult[], con
   const results = context.isRepair ? withRepairedFault(selected, context) : withDelayRemark(selected, context)
   const last = results.at(-1)
   if (!last) {
-    // The narration tells what becomes of a request that the user has added.
+    // The narration gives the outcome of a request that the user has added.
     if (edit.intervention.do === 'op') return []
     const unchanged = findUnchanged(context)
     return [explain(unchanged, context) ?? describeFinding(unchanged, context)]
@@ -188,7 +190,7 @@ function toShownResult(result: Headline, context: Context): ShownResult {
     detail: humanizeTimes(joinSentences(detail), plan),
     contrast: joinSentences(
       isAnyway && `It happens anyway, without ${nameAction(context)} too.`,
-      (UNSAFE_KINDS.has(kind) || kind === 'unavailable-write') && describeRulesOff(context),
+      (UNSAFE_KINDS.has(kind) || result.isServedWithout) && describeRulesOff(context),
     ),
   }
 }

@@ -48,7 +48,10 @@ export function explain(finding: Finding, context: Context): FoundResult | undef
   if (typeof change === 'string') return { ...result, text: change }
   // A protocol that names the result also decides how severe it is, whatever the check guarantees.
   const keepsCheck = !change?.kind || UNSAFE_KINDS.has(change.kind)
-  return { ...(keepsCheck ? result : omit(result, 'check')), ...change, isNamed: change?.kind !== undefined }
+  const checked = keepsCheck ? result : omit(result, 'check')
+  // A result of another kind about other nodes is no longer about the request.
+  const kept = change?.kind && change.nodes ? omit(checked, 'request') : checked
+  return { ...kept, ...change, isNamed: change?.kind !== undefined }
 }
 
 /** Returns what the protocol finds, and marks the harm that the baseline's faults do anyway. */

@@ -36,7 +36,7 @@ export interface ShownResult {
   /** The headline. It begins with the result's name, unless the result is pending. */
   readonly text: string
   readonly detail: string
-  /** What happens without the edit. That could give away the answer to a scenario's question. */
+  /** A sentence about the run without the edit. It could give away the answer to a scenario's question. */
   readonly contrast: string
   /** A headline that gives nothing away, if `text` does. */
   readonly neutralText?: string

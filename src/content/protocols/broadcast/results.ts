@@ -271,7 +271,7 @@ function explainDisagreement({ check, nodes }: ComparedResult, context: Context)
   const { run, history, config, names } = context
   const [deliverer = '', ...others] = nodes
   const delivered = run.serversAt(run.to).find(({ id }) => id === deliverer)?.context.disk.delivered ?? []
-  const missing = getNewlyMissing(delivered, context).find(({ id }) => others.includes(id))
+  const missing = getMissing(delivered, context).find(({ id }) => others.includes(id))
   const isWaiting = getRunningServers(run.to, context).some((node) => node.context.queue.length > 0)
   if (!missing || isWaiting) return undefined
 

@@ -219,7 +219,7 @@ function explainSuccess(result: ComparedResult, context: Context): string | Part
     return `${fact}, because requests are numbered, so a duplicate message cannot apply a write twice`
 
   const lost = {
-    ack: context.config.rules['wait-for-holders'] === false ? 'the server does not wait for it' : undefined,
+    ack: context.config.rules['wait-for-holders'] ? undefined : 'the server does not wait for it',
   }
   const isOfMessage = !context.isRepair && !context.delayed
   const harmless = isOfMessage && explainToleratedMessage(result, context, { lost, duplicated: undefined })

@@ -181,7 +181,7 @@ function findRerun({ run, baseline, names }: Context): Result | undefined {
   const detail = hasOutput
     ? 'Completed map tasks run again too, because their output is on that worker’s local disk.'
     : ''
-  return { kind: 'failover', at: first.at, nodes: [worker], text, detail }
+  return { kind: 'failover', at: first.at, nodes: [first.node, worker], text, detail }
 }
 
 function findFinishedJob(context: Context): Result | undefined {

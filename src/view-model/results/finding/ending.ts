@@ -14,7 +14,7 @@ import { withoutEdit } from './run-pair.ts'
 /** Compares how a scenario ends with and without an edit. Some checks are decided only then. */
 
 export interface Ending {
-  /** What is counted: the scenario's stakes, the lost writes, or the violation of one check. */
+  /** The thing that is counted: the scenario's stakes, the lost writes, or the violation of one check. */
   readonly subject: 'stakes' | 'lostWrites' | Verdict
   readonly count: number
   /** The count without the edit. */

@@ -17,7 +17,7 @@ export interface Finding extends Pick<
   readonly isAnyway?: boolean
 }
 
-/** What has happened to the finding's `nodes` or `request`. */
+/** The event that has happened to the finding's `nodes` or `request`. */
 export type Fact =
   /** `isFirstLoss`: no other write of the run is lost. */
   | { readonly is: 'lostWrites'; readonly writes: readonly OperationRecord[]; readonly isFirstLoss: boolean }

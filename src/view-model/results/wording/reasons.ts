@@ -114,7 +114,7 @@ function describeCaveat({ verdict, fact }: Finding, { plan }: Context): string {
   return sentences.filter(Boolean).join(' ')
 }
 
-/** Says what has become of the requests that were made during the fault. */
+/** Gives the outcome of the requests that were made during the fault. */
 function describeAftermath({ at }: Finding, { run, from, since, names }: Context): string {
   const abandoned = run
     .worldAt(at)

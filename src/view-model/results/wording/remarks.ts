@@ -37,7 +37,7 @@ export const LASTING_STATES: Partial<Record<ResultKind, string>> = {
 
 /** Describes harm that another fault has done. That may be one of the scenario, and come later. */
 export const describeLasting = ({ kind, text }: Result, isOfUser: boolean, context: Context): string =>
-  isOfUser ? `Still ${LASTING_STATES[kind]}: ${text}` : `With or without ${nameAction(context)}, ${text}`
+  isOfUser ? `Still ${LASTING_STATES[kind]}: ${text}` : `With or without ${nameAction(context)}: ${text}`
 
 /** Describes the result of the action, if a failure that it has not caused takes the headline. */
 export function describeOwnResult({ kind, text }: Result, context: Context): string {
