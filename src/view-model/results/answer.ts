@@ -10,6 +10,7 @@ import type { ExplainedEdit } from './explained-edit.ts'
 import { explain, findResults, isSameResult, type FoundResult } from './explanation.ts'
 import { findBlame } from './finding/blame.ts'
 import { compareWithoutFaults, createComparison, getOwnedActions, stopAfter } from './finding/comparison.ts'
+import { getStoppedMessages } from './finding/harmless.ts'
 import { findNoOp, findUnchanged } from './finding/unchanged.ts'
 import { withRepairedFault } from './repair.ts'
 import { endWithScenario } from './scenario-end.ts'
@@ -129,6 +130,11 @@ function withLastingHarm(own: readonly FoundResult[], found: readonly FoundResul
   ).at(-1)
   const latest = (own.at(-1)?.at ?? 0) + MAX_SECOND_LINE_SECONDS * context.second
   if (!harm || harm.at > latest || own.some((result) => isSameResult(result, harm))) return own
+
+  // Work that was blocked anyway may now be stopped by the action.
+  const stopped = new Set(getStoppedMessages(context).map(({ send }) => send))
+  const isByAction = harm.undelivered?.some(({ send }) => stopped.has(send))
+  if (isByAction && own.every(({ kind }) => kind === 'unchanged')) return [{ ...harm, isAnyway: true }]
 
   return withSecondLine(own, describeLasting(harm, !harm.isAnyway, context), harm.at)
 }

@@ -86,7 +86,7 @@ function findFinalResult(
     const isNews = ending.effect !== 'other' && !last.isAnyway
     return isNews ? { ...last, at, contrast: joinSentences(`with or without this change, ${now}`) } : undefined
   }
-  const stakes = !isHeadline(ending) && `${isCutShort ? 'so far' : 'by the end'}, ${now}`
+  const stakes = `${isCutShort ? 'so far' : 'by the end'}, ${now}`
   return { ...last, at, detail: joinSentences(last.detail, stakes), contrast: joinSentences(contrast) }
 }
 

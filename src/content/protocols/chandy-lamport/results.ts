@@ -27,8 +27,10 @@ export const results: ResultRules<State, Config> = {
     if (result.kind === 'violation') return explainWrongTotal(result, context)
     if (result.kind === 'tolerated' && context.delayed?.message.type === 'payment')
       return explainLatePayment(result, context)
-    if (result.kind === 'unchanged')
-      return explainNoEffect(result, 'no payment or snapshot message follows, and a recorded balance is final', context)
+    if (result.kind === 'unchanged') {
+      const idle = 'no payment or snapshot message follows, and a recorded balance is final'
+      return explainLostBalance(context) ?? explainNoEffect(result, idle, context)
+    }
 
     const lostResponse = ['blocked', 'outcome-unknown'].includes(result.kind) && explainLostResponse(result, context)
     if (lostResponse) return lostResponse
@@ -148,4 +150,14 @@ function explainWrongTotal(result: ComparedResult, context: Context): string | P
   const restart = describeWipe(getServerIds(context.run.to, context), context)
   if (restart) return `${result.fact}: ${restart}`
   return explainMissingRule(result, context.config.rules, MISSING_RULES, 'the snapshot’s total is wrong')
+}
+
+/** A wipe changes the total, even if no snapshot counts it. */
+function explainLostBalance({ action, run, from, config, names }: Context): Partial<Result> | undefined {
+  const bank = run.serversAt(from - 1).find(({ id }) => action.do === 'wipe' && id === action.node)
+  if (!bank || bank.context.disk.balance === config.startsWith) return undefined
+
+  const change = `from ${bank.context.disk.balance} back to ${config.startsWith}`
+  const text = `${names(bank.id)} has lost its disk, so its balance goes ${change}, and the banks’ total changes`
+  return { kind: 'different-result', at: from, nodes: [bank.id], text }
 }

@@ -181,6 +181,9 @@ function explainUnavailable(result: ComparedResult, context: Context) {
   const { run, names } = context
   if (!request) return undefined
 
+  const reply = result.undelivered.find(({ to, message }) => to === request.client && message.type === 'redirect')
+  if (reply?.why === 'dropped') return `${fact}, because ${describeLossCause(reply, context)}`
+
   const reached = getReachableServers(request.client, at, context)
   const getHosts = (time: Micros) => run.serversAt(time).filter(({ id }) => reached.includes(id))
   const usuallyStopped = context.baseline.notes(...STOP_NOTES).map(({ node }) => node)

@@ -136,9 +136,13 @@ function explainLateChoice(result: ComparedResult, context: Context): string {
 }
 
 function explainUnchanged({ run, from }: Context): string | undefined {
-  const known = run.serversAt(from - 1).find(({ context }) => context.chosen)?.context.chosen
-  if (known && run.notes('chosen').length === 0)
-    return `${formatFlatValue(known.value)} is already chosen, and no proposer has to choose again`
+  const learned = run
+    .serversAt(from - 1)
+    .flatMap(({ context: { chosen } }) => (chosen ? formatFlatValue(chosen.value) : []))
+  const values = [...new Set(learned)]
+  if (values.length > 1) return `${values.join(' and ')} have already been chosen, and a choice cannot be undone`
+  if (values.length > 0 && run.notes('chosen').length === 0)
+    return `${values[0]} is already chosen, and no proposer has to choose again`
   return run.serversAt(run.to).some(({ context }) => context.chosen) ? undefined : 'no proposer gets a majority anyway'
 }
 
@@ -207,6 +211,10 @@ function explainTolerated(result: ComparedResult, context: Context) {
       : undefined,
   })
   if (aboutMessage) return aboutMessage
+
+  const knew = context.run.serversAt(request?.calledAt ?? 0).find(({ id }) => id === quorum.node)?.context.chosen
+  if (knew)
+    return `${fact}, because ${context.names(quorum.node)} had already learned that value, and needs no new proposal`
 
   const remaining = describeRemainingQuorum(quorum, 'a majority', context.run.worldAt(at))
   return remaining === undefined ? `${fact}, because ${majority}` : `${remaining}, so ${fact}`

@@ -184,6 +184,8 @@ function findInDoubt(context: Context): Result | undefined {
 function findTakeover(context: Context): Result | undefined {
   const [note] = getOwnNotes(context, 'terminatesUncertain', 'terminates', 'adoptsDecision')
   if (!note) return undefined
+  // An earlier fault has made this participant's clock fast, and that is why it times out.
+  if (!isClockFault(context) && getDriftPpm(note.node, note.at, context) > 0) return undefined
 
   const { txn, outcome = 'aborted', count, size, state } = note.values
   const reason = {

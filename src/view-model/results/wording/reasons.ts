@@ -41,7 +41,8 @@ function withReason(fact: string, finding: Finding, context: Context): string {
   const { kind, at, request, undelivered = [] } = finding
   const { run, delayed, baseline, previous } = context
   if (kind === 'tolerated') return describeTolerated(fact, finding, context)
-  if (kind === 'same-outcome') return fact
+  // Of the many messages that two rivals miss, the first need not be the cause.
+  if (kind === 'same-outcome' || finding.duration !== undefined) return fact
   if (finding.fact.is === 'unneeded') return describeUnneeded(finding, context)
 
   if (finding.fact.is === 'lostWrites' && finding.fact.isFirstLoss) {
