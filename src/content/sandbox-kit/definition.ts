@@ -2,7 +2,7 @@ import type { Intervention, InterventionOf } from '#core/engine/faults/intervent
 import type { Bounds } from '#core/engine/protocol/exploration.ts'
 import type { Scenario, WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
-import type { SandboxTask } from './tasks.ts'
+import type { Limit, SandboxTask } from './tasks.ts'
 import type { portableFields } from '#core/engine/scenario/fields.ts'
 
 /**
@@ -76,6 +76,11 @@ export interface AlgorithmSandbox {
   readonly faultMaps?: readonly MappedFault[]
   /** The tasks of “Try this”: see the algorithm work, inject the fault that it exists for, and then break it. */
   readonly tasks: readonly [SandboxTask, SandboxTask, SandboxTask]
+  /**
+   * The one to three answers to “What would break it?”, best first. A limit can also be one of `tasks`. An algorithm
+   * without a limit has one sentence instead, which says what suffers, such as time or messages.
+   */
+  readonly limits?: readonly Limit[] | string
   /** The case for the exhaustive search. If omitted, Explore tries random runs. */
   readonly exploration?: ExplorationCase & {
     /** The toolbar's button for Explore, in a sandbox that has no requests and is about its state graph. */

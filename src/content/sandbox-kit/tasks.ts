@@ -3,7 +3,7 @@ import type { NodeId, NodeRoleDisplay, NodeState } from '#core/engine/protocol.t
 import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
 import type { InFlightMessage, WorldSnapshot } from '#core/engine/world.ts'
 
-/** The tasks of “Try this”, and the steps that they are written with. */
+/** The tasks of “Try this” and “What would break it?”, and the steps that they are written with. */
 
 export interface SandboxTask {
   /** The instruction, in at most 90 characters. It names buttons and settings as the page does. */
@@ -42,6 +42,19 @@ export interface SandboxTask {
   }
 }
 
+/**
+ * A task that shows where an algorithm breaks: something that it never guaranteed, one assumption of its system model
+ * that fails, or one safety rule that is off.
+ */
+export interface Limit extends SandboxTask {
+  /** The textbook's name for the weakness, in at most 32 characters, such as `Network partition`. */
+  readonly title: string
+  /** One sentence of at most 130 characters. It names the assumption or the rule, and says what happens without it. */
+  readonly answer: string
+  /** The slug of the sandbox whose algorithm is the textbook's remedy. */
+  readonly remedy?: string
+}
+
 export type TaskStep = TaskAction | TaskEvent | { readonly waitMs: number }
 
 /** Tests an event of the run. `action` is the event of the user's previous action. */
@@ -57,13 +70,17 @@ export interface MessageSelector {
 }
 
 type Untimed<Kind extends InterventionKind> = Kind extends unknown ? Omit<InterventionOf<Kind>, 'atMs' | 'node'> : never
-type NodeFault = Untimed<'crash' | 'restart' | 'pause' | 'resume' | 'skew' | 'drift' | 'slow' | 'byzantine'>
+type NodeFault = Untimed<'crash' | 'restart' | 'wipe' | 'pause' | 'resume' | 'skew' | 'drift' | 'slow' | 'byzantine'>
 
 /** An action of the user. Amounts, links and the sides of a partition apply only to **Show me**. */
 export type TaskAction = (
   | { readonly do: 'click'; readonly label: string }
   | (NodeFault & { readonly node: NodeSelector })
-  | { readonly do: 'drop' | 'hold' | 'release'; readonly message: MessageSelector; readonly forMs?: number }
+  | {
+      readonly do: 'drop' | 'duplicate' | 'hold' | 'release'
+      readonly message: MessageSelector
+      readonly forMs?: number
+    }
   | { readonly do: 'partition'; readonly side: readonly NodeId[] }
   | Untimed<'cut' | 'slowLink' | 'heal'>
 ) & {

@@ -233,6 +233,7 @@ class Demonstrator {
       case 'click':
         return []
       case 'drop':
+      case 'duplicate':
       case 'hold':
       case 'release':
         return message ? [{ ...omit(action, 'message'), ...toMessageRef(message) }] : []

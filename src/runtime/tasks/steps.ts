@@ -1,11 +1,28 @@
-import type { SandboxRequest } from '#content/sandbox-kit/definition.ts'
-import type { MessageSelector, NodeSelector, SandboxTask, TaskAction, TaskStep } from '#content/sandbox-kit/tasks.ts'
+import type { AlgorithmSandbox, SandboxRequest } from '#content/sandbox-kit/definition.ts'
+import type {
+  Limit,
+  MessageSelector,
+  NodeSelector,
+  SandboxTask,
+  TaskAction,
+  TaskStep,
+} from '#content/sandbox-kit/tasks.ts'
 import { getInitialServerIds, type RunPlan } from '#core/engine/plan.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { NodeSnapshot, WorldSnapshot } from '#core/engine/world.ts'
 
 /** The parts that the demonstration of a task and the test of its completion have in common. */
+
+export const getLimits = ({ limits = [] }: AlgorithmSandbox): readonly Limit[] =>
+  typeof limits === 'string' ? [] : limits
+
+/** Returns the tasks of “Try this”, and then the other limits. */
+export const getAllTasks = (sandbox: AlgorithmSandbox): readonly SandboxTask[] => [
+  ...new Set([...sandbox.tasks, ...getLimits(sandbox)]),
+]
+
+export const isLimit = (task: SandboxTask): task is Limit => 'title' in task
 
 export const countServers = ({ nodes }: RunPlan): number => getInitialServerIds(nodes).length
 

@@ -98,9 +98,9 @@ function offerFault(player: Player, fault: UntimedIntervention, anchor: MenuAnch
   if (fault.do === 'crash' && fault.reaching) openMenu({ kind: 'node', id: fault.node }, anchor, 'crashWhileSending')
   else if (tool) toggleFaultTool(player, tool)
   else if (fault.do === 'slowLink') openMenu({ kind: 'link', from: fault.from, to: fault.to }, anchor, 'slow')
-  else if (fault.do === 'hold') {
+  else if (fault.do === 'hold' || fault.do === 'duplicate') {
     const { inFlight } = player.world()
-    const held = inFlight.find(({ messageId }) => isSameJsonValue({ ...fault, ...toMessageRef(messageId) }, fault))
-    if (held) select({ kind: 'message', messageId: held.messageId })
+    const target = inFlight.find(({ messageId }) => isSameJsonValue({ ...fault, ...toMessageRef(messageId) }, fault))
+    if (target) select({ kind: 'message', messageId: target.messageId })
   } else if ('node' in fault && fault.node) openMenu({ kind: 'node', id: fault.node }, anchor)
 }

@@ -8,7 +8,7 @@ import { msToMicros } from '#core/engine/protocol.ts'
 import { groupBy } from '#lib/lists.ts'
 import { attributeEntries } from '#runtime/tasks/attribution.ts'
 import { demonstrateTask } from '#runtime/tasks/demonstration.ts'
-import { getTaskActions, isTaskAction } from '#runtime/tasks/steps.ts'
+import { getAllTasks, getTaskActions, isTaskAction } from '#runtime/tasks/steps.ts'
 import { followAction } from '#runtime/traffic/follow.ts'
 import { getTrafficLog } from '#runtime/traffic/log.ts'
 import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
@@ -26,7 +26,7 @@ function watch(user: SandboxUser, sandbox: AlgorithmSandbox): readonly string[] 
   const done = new Set<SandboxTask>()
   for (const seconds of [0, 2, 3, 5, 5, 5, 10, 10, 20]) {
     const { player } = user.wait(seconds)
-    for (const task of sandbox.tasks) {
+    for (const task of getAllTasks(sandbox)) {
       if (!done.has(task) && findTaskAnswer(player, sandbox, task) !== undefined) done.add(task)
     }
   }
@@ -35,7 +35,8 @@ function watch(user: SandboxUser, sandbox: AlgorithmSandbox): readonly string[] 
 
 describe.each(selectedSandboxSlugs)('in %s', async (slug) => {
   const sandbox = await loadAlgorithmSandbox(slug)
-  const { tasks, requests } = sandbox
+  const { requests } = sandbox
+  const tasks = getAllTasks(sandbox)
 
   async function open() {
     const user = await SandboxUser.open(slug)

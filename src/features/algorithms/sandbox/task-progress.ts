@@ -7,7 +7,7 @@ import type { Player } from '#runtime/player/player.ts'
 import { getPlacedFault, simulateToTime } from '#runtime/player/session.ts'
 import type { TaskContext } from '#runtime/tasks/attempts.ts'
 import { findTaskCompletion } from '#runtime/tasks/completion.ts'
-import { countServers, getTaskActions, withTaskSettings } from '#runtime/tasks/steps.ts'
+import { countServers, getAllTasks, getTaskActions, withTaskSettings } from '#runtime/tasks/steps.ts'
 import { getTrafficLog } from '#runtime/traffic/log.ts'
 import { webStorageItem } from '#ui/browser/web-storage.ts'
 import { createStoredState } from '#ui/state/stored-state.ts'
@@ -20,7 +20,9 @@ export const useTaskAnswers = createStoredState<Readonly<Record<string, string>>
   {},
 )
 
-export function getTaskContext(player: Player, { requests, tasks }: AlgorithmSandbox, task: SandboxTask): TaskContext {
+export function getTaskContext(player: Player, sandbox: AlgorithmSandbox, task: SandboxTask): TaskContext {
+  const { requests } = sandbox
+  const tasks = getAllTasks(sandbox)
   const log = getTrafficLog(player)
   const laterTasks = tasks.slice(tasks.indexOf(task) + 1)
   return { task, requests, laterTasks, isTraffic: (request) => log.getOrigin(request) !== undefined }

@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { getSandboxScenarioId, loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
 import { msToMicros } from '#core/engine/protocol.ts'
-import { getTaskActions, needsSetUp } from '#runtime/tasks/steps.ts'
+import { getAllTasks, getTaskActions, isLimit, needsSetUp } from '#runtime/tasks/steps.ts'
 import { selectedSandboxSlugs } from '#testing/selection.ts'
 import { setUpTask, showTask } from './task-actions.ts'
 import { findTaskAnswer } from './task-progress.ts'
@@ -14,7 +14,8 @@ beforeEach(clearSelection)
 
 describe.each(selectedSandboxSlugs)('the tasks of %s', async (slug) => {
   const sandbox = await loadAlgorithmSandbox(slug)
-  const { tasks, sizes, defaultSize, topologies } = sandbox
+  const { sizes, defaultSize, topologies } = sandbox
+  const tasks = getAllTasks(sandbox)
 
   it('are not done by the opening run', async () => {
     const player = await openPlayer(slug)
@@ -70,9 +71,8 @@ describe.each(selectedSandboxSlugs)('the tasks of %s', async (slug) => {
       const clicks = getTaskActions(task, plan).filter((action) => action.do === 'click')
       // The tool is named Kill. Only a node's menu has “Crash while sending”.
       expect(text, 'Name the tool: Kill').not.toMatch(/(?<!Click )\bcrash (?!\w+ while sending)/i)
-      expect(Math.max(text.length, answer.length), `The task or its answer is too long: ${text}`).toBeLessThanOrEqual(
-        90,
-      )
+      expect(text.length, `The task is too long: ${text}`).toBeLessThanOrEqual(90)
+      expect(answer.length, `The answer is too long: ${answer}`).toBeLessThanOrEqual(isLimit(task) ? 130 : 90)
       for (const [, rest = ''] of text.matchAll(/[Cc]lick (?=(.*))/g))
         expect(
           clicks.filter(({ label }) => rest.startsWith(label)),

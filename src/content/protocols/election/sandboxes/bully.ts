@@ -1,6 +1,6 @@
 import type { WorldSnapshot } from '#kit'
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, cutOff, note } from '#content/sandbox-kit/tasks.ts'
+import { click, cutOff, note, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Bully algorithm',
@@ -33,6 +33,15 @@ const findCoordinator = (world: WorldSnapshot) =>
     .findLast(({ id, elected }) => id === elected)
 
 const commandLowest = (op: string, world: WorldSnapshot) => [{ op, node: getRunningNodes(world)[0]?.self ?? 'n1' }]
+
+const partition: Limit = {
+  title: 'Network partition',
+  text: 'Draw a Partition line to cut off P1 and P2. Click Start election. How many processes win?',
+  steps: [cutOff('n1', 'n2'), click('Start election'), note(['isHighest', 'getsNoAnswer'])],
+  violates: 'one-coordinator',
+  answer: 'Bully assumes that links never fail: a partition looks like a crash, so each side gets its own coordinator.',
+  remedy: 'raft',
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Garcia-Molina, 1982',
@@ -80,11 +89,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [click('Crash coordinator'), note('suspects'), note(['isHighest', 'getsNoAnswer'])],
       answer: '{node} takes over, because no node with a higher id answers.',
     },
-    {
-      text: 'Draw a Partition line to cut off P1 and P2. Click Start election. How many processes win?',
-      steps: [cutOff('n1', 'n2'), click('Start election'), note(['isHighest', 'getsNoAnswer'])],
-      violates: 'one-coordinator',
-      answer: 'A partition looks like a crash, so each side gets its own coordinator.',
-    },
+    partition,
   ],
+  limits: [partition],
 }

@@ -1,0 +1,110 @@
+// @module-tag slow
+import { describe, expect, it } from 'vitest'
+import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import type { Limit } from '#content/sandbox-kit/tasks.ts'
+import { loadAlgorithmSandbox, sandboxSlugs } from '#content/sandbox-registry.ts'
+import { isFault, isFaultOrRepair } from '#core/engine/faults/interventions.ts'
+import type { Micros } from '#core/engine/protocol.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { simulateToTime } from '#runtime/player/session.ts'
+import type { Run } from '#runtime/run.ts'
+import { getLimits, getTaskSteps } from '#runtime/tasks/steps.ts'
+import { metricAt, verdictsAt } from '#runtime/verdicts.ts'
+import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
+import { MILD_KINDS, UNSAFE_KINDS } from '#view-model/results/shown-result.ts'
+import { formatShownResult, SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
+import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
+import { selectedSandboxSlugs } from '#testing/selection.ts'
+import { showTask } from './task-actions.ts'
+import { playUntilDone } from './testing/task-player.ts'
+
+/** Clicks Show me, and watches until the limit is ticked off. */
+async function play(slug: string, sandbox: AlgorithmSandbox, limit: Limit) {
+  const user = await SandboxUser.open(slug)
+  const { player } = user
+  await showTask(player, sandbox, limit)
+  const answer = playUntilDone(player, sandbox, limit)
+
+  const run = player.run()
+  const result = run.plan.script.some(isFault) ? user.answer.results.at(-1) : undefined
+  return { answer, run, result, doneAt: player.getState().at, caption: getPlayerCaption(player) }
+}
+
+/** Returns true if `run` has the failure that the demonstration `shown` has at `doneAt`. Ignores how it came about. */
+function hasFailure(limit: Limit, run: Run, shown: Run, doneAt: Micros): boolean {
+  const { violates, never = [], shows, measure } = limit
+  const { timeline } = run
+  const moment = simulateToTime(timeline, doneAt)
+  if (violates) return verdictsAt(run, moment).some(({ check, holds }) => check === violates && holds === false)
+
+  const action = shown.timeline.trace.findLast(({ kind, at }) => kind === 'script' && at <= doneAt)
+  const events = timeline.trace.filter(({ at }) => at >= (action?.at ?? 0) && at <= doneAt)
+  const lastStep = getTaskSteps(limit, run.plan).at(-1)
+  const value = (measure && metricAt(run, moment, measure.id)) ?? NaN
+
+  return (
+    !events.some((event) => event.kind === 'note' && never.includes(event.note)) &&
+    (typeof lastStep !== 'function' || events.some((event) => lastStep(event, action, timeline.trace))) &&
+    (!shows || shows(timeline.worldAt(moment))) &&
+    (!measure || (value >= (measure.min ?? -Infinity) && value <= (measure.max ?? Infinity)))
+  )
+}
+
+const change = (run: Run, fields: Partial<Scenario>): Run =>
+  run.derive({ ...run.plan.scenario, ...fields }, run.plan.authored)
+
+const withoutFaults = (run: Run): Run =>
+  change(run, { script: run.plan.script.filter((entry) => !isFaultOrRepair(entry)) })
+
+const withRulesOn = (run: Run): Run =>
+  change(run, { rulesOff: [], script: run.plan.script.filter((entry) => entry.do !== 'set') })
+
+function formatLimit(limit: Limit, { answer, run, result, caption }: Awaited<ReturnType<typeof play>>): string {
+  const { title, text, size, knobs, rulesOff, remedy } = limit
+  const lines = {
+    Task: text,
+    Setup: (size ?? knobs ?? rulesOff) && JSON.stringify({ size, ...knobs, rulesOff }),
+    Steps: run.plan.script.map((entry) => describeIntervention(entry, run.plan)).join('; '),
+    Result: result ? formatShownResult(result) : `${caption.heading} ${caption.text}`.trim(),
+    Answer: answer,
+    Remedy: remedy,
+  }
+  return [title, ...Object.entries(lines).flatMap(([name, line]) => (line ? `  ${name}: ${line}` : []))].join('\n')
+}
+
+describe.each(selectedSandboxSlugs)('the limits of %s', async (slug) => {
+  const sandbox = await loadAlgorithmSandbox(slug)
+  const limits = getLimits(sandbox)
+
+  it('are at most three, each with a title, one sentence and at most one rule', () => {
+    expect(sandbox.limits).not.toHaveLength(0)
+    expect(limits.length).toBeLessThanOrEqual(3)
+    for (const { title, answer, remedy, rulesOff = [] } of limits) {
+      expect(title.length, title).toBeLessThanOrEqual(32)
+      expect(answer).not.toMatch(/[.?] /)
+      expect(rulesOff.length, title).toBeLessThanOrEqual(1)
+      expect([undefined, ...sandboxSlugs.filter((other) => other !== slug)]).toContain(remedy)
+    }
+  })
+
+  it('end in a failure that goes away without the faults, or with the rule on', async () => {
+    const blocks = typeof sandbox.limits === 'string' ? [sandbox.limits] : []
+    for (const limit of limits) {
+      const played = await play(slug, sandbox, limit)
+      const { answer, run, result, doneAt } = played
+      const check = (value: unknown, claim: string) => expect.soft(value, `${limit.title}: ${claim}`).toBeTruthy()
+      const fails = (other: Run) => hasFailure(limit, other, run, doneAt)
+      blocks.push(formatLimit(limit, played))
+
+      check(answer, 'Show me completes it')
+      check(fails(run), 'the run has the failure')
+      if (limit.rulesOff) check(!fails(withRulesOn(run)), 'the rule prevents the failure')
+      if (!result) continue
+
+      check(!fails(withoutFaults(run)), 'the failure needs a fault')
+      check(result.kind === 'delayed' || !MILD_KINDS.has(result.kind), 'the caption shows harm')
+      check(limit.violates || !UNSAFE_KINDS.has(result.kind), 'it declares what it violates')
+    }
+    await expect(`${blocks.join('\n\n')}\n`).toMatchFileSnapshot(`golden/limits/${slug}.txt`)
+  })
+})
