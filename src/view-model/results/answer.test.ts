@@ -42,6 +42,17 @@ describe('Raft', () => {
   })
 })
 
+test.for([1, 5, 7])(
+  'a request that the first crash has stopped keeps that reason after a second, %d s later',
+  { tags: 'slow' },
+  async (seconds) => {
+    const user = await SandboxUser.open('scenarios/paxos-normal-operation')
+    user.player.seek(user.player.run().plan.endsAt / 10)
+    user.act({ do: 'crash', node: 'n3' }).wait(seconds).act({ do: 'crash', node: 'n2' })
+    expect(getLast(user)?.detail).toMatch(/^Still blocked: Ben’s .* S3 has crashed\.$/)
+  },
+)
+
 describe('primary-backup', () => {
   test('has a split brain until Heal, which loses a write', async () => {
     const user = (await open('primary-backup')).cutOff(['n1', 'c1'])

@@ -129,7 +129,9 @@ function withLastingHarm(own: readonly FoundResult[], found: readonly FoundResul
     context,
   ).at(-1)
   const latest = (own.at(-1)?.at ?? 0) + MAX_SECOND_LINE_SECONDS * context.second
-  if (!harm || harm.at > latest || own.some((result) => isSameResult(result, harm))) return own
+  if (!harm || harm.at > latest) return own
+  // Two requests can be blocked for one reason.
+  if (own.some((result) => isSameResult(result, harm) || result.text === harm.text)) return own
 
   // Work that was blocked anyway may now be stopped by the action.
   const stopped = new Set(getStoppedMessages(context).map(({ send }) => send))

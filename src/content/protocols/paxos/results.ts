@@ -153,7 +153,12 @@ function getQuorum(node: NodeId, { run, from }: Context): Quorum {
 
 function explainBlocked({ request, at }: ComparedResult, context: Context): string | undefined {
   const reached = request ? getReachableServers(request.client, at, context) : []
-  const proposer = reached.find((id) => id === request?.op.to) ?? reached[0]
+  // A server that the client never asks proposes nothing, with or without a majority.
+  const isAsked = (id: NodeId) =>
+    context.history.events.some(
+      (event) => event.kind === 'send' && event.node === request?.client && event.messageId.to === id,
+    )
+  const proposer = reached.find((id) => id === (request?.op.to ?? id)) ?? reached.find(isAsked)
   if (proposer === undefined) return undefined
 
   return describeMissingQuorum(getQuorum(proposer, context), 'to get a value chosen', context.run.worldAt(at), context)
