@@ -2,12 +2,15 @@ import { use, useEffect } from 'react'
 import { DeliverButton } from '#features/simulator/manual-delivery/ManualDeliveryControls.tsx'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { useHasPresentationLayout } from '#ui/state/theme.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { useSandboxSlug, useWorkspace } from '#ui/state/usePlayer.ts'
 import { MessageCard } from '#features/simulator/state-table/MessageCard.tsx'
 import { FixAppliedBanner } from '#features/simulator/runs/compare/FixAppliedBanner.tsx'
 import { FeaturedSettings } from '#features/algorithms/sandbox/FeaturedSettings.tsx'
 import { SandboxRequestButtons } from '#features/algorithms/sandbox/SandboxRequestButtons.tsx'
+import { CaptionBand } from '#features/course/lesson/caption/CaptionBand.tsx'
+import { LimitsButton } from '#features/algorithms/sandbox/LimitsButton.tsx'
 import { TryThis } from '#features/algorithms/sandbox/TryThis.tsx'
 import { AlgorithmMenu } from '#features/algorithms/sandbox/AlgorithmMenu.tsx'
 import { DisabledRulesBadge, SandboxControls, SandboxSubtitle } from '#features/algorithms/sandbox/SandboxControls.tsx'
@@ -45,6 +48,7 @@ export const sandboxPage: RunPage = {
       <SandboxRequestButtons withoutRequests={<DeliverButton />} />
     </Toolbar>
   ),
+  caption: <CaptionBand afterResult={<LimitsButton />} />,
   side: <SidePanel task={<Task />} />,
   table: 'besideOrBelow',
   attributes: { 'data-sandbox': true },
@@ -69,5 +73,6 @@ function Task() {
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
   const isTall = useMediaQuery(TALL_SCREEN_QUERY)
   const hasDiagram = use(FiguresContext).main !== undefined
-  return <TryThis isCompact={!isWide || (hasDiagram && !isTall)} />
+  const isSlide = useHasPresentationLayout()
+  return <TryThis isCompact={isSlide || !isWide || (hasDiagram && !isTall)} />
 }

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { useHasPresentationLayout } from '#ui/state/theme.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { useIsExploring } from '../run-state.ts'
 
@@ -11,7 +12,7 @@ const ExplorePanel = lazyComponent(loadExplore, 'ExplorePanel')
 const StateGraphFigure = lazyComponent(loadExplore, 'StateGraphFigure')
 
 interface SidePanelProps {
-  /** The task that the user should try next. A narrow screen shows it below the caption. */
+  /** The task that the user should try next. A narrow screen or a slide shows it below the caption. */
   readonly task?: ReactNode
   /** Hides the inspector until the user opens it, as a narrow screen and a presentation do. */
   readonly startsClosed?: boolean
@@ -23,11 +24,12 @@ export function SidePanel({ task, startsClosed = false }: SidePanelProps) {
   const isOpen = useUiStore((ui) => ui.isInspectorOpen) || isOpenByDefault
   const isExploring = useIsExploring()
   const isBehindExplore = useUiStore((ui) => ui.tab === 'explore') && isExploring
+  const isTaskBelow = useHasPresentationLayout() || !isWide
   return (
     <>
-      {task && !isWide && <div className="page-task">{task}</div>}
+      {task && isTaskBelow && <div className="page-task">{task}</div>}
       <aside aria-label="Guarantees and details" className="page-side bg-panel">
-        {isExploring ? <ExplorePanel /> : isWide && task}
+        {isExploring ? <ExplorePanel /> : !isTaskBelow && task}
         {isOpen && !isBehindExplore && <Inspector />}
       </aside>
     </>

@@ -18,6 +18,7 @@ import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { navigate } from '#ui/state/navigation.ts'
 import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { LIMITS_TITLE, openLimits } from './limits.ts'
 import { useAlgorithm, useAlgorithmSandbox } from './useAlgorithmSandbox.ts'
 import { useSandboxOpener } from './useSandboxOpener.ts'
 import { useSandboxActions } from './useSandboxActions.ts'
@@ -87,10 +88,18 @@ function ClusterItems({ sandbox, isBrief = false }: { sandbox: AlgorithmSandbox;
 /** The Tools menu's entries for a sandbox on a narrow screen, or the entry that leads from a scenario into its sandbox. */
 export function SandboxMenuItems() {
   const sandbox = useAlgorithmSandbox()
+  const player = usePlayer()
   const link = useSandboxOpener()
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
   if (link) return <DropdownMenuItem title={link.label} onAction={link.open} />
-  return sandbox && !isWide && <CompactControls sandbox={sandbox} />
+  if (!sandbox) return null
+
+  return (
+    <>
+      <DropdownMenuItem title={LIMITS_TITLE} onAction={() => openLimits(player)} />
+      {!isWide && <CompactControls sandbox={sandbox} />}
+    </>
+  )
 }
 
 function CompactControls({ sandbox }: { sandbox: AlgorithmSandbox }) {

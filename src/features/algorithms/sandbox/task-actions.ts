@@ -17,7 +17,7 @@ import { playAfterNextEdit } from '#ui/state/actions/interventions.ts'
 import type { FaultTool } from '#ui/state/stage-targets.ts'
 import { useUiStore, type MenuAnchor } from '#ui/state/ui-store.ts'
 import { getTrafficLog } from '#runtime/traffic/log.ts'
-import { describeRestart, describeSetUp, type ShownSetup } from './task-changes.ts'
+import { describeRestart, describeSetUp, getShownSetup } from './task-changes.ts'
 import { selectForTask } from './task-selection.ts'
 import { loadCurrentSandbox } from './workspaces.ts'
 
@@ -36,8 +36,6 @@ async function prepareDemonstration(player: Player, sandbox: AlgorithmSandbox, t
   const withoutFaults = clusters.map((cluster) => ({ ...cluster, script: [] }))
   return demonstrateTask(task, sandbox.requests, player.run(), withoutFaults)
 }
-
-const getShownSetup = (player: Player): ShownSetup => ({ plan: player.run().plan, config: player.world().config })
 
 /** Replaces the shown run as one undo step, and pauses at `at`. */
 function restartAt(player: Player, task: SandboxTask, scenario: Scenario, at: Micros): void {

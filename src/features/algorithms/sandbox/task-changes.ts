@@ -1,12 +1,16 @@
 import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import type { SandboxTask } from '#content/sandbox-kit/tasks.ts'
 import { isFault } from '#core/engine/faults/interventions.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
+import { resolveInitialConfig, type RunPlan } from '#core/engine/plan.ts'
 import type { Config } from '#core/engine/protocol.ts'
+import type { ProtocolKnob } from '#core/engine/protocol/settings.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
 import { countWithNoun } from '#lib/format-text.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
-import { countServers, isTaskAction } from '#runtime/tasks/steps.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { countServers, isTaskAction, withTaskSettings } from '#runtime/tasks/steps.ts'
+import { formatList } from '#view-model/scene/text/format.ts'
 import {
   describeIntervention,
   formatKnobValueWithUnit,
@@ -14,10 +18,50 @@ import {
 } from '#view-model/scene/text/intervention-labels.ts'
 
 /** A run, and the settings at its playhead. */
-export interface ShownSetup {
+interface ShownSetup {
   readonly plan: RunPlan
   readonly config: Config
 }
+
+export const getShownSetup = (player: Player): ShownSetup => ({
+  plan: player.run().plan,
+  config: player.world().config,
+})
+
+const MAX_NAMED_RESETS = 3
+
+/** Says which of the user's changes to the sandbox `origin` a restart for the task would lose. Empty if there are none. */
+export function describeReset(
+  sandbox: AlgorithmSandbox,
+  task: SandboxTask,
+  origin: Scenario,
+  { plan, config }: ShownSetup,
+): string {
+  const { protocol, scenario } = plan
+  const usual = resolveInitialConfig(origin, protocol)
+  const needed = resolveInitialConfig(withTaskSettings(origin, task), protocol)
+  const isReset = (read: (from: Config) => unknown) =>
+    [usual, needed].every((other) => !isSameJsonValue(read(other), read(config)))
+
+  const knobs = Object.entries(protocol.knobs).filter(([name]) => isReset((from) => from[name]))
+  const rules = protocol.rules.filter(({ id }) => isReset((from) => from.rules[id]))
+  const sizes = [task.size ?? countServers(plan), sandbox.defaultSize]
+  const names = [
+    ...knobs.map(([name, knob]) => `“${getKnobLabel(sandbox, name, knob)}”`),
+    ...rules.map(({ id, title }) =>
+      id === sandbox.unsafeOption?.rule ? `“${sandbox.unsafeOption.label}”` : `the rule “${title}”`,
+    ),
+    ...(isSameJsonValue(scenario.network, origin.network) ? [] : ['the network']),
+    ...(sizes.includes(countServers(plan)) ? [] : ['the cluster size']),
+  ]
+  if (names.length === 0) return ''
+
+  const shortened = [...names.slice(0, MAX_NAMED_RESETS - 1), `${names.length - MAX_NAMED_RESETS + 1} other settings`]
+  return `Set up and Show me will reset ${formatList(names.length > MAX_NAMED_RESETS ? shortened : names)}.`
+}
+
+const getKnobLabel = ({ settings }: AlgorithmSandbox, name: string, knob: ProtocolKnob): string =>
+  settings?.find((setting) => setting.knob === name)?.label ?? getKnobName(knob)
 
 /** Says what **Set up** has changed, in the words of the controls. The task's own settings are always named. */
 export const describeSetUp = (
@@ -54,17 +98,12 @@ function describeRules({ unsafeOption }: AlgorithmSandbox, task: SandboxTask, be
   })
 }
 
-function describeKnobs(
-  { settings }: AlgorithmSandbox,
-  { knobs = {} }: SandboxTask,
-  before: ShownSetup,
-  after: ShownSetup,
-) {
+function describeKnobs(sandbox: AlgorithmSandbox, { knobs = {} }: SandboxTask, before: ShownSetup, after: ShownSetup) {
   return Object.entries(after.plan.protocol.knobs).flatMap(([name, knob]) => {
     const value = after.config[name]
     if (isSameJsonValue(value, before.config[name]) && (knobs[name] ?? '') === '') return []
 
-    const label = settings?.find((setting) => setting.knob === name)?.label ?? getKnobName(knob)
+    const label = getKnobLabel(sandbox, name, knob)
     return `${label}: ${value === '' ? 'empty' : formatKnobValueWithUnit(knob, value)}.`
   })
 }

@@ -9,6 +9,8 @@ import { useWorkspace } from '#ui/state/usePlayer.ts'
 import { navigate } from '#ui/state/navigation.ts'
 import { openExplore } from '#ui/state/actions/inspector.ts'
 import { useUiStore, type DrawerId } from '#ui/state/ui-store.ts'
+import { LIMITS_TITLE, openLimits } from '#features/algorithms/sandbox/limits.ts'
+import { useAlgorithmSandbox } from '#features/algorithms/sandbox/useAlgorithmSandbox.ts'
 import {
   toggleAlgorithmPanel,
   toggleBlackout,
@@ -80,6 +82,9 @@ export function PresentationMenu({ isSimulator }: { isSimulator: boolean }) {
     )
       ? false
       : !(needsRun && slide)
+  const limitEntries = useAlgorithmSandbox()
+    ? [{ title: LIMITS_TITLE, needsRun: true, action: () => openLimits(workspace.player) }]
+    : []
   useEffect(
     () => () => {
       document.documentElement.removeAttribute('data-dim')
@@ -104,7 +109,7 @@ export function PresentationMenu({ isSimulator }: { isSimulator: boolean }) {
         </AriaButton>
         <Popover placement="bottom start" className="stage-menu">
           <Menu aria-label="Presentation menu" className="presentation-actions outline-none">
-            {presentationEntries.filter(isAvailable).map((entry) => (
+            {[...presentationEntries, ...limitEntries].filter(isAvailable).map((entry) => (
               <Item key={entry.title} entry={entry} onAction={choose(toFunction(entry.action))} />
             ))}
             <Separator className="my-1 border-t border-line" />

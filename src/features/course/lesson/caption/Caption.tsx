@@ -9,12 +9,13 @@ import { usePlayerState, usePlayerSelector, useSandboxSlug, useWorkspace } from 
 import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
 import { CaptionBox, useScrollToCaption } from './CaptionBox.tsx'
 import { findCaptionEdit } from '../result/caption-edit.ts'
+import type { CaptionProps } from '../result/ResultCaption.tsx'
 import { ShowFixButton } from '../ShowFixButton.tsx'
 
 const ResultCaption = lazyComponent(() => import('../result/ResultCaption.tsx'), 'ResultCaption')
 
 /** The caption at the playhead: the narration or, after a user edit, the result of that edit. */
-export function Caption() {
+export function Caption(props: CaptionProps) {
   const workspace = useWorkspace()
   const explained = usePlayerSelector(() => findCaptionEdit(workspace))
   const isSandbox = useSandboxSlug() !== undefined
@@ -23,7 +24,7 @@ export function Caption() {
   if (isHintOpen) return <GoalHint />
 
   const narration = <NarrationCaption />
-  return explained ? <ResultCaption {...explained} fallback={narration} /> : narration
+  return explained ? <ResultCaption {...explained} {...props} fallback={narration} /> : narration
 }
 
 function NarrationCaption() {

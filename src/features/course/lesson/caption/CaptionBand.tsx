@@ -4,6 +4,7 @@ import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '#ui/state/usePlayer.ts'
 import { useRunStep } from '#features/course/path/useRunStep.ts'
 import { awaitOpeningCrash, isAtOpeningCrash } from '../opening-crash.ts'
+import type { CaptionProps } from '../result/ResultCaption.tsx'
 import { CaptionBox } from './CaptionBox.tsx'
 import { useAdHocQuestion } from '../ad-hoc-question.ts'
 import { Caption } from './Caption.tsx'
@@ -11,7 +12,7 @@ import { LessonCaption } from '../LessonCaption.tsx'
 import { FaultToolPrompt } from './FaultToolPrompt.tsx'
 
 /** The text area below the simulation. Shows a fault tool's instructions, a lesson question or the caption. */
-export function CaptionBand() {
+export function CaptionBand({ afterResult }: CaptionProps) {
   const { stop, status } = usePlayerState()
   // The caption follows a drag a few times per second, as it follows playback.
   const isPreview = usePlayerSelector((player) => player.getState().isPreview && player.getState().status) !== false
@@ -22,7 +23,7 @@ export function CaptionBand() {
   if (tool && !isPreview) return <FaultToolPrompt tool={tool} />
   if (awaitsCrash) return <OpeningCrashPrompt />
   if (stop || sideQuestion || status === 'ended') return <LessonCaption stop={stop} status={status} />
-  return <Caption />
+  return <Caption afterResult={afterResult} />
 }
 
 /** Returns true while the course's first step waits for the student's crash. */

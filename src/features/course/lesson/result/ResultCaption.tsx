@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { getAddedInterventions, getUserScriptEdits, isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import type { Player } from '#runtime/player/player.ts'
@@ -9,6 +10,7 @@ import { interventionIcons } from '#ui/timeline/lanes/intervention-icons.ts'
 import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
 import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
 import type { ExplainedEdit } from '#view-model/results/explained-edit.ts'
+import { UNSAFE_KINDS } from '#view-model/results/shown-result.ts'
 import { useAdHocFeedback } from '../ad-hoc-question.ts'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
 import { getGoalAttemptStatus } from '../goal/attempt.ts'
@@ -20,8 +22,13 @@ import { PredictionPrompt, QuestionPrompt } from './Prompts.tsx'
 import { buildResultCaption, buildStaleCaption, type ResultCaptionModel } from './result-caption.ts'
 import { getEditsKey, useFaultAnswer } from './useFaultAnswer.ts'
 
+export interface CaptionProps {
+  /** The next step after a result that is no failure of safety. */
+  readonly afterResult?: ReactNode
+}
+
 /** The caption after the user's fault, repair or other edit, in a sandbox, a scenario or a goal. */
-export function ResultCaption(explained: ExplainedEdit) {
+export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & CaptionProps) {
   const workspace = useWorkspace()
   const { player, sharedScript } = workspace
   const { answer, isStale } = useFaultAnswer(explained)
@@ -49,6 +56,10 @@ export function ResultCaption(explained: ExplainedEdit) {
   const edit = isMain || isStale ? getEdit() : undefined
   const icon = edit && (edit.isRemoved ? 'undo' : interventionIcons[edit.intervention.do])
 
+  const kind = isStale ? answer?.results.at(-1)?.kind : result?.kind
+  const isSafe = kind !== undefined && kind !== 'pending' && !UNSAFE_KINDS.has(kind) && tone === 'plain'
+  const nextStep = isSafe && !hasGoal && afterResult
+
   const feedback = [usePredictionFeedback(), useAdHocFeedback()]
   const detail = [...(isSandbox ? [] : feedback), model.detail].filter(Boolean).join(' ')
   const offersQuestion = hidesContrast && !hasGoal
@@ -60,7 +71,7 @@ export function ResultCaption(explained: ExplainedEdit) {
       tone={tone}
       editIcon={tone === 'plain' ? icon : undefined}
       heading={
-        (heading || hasUndoLink) && (
+        (heading || hasUndoLink || nextStep) && (
           <>
             {heading}{' '}
             {hasUndoLink && (
@@ -68,6 +79,7 @@ export function ResultCaption(explained: ExplainedEdit) {
                 Undo
               </Button>
             )}
+            {nextStep}
           </>
         )
       }

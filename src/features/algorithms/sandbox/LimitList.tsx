@@ -1,0 +1,79 @@
+import { useEffect, useRef, useState } from 'react'
+import { Link } from 'wouter'
+import { findAlgorithm, getAlgorithmPath } from '#content/algorithms.ts'
+import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import type { Limit } from '#content/sandbox-kit/tasks.ts'
+import { getLimits } from '#runtime/tasks/steps.ts'
+import { Prose } from '#ui/components/Prose.tsx'
+import { openExplore } from '#ui/state/actions/inspector.ts'
+import { usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { closeLimits, LIMITS_TITLE } from './limits.ts'
+import { describeReset, getShownSetup } from './task-changes.ts'
+import { TaskControls } from './TaskControls.tsx'
+import { TaskRows, type TaskListProps } from './TaskRows.tsx'
+import { useAnswerFinder, useAnswers } from './useAnswers.ts'
+
+/** The tasks that show where the algorithm breaks. */
+export function LimitList({ sandbox, isCompact }: TaskListProps) {
+  const limits = getLimits(sandbox)
+  const answers = useAnswers(sandbox, limits)
+  const [current, setCurrent] = useState(0)
+
+  // The button that has opened the list is gone.
+  const section = useRef<HTMLElement>(null)
+  useEffect(() => section.current?.focus({ preventScroll: true }), [])
+
+  return (
+    <section
+      ref={section}
+      tabIndex={-1}
+      aria-label={LIMITS_TITLE}
+      className="try-this limits"
+      data-compact={isCompact || undefined}
+    >
+      <div className="task-header">
+        <h2>{LIMITS_TITLE}</h2>
+      </div>
+      {typeof sandbox.limits === 'string' ? (
+        <p className="col-span-full px-2 py-1">
+          <Prose text={sandbox.limits} />
+        </p>
+      ) : (
+        <TaskRows noun="limit" tasks={limits} onChoose={setCurrent} {...{ answers, current, isCompact }}>
+          {(limit, index) => (index === current ? <ChosenLimit {...{ sandbox, limit }} /> : <b>{limit.title}</b>)}
+        </TaskRows>
+      )}
+      <div className="task-footer">
+        <button type="button" className="task-link" title="Search for other failures" onClick={() => openExplore()}>
+          Explore your own setup
+        </button>
+        <button type="button" className="task-link" onClick={closeLimits}>
+          Close
+        </button>
+      </div>
+    </section>
+  )
+}
+
+/** Shows the answer only while the run shows the failure, so that the limit can be tried again. */
+function ChosenLimit({ sandbox, limit }: { sandbox: AlgorithmSandbox; limit: Limit }) {
+  const { origin } = useWorkspace()
+  const findAnswer = useAnswerFinder(sandbox)
+  const answer = usePlayerSelector((player) => findAnswer(player, limit))
+  const reset = usePlayerSelector((player) => describeReset(sandbox, limit, origin, getShownSetup(player)))
+  const remedy = findAlgorithm(limit.remedy ?? '')
+
+  return (
+    <>
+      <div className="limit-text" aria-live="polite">
+        <b>{limit.title}</b>
+        <Prose text={answer || limit.text} />{' '}
+        {answer && remedy && (
+          <Link href={getAlgorithmPath(remedy)} className="task-link">{`Remedy: ${remedy.name}`}</Link>
+        )}
+        {!answer && <span className="text-muted">{reset}</span>}
+      </div>
+      <TaskControls sandbox={sandbox} task={limit} isDone={answer !== undefined} />
+    </>
+  )
+}

@@ -1,0 +1,20 @@
+import { getUnansweredQuestions } from '#runtime/player/pause-points.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { LIMITS_TITLE, openLimits, useShowsLimits } from './limits.ts'
+import { useAlgorithmSandbox } from './useAlgorithmSandbox.ts'
+
+/** Leads from a result in the caption to the algorithm's limits. They could give away the answer to a demo's question. */
+export function LimitsButton() {
+  const player = usePlayer()
+  const sandbox = useAlgorithmSandbox()
+  const showsLimits = useShowsLimits()
+  const hasQuestion = usePlayerSelector(() => getUnansweredQuestions(player.run().plan, player.session()).length > 0)
+  if (!sandbox || showsLimits || hasQuestion) return null
+
+  return (
+    <Button variant="bare" className="caption-link limits-button" onClick={() => openLimits(player)}>
+      <span>{LIMITS_TITLE}</span>
+    </Button>
+  )
+}

@@ -1,0 +1,81 @@
+import { useEffect, type ReactNode } from 'react'
+import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import type { SandboxTask } from '#content/sandbox-kit/tasks.ts'
+import { attributeEntries } from '#runtime/tasks/attribution.ts'
+import { Icon } from '#ui/components/Icon.tsx'
+import { usePlayer } from '#ui/state/usePlayer.ts'
+import { focusTaskRow } from './TaskControls.tsx'
+
+export interface TaskListProps {
+  readonly sandbox: AlgorithmSandbox
+  readonly isCompact: boolean
+}
+
+interface TaskRowsProps<Task> {
+  readonly noun: 'task' | 'limit'
+  readonly tasks: readonly Task[]
+  /** From `useAnswers`. */
+  readonly answers: readonly (string | undefined)[]
+  readonly current: number
+  readonly onChoose: (index: number) => void
+  /** Shows only the chosen task, and a button for the next one. */
+  readonly isCompact: boolean
+  readonly children: (task: Task, index: number) => ReactNode
+}
+
+/** A numbered list of tasks with their ticks. One of them is chosen. */
+export function TaskRows<Task extends SandboxTask>(props: TaskRowsProps<Task>) {
+  const { noun, tasks, answers, current, onChoose, isCompact, children } = props
+  const doneCount = answers.filter((answer) => answer !== undefined).length
+
+  const chosen = tasks[current]
+  const { script } = usePlayer().run().plan
+  useEffect(() => {
+    if (chosen) attributeEntries(script, { chosen })
+  }, [chosen, script])
+
+  return (
+    <>
+      <ol>
+        {tasks.map((task, index) => {
+          const isDone = answers[index] !== undefined
+          const isCurrent = index === current
+          if (isCompact && !isCurrent) return null
+          return (
+            <li key={task.text} tabIndex={-1} aria-current={isCurrent && 'step'} data-done={isDone}>
+              <span className="task-mark">
+                {isDone ? <Icon name="check" size={16} /> : index + 1}
+                {isDone && <span className="sr-only">Done:</span>}
+              </span>
+              {children(task, index)}
+              {!isCurrent && (
+                <button
+                  type="button"
+                  className="task-chooser"
+                  aria-label={`Choose ${noun} ${index + 1}`}
+                  onClick={(event) => {
+                    focusTaskRow(event)
+                    onChoose(index)
+                  }}
+                />
+              )}
+            </li>
+          )
+        })}
+      </ol>
+      {isCompact && tasks.length > 1 && (
+        <button
+          type="button"
+          className="task-next"
+          aria-label={`Next ${noun}`}
+          onClick={() => onChoose((current + 1) % tasks.length)}
+        >
+          <Icon name="chevron" size={18} />
+        </button>
+      )}
+      <span aria-live="polite" className="sr-only">
+        {doneCount > 0 && `${doneCount} of ${tasks.length} ${noun}s done`}
+      </span>
+    </>
+  )
+}

@@ -1,0 +1,21 @@
+import { create } from 'zustand'
+import type { Player } from '#runtime/player/player.ts'
+import { closeExplore } from '#ui/state/actions/inspector.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer } from '#ui/state/usePlayer.ts'
+
+export const LIMITS_TITLE = 'What would break it?'
+
+/** The player whose sandbox shows its limits in the place of its tasks. */
+const useLimitsStore = create<{ readonly player: Player | null }>()(() => ({ player: null }))
+
+/** Also closes the panels that would hide the list. */
+export function openLimits(player: Player): void {
+  closeExplore()
+  useUiStore.setState({ isInspectorOpen: false })
+  useLimitsStore.setState({ player })
+}
+
+export const closeLimits = (): void => useLimitsStore.setState({ player: null })
+
+export const useShowsLimits = (): boolean => useLimitsStore().player === usePlayer()

@@ -1,0 +1,47 @@
+import { useEffect, useState } from 'react'
+import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import type { SandboxTask } from '#content/sandbox-kit/tasks.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { getAllTasks } from '#runtime/tasks/steps.ts'
+import { useDiagramSelection } from '#ui/state/diagram-selection.ts'
+import { usePlayerSelector, useSandboxSlug } from '#ui/state/usePlayer.ts'
+import { findTaskAnswer, getShownAnswer, useTaskAnswers } from './task-progress.ts'
+
+/** Returns a function that finds a task's answer. Loads the space-time diagram's model only if a task needs it. */
+export function useAnswerFinder(sandbox: AlgorithmSandbox) {
+  const [loaded, setLoaded] = useState<typeof import('./task-selection.ts')>()
+  useEffect(() => {
+    if (getAllTasks(sandbox).some(({ selection }) => selection)) void import('./task-selection.ts').then(setLoaded)
+  }, [sandbox])
+
+  useDiagramSelection()
+  return (player: Player, task: SandboxTask) => findTaskAnswer(player, sandbox, task, loaded?.isTaskSelected)
+}
+
+/** Ticks off the tasks that the run shows. Returns the answer of each task, or `undefined` if it is still open. */
+export function useAnswers(sandbox: AlgorithmSandbox, tasks: readonly SandboxTask[]): readonly (string | undefined)[] {
+  const slug = useSandboxSlug()
+  const stored = useTaskAnswers()
+  const findAnswer = useAnswerFinder(sandbox)
+  const getKey = (task: SandboxTask) => `${slug}/${getAllTasks(sandbox).indexOf(task)}`
+
+  const found = usePlayerSelector((player) =>
+    tasks.flatMap((task) => {
+      const key = getKey(task)
+      // A task that was done with other settings can still get its answer.
+      const isFinal = task.answer ? Boolean(stored[key]) : key in stored
+      const answer = isFinal ? undefined : findAnswer(player, task)
+      return answer === undefined || answer === stored[key] ? [] : [[key, answer] as const]
+    }),
+  )
+  useEffect(() => {
+    if (found.length > 0) useTaskAnswers.setState(Object.fromEntries(found))
+  }, [found])
+
+  return usePlayerSelector((player) =>
+    tasks.map((task) => {
+      const answer = stored[getKey(task)]
+      return answer && getShownAnswer(player, sandbox, task, answer)
+    }),
+  )
+}
