@@ -45,13 +45,15 @@ const MAX_ALGORITHM_COLUMNS = 72
 /** Ten lines on a laptop. A formula counts as one word. */
 const MAX_PROOF_WORDS = 150
 
+export const MODEL_HEADING = 'System model and guarantees'
+
 /** The sections in order, each with its possible headings and a test that returns what is wrong with its blocks. */
 const sectionRules: readonly { headings: string[]; findProblem?(blocks: NotesBlock[]): string | false }[] = [
   {
     headings: ['Definitions'],
     findProblem: (blocks) => !isBoldList(blocks) && 'Write a list in which each item starts with its term in bold.',
   },
-  { headings: ['System model and guarantees'] },
+  { headings: [MODEL_HEADING] },
   {
     headings: ['Algorithm'],
     findProblem(blocks) {

@@ -1,8 +1,12 @@
 import { renderToStaticMarkup } from 'react-dom/server'
+import { algorithmCatalog, findAlgorithm, getAlgorithmPath } from '#content/algorithms.ts'
+import { topics } from '#content/course/course.ts'
+import { listTopicItems } from '#content/course/items.ts'
 import { toPageHref } from '#ui/browser/page-url.ts'
 import { describeCosts, loadDeclarations } from '#view-model/notes/declarations.ts'
 import {
   countLineBreaks,
+  MODEL_HEADING,
   NotesError,
   type FigureBlock,
   type GuaranteeGroup,
@@ -25,12 +29,32 @@ export async function renderNotes(topicId: string, { opening, figure, sections }
     )
     return (await Promise.all(parts)).join('')
   }
-  const body = sections.map(
-    async ({ heading, blocks }) => `<section><h2>${heading}</h2><div>${await render(blocks)}</div></section>`,
-  )
+  const body = sections.map(async ({ heading, blocks }) => {
+    const limits = heading === MODEL_HEADING ? renderLimitLinks(topicId) : ''
+    return `<section><h2>${heading}</h2><div>${await render(blocks)}${limits}</div></section>`
+  })
   const [text, picture, ...rest] = await Promise.all([render(opening), render([figure]), ...body])
   return `<div class="notes-start"><div class="notes-opening">${text}</div>${picture}</div>
 <div class="notes-sections">${rest.join('\n')}</div>`
+}
+
+/** Returns the algorithms of a topic's sandboxes or, if it has none, those that its scenarios show. */
+function listAlgorithms(topicId: string) {
+  const topic = topics.find(({ id }) => id === topicId)
+  if (!topic) return []
+
+  const own = listTopicItems(topic, 'experiment').flatMap((slug) => findAlgorithm(slug) ?? [])
+  const watched = listTopicItems(topic, 'watch')
+  return own.length > 0 ? own : algorithmCatalog.filter(({ scenarios }) => scenarios.some((id) => watched.includes(id)))
+}
+
+function renderLimitLinks(topicId: string): string {
+  const links = listAlgorithms(topicId).map((algorithm) =>
+    renderToStaticMarkup(<a href={toPageHref(`${getAlgorithmPath(algorithm)}?limits`)}>{algorithm.name}</a>),
+  )
+  return links.length > 0
+    ? `<p class="notes-limits"><strong>What would break it?</strong> ${links.join(' · ')}</p>`
+    : ''
 }
 
 /** Renders the text that the search reads. Of a figure, that is only the caption. */
