@@ -29,7 +29,8 @@ test.each(selected ? [selected] : notesIds)(
       expect(length, `src/content/notes/${id}.md:${notes.figure.line}: the figure is empty`).toBeGreaterThan(3)
       expect(image.textContent, 'a schedule shows all of its steps').not.toMatch(/\(last \d+ steps/)
     }
-    expect(page.querySelectorAll('.notes-limits'), 'one line links to the limits').toHaveLength(1)
+    for (const slug of topics.find((topic) => topic.id === id)?.experiment ?? [])
+      expect(page.querySelector('.notes-limits')?.innerHTML).toContain(`algorithms/${slug}/?limits`)
     if (!selected) return
     for (const element of page.querySelectorAll('[data-for], td > small')) element.remove()
     process.stdout.write(`${page.textContent.replaceAll(/\n+/g, '\n')}\n`)
