@@ -66,6 +66,8 @@ export const results: ResultRules<State, Config> = {
     }
     if (kind === 'unchanged') return isClockFault(context) ? undefined : explainUnchanged(context)
     if (check === 'agreement' || check === 'uniform-agreement') return explainDisagreement(result, context) ?? null
+    if (check === 'causal-order' && reordersSenders(context))
+      return { kind: 'violation', text: `${fact}: FIFO order holds only per sender` }
     if (kind !== 'violation' || !isClaimed(check, context.config)) return null
     const restart = describeDowntime(nodes, context)
     return restart ? `${fact}: ${restart}` : explainRuleOff(fact, RULE_REASONS, context)
@@ -87,6 +89,10 @@ function isClaimed(check: string | undefined, config: Config): boolean {
   if (check === 'fifo-order') return ['fifo', 'causal', 'lamport'].includes(config.order)
   return check !== 'causal-order' || ['causal', 'lamport'].includes(config.order)
 }
+
+/** Returns true if the fault is a delay that can reorder only the messages of different senders. */
+const reordersSenders = ({ config, action }: Context): boolean =>
+  config.order === 'fifo' && config.rules['next-from-sender'] && (action.do === 'hold' || action.do === 'slowLink')
 
 /** A restarted node keeps its deliveries on disk, so what it lacks are the messages of its downtime. */
 function describeDowntime(nodes: readonly string[], context: Context): string | undefined {
@@ -292,7 +298,7 @@ function explainDisagreement({ check, nodes }: ComparedResult, context: Context)
     isDown(deliverer, run.to) && (config.reliability !== 'uniform' || !config.rules['wait-for-majority'])
   const reason = `${names(deliverer)} did not wait for a majority to have it, and then crashed`
   const isKnown = getRunningServers(run.to, context).some((node) => hasDelivered(node, missing.broadcast))
-  return isUniformOnly && !isKnown ? { text: `${fact}, because ${reason}` } : undefined
+  return isUniformOnly && !isKnown ? { kind: 'violation', text: `${fact}, because ${reason}` } : undefined
 }
 
 /** Finds a broadcast that does not happen, because its sender has crashed before it. */

@@ -17,7 +17,7 @@ import {
   type ResultRules,
 } from '#kit'
 import type { State } from './protocol.ts'
-import type { Config } from './spec.ts'
+import { formatMs, formatSignedMs, getMinDelaysMs, type Config } from './spec.ts'
 
 type Context = ResultContext<State, Config>
 
@@ -203,12 +203,30 @@ function findSample(server: NodeId, context: Context): Result | undefined {
       nodes: [node],
       text: `${names(node)} gets a sample from the time server again, and ${correction}`,
     }
-  return {
-    kind: 'tolerated',
-    at,
-    nodes: [node],
-    text: describeSample(names(node), values['rtt'] ?? values['delay'], bound, kept?.values['best'], context),
-  }
+
+  const text = describeSample(names(node), values['rtt'] ?? values['delay'], bound, kept?.values['best'], context)
+  const bias = action.do === 'slowLink' && !kept && describeAsymmetry(node, server, at, context)
+  return bias
+    ? { kind: 'different-result', at, nodes: [node], text: bias, detail: `${text}.` }
+    : { kind: 'tolerated', at, nodes: [node], text }
+}
+
+/** Describes the error that a link adds to an estimate if it is slower in one direction. */
+function describeAsymmetry(
+  client: NodeId,
+  server: NodeId,
+  at: Micros,
+  { run, names, config }: Context,
+): string | undefined {
+  const getDelay = (from: NodeId, to: NodeId) =>
+    run.worldAt(at).links.find((link) => link.from === from && link.to === to)?.slowUs ?? 0
+  const extra = getDelay(client, server) - getDelay(server, client)
+  const { min1, min2 } = getMinDelaysMs(config)
+  const usesHalf = min1 === min2 && (config.algorithm === 'ntp' || config.rules['half-round-trip'])
+  if (extra === 0 || !usesHalf) return undefined
+
+  const cause = `the link adds ${formatMs(Math.abs(extra))} ms more to a ${extra > 0 ? 'request' : 'response'}`
+  return `${names(client)}’s estimate shifts by ${formatSignedMs(extra / 2)} ms, because it assumes equal delays in both directions, but ${cause}`
 }
 
 type NoteValue = string | number | undefined
