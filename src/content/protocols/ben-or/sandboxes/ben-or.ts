@@ -1,5 +1,14 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { anyServer, atStart, click, crashDuring, crashMajority, note, repeat } from '#content/sandbox-kit/tasks.ts'
+import {
+  anyServer,
+  atStart,
+  click,
+  crashDuring,
+  crashMajority,
+  note,
+  repeat,
+  type Limit,
+} from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Ben-Or',
@@ -11,6 +20,27 @@ export const algorithm: Algorithm = {
   terms: {
     'randomized consensus': 'consensus in which nodes flip coins, so that they decide with probability 1',
   },
+}
+
+const unluckyCoins: Limit = {
+  title: 'No bound on the rounds',
+  text: 'Use Set up for seven nodes with mixed inputs. Press Play. How many rounds do they need?',
+  size: 7,
+  knobs: { inputs: '0 1 0 1 0 1 0' },
+  steps: [note('reports', { round: 4 })],
+  never: ['decides'],
+  answer:
+    'Ben-Or terminates only with probability 1: round 4 begins with no decision, and the expected rounds can be exponential in n.',
+}
+
+const noMajority: Limit = {
+  title: 'Crash of a majority',
+  text: 'Kill a majority of the nodes before any decides.',
+  setUp: atStart,
+  steps: (servers) => [crashDuring({ type: 'report' }, anyServer), ...crashMajority(servers).slice(1)],
+  violates: 'termination',
+  answer:
+    'Ben-Or assumes at most f < n/2 crashes: with more, a phase never gets its n − f messages, so a survivor waits forever.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -48,11 +78,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: (servers) => [crashDuring({ type: 'report' }, anyServer), ...repeat(servers - 1, note('decides'))],
       answer: 'They decide, because each phase waits for only n − f messages.',
     },
-    {
-      text: 'Kill a majority of the nodes before any decides.',
-      setUp: atStart,
-      steps: (servers) => [crashDuring({ type: 'report' }, anyServer), ...crashMajority(servers).slice(1)],
-      violates: 'termination',
-    },
+    noMajority,
   ],
+  limits: [unluckyCoins, noMajority],
 }

@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { note, repeat, wait, type MessageSelector, type TaskAction } from '#content/sandbox-kit/tasks.ts'
+import { note, repeat, wait, type Limit, type MessageSelector, type TaskAction } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'FLP impossibility',
@@ -35,6 +35,17 @@ const bivalentRound = [
   wait(12),
 ]
 
+const endlessRun: Limit = {
+  title: 'A schedule that never decides',
+  text: 'Keep the run bivalent for three rounds. Could you go on forever?',
+  steps: [deliver({})],
+  solution: repeat(3, ...bivalentRound),
+  measure: { id: 'bivalentRounds', min: 3 },
+  answer:
+    'FLP: if a deterministic, asynchronous algorithm tolerates a crash, some schedule delivers every message and never decides.',
+  remedy: 'ben-or',
+}
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Fischer, Lynch and Paterson, 1985',
   figure: { figure: 'cards' },
@@ -61,13 +72,8 @@ export const sandbox: AlgorithmSandbox = {
       solution: bivalentRound,
       measure: { id: 'bivalentRounds', min: 1 },
     },
-    {
-      text: 'Keep the run bivalent for three rounds. Could you go on forever?',
-      steps: [deliver({})],
-      solution: repeat(3, ...bivalentRound),
-      measure: { id: 'bivalentRounds', min: 3 },
-      answer: 'Some schedule delivers every message and never decides. That is the FLP result.',
-    },
+    endlessRun,
   ],
+  limits: [endlessRun],
   exploration: { size: 3, label: 'Explore bivalence', without: { 'wait-for-n-minus-f': { bounds: { crashes: 1 } } } },
 }

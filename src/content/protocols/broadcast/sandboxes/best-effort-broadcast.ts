@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { createBroadcastSandbox, everyoneDelivers, MORE_BROADCAST_CASES } from './shared/broadcast.ts'
-import { anyServer, click, crash, crashWhileSending } from '#content/sandbox-kit/tasks.ts'
+import { anyServer, click, crash, crashWhileSending, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Best-effort broadcast',
@@ -13,6 +13,17 @@ export const algorithm: Algorithm = {
     'best-effort broadcast':
       'a broadcast that is guaranteed to reach all correct nodes only if the sender does not crash',
   },
+}
+
+const senderCrash: Limit = {
+  title: 'Sender crashes while sending',
+  text: 'Crash P1 while sending, so that only P2 hears it. Do the others deliver?',
+  setUp: [click('Broadcast')],
+  steps: [crashWhileSending('n1', ['n2'])],
+  violates: 'agreement',
+  answer:
+    'Best-effort broadcast guarantees delivery only if the sender is correct: no node relays, so the correct nodes disagree forever.',
+  remedy: 'reliable-broadcast',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -40,12 +51,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: (nodes) => [crash(anyServer), ...everyoneDelivers(nodes - 1)],
       answer: 'If the sender does not crash, every correct node delivers.',
     },
-    {
-      text: 'Crash P1 while sending, so that only P2 hears it. Do the others deliver?',
-      setUp: [click('Broadcast')],
-      steps: [crashWhileSending('n1', ['n2'])],
-      violates: 'agreement',
-      answer: 'No node relays the message, so the correct nodes disagree forever.',
-    },
+    senderCrash,
   ],
+  limits: [senderCrash],
 }

@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { broadcastsBy, createBroadcastSandbox, MORE_BROADCAST_CASES } from './shared/broadcast.ts'
-import { click, hold, note, repeat } from '#content/sandbox-kit/tasks.ts'
+import { click, drop, hold, note, repeat, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Causal broadcast',
@@ -9,6 +9,24 @@ export const algorithm: Algorithm = {
   summary: 'A vector in each message lets a node hold it back until its causes are delivered.',
   scenarios: ['causal-and-total-order', 'fifo-and-causal-order'],
   aliases: ['causal multicast', 'causal order broadcast', 'causally ordered multicast', 'CBCAST'],
+}
+
+const notTotal: Limit = {
+  title: 'No total order',
+  text: 'Click Broadcast, three times in quick succession. Do all nodes deliver in one order?',
+  steps: repeat(3, click('Broadcast')),
+  violates: 'total-order',
+  answer: 'Causal order is only a partial order, so two nodes deliver concurrent messages in different orders.',
+  remedy: 'lamport-broadcast',
+}
+
+const lostMessage: Limit = {
+  title: 'Lost message',
+  text: 'Drop P1’s question to P3. Does P3 ever deliver the reply?',
+  setUp: [click('Ask and reply')],
+  steps: [drop({ from: 'n1', to: 'n3' }), note('holdsForEarlier', { node: 'n3' })],
+  violates: 'queues-empty',
+  answer: 'Causal broadcast assumes reliable links: P3 can never deliver a message that causally follows the lost one.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -67,4 +85,5 @@ export const sandbox: AlgorithmSandbox = {
       violates: 'causal-order',
     },
   ],
+  limits: [notTotal, lostMessage],
 }

@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { broadcastsBy, createBroadcastSandbox, MORE_BROADCAST_CASES } from './shared/broadcast.ts'
-import { click, drop, hold, note, repeat } from '#content/sandbox-kit/tasks.ts'
+import { click, drop, hold, note, repeat, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'FIFO broadcast',
@@ -9,6 +9,26 @@ export const algorithm: Algorithm = {
   summary: 'Sequence numbers make every node deliver each sender’s messages in the order they were sent.',
   scenarios: ['fifo-and-causal-order'],
   aliases: ['FIFO multicast', 'FIFO ordering'],
+}
+
+const notCausal: Limit = {
+  title: 'No causal order',
+  text: 'Use Set up to delay P1’s message to P3. Click Broadcast. Which does P3 deliver first?',
+  setUp: [click('Broadcast'), hold({ from: 'n1', to: 'n3' }, 900), note('delivers', { node: 'n2' })],
+  steps: [click('Broadcast')],
+  violates: 'causal-order',
+  answer:
+    'FIFO order holds only per sender, so a node delivers a message before another sender’s message that causally precedes it.',
+  remedy: 'causal-broadcast',
+}
+
+const lostMessage: Limit = {
+  title: 'Lost message',
+  text: 'Drop the first of two messages to P2. What happens to the second?',
+  setUp: [click('Send two')],
+  steps: [drop({ to: 'n2' })],
+  violates: 'queues-empty',
+  answer: 'FIFO broadcast assumes reliable links: after a gap, P2 holds back that sender’s later messages forever.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -53,12 +73,7 @@ export const sandbox: AlgorithmSandbox = {
         ...repeat(2, note('delivers', { node: 'n2' })),
       ],
     },
-    {
-      text: 'Drop the first message to P2 instead. What happens to the second?',
-      setUp: [click('Send two')],
-      steps: [drop({ to: 'n2' })],
-      violates: 'queues-empty',
-      answer: 'P2 holds back the later messages forever. FIFO order needs reliable links.',
-    },
+    lostMessage,
   ],
+  limits: [notCausal, lostMessage],
 }

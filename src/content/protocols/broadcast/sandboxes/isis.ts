@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { createBroadcastSandbox, MORE_BROADCAST_CASES } from './shared/broadcast.ts'
-import { anyServer, click, crashDuring, hold, note, repeat } from '#content/sandbox-kit/tasks.ts'
+import { anyServer, click, crashDuring, hold, note, repeat, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Total order: ISIS',
@@ -13,6 +13,17 @@ export const algorithm: Algorithm = {
     'ISIS algorithm':
       'a total order broadcast in which every node proposes a priority for a message and the highest proposal wins',
   },
+}
+
+const nodeCrash: Limit = {
+  title: 'Crash of any node',
+  text: 'Kill a receiver before it proposes a priority.',
+  setUp: [click('Broadcast')],
+  steps: [crashDuring({ type: 'data' }, anyServer)],
+  violates: 'validity',
+  answer:
+    'An agreed priority needs a proposal from every node, so without a membership service, one crash blocks delivery.',
+  remedy: 'raft',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -43,11 +54,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [hold({ type: 'data', to: 'n3' }, 400), ...repeat(2, note('deliversWithPriority', { node: 'n3' }))],
       answer: 'Every node delivers by agreed priority, and that needs P3’s proposal too.',
     },
-    {
-      text: 'Kill a receiver before it proposes a priority.',
-      setUp: [click('Broadcast')],
-      steps: [crashDuring({ type: 'data' }, anyServer)],
-      violates: 'validity',
-    },
+    nodeCrash,
   ],
+  limits: [nodeCrash],
 }

@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { createBroadcastSandbox, MORE_BROADCAST_CASES } from './shared/broadcast.ts'
-import { anyServer, click, crash, hold, note, repeat } from '#content/sandbox-kit/tasks.ts'
+import { anyServer, click, crash, hold, note, repeat, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Total order: Lamport',
@@ -9,6 +9,16 @@ export const algorithm: Algorithm = {
   summary: 'Nodes deliver messages in timestamp order, once no earlier message can still arrive.',
   scenarios: ['total-order-with-lamport-timestamps'],
   aliases: ['total order broadcast', 'totally ordered multicast'],
+}
+
+const nodeCrash: Limit = {
+  title: 'Crash of any node',
+  text: 'Kill any one node, then click Broadcast. Who delivers?',
+  steps: [crash(anyServer), click('Broadcast')],
+  violates: 'validity',
+  answer:
+    'The algorithm assumes that no node crashes: a delivery needs a message from every node, so one crash blocks all new broadcasts.',
+  remedy: 'raft',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -40,11 +50,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [hold({ type: 'data', to: 'n3' }, 400), ...repeat(2, note('deliversWithTimestamp', { node: 'n3' }))],
       answer: 'P3 delivers a message only when no earlier one can still arrive.',
     },
-    {
-      text: 'Kill any one node, then click Broadcast. Who delivers?',
-      steps: [crash(anyServer), click('Broadcast')],
-      violates: 'validity',
-      answer: 'A delivery needs a message from every node, so one crash blocks all of them.',
-    },
+    nodeCrash,
   ],
+  limits: [nodeCrash],
 }

@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { createBroadcastSandbox, everyoneDelivers, MORE_BROADCAST_CASES } from './shared/broadcast.ts'
-import { click, crashWhileSending, note, repeat } from '#content/sandbox-kit/tasks.ts'
+import { click, crashWhileSending, note, repeat, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Reliable broadcast',
@@ -13,6 +13,27 @@ export const algorithm: Algorithm = {
     'reliable broadcast':
       'a broadcast in which all correct nodes deliver a message if any correct node does, even if the sender crashes',
   },
+}
+
+const notUniform: Limit = {
+  title: 'No uniform agreement',
+  text: 'Crash P1 while sending, so that no node hears it. Who has delivered?',
+  setUp: [click('Broadcast')],
+  steps: [crashWhileSending('n1', [])],
+  violates: 'uniform-agreement',
+  answer:
+    'Agreement covers only correct nodes, so it is not uniform: the crashed sender delivered a message that no correct node will.',
+  remedy: 'uniform-broadcast',
+}
+
+const noOrder: Limit = {
+  title: 'No delivery order',
+  text: 'Click Two senders. Do all nodes deliver the two messages in one order?',
+  steps: [click('Two senders')],
+  violates: 'total-order',
+  answer:
+    'Reliable broadcast guarantees which messages are delivered, but not their order, so two nodes deliver them in different orders.',
+  remedy: 'sequencer-broadcast',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -44,12 +65,7 @@ export const sandbox: AlgorithmSandbox = {
       ],
       answer: 'P2 relays the message, so every correct node delivers it.',
     },
-    {
-      text: 'Crash P1 while sending, so that no node hears it. Who has delivered?',
-      setUp: [click('Broadcast')],
-      steps: [crashWhileSending('n1', [])],
-      violates: 'uniform-agreement',
-      answer: 'Only the crashed sender has delivered. Uniform broadcast prevents that.',
-    },
+    notUniform,
   ],
+  limits: [notUniform, noOrder],
 }

@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { broadcastsBy, createBroadcastSandbox, MORE_BROADCAST_CASES } from './shared/broadcast.ts'
-import { click, crash, hold, note, repeat } from '#content/sandbox-kit/tasks.ts'
+import { click, crash, hold, note, repeat, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Total order: sequencer',
@@ -18,6 +18,16 @@ export const algorithm: Algorithm = {
   terms: {
     sequencer: 'a server that assigns sequence numbers to put all messages or writes in a single order',
   },
+}
+
+const sequencerCrash: Limit = {
+  title: 'Sequencer crash',
+  text: 'Kill the sequencer, P1, then click Broadcast.',
+  steps: [crash('n1'), click('Broadcast')],
+  violates: 'validity',
+  answer:
+    'The sequencer is a single point of failure: without it, a new message gets no sequence number, so no node delivers it.',
+  remedy: 'raft',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -54,10 +64,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [hold({ type: 'data', to: 'n3' }, 400), ...repeat(2, note('deliversWithNumber', { node: 'n3' }))],
       answer: 'P3 delivers by sequence number, in whatever order the messages arrive.',
     },
-    {
-      text: 'Kill the sequencer, P1, then click Broadcast.',
-      steps: [crash('n1'), click('Broadcast')],
-      violates: 'validity',
-    },
+    sequencerCrash,
   ],
+  limits: [sequencerCrash],
 }

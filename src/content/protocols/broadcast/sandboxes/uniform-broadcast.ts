@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { createBroadcastSandbox, MORE_BROADCAST_CASES } from './shared/broadcast.ts'
-import { atTarget, click, crashMajority, crashWhileSending, note } from '#content/sandbox-kit/tasks.ts'
+import { atTarget, click, crashMajority, crashWhileSending, note, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Uniform reliable broadcast',
@@ -13,6 +13,15 @@ export const algorithm: Algorithm = {
     'uniform agreement':
       'in broadcast, if any node delivers a message, even one that then crashes, all correct nodes deliver it',
   },
+}
+
+const noMajority: Limit = {
+  title: 'Crash of a majority',
+  text: 'Kill a majority of the nodes, then click Broadcast.',
+  steps: (nodes) => [...crashMajority(nodes), click('Broadcast')],
+  violates: 'validity',
+  answer:
+    'The algorithm assumes a correct majority: without one, a new message never gets enough relays, so no node delivers it.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -39,10 +48,7 @@ export const sandbox: AlgorithmSandbox = {
       never: ['delivers', 'relays'],
       answer: 'No node delivers a message that only the crashed sender had, not even the sender.',
     },
-    {
-      text: 'Kill a majority of the nodes, then click Broadcast.',
-      steps: (nodes) => [...crashMajority(nodes), click('Broadcast')],
-      violates: 'validity',
-    },
+    noMajority,
   ],
+  limits: [noMajority],
 }

@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { createGeneralsSetup, createGeneralsRequests } from './shared/generals.ts'
-import { click, note } from '#content/sandbox-kit/tasks.ts'
+import { atStart, click, cutOff, note, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Byzantine generals',
@@ -20,6 +20,27 @@ export const algorithm: Algorithm = {
     'oral message': 'a message without a signature, so a node that relays it can change it unnoticed',
     'interactive consistency': 'all loyal lieutenants obey the same order (IC1), and they obey a loyal commander (IC2)',
   },
+}
+
+const threeGenerals: Limit = {
+  title: 'One traitor among three generals',
+  text: 'Use three generals, and click Lieutenant lies. Can L1 tell who is lying?',
+  size: 3,
+  steps: [click('Lieutenant lies')],
+  violates: 'commander-obeyed',
+  answer:
+    'Oral messages need 3m + 1 generals for m traitors: with three, L1 cannot tell who is lying and disobeys a loyal commander.',
+  remedy: 'signed-messages',
+}
+
+const partition: Limit = {
+  title: 'Network partition',
+  text: 'Draw a Partition line to cut off L1 before the order arrives. Do the lieutenants agree?',
+  setUp: atStart,
+  steps: [cutOff('n2')],
+  violates: 'lieutenants-agree',
+  answer:
+    'The algorithm assumes that every message arrives within its round: a missing one counts as retreat, so loyal generals disagree.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -51,12 +72,7 @@ export const sandbox: AlgorithmSandbox = {
       settleMs: 1,
       answer: 'The loyal lieutenants agree, because they all vote on the same values.',
     },
-    {
-      text: 'Use three generals, and click Lieutenant lies. Can L1 tell who is lying?',
-      size: 3,
-      steps: [click('Lieutenant lies')],
-      violates: 'commander-obeyed',
-      answer: 'L1 cannot tell who is lying. To tolerate one traitor, you need four generals.',
-    },
+    threeGenerals,
   ],
+  limits: [threeGenerals, partition],
 }

@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { createGeneralsSetup, createGeneralsRequests } from './shared/generals.ts'
-import { atStart, click, except, makeByzantine, note } from '#content/sandbox-kit/tasks.ts'
+import { atStart, click, cutOff, except, makeByzantine, note, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Signed messages',
@@ -10,6 +10,27 @@ export const algorithm: Algorithm = {
     'With signatures that cannot be forged, any number of generals tolerate m traitors in m\u00A0+\u00A01 rounds.',
   scenarios: ['signed-messages'],
   aliases: ['authenticated Byzantine agreement', 'written messages'],
+}
+
+const forgery: Limit = {
+  title: 'Forged signatures',
+  text: 'Use Set up to allow forged signatures. Make a lieutenant always say retreat.',
+  rulesOff: ['unforgeable-signatures'],
+  setUp: atStart,
+  steps: [makeByzantine(except('n1'), 'retreat')],
+  violates: 'commander-obeyed',
+  answer:
+    'The algorithm assumes unforgeable signatures: a forged order makes a loyal commander look like a traitor, so it is disobeyed.',
+}
+
+const partition: Limit = {
+  title: 'Network partition',
+  text: 'Draw a Partition line to cut off L2 before the order arrives. Do the lieutenants agree?',
+  setUp: atStart,
+  steps: [cutOff('n3')],
+  violates: 'lieutenants-agree',
+  answer:
+    'The algorithm assumes that every message arrives within its round: loyal lieutenants that get different orders disagree.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -37,12 +58,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [click('Lieutenant withholds'), note('obeysSigned', { node: 'n2', value: 'attack' })],
       answer: 'L1 attacks, because the traitor cannot forge the commander’s signature on “retreat”.',
     },
-    {
-      text: 'Use Set up to allow forged signatures. Make a lieutenant always say retreat.',
-      rulesOff: ['unforgeable-signatures'],
-      setUp: atStart,
-      steps: [makeByzantine(except('n1'), 'retreat')],
-      violates: 'commander-obeyed',
-    },
+    forgery,
   ],
+  limits: [forgery, partition],
 }

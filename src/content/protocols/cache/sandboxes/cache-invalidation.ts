@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { createCacheSandbox } from './shared/cache.ts'
-import { click, cutOff, drop, note, succeeds, wait } from '#content/sandbox-kit/tasks.ts'
+import { click, cutOff, drop, note, succeeds, wait, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Cache invalidation',
@@ -9,6 +9,17 @@ export const algorithm: Algorithm = {
   summary: 'The server records which caches hold a value and invalidates their copies before it stores a write.',
   scenarios: ['cache-invalidation'],
   aliases: ['callbacks', 'cache coherence', 'cache consistency', 'write-through cache', 'write-invalidate'],
+}
+
+const unreachableCache: Limit = {
+  title: 'Unreachable cache',
+  text: 'Draw a Partition line to cut off a cache with a copy. Click Write. How long does it wait?',
+  setUp: [click('Read all'), wait(100)],
+  steps: [cutOff('n3', 'c2'), click('Write'), note('invalidatesAgain')],
+  settleMs: 260,
+  never: ['stores'],
+  answer: 'A write needs an ACK from every cache with a copy, so it waits for as long as one of them is unreachable.',
+  remedy: 'cache-leases',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -25,13 +36,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [drop({ type: 'invalidate' }), note('invalidatesAgain'), note('stores')],
       answer: 'The server resends the INVALIDATE, and stores the write only after the ACK.',
     },
-    {
-      text: 'Draw a Partition line to cut off a cache with a copy. Click Write. How long does it wait?',
-      setUp: [click('Read all'), wait(100)],
-      steps: [cutOff('n3', 'c2'), click('Write'), note('invalidatesAgain')],
-      settleMs: 260,
-      never: ['stores'],
-      answer: 'The write waits for as long as the cache is unreachable. Leases bound that wait.',
-    },
+    unreachableCache,
   ],
+  limits: [unreachableCache],
 }

@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { createCacheSandbox } from './shared/cache.ts'
-import { click, cutOff, note, succeeds, wait, type TaskEvent } from '#content/sandbox-kit/tasks.ts'
+import { click, cutOff, note, succeeds, wait, type Limit, type TaskEvent } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Cache leases',
@@ -17,6 +17,32 @@ const storesOnRelease: TaskEvent = (event, action, trace) =>
   note('stores')(event, action, trace) &&
   trace.slice(action?.id, event.id).some((other) => other.step === event.step && note('released')(other, action, trace))
 
+const slowClock: Limit = {
+  title: 'Clock drift',
+  text: 'Use Set up to slow a cache’s clock. Partition it, click Write, and Read all after the OK.',
+  setUp: [
+    { do: 'drift', node: 'n3', driftPpm: -500_000 },
+    click('Write'),
+    succeeds('write'),
+    click('Read all'),
+    wait(100),
+  ],
+  steps: [cutOff('n3', 'c2'), click('Write'), note('stores'), wait(60), click('Read all'), note('hit')],
+  violates: 'linearizable',
+  answer:
+    'Leases assume bounded clock drift: a cache still trusts a lease that has expired at the server, so it returns a stale value.',
+}
+
+const unreachableHolder: Limit = {
+  title: 'Unreachable lease holder',
+  text: 'Draw a Partition line to cut off a cache with a lease. Click Write. How long does it wait?',
+  setUp: [click('Read all'), wait(100)],
+  steps: [cutOff('n3', 'c2'), click('Write'), note('leaseExpired'), note('stores')],
+  // Longer than the round trip of an INVALIDATE.
+  measure: { id: 'writeWaitMs', min: 41 },
+  answer: 'The server cannot revoke the lease of an unreachable cache, so the write waits until that lease expires.',
+}
+
 export const sandbox: AlgorithmSandbox = {
   ...createCacheSandbox('Gray and Cheriton, 1989', { mode: 'leases', termMs: 600, marginMs: 30 }),
   keyEvents: ['writesThrough', 'invalidates', 'invalidated', 'stores', 'return'],
@@ -26,23 +52,8 @@ export const sandbox: AlgorithmSandbox = {
       steps: [click('Read all'), wait(100), click('Write'), note('invalidated'), storesOnRelease, succeeds('write')],
       answer: 'The write waits only until the caches have given up their leases.',
     },
-    {
-      text: 'Draw a Partition line to cut off a cache with a lease. Click Write. How long does it wait?',
-      setUp: [click('Read all'), wait(100)],
-      steps: [cutOff('n3', 'c2'), click('Write'), note('leaseExpired'), note('stores')],
-      answer: 'The write waits until the lease of the unreachable cache expires.',
-    },
-    {
-      text: 'Use Set up to slow a cache’s clock. Partition it, click Write, and Read all after the OK.',
-      setUp: [
-        { do: 'drift', node: 'n3', driftPpm: -500_000 },
-        click('Write'),
-        succeeds('write'),
-        click('Read all'),
-        wait(100),
-      ],
-      steps: [cutOff('n3', 'c2'), click('Write'), note('stores'), wait(60), click('Read all'), note('hit')],
-      violates: 'linearizable',
-    },
+    unreachableHolder,
+    slowClock,
   ],
+  limits: [slowClock, unreachableHolder],
 }

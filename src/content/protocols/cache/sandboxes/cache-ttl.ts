@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { createCacheSandbox } from './shared/cache.ts'
-import { click, crash, note, succeeds, wait, type TaskEvent } from '#content/sandbox-kit/tasks.ts'
+import { createCacheSandbox, staleHit } from './shared/cache.ts'
+import { click, crash, note, succeeds, wait, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Caching with a TTL',
@@ -11,11 +11,13 @@ export const algorithm: Algorithm = {
   aliases: ['time to live', 'cache expiration', 'bounded staleness'],
 }
 
-/** A hit on a value that the latest write has replaced. */
-const staleHit: TaskEvent = (event, _action, trace) => {
-  if (event.kind !== 'note' || event.note !== 'hit') return false
-  const write = trace.slice(0, event.id).findLast((other) => other.kind === 'note' && other.note === 'stores')
-  return write?.kind === 'note' && write.values['value'] !== event.values['value']
+const staleRead: Limit = {
+  title: 'Stale read',
+  text: 'Click Read all, then Write, then Read all again. Does every cache have the new value?',
+  steps: [click('Read all'), wait(100), click('Write'), succeeds('write'), click('Read all'), staleHit],
+  answer:
+    'A TTL only bounds staleness: a write does not invalidate the copies, so {node} still returns the old value {value}.',
+  remedy: 'cache-invalidation',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -35,10 +37,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [crash('n1'), click('Read all'), note('hit')],
       answer: '{node} still serves its copy, because a hit does not need the server.',
     },
-    {
-      text: 'Click Read all, then Write, then Read all again. Does every cache have the new value?',
-      steps: [click('Read all'), wait(100), click('Write'), succeeds('write'), click('Read all'), staleHit],
-      answer: '{node} still returns the old value {value}. No message tells it about the write.',
-    },
+    staleRead,
   ],
+  limits: [staleRead],
 }

@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { createCacheSandbox } from './shared/cache.ts'
-import { click, hold, note, succeeds } from '#content/sandbox-kit/tasks.ts'
+import { createCacheSandbox, staleHit } from './shared/cache.ts'
+import { click, crashDuring, hold, note, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Look-aside cache',
@@ -19,6 +19,27 @@ export const algorithm: Algorithm = {
 
 const startFill = [click('Write'), succeeds('write'), click('Read')]
 const holdFill = hold({ type: 'set' }, 200)
+
+const lostDelete: Limit = {
+  title: 'Crash before the invalidation',
+  text: 'Kill W1 after the database stores its write, but before its DELETE. Then click Read.',
+  setUp: [...startFill, note('fills'), click('Write'), note('stores')],
+  steps: [crashDuring({ from: 'n1', to: 'n3' }, 'n3'), click('Read'), staleHit],
+  never: ['deletes'],
+  answer:
+    'The write and the invalidation are not atomic: the database has the new value, but the cache still returns the stale {value}.',
+}
+
+const staleSet: Limit = {
+  title: 'Stale set',
+  text: 'Use Set up to switch off fill tokens and delay a SET. Click Write. Which value is cached?',
+  rulesOff: ['fill-tokens'],
+  setUp: [...startFill, holdFill],
+  steps: [click('Write')],
+  violates: 'no-stale-value',
+  answer:
+    'Without fill tokens (memcache’s leases), a slow reader’s SET arrives after the DELETE, so the stale value stays in the cache.',
+}
 
 export const sandbox: AlgorithmSandbox = {
   ...createCacheSandbox('Nishtala et al., 2013', {
@@ -45,12 +66,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [holdFill, click('Write'), note('rejectsSet')],
       answer: 'The DELETE has invalidated the fill token, so the cache rejects the old value.',
     },
-    {
-      text: 'Use Set up to switch off fill tokens. Hold a SET, click Write, and release the SET.',
-      rulesOff: ['fill-tokens'],
-      setUp: startFill,
-      steps: [holdFill, click('Write')],
-      violates: 'no-stale-value',
-    },
+    staleSet,
   ],
+  limits: [lostDelete, staleSet],
 }

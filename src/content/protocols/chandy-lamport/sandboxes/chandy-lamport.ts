@@ -1,7 +1,7 @@
 import type { WorldSnapshot } from '#kit'
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
-import { click, hold, note } from '#content/sandbox-kit/tasks.ts'
+import { anyServer, click, crash, hold, note, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Chandy–Lamport',
@@ -21,6 +21,27 @@ const getRunningBanks = (world: WorldSnapshot, client: string): readonly string[
 
 const PAYMENT = { atMs: 0, client: 'c1', op: 'pay', key: 'n2', value: 20, to: 'n1' }
 const SNAPSHOT = { atMs: 50, client: 'c2', op: 'count', to: 'n2' }
+
+const notFifo: Limit = {
+  title: 'Channels that are not FIFO',
+  text: 'Use Set up to switch off FIFO channels and delay a payment. Click Take snapshot.',
+  rulesOff: ['in-order'],
+  setUp: [click('Pay'), hold({ type: 'payment' }, 900)],
+  steps: [click('Take snapshot')],
+  violates: 'counts-all-money',
+  answer:
+    'Chandy–Lamport assumes FIFO channels: a marker and a payment changed places, so the snapshot miscounts the money.',
+}
+
+const bankCrash: Limit = {
+  title: 'Crash of any process',
+  text: 'Kill a bank, then click Take snapshot. Does the snapshot complete?',
+  steps: [crash(anyServer), click('Take snapshot'), note('begins')],
+  settleMs: 1000,
+  never: ['finds'],
+  answer:
+    'Chandy–Lamport assumes that no process fails: a snapshot needs a marker on every channel, so it waits for the crashed bank.',
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Chandy and Lamport, 1985',
@@ -74,6 +95,7 @@ export const sandbox: AlgorithmSandbox = {
       violates: 'counts-all-money',
     },
   ],
+  limits: [notFifo, bankCrash],
   exploration: {
     size: 3,
     more: [

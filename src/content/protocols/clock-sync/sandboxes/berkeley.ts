@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { createClockSyncSandbox } from './shared/clock-sync.ts'
-import { anyServer, click, note, skew } from '#content/sandbox-kit/tasks.ts'
+import { anyServer, click, crash, note, skew, wait, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Berkeley algorithm',
@@ -14,6 +14,29 @@ export const algorithm: Algorithm = {
       'a coordinator measures the other clocks, averages those that nearly agree, and sends each node an adjustment',
     'internal synchronization': 'keeping clocks close to each other, but not necessarily to the true time',
   },
+}
+
+const coordinatorCrash: Limit = {
+  title: 'Coordinator crash',
+  text: 'Kill the coordinator, S1. Who corrects the clocks now?',
+  setUp: [click('Synchronize'), wait(50)],
+  steps: [crash('n1')],
+  settleMs: 700,
+  never: ['averages'],
+  answer:
+    'Only the coordinator polls and averages, so the clocks drift apart until it is replaced, and this sandbox has no election.',
+}
+
+const wrongMajority: Limit = {
+  title: 'No external time source',
+  text: 'Use Set up to put S2 and S3 5 s ahead. Skew S4’s clock 5 s ahead too. Which time wins?',
+  size: 4,
+  setUp: [note('adjusts'), wait(400), skew('n2', 5000), skew('n3', 5000)],
+  steps: [skew('n4', 5000), note('averages')],
+  measure: { id: 'averageErrorMs', min: 1000 },
+  answer:
+    'Berkeley gives only internal synchronization: the clocks adjust to their own average, even if it is far from the real time.',
+  remedy: 'ntp',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -41,4 +64,5 @@ export const sandbox: AlgorithmSandbox = {
       violates: 'average-near-majority',
     },
   ],
+  limits: [coordinatorCrash, wrongMajority],
 }

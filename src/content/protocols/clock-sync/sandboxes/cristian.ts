@@ -1,6 +1,7 @@
+import { msToMicros } from '#kit'
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { createClockSyncSandbox, slowResponses } from './shared/clock-sync.ts'
-import { click, note, skew } from '#content/sandbox-kit/tasks.ts'
+import { click, crash, note, skew, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Cristian’s algorithm',
@@ -16,6 +17,36 @@ export const algorithm: Algorithm = {
 
 /** The first client is behind, so that the opening exchange sets no clock back. */
 const OFFSETS_MS = [0, -20, -55, 240, 70, 35]
+
+const asymmetry: Limit = {
+  title: 'Asymmetric delays',
+  text: 'Add a delay of 200 ms from S1 to S2 only. How wrong is the corrected clock?',
+  setUp: [],
+  steps: [slowResponses, note('requests', { node: 'n2' }), note('corrects', { node: 'n2' })],
+  measure: { id: 'clockErrorMs', max: -70 },
+  answer:
+    'Adding RTT/2 assumes equal delays in both directions: the error is {measure} ms, about half their difference.',
+}
+
+const serverCrash: Limit = {
+  title: 'Time server crash',
+  text: 'Kill the time server, S1, then click Synchronize.',
+  steps: [crash('n1'), click('Synchronize'), note('requests')],
+  settleMs: 300,
+  never: ['corrects'],
+  answer:
+    'A single time server is a single point of failure: while it is down, no client is corrected, and the clocks drift freely.',
+}
+
+const wrongServer: Limit = {
+  title: 'Faulty time server',
+  text: 'Skew the time server’s clock 5 s ahead, and click Synchronize. Does the client notice?',
+  steps: [skew('n1', 5000), click('Synchronize'), note('corrects')],
+  shows: ({ nodes }) => nodes.every(({ clock }) => clock.offset > msToMicros(1000)),
+  answer:
+    'The algorithm assumes a correct time server: a client has no other source to compare it with, so it adopts the wrong time.',
+  remedy: 'berkeley',
+}
 
 export const sandbox: AlgorithmSandbox = {
   ...createClockSyncSandbox(
@@ -41,12 +72,7 @@ export const sandbox: AlgorithmSandbox = {
       text: 'Skew S2’s clock 500 ms ahead, and wait for its next poll.',
       steps: [skew('n2', 500), note('requests', { node: 'n2' }), note('corrects', { node: 'n2' })],
     },
-    {
-      text: 'Add a delay of 200 ms from S1 to S2 only. How wrong is the corrected clock?',
-      setUp: [],
-      steps: [slowResponses, note('requests', { node: 'n2' }), note('corrects', { node: 'n2' })],
-      measure: { id: 'clockErrorMs', max: -70 },
-      answer: 'The error is {measure} ms, about half the difference between the two delays.',
-    },
+    asymmetry,
   ],
+  limits: [asymmetry, serverCrash, wrongServer],
 }

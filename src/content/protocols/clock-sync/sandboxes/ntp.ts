@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { createClockSyncSandbox, slowResponses } from './shared/clock-sync.ts'
-import { allReleased, atStart, atTarget, click, hold, note, repeat } from '#content/sandbox-kit/tasks.ts'
+import { allReleased, atStart, atTarget, click, hold, note, repeat, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'NTP',
@@ -14,6 +14,16 @@ export const algorithm: Algorithm = {
     NTP: 'the Network Time Protocol, which estimates a clock’s offset and the network delay from four timestamps',
     'clock filter': 'in NTP, the rule that a client uses the sample with the least delay among its last eight',
   },
+}
+
+const asymmetry: Limit = {
+  title: 'Asymmetric delays',
+  text: 'From the start, add a delay of 200 ms from S1 to S2 only. Can the filter help?',
+  setUp: atStart,
+  steps: [slowResponses, ...repeat(2, note('corrects', { node: 'n2' }))],
+  measure: { id: 'clockErrorMs', max: -70 },
+  answer:
+    'NTP assumes equal delays in both directions, and no filter can detect a constant difference: the estimate is {measure} ms off.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -43,12 +53,7 @@ export const sandbox: AlgorithmSandbox = {
       shows: allReleased,
       answer: '{node} keeps an earlier sample, with a delay of {best} ms instead of {delay} ms.',
     },
-    {
-      text: 'From the start, add a delay of 200 ms from S1 to S2 only. Can the filter help?',
-      setUp: atStart,
-      steps: [slowResponses, ...repeat(2, note('corrects', { node: 'n2' }))],
-      measure: { id: 'clockErrorMs', max: -70 },
-      answer: 'The estimate is {measure} ms off. NTP cannot detect that the two delays differ.',
-    },
+    asymmetry,
   ],
+  limits: [asymmetry],
 }

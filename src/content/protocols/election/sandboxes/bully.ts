@@ -43,6 +43,17 @@ const partition: Limit = {
   remedy: 'raft',
 }
 
+const slowLink: Limit = {
+  title: 'Message slower than the timeout',
+  text: 'Add a delay of 200 ms between P3 and P4. Click Start election. How many processes win?',
+  size: 4,
+  steps: [{ do: 'slowLink', from: 'n3', to: 'n4', delayMs: 200 }, click('Start election'), note('getsNoAnswer')],
+  violates: 'one-coordinator',
+  answer:
+    'Bully assumes a synchronous system: a late ANSWER looks like a crash, so a second process declares itself the coordinator.',
+  remedy: 'raft',
+}
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Garcia-Molina, 1982',
   figure: { diagram: 'causal', colorsByType: true },
@@ -91,5 +102,5 @@ export const sandbox: AlgorithmSandbox = {
     },
     partition,
   ],
-  limits: [partition],
+  limits: [partition, slowLink],
 }

@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
-import { anyServer, click, crash, crashDuring, follower, note } from '#content/sandbox-kit/tasks.ts'
+import { anyServer, click, crash, crashDuring, follower, note, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Chang–Roberts',
@@ -12,6 +12,18 @@ export const algorithm: Algorithm = {
     'ring election':
       'an election in which ids travel around a ring of nodes, and the node with the highest id becomes the leader',
   },
+}
+
+const brokenRing: Limit = {
+  title: 'Crash that breaks the ring',
+  text: 'Leave Skip crashed successors off, and kill a node during an election.',
+  knobs: { skipCrashed: false },
+  setUp: [click('Start election')],
+  steps: [crashDuring({ type: 'election' }, anyServer)],
+  violates: 'election-terminates',
+  answer:
+    'Chang–Roberts assumes that no node crashes: its messages must go around the whole ring, so the election never ends.',
+  remedy: 'bully',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -58,14 +70,9 @@ export const sandbox: AlgorithmSandbox = {
       steps: [crash(anyServer), click('Start election'), note('skips'), note(['winsRing', 'announcementReturns'])],
       solution: [crash(follower), click('Start election')],
     },
-    {
-      text: 'Leave Skip crashed successors off, and kill a node during an election.',
-      knobs: { skipCrashed: false },
-      setUp: [click('Start election')],
-      steps: [crashDuring({ type: 'election' }, anyServer)],
-      violates: 'election-terminates',
-    },
+    brokenRing,
   ],
+  limits: [brokenRing],
   exploration: {
     size: 5,
     more: [{ workload: ['n1', 'n2', 'n3', 'n4', 'n5'].map((node) => ({ atMs: 2, node, op: 'elect' })) }],

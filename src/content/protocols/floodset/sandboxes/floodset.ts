@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { atStart, click, crashWhileSending, note, repeat } from '#content/sandbox-kit/tasks.ts'
+import { atStart, click, crashWhileSending, cutOff, note, repeat, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'FloodSet',
@@ -11,6 +11,28 @@ export const algorithm: Algorithm = {
   terms: {
     FloodSet: 'a consensus algorithm in which nodes exchange all known values for f + 1 synchronous rounds',
   },
+}
+
+const partition: Limit = {
+  title: 'Network partition',
+  text: 'Draw a Partition line to cut off S1 before its first messages arrive. Do all agree?',
+  setUp: atStart,
+  steps: [cutOff('n1')],
+  violates: 'agreement',
+  answer:
+    'FloodSet assumes a synchronous system, in which every message arrives within its round: without that, nodes decide differently.',
+  remedy: 'paxos',
+}
+
+const tooManyCrashes: Limit = {
+  title: 'A crash in every round',
+  text: 'Set Number of rounds to 2. Crash S1 while sending to S2, then S2 while sending to S3.',
+  knobs: { rounds: 2 },
+  setUp: atStart,
+  steps: [crashWhileSending('n1', ['n2']), note('floods', { round: 2 }), crashWhileSending('n2', ['n3'])],
+  violates: 'agreement',
+  answer:
+    'Tolerating f crashes takes f + 1 rounds: two crashes in two rounds can leave the sets W different, so the nodes disagree.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -45,12 +67,7 @@ export const sandbox: AlgorithmSandbox = {
       settleMs: 1,
       answer: 'They agree. With at most f crashes, one round has none and makes all sets equal.',
     },
-    {
-      text: 'Set Number of rounds to 2. Crash S1 while sending to S2, then S2 while sending to S3.',
-      knobs: { rounds: 2 },
-      setUp: atStart,
-      steps: [crashWhileSending('n1', ['n2']), note('floods', { round: 2 }), crashWhileSending('n2', ['n3'])],
-      violates: 'agreement',
-    },
+    tooManyCrashes,
   ],
+  limits: [partition, tooManyCrashes],
 }

@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { createLockingSandbox, createDeadlockRingSchedule, DETECTION_TIMING } from './shared/locking.ts'
-import { click, drop, note } from '#content/sandbox-kit/tasks.ts'
+import { atStart, click, crash, drop, note, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Central deadlock detection',
@@ -13,6 +13,34 @@ export const algorithm: Algorithm = {
     'phantom deadlock':
       'a cycle that a detector finds in information from different times, although its edges never existed together',
   },
+}
+
+const detectorCrash: Limit = {
+  title: 'Detector crash',
+  text: 'Use Set up for a deadlock between S2 and S3. Kill the detector, S1, before it forms.',
+  size: 3,
+  knobs: { schedule: 'w2(y) w3(z) w2(z) w3(y)' },
+  setUp: atStart,
+  steps: [crash('n1')],
+  settleMs: 600,
+  never: ['detects'],
+  violates: 'every-transaction-ends',
+  answer:
+    'The detector is a single point of failure: no other site sees the global wait-for graph, so no deadlock is found without it.',
+  remedy: 'edge-chasing',
+}
+
+const phantom: Limit = {
+  title: 'Phantom deadlock',
+  text: 'Use Set up to switch off the confirmation of cycles. Press Play. Was T2 deadlocked?',
+  size: 3,
+  rulesOff: ['confirm-cycle'],
+  // T2 starts to wait for T1 while the news of T1's abort is in flight.
+  knobs: { schedule: 'w1(y) w2(x) - - - - w1(x) - - a1 w2(y) - - c2', placement: 'detector@S2', stepMs: 30 },
+  steps: [],
+  violates: 'no-phantom-deadlocks',
+  answer:
+    'Reports from different times are not a consistent global state: without confirmation, a cycle that never existed gets a victim.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -49,4 +77,5 @@ export const sandbox: AlgorithmSandbox = {
       violates: 'every-transaction-ends',
     },
   ],
+  limits: [detectorCrash, phantom],
 }

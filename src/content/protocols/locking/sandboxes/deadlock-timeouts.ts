@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { createLockingSandbox } from './shared/locking.ts'
-import { click, note } from '#content/sandbox-kit/tasks.ts'
+import { click, note, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Deadlock timeouts',
@@ -8,6 +8,17 @@ export const algorithm: Algorithm = {
   keywords: 'lock wait timeout',
   summary: 'A transaction that waits too long for a lock is aborted, whether or not it is deadlocked.',
   scenarios: ['deadlock-timeouts'],
+}
+
+const needlessAbort: Limit = {
+  title: 'Abort without a deadlock',
+  text: 'Set Schedule to w1(x) w2(x) - - - - - c1. Press Play. Was there a deadlock?',
+  knobs: { schedule: 'w1(x) w2(x) - - - - - c1' },
+  steps: [],
+  violates: 'no-phantom-deadlocks',
+  answer:
+    'A timeout cannot tell a cycle from a slow transaction, so it aborts a transaction that was never deadlocked.',
+  remedy: 'central-deadlock-detection',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -24,12 +35,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [click('Try deadlock'), note('timesOut'), note('commits')],
       answer: 'A timeout breaks the cycle, and {txn} commits.',
     },
-    {
-      text: 'Set Schedule to w1(x) w2(x) - - - - - c1. Press Play. Was there a deadlock?',
-      knobs: { schedule: 'w1(x) w2(x) - - - - - c1' },
-      steps: [],
-      violates: 'no-phantom-deadlocks',
-      answer: 'There was no deadlock. A timeout cannot tell a cycle from a slow transaction.',
-    },
+    needlessAbort,
   ],
+  limits: [needlessAbort],
 }

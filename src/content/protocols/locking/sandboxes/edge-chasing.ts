@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { createLockingSandbox, createDeadlockRingSchedule, DETECTION_TIMING } from './shared/locking.ts'
-import { allReleased, click, hold, note } from '#content/sandbox-kit/tasks.ts'
+import { allReleased, click, hold, note, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Edge chasing',
@@ -13,6 +13,31 @@ export const algorithm: Algorithm = {
     'edge chasing':
       'detecting a deadlock by sending probes along wait-for edges; a probe that returns to its initiator has found a cycle',
   },
+}
+
+const phantom: Limit = {
+  title: 'Phantom deadlock',
+  text: 'Use Set up to make T3 abort just after it forwards a probe. Press Play. Is there a cycle?',
+  size: 4,
+  // T3 aborts, and then T4 starts to wait, while T1's probe is in flight from T3 to T4.
+  knobs: {
+    schedule: 'w4(z) w3(y) w2(x) w1(u) - - - w3(z) w2(y) - - - w1(x) - - - - - a3 w4(u) - - - - - - - - c2',
+    stepMs: 15,
+  },
+  steps: [],
+  violates: 'no-phantom-deadlocks',
+  answer:
+    'Edge chasing assumes that no waiting transaction aborts: a probe outlives an edge that it passed, and reports a phantom deadlock.',
+}
+
+const manyVictims: Limit = {
+  title: 'Several victims for one cycle',
+  text: 'Use Set up to switch off the rule of one victim per cycle. Click Try deadlock.',
+  rulesOff: ['one-victim'],
+  steps: [click('Try deadlock')],
+  violates: 'one-victim-per-cycle',
+  answer:
+    'Several initiators can detect one cycle: without a common rule for the victim, each aborts itself, although one abort is enough.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -31,11 +56,7 @@ export const sandbox: AlgorithmSandbox = {
       shows: allReleased,
       answer: 'A deadlock does not go away, so a late probe still finds it.',
     },
-    {
-      text: 'Use Set up to switch off the rule of one victim per cycle. Click Try deadlock.',
-      rulesOff: ['one-victim'],
-      steps: [click('Try deadlock')],
-      violates: 'one-victim-per-cycle',
-    },
+    manyVictims,
   ],
+  limits: [phantom, manyVictims],
 }

@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { createLockingSandbox } from './shared/locking.ts'
-import { atTarget, click, note } from '#content/sandbox-kit/tasks.ts'
+import { atTarget, click, note, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Two-phase locking',
@@ -13,6 +13,16 @@ export const algorithm: Algorithm = {
     'two-phase locking':
       'a transaction acquires no new locks after it has released one; under strict two-phase locking, it holds all its locks until it ends',
   },
+}
+
+const deadlock: Limit = {
+  title: 'Deadlock',
+  text: 'Click Try deadlock. Find the cycle in the wait-for graph.',
+  steps: [click('Try deadlock')],
+  violates: 'every-transaction-ends',
+  answer:
+    'Two-phase locking guarantees serializability, but not progress: transactions that wait for each other’s locks wait forever.',
+  remedy: 'wound-wait',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -28,11 +38,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [click('Run transaction'), note('begins', atTarget), note('commits', atTarget)],
       answer: '{txn} keeps all its locks until it commits.',
     },
-    {
-      text: 'Click Try deadlock. Find the cycle in the wait-for graph.',
-      steps: [click('Try deadlock')],
-      violates: 'every-transaction-ends',
-    },
+    deadlock,
     {
       text: 'Use Set up to switch off the two phases for r1(x) r2(x) w1(x) w2(x). Press Play.',
       rulesOff: ['two-phase'],
@@ -41,4 +47,5 @@ export const sandbox: AlgorithmSandbox = {
       violates: 'conflict-serializable',
     },
   ],
+  limits: [deadlock],
 }

@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { createLockingSandbox, createDeadlockRingSchedule } from './shared/locking.ts'
-import { click, note } from '#content/sandbox-kit/tasks.ts'
+import { click, note, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Wait-die',
@@ -12,6 +12,16 @@ export const algorithm: Algorithm = {
     'wait-die':
       'a rule that prevents deadlocks: an older transaction waits for a younger one, but a younger one aborts instead of waiting',
   },
+}
+
+const repeatedAborts: Limit = {
+  title: 'Repeated aborts',
+  text: 'Set Schedule to w1(x) w2(x) - - - - - - c1. Press Play. Does T2 die without a deadlock?',
+  knobs: { schedule: 'w1(x) w2(x) - - - - - - c1' },
+  steps: [note('dies'), note('dies')],
+  answer:
+    'Wait-die compares ages and never looks for a cycle, so a younger transaction dies at every retry while an older one has the lock.',
+  remedy: 'wound-wait',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -30,11 +40,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [click('Try deadlock'), note('dies')],
       answer: '{txn} dies, because it would have to wait for the older {older}.',
     },
-    {
-      text: 'Set Schedule to w1(x) w2(x) - - - - - - c1. Press Play. Does T2 die without a deadlock?',
-      knobs: { schedule: 'w1(x) w2(x) - - - - - - c1' },
-      steps: [note('dies'), note('dies')],
-      answer: 'The younger transaction dies at every retry while T1 holds the lock.',
-    },
+    repeatedAborts,
   ],
+  limits: [repeatedAborts],
 }

@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { createLockingSandbox } from './shared/locking.ts'
-import { click, note } from '#content/sandbox-kit/tasks.ts'
+import { click, note, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Wound-wait',
@@ -16,6 +16,16 @@ export const algorithm: Algorithm = {
 
 /** The younger T3 waits for T1, and the older T1 wounds T2. */
 const SCHEDULE = 'w1(x) w2(y) w3(x) w1(y) c1 c2'
+
+const needlessAbort: Limit = {
+  title: 'Abort without a deadlock',
+  text: 'Set Schedule to w2(x) w1(x) - - c2. Press Play. Was the abort necessary?',
+  knobs: { schedule: 'w2(x) w1(x) - - c2' },
+  steps: [note('wounds'), note('aborts')],
+  answer:
+    'Wound-wait compares ages and never looks for a cycle, so it aborts a younger lock holder even if there is no deadlock.',
+  remedy: 'central-deadlock-detection',
+}
 
 export const sandbox: AlgorithmSandbox = {
   ...createLockingSandbox('wound-wait', 'Rosenkrantz, Stearns and Lewis, 1978', () => SCHEDULE),
@@ -33,11 +43,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [click('Try deadlock'), note('wounds')],
       answer: '{txn} is wounded, because it blocks the older {older}.',
     },
-    {
-      text: 'Set Schedule to w2(x) w1(x) - - c2. Press Play. Was the abort necessary?',
-      knobs: { schedule: 'w2(x) w1(x) - - c2' },
-      steps: [note('wounds'), note('aborts')],
-      answer: 'There was no cycle. Prevention aborts some transactions that could have finished.',
-    },
+    needlessAbort,
   ],
+  limits: [needlessAbort],
 }

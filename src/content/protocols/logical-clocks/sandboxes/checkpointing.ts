@@ -6,7 +6,7 @@ import {
   logicalClocksTraffic,
 } from './shared/logical-clocks.ts'
 import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
-import { atTarget, click, crash, note, restart, wait } from '#content/sandbox-kit/tasks.ts'
+import { atTarget, click, crash, note, restart, wait, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Checkpointing',
@@ -19,6 +19,19 @@ export const algorithm: Algorithm = {
       'a cascade in which one process’s rollback forces other rollbacks, possibly back to the initial state',
     'recovery line': 'the latest set of checkpoints, one per process, that forms a consistent cut',
   },
+}
+
+const dominoEffect: Limit = {
+  title: 'Domino effect',
+  text: 'Set up a zigzag of messages, then kill and restart P1. How far does it roll back?',
+  // No later checkpoints than the first ones of P1 and P2 are consistent.
+  knobs: { diagram: 'a * b * c; * d e *; d>b c>e' },
+  setUp: [],
+  steps: [crash('n1'), wait(120), restart('n1')],
+  violates: 'no-domino-effect',
+  answer:
+    'Uncoordinated checkpoints need not form a consistent cut: a rollback undoes a send and forces another one, the domino effect.',
+  remedy: 'chandy-lamport',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -68,14 +81,7 @@ export const sandbox: AlgorithmSandbox = {
       never: ['rollsBack'],
       answer: 'No other process has received a message whose send P3 has undone.',
     },
-    {
-      text: 'Set up a zigzag of messages, then kill and restart P1. How far does it roll back?',
-      // No later checkpoints than the first ones of P1 and P2 are consistent.
-      knobs: { diagram: 'a * b * c; * d e *; d>b c>e' },
-      setUp: [],
-      steps: [crash('n1'), wait(120), restart('n1')],
-      violates: 'no-domino-effect',
-      answer: 'Each rollback undoes a send and forces another one. That is the domino effect.',
-    },
+    dominoEffect,
   ],
+  limits: [dominoEffect],
 }

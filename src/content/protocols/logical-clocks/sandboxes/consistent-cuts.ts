@@ -48,4 +48,6 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'The smallest cut is the causal past of g. The vector of g counts its events.',
     },
   ],
+  limits:
+    'This is a definition, so no fault breaks it. But a consistent cut is only a possible global state: the run may never have been in it at any one moment.',
 }

@@ -5,7 +5,17 @@ import {
   logicalClocksRequests,
   logicalClocksTraffic,
 } from './shared/logical-clocks.ts'
-import { allReleased, atStart, atTarget, click, hold, note, repeat, wait } from '#content/sandbox-kit/tasks.ts'
+import {
+  allReleased,
+  atStart,
+  atTarget,
+  click,
+  hold,
+  note,
+  repeat,
+  wait,
+  type Limit,
+} from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Lamport clocks',
@@ -18,6 +28,16 @@ export const algorithm: Algorithm = {
     'Lamport clock':
       'a counter that a node increments on each event and advances past any timestamp it receives, so a cause always has a lower timestamp than its effect',
   },
+}
+
+const hiddenConcurrency: Limit = {
+  title: 'Concurrency is not detected',
+  text: 'Select two concurrent events in the diagram. Do their timestamps show that?',
+  steps: [],
+  selection: { is: 'concurrentEvents', events: ['c', 'e'] },
+  answer:
+    'The clock condition has no converse: concurrent events can have any timestamps, so L(x) < L(y) does not imply x → y.',
+  remedy: 'vector-clocks',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -49,4 +69,5 @@ export const sandbox: AlgorithmSandbox = {
       violates: 'clock-condition',
     },
   ],
+  limits: [hiddenConcurrency],
 }

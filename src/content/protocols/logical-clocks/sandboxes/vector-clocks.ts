@@ -49,4 +49,6 @@ export const sandbox: AlgorithmSandbox = {
       violates: 'strong-clock-condition',
     },
   ],
+  limits:
+    'Lost or late messages never make the order wrong. The cost is size: every timestamp and message needs one entry per process, so it grows as O(n).',
 }

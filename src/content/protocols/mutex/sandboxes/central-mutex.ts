@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { allNodesRequest, createContendedSetup, mutexTraffic, oneNodeRequest, requestOnce } from './shared/mutex.ts'
-import { click, crash, inState, note, restart, wait } from '#content/sandbox-kit/tasks.ts'
+import { click, crash, inState, note, restart, wait, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Central server mutual exclusion',
@@ -16,6 +16,37 @@ export const algorithm: Algorithm = {
     'centralized mutual exclusion',
     'central server algorithm',
   ],
+}
+
+const coordinatorCrash: Limit = {
+  title: 'Coordinator crash',
+  text: 'Kill the coordinator, S0, then click Request.',
+  steps: [crash('n0'), click('Request')],
+  violates: 'every-request-granted',
+  answer:
+    'The coordinator is a single point of failure: only it can grant the lock, so no request is granted while it is down.',
+}
+
+const holderCrash: Limit = {
+  title: 'Lock holder crash',
+  text: 'Kill the node that is inside while others wait.',
+  setUp: [click('All request'), note('enters'), wait(8)],
+  steps: [crash(inState('held'))],
+  violates: 'every-request-granted',
+  answer:
+    'The algorithm assumes that the holder does not crash: its RELEASE never comes, and the lock has no lease, so the others wait.',
+  remedy: 'fencing-tokens',
+}
+
+const forgottenHolder: Limit = {
+  title: 'Coordinator forgets the holder',
+  text: 'Use Set up to keep S0’s state in memory and kill S0. Restart S0. Who enters next?',
+  rulesOff: ['durable-coordinator'],
+  setUp: [note('enters'), crash('n0'), wait(5)],
+  steps: [restart('n0')],
+  violates: 'mutual-exclusion',
+  answer:
+    'Without stable storage, a restarted coordinator forgets the holder and grants the lock again, so two nodes are inside.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -49,11 +80,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [crash('n0'), wait(12), restart('n0'), note('recovers'), note(['grantsNext', 'becomesFree'])],
       answer: 'The coordinator reads the holder and the queue from its disk.',
     },
-    {
-      text: 'Kill the node that is inside while others wait.',
-      setUp: [click('All request'), note('enters'), wait(8)],
-      steps: [crash(inState('held'))],
-      violates: 'every-request-granted',
-    },
+    holderCrash,
   ],
+  limits: [coordinatorCrash, holderCrash, forgottenHolder],
 }

@@ -7,7 +7,7 @@ import {
   requestOnce,
   MORE_MUTEX_CASES,
 } from './shared/mutex.ts'
-import { atStart, click, hold, note } from '#content/sandbox-kit/tasks.ts'
+import { atStart, click, crash, hold, inState, note, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Lamport’s mutual exclusion',
@@ -16,6 +16,28 @@ export const algorithm: Algorithm = {
   summary: 'Every node keeps a copy of the request queue, sorted by Lamport timestamp.',
   scenarios: ['lamport-mutual-exclusion'],
   aliases: ['Lamport mutual exclusion', 'Lamport mutex'],
+}
+
+const nodeCrash: Limit = {
+  title: 'Crash of any node',
+  text: 'Kill an idle node, then click Request.',
+  steps: [crash(inState('released')), click('Request')],
+  violates: 'every-request-granted',
+  answer:
+    'The algorithm assumes that no node crashes: an entry needs a later message from every other node, so a request waits forever.',
+}
+
+const notFifo: Limit = {
+  title: 'Links that are not FIFO',
+  text: 'Use Set up to switch off FIFO links. Hold S1’s REQUEST to S2.',
+  rulesOff: ['fifo-links'],
+  setUp: atStart,
+  steps: [hold({ type: 'request' }, 45)],
+  solution: [hold({ type: 'request', from: 'n1', to: 'n2' }, 45)],
+  violates: 'mutual-exclusion',
+  answer:
+    'The algorithm assumes FIFO links: a later message overtakes a REQUEST, so two nodes each head their own queue and both enter.',
+  remedy: 'ricart-agrawala',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -41,13 +63,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [hold({ type: 'request', from: 'n1', to: 'n2' }, 45), note('enters', { node: 'n2' })],
       answer: 'S1’s ACK cannot overtake its REQUEST on a FIFO link, so S2 waits for its turn.',
     },
-    {
-      text: 'Use Set up to switch off FIFO links, and hold the same REQUEST.',
-      rulesOff: ['fifo-links'],
-      setUp: atStart,
-      steps: [hold({ type: 'request' }, 45)],
-      solution: [hold({ type: 'request', from: 'n1', to: 'n2' }, 45)],
-      violates: 'mutual-exclusion',
-    },
+    notFifo,
   ],
+  limits: [nodeCrash, notFifo],
 }

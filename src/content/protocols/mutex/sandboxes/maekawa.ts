@@ -6,7 +6,16 @@ import {
   oneNodeRequest,
   MORE_MUTEX_CASES,
 } from './shared/mutex.ts'
-import { anyServer, atTarget, click, crash, note } from '#content/sandbox-kit/tasks.ts'
+import {
+  anyServer,
+  atStart,
+  atTarget,
+  click,
+  crash,
+  crashDuring,
+  note,
+  type Limit,
+} from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Maekawa',
@@ -33,6 +42,25 @@ const conflictingRequests: SandboxRequest = {
     const requesters = isIdle ? ids.filter((_, i) => i < 2 || i === Math.min(4, ids.length - 1)) : ids
     return requesters.map((node) => ({ op: 'request', node }))
   },
+}
+
+const deadlock: Limit = {
+  title: 'Deadlock',
+  text: 'Click Try deadlock. Find the cycle of votes.',
+  steps: [click('Try deadlock')],
+  violates: 'every-request-granted',
+  answer:
+    'Basic Maekawa is not deadlock-free: a voter never takes its vote back, so requesters that hold each other’s votes wait forever.',
+}
+
+const voterCrash: Limit = {
+  title: 'Crash in the voting set',
+  text: 'Kill S2 while S1’s REQUEST to it is in flight. Can S1 enter?',
+  setUp: atStart,
+  steps: [crashDuring({ type: 'request', from: 'n1', to: 'n2' }, 'n2')],
+  violates: 'every-request-granted',
+  answer:
+    'A node needs every vote of its one fixed voting set, so a single crashed voter blocks it, however many others are running.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -62,10 +90,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [crash(anyServer), click('Request'), note('enters', atTarget)],
       answer: '{node} enters, because it needs only the votes of its own voting set.',
     },
-    {
-      text: 'Click Try deadlock. Find the cycle of votes.',
-      steps: [click('Try deadlock')],
-      violates: 'every-request-granted',
-    },
+    deadlock,
   ],
+  limits: [deadlock, voterCrash],
 }

@@ -7,7 +7,7 @@ import {
   requestOnce,
   MORE_MUTEX_CASES,
 } from './shared/mutex.ts'
-import { atTarget, click, crash, inState, note } from '#content/sandbox-kit/tasks.ts'
+import { atTarget, click, crash, inState, note, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Ricart–Agrawala',
@@ -16,6 +16,15 @@ export const algorithm: Algorithm = {
   summary: 'A node enters once all other nodes have replied. A node with an older request defers its reply.',
   scenarios: ['ricart-agrawala-equal-timestamps', 'ricart-agrawala-crashed-node'],
   aliases: ['Ricart–Agarwala'],
+}
+
+const nodeCrash: Limit = {
+  title: 'Crash of any node',
+  text: 'Kill an idle node, then click Request.',
+  steps: [crash(inState('released')), click('Request')],
+  violates: 'every-request-granted',
+  answer:
+    'An entry needs a REPLY from every other node, so there are n points of failure: one crash leaves a request waiting forever.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -44,10 +53,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [click('All request'), note('defersWanted')],
       answer: '{node} defers its reply to {from}, because its request {own} is ahead of {request}.',
     },
-    {
-      text: 'Kill an idle node, then click Request.',
-      steps: [crash(inState('released')), click('Request')],
-      violates: 'every-request-granted',
-    },
+    nodeCrash,
   ],
+  limits: [nodeCrash],
 }

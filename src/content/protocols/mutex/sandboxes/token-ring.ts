@@ -7,7 +7,7 @@ import {
   requestOnce,
   MORE_MUTEX_CASES,
 } from './shared/mutex.ts'
-import { allReleased, click, drop, hold, note } from '#content/sandbox-kit/tasks.ts'
+import { allReleased, click, drop, hold, note, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Token ring',
@@ -20,6 +20,27 @@ export const algorithm: Algorithm = {
     'token ring':
       'a mutual exclusion algorithm in which a token circulates around a ring of nodes, and only its holder may enter the critical section',
   },
+}
+
+const lostToken: Limit = {
+  title: 'Lost token',
+  text: 'Leave Token regeneration off, drop the token, and click Request.',
+  knobs: { regenerate: false },
+  steps: [drop({ type: 'token' }), click('Request')],
+  violates: 'every-request-granted',
+  answer:
+    'The token ring assumes reliable links: only the token’s holder may enter, so after its loss every request waits forever.',
+}
+
+const twoTokens: Limit = {
+  title: 'Two tokens after a timeout',
+  text: 'Turn on Token regeneration, and hold the token until a new one appears. Then release it.',
+  knobs: { regenerate: true },
+  steps: [hold({ type: 'token' }, 350)],
+  shows: allReleased,
+  violates: 'one-token',
+  answer:
+    'Regeneration assumes bounded delays: a timeout cannot tell a lost token from a slow one, so there were two tokens.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -56,13 +77,7 @@ export const sandbox: AlgorithmSandbox = {
       knobs: { regenerate: true },
       steps: [drop({ type: 'token' }), note('regenerates')],
     },
-    {
-      text: 'Keep regeneration on, but hold the token until a new one appears. Then release it.',
-      knobs: { regenerate: true },
-      steps: [hold({ type: 'token' }, 350)],
-      shows: allReleased,
-      violates: 'one-token',
-      answer: 'A timeout cannot tell a lost token from a slow one, so there were two tokens.',
-    },
+    twoTokens,
   ],
+  limits: [lostToken, twoTokens],
 }

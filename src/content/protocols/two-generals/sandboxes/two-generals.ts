@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, drop, note, repeat } from '#content/sandbox-kit/tasks.ts'
+import { click, drop, note, repeat, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Two Generals problem',
@@ -14,6 +14,16 @@ export const algorithm: Algorithm = {
 }
 
 const beginNight = () => ['n1', 'n2'].map((node) => ({ op: 'nightfall', node }))
+
+const lastMessage: Limit = {
+  title: 'Loss of the last message',
+  text: 'Drop the last message. Who attacks?',
+  setUp: [...repeat(3, note('acknowledges'))],
+  steps: [drop({}), note('staysInCamp')],
+  violates: 'same-decision',
+  answer:
+    'No protocol guarantees a joint attack over a lossy link: {node} stays in the camp, and the sender cannot know and attacks alone.',
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Akkoyunlu et al., 1975; Gray, 1978',
@@ -44,13 +54,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [click('New night'), note('receivesLast'), note('attacks'), note('attacks')],
       answer: 'Both attack, because no message was lost.',
     },
-    {
-      text: 'Drop the last message. Who attacks?',
-      setUp: [...repeat(3, note('acknowledges'))],
-      steps: [drop({}), note('staysInCamp')],
-      violates: 'same-decision',
-      answer: '{node} stays in the camp. The sender cannot know that, and attacks alone.',
-    },
+    lastMessage,
     {
       text: 'Set Number of messages to 5, and drop the last one again. Does that help?',
       knobs: { messages: 5 },
@@ -60,4 +64,5 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'No number of messages is enough, because the last one is never acknowledged.',
     },
   ],
+  limits: [lastMessage],
 }

@@ -43,7 +43,7 @@ export const createBroadcastSandbox = ({
   sizes = [2, 3, 4, 5, 6],
   request = concurrentBroadcasts,
   ...setup
-}: BroadcastSandboxOptions): Omit<AlgorithmSandbox, 'tasks'> => ({
+}: BroadcastSandboxOptions): Omit<AlgorithmSandbox, 'tasks' | 'limits'> => ({
   source,
   sizes,
   defaultSize,

@@ -38,7 +38,7 @@ export function createClockSyncSandbox(
   defaultSize: number,
   knobs: NonNullable<SandboxSetup['knobs']>,
   { offsetsMs = OFFSETS_MS, pollGapMs = 120 } = {},
-): Omit<AlgorithmSandbox, 'tasks'> {
+): Omit<AlgorithmSandbox, 'tasks' | 'limits'> {
   const isBerkeley = knobs['algorithm'] === 'berkeley'
   return {
     source,

@@ -69,7 +69,7 @@ export const createLockingSandbox = (
   source: string,
   getSchedule: (size: number) => string,
   { stepMs, pace } = TEXTBOOK_TIMING,
-): Omit<AlgorithmSandbox, 'tasks'> => ({
+): Omit<AlgorithmSandbox, 'tasks' | 'limits'> => ({
   source,
   figure: { figure: 'schedule' },
   sizes: [1, 2, 3, 4, 5, 6],
