@@ -80,7 +80,7 @@ export interface AlgorithmSandbox {
    * The one to three answers to “What would break it?”, best first. A limit can also be one of `tasks`. An algorithm
    * without a limit has one sentence instead, which says what suffers, such as time or messages.
    */
-  readonly limits?: readonly Limit[] | string
+  readonly limits: readonly Limit[] | string
   /** The case for the exhaustive search. If omitted, Explore tries random runs. */
   readonly exploration?: ExplorationCase & {
     /** The toolbar's button for Explore, in a sandbox that has no requests and is about its state graph. */

@@ -14,8 +14,7 @@ import type { NodeSnapshot, WorldSnapshot } from '#core/engine/world.ts'
 
 /** The parts that the demonstration of a task and the test of its completion have in common. */
 
-export const getLimits = ({ limits = [] }: AlgorithmSandbox): readonly Limit[] =>
-  typeof limits === 'string' ? [] : limits
+export const getLimits = ({ limits }: AlgorithmSandbox): readonly Limit[] => (typeof limits === 'string' ? [] : limits)
 
 /** Returns the tasks of “Try this”, and then the other limits. */
 export const getAllTasks = (sandbox: AlgorithmSandbox): readonly SandboxTask[] => [

@@ -65,7 +65,7 @@ function ChosenLimit({ sandbox, limit }: { sandbox: AlgorithmSandbox; limit: Lim
 
   return (
     <>
-      <div className="limit-text" aria-live="polite">
+      <div className="limit-text" aria-live="polite" data-answered={Boolean(answer)}>
         <b>{limit.title}</b>
         <Prose text={answer || limit.text} />{' '}
         {answer && remedy && (

@@ -16,18 +16,31 @@ import { formatShownResult, SandboxUser } from '#view-model/results/testing/sand
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
 import { selectedSandboxSlugs } from '#testing/selection.ts'
 import { showTask } from './task-actions.ts'
+import { findTaskAnswer } from './task-progress.ts'
+import { isTaskSelected } from './task-selection.ts'
 import { playUntilDone } from './testing/task-player.ts'
 
-/** Clicks Show me, and watches until the limit is ticked off. */
+const READING_SECONDS = 15
+
+/** Clicks Show me, and watches until the limit is ticked off and its answer is read. */
 async function play(slug: string, sandbox: AlgorithmSandbox, limit: Limit) {
   const user = await SandboxUser.open(slug)
   const { player } = user
   await showTask(player, sandbox, limit)
   const answer = playUntilDone(player, sandbox, limit)
+  const doneAt = player.getState().at
+
+  const captions = Array.from({ length: READING_SECONDS }, () => {
+    const caption = getPlayerCaption(player)
+    player.tick(1000)
+    return caption
+  })
+  const violation = captions.find(({ heading }) => heading.includes('violated'))
+  const lastAnswer = findTaskAnswer(player, sandbox, limit, isTaskSelected)
 
   const run = player.run()
   const result = run.plan.script.some(isFault) ? user.answer.results.at(-1) : undefined
-  return { answer, run, result, doneAt: player.getState().at, caption: getPlayerCaption(player) }
+  return { answer, run, result, doneAt, violation, lastAnswer }
 }
 
 /** Returns true if `run` has the failure that the demonstration `shown` has at `doneAt`. Ignores how it came about. */
@@ -59,13 +72,13 @@ const withoutFaults = (run: Run): Run =>
 const withRulesOn = (run: Run): Run =>
   change(run, { rulesOff: [], script: run.plan.script.filter((entry) => entry.do !== 'set') })
 
-function formatLimit(limit: Limit, { answer, run, result, caption }: Awaited<ReturnType<typeof play>>): string {
+function formatLimit(limit: Limit, { answer, run, result, violation }: Awaited<ReturnType<typeof play>>): string {
   const { title, text, size, knobs, rulesOff, remedy } = limit
   const lines = {
     Task: text,
     Setup: (size ?? knobs ?? rulesOff) && JSON.stringify({ size, ...knobs, rulesOff }),
     Steps: run.plan.script.map((entry) => describeIntervention(entry, run.plan)).join('; '),
-    Result: result ? formatShownResult(result) : `${caption.heading} ${caption.text}`.trim(),
+    Result: result ? formatShownResult(result) : violation?.text,
     Answer: answer,
     Remedy: remedy,
   }
@@ -91,12 +104,14 @@ describe.each(selectedSandboxSlugs)('the limits of %s', async (slug) => {
     const blocks = typeof sandbox.limits === 'string' ? [sandbox.limits] : []
     for (const limit of limits) {
       const played = await play(slug, sandbox, limit)
-      const { answer, run, result, doneAt } = played
+      const { answer, run, result, doneAt, violation, lastAnswer } = played
       const check = (value: unknown, claim: string) => expect.soft(value, `${limit.title}: ${claim}`).toBeTruthy()
       const fails = (other: Run) => hasFailure(limit, other, run, doneAt)
       blocks.push(formatLimit(limit, played))
 
       check(answer, 'Show me completes it')
+      check(lastAnswer, 'the answer stays until it is read')
+      check(!limit.violates || (result ?? violation), 'the caption shows the violation')
       check(fails(run), 'the run has the failure')
       if (limit.rulesOff) check(!fails(withRulesOn(run)), 'the rule prevents the failure')
       if (!result) continue

@@ -1,0 +1,34 @@
+import { expect, test, type Page } from '@playwright/test'
+import { laptop, openApp, phone } from './pages/app-shell.ts'
+import { killByKey } from './pages/stage.ts'
+
+const name = 'What would break it?'
+const limits = (page: Page) => page.getByRole('region', { name })
+
+test.use(laptop)
+
+test('two clicks lead from a harmless crash to a split brain, and a third to the remedy', async ({ page }) => {
+  const caption = page.getByRole('region', { name: 'Caption' })
+  await openApp(page, 'algorithms/bully/')
+  await killByKey(page, 'P2')
+  await caption.getByRole('button', { name }).click()
+  await limits(page).getByRole('button', { name: 'Show me' }).click()
+
+  await expect(caption).toContainText('Split brain')
+  await expect(limits(page)).toContainText('each side gets its own coordinator')
+
+  await limits(page).getByRole('link', { name: 'Remedy: Raft' }).click()
+  await expect(page.getByRole('region', { name: 'Try this' })).toContainText('When does the entry commit?')
+})
+
+test('a link opens the limits on a slide and on a phone, one at a time', async ({ page }) => {
+  await openApp(page, 'algorithms/bully/?limits&theme=projector')
+  await expect(limits(page).getByRole('listitem')).toContainText('Network partition')
+
+  await page.setViewportSize(phone.viewport)
+  await limits(page).getByRole('button', { name: 'Next limit' }).click()
+  await expect(limits(page).getByRole('listitem')).toContainText('Message slower than the timeout')
+
+  await limits(page).getByRole('button', { name: 'Close' }).click()
+  await expect(limits(page)).toBeHidden()
+})

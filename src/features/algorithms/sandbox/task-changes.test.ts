@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest'
+import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
+import { describeReset, getShownSetup } from './task-changes.ts'
+import { openPlayer } from './testing/task-player.ts'
+
+test('a limit says which changes of the user it will reset, but not those that it needs', async () => {
+  const sandbox = await loadAlgorithmSandbox('quorums')
+  const player = await openPlayer('quorums')
+  const origin = player.run().plan.scenario
+  const describe = (knobs = {}) => describeReset(sandbox, { text: '', steps: [], knobs }, origin, getShownSetup(player))
+  expect(describe({ r: 1 })).toBe('')
+
+  player.editSetup({ ...origin, knobs: { ...origin.knobs, r: 1, w: 2 } })
+  expect(describe()).toBe('Set up and Show me will reset “R” and “W”.')
+  expect(describe({ r: 1, w: 1 })).toBe('Set up and Show me will reset “W”.')
+
+  player.editSetup({ ...origin, network: { delayMs: [1, 2] } })
+  expect(describe()).toBe('Set up and Show me will reset the network.')
+})
