@@ -48,6 +48,7 @@ function hasFailure(limit: Limit, run: Run, shown: Run, doneAt: Micros): boolean
   const { violates, never = [], shows, measure } = limit
   const { timeline } = run
   const moment = simulateToTime(timeline, doneAt)
+  if (shows && !shows(timeline.worldAt(moment))) return false
   if (violates) return verdictsAt(run, moment).some(({ check, holds }) => check === violates && holds === false)
 
   const action = shown.timeline.trace.findLast(({ kind, at }) => kind === 'script' && at <= doneAt)
@@ -58,7 +59,6 @@ function hasFailure(limit: Limit, run: Run, shown: Run, doneAt: Micros): boolean
   return (
     !events.some((event) => event.kind === 'note' && never.includes(event.note)) &&
     (typeof lastStep !== 'function' || events.some((event) => lastStep(event, action, timeline.trace))) &&
-    (!shows || shows(timeline.worldAt(moment))) &&
     (!measure || (value >= (measure.min ?? -Infinity) && value <= (measure.max ?? Infinity)))
   )
 }
