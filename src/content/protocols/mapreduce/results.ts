@@ -5,6 +5,7 @@ import {
   describeUnreachable,
   explainMissingRule,
   findLasting,
+  getDriftPpm,
   getNewLosses,
   getReachableNodes,
   getTarget,
@@ -91,7 +92,9 @@ function findWait(context: Context): Result | undefined {
   const nodes = [getTarget(context) ?? []].flat()
   const stopped = describeStopped(nodes, from, context)
   const lost = getNewLosses(context).find(({ message }) => message.type in NEEDS)
-  const cause = stopped ?? (lost && describeLossCause(lost, context))
+  const straggler = nodes.find((id) => getDriftPpm(id, from, context) < 0 && id !== findCoordinator(from, context)?.id)
+  const slowness = straggler && `${context.names(straggler)}’s slow clock stretches its tasks`
+  const cause = stopped ?? (lost ? describeLossCause(lost, context) : slowness)
   if (!cause) return undefined
 
   const at = stopped || !lost ? from : lost.at
@@ -103,6 +106,8 @@ function findWait(context: Context): Result | undefined {
       nodes,
       text: `the job takes longer, because it waits for its slowest task, and ${cause}`,
     }
+  if (cause === slowness) return undefined
+
   const text = `${cause}, which holds up the job until the coordinator’s ping times out`
   return rerun.at > at + LONG_WAIT_SECONDS * second ? { kind: 'blocked', at, nodes, text } : undefined
 }

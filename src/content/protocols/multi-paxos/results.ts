@@ -9,6 +9,7 @@ import {
   type LeaderAlgorithm,
   type Micros,
   type NodeId,
+  type Result,
   type ResultContext,
   type ResultRules,
 } from '#kit'
@@ -46,8 +47,36 @@ export const results: ResultRules<State, Config> = {
 
   explain(result, context) {
     const aboutTransfer = context.config.algorithm === 'multi-paxos' ? undefined : explainTransfer(result, context)
-    return aboutTransfer ?? explainWithLeader(result, context, describeMultiPaxos(context))
+    const explanation =
+      aboutTransfer ?? explainDuel(result, context) ?? explainWithLeader(result, context, describeMultiPaxos(context))
+    const locks = explanation && result.kind === 'blocked' && describeHeldLocks(result.at, context)
+    if (!locks) return explanation
+    return { ...(typeof explanation === 'string' ? { text: explanation } : explanation), detail: locks }
   },
+}
+
+/** Explains a takeover across a cut link, after which the old leader takes over again. */
+function explainDuel({ kind }: ComparedResult, { action, run, names }: Context): Partial<Result> | undefined {
+  if (kind !== 'failover' || action.do !== 'cut') return undefined
+
+  const [first, second] = run.notes('becameLeader')
+  const [deposed] = run.notes('stepsDown')
+  if (!first || !second || deposed?.node !== second.node) return undefined
+  if (![action.from, action.to].every((end) => end === first.node || end === second.node)) return undefined
+
+  const text = `${names(first.node)} took over as leader, and then ${names(second.node)} again: each missed the other’s heartbeats and preempted it with a higher ballot`
+  return { text, at: second.at, nodes: [first.node, second.node] }
+}
+
+/** Names the leaders that are in doubt at `at`, unless a lock is released. */
+function describeHeldLocks(at: Micros, context: Context): string | undefined {
+  const { run, names } = context
+  if (run.notes('unlocks', 'logsOutcome').length > 0) return undefined
+
+  const later = run.notes('votesYes', 'votesEarly', 'restoresLock').filter((note) => note.at > at)
+  const inquiries = run.notes('inquires').filter(({ node }) => later.every((note) => note.node !== node))
+  const nodes = [...new Set(inquiries.map(({ node }) => node))].toSorted()
+  return nodes.length > 0 ? `${names(...nodes)} cannot release the locks without the coordinator’s decision` : undefined
 }
 
 const RESENDS = 'a value needs only a majority of the acceptors, and the leader resends its request if too few respond'

@@ -32,13 +32,14 @@ export const results: ResultRules<State> = {
 
   clocks: () => 'Paxos uses clocks only to time retries. Proposal numbers, not clocks, decide which value is chosen',
 
-  find: (context) => (context.isRepair ? followUpRepair(context) : []),
+  find: (context) => (context.isRepair ? followUpRepair(context) : findDuel(context)),
 
   explain(result, context) {
     switch (result.kind) {
       case 'violation':
         return explainViolation(result, context)
       case 'blocked':
+        if (!context.isRepair && findDuel(context).length > 0) return null
         return (
           explainCutOffClient(result, context) ??
           explainBlocked(result, context) ??
@@ -171,6 +172,29 @@ function explainRetries(result: ComparedResult, context: Context): Partial<Resul
 
   const text = `${fact}, because ${context.names(retry.node)} keeps timing out before a majority accepts its proposal`
   return { text, at: Math.max(at, retry.at) }
+}
+
+/** Fewer preempted proposals are ordinary contention. */
+const DUEL_PROPOSALS = 4
+
+/** Finds proposers whose proposals are rejected in phase 2 again and again, while no other acceptor accepts any. */
+function findDuel({ run, history, from, names }: Context): readonly Result[] {
+  if (run.serversAt(from).some(({ context }) => context.disk.accepted)) return []
+  if (
+    history.notes('chosen').length > 0 ||
+    history.notes('accepts').some(({ node, values }) => node !== values['from'])
+  )
+    return []
+
+  const numbers = new Set(run.notes('proposes', 'adopts').map(({ values }) => values['n']))
+  const rejections = run.notes('refuses').filter(({ values }) => numbers.has(values['n']))
+  const preempted = [...new Map(rejections.map((note) => [note.values['n'], note])).values()].slice(0, DUEL_PROPOSALS)
+  const nodes = [...new Set(preempted.map(({ values }) => String(values['from'])))]
+  const last = preempted[DUEL_PROPOSALS - 1]
+  if (!last || nodes.length < 2) return []
+
+  const text = `no value is chosen, because ${names(...nodes)} keep preempting each other with higher proposal numbers`
+  return [{ kind: 'blocked', at: last.at, nodes, text }]
 }
 
 function explainOtherValue(result: ComparedResult, context: Context): Partial<Result> | undefined {

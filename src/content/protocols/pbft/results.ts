@@ -35,6 +35,7 @@ export const results: ResultRules<State, Config> = {
     explainByzantinePrimary(result, context) ??
     explainLostReply(result, context) ??
     explainWipe(result, context) ??
+    explainTraitors(result, context) ??
     explainWithLeader(result, context, describePbft(context)),
 }
 
@@ -86,6 +87,17 @@ function describeObstacles(at: Micros, context: Context): string {
   const correct = servers.filter(({ byzantine }) => !byzantine)
   const separation = correct.map(({ id }) => describeUnreachable(id, running, at, context)).find(Boolean)
   return [describeStopped(getServerIds(at, context), at, context), separation].filter(Boolean).join(', and ')
+}
+
+/** Explains a disagreement by Byzantine replicas that are enough to fill the overlap of two quorums. */
+function explainTraitors({ check, fact, at }: ComparedResult, { run, config, names }: Context): string | undefined {
+  if (check !== 'agreement' || !Object.values(config.rules).every(Boolean)) return undefined
+
+  const replicas = run.serversAt(at)
+  const traitors = replicas.flatMap(({ id, byzantine }) => (byzantine ? id : []))
+  const need = getQuorumSize({ members: replicas.map(({ id }) => id) }, config)
+  if (traitors.length < 2 * need - replicas.length) return undefined
+  return `${fact}: with ${names(...traitors)} Byzantine, two quorums need not share a correct replica`
 }
 
 /** Explains a tolerated cut between a replica and a client. */

@@ -49,7 +49,7 @@ export const results: ResultRules<State, Config> = {
       case 'unavailable-write':
         return `${result.fact}. A write waits for only W = ${getSizes(context).w} of the replicas`
       case 'different-result':
-        return `${result.fact}, because this fault changes which versions are among the first R = ${getSizes(context).r} responses`
+        return explainOtherVersion(result, context)
       case 'diverged':
         return explainDiverged(result, context)
       case 'delayed':
@@ -241,4 +241,10 @@ function explainRecovered({ fact, at, request }: ComparedResult, context: Contex
   return now > before && now >= size
     ? `${fact}, because it needs ${need}, and ${names(coordinator)} now reaches ${now} instead of ${before}`
     : `${fact}, because ${describeSizes(context)}`
+}
+
+function explainOtherVersion({ fact }: ComparedResult, context: Context): Partial<Result> {
+  const { n, r, w } = getSizes(context)
+  const text = `${fact}, because this fault changes which versions are among the first R = ${r} responses`
+  return r + w > n ? { text } : { text, detail: 'With R + W ≤ N, a read quorum need not overlap a write quorum' }
 }

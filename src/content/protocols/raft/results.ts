@@ -59,7 +59,23 @@ function explainUnsafe(result: ComparedResult, context: Context): string | undef
     check === 'leader-completeness' && leader && `the new leader, ${names(leader.id)}, lacks a committed entry`
   const staleness = read && `${names(read.client)}’s ${formatRequest(read)} is not linearizable`
   const short = { ...result, fact: lack || staleness || result.fact, ...(lack && { nodes: [] }) }
-  return explainUnsafeStep(short, getUnsafeSteps(result, context), context) ?? explainUnsyncedWrite(short, context)
+  return (
+    explainUnsafeStep(short, getUnsafeSteps(result, context), context) ??
+    explainUnsyncedWrite(short, context) ??
+    explainForgottenVote(result, context)
+  )
+}
+
+/** Explains two leaders in one term by a server that voted in that term before and after its disk was wiped. */
+function explainForgottenVote({ check, fact, at }: ComparedResult, { action, from, history, names }: Context) {
+  if (check !== 'one-leader-per-term' || action.do !== 'wipe') return undefined
+
+  const term = history.notes('becameLeader').findLast((note) => note.at <= at)?.values['term']
+  const votes = history
+    .notes('voteGranted', 'electionStarted')
+    .filter(({ node, values }) => node === action.node && values['term'] === term)
+  const votedTwice = votes.some((vote) => vote.at <= from) && votes.some((vote) => vote.at > from && vote.at <= at)
+  return votedTwice ? `${fact}, because ${names(action.node)} lost its vote with its disk and voted again` : undefined
 }
 
 function getUnsafeSteps({ check }: ComparedResult, { config: { rules } }: Context): UnsafeSteps {

@@ -15,6 +15,7 @@ import {
   getNewLosses,
   getNewNotes,
   getNotesOfRequest,
+  getServerIds,
   getTarget,
   isClockFault,
   msToMicros,
@@ -272,7 +273,9 @@ function findRetry(context: Context): Result | undefined {
   const isEarly = getDriftPpm(node, at, context) > 0
   const cause = isEarly ? `${names(node)}’s fast clock shortens the timeout` : describeSlowLink(at, context)
   const timeout = `${call} times out${cause ? `, because ${cause}` : ` after ${values['waitedMs']} ms`}`
-  return { ...about, text: `${timeout}, so ${names(node)} retries that call with ${values['next']}` }
+  const next = String(values['next'])
+  const callee = getServerIds(at, context).includes(next) ? names(next) : next
+  return { ...about, text: `${timeout}, so ${names(node)} retries that call with ${callee}` }
 }
 
 function findAvoidedServer(context: Context): Result | undefined {
