@@ -1,6 +1,6 @@
 import type { WorldSnapshot } from '#kit'
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, crash, crashDuring, inState, note, succeeds } from '#content/sandbox-kit/tasks.ts'
+import { click, crash, crashDuring, inState, note, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Chain replication',
@@ -17,6 +17,24 @@ export const algorithm: Algorithm = {
 /** Returns the running head or tail, or else the master, which redirects the client. */
 const findChainEnd = ({ nodes }: WorldSnapshot, end: 'head' | 'tail'): string =>
   nodes.find(({ state }) => state.up === 'up' && [end, 'alone'].includes(state.leaf.path))?.state.id ?? 'm'
+
+const stall: Limit = {
+  title: 'One server stalls all writes',
+  text: 'Kill the tail, then click Write. How long does the write wait?',
+  setUp: [],
+  steps: [crash(inState('tail')), click('Write'), note('removes')],
+  answer: 'A write needs every server of the chain, not only a majority, so it waits until the master removes {peer}.',
+}
+
+const masterCrash: Limit = {
+  title: 'Master crash',
+  text: 'Kill the master, then a middle server, and click Write. Does it succeed?',
+  steps: [crash('m'), crash(inState('middle')), click('Write'), note('clientAsksAgain')],
+  settleMs: 50,
+  never: ['removes'],
+  answer:
+    'Chain replication assumes that the master never fails: only it can repair the chain, so no write gets past the crashed server.',
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'van Renesse and Schneider, 2004',
@@ -60,12 +78,7 @@ export const sandbox: AlgorithmSandbox = {
       settleMs: 60,
       answer: 'The master repairs the chain, and {node} resends the update to {successor}.',
     },
-    {
-      text: 'Kill the master, then a middle server, and click Write. Does it succeed?',
-      steps: [crash('m'), crash(inState('middle')), click('Write')],
-      settleMs: 300,
-      never: ['removes'],
-      answer: 'Only the master can repair the chain, so no write gets past the crashed server.',
-    },
+    masterCrash,
   ],
+  limits: [stall, masterCrash],
 }

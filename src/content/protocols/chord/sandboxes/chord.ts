@@ -1,7 +1,7 @@
 import type { TraceEvent, TraceEventOf, WorldSnapshot } from '#kit'
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
-import { atTarget, click, note, repeat, succeeds } from '#content/sandbox-kit/tasks.ts'
+import { atTarget, click, crash, cutOff, note, repeat, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
 import { isHealOrRestart } from '#content/sandbox-kit/fault-traffic.ts'
 
 export const algorithm: Algorithm = {
@@ -26,6 +26,25 @@ const turnsToNewcomer = ({ values }: TraceEventOf<'note'>, join?: TraceEvent) =>
 const lookUp = (count: number, world: WorldSnapshot) => [
   { op: 'find', key: `file${count}`, to: pickRunningServer(world, 0, 'c1') },
 ]
+
+const successorsFail: Limit = {
+  title: 'All successors fail',
+  text: 'Set up kills S5 and S6, and starts a lookup. Kill S7, the last of S4’s three successors.',
+  size: 8,
+  setUp: [crash('n5'), crash('n6'), click('Look up')],
+  steps: [crash('n7'), note('isStuck')],
+  answer: 'Chord assumes that one peer in each successor list responds: none of {node}’s does, so the lookup fails.',
+}
+
+const partition: Limit = {
+  title: 'Network partition',
+  text: 'Draw a Partition line to cut off S7 and S8. Which peer does S6 take as its successor?',
+  size: 8,
+  steps: [cutOff('n7', 'n8'), note('passesOver', { node: 'n6', peer: 'n7' })],
+  shows: ({ nodes }) => nodes.every(({ state }) => state.up === 'up'),
+  answer:
+    'Chord cannot tell a partition from a crash: S6 skips its running successor S7, so the peers disagree about who owns its keys.',
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Stoica et al., 2001',
@@ -68,4 +87,5 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'Without fingers, a lookup follows successors: O(n) hops instead of O(log n).',
     },
   ],
+  limits: [successorsFail, partition],
 }

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '#kit'
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, note, repeat } from '#content/sandbox-kit/tasks.ts'
+import { click, note, repeat, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Copysets',
@@ -14,6 +14,15 @@ export const algorithm: Algorithm = {
 
 /** Tells the user's outage from those of the opening. */
 const isImmediate = (event: TraceEvent, action?: TraceEvent) => event.at === action?.at
+
+const copysetFails: Limit = {
+  title: 'A whole copyset fails',
+  text: 'Click Cut power until data is lost.',
+  steps: [click('Cut power'), note('loses', isImmediate)],
+  solution: repeat(20, click('Cut power')),
+  answer:
+    'Copysets make data loss rarer but larger: if all machines of one copyset fail, every chunk of that copyset is lost.',
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Cidon et al., 2013',
@@ -43,11 +52,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [click('Cut power'), note(['survives', 'loses'], isImmediate)],
       answer: 'Data is lost only if the failed machines include a whole copyset.',
     },
-    {
-      text: 'Click Cut power until data is lost.',
-      steps: [click('Cut power'), note('loses', isImmediate)],
-      solution: repeat(20, click('Cut power')),
-    },
+    copysetFails,
     {
       text: 'Set Replica placement to random, and click Cut power. Does the data survive?',
       knobs: { scheme: 'anywhere' },
@@ -55,4 +60,5 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'With random placement, almost any three machines hold all replicas of some chunk.',
     },
   ],
+  limits: [copysetFails],
 }

@@ -1,7 +1,8 @@
+import { sum, type WorldSnapshot } from '#kit'
 import type { Algorithm, AlgorithmSandbox, SandboxRequest } from '#content/sandbox-kit/definition.ts'
 import { byFaultOrRepair } from '#content/sandbox-kit/fault-traffic.ts'
 import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
-import { click, cutOff, heal, note, succeeds, wait } from '#content/sandbox-kit/tasks.ts'
+import { click, cutOff, heal, note, repeat, succeeds, wait, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'CRDTs',
@@ -28,6 +29,46 @@ const createRequest = (
 
 const increment = createRequest('Increment', { op: 'increment', key: 'x', value: 1 })
 const readCounter = createRequest('Read counter', { op: 'count', key: 'x' })
+
+/** Returns true if the last read is below the increments that were acknowledged before it, minus all decrements. */
+function missesIncrement({ operations }: WorldSnapshot): boolean {
+  const read = operations.findLast(({ op, outcome }) => op.op === 'count' && outcome === 'ok')
+  if (!read) return false
+
+  const changes = operations.map(({ op, outcome, returnedAt = Infinity }) => {
+    if (op.op === 'decrement') return -Number(op.value)
+    return op.op === 'increment' && outcome === 'ok' && returnedAt < read.calledAt ? Number(op.value) : 0
+  })
+  return Number(read.value) < sum(changes)
+}
+
+const invariant: Limit = {
+  title: 'No global invariants',
+  text: 'After Set up, each replica refuses to go below 0. Quickly click Decrement 8 times.',
+  knobs: { limit: 'local' },
+  steps: [click('Decrement'), note('merged')],
+  solution: repeat(8, click('Decrement')),
+  measure: { id: 'leastCount', max: -1 },
+  answer:
+    'CRDTs guarantee convergence, but not invariants: each replica checks only its own state, so the merged counter is negative.',
+}
+
+const staleRead: Limit = {
+  title: 'Stale read',
+  text: 'Draw a Partition line to cut off S3 and Ben. Click Increment, then click Read counter.',
+  size: 3,
+  steps: [
+    cutOff('n3', 'c2'),
+    click('Increment'),
+    succeeds('increment'),
+    wait(250),
+    click('Read counter'),
+    succeeds('count'),
+  ],
+  shows: missesIncrement,
+  answer: 'CRDTs are only eventually consistent: a read uses one replica, so it can miss an acknowledged update.',
+  remedy: 'raft',
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Shapiro, Preguiça, Baquero and Zawirski, 2011',
@@ -82,4 +123,5 @@ export const sandbox: AlgorithmSandbox = {
       violates: 'nothing-is-forgotten',
     },
   ],
+  limits: [invariant, staleRead],
 }

@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
-import { anyServer, click, crash, note, repeat, type TaskEvent } from '#content/sandbox-kit/tasks.ts'
+import { anyServer, click, crash, note, repeat, type Limit, type TaskEvent } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Gossip',
@@ -18,6 +18,17 @@ const hearsNewRumor: TaskEvent = (event, action, trace) => {
   if (event.kind !== 'note' || event.note !== 'hears') return false
   const planted = trace.slice(action?.id, event.id).find((other) => other.kind === 'note' && other.note === 'planted')
   return planted?.kind === 'note' && planted.values['name'] === event.values['name']
+}
+
+const residue: Limit = {
+  title: 'A rumor dies out',
+  text: 'Set Stopping rule to counter, with k = 1, and click New rumor. Do all nodes hear it?',
+  knobs: { losesInterest: 'counter', k: 1 },
+  steps: [click('New rumor'), note('countedOut')],
+  settleMs: 200,
+  measure: { id: 'residuePct', min: 1 },
+  answer:
+    'Rumor mongering does not guarantee delivery: a rumor can die out, and so far the average one has missed {measure}% of nodes.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -53,13 +64,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: (nodes) => [...repeat(2, crash(anyServer)), click('New rumor'), ...repeat(nodes - 3, hearsNewRumor)],
       answer: 'The rumor reaches all the others, because every node that has it passes it on.',
     },
-    {
-      text: 'Set Stopping rule to counter, with k = 1, and click New rumor. Do all nodes hear it?',
-      knobs: { losesInterest: 'counter', k: 1 },
-      steps: [click('New rumor'), note('countedOut')],
-      settleMs: 200,
-      measure: { id: 'residuePct', min: 1 },
-      answer: 'A rumor can die out early. So far, the average rumor has missed {measure}% of nodes.',
-    },
+    residue,
   ],
+  limits: [residue],
 }

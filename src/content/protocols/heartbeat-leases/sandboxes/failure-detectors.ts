@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
-import { crash, drop, note } from '#content/sandbox-kit/tasks.ts'
+import { crash, cutOff, drop, note, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Failure detectors',
@@ -8,6 +8,26 @@ export const algorithm: Algorithm = {
   summary: 'A node suspects a peer whose heartbeats stop. The peer may only be slow.',
   scenarios: ['failure-detectors', 'partial-partitions', 'failure-detectors-timeouts'],
   aliases: ['failure detection', 'heartbeats'],
+}
+
+const falseSuspicion: Limit = {
+  title: 'False suspicion',
+  text: 'Draw a Partition line to cut off W2. Can the monitor tell that W2 is still running?',
+  setUp: [],
+  steps: [cutOff('n3'), note('dropped', { peer: 'n3' })],
+  never: ['back'],
+  shows: ({ nodes }) => nodes.some(({ state }) => state.id === 'n3' && state.up === 'up'),
+  answer:
+    'A timeout cannot tell a crash from lost or slow heartbeats, so the detector is not accurate: it declares the running W2 dead.',
+}
+
+const noLeases: Limit = {
+  title: 'Split brain without leases',
+  text: 'Use Set up to switch off leases. Use Partition on the link between W1 and the monitor.',
+  rulesOff: ['leases'],
+  steps: [{ do: 'cut', from: 'n2', to: 'n1' }],
+  violates: 'one-owner-per-task',
+  answer: 'Without leases, a worker that is falsely declared dead keeps working, so its task has two owners.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -67,11 +87,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [crash('n2'), note('dropped'), note('handsOver')],
       answer: 'The task moves to {next} only after the timeout, and after the lease has expired.',
     },
-    {
-      text: 'Use Set up to switch off leases. Use Partition on the link between W1 and the monitor.',
-      rulesOff: ['leases'],
-      steps: [{ do: 'cut', from: 'n2', to: 'n1' }],
-      violates: 'one-owner-per-task',
-    },
+    noLeases,
   ],
+  limits: [falseSuspicion, noLeases],
 }

@@ -1,6 +1,6 @@
 import { msToMicros, type Intervention, type WorldSnapshot } from '#kit'
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, note, wait, type TaskStep } from '#content/sandbox-kit/tasks.ts'
+import { click, crash, note, wait, type Limit, type TaskStep } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Locks and fencing tokens',
@@ -39,6 +39,28 @@ const pauseAna: readonly TaskStep[] = [
   wait(60),
   { do: 'resume', node: 'c1' },
 ]
+
+const uncheckedTokens: Limit = {
+  title: 'Storage that ignores tokens',
+  text: 'Use Set up to switch off fencing. Pause Ana before her write, and resume her after Ben’s.',
+  rulesOff: ['fencing'],
+  setUp: [note('checked', { node: 'c1' }), wait(20)],
+  steps: pauseAna,
+  violates: 'no-lost-update',
+  answer:
+    'A lease cannot stop a paused client: unless the storage checks fencing tokens, a late write overwrites a newer one.',
+}
+
+const serviceCrash: Limit = {
+  title: 'Lock service crash',
+  text: 'Kill the lock service, then click Edit. Does the client get the lock?',
+  steps: [crash('n1'), click('Edit')],
+  settleMs: 800,
+  never: ['granted'],
+  answer:
+    'A lock service on one server is a single point of failure: while it is down, no client can acquire the lock.',
+  remedy: 'raft',
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Burrows, 2006; Kleppmann, 2016',
@@ -93,12 +115,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [...pauseAna, note('refused')],
       answer: 'The storage has seen token {seen}, so it rejects the request with token {token}.',
     },
-    {
-      text: 'Use Set up to switch off fencing. Pause Ana before her write, and resume her after Ben’s.',
-      rulesOff: ['fencing'],
-      setUp: [note('checked', { node: 'c1' }), wait(20)],
-      steps: pauseAna,
-      violates: 'no-lost-update',
-    },
+    uncheckedTokens,
   ],
+  limits: [uncheckedTokens, serviceCrash],
 }

@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, crash, note, repeat, type NodeSelector } from '#content/sandbox-kit/tasks.ts'
+import { click, crash, note, repeat, type Limit, type NodeSelector } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'MapReduce',
@@ -22,6 +22,29 @@ export const algorithm: Algorithm = {
 
 const completeMapTask = [click('Run job'), ...repeat(3, note('completes'))]
 const anyWorker: NodeSelector = (_node, role) => role.kind === 'follower'
+const busyCoordinator: NodeSelector = ({ id, leaf }) => id === 'n1' && leaf.path !== 'idle'
+
+const coordinatorCrash: Limit = {
+  title: 'Coordinator crash',
+  text: 'Kill the coordinator while a job is running. Does the job finish?',
+  setUp: completeMapTask,
+  steps: [crash(busyCoordinator)],
+  settleMs: 100,
+  shows: ({ nodes }) => nodes[0]?.state.up === 'down',
+  answer:
+    'The coordinator is a single point of failure: only it assigns tasks and tracks their state, so the job cannot finish.',
+}
+
+const straggler: Limit = {
+  title: 'Straggler',
+  text: 'Set up starts a job. Use Skew clock to run W3 at 0.2× speed. How long does the job take?',
+  size: 5,
+  setUp: [click('Run job')],
+  steps: [{ do: 'drift', node: 'n4', driftPpm: -800_000 }, note('finishes')],
+  never: ['marksFailed'],
+  measure: { id: 'jobMs', min: 600 },
+  answer: 'Without backup tasks, a job waits for its slowest task, so one straggler stretches it to {measure} ms.',
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Dean and Ghemawat, 2004',
@@ -64,4 +87,5 @@ export const sandbox: AlgorithmSandbox = {
       violates: 'job-finishes',
     },
   ],
+  limits: [coordinatorCrash, straggler],
 }

@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, drop, note, repeat, succeeds } from '#content/sandbox-kit/tasks.ts'
+import { atStart, click, cutOff, drop, note, repeat, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Retries and idempotency',
@@ -7,6 +7,36 @@ export const algorithm: Algorithm = {
   summary: 'A sender retries until it gets a response, so the receiver must handle duplicates.',
   scenarios: ['message-loss-and-sequence-numbers', 'retries-and-idempotency', 'fallacies-of-distributed-computing'],
   aliases: ['RPC', 'remote procedure call', 'idempotence', 'retry'],
+}
+
+const expiredKey: Limit = {
+  title: 'Retry after the key expires',
+  text: 'Set up makes idempotency keys expire after 50 ms. Drop the bank’s response.',
+  knobs: { keepKeyMs: 50 },
+  setUp: atStart,
+  steps: [drop({ type: 'response' }), note('keyExpired'), note('charged')],
+  violates: 'no-duplicate-effects',
+  answer:
+    'Retries deliver at least once, so a key must outlive them: the bank has deleted the key, and charges Ana again.',
+}
+
+const unknownOutcome: Limit = {
+  title: 'Unknown outcome',
+  text: 'Set up pauses after a charge. Draw a Partition line to cut off Ana. What does she learn?',
+  knobs: { clientRetries: 3 },
+  setUp: [click('Pay'), note('charged')],
+  steps: [cutOff('c1'), note('gaveUp')],
+  answer: 'Retries cannot guarantee a response: Ana gives up, and cannot tell a lost request from a lost response.',
+}
+
+const noKeys: Limit = {
+  title: 'No idempotency keys',
+  text: 'Use Set up to switch off idempotency keys. Click Pay until a response is lost.',
+  rulesOff: ['keys'],
+  steps: [click('Pay')],
+  solution: repeat(10, click('Pay'), succeeds('charge')),
+  violates: 'no-duplicate-effects',
+  answer: 'Without idempotency keys, the bank cannot tell a retry from a new payment, so it charges Ana again.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -42,13 +72,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [drop({ type: 'response' }), note('recognised')],
       answer: 'The bank recognizes the idempotency key of the retry and does not charge again.',
     },
-    {
-      text: 'Use Set up to switch off idempotency keys. Click Pay until a response is lost.',
-      rulesOff: ['keys'],
-      steps: [click('Pay')],
-      solution: repeat(10, click('Pay'), succeeds('charge')),
-      answer: 'The bank cannot tell a retry from a new payment, so it charges Ana again.',
-      violates: 'no-duplicate-effects',
-    },
+    noKeys,
   ],
+  limits: [expiredKey, unknownOutcome, noKeys],
 }

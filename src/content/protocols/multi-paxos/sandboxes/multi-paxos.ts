@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, crash, leader, note, succeeds } from '#content/sandbox-kit/tasks.ts'
+import { click, crash, crashMajority, leader, note, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Multi-Paxos',
@@ -18,6 +18,30 @@ const WRITES = [
   { atMs: 30, client: 'c1', op: 'write', key: 'x', value: 1 },
   { atMs: 45, client: 'c2', op: 'write', key: 'y', value: 1 },
 ]
+
+const noMajority: Limit = {
+  title: 'No majority',
+  text: 'Kill a majority of the servers, then click Write. Is the command chosen?',
+  steps: (servers) => [...crashMajority(servers), click('Write')],
+  settleMs: 200,
+  never: ['chosen'],
+  answer:
+    'Without a majority of the acceptors, no new command is chosen: Multi-Paxos gives up availability to stay safe.',
+}
+
+const duel: Limit = {
+  title: 'Dueling leaders',
+  text: 'Use Partition on the link between S1 and S3. Which of them stays the leader?',
+  size: 3,
+  steps: [
+    { do: 'cut', from: 'n1', to: 'n3' },
+    note('becameLeader', { node: 'n3' }),
+    note('stepsDown', { node: 'n1' }),
+    note('becameLeader', { node: 'n1' }),
+  ],
+  answer:
+    'Multi-Paxos guarantees progress only with one stable leader, but S1 and S3 preempt each other with higher ballots.',
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Lamport, 2001',
@@ -68,6 +92,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'The leader repeats phase 1, so a write takes two round trips instead of one.',
     },
   ],
+  limits: [noMajority, duel],
   // n1 is already the leader, and n2 takes over at any moment. A timeout would only add the mirror images for n3.
   exploration: {
     size: 3,

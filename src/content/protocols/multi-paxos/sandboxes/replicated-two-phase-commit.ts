@@ -1,6 +1,6 @@
 import type { WorldSnapshot } from '#kit'
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, crash, crashDuring, note, oneOf, repeat, succeeds } from '#content/sandbox-kit/tasks.ts'
+import { click, crash, crashDuring, note, oneOf, repeat, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Two-phase commit over Paxos',
@@ -33,6 +33,18 @@ function createTransfer(count: number, { config }: WorldSnapshot, value: number)
   const accounts = ['A', 'B', 'C', 'D', 'E', 'F'].slice(0, Math.max(2, Number(config['groups'] ?? 2)))
   const [payer] = accounts.splice(count % accounts.length, 1)
   return [{ op: 'transfer', key: `${payer}>${accounts.join()}`, value }]
+}
+
+const noMajority: Limit = {
+  title: 'A group loses its majority',
+  text: 'Kill S1 and S2 while the votes are in flight. Are the locks released?',
+  setUp: [click('Transfer')],
+  steps: [...repeat(2, crash(oneOf('n1', 'n2'))), note('inquires')],
+  solution: [crashDuring({ type: 'vote', to: 'n1' }, 'n1'), crash('n2')],
+  settleMs: 300,
+  never: ['unlocks'],
+  answer:
+    'The coordinator’s group has no majority, so the prepared groups block and keep their locks, as in plain two-phase commit.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -76,14 +88,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [crashDuring({ type: 'vote', to: 'n1' }, 'n1'), note('becameLeader'), note('unlocks')],
       answer: 'The coordinator’s group elects a new leader, which ends the transaction.',
     },
-    {
-      text: 'Kill S1 and S2 while the votes are in flight. Are the locks released now?',
-      setUp: [click('Transfer')],
-      steps: [...repeat(2, crash(oneOf('n1', 'n2'))), note('inquires')],
-      solution: [crashDuring({ type: 'vote', to: 'n1' }, 'n1'), crash('n2')],
-      settleMs: 300,
-      never: ['unlocks'],
-      answer: 'The coordinator’s group has no majority, so the other groups keep their locks.',
-    },
+    noMajority,
   ],
+  limits: [noMajority],
 }

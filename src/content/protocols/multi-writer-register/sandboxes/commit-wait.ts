@@ -1,7 +1,7 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
 import { createRegisterSetup, createWrite as write, registerTraffic } from './shared/register.ts'
-import { atStart, click, note, skew, succeeds } from '#content/sandbox-kit/tasks.ts'
+import { atStart, click, note, skew, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Commit wait',
@@ -16,6 +16,26 @@ export const algorithm: Algorithm = {
 
 /** All clock errors are below ε = 50 ms. */
 const CLOCK_OFFSETS_MS = [45, -45, 0, 20, -20]
+
+const clockError: Limit = {
+  title: 'Clock error above ε',
+  text: 'With a commit wait of 100 ms, skew S1’s clock 250 ms ahead at the start.',
+  knobs: { waitOutMs: 100 },
+  setUp: atStart,
+  steps: [skew('n1', 250)],
+  violates: 'linearizable',
+  answer:
+    'Commit wait assumes that every clock is within ε of the true time, or else a later write can get a lower timestamp and be lost.',
+}
+
+const noWait: Limit = {
+  title: 'No commit wait',
+  text: 'Set Commit wait to 0 from the start. Press Play. Does Ana read her latest write?',
+  knobs: { waitOutMs: 0 },
+  steps: [],
+  violates: 'linearizable',
+  answer: 'Without the wait, a later write can get a lower timestamp and be lost.',
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Corbett et al., 2012',
@@ -52,19 +72,8 @@ export const sandbox: AlgorithmSandbox = {
       steps: [click('Write'), note('waitsOut'), succeeds('write')],
       answer: '{node} waits {waitMs} ms, so that the other clocks can pass the timestamp.',
     },
-    {
-      text: 'Set Commit wait to 0 from the start. Press Play. Does Ana read her latest write?',
-      knobs: { waitOutMs: 0 },
-      steps: [],
-      violates: 'linearizable',
-      answer: 'Without the wait, a later write can get a lower timestamp and be lost.',
-    },
-    {
-      text: 'Keep the wait at 100 ms, but skew S1’s clock 250 ms ahead at the start.',
-      knobs: { waitOutMs: 100 },
-      setUp: atStart,
-      steps: [skew('n1', 250)],
-      violates: 'linearizable',
-    },
+    noWait,
+    clockError,
   ],
+  limits: [clockError, noWait],
 }

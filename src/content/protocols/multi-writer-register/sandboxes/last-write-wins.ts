@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { createRegisterSetup, createWrite as write, registerRequests, registerTraffic } from './shared/register.ts'
-import { anyServer, click, cutOff, heal, note, skew, succeeds, wait } from '#content/sandbox-kit/tasks.ts'
+import { anyServer, click, cutOff, heal, note, skew, succeeds, wait, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Last write wins',
@@ -18,6 +18,26 @@ export const algorithm: Algorithm = {
   terms: {
     'last write wins': 'a conflict resolution rule that keeps the write with the highest timestamp',
   },
+}
+
+const clockSkew: Limit = {
+  title: 'Clock skew',
+  text: 'Skew a server’s clock 5 s ahead. Click Write until a new write loses to an old one.',
+  steps: [skew(anyServer, 5000), click('Write'), note('saysOkAndDrops')],
+  solution: [skew('n2', 5000), click('Write'), wait(80), click('Write')],
+  violates: 'acked-writes-survive',
+  answer:
+    'Last write wins assumes synchronized clocks: {node} acknowledges {what} and discards it, because {held} has a higher timestamp.',
+  remedy: 'version-vectors',
+}
+
+const concurrentWrites: Limit = {
+  title: 'Concurrent writes',
+  text: 'Click Write concurrently. Which write is discarded?',
+  steps: [click('Write concurrently'), note('drops')],
+  answer:
+    'Last write wins keeps only one of two conflicting writes: {what} has a lower timestamp than {held}, so {node} discards it.',
+  remedy: 'version-vectors',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -38,11 +58,7 @@ export const sandbox: AlgorithmSandbox = {
   traffic: registerTraffic,
   keyEvents: ['stamps', 'stamps', 'drops', 'replaces'],
   tasks: [
-    {
-      text: 'Click Write concurrently. Which write is discarded?',
-      steps: [click('Write concurrently'), note('drops')],
-      answer: '{what} has a lower timestamp than {held}, so {node} discards it.',
-    },
+    concurrentWrites,
     {
       text: 'Partition the servers, click Write concurrently, and heal. Do both writes survive?',
       steps: [
@@ -56,11 +72,7 @@ export const sandbox: AlgorithmSandbox = {
       ],
       answer: 'A replica keeps only the write with the higher timestamp, even if both got an OK.',
     },
-    {
-      text: 'Skew a server’s clock 5 s ahead. Click Write until a new write loses to an old one.',
-      steps: [skew(anyServer, 5000), click('Write'), note('saysOkAndDrops')],
-      solution: [skew('n2', 5000), click('Write'), wait(80), click('Write')],
-      answer: '{node} acknowledges {what} and discards it, because {held} has a higher timestamp.',
-    },
+    clockSkew,
   ],
+  limits: [clockSkew, concurrentWrites],
 }

@@ -1,6 +1,6 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { createRegisterSetup, createWrite as write, registerRequests, registerTraffic } from './shared/register.ts'
-import { click, cutOff, heal, note, succeeds, wait } from '#content/sandbox-kit/tasks.ts'
+import { click, cutOff, heal, note, succeeds, wait, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Version vectors',
@@ -13,6 +13,24 @@ export const algorithm: Algorithm = {
     'version vector':
       'a set of counters, one per replica, that shows whether one version of a value supersedes another or the two are concurrent',
   },
+}
+
+const conflict: Limit = {
+  title: 'Conflicts stay unresolved',
+  text: 'Click Write concurrently. How many values does a replica keep?',
+  steps: [click('Write concurrently'), note('keepsBoth')],
+  answer:
+    'Version vectors only detect conflicts: {what} and {held} are concurrent, so {node} keeps both for a client to merge.',
+  remedy: 'crdts',
+}
+
+const siblingExplosion: Limit = {
+  title: 'Sibling explosion',
+  text: 'Set Causal context of a write to none. Click Read, then click Write. Do siblings merge?',
+  knobs: { after: 'nothing' },
+  steps: [click('Read'), succeeds('read'), click('Write'), note('keepsBoth'), succeeds('write')],
+  never: ['supersedes'],
+  answer: 'A write without a causal context replaces nothing, so it becomes one more sibling.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -36,11 +54,7 @@ export const sandbox: AlgorithmSandbox = {
   traffic: registerTraffic,
   keyEvents: ['return', 'keepsBoth', 'return', 'supersedes'],
   tasks: [
-    {
-      text: 'Click Write concurrently. How many values does a replica keep?',
-      steps: [click('Write concurrently'), note('keepsBoth')],
-      answer: 'The versions of {what} and {held} are concurrent, so {node} keeps both.',
-    },
+    conflict,
     {
       text: 'Partition the servers, click Write concurrently, and heal. Is a write lost?',
       steps: [
@@ -54,12 +68,7 @@ export const sandbox: AlgorithmSandbox = {
       ],
       answer: 'No write is lost. Concurrent writes become siblings, and a client merges them.',
     },
-    {
-      text: 'Set Causal context of a write to none. Click Read, then click Write. Do siblings merge?',
-      knobs: { after: 'nothing' },
-      steps: [click('Read'), succeeds('read'), click('Write'), note('keepsBoth'), succeeds('write')],
-      never: ['supersedes'],
-      answer: 'A write without a context replaces nothing, so it becomes one more sibling.',
-    },
+    siblingExplosion,
   ],
+  limits: [conflict, siblingExplosion],
 }

@@ -1,6 +1,6 @@
 import type { WorldSnapshot } from '#kit'
 import type { Algorithm, AlgorithmSandbox, SandboxRequest } from '#content/sandbox-kit/definition.ts'
-import { click, cutOff, heal, note, wait } from '#content/sandbox-kit/tasks.ts'
+import { click, cutOff, heal, note, wait, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Nakamoto consensus',
@@ -50,6 +50,28 @@ const startAttack = (label: string, strategy: string): SandboxRequest => ({
   createFaults: (_count, world) => [{ do: 'byzantine', node: getAttacker(world), strategy, seed: world.step }],
 })
 
+const majorityAttack: Limit = {
+  title: '51% attack',
+  text: 'Set Hash power to 60, and click Double-spend.',
+  knobs: { shares: '60' },
+  steps: [click('Double-spend')],
+  violates: 'accepted-payments-stay',
+  answer:
+    'Nakamoto consensus assumes that most hash power is honest: the attacker builds a longer chain and reverses an accepted payment.',
+}
+
+const noFinality: Limit = {
+  title: 'No finality in a partition',
+  text: 'After Set up, Chi has accepted a payment during a partition. Heal. Does its block stay?',
+  size: 4,
+  setUp: [wait(400), cutOff('n2', 'n3'), click('Pay'), note('acceptsPayment', { node: 'n3' })],
+  steps: [heal, note('paymentUnconfirmed', { node: 'n3' })],
+  violates: 'accepted-payments-stay',
+  answer:
+    'A block is never final: a longer branch replaces it, so a payment that {node} had accepted is unconfirmed again.',
+  remedy: 'pbft',
+}
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Nakamoto, 2008',
   figure: { figure: 'tree' },
@@ -91,11 +113,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [cutOff('n1', 'n2'), wait(300), heal, note('reorganizes')],
       answer: 'The longer branch wins. {node} abandons {removed}.',
     },
-    {
-      text: 'Set Hash power to 60, and click Double-spend.',
-      knobs: { shares: '60' },
-      steps: [click('Double-spend')],
-      violates: 'accepted-payments-stay',
-    },
+    majorityAttack,
   ],
+  limits: [majorityAttack, noFinality],
 }

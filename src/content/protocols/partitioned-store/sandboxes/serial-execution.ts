@@ -1,6 +1,6 @@
 import type { State } from '../host.ts'
 import type { Algorithm, AlgorithmSandbox, TrafficRound } from '#content/sandbox-kit/definition.ts'
-import { click, crash, note, succeeds } from '#content/sandbox-kit/tasks.ts'
+import { click, crash, cutOff, note, oneOf, repeat, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Serial execution',
@@ -44,6 +44,36 @@ const orderFromFaultyServer: TrafficRound = (count, { nodes }, action) => {
   return [
     { op: 'order', key: TABLES.find((table) => tables.includes(table)) ?? getTable(count), value: `item${count}` },
   ]
+}
+
+const multiShard: Limit = {
+  title: 'Multi-shard transaction',
+  text: 'Click Read all shards, then quickly click Read. Does the read have to wait?',
+  setUp: [],
+  steps: [click('Read all shards'), note('stopsAll'), click('Read'), note('waits', { client: 'c1' })],
+  answer:
+    'Serial execution assumes short calls on one shard: a multi-shard call blocks every shard, and a busy shard queues other calls.',
+}
+
+const shardLost: Limit = {
+  title: 'More than K failures',
+  text: 'Kill S1 and S2, which hold both replicas of one shard. Does S3 continue?',
+  size: 3,
+  steps: [...repeat(2, crash(oneOf('n1', 'n2'))), note(['stopsIncomplete', 'stopsAsSmaller'], { node: 'n3' })],
+  violates: 'acked-writes-survive',
+  answer:
+    'With K = 1, only one server may fail: a shard that is only in memory is lost with its two replicas, and S3 shuts down.',
+}
+
+const splitBrain: Limit = {
+  title: 'Split brain',
+  text: 'Set up switches off partition detection. Draw a Partition line to cut off S1 and Ana.',
+  size: 2,
+  rulesOff: ['partition-detection'],
+  steps: [cutOff('n1', 'c1'), ...repeat(2, note('goesOnAlone'))],
+  violates: 'one-writer-at-once',
+  answer:
+    'Without partition detection, each side that has a replica of every shard continues on its own, so both accept writes.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -106,4 +136,5 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'Both calls find the same row free, so one order overwrites the other.',
     },
   ],
+  limits: [multiShard, shardLost, splitBrain],
 }

@@ -1,6 +1,7 @@
 import type { WorldSnapshot } from '#kit'
+import type { State } from '../protocol.ts'
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { atStart, click, crashDuring, note } from '#content/sandbox-kit/tasks.ts'
+import { atStart, click, crash, crashDuring, hold, note, repeat, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Paxos',
@@ -29,6 +30,49 @@ function pickServer(count: number, { nodes }: WorldSnapshot, preferredState?: st
 function propose(count: number, { nodes }: WorldSnapshot, to: string) {
   const idle = nodes.find(({ state, client }) => client && state.up === 'up' && state.leaf.path === 'idle')
   return [{ op: 'propose', value: VALUES[count % VALUES.length] ?? count, client: idle?.state.id ?? 'c1', to }]
+}
+
+/** The proposer starts phase 2, and S2 rejects a proposal. */
+const isPreempted = (node: string) => [note(['proposes', 'adopts'], { node }), note('refuses', { node: 'n2' })]
+
+const hasS2AcceptedNothing = ({ nodes }: WorldSnapshot): boolean =>
+  nodes.some(({ state }) => state.id === 'n2' && !(state.context as State).disk.accepted)
+
+const duel: Limit = {
+  title: 'Dueling proposers',
+  text: 'Set up gives S1 and S3 a short, fixed retry timeout. Press Play. Is a value chosen?',
+  size: 3,
+  knobs: { retryMs: [30, 30] },
+  // S1 starts half a retry timeout before S3.
+  setUp: [...atStart, hold({ from: 'c1' }, 12)],
+  steps: repeat(3, ...isPreempted('n1'), ...isPreempted('n3')),
+  never: ['chosen'],
+  shows: hasS2AcceptedNothing,
+  answer:
+    'Paxos does not guarantee termination: each proposer’s Prepare preempts the other’s Accept, which is a livelock.',
+}
+
+const noMajority: Limit = {
+  title: 'No majority',
+  text: 'Set up kills S3 at the start. Kill S2 too. Can S1 get a value chosen?',
+  size: 3,
+  setUp: [...atStart, crash('n3')],
+  steps: [crash('n2'), note('triesAgain')],
+  never: ['chosen'],
+  shows: ({ nodes }) => nodes.filter(({ client, state }) => !client && state.up === 'up').length === 1,
+  answer:
+    'Both phases need a majority of the acceptors, so {node} retries without success until another acceptor restarts.',
+}
+
+const forgetfulAcceptor: Limit = {
+  title: 'Acceptor loses its disk',
+  text: 'After Set up, S1 and S2 have accepted X. Wipe S2’s disk from its menu. What is chosen?',
+  size: 3,
+  setUp: [...atStart, { do: 'cut', from: 'n1', to: 'n3' }, note('accepts', { node: 'n2' })],
+  steps: [{ do: 'wipe', node: 'n2' }],
+  violates: 'one-value',
+  answer:
+    'Paxos assumes stable storage: if an acceptor forgets what it promised and accepted, a second value can be chosen.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -87,6 +131,7 @@ export const sandbox: AlgorithmSandbox = {
       violates: 'one-value',
     },
   ],
+  limits: [duel, noMajority, forgetfulAcceptor],
   exploration: {
     size: 3,
     more: [

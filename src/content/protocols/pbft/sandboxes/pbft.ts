@@ -1,5 +1,16 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { anyServer, atStart, click, follower, makeByzantine, note, succeeds } from '#content/sandbox-kit/tasks.ts'
+import {
+  anyServer,
+  atStart,
+  click,
+  crash,
+  follower,
+  makeByzantine,
+  note,
+  repeat,
+  succeeds,
+  type Limit,
+} from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'PBFT',
@@ -30,6 +41,28 @@ function createRequest(index: number) {
   }
 }
 
+const twoTraitors: Limit = {
+  title: 'More than f traitors',
+  text: 'Make both S1 and S2 equivocate from the start. Do S3 and S4 still agree?',
+  size: 4,
+  setUp: atStart,
+  steps: [makeByzantine(anyServer, 'equivocate'), makeByzantine(anyServer, 'equivocate')],
+  solution: [makeByzantine('n1', 'equivocate'), makeByzantine('n2', 'equivocate')],
+  violates: 'agreement',
+  answer:
+    'PBFT assumes at most f traitors among 3f + 1 replicas: four tolerate only one, so two can make the others disagree.',
+}
+
+const noQuorum: Limit = {
+  title: 'No quorum',
+  text: 'Kill two of the four replicas, then click Submit. Does the request commit?',
+  size: 4,
+  steps: [...repeat(2, crash(anyServer)), click('Submit')],
+  settleMs: 200,
+  never: ['committed'],
+  answer: 'A quorum is 2f + 1 = 3 of the 4 replicas, so no new request commits while two are down.',
+}
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Castro and Liskov, 1999',
   figure: { diagram: 'causal', legend: '“v0, #1, A” is view 0, sequence number 1 and request A.' },
@@ -58,14 +91,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [makeByzantine(follower, 'random'), click('Submit'), succeeds('submit')],
       answer: 'The request succeeds, because the correct replicas alone form a quorum.',
     },
-    {
-      text: 'Make both S1 and S2 equivocate from the start. Do S3 and S4 still agree?',
-      size: 4,
-      setUp: atStart,
-      steps: [makeByzantine(anyServer, 'equivocate'), makeByzantine(anyServer, 'equivocate')],
-      solution: [makeByzantine('n1', 'equivocate'), makeByzantine('n2', 'equivocate')],
-      violates: 'agreement',
-      answer: 'Four replicas tolerate only one traitor. Two can make the others disagree.',
-    },
+    twoTraitors,
   ],
+  limits: [twoTraitors, noQuorum],
 }

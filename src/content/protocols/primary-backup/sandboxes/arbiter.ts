@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox, SandboxSetup } from '#content/sandbox-kit/definition.ts'
-import { click, crash, note, succeeds } from '#content/sandbox-kit/tasks.ts'
+import { click, crash, cutOff, heal, note, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Arbiter',
@@ -38,6 +38,29 @@ const setup = (size: number): SandboxSetup => ({
   workload: [{ atMs: 0, op: 'write', key: 'x', value: 0 }],
 })
 
+const backupCrash: Limit = {
+  title: 'Majority writes block',
+  text: 'Kill S2, then click Write. Does the write get a majority?',
+  size: 3,
+  knobs: { ack: 'majority', nonVoting: '', arbiters: 1 },
+  steps: [crash('n2'), click('Write'), note('clientAsksAgain')],
+  answer:
+    'A majority write needs two copies, and the arbiter cannot store one, so one crashed backup blocks these writes.',
+  remedy: 'raft',
+}
+
+const rollback: Limit = {
+  title: 'Lost write with async',
+  text: 'After Set up, only S1 has Ana’s write, and the arbiter has helped to elect S2. Heal.',
+  size: 3,
+  knobs: { ack: 'async' },
+  setUp: [cutOff('n1', 'c1'), click('Write'), note('elected')],
+  steps: [heal, note('rolledBack')],
+  violates: 'acked-writes-survive',
+  answer:
+    'An arbiter’s vote protects no data: it helps to elect a server that lacks an acknowledged write, and {node} rolls it back.',
+}
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Alsberg and Day, 1976; the arbiter as in MongoDB',
   figure: { table: 'open', roles: { replica: 'backup' } },
@@ -56,13 +79,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [click('Write'), succeeds('write')],
       answer: 'The arbiter gets heartbeats, but no log entries.',
     },
-    {
-      text: 'Kill S2, then click Write. Does the write get a majority?',
-      size: 3,
-      knobs: { ack: 'majority', nonVoting: '', arbiters: 1 },
-      steps: [crash('n2'), click('Write'), note('clientAsksAgain')],
-      answer: 'A majority write needs two copies, and the arbiter cannot store one.',
-    },
+    backupCrash,
     {
       text: 'Use Set up to remove S2’s vote. Kill S2, then click Write. How many copies are needed?',
       size: 3,
@@ -71,4 +88,5 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'S1 is the only voter with data, so a majority write now needs only one copy.',
     },
   ],
+  limits: [backupCrash, rollback],
 }

@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, crash, cutOff, heal, leader, note, restart, succeeds } from '#content/sandbox-kit/tasks.ts'
+import { click, crash, cutOff, heal, leader, note, restart, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
 import type { WorldSnapshot } from '#kit'
 
 export const algorithm: Algorithm = {
@@ -28,6 +28,27 @@ const BROKER_POSITIONS: readonly [x: number, y: number][] = [
 function toPrimary({ nodes }: WorldSnapshot) {
   const [primary, rival] = nodes.filter(({ state }) => state.up === 'up' && state.leaf.path === 'primary')
   return primary && !rival ? { to: primary.state.id } : {}
+}
+
+const uncleanElection: Limit = {
+  title: 'Unclean election',
+  text: 'Set up cuts off S2 and S3. Kill S1, and Heal. Restart S1 after the unclean election.',
+  rulesOff: ['no-unclean-election'],
+  setUp: [cutOff('n1', 'c1', 'ctl'), click('Write'), succeeds('write')],
+  steps: [crash('n1'), heal, note('brokerLeads'), restart('n1')],
+  violates: 'acked-writes-survive',
+  answer:
+    'An unclean election trades durability for availability: the new primary was not in sync, so an acknowledged write is lost.',
+}
+
+const lastReplica: Limit = {
+  title: 'Last in-sync replica fails',
+  text: 'Set up shrinks the ISR to S1 with a partition. Kill S1, and Heal. Who takes over?',
+  setUp: [cutOff('n1', 'c1', 'ctl'), click('Write'), succeeds('write')],
+  steps: [crash('n1'), heal, note('isrOffline')],
+  settleMs: 80,
+  never: ['isrBypassed', 'isrElected'],
+  answer: 'Only an in-sync replica may become the primary, so no write succeeds until {last} returns.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -83,13 +104,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [crash(leader), note('isrElected')],
       answer: 'The controller elects {primary}, because it is in the ISR. The servers do not vote.',
     },
-    {
-      text: 'Set up cuts off S2 and S3. Kill S1, and Heal. Restart S1 after the unclean election.',
-      rulesOff: ['no-unclean-election'],
-      setUp: [cutOff('n1', 'c1', 'ctl'), click('Write'), succeeds('write')],
-      steps: [crash('n1'), heal, note('brokerLeads'), restart('n1')],
-      violates: 'acked-writes-survive',
-      answer: 'An acknowledged write is lost. Now try it with min ISR = 2, and without unclean election.',
-    },
+    uncleanElection,
   ],
+  limits: [uncleanElection, lastReplica],
 }

@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox, SandboxSetup } from '#content/sandbox-kit/definition.ts'
-import { click, crash, inState, leader, note, succeeds } from '#content/sandbox-kit/tasks.ts'
+import { click, crash, cutOff, heal, inState, leader, note, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Leader lease',
@@ -48,6 +48,36 @@ function setup(size: number): SandboxSetup {
   }
 }
 
+const slowClock: Limit = {
+  title: 'Clock drift',
+  text: 'Set up slows S1’s clock. Draw a Partition line to cut off S1 and Ana. Who is the primary?',
+  setUp: [{ do: 'drift', node: 'n1', driftPpm: -800_000 }],
+  steps: [cutOff('n1', 'c1'), note('leaseAcquired')],
+  violates: 'one-writer-at-once',
+  answer:
+    'A lease assumes that its holder notices the expiry in time: the old primary is late, so {node} becomes a second primary.',
+}
+
+const storeOutage: Limit = {
+  title: 'Lease store outage',
+  text: 'Leave failsafe mode off, and kill the store. What does the healthy primary do?',
+  knobs: { failsafe: 'off' },
+  steps: [crash(STORE), note('leaseNotRenewed')],
+  answer:
+    'The lease store must be available: {node} demotes itself, because it cannot tell a crashed store from a partition.',
+}
+
+const lostWrite: Limit = {
+  title: 'Lost write at failover',
+  text: 'After Set up, only S1 has Ana’s write, and a backup has acquired the lease. Heal.',
+  setUp: [cutOff('n1', 'c1'), click('Write'), note('leaseAcquired')],
+  steps: [heal, note('rolledBack')],
+  violates: 'acked-writes-survive',
+  answer:
+    'A lease does not make writes durable: replication is asynchronous, so {node} rolls back an acknowledged write.',
+  remedy: 'raft',
+}
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Gray and Cheriton, 1989; failover as in Patroni',
   figure: { table: 'open', roles: { replica: 'backup' } },
@@ -67,12 +97,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [click('Write'), succeeds('write'), crash(leader), note('leaseExpired'), note('leaseAcquired')],
       answer: 'The lease must expire. {node} then acquires it and becomes the primary of term {epoch}.',
     },
-    {
-      text: 'Leave failsafe mode off, and kill the store. What does the healthy primary do?',
-      knobs: { failsafe: 'off' },
-      steps: [crash(STORE), note('leaseNotRenewed')],
-      answer: '{node} demotes itself, because it cannot tell a crashed store from a partition.',
-    },
+    storeOutage,
     {
       text: 'Turn failsafe mode on. Kill the store, and then a backup. Does the primary stay?',
       knobs: { failsafe: 'on' },
@@ -81,4 +106,5 @@ export const sandbox: AlgorithmSandbox = {
       answer: '{node} demotes itself. Failsafe mode needs every backup, and a majority is not enough.',
     },
   ],
+  limits: [slowClock, storeOutage, lostWrite],
 }

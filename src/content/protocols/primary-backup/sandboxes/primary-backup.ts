@@ -1,6 +1,18 @@
 import type { Algorithm, AlgorithmSandbox, SandboxSetup } from '#content/sandbox-kit/definition.ts'
 import { byFaultOrRepair } from '#content/sandbox-kit/fault-traffic.ts'
-import { click, crash, cutOff, heal, leader, note, succeeds, wait } from '#content/sandbox-kit/tasks.ts'
+import {
+  atTarget,
+  click,
+  crash,
+  cutOff,
+  heal,
+  leader,
+  note,
+  restart,
+  succeeds,
+  wait,
+  type Limit,
+} from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Primary-backup',
@@ -83,6 +95,39 @@ const formerSetup = (size: number): SandboxSetup => ({
 const write = (count: number) => [{ op: 'write', key: 'x', value: count }]
 const read = () => [{ op: 'read', key: 'x' }]
 
+const splitBrain: Limit = {
+  title: 'Split brain',
+  text: 'Use async. Draw a Partition line to cut off S1 and Ana. Write. Heal after the election.',
+  knobs: { ack: 'async' },
+  steps: [cutOff('n1', 'c1'), note('elected'), click('Write'), heal],
+  solution: [
+    cutOff('n1', 'c1'),
+    click('Write'),
+    note('elected'),
+    click('Write as Ben'),
+    succeeds('write'),
+    wait(50),
+    heal,
+  ],
+  violates: 'acked-writes-survive',
+  answer:
+    'An acknowledged write is lost, because without majority acknowledgement, an isolated primary still replies OK.',
+  remedy: 'raft',
+}
+
+const replicationLag: Limit = {
+  title: 'Crash before replication',
+  text: 'After Set up, only S1 has Ana’s write. Kill S1, and restart it after the election.',
+  knobs: { ack: 'async' },
+  // The write arrives early in a shipping interval.
+  setUp: [wait(240), click('Write'), succeeds('write')],
+  steps: [crash('n1'), note('elected'), restart('n1'), note('rolledBack', atTarget)],
+  violates: 'acked-writes-survive',
+  answer:
+    'Asynchronous replication does not guarantee durability: the new primary lacks an acknowledged write, so S1 rolls it back.',
+  remedy: 'raft',
+}
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Alsberg and Day, 1976; elections as in MongoDB',
   figure: { table: 'open', roles: { replica: 'backup' } },
@@ -115,21 +160,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [crash(leader), note('elected'), click('Write'), succeeds('write')],
       answer: '{node} becomes the primary of term {epoch}, and writes succeed again.',
     },
-    {
-      text: 'Use async. Draw a Partition line to cut off S1 and Ana. Write. Heal after the election.',
-      knobs: { ack: 'async' },
-      steps: [cutOff('n1', 'c1'), note('elected'), click('Write'), heal],
-      solution: [
-        cutOff('n1', 'c1'),
-        click('Write'),
-        note('elected'),
-        click('Write as Ben'),
-        succeeds('write'),
-        wait(50),
-        heal,
-      ],
-      violates: 'acked-writes-survive',
-      answer: 'An acknowledged write is lost. Now try the same with majority acknowledgement.',
-    },
+    splitBrain,
   ],
+  limits: [splitBrain, replicationLag],
 }

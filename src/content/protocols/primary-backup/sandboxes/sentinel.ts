@@ -1,5 +1,16 @@
 import type { Algorithm, AlgorithmSandbox, SandboxSetup } from '#content/sandbox-kit/definition.ts'
-import { anyServer, click, crash, cutOff, heal, leader, note, restart, wait } from '#content/sandbox-kit/tasks.ts'
+import {
+  anyServer,
+  click,
+  crash,
+  cutOff,
+  heal,
+  leader,
+  note,
+  restart,
+  wait,
+  type Limit,
+} from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Redis Sentinel',
@@ -63,6 +74,33 @@ const setup = (size: number): SandboxSetup => ({
 
 const write = (count: number) => [{ op: 'write', key: 'x', value: count }]
 
+const splitBrain: Limit = {
+  title: 'Split brain',
+  text: 'Draw a Partition line to cut off S1, M1 and Ana. Write. Heal after the failover.',
+  steps: [cutOff('n1', 'm1', 'c1'), note('monitorPromoted'), click('Write'), heal, note('resyncDiscarded')],
+  solution: [
+    cutOff('n1', 'm1', 'c1'),
+    click('Write'),
+    note('monitorPromoted'),
+    wait(50),
+    heal,
+    note('resyncDiscarded'),
+  ],
+  violates: 'acked-writes-survive',
+  answer:
+    'With no minimum of replicas, an isolated primary still replies OK, so {node} discards {writes} when it copies {primary}.',
+  remedy: 'raft',
+}
+
+const emptyRestart: Limit = {
+  title: 'Restart without persistence',
+  text: 'With persistence off, kill the primary. Restart it at once.',
+  knobs: { appendOnly: 'off' },
+  steps: [crash(leader), wait(25), restart(anyServer), note('restartedEmpty'), note('resyncDiscarded')],
+  violates: 'acked-writes-survive',
+  answer: 'Without persistence, a primary restarts with no data, so {node} discards {writes} when it copies {primary}.',
+}
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Redis 7.0, 2022',
   figure: { table: 'open' },
@@ -89,26 +127,8 @@ export const sandbox: AlgorithmSandbox = {
       steps: [crash(leader), note('monitorPromoted')],
       answer: 'The monitors elect {monitor}, and {monitor} promotes {node}. The replicas do not vote.',
     },
-    {
-      text: 'Draw a Partition line to cut off S1, M1 and Ana. Write. Heal after the failover.',
-      steps: [cutOff('n1', 'm1', 'c1'), note('monitorPromoted'), click('Write'), heal, note('resyncDiscarded')],
-      solution: [
-        cutOff('n1', 'm1', 'c1'),
-        click('Write'),
-        note('monitorPromoted'),
-        wait(50),
-        heal,
-        note('resyncDiscarded'),
-      ],
-      violates: 'acked-writes-survive',
-      answer: '{node} copies {primary} and discards {writes}. Now try a minimum of 1 replica.',
-    },
-    {
-      text: 'With persistence off, kill the primary. Restart it at once.',
-      knobs: { appendOnly: 'off' },
-      steps: [crash(leader), wait(25), restart(anyServer), note('restartedEmpty'), note('resyncDiscarded')],
-      violates: 'acked-writes-survive',
-      answer: '{node} copies {primary} and discards {writes}. Now try the same with persistence on.',
-    },
+    splitBrain,
+    emptyRestart,
   ],
+  limits: [splitBrain, emptyRestart],
 }

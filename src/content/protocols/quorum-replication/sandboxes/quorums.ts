@@ -1,7 +1,7 @@
 import type { Intervention, NetworkLinkSpec, WorldSnapshot } from '#kit'
 import type { Config } from '../spec.ts'
 import type { Algorithm, AlgorithmSandbox, TrafficRound } from '#content/sandbox-kit/definition.ts'
-import { anyServer, click, crash, cutOff, succeeds } from '#content/sandbox-kit/tasks.ts'
+import { anyServer, click, crash, cutOff, note, succeeds, wait, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Quorums',
@@ -80,6 +80,40 @@ const repeatAfterOpening: TrafficRound = (count, world, action) => {
   return writes.some(({ calledAt }) => calledAt > openingEndsAt) ? [] : writeFromSlowestClock(count, world, action)
 }
 
+function missesLastWrite({ operations }: WorldSnapshot): boolean {
+  const findLast = (name: string) => operations.findLast(({ op, outcome }) => op.op === name && outcome === 'ok')
+  return findLast('read')?.value !== findLast('write')?.op.value
+}
+
+const smallQuorums: Limit = {
+  title: 'Quorums that do not overlap',
+  text: 'Set R and W to 1. Draw a Partition line to cut off S1 and Ana. Click Write, then Read.',
+  knobs: { readQuorum: 1, writeQuorum: 1 },
+  steps: [cutOff('n1', 'c1'), click('Write'), succeeds('write'), wait(100), click('Read'), succeeds('read')],
+  shows: missesLastWrite,
+  violates: 'linearizable',
+  answer: 'With R + W ≤ N, the quorums need not overlap, so a read can miss an acknowledged write.',
+}
+
+const minority: Limit = {
+  title: 'No quorum in a partition',
+  text: 'Draw a Partition line to cut off S1 and Ana. Click Write. Does it get a quorum?',
+  setUp: [],
+  steps: [cutOff('n1', 'c1'), click('Write'), note('refuses')],
+  answer:
+    'Strict quorums give up availability in a partition (CAP): {node} needs {needed} responses but gets {count}, so the request fails.',
+  remedy: 'crdts',
+}
+
+const lostUpdate: Limit = {
+  title: 'Lost update',
+  text: 'Click Add concurrently. Does the list keep both items?',
+  steps: [click('Add concurrently'), succeeds('add'), succeeds('add')],
+  violates: 'acked-writes-survive',
+  answer: 'Quorums do not make a read-modify-write atomic: each client writes back its own list, so one item is lost.',
+  remedy: 'crdts',
+}
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Gifford, 1979; Attiya, Bar-Noy and Dolev, 1995',
   figure: { figure: 'sets', roles: { replica: '' } },
@@ -125,14 +159,9 @@ export const sandbox: AlgorithmSandbox = {
       steps: [crash(anyServer), click('Write'), succeeds('write'), click('Read'), succeeds('read')],
       answer: 'Both requests succeed, because the remaining replicas still form a quorum.',
     },
-    {
-      text: 'Set R and W to 1. Draw a Partition line to cut off S1 and Ana. Click Write, then Read.',
-      knobs: { readQuorum: 1, writeQuorum: 1 },
-      steps: [cutOff('n1', 'c1'), click('Write'), succeeds('write'), click('Read'), succeeds('read')],
-      violates: 'linearizable',
-      answer: 'The quorums no longer overlap, so a read can miss an acknowledged write.',
-    },
+    smallQuorums,
   ],
+  limits: [smallQuorums, minority, lostUpdate],
   exploration: {
     size: 3,
     // Only Ana writes, so her own counter gives correct versions and saves a phase.

@@ -1,5 +1,15 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { anyServer, click, crash, follower, note, restart, succeeds, wait } from '#content/sandbox-kit/tasks.ts'
+import {
+  anyServer,
+  click,
+  crash,
+  follower,
+  note,
+  restart,
+  succeeds,
+  wait,
+  type Limit,
+} from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Raft snapshots',
@@ -19,6 +29,16 @@ const INITIAL_LOG = ['a', 'b', 'c'].map((key) => ({ term: 1, key, value: 1 }))
 
 const writeValue = (value: number) => ({ op: 'write', key: 'x', value })
 const writeFourValues = (count: number) => [1, 2, 3, 4].map((i) => writeValue(10 * count + i))
+
+const earlyCompaction: Limit = {
+  title: 'Discarding unapplied entries',
+  text: 'Use Set up to switch off the rule that discards only applied entries. Click Write 4.',
+  rulesOff: ['snapshot-only-applied'],
+  steps: [click('Write 4')],
+  solution: [click('Write 4'), click('Write 4')],
+  violates: 'snapshot-equals-replay',
+  answer: 'A snapshot may replace only applied entries, or else their writes are in neither the snapshot nor the log.',
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Ongaro and Ousterhout, 2014',
@@ -75,12 +95,7 @@ export const sandbox: AlgorithmSandbox = {
       ],
       answer: 'The leader has discarded the entries that {node} needs, so it sends its snapshot.',
     },
-    {
-      text: 'Use Set up to switch off the rule that discards only applied entries. Click Write 4.',
-      rulesOff: ['snapshot-only-applied'],
-      steps: [click('Write 4')],
-      solution: [click('Write 4'), click('Write 4')],
-      violates: 'snapshot-equals-replay',
-    },
+    earlyCompaction,
   ],
+  limits: [earlyCompaction],
 }

@@ -1,5 +1,16 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, crash, crashMajority, leader, note, succeeds } from '#content/sandbox-kit/tasks.ts'
+import {
+  atStart,
+  click,
+  crash,
+  crashMajority,
+  cutOff,
+  drop,
+  leader,
+  note,
+  succeeds,
+  type Limit,
+} from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Raft',
@@ -29,6 +40,25 @@ export const algorithm: Algorithm = {
 }
 
 const WRITE = { atMs: 0, op: 'write', key: 'x', value: 1 }
+
+const noMajority: Limit = {
+  title: 'No majority',
+  text: 'Kill a majority of the servers, then click Write. Does it commit?',
+  steps: (servers) => [...crashMajority(servers), click('Write')],
+  settleMs: 200,
+  never: ['committed'],
+  answer: 'Without a majority, nothing commits: Raft gives up availability to stay safe.',
+}
+
+const forgottenVote: Limit = {
+  title: 'Forgotten vote',
+  text: 'Set up isolates S2 once S3 has elected it. Wipe S3’s disk from its menu. Who wins term 1?',
+  size: 3,
+  setUp: [...atStart, drop({ type: 'requestVote', to: 'n1' }), note('becameLeader', { node: 'n2' }), cutOff('n2')],
+  steps: [{ do: 'wipe', node: 'n3' }],
+  violates: 'one-leader-per-term',
+  answer: 'Raft assumes stable storage: a server that forgets its vote can vote twice, so one term gets two leaders.',
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Ongaro and Ousterhout, 2014',
@@ -63,14 +93,9 @@ export const sandbox: AlgorithmSandbox = {
       steps: [crash(leader), note('becameLeader'), click('Write'), succeeds('write')],
       answer: '{node} wins the election for term {term}, and writes succeed again.',
     },
-    {
-      text: 'Kill a majority of the servers, then click Write. Does it commit?',
-      steps: (servers) => [...crashMajority(servers), click('Write')],
-      settleMs: 200,
-      never: ['committed'],
-      answer: 'Without a majority, nothing commits. Raft gives up availability to stay safe.',
-    },
+    noMajority,
   ],
+  limits: [noMajority, forgottenVote],
   exploration: {
     size: 3,
     more: [

@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, drop, note, succeeds, wait } from '#content/sandbox-kit/tasks.ts'
+import { click, drop, note, succeeds, wait, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Record append',
@@ -11,6 +11,15 @@ export const algorithm: Algorithm = {
     'record append':
       'an operation that atomically appends a record to a file, even while other clients are appending to it',
   },
+}
+
+const retry: Limit = {
+  title: 'Duplicates and gaps',
+  text: 'Drop a record that is in flight to a replica. Find the gap and the duplicate.',
+  setUp: [click('Append')],
+  steps: [drop({ type: 'put' }), note('leavesGap')],
+  answer:
+    'Record append is at least once, and replicas may differ: the retry gets a new offset, so {node} has a gap at offset {place}.',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -64,12 +73,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [click('Append concurrently'), note('places'), note('places'), succeeds('append')],
       answer: 'The primary, {node}, picks the offset of each record for all replicas.',
     },
-    {
-      text: 'Drop a record that is in flight to a replica. Find the gap and the duplicate.',
-      setUp: [click('Append')],
-      steps: [drop({ type: 'put' }), note('leavesGap')],
-      answer: 'The client’s retry gets a new offset, so {node} has a gap at offset {place}.',
-    },
+    retry,
     {
       text: 'Use Set up to switch off the check for duplicates. Drop a record, then click Read.',
       rulesOff: ['readers-check'],
@@ -78,4 +82,5 @@ export const sandbox: AlgorithmSandbox = {
       violates: 'counted-once',
     },
   ],
+  limits: [retry],
 }

@@ -1,5 +1,7 @@
+import type { WorldSnapshot } from '#kit'
+import type { State } from '../server.ts'
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { atStart, click, type TaskAction } from '#content/sandbox-kit/tasks.ts'
+import { atStart, click, crash, type Limit, type TaskAction } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Load balancing',
@@ -19,6 +21,32 @@ const UTILIZATION = 0.65
 const BURST_SIZE = 6
 
 const slowServer: TaskAction = { do: 'slow', node: 'n2', delayMs: 150 }
+
+/** Returns true if calls to the slow server pile up at the balancer. */
+function hasBacklog({ nodes }: WorldSnapshot): boolean {
+  const balancer = nodes[0]?.state.context as State
+  return balancer.open.flatMap(({ calls }) => calls).filter(({ callee }) => callee === 'n2').length >= 3
+}
+
+const balancerCrash: Limit = {
+  title: 'Load balancer crash',
+  text: 'Kill the balancer, then click Send request. Does a server get the request?',
+  steps: [crash('n1'), click('Send request')],
+  settleMs: 80,
+  shows: ({ nodes }) => nodes.some(({ state }) => state.id === 'n1' && state.up === 'down'),
+  answer: 'One load balancer is a single point of failure: while it is down, no new request reaches a server.',
+}
+
+const roundRobin: Limit = {
+  title: 'Slow server with round robin',
+  text: 'Set Load balancing policy to round robin, and slow down S1 by 150 ms.',
+  knobs: { balance: 'turns' },
+  setUp: atStart,
+  steps: [slowServer],
+  settleMs: 400,
+  shows: hasBacklog,
+  answer: 'Round robin ignores the load, so a slow server still gets its full share.',
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Mitzenmacher, 2001; Dean and Barroso, 2013',
@@ -78,13 +106,7 @@ export const sandbox: AlgorithmSandbox = {
       settleMs: 400,
       answer: 'A slow server keeps its requests open for longer, so it is picked less often.',
     },
-    {
-      text: 'Set Load balancing policy to round robin, and slow down S1 again.',
-      knobs: { balance: 'turns' },
-      setUp: atStart,
-      steps: [slowServer],
-      settleMs: 400,
-      answer: 'Round robin ignores the load, so a slow server still gets its full share.',
-    },
+    roundRobin,
   ],
+  limits: [balancerCrash, roundRobin],
 }

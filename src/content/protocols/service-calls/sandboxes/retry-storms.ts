@@ -1,5 +1,5 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, cutOff, heal, note, succeeds, wait } from '#content/sandbox-kit/tasks.ts'
+import { click, cutOff, heal, note, succeeds, wait, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Retry storms',
@@ -25,6 +25,16 @@ const SLACK_MS = 140
 /** Gives the chart a second without faults to compare with. */
 const normalOperation = [wait(1000)]
 const partition = cutOff('c1', 'n1')
+
+const metastableFailure: Limit = {
+  title: 'Metastable failure',
+  text: 'Draw a Partition line to cut the servers off. Heal it once calls triple. What follows?',
+  knobs: { remedy: 'none' },
+  setUp: normalOperation,
+  steps: [partition, wait(800), heal, note('lineFull')],
+  answer:
+    'Retries multiply the load, so the overload outlasts the partition that triggered it: {node}’s queue is full.',
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Nygard, 2007; Bronson et al., 2021',
@@ -66,13 +76,7 @@ export const sandbox: AlgorithmSandbox = {
       text: 'Click Send request. Follow it through the balancer.',
       steps: [click('Send request'), succeeds('ask')],
     },
-    {
-      text: 'Draw a Partition line to cut the servers off. Heal it once calls triple. What follows?',
-      knobs: { remedy: 'none' },
-      setUp: normalOperation,
-      steps: [partition, wait(800), heal, note('lineFull')],
-      answer: 'The partition is over, but the overload is not: {node}’s queue is full.',
-    },
+    metastableFailure,
     {
       text: 'Set Remedy to circuit breaker. Repeat the partition, and heal it once the breaker opens.',
       knobs: { remedy: 'breaker' },
@@ -81,4 +85,5 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'The open breaker rejected requests. It closed when a trial request succeeded.',
     },
   ],
+  limits: [metastableFailure],
 }

@@ -2,7 +2,7 @@ import type { WorldSnapshot } from '#kit'
 import type { Algorithm, AlgorithmSandbox, TrafficRound } from '#content/sandbox-kit/definition.ts'
 import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
 import type { ControllerState, State } from '../nodes.ts'
-import { click, note } from '#content/sandbox-kit/tasks.ts'
+import { click, crash, note, type Limit } from '#content/sandbox-kit/tasks.ts'
 import { findFaultTarget } from '#content/sandbox-kit/fault-traffic.ts'
 
 export const algorithm: Algorithm = {
@@ -38,6 +38,24 @@ const writeAtTarget: TrafficRound = (count, world, action) => {
   const last = world.operations.at(-1)
   const key = Object.keys(shard?.disk.rows ?? {})[0] ?? (last?.outcome === 'ok' ? undefined : last?.op.key)
   return [{ op: 'write', key: key ?? getKey(count), value: count, to: pickRunningServer(world, 0, 'c1') }]
+}
+
+const unevenLoad: Limit = {
+  title: 'Uneven load',
+  text: 'When no keys are moving, click Remove shard. Who gets its keys?',
+  steps: [click('Remove shard'), note('leaves'), note('settled')],
+  answer:
+    'Without virtual nodes, the load is not spread evenly: all keys of that shard move to the next shard on the ring.',
+}
+
+const shardCrash: Limit = {
+  title: 'Shard crash',
+  text: 'Kill S4, which owns k1. Click Read. Does another shard respond for it?',
+  size: 6,
+  steps: [crash('n5'), click('Read'), note('clientAsksAgain', { server: 'n5' })],
+  measure: { id: 'keysOutOfReach', min: 1 },
+  answer: 'Consistent hashing places keys but does not replicate them, so the keys of a crashed shard are unavailable.',
+  remedy: 'quorums',
 }
 
 export const sandbox: AlgorithmSandbox = {
@@ -99,11 +117,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'Only the keys in the arcs of the new shard move, here {measure}% of all keys.',
       measure: { id: 'movedShare' },
     },
-    {
-      text: 'When no keys are moving, click Remove shard. Who gets its keys?',
-      steps: [click('Remove shard'), note('leaves'), note('settled')],
-      answer: 'Each key of that shard moves to the next token on the ring. No other key moves.',
-    },
+    unevenLoad,
     {
       text: 'Set Sharding scheme to modulo hashing. When no keys are moving, click Add shard.',
       knobs: { placement: 'modulo' },
@@ -112,4 +126,5 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'With modulo hashing, {measure}% of the keys move.',
     },
   ],
+  limits: [unevenLoad, shardCrash],
 }

@@ -1,7 +1,7 @@
 import type { TraceEvent, TraceEventOf } from '#kit'
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
-import { click, cutOff, note } from '#content/sandbox-kit/tasks.ts'
+import { click, cutOff, note, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'SWIM',
@@ -18,6 +18,23 @@ const PERIOD_MS = 100
 /** Tests that a member probes the other end of the link that the user has cut. */
 const isAcrossCut = ({ node, values }: TraceEventOf<'note'>, cut?: TraceEvent) =>
   cut?.kind === 'script' && [node, String(values['peer'])].every((end) => cut.nodes.includes(end))
+
+const partition: Limit = {
+  title: 'False positive in a partition',
+  text: 'Partition the group. Who is declared dead?',
+  steps: [cutOff('n1', 'n2', 'n3'), note('suspects'), note('gaveUp')],
+  answer: 'SWIM does not guarantee accuracy: it cannot tell a partition from a crash, so {node} declares {peer} dead.',
+}
+
+const slowMember: Limit = {
+  title: 'Slow member',
+  text: 'Set up shortens the suspicion timeout. Use S1’s menu to pause it. Is it declared dead?',
+  knobs: { suspicionMs: 300 },
+  steps: [{ do: 'pause', node: 'n1' }, note('gaveUp', { peer: 'n1' })],
+  shows: ({ nodes }) => nodes.some(({ state }) => state.id === 'n1' && state.up === 'paused'),
+  answer:
+    'SWIM assumes that a live member refutes a suspicion in time: S1 is only paused, but {node} declares it dead.',
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Das, Gupta and Motivala, 2002',
@@ -55,10 +72,7 @@ export const sandbox: AlgorithmSandbox = {
       never: ['suspects'],
       answer: '{node} reaches {peer} through other members, so it does not suspect {peer}.',
     },
-    {
-      text: 'Partition the group. Who is declared dead?',
-      steps: [cutOff('n1', 'n2', 'n3'), note('suspects'), note('gaveUp')],
-      answer: '{node} declares {peer} dead. It cannot tell a partition from a crash.',
-    },
+    partition,
   ],
+  limits: [partition, slowMember],
 }

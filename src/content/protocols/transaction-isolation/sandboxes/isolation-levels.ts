@@ -1,6 +1,6 @@
 import type { Op } from '#kit'
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, note, succeeds } from '#content/sandbox-kit/tasks.ts'
+import { click, note, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Isolation levels',
@@ -38,6 +38,26 @@ const readSkew = (base: number) =>
 const deadlock = (base: number) =>
   interleave([write('x', base + 1), write('y', base + 2)], [write('y', base + 3), write('x', base + 4)])
 
+const allowsWriteSkew: Limit = {
+  title: 'Write skew',
+  text: 'Set Level to snapshot isolation, and click Try write skew.',
+  knobs: { level: 'snapshot' },
+  steps: [click('Try write skew'), succeeds('txn'), succeeds('txn')],
+  answer:
+    'Snapshot isolation allows write skew: it checks only for write conflicts, so transactions that write different rows both commit.',
+  remedy: 'two-phase-locking',
+}
+
+const allowsLostUpdate: Limit = {
+  title: 'Lost update',
+  text: 'Set Level to read committed, and click Try lost update.',
+  knobs: { level: 'read committed' },
+  steps: [click('Try lost update'), succeeds('txn'), succeeds('txn')],
+  answer:
+    'Read committed does not prevent a lost update: both transactions commit, and the later write overwrites the earlier one.',
+  remedy: 'two-phase-locking',
+}
+
 export const sandbox: AlgorithmSandbox = {
   source: 'Berenson et al., 1995; Cahill, Röhm and Fekete, 2008',
   figure: { figure: 'schedule' },
@@ -69,17 +89,8 @@ export const sandbox: AlgorithmSandbox = {
       steps: [click('Try lost update'), note('abortsChanged')],
       answer: 'T{txn} aborts, because {key} changed after it took its snapshot.',
     },
-    {
-      text: 'Set Level to read committed, and click Try lost update.',
-      knobs: { level: 'read committed' },
-      steps: [click('Try lost update'), succeeds('txn'), succeeds('txn')],
-      answer: 'Both transactions commit. Read committed does not prevent a lost update.',
-    },
-    {
-      text: 'Set Level to snapshot isolation, and click Try write skew.',
-      knobs: { level: 'snapshot' },
-      steps: [click('Try write skew'), succeeds('txn'), succeeds('txn')],
-      answer: 'Both commit, because they write different rows. Snapshots do not prevent write skew.',
-    },
+    allowsLostUpdate,
+    allowsWriteSkew,
   ],
+  limits: [allowsWriteSkew, allowsLostUpdate],
 }

@@ -1,6 +1,6 @@
 import type { WorldSnapshot } from '#kit'
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, crashDuring, crashWhileSending, cutOff, note } from '#content/sandbox-kit/tasks.ts'
+import { click, crashDuring, crashWhileSending, cutOff, note, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Three-phase commit',
@@ -35,6 +35,17 @@ function createTransfer(banks: readonly string[], turn: number, value: number) {
 
 const getBanks = ({ nodes }: WorldSnapshot) =>
   nodes.flatMap(({ state, client }) => (client || state.role === 'newcomer' ? [] : state.id)).slice(1)
+
+const partition: Limit = {
+  title: 'Network partition',
+  text: 'Crash S1 while sending, so only S2 gets PRE-COMMIT. Draw a Partition line to cut off S2.',
+  setUp: [click('Transfer'), note('preCommits')],
+  steps: [crashWhileSending('n1', ['n2']), note('entersPreDecision'), cutOff('n2')],
+  violates: 'all-or-nothing',
+  answer:
+    'Three-phase commit assumes that a timeout means a crash, so one side of a partition commits while the other aborts.',
+  remedy: 'replicated-two-phase-commit',
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Skeen, 1981',
@@ -71,11 +82,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [crashDuring({ type: 'vote' }, 'n1'), note('terminatesUncertain')],
       answer: 'The banks do not block. {node} takes over, finds none pre-committed and aborts.',
     },
-    {
-      text: 'Crash S1 while sending, so only S2 gets PRE-COMMIT. Draw a Partition line to cut off S2.',
-      setUp: [click('Transfer'), note('preCommits')],
-      steps: [crashWhileSending('n1', ['n2']), note('entersPreDecision'), cutOff('n2')],
-      violates: 'all-or-nothing',
-    },
+    partition,
   ],
+  limits: [partition],
 }

@@ -1,6 +1,6 @@
 import type { WorldSnapshot } from '#kit'
 import type { Algorithm, AlgorithmSandbox, TrafficRound } from '#content/sandbox-kit/definition.ts'
-import { atStart, click, crash, crashDuring, follower, note } from '#content/sandbox-kit/tasks.ts'
+import { atStart, click, crash, crashDuring, cutOff, follower, note, type Limit } from '#content/sandbox-kit/tasks.ts'
 import { findFaultTarget, isHealOrRestart } from '#content/sandbox-kit/fault-traffic.ts'
 
 export const algorithm: Algorithm = {
@@ -43,6 +43,31 @@ const transferWithTarget: TrafficRound = (count, world, action) => {
 const isBlocked = ({ nodes }: WorldSnapshot): boolean =>
   nodes.some(({ state }) => state.id === 'n1' && state.up === 'down') &&
   nodes.some(({ state }) => state.leaf.path === 'inDoubt' && state.up === 'up')
+
+const coordinatorCrash: Limit = {
+  title: 'Coordinator crash',
+  text: 'Kill the coordinator on its line, and drag the crash. Where do the banks block?',
+  setUp: atStart,
+  steps: [crash('n1'), note('wonders')],
+  solution: [crashDuring({ type: 'vote' }, 'n1')],
+  settleMs: 300,
+  shows: isBlocked,
+  answer:
+    'Two-phase commit is a blocking protocol: a bank that voted yes and has no decision is blocked until the coordinator returns.',
+  remedy: 'three-phase-commit',
+}
+
+const unilateralAbort: Limit = {
+  title: 'Abort after voting yes',
+  text: 'Set up lets a bank in doubt abort on a timeout. Draw a Partition line to cut off S3.',
+  size: 3,
+  rulesOff: ['yes-is-binding'],
+  setUp: [note('commits')],
+  steps: [cutOff('n3'), note('givesUp')],
+  violates: 'all-or-nothing',
+  answer:
+    'A yes vote must be binding: {node} aborts on its own although the decision is to commit, which violates atomicity.',
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Gray, 1978',
@@ -87,16 +112,9 @@ export const sandbox: AlgorithmSandbox = {
       solution: [crashDuring({ type: 'prepare' }, follower)],
       answer: 'The coordinator times out and aborts. That is safe, because it has not committed.',
     },
-    {
-      text: 'Kill the coordinator on its line, and drag the crash. Where do the banks block?',
-      setUp: atStart,
-      steps: [crash('n1'), note('wonders')],
-      solution: [crashDuring({ type: 'vote' }, 'n1')],
-      settleMs: 300,
-      shows: isBlocked,
-      answer: 'A bank that voted yes and has no decision is blocked until the coordinator returns.',
-    },
+    coordinatorCrash,
   ],
+  limits: [coordinatorCrash, unilateralAbort],
   exploration: {
     size: 3,
     timers: ['votes', 'doubt', 'resend'],

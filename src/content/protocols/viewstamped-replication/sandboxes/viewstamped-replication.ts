@@ -10,6 +10,7 @@ import {
   restart,
   succeeds,
   wait,
+  type Limit,
 } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
@@ -28,6 +29,15 @@ export const algorithm: Algorithm = {
 }
 
 const WRITE = { atMs: 0, op: 'write', key: 'x', value: 1 }
+
+const majorityCrash: Limit = {
+  title: 'A majority crashes',
+  text: 'Kill a majority of the replicas, then restart them. Can they recover?',
+  steps: (servers) => [...crashMajority(servers), wait(30), ...repeat(Math.floor(servers / 2) + 1, restart(anyServer))],
+  violates: 'replicas-return-to-normal',
+  answer:
+    'At most f of 2f + 1 replicas may fail at once: the log is only in memory, and recovery needs a majority that kept its state.',
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Liskov and Cowling, 2012',
@@ -69,17 +79,9 @@ export const sandbox: AlgorithmSandbox = {
       steps: [crash(leader), note('startsView')],
       answer: '{node} starts view {view}. The view number determines the primary, without a vote.',
     },
-    {
-      text: 'Kill a majority of the replicas, then restart them. Can they recover?',
-      steps: (servers) => [
-        ...crashMajority(servers),
-        wait(30),
-        ...repeat(Math.floor(servers / 2) + 1, restart(anyServer)),
-      ],
-      violates: 'replicas-return-to-normal',
-      answer: 'The log is only in memory. A replica can recover only from a majority that kept its state.',
-    },
+    majorityCrash,
   ],
+  limits: [majorityCrash],
   exploration: {
     size: 3,
     bounds: { timeouts: 1, crashes: 1 },
