@@ -8,11 +8,11 @@ test('a limit says which changes of the user it will reset, but not those that i
   const player = await openPlayer('quorums')
   const origin = player.run().plan.scenario
   const describe = (knobs = {}) => describeReset(sandbox, { text: '', steps: [], knobs }, origin, getShownSetup(player))
-  expect(describe({ r: 1 })).toBe('')
+  expect(describe({ readQuorum: 1 })).toBe('')
 
-  player.editSetup({ ...origin, knobs: { ...origin.knobs, r: 1, w: 2 } })
+  player.editSetup({ ...origin, knobs: { ...origin.knobs, readQuorum: 1, writeQuorum: 2 } })
   expect(describe()).toBe('Set up and Show me will reset “R” and “W”.')
-  expect(describe({ r: 1, w: 1 })).toBe('Set up and Show me will reset “W”.')
+  expect(describe({ readQuorum: 1, writeQuorum: 1 })).toBe('Set up and Show me will reset “W”.')
 
   player.editSetup({ ...origin, network: { delayMs: [1, 2] } })
   expect(describe()).toBe('Set up and Show me will reset the network.')

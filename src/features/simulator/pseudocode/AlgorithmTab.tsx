@@ -103,12 +103,14 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
     )
   // A phone or a projector has few lines to spare.
   const isFooterFixed = (isWide && !isPresenting) || offLines.length > 0
+  // A sandbox offers Explore below its limits.
+  const offersExplore = covered.length === 0 && (offLines.length > 0 || !player.run().plan.scenario.sandbox)
   const footer = (
     <div className="pseudocode-footer">
       <Button aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
         {isExpanded ? 'Show less' : 'Show all'}
       </Button>
-      {covered.length === 0 && (
+      {offersExplore && (
         <Button {...(offLines.length > 0 && { variant: 'filled' })} onClick={explore}>
           Explore
         </Button>

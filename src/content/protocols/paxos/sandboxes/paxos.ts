@@ -50,6 +50,7 @@ const duel: Limit = {
   shows: hasS2AcceptedNothing,
   answer:
     'Paxos does not guarantee termination: each proposer’s Prepare preempts the other’s Accept, which is a livelock.',
+  remedy: 'multi-paxos',
 }
 
 const noMajority: Limit = {
