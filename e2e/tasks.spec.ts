@@ -36,6 +36,7 @@ test('Set up switches a rule off and says so, and the task shows that its result
   await page.getByRole('button', { name: 'Choose task 3' }).click()
   await task(page, 3).getByRole('button', { name: 'Set up' }).click()
   await expect(page.locator('.toast')).toContainText('accepted value, if there is one” is off.')
+  await expect(page.locator('.rules-label')).toContainText('A safety rule is off: “Propose the highest-numbered')
 
   await page.getByRole('button', { name: 'Restart and propose' }).click()
   await expect(task(page, 3)).toContainText(/Wait for the result|Done:/)

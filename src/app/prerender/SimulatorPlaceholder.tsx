@@ -40,11 +40,13 @@ export function SimulatorPlaceholder({
         <Breadcrumbs subtitle={undefined} {...heading} />
       </header>
       <main className="contents">
-        <div className="page-stage" data-stage-slot={kind === 'other' ? undefined : ''}>
-          {hasSettings && <div className="featured-settings" />}
-          {!hasDiagram && picture}
-          <div className="page-diagram">{hasDiagram && picture}</div>
-          <FigureSwapButton isGraphMain={false} />
+        <div className="page-figure">
+          <div className="page-stage" data-stage-slot={kind === 'other' ? undefined : ''}>
+            {hasSettings && <div className="featured-settings" />}
+            {!hasDiagram && picture}
+            <div className="page-diagram">{hasDiagram && picture}</div>
+            <FigureSwapButton isGraphMain={false} />
+          </div>
         </div>
         <section className="page-caption caption-box">
           <div className="caption-body">

@@ -10,6 +10,8 @@ export interface RunAreas {
   /** Before the figure: a program's editor, or Explore's state graph. */
   readonly beforeFigure?: ReactNode
   readonly figure: ReactNode
+  /** The strip at the bottom of the figure. */
+  readonly label?: ReactNode
   /** The row below the figure, such as the fault tools. */
   readonly controls?: ReactNode
   readonly caption?: ReactNode
@@ -38,8 +40,11 @@ export const RunLayout = ({ className, attributes, isLive, children, ...areas }:
     )}
     <main className="contents">
       {areas.beforeFigure}
-      <div className="page-stage" aria-live={isLive ? 'polite' : undefined}>
-        {areas.figure}
+      <div className="page-figure">
+        <div className="page-stage" aria-live={isLive ? 'polite' : undefined}>
+          {areas.figure}
+        </div>
+        <ErrorBoundary view="RulesLabel">{areas.label}</ErrorBoundary>
       </div>
       {areas.controls}
       {areas.caption && (

@@ -17,6 +17,7 @@ import { RunLayout } from './RunLayout.tsx'
 import { useFigures } from './useFigures.ts'
 import { useRunPage } from './useRunPage.ts'
 import { useIsComparing, useIsExploring, useRunTitle } from './run-state.ts'
+import { RulesLabel } from '#ui/stage/RulesLabel.tsx'
 
 const TextSlidePage = lazyComponent<'TextSlidePage', { slide: TextSlide }>(
   () => import('./TextSlidePage.tsx'),
@@ -65,10 +66,11 @@ function PageView({ page }: { page: RunPage }) {
 
   const figures = useFigures(page)
   const attributes = { ...useLayoutAttributes(figures), ...page.attributes }
+  const isComparing = useIsComparing()
   const isLecturer = useClassroomRoleStore(({ role }) => role === 'lecturer')
   return (
     <FiguresContext value={figures}>
-      <RunLayout {...page} className="page-lab" attributes={attributes}>
+      <RunLayout {...page} className="page-lab" attributes={attributes} label={!isComparing && <RulesLabel />}>
         {isLecturer && <VotingStatus />}
       </RunLayout>
     </FiguresContext>

@@ -42,6 +42,7 @@ import { useWorkspace } from '#ui/state/usePlayer.ts'
 import { useSlideScale } from '#ui/slide/useSlideScale.ts'
 import { showLinkedView } from '#ui/state/link-view.ts'
 import { useIsComparing } from './run-state.ts'
+import { RulesLabel } from '#ui/stage/RulesLabel.tsx'
 
 const CompareView = lazyComponent(() => import('#features/simulator/runs/compare/CompareView.tsx'), 'CompareView')
 const MainDiagram = lazyComponent(() => import('#ui/timeline/views/MainDiagram.tsx'), 'MainDiagram')
@@ -169,6 +170,7 @@ function EmbeddedRun({ title, hasControls }: { title: string; hasControls: boole
         className="page-embedded"
         beforeFigure={<h1 className="sr-only">{title}</h1>}
         figure={figure}
+        label={!isComparing && <RulesLabel />}
         controls={!isComparing && verdicts}
         caption={!isComparing && <CaptionBand />}
         timeline={<TimelineSlot>{playback}</TimelineSlot>}

@@ -11,6 +11,7 @@ import { tickWhilePlaying } from '#ui/state/scheduling/playback-ticks.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import { getDefaultStateTableSize, opensWithStateTable } from '#ui/state/selectors/state-table-size.ts'
+import { getShownRulesLabel } from '#view-model/narration/rules-label.ts'
 
 /** If a link's run takes longer to simulate, the app is loaded meanwhile, for its progress bar and Cancel button. */
 const LONG_TASK_MS = 1000
@@ -82,6 +83,8 @@ function showWorkspace(workspace: Workspace, slot: Element, input: EarlyInput): 
   if (isWelcome) untilReplaced(startOnboarding(player))
   else layOutPage(page, workspace)
 
+  untilReplaced(showRulesLabel(slot, player))
+
   const hasDiagram = hasTwoFigures(origin)
   if (hasDiagram) void showDiagram(workspace, slot, signal)
 
@@ -127,6 +130,14 @@ function layOutPage(page: Element, { player, origin }: Workspace): void {
   if (opensWithStateTable(plan)) page.setAttribute('data-table', getDefaultStateTableSize(plan))
   if (hasTwoFigures(origin)) page.setAttribute('data-figure', 'diagram')
   else page.removeAttribute('data-figure')
+}
+
+function showRulesLabel(slot: Element, player: Player): () => void {
+  const label = Object.assign(document.createElement('p'), { className: 'rules-label' })
+  const update = () => void (label.textContent = getShownRulesLabel(player))
+  update()
+  slot.after(label)
+  return player.subscribe(update)
 }
 
 function showStatus(page: Element, player: Player): void {

@@ -59,3 +59,18 @@ export function hasQuestionAhead(player: Player): boolean {
   const session = player.session()
   return hasOpenQuestion(player.run(), session, session.moment)
 }
+
+/** Returns the safety rules that would reveal the answer to a question: those that the scenario switches off. */
+export const getSpoilerSafetyRules = (player: Player): readonly string[] =>
+  hasQuestionAhead(player) ? (player.run().plan.authored.rulesOff ?? []) : []
+
+/** Returns the safety rules that a figure must not name, because of a question or of a goal that is to turn them on. */
+export function getUnnamedRules(player: Player): readonly string[] {
+  const { runs, shown, narration } = player.getState()
+  const { rulesOff = [], lesson } = player.run().plan.authored
+  // Without narration, a scenario opens on its goal.
+  const isAttempt = runs[shown]?.kind === 'attempt' || narration === 'none'
+  const sought = isAttempt ? rulesOff.filter((id) => lesson?.reached?.settings?.[id] === true) : []
+
+  return [...getSpoilerSafetyRules(player), ...sought]
+}

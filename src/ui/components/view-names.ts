@@ -2,6 +2,7 @@
 export const viewNames = {
   Header: 'The page header',
   Stage: 'The graph',
+  RulesLabel: 'The list of safety rules that are off',
   StateTablePanel: 'The state table',
   ManualDeliveryBar: 'The status of manual delivery',
   ManualDeliveryPanel: 'The list of waiting messages',

@@ -13,7 +13,7 @@ import { CaptionBand } from '#features/course/lesson/caption/CaptionBand.tsx'
 import { LimitsButton } from '#features/algorithms/sandbox/LimitsButton.tsx'
 import { TryThis } from '#features/algorithms/sandbox/TryThis.tsx'
 import { AlgorithmMenu } from '#features/algorithms/sandbox/AlgorithmMenu.tsx'
-import { DisabledRulesBadge, SandboxControls, SandboxSubtitle } from '#features/algorithms/sandbox/SandboxControls.tsx'
+import { SandboxControls, SandboxSubtitle } from '#features/algorithms/sandbox/SandboxControls.tsx'
 import { Figure } from '../parts/Figure.tsx'
 import { algorithmsPage } from '../parts/parent-pages.ts'
 import { ExploreFigure, SidePanel } from '../parts/SidePanel.tsx'
@@ -32,7 +32,6 @@ export const sandboxPage: RunPage = {
       titleMenu={<TitleMenu />}
       subtitle={<SandboxSubtitle />}
       parent={algorithmsPage}
-      status={<DisabledRulesBadge />}
       actions={<SandboxControls />}
     />
   ),

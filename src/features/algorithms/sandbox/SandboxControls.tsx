@@ -1,7 +1,6 @@
 import { useEffect } from 'react'
 import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { countUnjoinedServers } from '#content/sandbox-kit/membership.ts'
-import { countWithNoun } from '#lib/format-text.ts'
 import { isPlayheadAtStepLimit } from '#runtime/player/session.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { Icon } from '#ui/components/Icon.tsx'
@@ -14,24 +13,10 @@ import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { useAlgorithm, useAlgorithmSandbox } from './useAlgorithmSandbox.ts'
 import { useSandboxActions } from './useSandboxActions.ts'
-import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
 
 const ClusterMenu = lazyComponent<'ClusterMenu', MenuProps>(() => import('./SandboxMenus.tsx'), 'ClusterMenu')
 
 export const SandboxSubtitle = () => <span className="max-tablet:hidden">{useAlgorithm()?.summary}</span>
-
-export function DisabledRulesBadge() {
-  const count = usePlayerSelector((player) => {
-    const { config } = player.world()
-    return getApplicableRules(player.run().plan, config).filter(({ id }) => !config.rules[id]).length
-  })
-  if (count === 0) return null
-  return (
-    <span className="shrink-0 rounded-pill border-[1.5px] border-ink px-2.5 py-0.5 text-center text-13 font-semibold max-[560px]:w-12 max-[560px]:rounded-cell max-[560px]:px-0 max-[560px]:leading-none">
-      {countWithNoun(count, 'rule off', 'rules off')}
-    </span>
-  )
-}
 
 /** The title bar's controls for a sandbox: the cluster and Reset, or on a narrow screen the button for the pseudocode. */
 export function SandboxControls() {

@@ -16,11 +16,13 @@ import { LogFigure } from '#features/simulator/state-table/LogFigure.tsx'
 import { buildStateTableModels } from '#features/simulator/state-table/table-model.ts'
 import { StillImage } from '#features/course/essays/components/StillImage.tsx'
 import { resolveRun } from './links.ts'
+import { getRulesLabel } from '#view-model/narration/rules-label.ts'
 
 /** A figure, drawn once for phones and once for wider screens and paper. */
 interface NotesFigure {
   readonly narrow: ReactNode
   readonly wide: ReactNode
+  readonly rulesLabel?: string
   readonly link: { readonly page: string; readonly text: string }
 }
 
@@ -73,6 +75,7 @@ async function drawRun(block: Extract<FigureBlock, { kind: 'figure' }>, id: stri
   return {
     narrow: await draw('narrow'),
     wide: await draw('wide'),
+    rulesLabel: getRulesLabel(run.plan, run.timeline.worldAt(run.timeline.momentAt(at)).config),
     link: { page, text: scenario.sandbox === undefined ? 'Watch this run' : 'Open the sandbox' },
   }
 }

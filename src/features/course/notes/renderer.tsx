@@ -87,12 +87,13 @@ async function renderBlock(block: NotesBlock, id: string): Promise<string> {
 }
 
 async function renderFigure(block: FigureBlock, id: string): Promise<string> {
-  const { narrow, wide, link } = await drawFigure(block, id)
+  const { narrow, wide, rulesLabel, link } = await drawFigure(block, id)
   const caption = await renderMarkdown(block.caption)
   return renderToStaticMarkup(
     <figure className="notes-figure">
       <div data-for="narrow">{narrow}</div>
       <div data-for="wide">{wide}</div>
+      {rulesLabel && <p className="rules-label">{rulesLabel}</p>}
       <figcaption>
         <div dangerouslySetInnerHTML={{ __html: caption }} />
         <a className="notes-action" href={toPageHref(link.page)}>

@@ -33,6 +33,7 @@ import { WorkspaceContext } from '#ui/state/workspace-context.ts'
 import { ExportedTables } from './ExportedTables.tsx'
 import { OffscreenHtml } from './OffscreenHtml.ts'
 import { drawStaticViolationLine } from '#ui/stage/draw/annotations/violation-line.ts'
+import { getRulesLabel } from '#view-model/narration/rules-label.ts'
 
 /** Text is enlarged because exported images are viewed at small sizes or from a distance. */
 const FONT_SCALE = 1.1
@@ -90,7 +91,9 @@ export class OffscreenStage {
     const moment = { at, step }
     const frame = { run, moment, isPaused }
     const area = { x: 0, y: 0, width, height: height - LEGEND_PX }
-    const figure = await (sides.length > 0 ? this.drawComparison(frame, area) : this.drawRun(frame, area))
+    const figure = await (sides.length > 0
+      ? this.drawComparison(frame, area)
+      : this.drawLabeled(frame, area, (rest) => this.drawRun(frame, rest)))
 
     return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" font-family="'Atkinson Hyperlegible Next Variable', 'Atkinson Hyperlegible Next', system-ui, sans-serif">
 <title>${escapeHtml(run.plan.scenario.title)}</title>
@@ -106,6 +109,20 @@ ${renderLegend(subject, moment, { width, y: area.height, palette })}
     for (const { renderer } of this.graphs.values()) renderer.dispose()
     this.html.close()
     this.container.remove()
+  }
+
+  /** Says at the bottom of `area` which safety rules are off, and leaves the rest to `draw`. */
+  private async drawLabeled(
+    { run, moment }: Frame,
+    area: Area,
+    draw: (rest: Area) => Promise<string>,
+  ): Promise<string> {
+    const text = getRulesLabel(run.plan, run.timeline.worldAt(moment).config, this.subject.unnamedRules)
+    if (text === '') return draw(area)
+
+    const { markup, height } = this.html.draw(<p className="rules-label">{text}</p>, area.width, area.height / 3)
+    const rest = { ...area, height: area.height - height }
+    return (await draw(rest)) + place(markup, { ...area, y: area.y + rest.height, height })
   }
 
   private async drawRun(frame: Frame, area: Area): Promise<string> {
@@ -140,9 +157,10 @@ ${renderLegend(subject, moment, { width, y: area.height, palette })}
           <SideOutcome summary={summaries?.[index]} isFirst={index === 0} />
         </div>
       )
+      const side = { ...frame, run, moment }
       parts.push(
         place(html.draw(heading, half, SIDE_TITLE_PX).markup, row(0, SIDE_TITLE_PX)),
-        await this.drawGraph({ ...frame, run, moment }, row(SIDE_TITLE_PX, verdictY)),
+        await this.drawLabeled(side, row(SIDE_TITLE_PX, verdictY), (rest) => this.drawGraph(side, rest)),
         place(html.draw(verdict, half, VERDICT_PX).markup, row(verdictY, height)),
       )
     }
@@ -211,7 +229,7 @@ ${renderLegend(subject, moment, { width, y: area.height, palette })}
   }
 
   private getGraph(area: Area) {
-    const key = `${area.x} ${area.y}`
+    const key = `${area.x} ${area.y} ${area.height}`
     const known = this.graphs.get(key)
     if (known) return known
 

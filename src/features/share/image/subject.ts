@@ -3,7 +3,7 @@ import type { DraggedNodePosition } from '#core/engine/scenario/node-position.ts
 import { getComparedRunTitle } from '#features/simulator/runs/compare/ComparedRunPane.tsx'
 import { getComparedRuns } from '#features/simulator/runs/compare/compared-runs.ts'
 import { getKnownFixCost } from '#features/simulator/runs/compare/fix-cost.ts'
-import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
+import { getUnnamedRules, isOutcomeHidden } from '#runtime/player/spoilers.ts'
 import type { Run } from '#runtime/run.ts'
 import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
 import { getShownView } from '#ui/state/link-view.ts'
@@ -16,6 +16,7 @@ export interface MediaExportSubject {
   readonly run: Run
   /** Omits whatever would give away the answer to an open question. */
   readonly hidesOutcome: boolean
+  readonly unnamedRules: readonly string[]
   readonly movedNodes: readonly DraggedNodePosition[]
   readonly selected: NodeId | undefined
   readonly isGraphMain: boolean
@@ -37,6 +38,7 @@ export function getExportSubject(workspace: Workspace): MediaExportSubject {
     workspace,
     run,
     hidesOutcome: isOutcomeHidden(player),
+    unnamedRules: getUnnamedRules(player),
     movedNodes: player.session().movedNodes,
     selected: node,
     isGraphMain: figure === 'graph',

@@ -4,7 +4,7 @@ import type { Player } from '#runtime/player/player.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '#ui/state/usePlayer.ts'
 import { getKnobName } from '#view-model/scene/text/intervention-labels.ts'
-import { getSpoilerSafetyRules } from '#features/simulator/pseudocode/highlight.ts'
+import { getSpoilerSafetyRules } from '#runtime/player/spoilers.ts'
 import { RandomAnswer } from './RandomAnswer.tsx'
 
 /**

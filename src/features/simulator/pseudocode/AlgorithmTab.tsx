@@ -16,18 +16,11 @@ import { getNodeName } from '#view-model/scene/text/format.ts'
 import type { PseudocodeLineOutcome } from '#core/engine/protocol/pseudocode.ts'
 import { isLineDisabled, type PseudocodeLine } from '#view-model/scene/pseudocode/parser.ts'
 import { getPseudocodeOutline } from '#view-model/scene/pseudocode/outline.ts'
-import {
-  getSpoilerSafetyRules,
-  formatNodeAtTime,
-  getFilterNode,
-  runToLine,
-  seekToExecution,
-  type UnreachedLine,
-} from './highlight.ts'
+import { formatNodeAtTime, getFilterNode, runToLine, seekToExecution, type UnreachedLine } from './highlight.ts'
 import { PseudocodeListing } from './PseudocodeListing.tsx'
 import { PseudocodeRow, type PseudocodeLineActions } from './PseudocodeRow.tsx'
 import { describeBrokenAssumption } from '#core/checkers/applicability/system-model.ts'
-import { getSpoilerHiddenNodes } from '#runtime/player/spoilers.ts'
+import { getSpoilerHiddenNodes, getSpoilerSafetyRules } from '#runtime/player/spoilers.ts'
 import { getNodesWithHiddenState } from '#view-model/scene/hidden-nodes.ts'
 import './pseudocode.css'
 

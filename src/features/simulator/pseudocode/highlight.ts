@@ -153,10 +153,6 @@ function createNodeFilter(player: Player, selected: NodeId | undefined): (firing
   return ({ node }) => !hidden.has(node) && (selected === undefined || node === selected)
 }
 
-/** Returns the safety rules whose lines would reveal the answer to a question: those that the scenario switches off. */
-export const getSpoilerSafetyRules = (player: Player): readonly string[] =>
-  hasQuestionAhead(player) ? (player.run().plan.authored.rulesOff ?? []) : []
-
 /** The result of searching for a line that does not run again. */
 export interface UnreachedLine {
   readonly message: string

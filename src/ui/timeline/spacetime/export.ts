@@ -11,9 +11,12 @@ import type { DrawingBackend } from '#view-model/drawing/backend.ts'
 import { STANDARD_FONTS, SvgWriter } from '#view-model/drawing/svg-writer.ts'
 import { TikzWriter } from '#view-model/drawing/tikz-writer.ts'
 import { paintWithNames } from '#view-model/spacetime/paint/lane-names.ts'
+import { getShownRulesLabel } from '#view-model/narration/rules-label.ts'
+import { measureStandardFont, wrapToFit } from '#view-model/drawing/text-fit.ts'
 
 /** A diagram with at most this many columns is exported whole. Of any other, the export has the visible part. */
 const MAX_WHOLE_COLUMNS = 14
+const LABEL_LINE_EM = 1.5
 
 export function downloadDiagram(
   player: Player,
@@ -30,11 +33,23 @@ export function downloadDiagram(
   const input = { model, coords, palette: lightPalette, fontSize, textWidth, now, dirtyX: left, isStill: true }
   const namesWidth =
     Math.max(...coords.lanes.map((node) => textWidth(getNodeName(model.plan, node), fontSize))) + fontSize
-  const paint = (pen: DrawingBackend) =>
+
+  const label = getShownRulesLabel(player)
+  const fits = (line: string) => measureStandardFont(line, fontSize) <= right - left
+  const lines = label === '' ? [] : wrapToFit(label, fits)
+  const linePx = fontSize * LABEL_LINE_EM
+  const paint = (pen: DrawingBackend) => {
     paintWithNames(pen, { ...input, isDense: false, cone: undefined, writeRisks: new Map() }, namesWidth)
+    for (const [row, line] of lines.entries())
+      pen.text(
+        line,
+        { x: left, y: height + fontSize + row * linePx },
+        { fontSize, color: lightPalette.ink, weight: 700 },
+      )
+  }
 
   const { title } = model.plan.scenario
-  const bounds = { left: left - namesWidth, right, top: 0, bottom: height }
+  const bounds = { left: left - namesWidth, right, top: 0, bottom: height + lines.length * linePx }
   if (format === 'svg') {
     const pen = new SvgWriter({ hasRoundEnds: true, separatesHalos: true })
     paint(pen)

@@ -35,7 +35,8 @@ export function describeViolations([first, ...others]: readonly Verdict[], { pla
 /** Says which safety rules are off and which faults last, because not all of them have a symbol. */
 export function describeConditions(timeline: Timeline, showsTimes: boolean): readonly string[] {
   const { plan } = timeline
-  const rules = plan.protocol.rules.filter(({ id }) => plan.scenario.rulesOff?.includes(id))
+  const turnedOff = plan.script.flatMap((entry) => (entry.do === 'set' && entry.on === false ? [entry.rule] : []))
+  const rules = plan.protocol.rules.filter(({ id }) => !plan.config.rules[id] || turnedOff.includes(id))
 
   const bands = getFaultBands({ timeline }, timeline.frontier)
   const faults = bands.slice(0, MAX_LISTED_FAULTS).map(({ text, from, to }) => {

@@ -13,6 +13,7 @@ export const figureStillSizesPx = {
 /** Static images and a caption of a figure's most important moment, for print and for use without JavaScript. */
 export interface FigureStills extends Readonly<Record<keyof typeof figureStillSizesPx, StaticStageMarkup>> {
   readonly caption: FigureCaption
+  readonly rulesLabel: string
 }
 
 /** Renders a figure's static HTML. The `keyMoment` images stand in for the simulation until it has loaded. */
@@ -35,6 +36,12 @@ export function StaticFigure({ figure, keyMoment }: { figure: EssayFigure; keyMo
         {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- SVG has no such tag, and its default role hides its children */}
         <svg className="stage essay-live" role="group" aria-label="Graph of the cluster" />
         <span className="essay-progress" />
+        {keyMoment?.rulesLabel && (
+          <p className="rules-label" data-for="still">
+            {keyMoment.rulesLabel}
+          </p>
+        )}
+        <p className="rules-label" data-for="live" />
       </div>
       <figcaption>
         <p

@@ -11,6 +11,7 @@ import { startAnimationLoop } from '#ui/state/scheduling/animation-loop.ts'
 import { FigureController, type FigureControllerOptions } from './FigureController.ts'
 import { ShareLinkError } from '#runtime/link/error.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { getRulesLabel } from '#view-model/narration/rules-label.ts'
 
 export interface FigureViewOptions extends Pick<
   FigureControllerOptions,
@@ -32,7 +33,7 @@ export interface InlineFigureControl {
   readonly signal: AbortSignal
 }
 
-type PartElements = Pick<HTMLElementTagNameMap, 'a' | 'button' | 'span'> & Pick<SVGElementTagNameMap, 'svg'>
+type PartElements = Pick<HTMLElementTagNameMap, 'a' | 'button' | 'p' | 'span'> & Pick<SVGElementTagNameMap, 'svg'>
 
 /** The module that generates captions. Loaded lazily, when a figure has no hand-written caption to show. */
 let captionModule: Awaited<ReturnType<typeof importCaptionModule>> | undefined
@@ -106,6 +107,7 @@ export class FigureView {
     undoButton.setAttribute('aria-disabled', String(!canUndo))
     undoButton.tabIndex = canUndo ? 0 : -1
     this.updateProgress()
+    this.updateRulesLabel()
     this.updateCaption()
     this.options.onChange(this)
   }
@@ -128,7 +130,11 @@ export class FigureView {
     const mountOptions = { onIntervene: table ? undefined : onIntervene, onError }
     const mountRun = hasMainDiagram(player.run().plan.scenario) ? mountDiagramLazily : mountEssayStageFigure
     this.stage = strip ? mountGanttChart(svg, player.run(), strip) : mountRun(svg, player, mountOptions)
-    this.cleanups = [this.stage.unmount, startAnimationLoop(player, onError)]
+    this.cleanups = [
+      this.stage.unmount,
+      startAnimationLoop(player, onError),
+      subscribeThrottled(player, () => this.updateRulesLabel()),
+    ]
     if (controller.figure.runs === 'live') this.cleanups.push(subscribeThrottled(player, () => this.updateCaption()))
     else this.cleanups.push(player.onFrame(() => this.updateProgress()))
     this.element.toggleAttribute('data-hydrated', true)
@@ -139,6 +145,13 @@ export class FigureView {
     const progress = this.controller.progress
     this.element.toggleAttribute('data-in-progress', progress !== undefined)
     this.getPart('span', '.essay-progress').style.scale = `${progress ?? 1} 1`
+  }
+
+  private updateRulesLabel(): undefined {
+    const { player } = this
+    const label = this.getPart('p', '[data-for="live"]')
+    const text = player ? getRulesLabel(player.run().plan, player.world().config) : ''
+    if (label.textContent !== text) label.textContent = text
   }
 
   private unmount(): void {

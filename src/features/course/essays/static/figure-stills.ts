@@ -15,6 +15,7 @@ import { createPlayer } from '#runtime/player/player.ts'
 import { Run } from '#runtime/run.ts'
 import { renderStaticGanttChart } from '#ui/timeline/gantt/static-chart.ts'
 import { figureStillSizesPx, type FigureStills } from '../components/StaticFigure.tsx'
+import { getRulesLabel } from '#view-model/narration/rules-label.ts'
 
 /** Renders the static images and caption that stand in for a figure before it loads. Needs a DOM. */
 export async function renderFigureStills(
@@ -46,6 +47,7 @@ export async function renderFigureStills(
       : (hasMainDiagram(scenario) ? renderStaticDiagram : renderStaticStage)(run, at, { ...size, scale: 1 })
   return {
     caption: getFigureCaption({ figure, setting: {}, run, moment }, (explained) => findAnswer(run, explained, rules)),
+    rulesLabel: getRulesLabel(run.plan, player.world().config),
     narrow: await still(figureStillSizesPx.narrow),
     wide: await still(figureStillSizesPx.wide),
   }

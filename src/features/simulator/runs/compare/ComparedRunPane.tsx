@@ -13,6 +13,7 @@ import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import { getAddedInterventions, subtractInterventions } from '#core/engine/scenario/user-edits.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
+import { RulesLabel } from '#ui/stage/RulesLabel.tsx'
 
 /** Shows one of two compared runs. Clicking or focusing it makes it the run that the user's faults apply to. */
 export function ComparedRunPane({ entry, children }: { entry: RunListEntry; children?: ReactNode }) {
@@ -31,7 +32,10 @@ export function ComparedRunPane({ entry, children }: { entry: RunListEntry; chil
         onPointerDownCapture={activate}
         onFocusCapture={activate}
       >
-        <SideTitle entry={entry} />
+        <div className="flex flex-col">
+          <SideTitle entry={entry} />
+          <RulesLabel />
+        </div>
         <div className="compare-stage">
           <ScopedStage />
         </div>

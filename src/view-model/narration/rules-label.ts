@@ -1,0 +1,19 @@
+import type { RunPlan } from '#core/engine/plan.ts'
+import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { getUnnamedRules } from '#runtime/player/spoilers.ts'
+
+/** Returns a figure's label for the safety rules that are off, or '' if all are on. It only counts the `unnamed` rules. */
+export function getRulesLabel(plan: RunPlan, config: RunPlan['config'], unnamed: readonly string[] = []): string {
+  const off = getApplicableRules(plan, config).filter(({ id }) => !config.rules[id])
+  if (off.length === 0) return ''
+
+  const lead = off.length === 1 ? 'A safety rule is off' : `${off.length} safety rules are off`
+  const titles = off.filter(({ id }) => !unnamed.includes(id)).map(({ title }) => `“${title}”`)
+  if (titles.length === 0) return `${lead}.`
+  return `${lead}${titles.length < off.length ? ', including' : ':'} ${titles.join(', ')}.`
+}
+
+/** Returns the label at the playhead. It gives away no question or goal. */
+export const getShownRulesLabel = (player: Player): string =>
+  getRulesLabel(player.run().plan, player.world().config, getUnnamedRules(player))
