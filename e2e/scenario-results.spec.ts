@@ -31,8 +31,9 @@ test('describes the effect of an edit after the question, and keeps both runs', 
   await seek(page, 0.46)
   await killNode(page, 'S2')
   await expectDown(page, 'S2')
-  await expect(narration(page)).toContainText('You killed S2.')
+  await expect(narration(page)).toContainText('You killed S2. The run is paused.')
   await seekToEnd(page)
+  await expect(narration(page)).toContainText('Rejected: Ana’s x = 82 fails, because only the primary accepts requests')
   await expect(narration(page)).toContainText('no acknowledged write is lost')
   await expect(narration(page)).toContainText('What would happen without that?')
   await narration(page).getByRole('button', { name: 'Just show me' }).click()
@@ -47,7 +48,10 @@ test('describes the effect of an edit after the question, and keeps both runs', 
   await seek(page, 0.2)
   await killNode(page, 'S3')
   await seekToEnd(page)
-  await expect(userEditEffects(page)).toHaveText([/You killed S3\..+: /, /You killed S2\..+: /])
+  await expect(userEditEffects(page)).toHaveText([
+    /You killed S3\. Blocked: S1 stepped down, because .+ majority/,
+    /You killed S2\. Blocked: S1 stepped down, because .+ majority/,
+  ])
 })
 
 test('during a goal, every button in the narration stays clickable', async ({ page }) => {
@@ -111,6 +115,8 @@ test('Write concern: the narration reflects a crash of S1 at the question', asyn
   await killNode(page, 'S1')
   await expect(narration(page)).toContainText('You killed S1.')
   await seekToEnd(page)
+  await expect(narration(page)).toContainText('Unavailable write: Ana’s x = 52 got an OK, but S2 is primary without it')
+  await expect(narration(page)).toContainText('By the end, one acknowledged write is lost.')
   await revealOutcome(page)
   await expect(narration(page)).toContainText('Without this change, ten acknowledged writes are lost.')
 })
@@ -123,7 +129,9 @@ test('Asynchronous replication: the narration reflects an early crash of S2', as
   await killNode(page, 'S2')
   await expect(narration(page)).toContainText('You killed S2.')
   await seekToEnd(page)
-  await expect(narration(page)).toContainText('What would happen without that?')
+  await expect(narration(page)).toContainText(
+    /Unavailable write: 235 writes .+ only S1, which has crashed, stores them/,
+  )
   await revealOutcome(page)
   await expect(narration(page)).toContainText('Without this change, five acknowledged writes are lost.')
 })
