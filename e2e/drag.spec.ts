@@ -7,6 +7,7 @@ import { findAxeViolations } from './pages/layout-checks.ts'
 import { narration, undoButton } from './pages/narration.ts'
 import { getShareLink } from './pages/share.ts'
 import { createFinger, drag, getCenter } from './pages/stage.ts'
+import { waitForPaint } from './pages/playback.ts'
 
 const handle = (page: Page, name: RegExp) => diagram(page).getByRole('slider', { name })
 
@@ -71,8 +72,14 @@ test.describe('on a laptop', () => {
     await expect(result(page, 'blocked')).toBeVisible()
     expect((await getCenter(handle(page, /^Partition/))).x).toBeCloseTo(duringVotes.x, -1)
 
+    // The run has become longer, so the diagram zooms out when the mouse moves on.
+    const findStart = async () => (await getCenter(handle(page, /^Partition/))).x
+    await narration(page).hover()
+    await expect.poll(findStart).toBeLessThan(duringVotes.x - 50)
+    await waitForPaint(page)
+
     const end = await getCenter(handle(page, /^End of the partition/))
-    await drag(page, end, { ...end, x: duringVotes.x + 150 })
+    await drag(page, end, { ...end, x: (await findStart()) + 150 })
     await expect(narration(page)).toContainText('You healed the network')
   })
 

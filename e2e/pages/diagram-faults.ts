@@ -20,9 +20,11 @@ export const findEvent = (page: Page, name: RegExp) => getCenter(diagramEvent(pa
 /** Picks a tool in two-phase commit, and returns points on the coordinator's lane. */
 export async function aimAtCoordinator(page: Page, tool: 'Kill' | 'Partition', query = '') {
   await openFinished(page, 'two-phase-commit', query)
-  await toolButton(page, tool).click()
   const prepare = await findEvent(page, /S1 sends .*Prepare/)
   const decision = await findEvent(page, /S1 sends .*Commit/)
+  // The points stay valid, because choosing a tool moves nothing.
+  await toolButton(page, tool).click()
+
   const column = (decision.x - prepare.x) / 2
   const { y } = prepare
   return { duringVotes: { x: decision.x - column / 2, y }, afterDecision: { x: decision.x + column * 0.7, y } }

@@ -18,3 +18,20 @@ export function placeArrowBadges(arrows: readonly (readonly Point[])[], sizePx: 
   }
   return placed
 }
+
+/** A ring avoids only this many earlier rings, which are its neighbors in time. */
+const MAX_NEIGHBORS = 60
+const RING_STOPS = [0.7, 0.8, 0.3, 0.6, 0.2, 0.4]
+
+/** Returns a place on each arrow for a ring. Where there is room, it keeps `gapPx` from the badges and other rings. */
+export function placeArrowRings(arrows: readonly (readonly Point[])[], badges: readonly Point[], gapPx: number) {
+  const placed: Point[] = []
+
+  for (const [tail = { x: 0, y: 0 }, next = tail] of arrows) {
+    const others = [...badges, ...placed.slice(-MAX_NEIGHBORS)]
+    const getRoom = (point: Point) => Math.min(gapPx, ...others.map((other) => distance(point, other)))
+    const stops = RING_STOPS.map((stop) => lerpPoint(tail, next, stop))
+    placed.push(stops.reduce((best, stop) => (getRoom(stop) > getRoom(best) ? stop : best)))
+  }
+  return placed
+}

@@ -15,13 +15,8 @@ import { getStageCaption } from '#view-model/narration/caption.ts'
 import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
 import { formatTime, getNodeName } from '#view-model/scene/text/format.ts'
 import { getPseudocodeLines } from '#view-model/scene/pseudocode/parser.ts'
-import {
-  createHighlightSelector,
-  getSpoilerSafetyRules,
-  getFilterNode,
-  getPseudocodeHighlight,
-  runToLine,
-} from './highlight.ts'
+import { createHighlightSelector, getFilterNode, getPseudocodeHighlight, runToLine } from './highlight.ts'
+import { getSpoilerSafetyRules } from '#runtime/player/spoilers.ts'
 
 // Test files share the store.
 beforeEach(() => useUiStore.setState(useUiStore.getInitialState()))

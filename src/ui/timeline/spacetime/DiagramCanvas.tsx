@@ -23,6 +23,7 @@ interface DiagramCanvasProps {
   readonly coords: SpaceTimeCoordinates
   readonly fontSize: number
   readonly preview: SpaceTimeDiagramModel | undefined
+  readonly mapHeight: number
   /** The furthest time that playback has reached. Passed, like the next two, only to trigger a repaint. */
   readonly frontierAt: Micros
   readonly modelStep: number
@@ -37,7 +38,7 @@ const PAINT_INTERVAL_MS = 45
 
 /** The diagram's canvas. It is painted after a render and during playback, if the picture has changed. */
 export const DiagramCanvas = memo(function DiagramCanvas(props: DiagramCanvasProps) {
-  const { player, model, cone, coords, fontSize, preview } = props
+  const { player, model, cone, coords, fontSize, preview, mapHeight } = props
   const canvas = useRef<HTMLCanvasElement>(null)
   const painter = useRef<SpaceTimePainter>(null)
   const paintedAt = useRef(0)
@@ -48,7 +49,8 @@ export const DiagramCanvas = memo(function DiagramCanvas(props: DiagramCanvasPro
     const { status, at } = player.getState()
     const focus = coords.isFigure && status === 'playing' ? captionCueAt(model.plan, at)?.focus?.nodes : undefined
     return (
-      palette && createPaintInput(player, atRisk, { model, coords, palette, fontSize, cone, preview, focus, violation })
+      palette &&
+      createPaintInput(player, atRisk, { model, coords, palette, fontSize, cone, preview, focus, violation, mapHeight })
     )
   }
   useLayoutEffect(() => {

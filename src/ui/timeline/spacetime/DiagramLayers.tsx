@@ -39,6 +39,9 @@ export interface ChartProps {
   readonly viewRef: Ref<DiagramView>
 }
 
+/** Returns how far the thickest band of a crash map reaches above its lane. See `fault-map.css`. */
+const getMapHeight = ({ coords, fontSize }: DiagramView) => Math.min(fontSize * 2, coords.laneSpacing * 0.48, 32)
+
 /** The diagram on a canvas, overlaid with buttons for keyboard and screen reader users, and for the fault tools. */
 export function DiagramLayers(props: ChartProps & DiagramView & { readonly reveal: (at: Micros) => void }) {
   const { player, version, frontierAt, modelStep, model, cone, coords, fontSize, preview, reveal, viewRef } = props
@@ -46,11 +49,12 @@ export function DiagramLayers(props: ChartProps & DiagramView & { readonly revea
   const onSelect = useStableCallback(props.onSelect)
   // Deferred so that content for screen readers does not slow down scrubbing.
   const deferredVersion = useDeferredValue(version)
+  const mapHeight = props.faultMap?.fault === 'crash' ? getMapHeight(props) : 0
   return (
     <>
       {props.faultMap && <FaultMap {...props.faultMap} {...{ model, preview, coords }} />}
       <DiagramCanvas
-        {...{ player, model, cone, coords, fontSize, preview, frontierAt, modelStep }}
+        {...{ player, model, cone, coords, fontSize, preview, mapHeight, frontierAt, modelStep }}
         version={coords.isFigure ? version : 0}
       />
       {!player.getState().isPreview && (

@@ -1,7 +1,6 @@
 import { useLayoutEffect, useMemo, useRef, useState, type CSSProperties, type PointerEvent } from 'react'
 import type { Micros } from '#core/engine/protocol.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
+import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
 import { getPlacedFault } from '#runtime/player/session.ts'
 import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
 import { findEventAtPoint, getTimeX } from '#view-model/scene/spacetime/coordinates.ts'
@@ -20,7 +19,6 @@ import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
 import { findConflicts } from '#ui/stage/draw/annotations/violation-line.ts'
 import { useIsLargeTextMode, useMinFontPx } from '#ui/state/selectors/layout.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { useDragStore } from '../drag/store.ts'
 import { useElementSize } from '../pane/useAxisZoom.ts'
@@ -28,6 +26,8 @@ import { usePlayheadEffect } from '../usePlayheadEffect.ts'
 import { DiagramLayers, type ChartProps } from './DiagramLayers.tsx'
 import { LaneNames } from './LaneNames.tsx'
 import { getLocalPoint } from '#ui/browser/page-scale.ts'
+import { interventionStartsFault } from '#core/checkers/learner-edits.ts'
+import { useIsPointerResting } from '../drag/useIsPointerResting.ts'
 import '../pane/pane.css'
 
 const CutOverlay = lazyComponent(() => import('./CutOverlay.tsx'), 'CutOverlay')
@@ -44,12 +44,13 @@ interface FigureChartProps extends ChartProps {
 /** Most faults make a run at most this much longer. */
 const ROOM_FOR_FAULTS = 1.6
 
-/** Zooms out once, before the user aims a tool, so that the figure need not move when it shows the result. */
-function useRoomForFaults(opening: DiagramExtent, plan: RunPlan): DiagramExtent {
-  const hasTool = useUiStore(({ tool }) => tool !== null && tool !== 'skew')
-  const [hadTool, setHadTool] = useState(false)
-  const isZoomedOut = hasTool || (hadTool && !isUneditedRun(plan))
-  if (isZoomedOut !== hadTool) setHadTool(isZoomedOut)
+/** Zooms out once, when a fault has made the run longer than its opening. */
+function useRoomForFaults(opening: DiagramExtent, { plan, columns }: ChartProps['model']): DiagramExtent {
+  const hasFault = useMemo(() => getAddedInterventions(plan).some(interventionStartsFault), [plan])
+  const [wasZoomedOut, setZoomedOut] = useState(false)
+  const isZoomedOut = hasFault && (wasZoomedOut || columns.width > opening.columns)
+  if (isZoomedOut !== wasZoomedOut) setZoomedOut(isZoomedOut)
+
   return useMemo(
     () => (isZoomedOut ? { ...opening, columns: opening.columns * ROOM_FOR_FAULTS } : opening),
     [opening, isZoomedOut],
@@ -68,10 +69,10 @@ function useEvidence({ player, model, modelStep }: ChartProps) {
   return useMemo(() => findEvidence(model, ids, at), [model, modelStep, key, at])
 }
 
-/** Nothing may move under the pointer, so a new extent waits for the end of a drag. */
-function useSteadyExtent(wanted: DiagramExtent, isDragging: boolean): DiagramExtent {
+/** Nothing may move under the pointer, so a new extent waits while the figure is held. */
+function useSteadyExtent(wanted: DiagramExtent, isHeld: boolean): DiagramExtent {
   const [extent, setExtent] = useState(wanted)
-  if (!isDragging && (wanted.columns !== extent.columns || wanted.span !== extent.span)) setExtent(wanted)
+  if (!isHeld && (wanted.columns !== extent.columns || wanted.span !== extent.span)) setExtent(wanted)
   return extent
 }
 
@@ -87,10 +88,14 @@ export function FigureChart(props: FigureChartProps) {
   const scale = useIsLargeTextMode() && !minFontPx ? LARGE_TEXT_SCALE : 1
   const [opening] = useState(() => (stage?.diagram ? measureDiagram(getPreviewDiagram(timeline)) : DEFAULT_EXTENT))
   const isDragging = useDragStore(({ drag }) => drag !== undefined)
+  const placed = getPlacedFault(player.session())
   const evidence = useEvidence(props)
+  // The user may want to drag the fault on, so only a violation moves it away from the pointer.
+  const isResting = useIsPointerResting() && placed !== undefined
+  const isHeld = isDragging || (isResting && evidence.length === 0)
   const layOut = (size: DiagramExtent) =>
     layOutDiagram(model, size, { width, height, scale, minFontPx, isCausal, hidesRoutine })
-  const extent = useSteadyExtent(fitEvidence(evidence, useRoomForFaults(opening, plan), layOut), isDragging)
+  const extent = useSteadyExtent(fitEvidence(evidence, useRoomForFaults(opening, model), layOut), isHeld)
   const layout = useMemo(
     () => layOut(extent),
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the model adds lanes as it advances
@@ -103,21 +108,17 @@ export function FigureChart(props: FigureChartProps) {
   // The user may scroll back until the figure moves on.
   const [followedLeft, setFollowedLeft] = useState(0)
   const [scrollLeft, setScrollLeft] = useState(0)
-  const hasTool = useUiStore(({ tool }) => tool !== null)
-  const placed = getPlacedFault(player.session())
-  usePlayheadEffect(() =>
-    setFollowedLeft(width > 0 ? getFollowedLeft(model, layout.coords, player.getState().at, hasTool) : 0),
-  )
+  usePlayheadEffect(() => setFollowedLeft(width > 0 ? getFollowedLeft(model, layout.coords, player.getState().at) : 0))
   const scroll = useStableCallback(() => {
     // Nothing may move under the pointer.
-    if (isDragging) return
+    if (isHeld) return
     const faultX = placed && getTimeX(layout.coords, placed.at)
     const nearFault = faultX === undefined ? undefined : keepInView(faultX, scrollLeft, followedLeft, layout.coords)
     const left = nearFault === undefined ? followedLeft : revealEvidence(evidence, nearFault, followedLeft, layout)
     pane.current?.scrollTo({ left, behavior: 'instant' })
     setScrollLeft(left)
   })
-  useLayoutEffect(scroll, [scroll, followedLeft, placed, isDragging, evidence.at(-1)?.id])
+  useLayoutEffect(scroll, [scroll, followedLeft, placed, isHeld, extent, evidence.at(-1)?.id])
   const coords = useMemo(() => scrollDiagram(layout.coords, scrollLeft), [layout, scrollLeft])
   const reveal = useStableCallback((at: Micros) => {
     const x = getTimeX(coords, at)
@@ -144,7 +145,7 @@ export function FigureChart(props: FigureChartProps) {
         <div
           className="chart-lane spacetime-lane"
           style={{
-            width: Math.max(followedLeft, isDragging || placed ? scrollLeft : 0) + layout.coords.right,
+            width: Math.max(followedLeft, isHeld || placed ? scrollLeft : 0) + layout.coords.right,
             height: coords.height,
           }}
           onPointerUp={(event) => event.target instanceof HTMLCanvasElement && onSelect(hitTest(event))}

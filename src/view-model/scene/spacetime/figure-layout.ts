@@ -110,18 +110,13 @@ export function layOutDiagram(
  * Returns how far a figure scrolls to show its latest events. In real time, it rests while nothing happens, and an
  * exchange that follows a long silence starts at its left edge.
  */
-export function getFollowedLeft(
-  model: SpaceTimeDiagramModel,
-  coords: SpaceTimeCoordinates,
-  now: Micros,
-  hasTool = false,
-): number {
+export function getFollowedLeft(model: SpaceTimeDiagramModel, coords: SpaceTimeCoordinates, now: Micros): number {
   const { scale, right: width } = coords
   if (coords.columns) return Math.max(0, Math.floor(getNowX(coords, now) - width))
   // Routine messages count only where they are the subject, and have their own colors.
-  // Even then, the faults of an opening stay in view until the user picks a tool or changes the run.
+  // Even then, the faults of an opening stay in view until the user changes the run.
   const { plan } = model
-  const keepsOpening = !hasTool && plan.script.length > 0 && isUneditedRun(plan)
+  const keepsOpening = plan.script.length > 0 && isUneditedRun(plan)
   const hidesRoutine = coords.hidesRoutine || !plan.scenario.stage?.colorsByType || keepsOpening
   const isShown = (id: number) => !isHiddenAsRoutine(model.trace[id], model, { ...coords, hidesRoutine })
   const xs = model.getLastMarks(MAX_SCANNED_EVENTS).flatMap(({ event }) => (isShown(event.id) ? event.at * scale : []))

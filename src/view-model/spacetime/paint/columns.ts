@@ -150,7 +150,7 @@ function placeLaneLabels(
   marks: readonly SpaceTimeEventMarker[],
   isRaised: boolean,
 ): void {
-  const { model, coords, cone, palette, textWidth } = input
+  const { model, coords, cone, palette, textWidth, mapHeight = 0 } = input
   const fontSize = shrinkFont(input, 1)
   const events = marks.map(({ event }) => event).filter(({ id }) => !model.bars.repeats.has(id))
   const stop = coords.columns?.stopOf(events.at(-1)?.id ?? -1)
@@ -190,7 +190,8 @@ function placeLaneLabels(
   }
   // If the rows do not fit between the lanes, the last ones matter most.
   const rowHeight = fontSize * 1.45
-  const firstRow = Math.max(0, row + 1 - Math.max(1, Math.floor(coords.laneSpacing / rowHeight)))
+  const height = mapHeight ? Math.min(coords.laneSpacing - mapHeight, coords.height - y) : coords.laneSpacing
+  const firstRow = Math.max(0, row + 1 - Math.max(1, Math.floor(height / rowHeight)))
   // Beside the lane, a single row is above the first lane and below any other. Several rows are on both sides.
   const singleRow = row + (y === coords.firstLaneY ? 0.8 : -0.8)
   const besideRow = row === firstRow ? singleRow : Math.floor((firstRow + row) / 2) + 0.5
@@ -212,7 +213,10 @@ function placeLaneLabels(
   const outerRow = y === coords.firstLaneY ? row : marks[0]?.node === coords.lanes.at(-1) ? firstRow : usualRow
   const movesOut = !isNarrow && row === firstRow + 1 && countCovered(outerRow) < countCovered(usualRow)
   // Labels above the lane go below it if the headings are in their way.
-  const laneRows = isRaised ? [row + 1, firstRow - 1] : [movesOut ? outerRow : usualRow]
+  const raisedRows = [row + 1 + mapHeight / rowHeight, firstRow - 1]
+  // A crash map stands on the lane, so the labels hang from it.
+  const ownRow = mapHeight ? firstRow - 0.3 : movesOut ? outerRow : usualRow
+  const laneRows = isRaised ? raisedRows : [ownRow]
   for (const pill of fitting) {
     const isPlaced = labels.placeBest(laneRows.map((laneRow) => toLabel(pill, laneRow)))
     if (!isPlaced && isNarrow && row === firstRow) labels.placeBest([toLabel(pill, row - 0.8)])

@@ -21,6 +21,8 @@ export interface PaintInput {
   readonly focus?: readonly NodeId[] | undefined
   /** The nodes between which a guarantee is violated. */
   readonly violation?: readonly NodeId[] | undefined
+  /** The height above each lane that labels leave free for a crash map. */
+  readonly mapHeight?: number | undefined
   readonly coords: SpaceTimeCoordinates
   readonly dirtyX: number
   readonly palette: DiagramPalette

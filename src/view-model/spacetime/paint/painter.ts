@@ -17,6 +17,7 @@ export function paintSpaceTimeDiagram(pen: DrawingBackend, input: PaintInput): v
   const { repeatLabelX: left, labelRight: right = input.coords.right, height, columns, isFigure } = input.coords
   const labels = new LabelPlacer({ left, right, top: 0, bottom: height }, getAvoidedArrows(input), input.textWidth)
   reserveViolationSign(input, labels)
+  reserveCrashMap(input, labels)
   if (columns) paintColumns(pen, input, columns, labels)
   else {
     if (isFigure) paintTimeAxis(pen, input, labels)
@@ -59,4 +60,15 @@ function paintTimeAxis(pen: DrawingBackend, input: PaintInput, labels: LabelPlac
   }
   const playhead = lineSegment(now * coords.scale, 0, now * coords.scale, coords.height)
   if (!isStill) pen.lines([playhead], { color: palette['accent-soft'], widthPx: 6 })
+}
+
+function reserveCrashMap({ coords, mapHeight }: PaintInput, labels: LabelPlacer): void {
+  if (!mapHeight) return
+
+  const { left, right, lanes, firstLaneY, laneSpacing } = coords
+  for (const index of lanes.keys()) {
+    const y = firstLaneY + index * laneSpacing
+    // A label may touch the top of a thick band, and the gap between a band and its lane.
+    labels.reserve({ left, right, top: y - mapHeight * 0.6, bottom: y - mapHeight * 0.2 })
+  }
 }

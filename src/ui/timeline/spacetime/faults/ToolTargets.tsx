@@ -2,7 +2,7 @@ import { useState, type MouseEvent, type PointerEvent, type RefObject } from 're
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import { createDrop } from '#view-model/drag/faults.ts'
 import { aimAtLane, aimPartition, seekToSilence, type Aim } from '#view-model/drag/aim.ts'
-import { lerpPoint } from '#view-model/scene/layout/geometry.ts'
+import { distance, lerpPoint } from '#view-model/scene/layout/geometry.ts'
 import { distanceToPolyline, getLaneY } from '#view-model/scene/spacetime/coordinates.ts'
 import { getNodeName } from '#view-model/scene/text/format.ts'
 import { Icon } from '#ui/components/Icon.tsx'
@@ -18,7 +18,7 @@ import { useDragStore } from '../../drag/store.ts'
 import { findNearest, getArrowsInView, type Drawn, type DrawnArrow } from './drawn.ts'
 import { describeArrow } from './handles.ts'
 import { getLocalPoint } from '#ui/browser/page-scale.ts'
-import { placeArrowBadges } from '#view-model/drag/arrow-badges.ts'
+import { placeArrowBadges, placeArrowRings } from '#view-model/drag/arrow-badges.ts'
 import { getToolWorld } from '#runtime/player/edit-rules.ts'
 
 interface ToolTargetsProps {
@@ -51,6 +51,7 @@ const ARROW_RADIUS_PX = 22
 /** One for each of the keys 1 to 9. */
 const MAX_NUMBERED = 9
 const BADGE_SIZE_PX = 28
+const RING_RADIUS_PX = 6
 
 /** Returns the arrows that get a number: the last ones sent before the playhead, or else the first ones. */
 function pickNumbered(arrows: readonly DrawnArrow[], { coords }: Drawn, now: Micros): readonly DrawnArrow[] {
@@ -68,13 +69,22 @@ function ArrowTargets({ drawn, isMain }: ToolTargetsProps) {
     numbered.map(({ points }) => points),
     BADGE_SIZE_PX,
   )
+  const unnumbered = isMain ? arrows.filter((shape) => !numbered.includes(shape)) : []
+  const rings = placeArrowRings(
+    unnumbered.map(({ points }) => points),
+    badges,
+    BADGE_SIZE_PX,
+  )
+  const marked = [...numbered, ...unnumbered]
+  const marks = [...badges, ...rings]
 
   function isInFlight(messageId: DrawnArrow['arrow']['messageId']): boolean {
     return findDroppableMessage(messageId, player.world()) !== undefined
   }
   const findArrow = (event: MouseEvent) => {
     const point = getLocalPoint(event, event.currentTarget)
-    return findNearest(arrows, ARROW_RADIUS_PX, ({ points }) => distanceToPolyline(points, point))
+    const ringed = marked[marks.findLastIndex((mark) => distance(mark, point) <= RING_RADIUS_PX + 2)]
+    return ringed ?? findNearest(arrows, ARROW_RADIUS_PX, ({ points }) => distanceToPolyline(points, point))
   }
   const drop = ({ arrow }: DrawnArrow) => {
     const { messageId } = arrow
@@ -106,6 +116,9 @@ function ArrowTargets({ drawn, isMain }: ToolTargetsProps) {
             points={points.map(({ x, y }) => `${x},${y}`).join(' ')}
           />
         ))}
+        {marked.map(({ arrow }, i) => (
+          <circle key={arrow.id} cx={marks[i]?.x} cy={marks[i]?.y} r={RING_RADIUS_PX} />
+        ))}
       </svg>
       {arrows.slice(-MAX_ARROW_BUTTONS).map((shape) => {
         const { arrow, points } = shape
@@ -114,7 +127,7 @@ function ArrowTargets({ drawn, isMain }: ToolTargetsProps) {
         if (!start || !tip) return null
         const index = numbered.indexOf(shape)
         const key = index >= 0 ? String(index + 1) : undefined
-        const { x, y } = badges[index] ?? (arrow.end ? lerpPoint(start, tip, 0.6) : tip)
+        const { x, y } = marks[marked.indexOf(shape)] ?? (arrow.end ? lerpPoint(start, tip, 0.6) : tip)
         const label = `Drop ${describeArrow(arrow, drawn.model)}`
         return (
           <button

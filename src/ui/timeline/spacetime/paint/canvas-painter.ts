@@ -14,7 +14,10 @@ const DENSE_MESSAGES_PER_PX = 1.2
 export function createPaintInput(
   player: Player,
   atRisk: AtRiskWritesCache,
-  base: Pick<PaintInput, 'model' | 'coords' | 'palette' | 'fontSize' | 'cone' | 'preview' | 'focus' | 'violation'>,
+  base: Pick<
+    PaintInput,
+    'model' | 'coords' | 'palette' | 'fontSize' | 'cone' | 'preview' | 'focus' | 'violation' | 'mapHeight'
+  >,
 ): PaintInput {
   const { left, right } = base.coords
   const inView = getVisibleArrows(base, ...getTimeRange(base.coords, left, right))

@@ -17,7 +17,7 @@ export interface PictureState {
 
 export function getPictureState(input: PaintInput): PictureState {
   const { model, coords, palette, fontSize, preview, focus, violation, cone, isDense, writeRisks } = input
-  const view = [...Object.values(coords), palette, fontSize, isDense]
+  const view = [...Object.values(coords), palette, fontSize, isDense, input.mapHeight]
   const run = [model, model.roleChanges, model.partitions, preview, writeRisks]
   const highlights = [focus?.join(), violation?.join(), cone, ...coords.lanes.map((node) => cone?.boundsOf(node).from)]
   return { settings: [...view, ...run, ...highlights], motion: describeMotion(input), eventCount: model.order.size }
