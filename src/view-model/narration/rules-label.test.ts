@@ -7,7 +7,7 @@ import { getRulesLabel, getShownRulesLabel } from './rules-label.ts'
 
 const scenario = await loadScenario('paxos-two-proposers')
 const protocol = await loadProtocolFor(scenario)
-const open = (changes = {}) => createPlayer({ run: Run.create({ ...scenario, ...changes }, protocol) })
+const open = (changes = {}) => createPlayer({ run: Run.create({ ...scenario, ...changes }, protocol), at: 0 })
 
 const TITLE = '“Propose the highest-numbered accepted value, if there is one”'
 const NAMED = `A safety rule is off: ${TITLE}.`
