@@ -1,5 +1,6 @@
 import type { NetworkSpec, Scenario } from '#core/engine/scenario/schema.ts'
 import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
+import { isOutageSandbox, OUTAGE_INFIX } from '#core/engine/scenario/outage-sandbox.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import { omit, pick } from '#lib/omit.ts'
 import type { Algorithm, AlgorithmSandbox, SandboxSetup, SandboxTopology } from './sandbox-kit/definition.ts'
@@ -11,7 +12,7 @@ import { except } from '#lib/lists.ts'
 /**
  * Builds the scenarios of the algorithms' sandboxes. A sandbox's scenario id names its cluster: `raft-5` has five
  * servers, `gossip-64-grid` also names a topology, and `raft-from-raft-commit-rule` has that scenario's cluster. In a
- * link, the last one has the scenario's id instead of its name.
+ * link, the last one has the scenario's id instead of its name. `raft-outage-F19` is the sandbox of an outage.
  */
 
 interface SandboxFile {
@@ -35,10 +36,29 @@ export function getSandboxProtocolId(id: string): string | undefined {
   return id.includes('-') ? getSandboxProtocolId(id.slice(0, id.lastIndexOf('-'))) : undefined
 }
 
-/** Throws a `ScenarioError` if the algorithm has no sandbox. */
-export async function loadAlgorithmSandbox(slug: string): Promise<AlgorithmSandbox> {
-  const { sandbox } = await loadFile(slug)
+export const getOutageSandboxId = (slug: string, scenarioId: string): string => slug + OUTAGE_INFIX + scenarioId
+
+/** Returns the name of a sandbox's definition and of its default cluster: the slug, or the id of an outage's sandbox. */
+export const getSandboxKey = (scenario: Scenario): string =>
+  isOutageSandbox(scenario) ? scenario.id : (scenario.sandbox ?? '')
+
+/** Throws a `ScenarioError` if the algorithm has no sandbox. An unknown outage gets the algorithm's own. */
+export async function loadAlgorithmSandbox(key: string): Promise<AlgorithmSandbox> {
+  const [slug = ''] = key.split(OUTAGE_INFIX)
+  const { sandbox } = (await loadOutage(key)) ?? (await loadFile(slug))
   return withMainRequestFirst(sandbox)
+}
+
+async function loadOutage(id: string) {
+  const [slug = '', scenarioId] = id.split(OUTAGE_INFIX)
+  if (scenarioId === undefined || !sandboxSlugs.includes(slug)) return undefined
+
+  const [{ loadOutageDefinition, createOutageVariant }, { sandbox }] = await Promise.all([
+    import('./outage-registry.ts'),
+    loadFile(slug),
+  ])
+  const outage = await loadOutageDefinition(getSandboxProtocolId(slug), scenarioId)
+  return outage?.slug === slug ? { ...outage, sandbox: createOutageVariant(outage, sandbox) } : undefined
 }
 
 function loadFile(slug: string): Promise<SandboxFile> {
@@ -81,6 +101,15 @@ export async function loadSandboxScenario(
   id: string,
   loadScenario: (id: string) => Promise<Scenario>,
 ): Promise<Scenario | undefined> {
+  const outage = await loadOutage(id)
+  if (!outage) return loadCluster(id, loadScenario)
+
+  const { slug, sandbox, title, subtitle } = outage
+  const setup = withFigure(sandbox.setup(sandbox.defaultSize), sandbox)
+  return { ...(await createSandboxScenario(id, slug, setup)), title, subtitle, question: subtitle }
+}
+
+async function loadCluster(id: string, loadScenario: (id: string) => Promise<Scenario>) {
   const [, slug = '', sizeText, suffix, from] = /^([a-z-]+?)(?:-(\d+)(?:-([a-z]+))?|-from-([\w-]+))?$/.exec(id) ?? []
   if (!sandboxSlugs.includes(slug)) return undefined
   if (from !== undefined) return convertToSandbox(await loadScenario(`scenarios/${from}`), slug)
@@ -95,12 +124,15 @@ export async function loadSandboxScenario(
   const base = isFormer ? sandbox.formerSetup?.(size) : sandbox.setup(size)
   if (!base) return undefined
 
-  const { figure, keyEvents } = sandbox
-  const stage = { ...base.stage, ...figure, ...(keyEvents && { keyEvents: [...keyEvents] }) }
-  const setup = figure || keyEvents ? { ...base, stage } : base
+  const setup = withFigure(base, sandbox)
   const links = topology && createTopologyLinks(topology, setup)
   const cluster = links ? { ...setup, network: { ...setup.network, topology: links } } : setup
   return createSandboxScenario(isFormer ? id : getSandboxScenarioId(slug, size, topology), slug, cluster)
+}
+
+function withFigure(setup: SandboxSetup, { figure, keyEvents }: AlgorithmSandbox): SandboxSetup {
+  const stage = { ...setup.stage, ...figure, ...(keyEvents && { keyEvents: [...keyEvents] }) }
+  return figure || keyEvents ? { ...setup, stage } : setup
 }
 
 /** The seconds of playback that the timeline of a new sandbox shows. */

@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url'
 import { getProtocolFolder, protocolIds } from '#content/protocol-registry.ts'
-import { getSandboxProtocolId, sandboxSlugs } from '#content/sandbox-registry.ts'
+import { loadOutageDefinition } from '#content/outage-registry.ts'
+import { getOutageSandboxId, getSandboxProtocolId, sandboxSlugs } from '#content/sandbox-registry.ts'
 import { getScenarioProtocolId, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
 import { hasMainDiagram } from '#core/engine/scenario/main-diagram.ts'
 
@@ -16,6 +17,15 @@ export const isSelected = (protocolId = ''): boolean => folders?.includes(getPro
 export const selectedProtocolIds = protocolIds.filter((id) => isSelected(id))
 export const selectedSandboxSlugs = sandboxSlugs.filter((slug) => isSelected(getSandboxProtocolId(slug)))
 export const selectedScenarioIds = scenarioIds.filter((id) => isSelected(getScenarioProtocolId(id)))
+
+/** Returns the ids of the selected outages' sandboxes. */
+export async function loadOutageSandboxIds(): Promise<readonly string[]> {
+  const ids = selectedScenarioIds.map(async (id) => {
+    const outage = await loadOutageDefinition(getScenarioProtocolId(id), id)
+    return outage ? getOutageSandboxId(outage.slug, id) : []
+  })
+  return (await Promise.all(ids)).flat()
+}
 
 /** Returns the selected sandboxes whose main figure is a space-time diagram. */
 export async function loadDiagramSlugs(): Promise<readonly string[]> {

@@ -74,8 +74,8 @@ export interface AlgorithmSandbox {
    * something with it, and check the map in `src/view-model/drag/golden` against the textbook.
    */
   readonly faultMaps?: readonly MappedFault[]
-  /** The tasks of “Try this”: see the algorithm work, inject the fault that it exists for, and then break it. */
-  readonly tasks: readonly [SandboxTask, SandboxTask, SandboxTask]
+  /** The three tasks of “Try this”: see the algorithm work, inject the fault that it exists for, and then break it. */
+  readonly tasks: readonly [SandboxTask, SandboxTask, ...SandboxTask[]]
   /**
    * The one to three answers to “What would break it?”, best first. A limit can also be one of `tasks`. An algorithm
    * without a limit has one sentence instead, which says what suffers, such as time or messages.
@@ -118,7 +118,7 @@ export type MappedFault = 'crash' | 'drop'
 export type SandboxTopology = 'mesh' | 'grid' | 'tree' | 'racks'
 
 export type SandboxSetup = Pick<Scenario, 'protocol' | 'nodes'> &
-  Partial<Pick<Scenario, (typeof portableFields)[number] | 'knobs' | 'stage' | 'checks'>> & {
+  Partial<Pick<Scenario, (typeof portableFields)[number] | 'knobs' | 'rulesOff' | 'stage' | 'checks'>> & {
     /** The length of the timeline at the start, for an algorithm that ends soon. Default: 40 s of playback. */
     readonly endMs?: number
     /**

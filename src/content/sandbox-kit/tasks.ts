@@ -17,6 +17,8 @@ export interface SandboxTask {
   readonly size?: number
   readonly knobs?: Readonly<Record<string, unknown>>
   readonly rulesOff?: readonly string[]
+  /** The rules that the task needs, in a sandbox that opens without them. */
+  readonly rulesOn?: readonly string[]
   /** The lead-up to the steps. **Set up** performs it and pauses. The user may get there in another way. */
   readonly setUp?: readonly TaskStep[]
   /**
@@ -34,6 +36,8 @@ export interface SandboxTask {
   readonly shows?: (world: WorldSnapshot) => boolean
   /** The check that must be violated. Without it, the steps must violate no guarantee. */
   readonly violates?: string
+  /** A check that the steps must not violate, even if the settings do not guarantee it. */
+  readonly keeps?: string
   readonly measure?: { readonly id: string; readonly min?: number; readonly max?: number }
   /** The selection that the user must make in the space-time diagram, and the names of the events that **Show me** selects. */
   readonly selection?: {

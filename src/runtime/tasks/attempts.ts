@@ -58,12 +58,16 @@ export function findTaskAttempts(context: TaskContext, run: Run, moment: RunMome
 /** A typed setting, such as a schedule, may differ in its spaces. */
 const withoutSpaces = (value: unknown): string => JSON.stringify(value).replaceAll(' ', '')
 
-const hasTaskSettings = ({ knobs = {}, rulesOff = [] }: SandboxTask, config: Config): boolean =>
+const hasTaskSettings = ({ knobs = {}, rulesOff = [], rulesOn = [] }: SandboxTask, config: Config): boolean =>
   Object.entries(knobs).every(([name, value]) => withoutSpaces(config[name]) === withoutSpaces(value)) &&
-  rulesOff.every((rule) => !config.rules[rule])
+  rulesOff.every((rule) => !config.rules[rule]) &&
+  rulesOn.every((rule) => config.rules[rule])
 
-const isTaskSetting = (entry: Intervention | undefined, { knobs = {}, rulesOff = [] }: SandboxTask): boolean =>
-  entry?.do === 'set' && ((entry.knob ?? '') in knobs || rulesOff.includes(entry.rule ?? ''))
+const isTaskSetting = (
+  entry: Intervention | undefined,
+  { knobs = {}, rulesOff = [], rulesOn = [] }: SandboxTask,
+): boolean =>
+  entry?.do === 'set' && ((entry.knob ?? '') in knobs || [...rulesOff, ...rulesOn].includes(entry.rule ?? ''))
 
 /** A request counts only if the user has sent it, or this task's demonstration. */
 function canBeAction(entry: Intervention | undefined, { task, isTraffic }: TaskContext): boolean {

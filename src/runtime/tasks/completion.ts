@@ -61,7 +61,7 @@ const isRepair = (event: TraceEvent, run: Run): boolean =>
 const isSetting = (event: TraceEvent, run: Run): boolean => getScriptEntry(event, run)?.do === 'set'
 
 function judgeAttempt(task: SandboxTask, attempt: TaskAttempt, shown: ShownRun): TaskCompletion | undefined {
-  const { settleMs = 0, never = [], shows, violates, measure } = task
+  const { settleMs = 0, never = [], shows, violates, keeps, measure } = task
   const { run, moment, events, setting } = shown
   const [start] = attempt
   const lastAction = attempt.at(-1) ?? setting
@@ -89,6 +89,8 @@ function judgeAttempt(task: SandboxTask, attempt: TaskAttempt, shown: ShownRun):
   const since = (repeatsResult ? setting : (start ?? setting))?.at ?? 0
   const isNewViolation = ({ holds, again, at = Infinity }: Verdict) => holds === false && (again?.at ?? at) >= since
   const violations = verdictsAt(run, moment).filter(isNewViolation)
+  if (violations.some(({ check }) => check === keeps)) return undefined
+
   const isAsExpected = violates
     ? violations.some(({ check }) => check === violates)
     : violations.every(({ isNotGuaranteed }) => isNotGuaranteed)

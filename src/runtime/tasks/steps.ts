@@ -11,6 +11,7 @@ import { getInitialServerIds, type RunPlan } from '#core/engine/plan.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { NodeSnapshot, WorldSnapshot } from '#core/engine/world.ts'
+import { except } from '#lib/lists.ts'
 
 /** The parts that the demonstration of a task and the test of its completion have in common. */
 
@@ -33,15 +34,21 @@ export const isTaskAction = (step: TaskStep | undefined): step is TaskAction => 
 export const getTaskActions = (task: SandboxTask, plan: RunPlan): readonly TaskAction[] =>
   getTaskSteps(task, plan).filter(isTaskAction)
 
-export const hasSettings = ({ knobs, rulesOff }: SandboxTask): boolean => (knobs ?? rulesOff) !== undefined
+export const hasSettings = ({ knobs, rulesOff, rulesOn }: SandboxTask): boolean =>
+  (knobs ?? rulesOff ?? rulesOn) !== undefined
 
 /** Returns true if the user needs settings, a cluster size or the right moment. */
 export const needsSetUp = (task: SandboxTask): boolean => hasSettings(task) || (task.setUp ?? task.size) !== undefined
 
 export const withTaskSettings = <Setup extends Pick<Scenario, 'knobs' | 'rulesOff'>>(
   setup: Setup,
-  { knobs, rulesOff }: SandboxTask,
-): Setup => ({ ...setup, ...(knobs && { knobs: { ...setup.knobs, ...knobs } }), ...(rulesOff && { rulesOff }) })
+  { knobs, rulesOff, rulesOn }: SandboxTask,
+): Setup => ({
+  ...setup,
+  ...(knobs && { knobs: { ...setup.knobs, ...knobs } }),
+  ...(rulesOn && { rulesOff: except(setup.rulesOff ?? [], ...rulesOn) }),
+  ...(rulesOff && { rulesOff }),
+})
 
 export const selectsNode = (selector: NodeSelector, { state, client }: NodeSnapshot, protocol: Protocol): boolean =>
   typeof selector === 'string' ? selector === state.id : !client && selector(state, protocol.view(state))

@@ -1,7 +1,7 @@
 import type { SandboxRequest } from '#content/sandbox-kit/definition.ts'
 import type { TrafficSource } from '#runtime/traffic/requests.ts'
 import { algorithmGroups } from '#content/algorithm-groups.ts'
-import { getSandboxProtocolId, loadAlgorithmSandbox, sandboxSlugs } from '#content/sandbox-registry.ts'
+import { getSandboxKey, getSandboxProtocolId, loadAlgorithmSandbox, sandboxSlugs } from '#content/sandbox-registry.ts'
 import { getAlgorithmKnobNames } from '#core/engine/protocol/applicable-settings.ts'
 import { resolveInitialConfig, type RunPlan } from '#core/engine/plan.ts'
 
@@ -34,7 +34,7 @@ export const loadSandboxRequests = async (plan: RunPlan): Promise<readonly Sandb
 export async function loadSandboxTraffic(plan: RunPlan): Promise<TrafficSource> {
   const { protocol, scenario } = plan
   const slug = scenario.sandbox ?? ''
-  if (sandboxSlugs.includes(slug)) return loadAlgorithmSandbox(slug)
+  if (sandboxSlugs.includes(slug)) return loadAlgorithmSandbox(getSandboxKey(scenario))
   const countEqual = (names: readonly string[], config: RunPlan['config']) =>
     names.filter((name) => config[name] === plan.config[name]).length
   const compareBy = (names: readonly string[], a: RunPlan['config'], b: RunPlan['config']) =>

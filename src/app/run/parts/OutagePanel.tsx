@@ -14,17 +14,16 @@ const close = () => useUiStore.getState().openDrawer(null)
 export function OutagePanel() {
   const { origin, isPreset } = useWorkspace()
   const opener = useWorkspaceOpener()
-  const byHand = isPreset && origin.outage?.byHand
 
   return (
     <SideDrawer title={origin.outage ? getOutageTitle(origin.outage) : 'Sources'} onClose={close}>
       <p className="mb-4 flex flex-wrap justify-between gap-x-4 text-14">
-        {byHand && (
+        {isPreset && origin.outage && (
           <Button
             variant="filled"
             onClick={() => {
               close()
-              void opener.workspace(() => openOutageSandbox(byHand))
+              void opener.workspace(() => openOutageSandbox(origin))
             }}
           >
             Cause it in the sandbox

@@ -321,7 +321,7 @@ const outageSchema = objectSchema({
   remedy: longTextSchema,
   /** The real system's names for our settings. `id` is that of a knob or a safety rule. */
   settings: v.optional(boundedListSchema(objectSchema({ id: textSchema, name: textSchema }))),
-  /** How to cause the failure by hand: a sandbox, such as `raft-3`, the settings that it needs, and the user's steps. */
+  /** Not used. Older files and links have it. */
   byHand: v.optional(
     objectSchema({
       sandbox: textSchema,

@@ -3,13 +3,15 @@ import { Icon } from '#ui/components/Icon.tsx'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { MenuButton, type MenuProps } from '#ui/components/MenuButton.tsx'
 import { useSandboxSlug } from '#ui/state/usePlayer.ts'
+import { useIsOutageSandbox } from './useAlgorithmSandbox.ts'
 
 const FamilyMenu = lazyComponent<'FamilyMenu', MenuProps>(() => import('./SandboxMenus.tsx'), 'FamilyMenu')
 
 /** A sandbox's title. If the algorithm shares its page with similar ones, the title is the menu that lists them. */
 export function AlgorithmMenu({ title }: { title: string }) {
   const slug = useSandboxSlug() ?? ''
-  if (getFamilyMembers(slug).length < 2) return title
+  const isOutage = useIsOutageSandbox()
+  if (isOutage || getFamilyMembers(slug).length < 2) return title
   return (
     <MenuButton Menu={FamilyMenu} variant="bare" className="gap-1! px-0! text-start -outline-offset-2 hover:text-muted">
       <span className="laptop:truncate max-laptop:line-clamp-3 max-[560px]:text-13 max-[560px]:leading-[1.1]">

@@ -10,13 +10,17 @@ import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
 import { openInspector, WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useAlgorithm, useAlgorithmSandbox } from './useAlgorithmSandbox.ts'
 import { useSandboxActions } from './useSandboxActions.ts'
 
 const ClusterMenu = lazyComponent<'ClusterMenu', MenuProps>(() => import('./SandboxMenus.tsx'), 'ClusterMenu')
 
-export const SandboxSubtitle = () => <span className="max-tablet:hidden">{useAlgorithm()?.summary}</span>
+export function SandboxSubtitle() {
+  const { subtitle } = useWorkspace().origin
+  const algorithm = useAlgorithm()
+  return <span className="max-tablet:hidden">{subtitle ?? algorithm?.summary}</span>
+}
 
 /** The title bar's controls for a sandbox: the cluster and Reset, or on a narrow screen the button for the pseudocode. */
 export function SandboxControls() {

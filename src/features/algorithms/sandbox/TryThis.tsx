@@ -10,7 +10,7 @@ import { usePausePointDrafts } from '#features/teach/pause-points/store.ts'
 import { LIMITS_TITLE, openLimits, useShowsLimits } from './limits.ts'
 import { TaskControls } from './TaskControls.tsx'
 import { TaskRows, type TaskListProps } from './TaskRows.tsx'
-import { useAlgorithmSandbox } from './useAlgorithmSandbox.ts'
+import { useAlgorithmSandbox, useIsOutageSandbox, useSandboxKey } from './useAlgorithmSandbox.ts'
 import { useAnswers } from './useAnswers.ts'
 import './try-this.css'
 
@@ -18,7 +18,7 @@ const LimitList = lazyComponent<'LimitList', TaskListProps>(() => import('./Limi
 
 /** A sandbox's three tasks, or its limits in their place. The compact form, for a phone or a slide, shows one at a time. */
 export function TryThis({ isCompact }: { isCompact: boolean }) {
-  const slug = useSandboxSlug() ?? ''
+  const key = useSandboxKey()
   const sandbox = useAlgorithmSandbox()
   const showsLimits = useShowsLimits()
   // The tasks could give away the answer to a demo's question, and “Show me” would replace its run.
@@ -26,8 +26,8 @@ export function TryThis({ isCompact }: { isCompact: boolean }) {
   const isWritingDemo = usePausePointDrafts().length > 0
 
   if (!sandbox) return null
-  if (showsLimits) return <LimitList key={slug} {...{ sandbox, isCompact }} />
-  return !isDemo && !isWritingDemo && <TaskList key={slug} {...{ sandbox, isCompact }} />
+  if (showsLimits) return <LimitList key={key} {...{ sandbox, isCompact }} />
+  return !isDemo && !isWritingDemo && <TaskList key={key} {...{ sandbox, isCompact }} />
 }
 
 function TaskList({ sandbox, isCompact }: TaskListProps) {
@@ -43,7 +43,8 @@ function TaskList({ sandbox, isCompact }: TaskListProps) {
   const movesOn = !isCompact && !choice.wasDone && answers[choice.index] !== undefined
   const current = movesOn ? firstOpen : choice.index
 
-  const isDone = firstOpen < 0
+  // An outage's tasks are not the course's step.
+  const isDone = !useIsOutageSandbox() && firstOpen < 0
   useEffect(() => {
     if (isDone) recordStepDone(getAlgorithmPath({ slug }))
   }, [isDone, slug])

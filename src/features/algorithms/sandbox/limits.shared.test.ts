@@ -14,7 +14,7 @@ import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
 import { MILD_KINDS, UNSAFE_KINDS } from '#view-model/results/shown-result.ts'
 import { formatShownResult, SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
-import { selectedSandboxSlugs } from '#testing/selection.ts'
+import { loadOutageSandboxIds, selectedSandboxSlugs } from '#testing/selection.ts'
 import { showTask } from './task-actions.ts'
 import { findTaskAnswer } from './task-progress.ts'
 import { isTaskSelected } from './task-selection.ts'
@@ -85,7 +85,9 @@ function formatLimit(limit: Limit, { answer, run, result, violation }: Awaited<R
   return [title, ...Object.entries(lines).flatMap(([name, line]) => (line ? `  ${name}: ${line}` : []))].join('\n')
 }
 
-describe.each(selectedSandboxSlugs)('the limits of %s', async (slug) => {
+const outageIds = await loadOutageSandboxIds()
+
+describe.each([...selectedSandboxSlugs, ...outageIds])('the limits of %s', async (slug) => {
   const sandbox = await loadAlgorithmSandbox(slug)
   const limits = getLimits(sandbox)
 

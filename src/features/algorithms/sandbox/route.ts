@@ -6,13 +6,13 @@ import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
 const loaded = new Map<string, AlgorithmSandbox>()
 
 /** Loads a sandbox's definition and keeps it, so that the controls appear with the first render. */
-export async function preloadAlgorithmSandbox(slug: string): Promise<AlgorithmSandbox> {
-  const sandbox = await loadAlgorithmSandbox(slug)
-  loaded.set(slug, sandbox)
+export async function preloadAlgorithmSandbox(key: string): Promise<AlgorithmSandbox> {
+  const sandbox = await loadAlgorithmSandbox(key)
+  loaded.set(key, sandbox)
   return sandbox
 }
 
-export const getPreloadedSandbox = (slug: string): AlgorithmSandbox | undefined => loaded.get(slug)
+export const getPreloadedSandbox = (key: string): AlgorithmSandbox | undefined => loaded.get(key)
 
 /** Opens an algorithm's default sandbox, running. */
 export async function openSandboxFromUrl(slug: string): Promise<Workspace> {

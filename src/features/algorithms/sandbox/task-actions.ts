@@ -1,6 +1,6 @@
 import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import type { SandboxTask } from '#content/sandbox-kit/tasks.ts'
-import { getSandboxScenarioId } from '#content/sandbox-registry.ts'
+import { getSandboxKey, getSandboxScenarioId } from '#content/sandbox-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
 import { toMessageRef } from '#core/engine/network/message-id.ts'
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
@@ -31,7 +31,7 @@ async function prepareDemonstration(player: Player, sandbox: AlgorithmSandbox, t
   const fitsAnySize = task.size === undefined && !task.selection && countServers(plan) <= MAX_SERVERS
   const clusters = await Promise.all([
     ...(fitsAnySize ? [loadCurrentSandbox(player)] : []),
-    loadScenario(task.size === undefined ? slug : getSandboxScenarioId(slug, task.size)),
+    loadScenario(task.size === undefined ? getSandboxKey(plan.scenario) : getSandboxScenarioId(slug, task.size)),
   ])
   const withoutFaults = clusters.map((cluster) => ({ ...cluster, script: [] }))
   return demonstrateTask(task, sandbox.requests, player.run(), withoutFaults)

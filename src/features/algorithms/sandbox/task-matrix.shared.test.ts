@@ -12,7 +12,7 @@ import { getAllTasks, getTaskActions, isTaskAction } from '#runtime/tasks/steps.
 import { followAction } from '#runtime/traffic/follow.ts'
 import { getTrafficLog } from '#runtime/traffic/log.ts'
 import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
-import { selectedSandboxSlugs } from '#testing/selection.ts'
+import { loadOutageSandboxIds, selectedSandboxSlugs } from '#testing/selection.ts'
 import { sendSandboxRequest } from './requests.ts'
 import { setUpTask, showTask } from './task-actions.ts'
 import { findTaskAnswer } from './task-progress.ts'
@@ -33,7 +33,9 @@ function watch(user: SandboxUser, sandbox: AlgorithmSandbox): readonly string[] 
   return [...done].map(({ text }) => text)
 }
 
-describe.each(selectedSandboxSlugs)('in %s', async (slug) => {
+const outageIds = await loadOutageSandboxIds()
+
+describe.each([...selectedSandboxSlugs, ...outageIds])('in %s', async (slug) => {
   const sandbox = await loadAlgorithmSandbox(slug)
   const { requests } = sandbox
   const tasks = getAllTasks(sandbox)

@@ -14,7 +14,7 @@ import { createStoredState } from '#ui/state/stored-state.ts'
 import { fillNoteTemplate, humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
 import type { isTaskSelected } from './task-selection.ts'
 
-/** The answers of the tasks done during this visit, by `<slug>/<index>`. A task without an answer has an empty one. */
+/** The answers of the tasks done during this visit, by `<sandbox key>/<index>`. A task without an answer has an empty one. */
 export const useTaskAnswers = createStoredState<Readonly<Record<string, string>>>(
   webStorageItem('sessionStorage', 'faultline.tasks'),
   {},

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { getSandboxScenarioId, loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
 import { msToMicros } from '#core/engine/protocol.ts'
 import { getAllTasks, getTaskActions, isLimit, needsSetUp } from '#runtime/tasks/steps.ts'
-import { selectedSandboxSlugs } from '#testing/selection.ts'
+import { loadOutageSandboxIds, selectedSandboxSlugs } from '#testing/selection.ts'
 import { setUpTask, showTask } from './task-actions.ts'
 import { findTaskAnswer } from './task-progress.ts'
 import { isTaskSelected } from './task-selection.ts'
@@ -12,10 +12,13 @@ import { ANCHOR, PATIENCE_SECONDS, openPlayer, playUntilDone, clearSelection } f
 
 beforeEach(clearSelection)
 
-describe.each(selectedSandboxSlugs)('the tasks of %s', async (slug) => {
+const outageIds = await loadOutageSandboxIds()
+
+describe.each([...selectedSandboxSlugs, ...outageIds])('the tasks of %s', async (slug) => {
   const sandbox = await loadAlgorithmSandbox(slug)
   const { sizes, defaultSize, topologies } = sandbox
   const tasks = getAllTasks(sandbox)
+  const isOutage = outageIds.includes(slug)
 
   it('are not done by the opening run', async () => {
     const player = await openPlayer(slug)
@@ -38,7 +41,9 @@ describe.each(selectedSandboxSlugs)('the tasks of %s', async (slug) => {
 
   it('are done by Show me, as one undo step, at any moment and at the default and the smallest size', async () => {
     for (const id of new Set(
-      [defaultSize, Math.min(...sizes)].map((size) => getSandboxScenarioId(slug, size, topologies?.[0])),
+      [defaultSize, Math.min(...sizes)].map((size) =>
+        isOutage ? slug : getSandboxScenarioId(slug, size, topologies?.[0]),
+      ),
     )) {
       const player = await openPlayer(id)
       for (const [index, task] of tasks.entries()) {
@@ -58,8 +63,9 @@ describe.each(selectedSandboxSlugs)('the tasks of %s', async (slug) => {
     const settings = [...Object.values(knobs), ...(sandbox.settings ?? [])].map(({ label }) =>
       label.replace(/ \(.*/, ''),
     )
+    expect(sandbox.tasks).toHaveLength(isOutage ? 2 : 3)
     expect(
-      tasks.filter(({ text, rulesOff }) => rulesOff && !text.includes('Set up')),
+      tasks.filter(({ text, rulesOff }) => rulesOff && !isOutage && !text.includes('Set up')),
       'A task with rulesOff must mention Set up, which turns them off',
     ).toEqual([])
     expect(
@@ -72,7 +78,9 @@ describe.each(selectedSandboxSlugs)('the tasks of %s', async (slug) => {
       // The tool is named Kill. Only a node's menu has “Crash while sending”.
       expect(text, 'Name the tool: Kill').not.toMatch(/(?<!Click )\bcrash (?!\w+ while sending)/i)
       expect(text.length, `The task is too long: ${text}`).toBeLessThanOrEqual(90)
-      expect(answer.length, `The answer is too long: ${answer}`).toBeLessThanOrEqual(isLimit(task) ? 130 : 90)
+      expect(answer.length, `The answer is too long: ${answer}`).toBeLessThanOrEqual(
+        isLimit(task) || isOutage ? 130 : 90,
+      )
       for (const [, rest = ''] of text.matchAll(/[Cc]lick (?=(.*))/g))
         expect(
           clicks.filter(({ label }) => rest.startsWith(label)),

@@ -1,20 +1,26 @@
 import { useEffect, useState } from 'react'
 import { findAlgorithm } from '#content/algorithms.ts'
 import type { AlgorithmSandbox, SandboxRequest } from '#content/sandbox-kit/definition.ts'
-import { sandboxSlugs } from '#content/sandbox-registry.ts'
+import { getSandboxKey, sandboxSlugs } from '#content/sandbox-registry.ts'
+import { isOutageSandbox } from '#core/engine/scenario/outage-sandbox.ts'
 import { usePlayer, useSandboxSlug } from '#ui/state/usePlayer.ts'
 import { loadSandboxRequests } from '#ui/state/sandbox-loader.ts'
 import { getPreloadedSandbox, preloadAlgorithmSandbox } from './route.ts'
 import { canSendSandboxRequest } from './requests.ts'
 
+export const useSandboxKey = (): string => getSandboxKey(usePlayer().run().plan.scenario)
+
+export const useIsOutageSandbox = (): boolean => isOutageSandbox(usePlayer().run().plan.scenario)
+
 /** Returns the definition of the shown sandbox, or `undefined` in a scenario and while it loads. */
 export function useAlgorithmSandbox(): AlgorithmSandbox | undefined {
   const slug = useSandboxSlug() ?? ''
+  const key = useSandboxKey()
   const [, setLast] = useState<AlgorithmSandbox>()
   useEffect(() => {
-    if (sandboxSlugs.includes(slug)) void preloadAlgorithmSandbox(slug).then(setLast)
-  }, [slug])
-  return getPreloadedSandbox(slug)
+    if (sandboxSlugs.includes(slug)) void preloadAlgorithmSandbox(key).then(setLast)
+  }, [slug, key])
+  return getPreloadedSandbox(key)
 }
 
 /** Returns the one-click requests that the shown sandbox can send now. */

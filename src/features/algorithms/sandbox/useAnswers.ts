@@ -4,8 +4,9 @@ import type { SandboxTask } from '#content/sandbox-kit/tasks.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { getAllTasks } from '#runtime/tasks/steps.ts'
 import { useDiagramSelection } from '#ui/state/diagram-selection.ts'
-import { usePlayerSelector, useSandboxSlug } from '#ui/state/usePlayer.ts'
+import { usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { findTaskAnswer, getShownAnswer, useTaskAnswers } from './task-progress.ts'
+import { useSandboxKey } from './useAlgorithmSandbox.ts'
 
 /** Returns a function that finds a task's answer. Loads the space-time diagram's model only if a task needs it. */
 export function useAnswerFinder(sandbox: AlgorithmSandbox) {
@@ -20,10 +21,10 @@ export function useAnswerFinder(sandbox: AlgorithmSandbox) {
 
 /** Ticks off the tasks that the run shows. Returns the answer of each task, or `undefined` if it is still open. */
 export function useAnswers(sandbox: AlgorithmSandbox, tasks: readonly SandboxTask[]): readonly (string | undefined)[] {
-  const slug = useSandboxSlug()
+  const sandboxKey = useSandboxKey()
   const stored = useTaskAnswers()
   const findAnswer = useAnswerFinder(sandbox)
-  const getKey = (task: SandboxTask) => `${slug}/${getAllTasks(sandbox).indexOf(task)}`
+  const getKey = (task: SandboxTask) => `${sandboxKey}/${getAllTasks(sandbox).indexOf(task)}`
 
   const found = usePlayerSelector((player) =>
     tasks.flatMap((task) => {

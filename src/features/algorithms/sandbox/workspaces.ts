@@ -1,7 +1,7 @@
 import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { convertToSandbox, getCurrentSandboxId } from '#content/sandbox-registry.ts'
+import { convertToSandbox, getCurrentSandboxId, getOutageSandboxId } from '#content/sandbox-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
-import type { Outage, Scenario } from '#core/engine/scenario/schema.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import { createPlayer, type Player } from '#runtime/player/player.ts'
 import { setCollapsibleOpen } from '#ui/components/Collapsible.tsx'
@@ -10,7 +10,7 @@ import { createTimeSlicedRun } from '#ui/state/scheduling/time-sliced-run.ts'
 import { getOpeningTime, type Workspace } from '#ui/state/workspace.ts'
 import { removeUnusedNodes } from '#features/simulator/setup/edits/nodes.ts'
 import { applySandboxSettings, getScenarioWithCurrentSettings } from './current-settings.ts'
-import { openSandboxFromUrl } from './route.ts'
+import { openSandboxFromUrl, preloadAlgorithmSandbox } from './route.ts'
 
 /** Opens the page `/editor/`: the Raft sandbox, with the cluster's form in the Setup tab. */
 export async function openSandboxOnSetupTab(): Promise<Workspace> {
@@ -63,16 +63,14 @@ export async function switchSandboxCluster(player: Player, id: string): Promise<
   return openSandbox(next, removeUnusedNodes(next, changed, plan.protocol))
 }
 
-/** Opens a built-in sandbox with the settings that allow an outage, and says how to cause it. */
-export async function openOutageSandbox({
-  sandbox,
-  knobs,
-  rulesOff,
-  say,
-}: NonNullable<Outage['byHand']>): Promise<Workspace> {
-  const origin = await loadScenario(sandbox)
-  const scenario = { ...origin, knobs: { ...origin.knobs, ...knobs }, ...(rulesOff && { rulesOff }) }
-  return { ...(await openSandbox(origin, scenario)), notice: { text: say, actions: [] } }
+/** Opens the sandbox in which the user causes the outage of a built-in scenario. */
+export async function openOutageSandbox({ id, protocol }: Scenario): Promise<Workspace> {
+  const { loadOutageDefinition } = await import('#content/outage-registry.ts')
+  const outage = await loadOutageDefinition(protocol, id)
+  const key = getOutageSandboxId(outage?.slug ?? '', id)
+
+  await preloadAlgorithmSandbox(key)
+  return openSandbox(await loadScenario(key))
 }
 
 /** Opens the cluster of the shown scenario, which must be built in, in the sandbox of the algorithm `slug`. */

@@ -1,4 +1,5 @@
 import { use } from 'react'
+import { isOutageSandbox } from '#core/engine/scenario/outage-sandbox.ts'
 import { isLectureWorkspace, useLecturePosition } from '#ui/state/lecture-position.ts'
 import { useNavigation } from '#ui/state/navigation.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
@@ -8,7 +9,8 @@ import { findStep, type Step } from './steps.ts'
 
 /**
  * Returns the step of the course that the open scenario, sandbox or challenge is. There is none in an embed, a presentation
- * or a lecture (which includes its exercises), nor for a run that someone else wrote or that another page generated.
+ * or a lecture (which includes its exercises), nor for an outage's sandbox, or a run that someone else wrote or that another
+ * page generated.
  */
 export function useRunStep(): Step | undefined {
   const workspace = useWorkspace()
@@ -17,6 +19,6 @@ export function useRunStep(): Step | undefined {
   const isInLecture = useLecturePosition(() => isLectureWorkspace(workspace))
   const isPresenting = useUiStore((ui) => ui.isPresenting)
   const { isWelcome, shareLinkHasCustomText, parentPage } = workspace
-  if (isEmbed || isInLecture || isPresenting) return undefined
+  if (isEmbed || isInLecture || isPresenting || isOutageSandbox(workspace.origin)) return undefined
   return isWelcome || shareLinkHasCustomText || parentPage ? undefined : findStep(path)
 }

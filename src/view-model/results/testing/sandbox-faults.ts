@@ -1,6 +1,6 @@
 import { loadResultRules } from '#content/protocol-displays.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
+import { getSandboxKey, loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
 import { toMessageRef } from '#core/engine/network/message-id.ts'
 import { msToMicros, type Micros, type NodeId } from '#core/engine/protocol.ts'
@@ -45,7 +45,7 @@ export class SandboxUser {
     const run = Run.create(scenario, await loadProtocolFor(scenario))
     const player = createPlayer({ run, at: 0 })
     if (!scenario.sandbox) player.setNarration('none')
-    const sandbox = scenario.sandbox ? await loadAlgorithmSandbox(scenario.sandbox) : NO_TRAFFIC
+    const sandbox = scenario.sandbox ? await loadAlgorithmSandbox(getSandboxKey(scenario)) : NO_TRAFFIC
     return new SandboxUser(player, sandbox, await loadResultRules(scenario.protocol))
   }
 

@@ -46,12 +46,6 @@ export const scenario: Scenario = {
     remedy:
       'The documentation recommends fencing tokens. The storage must check them, and they protect only the data: two clients can still believe that they hold the lock. Setting up NTP properly and never setting the time by hand only make a jump less likely.',
     settings: [{ id: 'leaseMs', name: 'SET … NX PX' }],
-    byHand: {
-      sandbox: 'fencing-tokens',
-      knobs: { leaseClock: 'wall' },
-      rulesOff: ['fencing'],
-      say: 'Wait until the first edits have ended. Then use Skew clock on Locks, and set its clock ahead.',
-    },
   },
   card: {
     minutes: 6,

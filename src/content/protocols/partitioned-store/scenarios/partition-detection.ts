@@ -60,11 +60,6 @@ export const scenario: Scenario = {
       { id: 'kSafety', name: 'kfactor' },
       { id: 'timeoutMs', name: 'heartbeat timeout' },
     ],
-    byHand: {
-      sandbox: 'serial-execution',
-      rulesOff: ['partition-detection'],
-      say: 'Draw a Partition line to cut off only S2.',
-    },
   },
   card: {
     minutes: 8,

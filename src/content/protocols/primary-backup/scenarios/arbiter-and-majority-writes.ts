@@ -45,7 +45,6 @@ export const scenario: Scenario = {
       { id: 'arbiters', name: 'arbiterOnly' },
       { id: 'ack', name: 'w' },
     ],
-    byHand: { sandbox: 'arbiter', say: 'Kill S2. Can S1 and the arbiter acknowledge a majority write?' },
   },
   card: { minutes: 6, needs: ['write-concern'], terms: ['arbiter', 'majority', 'write concern'] },
   protocol: 'primary-backup',

@@ -47,10 +47,6 @@ export const scenario: Scenario = {
       { id: 'ack', name: 'rpl_semi_sync_source_enabled' },
       { id: 'semiSyncTimeoutMs', name: 'rpl_semi_sync_source_timeout' },
     ],
-    byHand: {
-      sandbox: 'primary-backup',
-      say: 'Click Write, and kill S1 while it has the only copy. After the election, restart S1.',
-    },
   },
   card: {
     minutes: 8,

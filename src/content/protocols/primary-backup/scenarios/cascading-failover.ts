@@ -42,10 +42,6 @@ export const scenario: Scenario = {
     remedy:
       'As a temporary measure, GitHub’s operators halted automatic failover by putting Pacemaker into maintenance mode. Pacemaker crashed when they tried to leave that mode the next morning. Our fix also leaves the decision to a person. It does not remove the overload, and after a real crash, writes stop until an operator acts.',
     settings: [{ id: 'failover', name: 'maintenance-mode (Pacemaker)' }],
-    byHand: {
-      sandbox: 'primary-backup',
-      say: 'Click the primary, and choose Slow down. Do the backups replace it, although it still runs?',
-    },
   },
   card: {
     minutes: 8,

@@ -51,10 +51,6 @@ export const scenario: Scenario = {
     remedy:
       'GitHub announced that it would configure Orchestrator not to promote a primary across regions. Orchestrator added a setting for this in May 2019, after the incident. Our fix lists the excluded servers instead. There is then no automatic failover without a candidate in the primary’s region, and a failover within the region can still lose unreplicated writes.',
     settings: [{ id: 'neverPromote', name: 'PreventCrossRegionMasterFailover' }],
-    byHand: {
-      sandbox: 'primary-backup',
-      say: 'Draw a Partition line to cut off S1 and Ana, and compare the logs after the election.',
-    },
   },
   card: {
     minutes: 8,

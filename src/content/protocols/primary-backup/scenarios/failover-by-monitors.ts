@@ -47,10 +47,6 @@ export const scenario: Scenario = {
       { id: 'monitorDownAfterMs', name: 'down-after-milliseconds' },
       { id: 'monitorQuorum', name: 'quorum' },
     ],
-    byHand: {
-      sandbox: 'sentinel',
-      say: 'Draw a Partition line to cut off S1, M1 and Ana. Heal after the failover, and wait until S1 is demoted.',
-    },
   },
   card: {
     minutes: 7,

@@ -50,11 +50,6 @@ export const scenario: Scenario = {
     versions: 'The quoted passages name no versions, and do not say whether the crash in Pacemaker was fixed.',
     remedy:
       'Our fix, a majority vote that compares logs, is the textbook’s remedy and not GitHub’s, whose cluster was already configured to require a majority. It leaves a minority without a primary, and it cannot prevent a bug in the election itself. GitHub stopped the damage by powering off the stale server, which took the whole site down.',
-    byHand: {
-      sandbox: 'primary-backup',
-      rulesOff: ['majority-to-promote'],
-      say: 'Draw a Partition line to cut off only S3. When it has promoted itself, click Heal.',
-    },
   },
   card: {
     minutes: 10,

@@ -47,10 +47,6 @@ export const scenario: Scenario = {
       'The server ran Debian, and the fault was not in keepalived. Another operator saw the same symptom with Linux 2.6.32 but not with 2.6.38, and did not know which change had fixed it.',
     remedy:
       'The operator forced a failover by shutting down the switch port. Another operator with the same symptom reset the card each time, and later upgraded the kernel. Our fix is the textbook’s and not from the report: a primary steps down if no majority responds. It needs at least three servers, and does not help if only the clients cannot reach the primary.',
-    byHand: {
-      sandbox: 'primary-backup',
-      say: 'Click the links from S2, S3 and Ana to S1, and cut only the direction toward S1.',
-    },
   },
   card: {
     minutes: 6,

@@ -55,11 +55,6 @@ export const scenario: Scenario = {
       { id: 'isrLagMs', name: 'replica.lag.time.max.ms' },
       { id: 'brokerSessionMs', name: 'broker.session.timeout.ms' },
     ],
-    byHand: {
-      sandbox: 'in-sync-replicas',
-      rulesOff: ['no-unclean-election'],
-      say: 'Partition off S2 and S3, and wait for Ana’s OK. Draw a second line between S1 and the controller. When S1’s session has expired, click Heal.',
-    },
   },
   card: { minutes: 8, needs: ['asynchronous-replication'], terms: ['ISR', 'unclean election'] },
   protocol: 'primary-backup',

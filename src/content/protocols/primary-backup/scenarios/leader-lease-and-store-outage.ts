@@ -49,10 +49,6 @@ export const scenario: Scenario = {
       { id: 'leaseLoopMs', name: 'loop_wait' },
       { id: 'leaseRetryMs', name: 'retry_timeout' },
     ],
-    byHand: {
-      sandbox: 'leader-lease',
-      say: 'Kill the lease store. To try the remedy, click Reset and turn on failsafe mode first.',
-    },
   },
   card: {
     minutes: 6,

@@ -32,10 +32,6 @@ export const scenario: Scenario = {
       { id: 'monitorDownAfterMs', name: 'down-after-milliseconds' },
       { id: 'resyncDelayMs', name: 'repl-diskless-sync-delay' },
     ],
-    byHand: {
-      sandbox: 'sentinel',
-      say: 'After Ana’s first write, kill S1. Use Kill on it again at once, to restart it.',
-    },
   },
   card: { minutes: 5, needs: ['failover-by-monitors'], terms: ['Sentinel', 'full resynchronization'] },
   protocol: 'primary-backup',

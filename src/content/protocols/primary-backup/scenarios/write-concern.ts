@@ -44,10 +44,6 @@ export const scenario: Scenario = {
       { id: 'detectMs', name: 'settings.electionTimeoutMillis' },
       { id: 'stepDownMs', name: 'settings.electionTimeoutMillis' },
     ],
-    byHand: {
-      sandbox: 'primary-backup',
-      say: 'Draw a Partition line to cut off S1 and Ana. After the election, click Heal.',
-    },
   },
   card: {
     minutes: 10,

@@ -46,10 +46,6 @@ export const scenario: Scenario = {
     remedy:
       'Keep concurrent versions and merge them, or use a CRDT. The application then needs a merge function, and not all data has one. Merging does not make the store linearizable.',
     settings: [{ id: 'lists', name: 'allow_mult' }],
-    byHand: {
-      sandbox: 'quorums',
-      say: 'Wait until Ana and Ben have finished their requests. Then click Add concurrently.',
-    },
   },
   card: {
     minutes: 6,

@@ -51,11 +51,6 @@ export const scenario: Scenario = {
       { id: 'writeQuorum', name: 'consistency level' },
       { id: 'readQuorum', name: 'consistency level' },
     ],
-    byHand: {
-      sandbox: 'quorums',
-      knobs: { versionsFrom: 'client-clock' },
-      say: 'Use Skew clock on Ana, and set her clock ahead.',
-    },
   },
   card: {
     minutes: 6,

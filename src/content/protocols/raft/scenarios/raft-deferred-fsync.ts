@@ -51,11 +51,6 @@ export const scenario: Scenario = {
     remedy:
       'With sync_interval: always, a server calls fsync before it acknowledges a message. That can lower the throughput and raise the latency of the whole server. A shorter interval only narrows the window for a loss. Even with always, Jepsen lost writes through other faults, such as corrupted files (issue 7549).',
     settings: [{ id: 'log-is-durable', name: 'sync_interval: always' }],
-    byHand: {
-      sandbox: 'raft-3',
-      rulesOff: ['log-is-durable'],
-      say: 'After the election, partition off one follower. When the next write has its OK, kill the two servers that store it.',
-    },
   },
   card: { minutes: 6, needs: ['raft-log-replication'], terms: ['fsync', 'majority', 'leader completeness'] },
   protocol: 'raft',

@@ -43,10 +43,6 @@ export const scenario: Scenario = {
       'DynamoDB is a hosted service, so there is no version to choose. The quoted retries came from AWS’s own servers, and not from customers.',
     remedy:
       'According to those quotations, AWS paused the requests to the metadata service, which reduced the retries, and added capacity. It also announced less frequent metadata requests and a longer timeout. One variant shows what a longer timeout costs in our model. The other variants are textbook remedies.',
-    byHand: {
-      sandbox: 'retry-storms',
-      say: 'Draw a Partition line between the balancer and the servers. When the calls have tripled, click Heal.',
-    },
   },
   card: {
     minutes: 8,

@@ -1,0 +1,142 @@
+// @module-tag slow
+import { describe, expect, it } from 'vitest'
+import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import type { SandboxTask, TaskAction, TaskEvent } from '#content/sandbox-kit/tasks.ts'
+import { getSandboxKey, loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
+import { scenarioCards } from '#content/scenario-cards.ts'
+import { getScenarioName, loadScenario } from '#content/scenario-registry.ts'
+import { isFault } from '#core/engine/faults/interventions.ts'
+import { parseScenario } from '#core/engine/scenario/parser.ts'
+import type { UntimedIntervention } from '#runtime/player/player.ts'
+import { getTaskSteps, isTaskAction, selectsNode, withTaskSettings } from '#runtime/tasks/steps.ts'
+import { verdictsAt } from '#runtime/verdicts.ts'
+import { getStageCaption } from '#view-model/narration/caption.ts'
+import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
+import { selectedScenarioIds } from '#testing/selection.ts'
+import { sendSandboxRequest } from './requests.ts'
+import { showTask } from './task-actions.ts'
+import { playUntilDone } from './testing/task-player.ts'
+import { openOutageSandbox, resetSandbox } from './workspaces.ts'
+
+/** Does the outages' tasks by hand. The suites for tasks and limits test Set up and Show me. */
+
+// Durations in seconds of playback.
+/** Both are early enough in MySQL's shipping interval that S1 has the only copy when it is killed. */
+const OPENING_SECONDS = [20, 31.3]
+const REACTION_SECONDS = 2
+const MAX_WAIT_SECONDS = 40
+
+/** How the caption names each failure. */
+const failures: Readonly<Record<string, RegExp>> = {
+  'asynchronous-replication': /^Lost write: Ana’s x = 1 .* S1 replied without waiting for a backup/m,
+  'write-concern': /^Lost write: .* has now rolled back its log/m,
+  'cascading-failover': /There was a failover to S\d, but S1 is slow, not dead/,
+  'failover-to-a-stale-replica': /^Lost write: .* to match the new primary, S3/m,
+  'cross-region-failover': /^Lost write: .* has now rolled back its log/m,
+  'gray-failure': /^Blocked: .* only the primary, S1, accepts requests/m,
+  'partition-detection': /^Split brain: S1 and S2 are both able to accept writes/m,
+  'concurrent-updates-without-a-leader': /got an OK for “add .* to list”, but the write is lost/,
+  'in-sync-replicas': /^Lost write: .* unclean election/m,
+  'failover-by-monitors': /^Lost write: .* After a monitor demoted it/m,
+  'replication-without-persistence': /^Lost write: .* S1 restarted as an empty primary/m,
+  'leader-lease-and-store-outage': /^Blocked: .*lease/m,
+  'arbiter-and-majority-writes': /^Blocked: .*arbiter/m,
+  'quorums-with-timestamps': /^Lost write: .* Ana’s clock was ahead/m,
+  'leases-and-clock-jumps': /^Split brain: .* wall clock jumped forward[^]*^Lost write/m,
+  'raft-deferred-fsync': /^Lost write: .* without fsync/m,
+  'retries-under-load': /^Blocked: a retry storm goes on after the repair/m,
+}
+
+function act(user: SandboxUser, action: TaskAction): unknown {
+  const { player, sandbox } = user
+  if (action.do === 'click')
+    return sendSandboxRequest(
+      player,
+      sandbox.requests.find(({ label }) => label === action.label)!,
+    )
+  if (action.do === 'partition') return user.cutOff(action.side)
+  if (!('node' in action)) return user.act(action as UntimedIntervention)
+
+  const candidates = player.world().nodes.filter(({ state }) => (state.up === 'down') === (action.do === 'restart'))
+  const { id } = candidates.find((node) => selectsNode(action.node, node, player.run().plan.protocol))!.state
+  return action.do === 'skew' ? user.skew(id) : user.act({ ...action, node: id })
+}
+
+/** Waits for an event after the time `since` of the user's last action. */
+function waitFor(user: SandboxUser, step: TaskEvent, since: number): void {
+  for (let second = 0; second < MAX_WAIT_SECONDS; second++) {
+    const { trace } = user.player.run().timeline
+    const events = trace.filter(({ at }) => at >= since && at <= user.player.getState().at)
+    if (events.some((event) => step(event, events[0], trace))) return
+    user.wait(1)
+  }
+}
+
+/** Returns the results of the user's last fault, one on each line, or the caption if there is no fault. */
+function readPage(user: SandboxUser): string {
+  const run = user.player.run()
+  if (run.plan.script.some(isFault)) return user.answer.results.map(({ text }) => text).join('\n')
+  return getStageCaption(run, user.player.getState().moment).text
+}
+
+async function doByHand(key: string, sandbox: AlgorithmSandbox, task: SandboxTask, seconds: number) {
+  const { knobs, rulesOff = [] } = withTaskSettings(sandbox.setup(sandbox.defaultSize), task)
+  const user = await SandboxUser.open(key, knobs, [...rulesOff])
+  const { player } = user.wait(seconds)
+  for (const action of task.setUp?.filter(isTaskAction) ?? []) player.intervene(action as UntimedIntervention)
+
+  let actedAt = 0
+  for (const step of getTaskSteps(task, player.run().plan)) {
+    if (isTaskAction(step)) {
+      act(user.wait(REACTION_SECONDS), step)
+      actedAt = player.getState().at
+    } else if (typeof step === 'function') waitFor(user, step, actedAt)
+    else user.wait(step.waitMs / player.run().plan.pace)
+  }
+  const answer = playUntilDone(player, sandbox, task)
+  return { answer, page: readPage(user) }
+}
+
+const names = selectedScenarioIds.filter((id) => scenarioCards.get(id)?.outage).map(getScenarioName)
+
+describe.each(names)('the sandbox of the outage %s', async (name) => {
+  const scenario = await loadScenario(`scenarios/${name}`)
+  const { origin, player } = await openOutageSandbox(scenario)
+  const key = getSandboxKey(origin)
+  const sandbox = await loadAlgorithmSandbox(key)
+  const [recipe, remedy] = sandbox.tasks
+
+  it('has the name of the outage, also after Show me and Reset', async () => {
+    const { system, year } = scenario.outage!
+    expect(origin.title).toContain(year ? `${system}, ${year}: ` : `${system}: `)
+
+    await showTask(player, sandbox, remedy)
+    expect(player.run().plan.scenario).toMatchObject({ id: key, title: origin.title })
+    expect((await resetSandbox(player)).player.run().plan.scenario).toEqual(origin)
+  })
+
+  it('opens without a fault or a failure', async () => {
+    const shown = (await SandboxUser.open(key)).wait(MAX_WAIT_SECONDS).player
+
+    expect(parseScenario(origin).script).toEqual([])
+    expect(verdictsAt(shown.run(), shown.getState().moment).filter(({ holds }) => holds === false)).toEqual([])
+    expect(shown.world().operations.filter(({ outcome }) => outcome !== 'ok')).toEqual([])
+  })
+
+  it.each(OPENING_SECONDS)('names the failure if the user follows the recipe after %f s', async (seconds) => {
+    const { answer, page } = await doByHand(key, sandbox, recipe, seconds)
+    expect(answer).toBeTruthy()
+    expect(page).toMatch(failures[name]!)
+  })
+
+  it.each(OPENING_SECONDS)('does not have that failure if the user tries the remedy after %f s', async (seconds) => {
+    const { answer, page } = await doByHand(key, sandbox, remedy, seconds)
+    expect(answer).toBeTruthy()
+    expect(page).not.toMatch(failures[name]!)
+  })
+
+  it('needs no `byHand`, but a file may still have that field', () => {
+    const byHand = { sandbox: 'raft-3', knobs: {}, rulesOff: [], say: 'Kill S1.' }
+    expect(() => parseScenario({ ...scenario, outage: { ...scenario.outage, byHand } })).not.toThrow()
+  })
+})
