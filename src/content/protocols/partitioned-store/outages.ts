@@ -1,6 +1,8 @@
 import type { OutageSandbox } from '#content/sandbox-kit/outages.ts'
 import { cutOff, note } from '#content/sandbox-kit/tasks.ts'
 
+const partition = cutOff('n2', 'c3', 'c4')
+
 export const outages: readonly OutageSandbox[] = [
   {
     scenarioId: 'H2',
@@ -12,7 +14,7 @@ export const outages: readonly OutageSandbox[] = [
       title: 'No partition detection',
       text: 'Draw a Partition line between S1 and S2. Which server continues?',
       rulesOff: ['partition-detection'],
-      steps: [cutOff('n2'), note('goesOnAlone'), note('goesOnAlone')],
+      steps: [partition, note('goesOnAlone'), note('goesOnAlone')],
       violates: 'one-writer-at-once',
       answer:
         'Without partition detection, each server assumes that the other has failed, and continues as a separate database.',
@@ -20,7 +22,7 @@ export const outages: readonly OutageSandbox[] = [
     remedy: {
       text: 'Use Set up to turn on partition detection. Repeat the partition.',
       rulesOn: ['partition-detection'],
-      steps: [cutOff('n2'), note('stopsAsHalf')],
+      steps: [partition, note('stopsAsHalf')],
       keeps: 'one-writer-at-once',
       answer:
         '{node} shuts down, because only the half with the lowest id may continue. So a crash of {lowest} would stop the whole database.',

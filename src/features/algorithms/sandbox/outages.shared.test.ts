@@ -14,15 +14,15 @@ import { getStageCaption } from '#view-model/narration/caption.ts'
 import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
 import { selectedScenarioIds } from '#testing/selection.ts'
 import { sendSandboxRequest } from './requests.ts'
-import { showTask } from './task-actions.ts'
-import { playUntilDone } from './testing/task-player.ts'
+import { setUpTask, showTask } from './task-actions.ts'
+import { ANCHOR, playUntilDone } from './testing/task-player.ts'
 import { openOutageSandbox, resetSandbox } from './workspaces.ts'
 
 /** Does the outages' tasks by hand. The suites for tasks and limits test Set up and Show me. */
 
 // Durations in seconds of playback.
 /** Both are early enough in MySQL's shipping interval that S1 has the only copy when it is killed. */
-const OPENING_SECONDS = [20, 31.3]
+const OPENING_SECONDS = [22, 33.3]
 const REACTION_SECONDS = 2
 const MAX_WAIT_SECONDS = 40
 
@@ -79,22 +79,27 @@ function readPage(user: SandboxUser): string {
   return getStageCaption(run, user.player.getState().moment).text
 }
 
-async function doByHand(key: string, sandbox: AlgorithmSandbox, task: SandboxTask, seconds: number) {
+/** Opens the sandbox with the task's settings, and waits. */
+async function openFor(key: string, sandbox: AlgorithmSandbox, task: SandboxTask, seconds: number) {
   const { knobs, rulesOff = [] } = withTaskSettings(sandbox.setup(sandbox.defaultSize), task)
   const user = await SandboxUser.open(key, knobs, [...rulesOff])
   const { player } = user.wait(seconds)
   for (const action of task.setUp?.filter(isTaskAction) ?? []) player.intervene(action as UntimedIntervention)
+  return user
+}
 
+/** Returns the task's answer. */
+function doByHand(user: SandboxUser, sandbox: AlgorithmSandbox, task: SandboxTask): string | undefined {
+  const { player } = user
   let actedAt = 0
   for (const step of getTaskSteps(task, player.run().plan)) {
     if (isTaskAction(step)) {
-      act(user.wait(REACTION_SECONDS), step)
+      act(user.wait(actedAt && REACTION_SECONDS), step)
       actedAt = player.getState().at
     } else if (typeof step === 'function') waitFor(user, step, actedAt)
     else user.wait(step.waitMs / player.run().plan.pace)
   }
-  const answer = playUntilDone(player, sandbox, task)
-  return { answer, page: readPage(user) }
+  return playUntilDone(player, sandbox, task)
 }
 
 const names = selectedScenarioIds.filter((id) => scenarioCards.get(id)?.outage).map(getScenarioName)
@@ -124,15 +129,23 @@ describe.each(names)('the sandbox of the outage %s', async (name) => {
   })
 
   it.each(OPENING_SECONDS)('names the failure if the user follows the recipe after %f s', async (seconds) => {
-    const { answer, page } = await doByHand(key, sandbox, recipe, seconds)
-    expect(answer).toBeTruthy()
-    expect(page).toMatch(failures[name]!)
+    const user = await openFor(key, sandbox, recipe, seconds)
+    expect(doByHand(user, sandbox, recipe)).toBeTruthy()
+    expect(readPage(user)).toMatch(failures[name]!)
   })
 
   it.each(OPENING_SECONDS)('does not have that failure if the user tries the remedy after %f s', async (seconds) => {
-    const { answer, page } = await doByHand(key, sandbox, remedy, seconds)
-    expect(answer).toBeTruthy()
-    expect(page).not.toMatch(failures[name]!)
+    const user = await openFor(key, sandbox, remedy, seconds)
+    expect(doByHand(user, sandbox, remedy)).toBeTruthy()
+    expect(readPage(user)).not.toMatch(failures[name]!)
+  })
+
+  it('ticks each task after Set up, without the requests of Show me', async () => {
+    const user = await SandboxUser.open(key)
+    for (const task of sandbox.tasks) {
+      await setUpTask(user.player, sandbox, task, ANCHOR)
+      expect(doByHand(user, sandbox, task), task.text).toBeTruthy()
+    }
   })
 
   it('needs no `byHand`, but a file may still have that field', () => {
