@@ -9,7 +9,7 @@ import { place } from './testing/place-fault.ts'
 
 test('the task of two-phase commit is done by dragging the crash into the blocking window', async () => {
   const sandbox = await loadAlgorithmSandbox('two-phase-commit')
-  const task = sandbox.tasks[2]
+  const task = sandbox.tasks[2]!
   const user = await DiagramUser.open('two-phase-commit')
   user.kill('n1', 20)
   expect(findTaskAnswer(user.player, sandbox, task)).toBeUndefined()

@@ -58,8 +58,8 @@ describe('a task that is done by hand', async () => {
     player.intervene({ do: 'crash', node: 'n1' }, { do: 'crash', node: 'n3' })
     click(player, 'Write')
     playForSeconds(player, 2)
-    expect(findTaskAnswer(player, sandbox, crashMajority)).toBeUndefined()
-    expect(playUntilDone(player, sandbox, crashMajority)).toBe(crashMajority.answer)
+    expect(findTaskAnswer(player, sandbox, crashMajority!)).toBeUndefined()
+    expect(playUntilDone(player, sandbox, crashMajority!)).toBe(crashMajority!.answer)
   })
 
   it('does not count that nothing commits if a crashed server was restarted', async () => {
@@ -67,7 +67,7 @@ describe('a task that is done by hand', async () => {
     player.intervene({ do: 'crash', node: 'n1' }, { do: 'restart', node: 'n1' }, { do: 'crash', node: 'n3' })
     player.intervene({ do: 'partition', sides: [['c1'], ['n1', 'n2', 'n3']] })
     click(player, 'Write')
-    expect(playUntilDone(player, sandbox, crashMajority)).toBeUndefined()
+    expect(playUntilDone(player, sandbox, crashMajority!)).toBeUndefined()
   })
 
   it('has no answer if the user has changed a rule', async () => {
@@ -90,7 +90,7 @@ it('Set up pauses with the message in flight and the tool selected, and plays on
     loadAlgorithmSandbox('two-phase-commit'),
     openPlayer('two-phase-commit'),
   ])
-  const task = sandbox.tasks[2]
+  const task = sandbox.tasks[2]!
   await setUpTask(player, sandbox, task, ANCHOR)
   expect(useUiStore.getState().tool).toBe('kill')
   player.intervene({ do: 'crash', node: 'n1' })
