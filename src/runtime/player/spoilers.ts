@@ -67,10 +67,10 @@ export const getSpoilerSafetyRules = (player: Player): readonly string[] =>
 /** Returns the safety rules that a figure must not name, because of a question or of a goal that is to turn them on. */
 export function getUnnamedRules(player: Player): readonly string[] {
   const { runs, shown, narration } = player.getState()
-  const { rulesOff = [], lesson } = player.run().plan.authored
+  const { rulesOff = [], lesson, stage } = player.run().plan.authored
   // Without narration, a scenario opens on its goal.
   const isAttempt = runs[shown]?.kind === 'attempt' || narration === 'none'
   const sought = isAttempt ? rulesOff.filter((id) => lesson?.reached?.settings?.[id] === true) : []
 
-  return [...getSpoilerSafetyRules(player), ...sought]
+  return stage?.namesRules ? sought : [...getSpoilerSafetyRules(player), ...sought]
 }

@@ -30,6 +30,10 @@ test('names the rule only after the question', () => {
   expect(getShownRulesLabel(player)).toBe(NAMED)
 })
 
+test('names the rule before a question that it does not give away', () => {
+  expect(getShownRulesLabel(open({ stage: { namesRules: true } }))).toBe(NAMED)
+})
+
 test('does not name the rule that a goal asks for', () => {
   const player = open({ stops: [] })
   player.addRun(player.run().derive({ ...scenario, stops: [] }, scenario), { kind: 'attempt', title: 'your attempt' })

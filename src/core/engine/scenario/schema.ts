@@ -162,6 +162,8 @@ export const stageOptionsSchema = objectSchema({
   exact: v.optional(booleanSchema),
   /** `false` hides the red line that is drawn between the nodes involved in a violation. */
   thread: v.optional(booleanSchema),
+  /** Names the rules that are off even before the scenario's questions, because they give away no answer. */
+  namesRules: v.optional(booleanSchema),
   /** Nodes whose state and link faults are hidden. Only the messages that get through are shown. */
   covered: v.optional(boundedListSchema(nodeRefSchema)),
   /** Makes the state table a part of the figure, as for aligned logs. By default, it is closed. */

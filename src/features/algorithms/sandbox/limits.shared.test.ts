@@ -1,8 +1,9 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest'
+import { findAlgorithm } from '#content/algorithms.ts'
 import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import type { Limit } from '#content/sandbox-kit/tasks.ts'
-import { loadAlgorithmSandbox, sandboxSlugs } from '#content/sandbox-registry.ts'
+import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
 import { isFault, isFaultOrRepair } from '#core/engine/faults/interventions.ts'
 import type { Micros } from '#core/engine/protocol.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
@@ -98,7 +99,8 @@ describe.each([...selectedSandboxSlugs, ...outageIds])('the limits of %s', async
       expect(title.length, title).toBeLessThanOrEqual(32)
       expect(answer).not.toMatch(/[.?] /)
       expect(rulesOff.length, title).toBeLessThanOrEqual(1)
-      expect([undefined, ...sandboxSlugs.filter((other) => other !== slug)]).toContain(remedy)
+      expect(remedy).not.toBe(slug)
+      expect(findAlgorithm(remedy ?? '')?.slug).toBe(remedy)
     }
   })
 

@@ -6,7 +6,7 @@ import { usePlayer } from '#ui/state/usePlayer.ts'
 
 export const LIMITS_TITLE = 'What would break it?'
 
-/** The player whose sandbox shows its limits in the place of its tasks. */
+/** The player whose sandbox shows its limits instead of its tasks. */
 const useLimitsStore = create<{ readonly player: Player | null }>()(() => ({ player: null }))
 
 /** Also closes the panels that would hide the list. */

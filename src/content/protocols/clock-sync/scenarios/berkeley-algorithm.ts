@@ -31,7 +31,7 @@ export const scenario: Scenario = {
   ],
   clients: 0,
   network: { delayMs: [40, 40] },
-  stage: { clocks: true },
+  stage: { clocks: true, namesRules: true },
   seed: 1,
   endMs: 300,
   pace: 35,

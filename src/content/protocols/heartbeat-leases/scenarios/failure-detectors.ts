@@ -45,6 +45,7 @@ export const scenario: Scenario = {
     clockMarginPct: 1,
   },
   rulesOff: ['leases'],
+  stage: { namesRules: true },
   nodes: [
     { id: 'monitor', name: 'M', at: [0.5, 0.2] },
     { id: 'w1', name: 'W1', at: [0.14, 0.66] },

@@ -80,7 +80,7 @@ export const scenario: Scenario = {
     { atMs: 4805, client: 'c1', op: 'read', key: 'file' },
   ],
   script: [{ atMs: 1000, do: 'skew', node: 'n1', offsetMs: 60_000 }],
-  stage: { diagram: 'causal', outerLanes: ['n1', 'n2'] },
+  stage: { diagram: 'causal', outerLanes: ['n1', 'n2'], namesRules: true },
   stops: [
     {
       when: 900,

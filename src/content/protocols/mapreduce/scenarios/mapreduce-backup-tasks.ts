@@ -32,7 +32,7 @@ export const scenario: Scenario = {
   ],
   clients: 0,
   network: { delayMs: [20, 20] },
-  stage: { figure: 'flow' },
+  stage: { figure: 'flow', namesRules: true },
   seed: 1,
   endMs: 600,
   pace: 40,

@@ -52,6 +52,7 @@ export const scenario: Scenario = {
   protocol: 'channel',
   knobs: { clientTimeoutMs: 1000, clientRetries: 3 },
   rulesOff: ['keys'],
+  stage: { namesRules: true },
   nodes: [{ id: 'n1', name: 'Bank', at: [0.74, 0.38], upright: [0.72, 0.62] }],
   clients: [{ id: 'c1', name: 'Ana', at: [0.26, 0.38], upright: [0.18, 0.2] }],
   network: { clientDelayMs: [10, 10] },

@@ -24,7 +24,7 @@ export const scenario: Scenario = {
   rulesOff: ['tie-break'],
   nodes: 4,
   clients: 0,
-  stage: { figure: 'cards' },
+  stage: { figure: 'cards', namesRules: true },
   seed: 1,
   endMs: 105,
   pace: 8,

@@ -80,7 +80,7 @@ export const scenario: Scenario = {
   endMs: 2000,
   quietMs: 300,
   pace: 50,
-  stage: { roles: { controller: '' } },
+  stage: { roles: { controller: '' }, namesRules: true },
   workload: [
     { atMs: 10, op: 'write', key: 'x', value: 1, to: 'n1' },
     { atMs: 200, op: 'write', key: 'y', value: 2, to: 'n1' },

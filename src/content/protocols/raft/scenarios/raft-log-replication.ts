@@ -49,7 +49,7 @@ export const scenario: Scenario = {
   seed: 1,
   endMs: 3500,
   pace: 30,
-  stage: { table: 'wide' },
+  stage: { table: 'wide', namesRules: true },
   workload: [
     { atMs: 100, client: 'c1', op: 'append', key: 'list', value: 'a' },
     { atMs: 210, client: 'c1', op: 'append', key: 'list', value: 'b' },

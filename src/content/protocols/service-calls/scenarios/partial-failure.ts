@@ -28,6 +28,7 @@ export const scenario: Scenario = {
   protocol: 'services',
   knobs: { clientTimeoutMs: 1000 },
   rulesOff: ['one-ledger'],
+  stage: { namesRules: true },
   nodes: [
     { id: 'shop', name: 'Shop', at: [0.38, 0.5], disk: { asks: [['pay1', 'pay2']] } },
     { id: 'pay1', name: 'Cashier 1', at: [0.64, 0.24], disk: { ledger: 'ledger' } },
