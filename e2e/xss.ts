@@ -73,6 +73,7 @@ export const xssScenario: Scenario = createRaftScenario({
     goal: withXss('goal'),
     reached: { expect: [{ check: 'linearizable', holds: true }], faultsMax: 1 },
     hint: withXss('hint'),
+    because: withXss('because'),
     solution: [{ atMs: 10, do: 'timeout', node: 'n1', timer: 'election' }],
     notes: withXss('notes'),
   },

@@ -110,7 +110,7 @@ function widenForSample(expectation: ScenarioExpectation, results: readonly RunR
 describe.each(cases)('%s', (_id, { scenario, protocol }) => {
   const variants = scenario.variants ?? []
 
-  const { goal, reached, hint, solution } = scenario.lesson ?? {}
+  const { goal, reached, hint, because, solution } = scenario.lesson ?? {}
   const attempt = ({ script, knobs = {}, rulesOff = [] }: Scenario) =>
     reached && gradeExerciseSolution({ script, knobs, rulesOff }, { authored: scenario, goal: reached }, protocol).state
 
@@ -121,6 +121,15 @@ describe.each(cases)('%s', (_id, { scenario, protocol }) => {
     expect(attempt({ ...scenario, script: solution })).toBe('reached')
     expect(attempt(scenario)).toBe('missed')
     expect(attempt({ ...scenario, script: [] })).not.toBe('reached')
+  })
+
+  it.runIf(reached)('lists the settings of its goal, and explains the goal if a result cannot', () => {
+    expect(Object.keys(reached?.settings ?? {}).length).toBeGreaterThanOrEqual(reached?.settingsMax ?? 0)
+
+    // A setting that applies from the start has no result, and no result answers a question.
+    const hasOnlySettings = reached?.faultsMax === 0 && Object.keys(reached.may ?? {}).length === 0
+    const needsReason = hasOnlySettings || goal?.includes('?')
+    expect(!needsReason || because !== undefined).toBe(true)
   })
 
   // Log scenarios are fixed by ordering the merged log differently, which the merged log's own tests cover.

@@ -5,7 +5,7 @@ import {
   getInterventionTarget,
   interventionStartsFault,
 } from '#core/checkers/learner-edits.ts'
-import { getPermission } from '#core/checkers/learner-goal.ts'
+import { getPermission, mayAddFault } from '#core/checkers/learner-goal.ts'
 import { getInterventionTraits, type Intervention } from '#core/engine/faults/interventions.ts'
 import { resolveInitialConfig } from '#core/engine/plan.ts'
 import { microsToMs, msToMicros, type Protocol } from '#core/engine/protocol.ts'
@@ -35,6 +35,7 @@ export function createGoalEditRules(exercise: ExerciseSpec, protocol: Protocol):
   const setsFromStart = goal.may !== undefined || goal.settings !== undefined
 
   return {
+    allows: (kind) => !goal.may || mayAddFault(goal, kind) || getPermission(goal, kind) !== undefined,
     place(script, actions) {
       const placed = actions.reduce((before, action) => placeAction(before, action, exercise), script)
       return joinCutsIntoPartition(placed, exercise) ?? placed

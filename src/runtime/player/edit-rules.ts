@@ -1,4 +1,4 @@
-import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { Intervention, InterventionKind } from '#core/engine/faults/interventions.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { SettingChange } from '#core/engine/scenario/setting-change.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
@@ -8,6 +8,8 @@ type Script = readonly Intervention[]
 
 /** Says what the user's actions mean while a goal is open. A tool may then move an action instead of adding one. */
 export interface EditRules {
+  /** Returns true if the user may add, move or replace a fault of this kind. */
+  allows(kind: InterventionKind): boolean
   /** Returns the script after the user has done `actions`. Unchanged entries stay the same objects. */
   place(script: Script, actions: Script): Script
   /** Returns the script after the user has typed a new time for `entry`. */

@@ -45,6 +45,7 @@ import {
   seekToTime,
   seekToMoment,
   seekToResult,
+  simulateToTime,
   getPlacedFault,
   type PausePointAnswer,
   type PlaybackLoopInterval,
@@ -146,6 +147,8 @@ export interface Player {
   loop(interval: PlaybackLoopInterval | null): void
   /** Sets the nodes that the user has moved in the graph. This is not an edit of the run, so it is not undone. */
   moveNodes(movedNodes: readonly DraggedNodePosition[]): void
+  /** Draws a run to its end, so that the user can edit all of it without playing it. `undefined` ends this. */
+  reveal(run: Run | undefined): void
   answer(option: PausePointAnswer): void
   /** Records the user's answer to a lesson question that is no longer asked, because the run was edited. */
   answerAuthored(stop: PausePoint, answer: PausePointAnswer): void
@@ -379,6 +382,12 @@ export function createPlayer(options: PlayerOptions): Player {
 
     loop: (loop) => change((session) => ({ ...session, loop })),
     moveNodes: (movedNodes) => change((session) => ({ ...session, movedNodes })),
+    reveal: (run) =>
+      change((session) => {
+        if (run === session.revealed?.run) return session
+        const revealed = run && { run, end: simulateToTime(run.timeline, run.plan.endsAt), exactAt: session.exactAt }
+        return { ...session, revealed }
+      }),
     answer: (answer) => send({ type: 'answer', answer }),
     answerAuthored: (stop, answer) =>
       change((session) => ({

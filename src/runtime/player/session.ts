@@ -60,6 +60,8 @@ export interface PlayerSession extends UndoablePlayerState {
   readonly isPreparedDemo: boolean
   /** Set by the last edit, if it has put a fault at another time than the playhead. */
   readonly placed: PlacedFault | null
+  /** A run that is drawn to its end without having been played, and the playhead's time when that began. */
+  readonly revealed?: { readonly run: Run; readonly end: RunMoment; readonly exactAt: number } | undefined
   readonly past: readonly UndoEntry[]
   readonly future: readonly UndoEntry[]
 }

@@ -415,6 +415,8 @@ const scenarioFields = {
         goal: v.optional(longTextSchema),
         reached: v.optional(goalSpecSchema),
         hint: v.optional(longTextSchema),
+        /** Why an attempt works. It must be true of every run that reaches the goal. */
+        because: v.optional(longTextSchema),
         solution: v.optional(scriptSchema),
         notes: v.optional(longTextSchema),
       }),

@@ -107,6 +107,7 @@ export const allFieldsTestScenario = (overrides: Partial<Scenario> = {}): Scenar
       may: { move: ['drop'], alter: ['cut'], change: ['crash', 'heal'], ask: ['add'], break: ['no-ghosts'] },
     },
     hint: 'One, two.',
+    because: 'Three follows.',
     solution: [{ atMs: 1, do: 'crash', node: 'n1' }],
     notes: 'None.',
   },

@@ -1,4 +1,5 @@
-import { useState, type ReactNode } from 'react'
+import { useRef, useState, type ReactNode } from 'react'
+import { flushSync } from 'react-dom'
 import { getNodeName } from '#view-model/scene/text/format.ts'
 import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -91,22 +92,26 @@ interface FaultsProps {
   readonly nodes: readonly NodeOption[]
   /** Selects the actions to list. By default, all are listed. */
   readonly isOffered?: ((action: InterventionMenuAction) => boolean) | undefined
+  /** Suggests neither a target nor the size of a fault, because finding them is the user's task. */
+  readonly isBlank?: boolean | undefined
 }
 
-export function NodeFaults({ title, nodes, isOffered }: FaultsProps & { title: string }) {
+export function NodeFaults({ title, nodes, isOffered, isBlank }: FaultsProps & { title: string }) {
   const [chosenId, setId] = useState<string>()
-  const id = (nodes.find((node) => node.id === chosenId) ?? nodes[0])?.id ?? ''
+  const suggested = isBlank && nodes.length > 1 ? undefined : nodes[0]
+  const id = (nodes.find((node) => node.id === chosenId) ?? suggested)?.id ?? ''
   return (
     <TitledSection title={title}>
       <NodeSelect label="Node" nodes={nodes} value={id} onChange={setId} />
-      <ActionList key={id} target={{ kind: 'node', id }} isOffered={isOffered} />
+      {id && <ActionList key={id} target={{ kind: 'node', id }} {...{ isOffered, isBlank }} />}
     </TitledSection>
   )
 }
 
-export function LinkFaults({ nodes, isOffered }: FaultsProps) {
-  const [from, setFrom] = useState(nodes[0]?.id ?? '')
-  const [to, setTo] = useState(nodes[1]?.id ?? '')
+export function LinkFaults({ nodes, isOffered, isBlank }: FaultsProps) {
+  const suggested = isBlank ? [] : nodes
+  const [from, setFrom] = useState(suggested[0]?.id ?? '')
+  const [to, setTo] = useState(suggested[1]?.id ?? '')
   return (
     <TitledSection title="Link faults">
       <div className="flex items-center gap-3">
@@ -114,10 +119,10 @@ export function LinkFaults({ nodes, isOffered }: FaultsProps) {
         <span aria-hidden="true">→</span>
         <NodeSelect label="To" nodes={nodes} value={to} onChange={setTo} />
       </div>
-      {from === to ? (
+      {!from || !to || from === to ? (
         <p className="mt-2 text-14 text-muted">Select two different nodes.</p>
       ) : (
-        <ActionList key={`${from}/${to}`} target={{ kind: 'link', from, to }} isOffered={isOffered} />
+        <ActionList key={`${from}/${to}`} target={{ kind: 'link', from, to }} {...{ isOffered, isBlank }} />
       )}
     </TitledSection>
   )
@@ -133,6 +138,7 @@ interface NodeSelectProps {
 function NodeSelect({ label, nodes, value, onChange }: NodeSelectProps) {
   return (
     <select aria-label={label} className={selectClass} value={value} onChange={(event) => onChange(event.target.value)}>
+      {!value && <option value="">Choose…</option>}
       {nodes.map(({ id, name }) => (
         <option key={id} value={id}>
           {name}
@@ -142,42 +148,58 @@ function NodeSelect({ label, nodes, value, onChange }: NodeSelectProps) {
   )
 }
 
-function ActionList({ target, isOffered }: { target: StageClickTarget } & Pick<FaultsProps, 'isOffered'>) {
+function ActionList({ target, isOffered, isBlank }: { target: StageClickTarget } & Omit<FaultsProps, 'nodes'>) {
   const player = usePlayer()
   const [formAction, setFormAction] = useState<InterventionMenuAction | null>(null)
   const actions = usePlayerSelector(() =>
     getPanelActions(target, player).filter((action) => isOffered?.(action) ?? true),
   )
+
+  // The form and the list replace each other, so the focus must follow.
+  const box = useRef<HTMLDivElement>(null)
+  const showForm = (action: InterventionMenuAction | null) => {
+    flushSync(() => setFormAction(action))
+    const controls = [...(box.current?.querySelectorAll<HTMLElement>('input, select, button') ?? [])]
+    const opener = controls.find(({ dataset }) => formAction && dataset['action'] === formAction.id)
+    const next = opener ?? controls[0]
+    next?.focus()
+  }
   const perform = (action: InterventionMenuAction, values: FormValues) => {
-    setFormAction(null)
+    if (formAction) showForm(null)
     applyUserInterventions(player, buildInterventionFromForm(action, values))
   }
+
   if (formAction?.form) {
+    const size = isBlank && formAction.intervention.do !== 'op' && formAction.form.find(({ kind }) => kind === 'number')
     return (
-      <div className="mt-3 -ms-4">
+      <div ref={box} className="mt-3 -ms-4">
         <MenuActionForm
           title={formAction.label}
           fields={formAction.form}
-          onCancel={() => setFormAction(null)}
+          initial={size ? { [size.name]: '' } : undefined}
+          onCancel={() => showForm(null)}
           onSubmit={(values) => perform(formAction, values)}
         />
       </div>
     )
   }
   return (
-    <ul className="mt-2">
-      {actions.map((action) => (
-        <li key={action.id} className="border-b border-line">
-          <button
-            type="button"
-            onClick={() => (action.form ? setFormAction(action) : perform(action, {}))}
-            className={`flex min-h-11 w-full items-center justify-between gap-4 text-start text-14 hover:bg-panel ${action.danger ? 'text-lost' : ''}`}
-          >
-            <span>{action.label}</span>
-            <span className="text-end text-13 text-muted">{action.hint}</span>
-          </button>
-        </li>
-      ))}
-    </ul>
+    <div ref={box} className="mt-2">
+      <ul>
+        {actions.map((action) => (
+          <li key={action.id} className="border-b border-line">
+            <button
+              type="button"
+              data-action={action.id}
+              onClick={() => (action.form ? showForm(action) : perform(action, {}))}
+              className={`flex min-h-11 w-full items-center justify-between gap-4 text-start text-14 hover:bg-panel ${action.danger ? 'text-lost' : ''}`}
+            >
+              <span>{action.label}</span>
+              <span className="text-end text-13 text-muted">{action.hint}</span>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </div>
   )
 }

@@ -13,14 +13,16 @@ import {
 interface ActionFormProps {
   readonly title: string
   readonly fields: readonly FormFieldSpec[]
+  /** Replaces the defaults of these fields. */
+  readonly initial?: FormValues | undefined
   readonly onSubmit: (values: FormValues) => void
   readonly onCancel: () => void
 }
 
-/** A form for the parameters of a menu action. Every field has a default, so Enter alone submits it. */
-export function MenuActionForm({ title, fields, onSubmit, onCancel }: ActionFormProps) {
+/** A form for the parameters of a menu action. With its defaults, Enter alone submits it. */
+export function MenuActionForm({ title, fields, initial, onSubmit, onCancel }: ActionFormProps) {
   const [values, setValues] = useState<FormValues>(() =>
-    Object.fromEntries(fields.map((field) => [field.name, field.value])),
+    Object.fromEntries(fields.map((field) => [field.name, initial?.[field.name] ?? field.value])),
   )
   return (
     <form

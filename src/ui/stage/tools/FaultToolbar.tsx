@@ -1,4 +1,6 @@
 import { useState, type KeyboardEvent, type ReactNode } from 'react'
+import { getEditRules } from '#runtime/player/edit-rules.ts'
+import type { Player } from '#runtime/player/player.ts'
 import { getArrowKeyDirection } from '#ui/browser/arrow-key-direction.ts'
 import { Icon } from '#ui/components/Icon.tsx'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
@@ -13,6 +15,19 @@ import { faultToolShortcuts } from './fault-tools.ts'
 import './tools.css'
 
 const toolNames = { drop: 'Drop', cut: 'Partition', kill: 'Kill', skew: 'Skew clock' }
+const toolFaults = {
+  drop: ['drop'],
+  cut: ['partition', 'cut'],
+  kill: ['crash', 'restart'],
+  skew: ['skew', 'drift'],
+} as const
+
+/** Leaves out the tools whose faults an open goal would refuse. */
+function getShownTools(player: Player) {
+  const rules = getEditRules(player)
+  const offered = getOfferedFaultTools(player.run().plan, player.world())
+  return offered.filter((tool) => !rules || toolFaults[tool].some((kind) => rules.allows(kind)))
+}
 
 /**
  * The row below the caption. `children`, such as request buttons, come before the fault tools, and `trailing` after.
@@ -55,7 +70,7 @@ function FaultTools() {
     const { sides, links } = player.world()
     return sides.length > 0 || links.some(({ cut }) => cut)
   })
-  const faultTools = usePlayerSelector(() => getOfferedFaultTools(player.run().plan, player.world()))
+  const faultTools = usePlayerSelector(getShownTools)
   const lastIndex = faultTools.length + (isCut ? 1 : 0)
   // Roving focus: one tab stop, on the last focused button. Arrow keys move between buttons.
   const [focusIndex, setFocusIndex] = useState(0)

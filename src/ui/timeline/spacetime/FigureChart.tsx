@@ -21,6 +21,7 @@ import { findConflicts } from '#ui/stage/draw/annotations/violation-line.ts'
 import { useIsLargeTextMode, useMinFontPx } from '#ui/state/selectors/layout.ts'
 import { usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { useDragStore } from '../drag/store.ts'
+import { getDrawnMoment } from '../furthest-moment.ts'
 import { useElementSize } from '../pane/useAxisZoom.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
 import { DiagramLayers, type ChartProps } from './DiagramLayers.tsx'
@@ -108,17 +109,25 @@ export function FigureChart(props: FigureChartProps) {
   // The user may scroll back until the figure moves on.
   const [followedLeft, setFollowedLeft] = useState(0)
   const [scrollLeft, setScrollLeft] = useState(0)
-  usePlayheadEffect(() => setFollowedLeft(width > 0 ? getFollowedLeft(model, layout.coords, player.getState().at) : 0))
+  usePlayheadEffect(() =>
+    setFollowedLeft(width > 0 ? getFollowedLeft(model, layout.coords, getDrawnMoment(player, true).at) : 0),
+  )
+  // A goal's run is drawn beyond the playhead.
+  const now = player.getState().at
+  const isAhead = getDrawnMoment(player, true).at > now
   const scroll = useStableCallback(() => {
     // Nothing may move under the pointer.
     if (isHeld) return
     const faultX = placed && getTimeX(layout.coords, placed.at)
     const nearFault = faultX === undefined ? undefined : keepInView(faultX, scrollLeft, followedLeft, layout.coords)
-    const left = nearFault === undefined ? followedLeft : revealEvidence(evidence, nearFault, followedLeft, layout)
+    const restingLeft = isAhead
+      ? keepInView(getTimeX(layout.coords, now), 0, followedLeft, layout.coords)
+      : followedLeft
+    const left = nearFault === undefined ? restingLeft : revealEvidence(evidence, nearFault, followedLeft, layout)
     pane.current?.scrollTo({ left, behavior: 'instant' })
     setScrollLeft(left)
   })
-  useLayoutEffect(scroll, [scroll, followedLeft, placed, isHeld, extent, evidence.at(-1)?.id])
+  useLayoutEffect(scroll, [scroll, followedLeft, isAhead, placed, isHeld, extent, evidence.at(-1)?.id])
   const coords = useMemo(() => scrollDiagram(layout.coords, scrollLeft), [layout, scrollLeft])
   const reveal = useStableCallback((at: Micros) => {
     const x = getTimeX(coords, at)
@@ -128,7 +137,7 @@ export function FigureChart(props: FigureChartProps) {
   const hitTest = (event: PointerEvent<HTMLElement>) => {
     const radius = event.pointerType === 'mouse' ? HIT_RADIUS_PX.mouse : HIT_RADIUS_PX.finger
     const point = getLocalPoint(event, event.currentTarget)
-    return findEventAtPoint(model, coords, player.getState().at, point, radius)
+    return findEventAtPoint(model, coords, getDrawnMoment(player, true).at, point, radius)
   }
   return (
     <div

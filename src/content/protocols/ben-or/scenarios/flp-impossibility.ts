@@ -97,6 +97,8 @@ export const scenario: Scenario = {
       may: { change: ['release'] },
     },
     hint: 'Let exactly one node count two reports of 1, so that it alone proposes 1. Then let two nodes count that proposal, including the proposer itself. The third node takes 0. Undo any delivery that ends bivalence.',
+    because:
+      'After three rounds, both decisions are still possible. No node has crashed: the order of delivery alone has postponed the decision.',
     solution: [10, 36, 62].flatMap((startMs) => deliverRound(startMs, 4)),
     notes:
       'Lemma 2 shows that some initial configuration is bivalent. Here, 3 of the 8 input vectors are: those with exactly two 1s. From 0, 1, 1, a round has 64 outcomes, and 16 of them stay bivalent. Lemma 3 shows that the scheduler can deliver any message eventually and still stay bivalent. Turn off “Wait for only n − f messages” in the sandbox: the scheduler then has no choice left, but one crash blocks all nodes.',

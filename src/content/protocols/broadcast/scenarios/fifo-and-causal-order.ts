@@ -69,7 +69,7 @@ export const scenario: Scenario = {
     textbook: 'FIFO and causal broadcast',
     principle:
       'FIFO broadcast orders only the messages of each sender. Causal broadcast also delivers a message after all messages that its sender had delivered.',
-    goal: 'Keep FIFO broadcast. Delay one message so that C delivers the question before the reply.',
+    goal: 'Keep FIFO broadcast. Delay one message so that every node delivers both messages, and C delivers the question before the reply.',
     reached: {
       expect: [
         { check: 'causal-order', holds: true },
@@ -80,6 +80,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'Which message would a hold-back queue at C delay?',
+    because:
+      'With your delay, the question reaches C before the reply. FIFO broadcast does not guarantee that, because the messages have different senders.',
     solution: [{ atMs: 150, do: 'hold', from: 'n2', to: 'n3', type: 'data', nth: 1, forMs: 400 }],
     notes:
       'A node delivers a message with vector W from j when W[j] = V[j] + 1 and W[k] ≤ V[k] for all other k. Unlike a general vector clock, V does not tick on receipt.',

@@ -84,6 +84,8 @@ export const scenario: Scenario = {
       may: { change: ['byzantine', 'send'] },
     },
     hint: 'One message to each lieutenant is enough, because they relay what you sign. Can you also make them disagree?',
+    because:
+      'Each lieutenant has two different orders with the commander’s signature, which exposes the traitor. Both apply the same rule to them, so they still agree.',
     solution: [{ atMs: 0, do: 'byzantine', node: 'n1', strategy: 'split' }],
     notes:
       'The exercise is Figure 5 of the paper. The commander can sign anything, but each order that one loyal lieutenant gets in round 1 reaches the other in round 2, so they always agree. Signatures remove the need for 3m + 1 generals, but not the need for m + 1 rounds, as the two variants with four generals show. With oral messages, two traitors would take seven generals.',

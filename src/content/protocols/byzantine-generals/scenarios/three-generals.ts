@@ -67,7 +67,7 @@ export const scenario: Scenario = {
     textbook: 'The 3m + 1 bound for oral messages',
     principle:
       'With oral messages, tolerating m traitors takes at least 3m + 1 generals. Three generals cannot tolerate one traitor.',
-    goal: 'In the Traitor tab, choose “Send by hand”. Then make a loyal lieutenant disobey the loyal commander.',
+    goal: 'In the Traitor tab, choose “Send by hand”. Then send an ORDER that makes a loyal lieutenant disobey the loyal commander.',
     reached: {
       expect: [
         { measure: 'composedOrders', min: 1, missed: 'You have not sent an ORDER by hand yet.' },
@@ -78,6 +78,8 @@ export const scenario: Scenario = {
       may: { change: ['byzantine', 'send'] },
     },
     hint: 'Playback waits when it is your turn. Which value leaves L1 without a majority?',
+    because:
+      'The loyal lieutenant has no majority for the commander’s order, and cannot tell who lies. With one traitor, oral messages need four generals.',
     solution: [
       { atMs: 0, do: 'byzantine', node: 'n3', strategy: 'manual' },
       {

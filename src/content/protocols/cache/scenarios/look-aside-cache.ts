@@ -100,6 +100,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'Which node keeps the old value only in memory?',
+    because:
+      'A stale value is served only while it is in the cache. After a cache miss, Ben reads the current value from the database.',
     solution: [slowSet, { atMs: 440, do: 'crash', node: 'n2' }, { atMs: 460, do: 'restart', node: 'n2' }],
     notes:
       'Fill tokens also prevent a thundering herd. If a popular key is read every 10 ms and a fill takes 195 ms, one miss causes 20 database queries. With tokens, only the first reader queries the database, and the others wait for its SET. To show this in the sandbox, click Write and then Read all, with the rule on and off.',

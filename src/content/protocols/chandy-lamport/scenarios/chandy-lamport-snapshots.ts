@@ -104,6 +104,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'At what times are there no payments in flight?',
+    because:
+      'This snapshot omits messages in flight. With your delay, the recorded balances add up anyway, but only because of the timing.',
     solution: [{ atMs: 1100, do: 'hold', from: 'c2', to: 'n2', type: 'request', nth: 1, forMs: 600 }],
     notes:
       'Act it out with three students and coins in envelopes. Expect someone to propose closing the banks for a moment. That is not enough, because the envelopes must be counted too. The paper’s solution is a marker message. Each bank records its balance and immediately sends a marker to every other bank. A payment counts as in flight if it arrives after the receiver has recorded its balance but before the sender’s marker. The snapshot may show a state that never actually occurred, only one that could have occurred, but its total is still 300. The algorithm depends on FIFO channels (see the variant).',

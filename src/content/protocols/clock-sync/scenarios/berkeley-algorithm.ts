@@ -81,6 +81,7 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'After a timeout, the coordinator averages the clocks that it has measured.',
+    because: 'The coordinator gets no reading from the faulty clock, so it averages only the other clocks.',
     solution: [{ atMs: 60, do: 'drop', from: 'n4', to: 'n1', type: 'time', nth: 1 }],
     notes:
       'Ask why the coordinator sends adjustments instead of the new time: a time would be out of date by an unknown delay when it arrives. A round takes 3(n − 1) = 9 messages. S4 steps its clock back, so its timestamps can repeat. Set the clock correction to “slew” to avoid that. To reproduce an exercise, enter each reading minus the coordinator’s as that node’s clock offset, and set the tolerance.',

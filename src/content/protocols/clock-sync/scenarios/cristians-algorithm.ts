@@ -87,6 +87,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'The error depends only on the difference between the two delays. You can slow down a link in one direction. Make the request as slow as the response.',
+    because:
+      'Cristian’s algorithm assumes that the request and the response take equally long. Its error is half the difference between the two delays.',
     solution: [{ atMs: 50, do: 'slowLink', from: 'n2', to: 'n1', oneWay: true, delayMs: 80 }],
     notes:
       'Draw the exchange twice: with delays of 10 and 90 ms and a clock that is 40 ms behind, and with 50 ms each way and a correct clock. Ask the class for a timestamp that differs. There is none. In the goal, the error falls to 0 while the bound rises to 90 ms, which shows that the two are different things. To reproduce an exercise, make each delay RTT/2 and enter the known minimum delay, or the two minimum delays if they differ.',

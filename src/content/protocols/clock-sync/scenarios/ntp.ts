@@ -86,6 +86,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'A clock can lose 100 ms without ever running backwards.',
+    because:
+      'Slewing makes the clock run slower instead of setting it back. The clock never jumps, but it still follows the distorted sample.',
     solution: [switchToSlewing, delayedResponse],
     notes:
       'Have the class compute δ and θ before the first stop. θ is the average of two differences: t2 − t1 is the offset plus the request’s delay, and t3 − t4 is the offset minus the response’s delay. The delays cancel only if they are equal. Slewing runs at 500,000 ppm here so that it is visible. At the usual limit of 500 ppm, a correction of 100 ms takes 200 s. To reproduce an exercise, set the processing time to t3 − t2, each delay to δ/2, the laptop’s clock offset to 0 and the server’s to θ, and synchronize at t1.',

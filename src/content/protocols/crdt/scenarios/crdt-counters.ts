@@ -145,6 +145,8 @@ export const scenario: Scenario = {
       may: { change: ['heal'], ask: ['decrement'] },
     },
     hint: 'After the partition heals, every replica sees 15. How many replicas can subtract 15 before they receive each other’s updates?',
+    because:
+      'Each replica checks only its own view, and the merge counts all concurrent decrements. A CRDT converges, but it cannot enforce a lower bound.',
     solution: [
       { atMs: 1, do: 'set', rule: 'own-entry', on: true },
       ...script,

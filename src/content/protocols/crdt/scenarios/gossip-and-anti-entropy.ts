@@ -82,6 +82,8 @@ export const scenario: Scenario = {
       may: { break: ['acked-writes-survive'] },
     },
     hint: 'For a few milliseconds, only one server has the update. Crashing that server is not enough, because a crash does not erase its disk. Use “Wipe disk” right after the acknowledgement.',
+    because:
+      'A server acknowledges an update before gossip has spread it. If every copy is destroyed, anti-entropy has nothing to restore it from.',
     solution: [messageLoss, { atMs: 1050, do: 'wipe', node: 'n1' }],
     notes:
       'Ask whether anyone has ever heard important news a week late, and only by chance. With the fix, every server that receives the update forwards it and resends it until it is acknowledged. Flooding may look cheap because the work is spread over all servers, but it takes 37 messages instead of 6. In return, delivery is reliable and does not depend on any single server.',

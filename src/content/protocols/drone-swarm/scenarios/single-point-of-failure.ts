@@ -109,6 +109,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'A new controller needs votes from a majority of all seven nodes. Crashed nodes count toward the total but cannot vote.',
+    because:
+      'An election needs four of the seven nodes. With the first controller down, killing three more nodes leaves no majority to elect a new one.',
     solution: [
       { atMs: 5, do: 'set', knob: 'withoutOrders', value: 'elect' },
       { atMs: 5100, do: 'crash', node: 'hq' },

@@ -92,6 +92,8 @@ export const scenario: Scenario = {
       may: { change: ['crash'], ask: ['detect'] },
     },
     hint: 'A node leaves out the coordinator that it suspects. Which node then has no higher id to ask?',
+    because:
+      'P4 has the highest id apart from the suspected coordinator. It has no node to ask, so it only sends COORDINATOR to the three lower nodes.',
     solution: [crashCoordinator, detectAt('n4')],
     notes:
       'Count the messages in the two variants with a single crash. If the second highest node detects it, the election takes n − 2 messages and one message delay. If the lowest does, it takes n(n − 1) − 2 messages, and four delays if the answer timeout is exactly one round trip. Some courses count n(n − 1)/2 ELECTION messages, because the lowest node also sends one to the crashed coordinator. “Start an election” does that. Then restart P5 to show where the name comes from.',

@@ -74,6 +74,8 @@ export const scenario: Scenario = {
       may: { ask: ['elect'] },
     },
     hint: 'The highest id starts its round only when a message reaches A. From which node is that way the longest?',
+    because:
+      'The worst initiator is A’s successor: 4 messages reach A, 5 carry its id around the ring, and 5 announce the result. That is 3N − 1 = 14.',
     solution: [{ atMs: 5, do: 'op', node: 'n2', op: 'elect' }],
     notes:
       'Have the class type their own rings under “Custom ids” in Setup and look for the minimum, 9. The mean over all orders is n·Hₙ, which is 137/12 for five nodes. With one initiator, the total is between 2n and 3n − 1 messages. Then switch off each safety rule: without unique ids there are two leaders, and without discarding there are five.',

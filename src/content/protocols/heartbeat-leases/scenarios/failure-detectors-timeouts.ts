@@ -100,6 +100,8 @@ export const scenario: Scenario = {
       may: { move: ['crash'] },
     },
     hint: 'The timeout must be a little longer than the pause of 6 s: try 6.3 s. It is measured from the last heartbeat, so move the crash to just before the next heartbeat. They are sent every full second.',
+    because:
+      'The timeout outlasts the pause, so there is no false suspicion. It counts from the last heartbeat, so part of it has already passed at the crash.',
     solution: [
       { atMs: 5, do: 'set', knob: 'timeoutMs', value: 6150 },
       ...pause,

@@ -119,6 +119,8 @@ export const scenario: Scenario = {
       may: { change: ['cut'] },
     },
     hint: 'An indirect probe succeeds only if C’s reply gets through. Which links carry C’s outgoing messages?',
+    because:
+      'Direct and indirect probes both need a message from the probed node. A node that can receive but not send looks like a crashed node.',
     solution: [
       { atMs: 5, do: 'set', knob: 'helpers', value: 1 },
       { atMs: 1050, do: 'cut', from: 'C', to: 'A', oneWay: true },

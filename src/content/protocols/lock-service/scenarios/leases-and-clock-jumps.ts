@@ -125,6 +125,8 @@ export const scenario: Scenario = {
       may: { change: ['skew'], break: ['one-writer-at-once'] },
     },
     hint: 'A wrong clock still measures a duration correctly, unless it jumps during that time.',
+    because:
+      'A lease is a duration. A clock jump loses an edit only if it ends a lease early, and a second client reads the file before the first has written it.',
     solution: [{ atMs: 20, do: 'skew', node: 'n1', offsetMs: 60_000 }],
     notes:
       'A constant offset does no harm, because the lock service only compares its clock with its own earlier reading. A backward jump extends the lease, so the lock of a crashed holder stays unavailable for longer. A monotonic clock prevents both effects, but a paused client still needs fencing.',

@@ -87,6 +87,8 @@ export const scenario: Scenario = {
       may: { ask: ['abort'] },
     },
     hint: 'A site’s menu can abort its transaction. One abort removes two edges of the cycle.',
+    because:
+      'A deadlock is a cycle in the wait-for graph. An aborted transaction holds no locks and waits for none, so the others can commit.',
     solution: [{ atMs: 1000, do: 'op', node: 'n3', op: 'abort' }],
     notes:
       'Have three students play the sites, and let each see only their own lock table. Ask what they could send to each other to find the cycle. The usual answers are a central detector and edge chasing. The variant with ordered locks avoids the problem, but it needs transactions that know their keys in advance.',

@@ -93,6 +93,8 @@ export const scenario: Scenario = {
       may: { ask: ['checkpoint'] },
     },
     hint: 'Which undone send starts the cascade? Its process needs a checkpoint after that send.',
+    because:
+      'A rollback spreads when it undoes the send of a message that was received. A checkpoint after that send stops the domino effect.',
     solution: [{ atMs: 450, do: 'op', node: 'n1', op: 'checkpoint' }, ...script],
     notes:
       'Turn on the cut in the diagram and drag it to the two checkpoints: m2 is an orphan. The fix uses markers, as Chandy–Lamport snapshots do, so checkpoints with the same number form a consistent cut. The other standard fixes are communication-induced checkpoints and message logging.',

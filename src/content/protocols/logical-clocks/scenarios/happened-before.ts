@@ -81,6 +81,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'The chain from a to g passes through P2. What if P2 sends m2 before it receives m1?',
+    because:
+      'P2 sends m2 without having received m1. No chain of local steps and messages leads from a to g, so they are concurrent.',
     solution: [{ atMs: 150, do: 'hold', from: 'n1', to: 'n2', type: 'msg', nth: 1, forMs: 200 }],
     notes:
       'Have students select two events in the diagram and predict the result first. There are 23 total orders that extend this happened-before relation, and Lamport timestamps with a tie-break pick one of them. With vector clocks and m1 held until after e, g gets [0,1,2]: its first entry shows that no event of P1 happened before it.',

@@ -119,9 +119,12 @@ export const scenario: Scenario = {
       ],
       faultsMax: 0,
       settingsMax: 1,
+      settings: { ttrHours: null, repairs: null, failoverSeconds: null },
       may: {},
     },
     hint: 'An availability of 99.99% allows 0.877 hours of downtime per year. Divide that by the failure rate of 0.05 per year.',
+    because:
+      'Downtime is the number of failures times the time to repair. The server fails just as often, but each outage is shorter.',
     solution: [{ atMs: 5, do: 'set', knob: 'ttrHours', value: 17 }],
     notes:
       'Have the class guess before you show the calculation, and expect guesses that are far too low. Both factors matter equally: nine times as many failures is as bad as repairs that take nine times as long. But the best and worst servers differ by a factor of nine, while half an hour and two weeks differ by a factor of 672. Infrastructure as code and containers shorten the rebuild by automating it. A spare masks only one failure at a time. During a two-week rebuild, the other machine may also fail, which adds 116 s per year to the 1.5 s of failover time. You will not see that in this run, because it happens to a pair of machines once in 5,000 years. A variant does show a rack that loses power with both machines in it.',

@@ -85,9 +85,12 @@ export const scenario: Scenario = {
       ],
       faultsMax: 0,
       settingsMax: 1,
+      settings: { machines: null, ttrHours: null, repairs: null, failoverSeconds: null },
       may: {},
     },
     hint: 'Downtime is the number of failures times the mean time to repair. Rehearsed repairs take less time.',
+    because:
+      'Machines still fail, but a failure now causes less downtime on average. Faster repairs and spare machines both have that effect.',
     solution: [{ atMs: 5, do: 'set', knob: 'ttrHours', value: 0.7 }],
     notes:
       'Tell the class that half of all failures end within five minutes, and have them guess how many services are down at any moment. Expect many students to treat the median as the mean. A repair takes 1.85 hours on average and 41 repairs start each day, so about three services are down at any time. When a report gives the median, ask for the mean and the maximum too. With a second machine for each service, a failure usually causes only 30 seconds of downtime. In the network that was studied, redundant links helped less than that. They reduced the median impact of a failure by at most 40%.',

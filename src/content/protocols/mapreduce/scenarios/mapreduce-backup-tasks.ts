@@ -74,6 +74,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'A reduce task that has started to reduce fetches nothing more.',
+    because:
+      'With your delay, no reduce task uses the output of two executions of the same map task. Only the timing prevents that.',
     solution: [{ atMs: 300, do: 'hold', from: 'n4', to: 'n1', type: 'done', nth: 1, forMs: 100 }],
     notes:
       'Compare this with retries and idempotency keys: execution is at least once, and the task’s id removes the duplicates. The same race happens without backup tasks if a slow worker is wrongly marked as failed.',

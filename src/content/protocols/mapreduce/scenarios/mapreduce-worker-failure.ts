@@ -85,6 +85,8 @@ export const scenario: Scenario = {
       may: { move: ['crash'] },
     },
     hint: 'The coordinator still reassigns a task that is in progress.',
+    because:
+      'W1 crashes before the coordinator counts its map task as completed. The coordinator reassigns an unfinished task, so no output is missing.',
     solution: [crashAt(100)],
     notes:
       'Have the class run the word count on paper first. The output is a 4, b 2, c 3 and d 1. There are M × R = 8 partitions, one of them empty, with 10 pairs in total, or 8 with a combiner. Then ask why map output is not written to the shared store: that would send all of it over the network an extra time, to protect work that is cheap to repeat.',

@@ -102,6 +102,7 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'A retry is harmless only while the shop still stores its idempotency key.',
+    because: 'The shop recognizes a retry only by a stored idempotency key. Without that key, it charges Ana again.',
     solution: [{ atMs: 5, do: 'set', knob: 'keepKeyMs', value: 1 }, ...faults],
     notes:
       'There are eight fallacies: the network is reliable, latency is zero, bandwidth is infinite, the network is secure, the topology does not change, there is one administrator, transport cost is zero, and the network is homogeneous. Read them out one at a time, and have the class predict what will happen before each purchase. Two fallacies have no purchase of their own. The exercise covers “there is one administrator”. As for transport cost, the six purchases take 18 messages, and each message costs money. Messages can also be corrupted without an attacker: in July 2008, flipped bits took Amazon S3 down for hours. Signed requests protect against the changed amount and the stripped field. A lost response calls for an idempotency key, and a cut link calls for another route.',

@@ -87,6 +87,8 @@ export const scenario: Scenario = {
       may: { change: ['drop'] },
     },
     hint: 'Ben detects a lost message only when a later message arrives. Which message is sent last?',
+    because:
+      'A receiver detects a gap only when a higher sequence number arrives. Nothing follows the last message, so Ben cannot detect its loss.',
     solution: [
       { atMs: 0, do: 'drop', from: 'c1', to: 'n1', nth: 1 },
       { atMs: 0, do: 'drop', from: 'c1', to: 'n1', nth: 3 },

@@ -112,6 +112,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'The bank recognizes an idempotency key only until the key expires. How long after the first request does the retry arrive?',
+    because:
+      'The bank no longer stores the idempotency key when the retry arrives, so it treats the retry as a new payment.',
     solution: [
       { atMs: 50, do: 'set', rule: 'keys', on: true },
       { atMs: 50, do: 'set', knob: 'keepKeyMs', value: 900 },

@@ -98,6 +98,8 @@ export const scenario: Scenario = {
       may: { change: ['restart'] },
     },
     hint: 'Only S1 has accepted values for slots 5 and 6. S2 uses the first majority of promises that it receives.',
+    because:
+      'A new leader must propose the values that its majority of promises reports. S1’s promise reports slots 5 and 6, so they need no no-ops.',
     solution: [
       { atMs: 1, do: 'set', rule: 'fill-gaps', on: true },
       crash,

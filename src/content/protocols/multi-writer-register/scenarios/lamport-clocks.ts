@@ -111,6 +111,8 @@ export const scenario: Scenario = {
       may: { move: ['heal'] },
     },
     hint: 'S2’s Lamport clock continues from the highest timestamp that it has received.',
+    because:
+      'A Lamport clock moves past every timestamp that it receives. S2 receives S1’s writes first, so Ben’s write gets a higher timestamp.',
     solution: [
       { atMs: 505, do: 'cut', from: 'S1', to: 'S2' },
       { atMs: 2200, do: 'heal' },

@@ -89,6 +89,7 @@ export const scenario: Scenario = {
       may: { ask: ['write'], break: ['acked-writes-survive'] },
     },
     hint: 'S2’s clock is 10 ms behind S1’s. In a tie, the value that comes later in the alphabet wins. So write to S1 first, and to S2 exactly 10 ms later.',
+    because: 'In a tie, the larger value wins. The later write wins only because it happens to have the larger value.',
     solution: [
       { atMs: 1.5, do: 'set', knob: 'ties', value: 'value' },
       { atMs: 3.5, do: 'skew', node: 'S2', offsetMs: -10 },

@@ -101,6 +101,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'The sites order writes by timestamp, not by real time, and each site takes its timestamps from its own clock.',
+    because:
+      'Ana’s earlier write gets a timestamp at least as high as Ben’s. Last write wins compares timestamps, not real time.',
     solution: [{ atMs: 50, do: 'skew', node: 'S1', offsetMs: 5000 }, ...script],
     notes:
       'Ask who has ever found a file called “budget (conflicted copy)”. Such a file makes the conflict visible, and the fix does the same: it keeps both versions and lets the users merge them. A single copy would have no conflicts, but one fire would destroy it. Companies often replicate data without ever deciding to: Active Directory, which stores all logins, and DNS, which stores all host names, are replicated between sites by default.',

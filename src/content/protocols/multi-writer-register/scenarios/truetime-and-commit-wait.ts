@@ -86,6 +86,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'Only one of the two clocks is skewed in this run.',
+    because:
+      'A fast clock no longer puts the first write after the second. Commit wait achieves that, and so does an order that does not rely on that clock.',
     solution: [{ atMs: 5, do: 'set', knob: 'waitOutMs', value: 270 }, skew('n1', 250)],
     notes:
       'Ask what a clock should return if it cannot know the exact time. TrueTime returns an interval that is guaranteed to contain the true time. Then have the class compute the commit wait. One clock may be 250 ms fast and another 250 ms slow, so the wait is twice the error (see the variant). This is why Google pays for atomic clocks: with an error of 7 ms, users do not notice the wait. In return, timestamps respect real-time order without any messages between the servers. Lamport clocks cannot guarantee that.',

@@ -114,6 +114,8 @@ export const scenario: Scenario = {
       may: { ask: ['write', 'read'] },
     },
     hint: 'Cleo has not read anything yet, so her write would be concurrent with the other writes. A write replaces the versions that the client has already read.',
+    because:
+      'Version vectors keep concurrent writes as siblings. A client that has read all the siblings writes a version that replaces them all.',
     solution: [
       { atMs: 10, do: 'set', knob: 'order', value: 'version vector' },
       ...script.slice(0, 2),

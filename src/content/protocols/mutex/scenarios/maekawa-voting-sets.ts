@@ -83,6 +83,8 @@ export const scenario: Scenario = {
       may: { move: ['request'] },
     },
     hint: 'The cycle cannot form if S2 receives S1’s REQUEST before it votes for itself.',
+    because:
+      'A deadlock needs a cycle of nodes that each hold a vote that the next one needs. With this timing, the votes form no such cycle.',
     solution: [
       { atMs: 5, do: 'op', node: 'n1', op: 'request' },
       { atMs: 5, do: 'op', node: 'n5', op: 'request' },

@@ -69,6 +69,8 @@ export const scenario: Scenario = {
       may: { break: ['timestamp-order'] },
     },
     hint: 'A node that is already in the critical section defers every reply.',
+    because:
+      'With your delay, one node gets its last reply only after the other has left. Only the timing prevents a violation: equal timestamps still need a tie-break.',
     solution: [{ atMs: 4, do: 'hold', from: 'n2', to: 'n1', type: 'request', nth: 1, forMs: 15 }],
     notes:
       'Ask what happens if a node defers its reply on equal timestamps instead: S1 and S2 deadlock. An entry costs 2(n − 1) messages with or without contention, because a deferred reply is only sent later. There is no RELEASE message.',

@@ -72,6 +72,8 @@ export const scenario: Scenario = {
       may: { alter: ['crash'] },
     },
     hint: 'Ana’s orders are in one of the nine shards. Which three servers hold all the replicas of some other shard?',
+    because:
+      'The three servers held all replicas of a shard, but not of Ana’s. The database shuts down if any shard has no replica left.',
     solution: crash('n5', 'n6', 'n7'),
     notes:
       'Ask the class to pick any three of the nine servers, and count on the board how many picks lose data: 9 of the 84 possible sets do. Then ask what happens with nine thousand servers and a power outage that permanently destroys 1% of them. If millions of shards are each placed on three random servers, nearly every such outage loses some shards. With placement on neighbors, as here, 0.9% of outages lose data. With fixed groups, 0.3% do, but each of them loses more. The expected amount of lost data is the same. If you have to explain every incident to customers, choose fixed groups.',

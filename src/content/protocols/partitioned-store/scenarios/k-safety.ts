@@ -77,6 +77,8 @@ export const scenario: Scenario = {
       may: { alter: ['crash'] },
     },
     hint: 'All of Ana’s orders are in S3’s shard.',
+    because:
+      'The killed server had the only replica of a shard, but not of Ana’s. The database shuts down if any shard has no replica left.',
     solution: [crash('n2')],
     notes:
       'Ask how often a cluster of three servers has a failure if each server fails once a year. The answer is three times a year. Without replication, that means three outages instead of one, so sharding has reduced availability. K is the number of servers that can fail without losing a shard. The variant crashes two servers, but the first has restarted and copied its data before the second crashes. K = 1 does not guarantee that the database survives two simultaneous crashes.',

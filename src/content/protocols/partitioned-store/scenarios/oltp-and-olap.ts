@@ -103,6 +103,8 @@ export const scenario: Scenario = {
       may: { move: ['report'] },
     },
     hint: 'Look for a period when no withdrawals are being made.',
+    because:
+      'A withdrawal waits until the report has finished. Most of the report now runs while no customer is waiting.',
     solution: [{ atMs: 3105, do: 'op', node: 'n1', op: 'report' }],
     notes:
       'Ask the class for more differences between OLTP and OLAP, each with an example. Many short transactions or one long query: a checkout versus a year’s sales figures. Updating rows or only appending them: a balance versus a list of all payments. Immediate or overnight: a card payment versus the monthly bill. Structured tables or raw text: accounts versus web server logs. Clean or noisy data: payments versus sensor readings. Then ask who is waiting for the result, and how long they are willing to wait. This scenario does not show the usual solution, which is to ship the database’s log to a replica and run reports there. The reports are then slightly stale, but they delay no transactions.',

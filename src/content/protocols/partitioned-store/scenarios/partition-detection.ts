@@ -132,7 +132,7 @@ export const scenario: Scenario = {
     textbook: 'Split brain (network partition detection)',
     principle:
       'With only two servers, neither can distinguish a crash of the other server from a failure of the link between them.',
-    goal: 'Leave partition detection off. Shorten the partition so that no seat is sold twice and no sale is lost.',
+    goal: 'Leave partition detection off. Shorten the partition so that no seat is sold twice, no sale is lost and no order is refused.',
     reached: {
       expect: [
         { measure: 'oversold', max: 0, missed: 'Seats sold twice: {came}.' },
@@ -143,6 +143,8 @@ export const scenario: Scenario = {
       may: { move: ['heal'] },
     },
     hint: 'No server is declared dead until the failure detection timeout expires, 1.5 s after its last heartbeat. Heal the partition early enough for another heartbeat to arrive. Heartbeats are 500 ms apart.',
+    because:
+      'The partition heals before the failure detection timeout expires, so the two sides never sell seats independently.',
     solution: [...partition(1205, 2005), discardB],
     notes:
       'Expect the objection “but it has transactions”. It does, and each side is perfectly consistent with itself. Then show the fix, followed by the variant in which A simply crashes. B shuts down even though there is no partition, because a crash and a partition look the same to B. Orders placed before the failure is detected are blocked, and a client that times out sooner sees the outcome “unknown”. A third server resolves the dilemma, because the side with two of the three servers can continue.',

@@ -100,6 +100,8 @@ export const scenario: Scenario = {
       may: { break: ['acked-writes-survive'] },
     },
     hint: 'Which server handles all of today’s orders?',
+    because:
+      'The partition key sends all of today’s orders to one shard. If that shard cannot serve them, the other servers do not help.',
     solution: [{ atMs: 205, do: 'crash', node: 'n3' }],
     notes:
       'Work that cannot be split does not scale, so a fifth server would not help here. Ask the class to choose a partition key for their own data, and then look for the weakness of each choice. Sharding by day puts all new data on one server. So does sharding by an increasing id, if the shards are ranges of ids and not hashes. With sharding by town, one large town can overload its server. Sharding by customer is nearly even for a thousand similar customers, but uneven if a few are very large. Then ask which query is the most frequent, because it should need only one server. No partition key suits every query.',

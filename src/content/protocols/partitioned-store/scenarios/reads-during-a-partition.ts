@@ -113,6 +113,8 @@ export const scenario: Scenario = {
       may: { change: ['heal'] },
     },
     hint: 'After 0.7 s without heartbeats, the two sides declare each other dead. Part of that time has already passed when the partition starts, so heal within 0.1 s of Chi’s read.',
+    because:
+      'The partition heals before the two sides declare each other dead. Ana’s order is only delayed, so Chi reads nothing that is rolled back.',
     solution: [...partition, { atMs: 1300, do: 'heal', all: true }],
     notes:
       'Ask who was harmed. Ana’s order was never acknowledged, so no guarantee to her was violated, and the number of acknowledged writes lost is 0. But Chi read an order that was never committed, and she may have printed it, paid for it or passed it on. Then compare this with the exercise, in which Chi reads the same data at the same time and it turns out to be correct. Whether a fast read was correct may be decided only after it has returned. Ask where else a read is treated as “only a read”, and what is done with its result.',

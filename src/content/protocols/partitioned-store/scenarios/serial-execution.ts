@@ -96,6 +96,8 @@ export const scenario: Scenario = {
       may: { ask: ['report'] },
     },
     hint: 'Calls run in order of arrival, however long each one takes. Which operation on S1 takes longer than an order? Start it just before the orders arrive, within 50 ms.',
+    because:
+      'Serial execution runs one call at a time. That prevents conflicts, but every order must wait for a long report that is ahead of it.',
     solution: [
       { atMs: 5, do: 'set', rule: 'one-at-a-time', on: true },
       { atMs: 500, do: 'op', node: 'n1', op: 'report' },

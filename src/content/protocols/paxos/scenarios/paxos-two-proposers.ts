@@ -95,6 +95,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'Red is chosen as soon as S2 accepts it. Until then, another value can still be chosen. Stop the first proposer just after it has received Ana’s request.',
+    because:
+      'A proposer must adopt a value only if a promise reports it. No promise in one majority reported red, so the proposer was free to propose blue.',
     solution: [{ atMs: 10, do: 'set', rule: 'adopt-accepted', on: true }, cut, { atMs: 115, do: 'crash', node: 'n1' }],
     notes:
       'Ask what purpose a higher proposal number serves if it does not determine the value. It determines which proposer may proceed. Then show the variant “Dueling proposers”. Neither proposer makes progress: both retry too soon, and each Prepare invalidates the promises made to the other proposer. This livelock occurs only with short retry timeouts. With a random backoff, one proposer can finish.',

@@ -118,6 +118,8 @@ export const scenario: Scenario = {
       may: { change: ['send', 'byzantine'], break: ['correct-results'] },
     },
     hint: 'One traitor is not enough. Make S3 Byzantine too. S4 then needs a second PREPARE and two more COMMITs for B.',
+    because:
+      'Two quorums of three among four replicas may share only two replicas. If both are Byzantine, they can support a different request in each quorum.',
     solution: withSecondTraitor,
     notes:
       'Let the class try with S1 alone first. The quorums {S1, S2, S3} and {S1, S3, S4} share only S1 and S3, so agreement depends on one of these two being correct. Tolerating two traitors takes seven replicas.',

@@ -111,6 +111,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'What is the longest gap between S1’s heartbeats?',
+    because:
+      'S1 is slow, but it has not crashed. Without a failover, no backup that lacks its latest writes becomes the primary.',
     solution: [{ atMs: 50, do: 'set', knob: 'failover', value: 'manual' }, ...overload],
     notes:
       'GitHub wrote that none of its operators would have approved these failovers. Ask what manual failover costs when a server really crashes at night. A compromise is to fail over only to a server with a warm cache, and to check first why the old primary is not responding. The same cluster had a worse incident the next day; see the scenario “Failover to a stale replica”.',

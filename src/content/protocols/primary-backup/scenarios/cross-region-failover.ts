@@ -125,6 +125,7 @@ export const scenario: Scenario = {
       may: { move: ['heal'] },
     },
     hint: 'The servers in the West declare S1 dead after half a second without a heartbeat, and the next heartbeat needs time to arrive. Heal within 0.25 s of the partition.',
+    because: 'A partition alone loses no write. Writes are lost only if a failover promotes a server that lacks them.',
     solution: [cut, { atMs: 5400, do: 'heal' }],
     notes:
       'The link failed during work to replace optical equipment, and was restored 43 seconds later. Let the class guess the rest before you tell them. Orchestrator did what it was configured to do: its nodes on the West Coast and in an East Coast cloud had a quorum, so they moved the primaries. But the applications could not support primaries on the other coast. Ask which the class would choose: one region waiting for a minute, or a day of repairs. With a majority write concern, no acknowledged write is lost, but each of Ana’s writes takes 62 ms instead of 2 ms.',

@@ -80,6 +80,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'Use Skew clock. Which clock provides the timestamp for the failover, and which one for S1’s last response?',
+    because:
+      'Each server timestamps its log with its own clock. If the clocks differ, the merged log can show an overlap that is not there in real time.',
     solution: [
       { atMs: 100, do: 'skew', node: 'n2', offsetMs: -2500 },
       { atMs: 2360, do: 'crash', node: 'n1' },

@@ -117,6 +117,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'A failover needs two monitors that can communicate. Act before they vote.',
+    because:
+      'A failover needs two monitors that agree, and a replica that they can promote. Without a failover, S1 stays the primary and keeps its writes.',
     solution: [partition, { atMs: 2500, do: 'crash', node: 'm3' }, { atMs: 9000, do: 'heal' }],
   },
   expect: [

@@ -123,7 +123,7 @@ export const scenario: Scenario = {
     textbook: 'In-sync replicas (ISR)',
     principle:
       'A write that all in-sync replicas have acknowledged may have only as many copies as the minimum size of the ISR. Electing a replica from outside the ISR can lose it.',
-    goal: 'Keep the settings and the faults. Add one fault so that S1 cannot shrink the ISR, and no acknowledged write is lost.',
+    goal: 'Keep the settings and the faults. Add one fault so that S1 cannot shrink the ISR, and no acknowledged write is lost. At least one write must succeed.',
     reached: {
       expect: [
         { measure: 'ackedLost', max: 0, missed: 'Acknowledged writes lost: {came}.' },
@@ -134,6 +134,8 @@ export const scenario: Scenario = {
       may: { break: ['one-writer-at-once'] },
     },
     hint: 'S1 cannot change the ISR alone. Which node must store the change first?',
+    because:
+      'S1 can acknowledge a write alone only after the controller has stored the smaller ISR. Until then, each acknowledged write is on every in-sync replica.',
     solution: [{ atMs: 150, do: 'cut', from: 'n1', to: 'ctl' }, ...script],
     notes:
       'Compare the ISR with a majority quorum, which never shrinks. Then show the two settings separately. The last variant is an unclean shutdown, not an unclean election: the controller elects a member of the ISR that has lost data.',

@@ -125,6 +125,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'While the store is down, S1 needs a response from every backup.',
+    because:
+      'In failsafe mode, a primary continues without the store only while every backup responds to it. No server can get the lease while the store is down.',
     solution: [
       { atMs: 0, do: 'set', knob: 'failsafe', value: 'on' },
       ...storeOutage,

@@ -86,6 +86,8 @@ export const scenario: Scenario = {
       may: { change: ['restart'], break: ['one-writer-at-once', 'replicas-converge'] },
     },
     hint: 'The monitors need about 3 seconds without a response from S1. Remove the restart, or kill S1 again.',
+    because:
+      'The monitors promote a replica that still has all three writes, before it can copy an empty data set from S1.',
     solution: [crash],
   },
   expect: [

@@ -125,6 +125,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'An election needs three of the five votes, and the larger side of the partition has exactly three servers.',
+    because:
+      'An election needs the votes of three of the five servers. While no server gets them, the cluster has no primary: it gives up availability to stay safe.',
     solution: [
       { atMs: 5, do: 'set', rule: 'majority-to-promote', on: true },
       ...partition.slice(0, 1),

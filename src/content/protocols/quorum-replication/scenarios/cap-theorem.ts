@@ -125,6 +125,8 @@ export const scenario: Scenario = {
       may: { alter: ['partition', 'read'] },
     },
     hint: 'C cannot reach A and B, but Chi could reach them from their side of the partition. Make a new partition with C alone on one side. Then make Chi read from A or B.',
+    because:
+      'All requests go to the side with a majority. That does not contradict CAP, whose availability also requires C to answer any request that it gets.',
     solution: [partition(1050, ['n1', 'n2', 'c1', 'c2', 'c3'], ['n3']), ...chiReads('n2'), { atMs: 2550, do: 'heal' }],
     notes:
       'CAP does not mean “pick two of three”. Without a partition, both modes are consistent and available, and during a partition, the choice is made per request. Rejecting requests without a quorum costs the majority side nothing and affects only C’s side. The theorem defines availability strictly: every running server must respond. A service whose users can all reach the majority may never appear to be down (see the exercise). A service whose users cannot reach any server is down in either mode.',

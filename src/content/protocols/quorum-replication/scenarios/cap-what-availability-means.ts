@@ -115,6 +115,8 @@ export const scenario: Scenario = {
       may: { alter: ['partition'] },
     },
     hint: 'A partition can also separate the servers from the clients.',
+    because:
+      'CAP’s availability covers only the requests that reach a server. A client that is cut off gets no service, even from a consistent cluster.',
     solution: [partition(servers, clientIds)],
     notes:
       'Ask how a status page would report 98% availability, and what Eli would think of it. In the CAP theorem, availability is a yes-or-no property of every running server. For an operator, it is the fraction of successful requests. Both definitions are valid, but they must not be mixed. The exercise shows the opposite extreme: three healthy, consistent servers that no user can reach. A monitor inside the data center would then report 100% availability.',

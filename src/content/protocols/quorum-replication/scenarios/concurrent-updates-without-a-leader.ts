@@ -112,6 +112,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'A lost update requires at least two concurrent writers.',
+    because:
+      'An update is lost only if two clients read the same version and both write it back. A client that reaches no quorum cannot do that.',
     solution: [
       {
         atMs: 50,

@@ -113,6 +113,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'The history would be linearizable if the reads returned 0, 0 and 1, in that order. Whose read has to come last?',
+    because:
+      'With your delay, no read returns the old value if it starts after another operation has completed with the new value.',
     solution: [slow, { atMs: 3705, do: 'hold', from: 'c2', to: 'n2', type: 'request', forMs: 600 }],
     notes:
       'Have the class judge each read and give reasons before you reveal the answer. Most wrong answers assume that a write takes effect when it is sent or when it is acknowledged. It takes effect at one instant in between, the linearization point. That instant does not have to be known, but it must be the same for all clients. Draw the three reads on the board and have the class look for it. A valid point exists after the first two reads, but not after the third.',

@@ -89,6 +89,7 @@ export const scenario: Scenario = {
       may: { move: ['pause', 'resume'] },
     },
     hint: 'Move the pause and the resume of S3 or S6 to an hour in which no other server is paused.',
+    because: 'A write needs six replicas. The outages no longer overlap at any write, so six replicas always respond.',
     solution: outages([3, 9, 14, 20, 6, 17, 11]),
     notes:
       'If the class has more than 23 students, start by looking for a shared birthday. Then turn to the servers. Expect students to say that overlaps are rare, since each outage takes only 4% of the day. With ten servers, outages overlap on 89% of days. The components between the servers add even more pairs, and so more unexpected overlaps. Either schedule the outages so that they never overlap, as in the exercise, or design the system to tolerate two at once.',

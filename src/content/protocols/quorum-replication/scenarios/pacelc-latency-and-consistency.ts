@@ -113,6 +113,8 @@ export const scenario: Scenario = {
       may: { change: ['partition'] },
     },
     hint: 'Ana’s writes need two of the three replicas. Which side of the partition is New York on?',
+    because:
+      'A request succeeds only if it reaches enough replicas. Ben’s requests still do, but Ana’s writes need two of the three.',
     solution: [
       {
         atMs: 4005,

@@ -116,6 +116,8 @@ export const scenario: Scenario = {
       may: { ask: ['cas'], break: ['sequential'] },
     },
     hint: 'A compare-and-set reads from a majority, compares the value and then writes to a majority. Another compare-and-set can run between its read and its write.',
+    because:
+      'Both compare-and-sets read the old value before the other’s write replaces it. Write-back does not make a read and a write atomic: that needs consensus.',
     solution: [
       { atMs: 5, do: 'set', knob: 'repair', value: 'before-answer' },
       ...script,

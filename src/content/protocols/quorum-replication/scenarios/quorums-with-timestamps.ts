@@ -111,6 +111,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'Ben’s timestamp must be higher than Ana’s. Correcting her clock after her write is too late.',
+    because:
+      'Ben’s write now wins the comparison of timestamps. Quorums make a read see the highest timestamp, but the clocks decide which write has it.',
     solution: [...skewClock('c1', 5000), { atMs: 600, do: 'skew', node: 'c2', offsetMs: 5000 }],
     notes:
       'Ask whose clock matters: synchronizing only the database servers does not help if the clients assign the timestamps. Correcting Ana’s clock does not change the stored timestamp, so Ben’s writes lose until his clock passes 5.2 s.',

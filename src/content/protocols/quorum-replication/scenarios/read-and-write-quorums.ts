@@ -131,6 +131,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'Read and write quorums always overlap if R + W > 3. How many replicas can still respond after one has crashed?',
+    because:
+      'If R + W > 3, every read quorum overlaps every write quorum. A quorum of two is still available after one of the three replicas crashes.',
     solution: [
       { atMs: 5, do: 'set', knob: 'readQuorum', value: 2 },
       { atMs: 5, do: 'set', knob: 'writeQuorum', value: 2 },

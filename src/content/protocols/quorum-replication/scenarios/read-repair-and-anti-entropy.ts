@@ -94,6 +94,8 @@ export const scenario: Scenario = {
       may: { ask: ['read'] },
     },
     hint: 'The reporting job last read the photo at 8 s. Before which disk failure must the photo be read again?',
+    because:
+      'A read also repairs the replicas that lack the value. The extra read copies the photo before the last disk that has it fails.',
     solution: [...diskFailures, { atMs: 9000, do: 'op', client: 'c1', op: 'read', key: 'photo' } as const].toSorted(
       (a, b) => a.atMs - b.atMs,
     ),

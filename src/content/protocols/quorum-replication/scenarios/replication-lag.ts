@@ -93,6 +93,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'How does a write reach S2?',
+    because:
+      'A write is acknowledged before every replica has it. The test passes only if replication is faster than its read, and now it never is.',
     solution: [{ atMs: 5, do: 'cut', from: 'n1', to: 'n2' }],
     notes:
       'Ask who has a test suite that starts more than one server. Then show the single-server variant, where the same program passes all 40 times. Present the cited study: it examined 198 user-reported failures in five real systems, 48 of them catastrophic, and nearly all could be reproduced with three servers or fewer. Three servers can run on one laptop, and tools such as Docker Compose start a local cluster with one command. A duplicate request and a lost update can occur with a single server, but stale replicas and split brain cannot.',

@@ -99,7 +99,7 @@ export const scenario: Scenario = {
     textbook: 'Leader Completeness (Figure 8 of the Raft paper)',
     principle:
       'An entry from an earlier term is not committed just because a majority stores it. It is committed once a majority stores a later entry from the leader’s current term.',
-    goal: 'Leave the safety rules off. Change only the time of S1’s crash so that every guarantee holds. What happens to x then?',
+    goal: 'Leave the safety rules off. Change only the time of S1’s crash so that every guarantee holds and two writes succeed. What happens to x then?',
     reached: {
       expect: [
         {
@@ -118,6 +118,8 @@ export const scenario: Scenario = {
       may: { move: ['crash'] },
     },
     hint: 'At 660 ms, S1 learns that S2 has stored x and immediately acknowledges the write. Losing a write that was never acknowledged does not violate any guarantee.',
+    because:
+      'If S1 crashes before it acknowledges x, losing x violates no guarantee. If S1 crashes late enough, x is acknowledged and survives.',
     solution: script.map((intervention) =>
       intervention.do === 'crash' ? { ...intervention, atMs: 655 } : intervention,
     ),

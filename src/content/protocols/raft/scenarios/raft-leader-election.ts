@@ -73,7 +73,7 @@ export const scenario: Scenario = {
     textbook: 'Split vote (randomized election timeout)',
     principle:
       'Candidates that time out together can split the vote again and again. With randomized election timeouts, one candidate usually starts first and wins.',
-    goal: 'Change one setting from the start of the run so that the four servers elect a new leader within 250 ms. Then use Many runs to find the timeout range that minimizes the time without a leader.',
+    goal: 'Change one setting from the start of the run so that the four servers elect a new leader within 250 ms.',
     reached: {
       expect: [{ measure: 'leaderlessMs', max: 250, missed: 'There was no leader for {came} ms in total.' }],
       faultsMax: 0,
@@ -81,6 +81,7 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'Timeouts that differ by less than the message delay can still split the vote, because the second server becomes a candidate before the first RequestVote reaches it. If you double the delay, you need a wider range.',
+    because: 'With different election timeouts, one candidate can collect a majority before the others split the vote.',
     solution: [{ atMs: 5, do: 'set', knob: 'electionTimeoutMs', value: [100, 200] }, ...script],
     notes:
       'The usual advice of 10 to 20 times the one-way delay applies to the width of the timeout range, not to its lower bound. For widths of 10, 20, 50, 100, 200 and 400 ms, the mean time without a leader is 837, 302, 165, 157, 173 and 212 ms. A narrow range causes split votes, and a wide one causes long waits. The minimum of 130 ms is the delay of the last heartbeat, plus the shortest timeout, plus one round trip for the votes.',

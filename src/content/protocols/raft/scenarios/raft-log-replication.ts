@@ -112,9 +112,19 @@ export const scenario: Scenario = {
       ],
       faultsMax: 0,
       settingsMax: 1,
+      settings: {
+        'vote-once-per-term': null,
+        'up-to-date-log-wins': null,
+        'count-only-current-term': null,
+        'noop-on-election': null,
+        'step-down-on-higher-term': null,
+        'consistency-check': null,
+      },
       may: {},
     },
     hint: 'A conflict is detected only when the leader appends an entry. Turn off the rule “Append a no-op entry after winning an election”, and do not add any writes.',
+    because:
+      'A follower removes conflicting entries only when the leader sends an entry for their index. Without the no-op, the new leader has no entry to send.',
     solution: [{ atMs: 5, do: 'set', rule: 'noop-on-election', on: false }, ...script],
     notes:
       'The leader finds out how far behind a follower is from rejected AppendEntries: one rejection per missing entry, so two for S3 here. A follower’s extra entries are truncated by the first conflicting AppendEntries, without any rejection. If the leader sends only heartbeats, followers (c) and (d) in Figure 7 of the paper keep their extra entries forever.',

@@ -126,6 +126,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'S3 needs three of the five votes. Which servers can vote for it? Act before the new configuration arrives.',
+    because:
+      'Two leaders in one term need two majorities that do not overlap, one of the old configuration and one of the new. With your crash, at most one forms.',
     solution: [script[0]!, { atMs: 900, do: 'crash', node: 'S4' }, ...script.slice(1)],
     notes:
       'Have the class list all majorities of the three-server and five-server configurations. Three pairs of majorities do not overlap. Going from three to four servers, or from four to five, there is no such pair. Replacing one server with another in a single step is two changes, and two pairs do not overlap. In 2015, Diego Ongaro announced that Huanchen Zhang and Brandon Amos had found a missing rule: a leader must commit an entry from its own term before it changes the configuration. The fixed run follows that rule. Raft’s other method is joint consensus: during the change, a decision needs a majority of both the old and the new configuration.',

@@ -114,6 +114,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'Ana retries whenever she does not get an OK in time.',
+    because:
+      'Ana retries whenever she gets no OK. Each retry appends b again, even on a replica that already has it: record append is at-least-once.',
     solution: [droppedPut, { atMs: 2400, do: 'drop', from: 'n3', to: 'n1', type: 'stored', nth: 1 }],
     notes:
       'Have the class draw the three replicas before you continue. Then ask what it would take to store b exactly once. S1 would have to remember every record ID that it has ever seen, and it would have to resend the records that S3 missed. In chain replication, the servers do that work. The Google File System leaves it to the readers. Many programs append to one file concurrently, a library skips the gaps, and readers that cannot tolerate duplicates filter them by ID. Also discuss what an OK does guarantee. A variant shows that S3 misses an acknowledged record if the primary does not wait for all replicas.',

@@ -131,6 +131,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'What happens to a cache’s entries when it restarts? Choose the cache whose entry is the newest, and act right after the shop has moved.',
+    because:
+      'A cache keeps an old address until its TTL expires. A crash empties the cache, so its next lookup gets the new address.',
     solution: [
       { atMs: 5005, do: 'crash', node: 'old' },
       { atMs: 5105, do: 'crash', node: 'cache3' },

@@ -122,6 +122,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'A queue cannot grow beyond its maximum length.',
+    because:
+      'A limit on waiting shortens the response time, but adds no capacity. The operators cannot do any more work than before.',
     solution: [{ atMs: 5, do: 'set', knob: 'queueMax', value: 25 }],
     notes:
       'In the “pets versus cattle” analogy, a server is either repaired by hand, like a pet, or simply replaced, like livestock. The analogy is Bill Baker’s. Many people dislike it, so explain what it stands for. Have the class guess first. At 83% utilization, there is no visible problem. The operator’s limit is 120 servers, and 125 is over that limit. A student will probably suggest overtime. Two hours a week would be enough for now, but every six new servers add another two. The exercise shows another option, which is to reject work. The real fix is to eliminate the manual maintenance. A server’s state must then be stored elsewhere, and that store now needs the manual care.',

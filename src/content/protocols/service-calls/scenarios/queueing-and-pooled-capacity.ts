@@ -84,6 +84,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'At 80% utilization, a small slowdown is enough to make a server’s queue grow without limit.',
+    because:
+      'The slow server cannot keep up with its jobs. Capacity is not pooled, so the other servers cannot take any of them.',
     solution: [{ atMs: 0, do: 'slow', node: 's2', delayMs: 50 }],
     notes:
       'Compare this with a supermarket, where one line for all checkouts is faster than a separate line for each. Ask who has ever picked the slow line. With the same servers and jobs, a shared queue cuts the mean response time from 459 ms to 172 ms. It was faster with every random seed that we tried. Queueing theory predicts long-run means of 175 ms (M/M/4) and 500 ms (M/M/1). Pooling is also why providers run many customers’ work on each machine: a server that is idle at night costs nearly as much as a busy one. Some people donate their idle time. For example, a search for large primes has run on idle computers since 1996. The trade-off is a loss of isolation: if one company submits too many jobs, all four wait.',

@@ -142,6 +142,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'Server 1 continues the migration until Server 2 acknowledges that it has received the data.',
+    because:
+      'The migration uses capacity that Ana’s requests need. A server that cannot keep up fills its queue, and then rejects requests.',
     solution: [{ atMs: 13_505, do: 'crash', node: 'box2' }],
     notes:
       'In October 2010, one of Foursquare’s database shards was overloaded. According to Foursquare, the whole site went down when engineers added a shard, and moving data to it freed less space than expected. The outage lasted about eleven hours. Ask the class at what load they would start the migration. In this scenario, no request is rejected if the migration starts at eight shops or fewer. For a sense of scale, Facebook served a million photos per second at peak in 2010.',

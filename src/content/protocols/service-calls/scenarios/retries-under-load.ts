@@ -109,6 +109,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'The queues need about two seconds without new calls. Which node sends the calls, and forgets its retries in a crash? Act soon after the heal.',
+    because:
+      'Retries keep a system overloaded after the first fault has ended. Once fewer calls are waiting, responses arrive before their timeouts again.',
     solution: [...partition, { atMs: 4500, do: 'crash', node: 'n1' }, { atMs: 6500, do: 'restart', node: 'n1' }],
     notes:
       'Ask for the root cause. The partition is only the trigger, and the retries sustain the failure. Many students expect backoff to fix it, so show that variant first.',

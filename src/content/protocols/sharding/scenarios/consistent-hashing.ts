@@ -108,6 +108,8 @@ export const scenario: Scenario = {
       may: { ask: ['remap'] },
     },
     hint: 'On a ring, more tokens balance the shards better, but each token is an entry in the map.',
+    because:
+      'Unlike modulo hashing, this scheme moves only the keys that S4 takes over. Many small parts balance the shards, but each needs an entry in the map.',
     solution: [
       { atMs: 5, do: 'set', knob: 'placement', value: 'ring' },
       { atMs: 7, do: 'op', node: 'keeper', op: 'remap' },

@@ -95,6 +95,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'To a failure detector, a server that always responds too late looks the same as a crashed server.',
+    because:
+      'A failure detector sees only that a response has not arrived in time. It cannot tell a crash from a delay or a lost message.',
     solution: [{ atMs: 5, do: 'slow', node: 'n3', delayMs: 200 }, ...crash],
     notes:
       'First ask how a thousand servers should monitor each other. All-to-all heartbeats would take a million messages per second. SWIM needs two per server, regardless of the group size, and an update reaches every server within a few rounds. Then show the false positive. With the fix, the loss rate is the same and probes still fail, but no live server is declared dead, because three seconds is enough to refute a suspicion. The cost is that a crashed server remains a member for those three seconds. HashiCorp’s Consul monitors its members in this way.',

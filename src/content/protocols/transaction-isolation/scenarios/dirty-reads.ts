@@ -88,7 +88,7 @@ export const scenario: Scenario = {
   lesson: {
     textbook: 'Dirty read (read uncommitted)',
     principle: 'A dirty read returns uncommitted data, which may still be rolled back.',
-    goal: 'Without changing the isolation level, delay one message so that the shop does not ship a package that has not been paid for.',
+    goal: 'Without changing the isolation level, delay one message so that the shop does not ship a package that has not been paid for. Its transaction must still finish.',
     reached: {
       expect: [
         { measure: 'total', max: 0, missed: 'The package was shipped without payment.' },
@@ -99,6 +99,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'The row contains the uncommitted payment for about two seconds. The shop could read the row before or after that interval.',
+    because:
+      'The shop no longer reads the row while it holds the uncommitted payment. Only the timing has changed: this isolation level still allows dirty reads.',
     solution: [{ atMs: 1505, do: 'hold', from: 'c2', to: 'n1', type: 'statement', nth: 1, forMs: 3000 }],
     notes:
       'No guarantee of this isolation level is violated, because read uncommitted allows dirty reads. Ask who would choose this level and why it exists: it was the cheap option when reads had to wait for locks. The fix causes no waiting here, because the database keeps the committed version next to the new one. Then ask how you would roll back a package, an email or a printed ticket. No isolation level can do that, so an external side effect must wait until the data it depends on is committed.',

@@ -95,7 +95,7 @@ export const scenario: Scenario = {
     textbook: 'Locks held across round trips (stored procedures)',
     principle:
       'An interactive transaction holds its locks while it waits for the client, so a slow client blocks every transaction that needs the same locks.',
-    goal: 'Delay one message so that no transaction waits for a lock, even though Ana’s laptop still goes to sleep during her transaction.',
+    goal: 'Delay one message so that no transaction waits for a lock, even though Ana’s laptop still goes to sleep during her transaction. Four transactions must commit.',
     reached: {
       expect: [
         { measure: 'waitMs', max: 0, missed: 'Total lock wait time: {came} ms.' },
@@ -106,6 +106,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'Ana acquires the lock when she updates the row, not when she begins the transaction.',
+    because:
+      'A transaction takes a lock when it updates a row, not when it begins. Ana now holds no lock while another transaction needs it.',
     solution: [{ atMs: 1105, do: 'hold', from: 'n1', to: 'c1', type: 'result', nth: 1, forMs: 1000 }, ...clientPause],
     notes:
       'Ask what else can stall a transaction halfway: a program that asks “Are you sure?”, calls another company’s server, or crashes. Then ask for solutions. The first idea is usually a timeout for idle transactions, which shortens the wait but discards Ana’s work (see the variant). PostgreSQL has such a timeout, but it is off by default. If the client sends the whole transaction at once, it cannot stall halfway. The cost is that the application cannot inspect results or ask the user between two statements. Any such logic has to run inside the database.',

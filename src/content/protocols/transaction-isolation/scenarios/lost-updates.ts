@@ -107,6 +107,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'Which value would Ben have to read in order to write 12?',
+    because:
+      'One transaction now reads the value that the other has written. Only the timing has changed: this isolation level still allows lost updates.',
     solution: [{ atMs: 1605, do: 'hold', from: 'c2', to: 'n1', type: 'statement', nth: 1, forMs: 3000 }],
     notes:
       'Ask what caused the error. The network and the server worked correctly. The cause is the program’s read-modify-write cycle. Then ask for solutions and run the variants. Each has a different cost: repeated work, waiting, or having to express the change in a single statement. Be careful with the answer “use repeatable read”. That level prevents lost updates in PostgreSQL but not in MySQL. Also, a client whose transaction is rolled back must retry the whole transaction, including the read. Just writing 11 again would still lose a like.',

@@ -119,7 +119,7 @@ export const scenario: Scenario = {
     textbook: 'Non-repeatable read (read skew)',
     principle:
       'Under read committed, a transaction can read rows at different times, so the total can be wrong even though each value was correct when it was read.',
-    goal: 'Without changing the isolation level, delay one message so that the audit finds 30 coins.',
+    goal: 'Without changing the isolation level, delay one message so that both transactions commit and the audit finds 30 coins.',
     reached: {
       expect: [
         {
@@ -136,6 +136,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'Ana must read both rows before Ben commits, or both rows after he commits.',
+    because:
+      'Ben’s commit no longer falls between Ana’s two reads. Only the timing has changed: read committed still allows this anomaly.',
     solution: [{ atMs: 1505, do: 'hold', from: 'c1', to: 'n1', type: 'statement', nth: 1, forMs: 3000 }],
     notes:
       'Ask which of Ana’s numbers is wrong. Neither is. Ask what else reads data in several steps: a report, a backup that copies one table at a time, or a page that loads piece by piece. The solution is to read everything from one snapshot, even if the snapshot is out of date. Then ask what that costs. Old versions must be kept until the last reader finishes, so a report that runs for hours keeps hours of old versions. Holding a lock on every row that was read until the commit (strict two-phase locking) also works, but here it first causes a deadlock (see the variant).',

@@ -166,6 +166,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'A transaction’s snapshot is taken at its first read. When would Ben have to read in order to see that Ana is no longer on call?',
+    because:
+      'One transaction takes its snapshot after the other has committed, so it sees that only one doctor is left. Write skew needs concurrent transactions.',
     solution: [{ atMs: 1605, do: 'hold', from: 'c2', to: 'n1', type: 'statement', nth: 1, forMs: 6000 }],
     notes:
       'First ask what each doctor did wrong. Each transaction is correct on its own. Two such transactions can be interleaved in twenty ways, and eighteen of them leave no doctor on call. Only the two serial orders are safe. Then discuss the solutions and their costs: serializable isolation rolls one transaction back, and locking the rows that are read makes one transaction wait. Making both transactions lock an extra row looks like a solution but is not (see the variant), because the second transaction waits and then continues with its old snapshot. The extra row must be updated, not just locked.',

@@ -113,6 +113,8 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'If S3 never votes, S1 can never commit. S2 does not know that, and it cannot learn the decision until S1 restarts.',
+    because:
+      'A bank that has voted yes must keep its lock until it learns the decision. It cannot tell by itself that the transfer will not commit.',
     solution: [
       { atMs: 5, do: 'set', rule: 'yes-is-binding', on: true },
       { atMs: 305, do: 'crash', node: 'n3' },

@@ -2,6 +2,8 @@ import { useEffect, useState } from 'react'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
 import { GoalStatusBar, useLearnerGoalText, GoalHint } from '../goal/GoalStatusBar.tsx'
+import { getGoalAttemptStatus, hasReached, isSampleSolution } from '../goal/attempt.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
 import { getCurrentGoal } from '../goal/current-goal.ts'
 import { useIsGoalHintOpen } from '../store.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
@@ -13,18 +15,33 @@ import type { CaptionProps } from '../result/ResultCaption.tsx'
 import { ShowFixButton } from '../ShowFixButton.tsx'
 
 const ResultCaption = lazyComponent(() => import('../result/ResultCaption.tsx'), 'ResultCaption')
+const ReachedCaption = lazyComponent(() => import('../result/ResultCaption.tsx'), 'ReachedCaption')
 
 /** The caption at the playhead: the narration or, after a user edit, the result of that edit. */
 export function Caption(props: CaptionProps) {
   const workspace = useWorkspace()
   const explained = usePlayerSelector(() => findCaptionEdit(workspace))
   const isSandbox = useSandboxSlug() !== undefined
-  useEffect(() => (isSandbox ? undefined : ResultCaption.load()), [isSandbox])
+  useEffect(() => (isSandbox ? undefined : [ResultCaption, ReachedCaption].forEach(({ load }) => load())), [isSandbox])
   const isHintOpen = useIsGoalHintOpen()
+  const hasGoal = useLearnerGoalText() !== undefined
+  const { status, isPreview } = usePlayerState()
+  const isSolved = usePlayerSelector(() => hasGoal && !isPreview && solvesGoal(workspace))
   if (isHintOpen) return <GoalHint />
 
   const narration = <NarrationCaption />
+  // The result at the playhead, such as “No effect yet”, could contradict the verdict about the whole run.
+  if (isSolved) return status === 'playing' ? narration : <ReachedCaption fallback={narration} />
   return explained ? <ResultCaption {...explained} {...props} fallback={narration} /> : narration
+}
+
+/** Returns true if the attempt reaches the goal, or if the sample solution has played to its end. */
+function solvesGoal(workspace: Workspace): boolean {
+  const { player } = workspace
+  const status = getGoalAttemptStatus(workspace)
+  if (status.kind !== 'solution') return hasReached(status)
+
+  return player.getState().status === 'ended' && isSampleSolution(player.run())
 }
 
 function NarrationCaption() {

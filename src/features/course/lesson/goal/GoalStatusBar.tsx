@@ -4,7 +4,13 @@ import { Button } from '#ui/components/Button.tsx'
 import { recordScenarioProgress } from '../progress.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
-import { findEditedAttemptIndex, showGoalSolutionRun, startGoalAttempt, type GoalAttemptStatus } from './attempt.ts'
+import {
+  findEditedAttemptIndex,
+  hasReached,
+  showGoalSolutionRun,
+  startGoalAttempt,
+  type GoalAttemptStatus,
+} from './attempt.ts'
 import { revealInspectorTab } from '#ui/state/actions/inspector.ts'
 import { switchToRun } from '../result/original-run.ts'
 import { updateLessonState, useIsInExercise, useIsLearnerGoalShown } from '../store.ts'
@@ -49,7 +55,10 @@ function StudentIdPrompt() {
   )
 }
 
-const hasReached = (status: GoalAttemptStatus): boolean => status.kind === 'attempt' && status.state === 'reached'
+function closeGoal(workspace: Workspace): void {
+  updateLessonState(workspace, { isGoalOpen: false })
+  workspace.player.reveal(undefined)
+}
 
 function showGoalPanel(): void {
   useUiStore.getState().openDrawer(null)
@@ -122,6 +131,7 @@ function GoalControls({ hasUndo }: { hasUndo: boolean }) {
           className="goal-action"
           onClick={() => {
             updateLessonState(workspace, { wantsNarration: true })
+            workspace.player.reveal(undefined)
             workspace.player.seekToStart()
           }}
         >
@@ -129,11 +139,7 @@ function GoalControls({ hasUndo }: { hasUndo: boolean }) {
         </Button>
       )}
       {(isReached || isSolution) && !isExercise && (
-        <Button
-          variant="link"
-          className="goal-action"
-          onClick={() => updateLessonState(workspace, { isGoalOpen: false })}
-        >
+        <Button variant="link" className="goal-action" onClick={() => closeGoal(workspace)}>
           Close
         </Button>
       )}
@@ -148,7 +154,8 @@ export function describeGoalStatus(status: GoalAttemptStatus, workspace: Workspa
   if (status.kind === 'none' || !task) return 'This run has another setup, so it does not count for the goal.'
 
   const { state, reason, isUntouched, isAhead, changeCount } = status
-  if (state === 'reached' && isAhead) return '✓ Goal reached! Press Play to see how.'
+  const isPaused = workspace.player.getState().status === 'paused'
+  if (state === 'reached' && isAhead && isPaused) return '✓ Goal reached! Press Play to see how.'
   if (state === 'reached') return describeGoalReached(changeCount.faults, countSolutionFaults(task))
 
   if (isUntouched) return describeGoalLimits({ goal: task.reached, authored: task.authored }, workspace.protocol)

@@ -37,6 +37,11 @@ export type GoalAttemptStatus =
 /** The result of each attempt at the end of its run. */
 const verdicts = new WeakMap<Run, GoalAttemptResult>()
 
+const sampleSolutions = new WeakSet<Run>()
+
+/** Returns false once the user has edited the solution. */
+export const isSampleSolution = (run: Run): boolean => sampleSolutions.has(run)
+
 /** Returns the goal that the shown run is an attempt at. */
 function getAttemptedGoal(workspace: Workspace): GoalWithScenario | undefined {
   const entry = getShownRunEntry(workspace.player.session())
@@ -44,15 +49,17 @@ function getAttemptedGoal(workspace: Workspace): GoalWithScenario | undefined {
   return task && entry.kind !== 'solution' && isAttempt(entry, workspace.origin, task) ? task : undefined
 }
 
-/** Simulates one more step of the shown attempt, and judges it at its end. Returns true if nothing is left to do. */
+/** Simulates one more step of the shown attempt. At its end, judges and reveals it, and returns true. */
 export function advanceGoalVerdict(workspace: Workspace): boolean {
   const run = workspace.player.run()
-  if (verdicts.has(run)) return true
-  if (run.timeline.advanceStep()) return false
+  if (!verdicts.has(run) && run.timeline.advanceStep()) return false
 
   const task = getAttemptedGoal(workspace)
+  if (!task) return true
+
   const end = simulateToTime(run.timeline, run.plan.endsAt)
-  if (task) verdicts.set(run, evaluateGoalAttempt(run, end, task.authored, task.reached))
+  if (!verdicts.has(run)) verdicts.set(run, evaluateGoalAttempt(run, end, task.authored, task.reached))
+  workspace.player.reveal(run)
   return true
 }
 
@@ -75,6 +82,9 @@ export function getGoalAttemptStatus(workspace: Workspace): GoalAttemptStatus {
     isAhead: moment.at < run.plan.endsAt,
   }
 }
+
+export const hasReached = (status: GoalAttemptStatus): boolean =>
+  status.kind === 'attempt' && status.state === 'reached'
 
 /** Names an action that cannot have the effect that the learner expects yet. */
 function findUnfinishedEdit(plan: RunPlan): string | undefined {
@@ -121,6 +131,7 @@ function openGoalRun(workspace: Workspace, kind: 'attempt' | 'solution', script:
   player.compare(null)
   player.seekToStart()
   const run = player.run().derive({ ...authored, stops: [], script: [...(script ?? authored.script)] }, authored)
+  if (kind === 'solution') sampleSolutions.add(run)
   const title = kind === 'attempt' ? 'your attempt' : 'sample solution'
   player.addRun(run, { kind, title, source: { origin, isPreset, variant } })
 }

@@ -2,6 +2,8 @@ import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { withoutCaptions } from '#core/engine/scenario/parser.ts'
 import type { Micros } from '#core/engine/protocol.ts'
 import type { LearnerGoalSpec, Scenario } from '#core/engine/scenario/schema.ts'
+import { createRunPlan } from '#core/engine/plan.ts'
+import { isSameJsonValue } from '#lib/json-equality.ts'
 import type { LecturePart } from '#runtime/lecture/schema.ts'
 import type { Player } from '#runtime/player/player.ts'
 import type { RunListEntry } from '#runtime/player/run-list.ts'
@@ -14,6 +16,8 @@ export interface GoalWithScenario {
   readonly authored: Scenario
   readonly variant: string | undefined
   readonly hint?: string | undefined
+  /** Why an attempt that reaches the goal works. */
+  readonly because?: string | undefined
   readonly solution?: Scenario['script'] | undefined
   /** Whether a lecturer assigned the task and expects a submission. */
   readonly isExercise: boolean
@@ -38,9 +42,12 @@ export function assignExercise(
   const { scenario } = run.plan
   // Captions and stops describe the authored run, so drop them from an edited run.
   const authored = isUneditedRun(run.plan) ? scenario : { ...withoutCaptions(scenario), stops: [] }
-  const { goal, hint } = source.origin.lesson ?? {}
+  const { goal, reached, hint, because } = source.origin.lesson ?? {}
+  const isOriginal = isSameJsonValue(scenario, createRunPlan(source.origin, run.plan.protocol).scenario)
+  const isOwnGoal = isOriginal && exercise.studentId === undefined && isSameJsonValue(reached, exercise.reached)
   exercises.set(player, {
     hint: goal === exercise.say ? hint : undefined,
+    because: isOwnGoal ? because : undefined,
     ...exercise,
     authored,
     variant,
@@ -58,8 +65,8 @@ export const isGoalAttemptRun = (entry: RunListEntry | undefined): boolean =>
 
 /** Returns the lecturer's exercise if one is set, otherwise the scenario's own goal. */
 export function getCurrentGoal({ player, origin }: Workspace): GoalWithScenario | undefined {
-  const { goal: say, reached, hint, solution } = origin.lesson ?? {}
+  const { goal: say, reached, hint, because, solution } = origin.lesson ?? {}
   const exercise = exercises.get(player)
   if (exercise || say === undefined || !reached) return exercise
-  return { say, reached, authored: origin, variant: undefined, hint, solution, isExercise: false }
+  return { say, reached, authored: origin, variant: undefined, hint, because, solution, isExercise: false }
 }

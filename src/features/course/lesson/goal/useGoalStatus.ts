@@ -1,5 +1,4 @@
-import { useEffect, useState } from 'react'
-import type { Run } from '#runtime/run.ts'
+import { useEffect } from 'react'
 import { runTimeSliced } from '#ui/state/scheduling/time-slicing.ts'
 import { usePlayerSelector, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import { advanceGoalVerdict, getGoalAttemptStatus, type GoalAttemptStatus } from './attempt.ts'
@@ -9,14 +8,12 @@ export function useGoalStatus(): GoalAttemptStatus {
   const workspace = useWorkspace()
   const { isPreview } = usePlayerState()
   const run = workspace.player.run()
-  const [, setJudged] = useState<Run>()
 
   useEffect(() => {
     if (isPreview) return undefined
 
     let isCurrent = true
     runTimeSliced(() => !isCurrent || workspace.player.run() !== run || advanceGoalVerdict(workspace))
-      .then(() => isCurrent && setJudged(run))
       // Playback reports a run that cannot be simulated. Its goal stays undecided.
       .catch(() => undefined)
     return () => void (isCurrent = false)

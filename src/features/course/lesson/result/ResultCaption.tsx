@@ -1,19 +1,19 @@
-import type { ReactNode } from 'react'
+import type { ComponentProps, ReactNode } from 'react'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { getAddedInterventions, getUserScriptEdits, isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { getShownRunEntry } from '#runtime/player/run-list.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { usePlayerSelector, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
 import { interventionIcons } from '#ui/timeline/lanes/intervention-icons.ts'
 import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
 import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
-import type { ExplainedEdit } from '#view-model/results/explained-edit.ts'
-import { UNSAFE_KINDS } from '#view-model/results/shown-result.ts'
+import { findExplainedEdit, type ExplainedEdit } from '#view-model/results/explained-edit.ts'
+import { MILD_KINDS, UNSAFE_KINDS } from '#view-model/results/shown-result.ts'
 import { useAdHocFeedback } from '../ad-hoc-question.ts'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
-import { getGoalAttemptStatus } from '../goal/attempt.ts'
+import { getGoalAttemptStatus, hasReached } from '../goal/attempt.ts'
+import { getCurrentGoal } from '../goal/current-goal.ts'
 import { GoalStatusBar, useLearnerGoalText } from '../goal/GoalStatusBar.tsx'
 import { getCaptionPlan } from './caption-edit.ts'
 import { playOriginalFromFirstEdit } from './original-run.ts'
@@ -45,7 +45,7 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
 
   // A violation that reaches the goal is no failure.
   const hasGoal = useLearnerGoalText() !== undefined
-  const isGoalReached = usePlayerSelector(() => hasGoal && hasReachedGoal(workspace))
+  const isGoalReached = usePlayerSelector(() => hasGoal && hasReached(getGoalAttemptStatus(workspace)))
   const tone = isGoalReached ? 'plain' : model.tone
 
   const { plan } = player.run()
@@ -99,10 +99,31 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
   )
 }
 
-function hasReachedGoal(workspace: Workspace): boolean {
-  const status = getGoalAttemptStatus(workspace)
-  return status.kind === 'attempt' && status.state === 'reached'
+/** Says why a run reaches the goal: in the author's words, or else by its last result. */
+export function ReachedCaption() {
+  const workspace = useWorkspace()
+  usePlayerState()
+  const { say = '', because } = getCurrentGoal(workspace) ?? {}
+  if (because) return <ReachedBox heading="Why it works" text={because} />
+
+  const run = workspace.player.run()
+  const explained = findExplainedEdit(run, run.plan.endsAt)
+  return explained ? <ReachedResult {...{ explained, say }} /> : <ReachedBox heading="Your turn" text={say} />
 }
+
+function ReachedResult({ explained, say }: { explained: ExplainedEdit; say: string }) {
+  const { answer, isStale } = useFaultAnswer(explained)
+  const result = isStale ? undefined : answer?.results.at(-1)
+  // A goal may measure something that results ignore.
+  if (!result || MILD_KINDS.has(result.kind)) return <ReachedBox heading="Your turn" text={say} />
+  return <ReachedBox heading="Result of this run" text={result.neutralText ?? result.text} result={result.kind} />
+}
+
+const ReachedBox = (props: Pick<ComponentProps<typeof CaptionBox>, 'heading' | 'text' | 'result'>) => (
+  <CaptionBox tone="plain" action={<UndoButtons hasGoal />} {...props}>
+    <GoalStatusBar hasUndo />
+  </CaptionBox>
+)
 
 /** Returns true if the last edit has changed a fault. Undo would otherwise remove something that the caption does not name. */
 function hasChangedFaults(player: Player): boolean {

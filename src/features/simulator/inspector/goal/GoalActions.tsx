@@ -40,12 +40,12 @@ export function GoalActions({ goal }: { goal: LearnerGoalSpec }) {
     <div className="my-2 flex flex-col gap-2 [&_li_span:first-child]:font-semibold [&_li_span:first-child]:underline [&>section]:mb-0">
       {usesPlayhead && <PlayheadField />}
       {hasMessageForm && <MessageForm kind={messageFault} />}
-      {actors.length > 0 && <NodeFaults title="Actions of a node" nodes={actors} isOffered={isOffered} />}
+      {actors.length > 0 && <NodeFaults title="Actions of a node" nodes={actors} isOffered={isOffered} isBlank />}
       {actors.length === 0 && ask.length > 0 && (
         <p className="text-14 text-muted">No node can do that at this time. Press Play, or enter another time.</p>
       )}
       {hasPartitionForm && <PartitionForm nodes={nodes} />}
-      {hasLinkForm && <LinkFaults nodes={nodes} isOffered={isOffered} />}
+      {hasLinkForm && <LinkFaults nodes={nodes} isOffered={isOffered} isBlank />}
       {hasManyFaults && (
         <Button variant="outline" onClick={() => useUiStore.getState().openDrawer('faults')}>
           Choose a fault…
@@ -80,39 +80,54 @@ function PlayheadField() {
 }
 
 const MESSAGE_VERBS = { hold: 'Delay', drop: 'Drop' }
-/** The first delay that is offered, as a share of the run's length. */
-const DELAY_SHARE = 0.4
+const NO_MESSAGE = { id: '', title: 'Choose…' }
 
-/** Delays or drops a message that the learner picks from a list, instead of catching it in flight. */
+/** Delays or drops a message that the learner picks from a list. It opens empty, so that it gives nothing away. */
 function MessageForm({ kind }: { kind: keyof typeof MESSAGE_VERBS }) {
   const player = usePlayer()
   const { endMs } = player.run().plan.scenario
   const { options, isPartial } = usePlayerSelector(listMessageOptions)
   const [chosenId, setChosenId] = useState<string>()
-  const [forMs, setForMs] = useState(Number((endMs * DELAY_SHARE).toPrecision(2)))
+  const [delay, setDelay] = useState('')
+  if (options.length === 0) return null
 
-  const chosen = options.find(({ id }) => id === chosenId) ?? options[0]
-  if (!chosen) return null
-
-  const apply = () => applyToMessage(player, chosen, kind === 'hold' ? { do: kind, forMs } : { do: kind })
+  const chosen = options.find(({ id }) => id === chosenId)
+  const fault = kind === 'hold' ? { do: kind, forMs: Math.min(Number(delay), endMs) } : { do: kind }
   return (
-    <div className="flex flex-col gap-2 text-14">
+    <form
+      className="flex flex-col gap-2 text-14"
+      onSubmit={(event) => {
+        event.preventDefault()
+        if (chosen) applyToMessage(player, chosen, fault)
+      }}
+    >
       <Select
         label={isPartial ? 'Message (near the current time)' : 'Message'}
-        options={options}
-        value={chosen.id}
+        options={chosen ? options : [NO_MESSAGE, ...options]}
+        value={(chosen ?? NO_MESSAGE).id}
         onChange={setChosenId}
       />
       <div className="flex items-center gap-2">
-        <Button variant="outline" onClick={apply}>
+        <Button type="submit" variant="outline" disabled={!chosen}>
           {MESSAGE_VERBS[kind]} this message
         </Button>
         {kind === 'hold' && (
           <>
-            by <NumberInput label="Delay (ms)" knob={{ min: 0, max: endMs }} value={forMs} onChange={setForMs} /> ms
+            by
+            <input
+              aria-label="Delay (ms)"
+              type="number"
+              className="h-11 w-21 rounded-cell border-[1.5px] border-border bg-bg px-2 text-end font-mono"
+              required
+              min={0}
+              step="any"
+              value={delay}
+              onChange={({ target }) => setDelay(target.value)}
+            />
+            ms
           </>
         )}
       </div>
-    </div>
+    </form>
   )
 }

@@ -37,7 +37,10 @@ export function GoalPanel() {
       <div className="sticky -bottom-6 z-10 bg-panel">
         {/* On a narrow screen, the panel covers the caption. */}
         {isAttempt && !status.isUntouched && (
-          <p className="py-2 text-14 font-semibold laptop:hidden">{describeGoalStatus(status, workspace)}</p>
+          <p className="py-2 text-14 laptop:hidden">
+            <strong className="font-semibold">{describeGoalStatus(status, workspace)}</strong>{' '}
+            {status.state === 'reached' && task.because}
+          </p>
         )}
         {isOver && <RunContinueLink className="my-2" />}
       </div>

@@ -4,9 +4,11 @@ import { loadScenario } from '#content/scenario-registry.ts'
 import { getInterventionName } from '#core/checkers/learner-edits.ts'
 import { getPermission } from '#core/checkers/learner-goal.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
 import { createRunPlan } from '#core/engine/plan.ts'
 import { getApplicableKnobs, getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
 import { subtractInterventions } from '#core/engine/scenario/user-edits.ts'
+import { startGoalAttempt } from '#features/course/lesson/goal/attempt.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import { omit } from '#lib/omit.ts'
 import {
@@ -17,7 +19,9 @@ import {
 import { getPanelActions } from '#ui/stage/input/actions/target-actions.ts'
 import type { StageClickTarget } from '#ui/state/stage-targets.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
+import { getDrawnMoment } from '#ui/timeline/furthest-moment.ts'
 import { selectedScenarioIds } from '#testing/selection.ts'
+import { isGoalAction } from './goal-actions.ts'
 import { GoalUser } from './testing/goal-user.ts'
 
 // Manual delivery and the Traitor tab ask for the screen's width, and mark the page as loading.
@@ -116,6 +120,21 @@ test.each(selectedScenarioIds)('the goal of %s is reached with the tools and but
   const user = await GoalUser.open(id)
   const { script, protocol } = user.player.run().plan
   const solved = createRunPlan({ ...scenario, script: solution }, protocol).script
+
+  user.readStatus()
+  const { endsAt, scenario: opened } = user.player.run().plan
+  expect(getDrawnMoment(user.player, true).at).toBe(usesManualDelivery(opened) ? 0 : endsAt)
+
+  // The forms open empty, unless only one node can act.
+  const offers = user.player
+    .world()
+    .nodes.map(({ state }) => getPanelActions({ kind: 'node', id: state.id }, user.player))
+    .map((actions) => actions.filter((action) => isGoalAction(action, reached, user.player.run().plan)))
+    .filter((actions) => actions.length > 0)
+  for (const action of offers.length === 1 ? offers.flat() : []) {
+    expect(user.press(buildInterventionFromForm(action, {})).readStatus()).not.toContain(REACHED)
+    startGoalAttempt(user.workspace)
+  }
 
   // Only these entries have a Delete button beside the goal. The tools must move or replace the others.
   for (const entry of subtractInterventions(script, solved)) {
