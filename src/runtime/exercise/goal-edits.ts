@@ -36,6 +36,11 @@ export function createGoalEditRules(exercise: ExerciseSpec, protocol: Protocol):
 
   return {
     allows: (kind) => !goal.may || mayAddFault(goal, kind) || getPermission(goal, kind) !== undefined,
+    mayMove(entry) {
+      const permission = getPermission(goal, getInterventionName(entry))
+      if (permission) return permission !== 'alter'
+      return !goal.may || subtractInterventions([entry], authored.script).length > 0
+    },
     place(script, actions) {
       const placed = actions.reduce((before, action) => placeAction(before, action, exercise), script)
       return joinCutsIntoPartition(placed, exercise) ?? placed

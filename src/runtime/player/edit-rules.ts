@@ -10,6 +10,8 @@ type Script = readonly Intervention[]
 export interface EditRules {
   /** Returns true if the user may add, move or replace a fault of this kind. */
   allows(kind: InterventionKind): boolean
+  /** Returns true if the user may give the entry another time. */
+  mayMove(entry: Intervention): boolean
   /** Returns the script after the user has done `actions`. Unchanged entries stay the same objects. */
   place(script: Script, actions: Script): Script
   /** Returns the script after the user has typed a new time for `entry`. */

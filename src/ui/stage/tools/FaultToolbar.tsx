@@ -130,6 +130,7 @@ function FaultTools() {
         onClick={() => openDrawer('faults')}
       >
         <Icon name="more" size={24} />
+        {faultTools.length === 0 && 'Faults'}
       </button>
     </div>
   )

@@ -1,4 +1,5 @@
 import { useRef } from 'react'
+import { getEditRules } from '#runtime/player/edit-rules.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { getPlacedFault } from '#runtime/player/session.ts'
 import { getSpoilerHiddenNodes } from '#runtime/player/spoilers.ts'
@@ -34,7 +35,10 @@ export function SliderHandles() {
 
   const scale = width / endsAt
   const faults = getPlayedFaults(player)
-  const movable = faults.filter(({ node }) => !hasDiagram || node === undefined)
+  const rules = getEditRules(player)
+  const movable = faults
+    .filter(({ node }) => !hasDiagram || node === undefined)
+    .filter(({ entries }) => !rules || entries.every((entry) => rules.mayMove(entry)))
   const marks = getNearest(movable, count, player).map((fault) => ({ fault, x: fault.place.at * scale, y: height / 2 }))
   const wanted = marks.map(({ x }) => x)
   const positions = spreadPositions(wanted, distance, width)

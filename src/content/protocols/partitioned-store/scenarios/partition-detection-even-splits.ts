@@ -86,7 +86,7 @@ export const scenario: Scenario = {
     },
     hint: 'In an even split, the half that contains the server with the lowest id keeps running.',
     because:
-      'In an even split, the half with the lowest server id keeps running. That server survives, and every shard still has a replica.',
+      'In an even split, the half with the lowest server id keeps running. No order is refused as long as that server and a replica of every shard survive.',
     solution: [crash(2005, 'n3'), crash(2005, 'n4')],
     notes:
       'Take a vote before showing the result of the two crashes. Students will probably say that two full replicas are enough. Then ask what S3 would need to know to continue safely, and where it could get that information. With four servers, the data can survive two crashes, but the service may stop. The fourth server adds no fault tolerance here: four servers tolerate any single crash, and so do three. The variant shows that the same two crashes cause only two short pauses if they are some time apart, because the membership is updated after the first crash.',

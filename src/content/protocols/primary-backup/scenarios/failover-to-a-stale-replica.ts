@@ -157,7 +157,7 @@ export const scenario: Scenario = {
     },
     hint: 'An ID is reused when S3 is missing a row and then creates a new one. The number of missing rows is fixed, but you can change how many rows S3 creates.',
     because:
-      'A stale primary gives its new rows the IDs of the rows that it never received. In this run, that happens to only one ID.',
+      'A stale primary gives its new rows the IDs of the rows that it never received. In this run, only one ID is reused.',
     solution: [...primaryDown, { atMs: 9005, do: 'cut', from: 'c2', to: 'n3' }],
     notes:
       'The number of reused ids is the smaller of two numbers: the rows that S3 is missing (three) and the rows that it creates as primary (five). Ask the class where else ids are kept outside the database: caches, links in emails, other services, search indexes. In the real incident, two elections were attempted at the same time even though a majority rule was configured. After seven minutes, operators powered off the stale server, which also cut off all access to the database.',

@@ -119,7 +119,7 @@ export const scenario: Scenario = {
     },
     hint: 'After a failover, only clients that can reach the new primary are served.',
     because:
-      'A failover helps only if the servers can elect a new primary, and the client can reach it. One more network fault can prevent either.',
+      'A step-down helps only if the cluster gets a working primary, and the client can reach it. One more network fault can prevent either.',
     solution: [
       { atMs: 50, do: 'set', knob: 'stepDownMs', value: 1000 },
       ...inboundFaults,

@@ -126,7 +126,7 @@ export const scenario: Scenario = {
     },
     hint: 'Every write that S1 acknowledges after the partition starts is lost, until S1 steps down. You can make it step down earlier. Or kill it after it has acknowledged one of those writes. Ana’s writes are 100 ms apart.',
     because:
-      'S1 acknowledges writes without waiting for a backup. Exactly one of those writes is missing on the primary that replaces it.',
+      'S1 acknowledges writes without waiting for a backup. Such a write is lost if the next primary lacks it, and that now happens only once.',
     solution: [
       {
         atMs: 5050,

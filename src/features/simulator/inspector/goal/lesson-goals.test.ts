@@ -1,6 +1,7 @@
 // @module-tag slow
 import { afterAll, describe, expect, test, vi } from 'vitest'
 import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
+import { getEditRules } from '#runtime/player/edit-rules.ts'
 import { createFault, getMovableFaults } from '#view-model/drag/faults.ts'
 import { FaultMove } from '#view-model/drag/move.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
@@ -174,6 +175,13 @@ test('the list of messages marks the copy that is already lost', async () => {
 
   const titles = listMessageOptions(user.player).options.map(({ title }) => title)
   expect(titles.slice(-2)).toEqual(['(lost) 0.030 s, Ben → Ana: ACK 3', '0.030 s, Ben → Ana: ACK 3'])
+})
+
+test('a goal offers only the tools and handles that it accepts', async () => {
+  const { player } = await GoalUser.open('E6')
+  const rules = getEditRules(player)
+  expect(rules?.allows('crash')).toBe(false)
+  expect(player.run().plan.script.filter((entry) => rules?.mayMove(entry))).toMatchObject([{ do: 'heal' }])
 })
 
 test('a move is one undo step', async () => {
