@@ -1,6 +1,6 @@
 import { useEffect, useId, useRef, type KeyboardEvent, type PointerEvent } from 'react'
 import { isMovable } from '#core/engine/faults/interventions.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
@@ -19,6 +19,12 @@ const GROUPING = { nodes: 6, labelChars: 7 }
 function hasPlayedFault(player: Player): boolean {
   const { at } = getFurthestPlayedMoment(player)
   return player.run().plan.script.some((entry) => isMovable(entry) && msToMicros(entry.atMs) <= at)
+}
+
+/** A goal shows marks that have not been played. They must not catch a tap that aims at the time just before them. */
+function isAimingAhead(player: Player, markAt: Micros): boolean {
+  const { runs, shown, revealed } = player.session()
+  return revealed?.run === player.run() && markAt > (runs[shown]?.frontier.at ?? 0)
 }
 
 /** The time slider, drawn as one row per node. With `isCompact`, it is only a thin track. */
@@ -80,7 +86,7 @@ export function Scrubber({ isCompact }: { isCompact: boolean }) {
           event.currentTarget.setPointerCapture(event.pointerId)
           pressX.current = event.clientX
           const mark = event.target instanceof Element && event.target.closest<HTMLElement>('[data-at]')
-          if (mark) player.seek(Number(mark.dataset['at']))
+          if (mark && !isAimingAhead(player, Number(mark.dataset['at']))) player.seek(Number(mark.dataset['at']))
           else seekTo(event)
         }}
         onPointerMove={(event) => {
