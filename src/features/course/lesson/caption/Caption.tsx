@@ -15,7 +15,10 @@ import type { CaptionProps } from '../result/ResultCaption.tsx'
 import { ShowFixButton } from '../ShowFixButton.tsx'
 
 const ResultCaption = lazyComponent(() => import('../result/ResultCaption.tsx'), 'ResultCaption')
-const ReachedCaption = lazyComponent(() => import('../result/ResultCaption.tsx'), 'ReachedCaption')
+const ReachedCaption = lazyComponent<'ReachedCaption', object>(
+  () => import('../result/ResultCaption.tsx'),
+  'ReachedCaption',
+)
 
 /** The caption at the playhead: the narration or, after a user edit, the result of that edit. */
 export function Caption(props: CaptionProps) {
