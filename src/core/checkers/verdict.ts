@@ -25,7 +25,7 @@ export interface Verdict {
   /** The time at which the violation ended. Undefined if it continues or is irreversible. */
   readonly until?: Micros
   /** A later violation, after the first one ended, and the nodes involved. */
-  readonly again?: { readonly at: Micros; readonly nodes: readonly NodeId[] }
+  readonly again?: { readonly at: Micros; readonly nodes: readonly NodeId[]; readonly why?: string }
   readonly why: string
   /** Set if `why` has a caveat after the checker's own finding. */
   readonly whyParts?: ExplanationParts

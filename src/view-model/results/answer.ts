@@ -11,7 +11,7 @@ import { explain, findResults, isSameResult, type FoundResult } from './explanat
 import { findBlame } from './finding/blame.ts'
 import { compareWithoutFaults, createComparison, getOwnedActions, stopAfter } from './finding/comparison.ts'
 import { getStoppedMessages } from './finding/harmless.ts'
-import { findNoOp, findUnchanged } from './finding/unchanged.ts'
+import { findFutileDrop, findNoOp, findUnchanged } from './finding/unchanged.ts'
 import { withRepairedFault } from './repair.ts'
 import { endWithScenario } from './scenario-end.ts'
 import { selectResults } from './selection.ts'
@@ -21,6 +21,7 @@ import { withDelayRemark } from './wording/delay.ts'
 import { describeFinding } from './wording/reasons.ts'
 import {
   askQuestion,
+  describeAnyway,
   describeBlame,
   describeDrift,
   describeLasting,
@@ -29,7 +30,6 @@ import {
   formatResult,
   joinSentences,
   LASTING_STATES,
-  nameAction,
 } from './wording/remarks.ts'
 
 /**
@@ -90,7 +90,7 @@ function findHeadlines(edit: UserScriptEdit, context: Context): readonly Headlin
 }
 
 function findOwnResults(edit: UserScriptEdit, found: readonly FoundResult[], context: Context): readonly FoundResult[] {
-  const noOp = findNoOp(edit, context)
+  const noOp = findNoOp(edit, context) ?? findFutileDrop(context)
   if (noOp) return [describeFinding(noOp, context)]
 
   const selected = selectResults(
@@ -197,7 +197,7 @@ function toShownResult(result: Headline, context: Context): ShownResult {
     text: humanizeTimes(formatResult(result), plan),
     detail: humanizeTimes(joinSentences(detail), plan),
     contrast: joinSentences(
-      isAnyway && `It happens anyway, without ${nameAction(context)} too.`,
+      isAnyway && describeAnyway(kind, context),
       (UNSAFE_KINDS.has(kind) || result.isServedWithout) && describeRulesOff(context),
     ),
   }

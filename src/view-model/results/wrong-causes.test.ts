@@ -41,3 +41,47 @@ test('a partition is not blamed for a REPLY that was dropped before it', async (
   expect(getLastText(user)).toContain('REPLY to S4 was lost')
   expect(getLastText(user.wait(10).cutOff(['n4']))).not.toMatch(/^Blocked: S4 .* a partition/)
 })
+
+const openAt = async (id: string, seconds: number) => (await SandboxUser.open(id)).wait(seconds)
+
+test('dropping a message that cannot arrive changes nothing', async () => {
+  const crashed = (await openAt('ben-or', 7.8)).act({ do: 'crash', node: 'n3' }).wait(11.2).drop(7)
+  expect(getLastText(crashed)).toMatch(/^Nothing changes, .* anyway: S3 was down/)
+
+  const cutOff = (await openAt('cristian', 17.9)).cutOff(['n1']).wait(23.5).drop(1)
+  expect(getLastText(cutOff)).toMatch(/^Nothing changes, .* anyway: S2 was cut off from S1/)
+})
+
+test('Berkeley does not correct a clock that is cut off', async () => {
+  const user = (await openAt('berkeley', 38.5)).cutOff(['n1', 'n3']).wait(4.9).skew('n4')
+  expect(getLastText(user)).toMatch(/^Diverged: S4’s clock stays apart/)
+})
+
+test.for([
+  ['M4', 5.8, ['n2', 'n3'], /^Blocked: C does not deliver “Lunch\?”, because a partition/],
+  ['M1', 0.8, ['n1', 'n4', 'n5'], /^Blocked: B does not deliver “update”, because a partition/],
+  ['H3', 10.6, ['n4', 'c1'], /because it went to S3, and a partition/],
+] as const)('%s names the partition that stops a message', async ([id, seconds, side, expected]) => {
+  expect(getLastText((await openAt(id, seconds)).cutOff(side))).toMatch(expected)
+})
+
+test('the reason for harm that comes anyway is claimed only for this run', async () => {
+  const { answer } = (await openAt('J3', 5.4)).cutOff(['n1'])
+  expect(answer.results.at(-1)?.detail).toContain('Blocked without this fault too. In this run: S1 shuts down')
+})
+
+test('“anyway” names the violation, and not the result of the fault before it', async () => {
+  const { answer } = (await openAt('K6', 15.9)).act({ do: 'crash', node: 'n1' })
+  expect(answer.results.at(-1)?.contrast).toMatch(/^The violation happens anyway/)
+})
+
+test('the end of an earlier violation is not the result of a fault', async () => {
+  const user = (await openAt('C1', 16)).skew('monitor')
+  expect(getLastText(user)).toMatch(/^Failover: M moves task 1/)
+  expect(user.describe().join('\n')).toContain('M’s fast clock shortens its timeout')
+})
+
+test('a split brain is blamed on the faults that give the same rivals', async () => {
+  const { answer } = (await openAt('E5', 7.6)).act({ do: 'crash', node: 'n3' })
+  expect(answer.results.at(-1)?.faults.map((entry) => entry.do)).toContain('heal')
+})

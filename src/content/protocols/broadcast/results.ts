@@ -2,10 +2,12 @@ import {
   describeActiveObstacle,
   describeRestart,
   describeStopped,
+  describeUnreachable,
   explainRuleOff,
   explainSlowLink,
   findLongestLasting,
   getField,
+  getNewLosses,
   getOtherMembers,
   getReachableServers,
   getRunningServers,
@@ -114,6 +116,7 @@ function getAffectedBroadcasts(context: Context): readonly Broadcast[] {
   const texts = new Set<unknown>([
     ...run.notes('broadcasts', ...DELIVERY_NOTES).map(({ values }) => values['text']),
     ...run.events.map((event) => 'message' in event && 'text' in event.message && event.message.text),
+    ...getNewLosses(context).map(({ message }) => getField(message, 'text')),
   ])
   const wasPending = (broadcast: Broadcast) =>
     getRunningServers(from, context).some((node) =>
@@ -211,8 +214,12 @@ function describeNotReceived(node: Node, { id, origin, text }: Broadcast, at: Mi
     return `${names(node.id)} discards “${text}” as a duplicate, because ${names(origin)} lost its disk and reused a sequence number`
 
   // A copy that was lost before the latest action is not explained by what has happened to its sender since.
-  const isStoppedNow = run.undelivered.some(({ to, message }) => to === node.id && getField(message, 'text') === text)
-  const cause = isStoppedNow ? describeActiveObstacle(node.id, [origin], at, context) : undefined
+  const copy = run.undelivered.find(({ to, message }) => to === node.id && getField(message, 'text') === text)
+  // Nor does the sender's crash explain a copy that has left it, and that the network holds back.
+  const hasLeft = copy?.why === 'waiting' && describeStopped([origin], at, context) !== undefined
+  const network = hasLeft ? describeUnreachable(copy.from, [node.id], at, context) : undefined
+  const cause = copy && (network ?? describeActiveObstacle(node.id, [origin], at, context))
+
   const fact = `${names(node.id)} does not deliver “${text}”`
   const downtime = describeDowntime([node.id], context)
   if (!cause && downtime) return `${fact}, because ${downtime}`

@@ -71,7 +71,7 @@ function findUncorrectedClock(context: Context): Result | undefined {
   const target = getTarget(context)
   if (target === undefined || !isClockFault(context)) return undefined
 
-  const text = `${context.names(target)}’s clock stays apart from the others, because only a synchronization measures an offset, and no new one completes`
+  const text = `${context.names(target)}’s clock stays apart from the others, because only a synchronization measures an offset, and no new one includes that clock`
   return { kind: 'diverged', at: context.from, nodes: [target], text }
 }
 
@@ -280,6 +280,10 @@ function findRound(coordinator: NodeId, context: Context): Result | undefined {
     const text = `${names(skewed.node)}’s clock is beyond the ${config.toleranceMs} ms tolerance, so ${averages} without it and corrects it too`
     return { kind, at, nodes: [coordinator], text }
   }
+
+  // A clock that the coordinator no longer reads stays wrong.
+  const lastClocks = run.serversAt(rounds.at(-1)?.at ?? at)[0]?.context.result?.clocks
+  if (isClockFault(context) && lastClocks?.every(({ node }) => node !== getTarget(context))) return undefined
 
   const missing = servers.flatMap(({ id }) => (clocks.some(({ node }) => node === id) ? [] : id))
   const late = servers.flatMap(({ id, up }) => (up === 'up' && missing.includes(id) ? id : []))

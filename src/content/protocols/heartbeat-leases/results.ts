@@ -73,6 +73,8 @@ function describeSuspect(monitor: NodeId, peer: NodeId, at: Micros, context: Con
   const isDown = context.run.serversAt(at).some(({ id, up }) => id === peer && up === 'down')
   if (isDown) return `The suspicion is correct: ${describeStopped([peer], at, context)}.`
   const obstacle = describeObstacle(monitor, [peer], at, context) ?? describeSlowLink(at, context)
+  if (!obstacle && getDriftPpm(monitor, at, context) > 0)
+    return `The suspicion is false: ${context.names(monitor)}’s fast clock shortens its timeout.`
   return `The suspicion is false: ${obstacle ?? 'the node was only silent for longer than the timeout'}, and a timeout cannot tell that from a crash.`
 }
 

@@ -191,8 +191,11 @@ function explainUnavailable(result: ComparedResult, context: Context) {
     const stop = run.notes(...STOP_NOTES).find(({ node }) => reached.includes(node) && !usuallyStopped.includes(node))
     if (stop)
       return { text: describeStop(stop.node, stop.at, context) ?? fact, at: Math.max(at, stop.at), detail: fact }
-    if (!getHosts(at).some(isServing))
-      return `${fact}, because ${names(...reached)} ${plural(reached.length, 'has', 'have')} left the cluster, and only a running cluster can admit a server`
+    if (!getHosts(at).some(isServing)) {
+      const left = `${names(...reached)} ${plural(reached.length, 'has', 'have')} left the cluster, and only a running cluster can admit a server`
+      const text = explainLostRequest(result, () => undefined, context)
+      return text ? { text, detail: `A retry would not help: ${left}` } : `${fact}, because ${left}`
+    }
   }
 
   const [leader] = getReplicas(result, context)

@@ -70,7 +70,7 @@ function checkInvariant(invariant: MonitoredInvariant, input: CheckerInput): Che
     holds: false,
     at,
     ...(endedAt !== undefined && { until: endedAt }),
-    ...(again && { again: { at: again.at, nodes: again.nodes } }),
+    ...(again && { again: { at: again.at, nodes: again.nodes, why: again.why } }),
     why: last && invariant.reportsLatest ? `${why} ${last.why}` : why,
     evidence: { ...toEvidence(violation), ...(byMessage && { messages: [trace] }), trace },
   }

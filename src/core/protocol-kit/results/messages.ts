@@ -21,7 +21,3 @@ export const findNextArrival = ({ from, to, message, send }: UndeliveredMessage,
       event.messageId.from === from &&
       event.message.type === message.type,
   )
-
-/** Returns the loss of a dropped message in the run without the drop, if it does not arrive there either. */
-export const findUsualLoss = ({ send }: UndeliveredMessage, { previous }: Context): UndeliveredMessage | undefined =>
-  previous.undelivered.find((lost) => lost.send === send && (lost.why === 'refused' || lost.why === 'blocked'))

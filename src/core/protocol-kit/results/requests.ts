@@ -2,7 +2,7 @@ import type { NodeId } from '#core/engine/protocol.ts'
 import type { ComparedResult, Result } from '#core/engine/protocol/results.ts'
 import { describeLoss, describeLossCause, describeUnreachable, formatSlowLink } from './causes.ts'
 import { getReachableServers, getServerIds, isClockFault, type Context } from './context.ts'
-import { findUsualLoss, getField } from './messages.ts'
+import { getField } from './messages.ts'
 import { getNotesOfRequest } from './notes.ts'
 
 /** Adds reasons to the results of requests and milestones, for `explain`. */
@@ -47,9 +47,7 @@ export function explainToleratedMessage(
 
   if (action.do === 'drop') {
     const dropped = run.undelivered.find(({ why, to }) => why === 'dropped' && to === action.to)
-    const usual = dropped && findUsualLoss(dropped, context)
-    const futility = usual && `it would not have arrived anyway, because ${describeLossCause(usual, context)}`
-    const reason = futility ?? (dropped && lost[dropped.message.type])
+    const reason = dropped && lost[dropped.message.type]
     if (!dropped || reason === undefined) return undefined
 
     return { text: `${describeLoss(dropped, context)}, but ${reason}`, detail: fact, at: Math.max(at, dropped.at) }

@@ -1,11 +1,12 @@
+import type { Verdict } from '#core/checkers/verdict.ts'
 import { isFault, isRepair, type Intervention } from '#core/engine/faults/interventions.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
+import { msToMicros, type NodeId } from '#core/engine/protocol.ts'
 import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
 import { findSmallestSubset } from '#lib/smallest-subset.ts'
 import { withoutEntries, type Comparison } from './comparison.ts'
 import type { Finding } from './finding.ts'
 import { observeRun, type Observation } from './observed-run.ts'
-import { getLostWrites, getVerdict, isViolatedAfter } from './safety.ts'
+import { getLostWrites, getVerdict, getViolators, isViolatedAfter } from './safety.ts'
 
 /** Finds the faults that some harm needs, by running again without the others. */
 
@@ -31,6 +32,10 @@ export function findNeededFaults(
   return faults.length === 0 || isEnough([]) ? [] : findSmallestSubset(faults, isEnough)
 }
 
+/** Returns true if the first or the latest violation involves all of `nodes`. */
+const involves = (verdict: Verdict | undefined, nodes: readonly NodeId[]): boolean =>
+  [verdict?.evidence.nodes, verdict?.again?.nodes].some((others) => nodes.every((id) => others?.includes(id)))
+
 /**
  * Returns the faults and repairs, of the user or the scenario, that a lost write or a violated check needs. Returns
  * `undefined` if the run is too long to try.
@@ -48,10 +53,16 @@ export function findBlame(
   const to = Math.min(run.to, at + GRACE_SECONDS * second)
   if (faults.length * run.momentAt(to).step > MAX_WORK) return undefined
 
+  // Fewer faults may give a split brain of other servers, which does not explain this one.
+  const nodes = getViolators(getVerdict(run, check, at))
+  const needsNodes = kind === 'split-brain' && !isAnyway && involves(getVerdict(run, check, to), nodes)
+  const isSameViolation = (other: Verdict | undefined) =>
+    isViolatedAfter(other, comparison) && (!needsNodes || involves(other, nodes))
+
   const hasHarm = (other: Observation) =>
     kind === 'lost-write'
       ? getLostWrites(other, to).some(({ op }) => op.id === request?.op.id)
-      : isViolatedAfter(getVerdict(other, check, to), comparison)
+      : isSameViolation(getVerdict(other, check, to))
   const laterFaults = script.filter((entry) => isFault(entry) && msToMicros(entry.atMs) > at)
   const survives = (removed: readonly Intervention[]) =>
     ignoreScenarioError(() => hasHarm(observeRun(withoutEntries(run.run, [...removed, ...laterFaults]), to, to))) ??

@@ -38,6 +38,8 @@ export type Fact =
   | { readonly is: 'output'; readonly phrase: string; readonly value: string; readonly usual?: string | undefined }
   | { readonly is: 'noOutput'; readonly phrase: string; readonly isRepeat: boolean }
   | { readonly is: 'late'; readonly work: Fact; readonly by: Micros }
+  /** The action drops a message that does not arrive without it either. `usual` is that loss. */
+  | { readonly is: 'futile'; readonly usual: UndeliveredMessage }
   /** The action was not applied. The engine gives the `reason`. */
   | { readonly is: 'skipped'; readonly reason: string }
   /**

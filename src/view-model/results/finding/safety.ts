@@ -89,6 +89,10 @@ function getOnlyLeader({ run, momentAt }: Observation, at: Micros): NodeId | und
 
 const getStart = ({ again, at = Infinity }: Verdict): Micros => again?.at ?? at
 
+/** Returns the nodes of the latest violation. */
+export const getViolators = (verdict: Verdict | undefined): readonly NodeId[] =>
+  verdict?.again?.nodes ?? verdict?.evidence.nodes ?? []
+
 /** Returns true for a violation that begins after the action, or that lasts beyond it. */
 export function isViolatedAfter(verdict: Verdict | undefined, { from, isRepair }: Comparison): boolean {
   if (verdict?.holds !== false) return false
@@ -120,8 +124,12 @@ export const findViolations: Finder = (comparison) => {
     if (SPLIT_BRAIN_CHECKS.includes(check))
       return findRivals({ ...shared, at: getOnset(shared, comparison) }, until, run)
 
+    // The end of a violation that was under way is no new violation.
+    const before = getStart(verdict) < from ? getVerdict(run, check, from - 1) : undefined
+    if (before?.holds === false && before.until === undefined) return []
+
     const kind = getResultKind(verdict, plan.protocol) === 'blocked' ? 'blocked' : 'violation'
-    return [{ ...shared, kind, nodes: verdict.evidence.nodes ?? [], fact: { is: 'violation' } }]
+    return [{ ...shared, kind, nodes: getViolators(verdict), fact: { is: 'violation' } }]
   })
 }
 
@@ -138,7 +146,7 @@ function findRivals(
   run: Observation,
 ): readonly Finding[] {
   const { at, verdict } = shared
-  const nodes = verdict.again?.nodes ?? verdict.evidence.nodes ?? []
+  const nodes = getViolators(verdict)
   const undelivered = run.undelivered.filter(({ from }) => nodes.includes(from))
   const start: Finding = { ...shared, kind: 'split-brain', nodes, undelivered, fact: { is: 'rivals' } }
   if (until === undefined) return [start]

@@ -39,6 +39,16 @@ export function findNoOp(edit: UserScriptEdit, { run, baseline, from, plan }: Co
   return setsState && entries.every((entry) => wasInEffect(run.run, entry)) ? create({ is: 'redundant' }) : undefined
 }
 
+/** Finds that a dropped message was going to a crashed node, or across a partition. */
+export function findFutileDrop({ action, isOtherEdit, run, previous, from }: Comparison): Finding | undefined {
+  if (isOtherEdit || action.do !== 'drop') return undefined
+
+  const [dropped, ...others] = run.undelivered.filter(({ why, at }) => why === 'dropped' && at === from)
+  const usual = previous.undelivered.find(({ send }) => send === dropped?.send)
+  if (others.length > 0 || (usual?.why !== 'refused' && usual?.why !== 'blocked')) return undefined
+  return { kind: 'unchanged', at: usual.at, nodes: [usual.to], fact: { is: 'futile', usual } }
+}
+
 /** Returns true if an intervention changed nothing, such as a partition that was already there. */
 function wasInEffect({ timeline, plan }: Run, intervention: Intervention): boolean {
   const applied = timeline.trace.find((event) => event.kind === 'script' && plan.script[event.line] === intervention)

@@ -23,7 +23,9 @@ export function describeFact(finding: Finding, context: Context): string {
     case 'unavailableWrites':
       return describeUnavailable(fact, context)
     case 'violation':
-      return toClause(humanizeIdsAndTimes(verdict?.whyParts?.finding ?? verdict?.why ?? '', plan))
+      return toClause(
+        humanizeIdsAndTimes(verdict?.again?.why ?? verdict?.whyParts?.finding ?? verdict?.why ?? '', plan),
+      )
     case 'rivals':
       return describeRivals(finding, context)
     case 'takeover':
@@ -58,6 +60,14 @@ export function describeFact(finding: Finding, context: Context): string {
 
     case 'skipped':
       return `at that time ${humanizeIdsAndTimes(fact.reason, plan)}`
+    case 'futile': {
+      const { usual } = fact
+      const cause =
+        usual.why === 'refused'
+          ? `${names(usual.to)} was down`
+          : `${names(usual.from)} was cut off from ${names(usual.to)}`
+      return `the dropped ${context.formatMessage(usual.message)} would not have arrived anyway: ${cause}`
+    }
     case 'redundant':
       return 'that was already the case'
     case 'separated':

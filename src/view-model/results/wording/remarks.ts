@@ -5,6 +5,7 @@ import { spellOutSmallCount } from '#view-model/narration/phrases.ts'
 import { toSentence } from '#view-model/scene/text/event-sentences.ts'
 import { formatList, formatTime } from '#view-model/scene/text/format.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
+import { UNSAFE_KINDS } from '../shown-result.ts'
 import type { Context } from './context.ts'
 
 /** Turns results into whole sentences, for the headline and for the second line. */
@@ -22,7 +23,7 @@ export const askQuestion = (context: Context): string =>
   context.rules?.question?.(context) ??
   (context.isRepair ? 'Does the system recover?' : 'Does the system keep working?')
 
-export function nameAction({ isOtherEdit, isRepair }: Context): string {
+function nameAction({ isOtherEdit, isRepair }: Context): string {
   if (isOtherEdit) return 'this change'
   return isRepair ? 'this repair' : 'this fault'
 }
@@ -35,9 +36,17 @@ export const LASTING_STATES: Partial<Record<ResultKind, string>> = {
   diverged: 'diverged',
 }
 
-/** Describes harm that another fault has done. That may be one of the scenario, and come later. */
+/** Describes the harm of another fault, which may be a later one of the scenario. The action may change its reason. */
 export const describeLasting = ({ kind, text }: Result, isOfUser: boolean, context: Context): string =>
-  isOfUser ? `Still ${LASTING_STATES[kind]}: ${text}` : `With or without ${nameAction(context)}: ${text}`
+  isOfUser
+    ? `Still ${LASTING_STATES[kind]}: ${text}`
+    : `${resultLabels[kind]} without ${nameAction(context)} too. In this run: ${text}`
+
+/** A failure of safety is named again, because the result of the action may precede this sentence. */
+export function describeAnyway(kind: ResultKind, context: Context): string {
+  const subject = UNSAFE_KINDS.has(kind) ? `The ${resultLabels[kind].toLowerCase()}` : 'It'
+  return `${subject} happens anyway, without ${nameAction(context)} too.`
+}
 
 /** Describes the result of the action, if a failure that it has not caused takes the headline. */
 export function describeOwnResult({ kind, text }: Result, context: Context): string {
